@@ -11,22 +11,14 @@ internal readonly record struct SlotPace(TimeSpan Interval, double Phase);
 /// </summary>
 internal readonly record struct SlotSchedule(TimeSpan First, TimeSpan Interval)
 {
-    /// <summary>
-    /// Slots lie on multiples of it, so that those of hundreds of endpoints wake the process 200 times a second and not 1800 times. A wider
-    /// one saves little more, and the probes that begin together begin to measure each other.
-    /// </summary>
-    private static readonly TimeSpan Grid = TimeSpan.FromMilliseconds(5);
-
     /// <param name="time">Its wall clock anchors the slots, so that a restart keeps them; from then on only its monotonic clock
     /// counts.</param>
-    /// <param name="phase">0 to 1: the part of an interval by which the slots lie behind a multiple of the interval; they lie up to a
-    /// <see cref="Grid"/> earlier.</param>
+    /// <param name="phase">See <see cref="SlotPace.Phase"/>.</param>
     public static SlotSchedule Create(TimeProvider time, TimeSpan interval, double phase)
     {
         var now = time.GetUtcNow().Ticks;
         var sinceMultiple = now % interval.Ticks;
-        var behind = (long)(interval.Ticks * phase);
-        var wait = behind - (behind % Grid.Ticks) - sinceMultiple;
+        var wait = (long)(interval.Ticks * phase) - sinceMultiple;
         if (wait < 0)
         {
             wait += interval.Ticks;

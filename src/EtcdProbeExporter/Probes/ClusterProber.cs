@@ -22,6 +22,7 @@ internal sealed class ClusterProber : IDisposable
     private readonly LoopGroup _loops;
     private readonly Dictionary<EndpointProber, LoopGroup.Loop> _running = [];
     private volatile List<EndpointProber> _endpoints = []; // replaced as a whole, never changed
+    private int _place = Timetable.ClusterPlace; // the last one that was given away
 
     public ClusterProber(ClusterContext cluster, ProbeObservers observers)
     {
@@ -169,7 +170,7 @@ internal sealed class ClusterProber : IDisposable
     {
         _probed.Observers.Opened(address);
         _probed.Identity.Add(address.Label);
-        var prober = new EndpointProber(address, source, _probed);
+        var prober = new EndpointProber(address, source, ++_place, _probed);
         _running.Add(prober, _loops.Add(_cluster.Part(ExporterPart.Probe, address.Label), prober.RunAsync));
         _endpoints = [.. _endpoints, prober];
         _failover.Add(prober);

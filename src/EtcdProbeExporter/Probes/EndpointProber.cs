@@ -23,7 +23,7 @@ internal sealed partial class EndpointProber : IDisposable
     private readonly IReadOnlyList<Probe> _operations;
     private readonly OperationState _get;
     private readonly OperationState? _put;
-    private readonly double _phase;
+    private readonly int _place;
     private readonly ServerRecognition _server;
     private readonly KnownMember _member;
     private readonly MemberListProbe _life;
@@ -32,7 +32,8 @@ internal sealed partial class EndpointProber : IDisposable
     private readonly LargeValues _largeValues;
     private readonly WatchBesideReads? _watchBesideReads;
 
-    public EndpointProber(EndpointAddress address, EndpointSource source, ProbedCluster probed)
+    /// <param name="place">In the cluster's <see cref="Timetable"/>.</param>
+    public EndpointProber(EndpointAddress address, EndpointSource source, int place, ProbedCluster probed)
     {
         var cluster = probed.Context;
         Address = address;
@@ -46,14 +47,14 @@ internal sealed partial class EndpointProber : IDisposable
         _life = new MemberListProbe(_link, _member, cluster.Probe.Timeout, _time);
         _peerPort = new PeerPort(_member, cluster);
         _newConnections = new NewConnections(_link, _member, cluster);
-        _largeValues = new LargeValues(_link, address.Label, probed, () => LastPut);
+        _largeValues = new LargeValues(_link, address.Label, probed, () => LastPut) { Place = place };
         _watchBesideReads = cluster.Probe.ReadBesideWatch is { Length: > 0 }
             ? new WatchBesideReads(
                 _link, address.Label, probed, () => _server.Kind == EndpointKind.Member && IsDue(ProbeOperation.Watch))
             : null;
         Unsupported = new UnsupportedOperations(address.Label, cluster, _server);
         _calls = new EndpointCalls(probed, _member, _life, Unsupported);
-        _phase = SlotSchedule.PhaseOf(cluster.Name + "/" + address.Label);
+        _place = place;
         _operations = [.. EndpointCalls.OperationsOf(cluster.Probe).Select(ProbeOf)];
         _get = _operations.Select(o => o.State).First(o => o.Operation == ProbeOperation.Get);
         _put = _operations.Select(o => o.State).FirstOrDefault(o => o.Operation == ProbeOperation.Put);
@@ -116,8 +117,8 @@ internal sealed partial class EndpointProber : IDisposable
 
         var memberList = Part(ExporterPart.Probe, "member list");
         var members = new SlotTimer(memberList, (_, token) => _life.AskAsync(token), static (_, _) => { }, _time);
-        var asked = SlotSchedule.Create(_time, MemberListProbe.Every(_cluster.Probe.Interval), (_phase + 0.9) % 1);
-        loops.Add(memberList, token => members.RunAsync(asked, token));
+        var asked = _probed.Timetable.OfMemberList(_place);
+        loops.Add(memberList, token => members.RunAsync(SlotSchedule.Create(_time, asked.Interval, asked.Phase), token));
         if (_watch is { } watch)
         {
             loops.Add(Part(ExporterPart.Watch, "watch"), token => _link.StreamAsync(watch.WatchAsync, token));
@@ -258,21 +259,16 @@ internal sealed partial class EndpointProber : IDisposable
 
     public void Dispose() => _link.Dispose();
 
-    private Probe ProbeOf(ProbeOperation operation)
+    private Probe ProbeOf(ProbeOperation operation) => new(
+        new OperationState(operation, Tell, _time),
+        _probed.Timetable.Of(_place, operation),
+        Part(ExporterPart.Probe, operation.Label()),
+        _time)
     {
-        // Operations follow each other at quarters of the interval: started together they would measure each other.
-        var phase = (_phase + (operation == ProbeOperation.Lease ? 0.375 : (int)operation * 0.25)) % 1;
-        return new Probe(
-            new OperationState(operation, Tell, _time),
-            new SlotPace(_cluster.Probe.Interval, phase),
-            Part(ExporterPart.Probe, operation.Label()),
-            _time)
-        {
-            IsDue = () => IsDue(operation),
-            Refusal = slot => operation == ProbeOperation.Put ? WriteGuard.Refusal(Status, slot.Number) : null,
-            Call = (slot, cancellationToken) => CallAsync(operation, slot, cancellationToken),
-        };
-    }
+        IsDue = () => IsDue(operation),
+        Refusal = slot => operation == ProbeOperation.Put ? WriteGuard.Refusal(Status, slot.Number) : null,
+        Call = (slot, cancellationToken) => CallAsync(operation, slot, cancellationToken),
+    };
 
     /// <summary>
     /// A learner takes no writes, linearizable reads, watches and leases. A lease is asked for where writes are taken, so that one that

@@ -158,7 +158,7 @@ internal sealed partial class FailoverProber
 
     private Probe ProbeOf(ProbeOperation operation) => new(
         new OperationState(operation, Tell, _time),
-        new SlotPace(_cluster.Probe.Interval, SlotSchedule.PhaseOf($"{_cluster.Name} {operation.Label()}")),
+        _probed.Timetable.Of(Timetable.ClusterPlace, operation),
         Part(ExporterPart.Probe, operation.Label()),
         _time)
     {

@@ -39,6 +39,9 @@ internal sealed class LargeValues
         _put = new GuardedPut(_key, probed.Identity, endpoint, _cluster.Probe.Timeout);
     }
 
+    /// <summary>Of the endpoint, in the cluster's <see cref="Timetable"/>.</summary>
+    public required int Place { private get; init; }
+
     /// <summary>Whether large values are lost and small ones are not; null: none was tried.</summary>
     public bool? AreLost => _isKnown ? _isLost : null;
 
@@ -46,7 +49,7 @@ internal sealed class LargeValues
     public async ValueTask<ProbeResult?> PutAsync(Slot slot, CancellationToken cancellationToken)
     {
         var every = _cluster.Probe.Write == WriteMode.Put ? _cluster.Probe.LargeValueEvery : 0;
-        if (every == 0 || slot.Number % every != every - 1 || _cluster.Time.Now() < _next || !_running.IsCompleted)
+        if (!Timetable.IsTurnOf(Place, slot, every) || _cluster.Time.Now() < _next || !_running.IsCompleted)
         {
             return null;
         }

@@ -4,7 +4,10 @@ namespace EtcdProbeExporter.Probes;
 
 /// <summary>What the probes of one cluster share while they run.</summary>
 internal sealed record ProbedCluster(
-    ClusterContext Context, ProbeObservers Observers, ProbeKeys Keys, ClusterIdentity Identity, StartBarrier Start);
+    ClusterContext Context, ProbeObservers Observers, ProbeKeys Keys, ClusterIdentity Identity, StartBarrier Start)
+{
+    public Timetable Timetable { get; } = new(Context.Name, Context.Configuration.Endpoints.Count, Context.Probe.Interval);
+}
 
 /// <summary>
 /// Where the endpoints of a cluster wait for each other before the first of them is written to: the one that answers first may be the one

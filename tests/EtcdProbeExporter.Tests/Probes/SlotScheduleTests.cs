@@ -24,17 +24,6 @@ public sealed class SlotScheduleTests
     }
 
     [Fact]
-    public void Slots_that_are_close_to_each_other_are_at_one_moment()
-    {
-        var time = new ManualTime();
-        var interval = TimeSpan.FromSeconds(1);
-
-        var moments = Enumerable.Range(0, 1000).GroupBy(i => SlotSchedule.Create(time, interval, (i + 0.5) / 1000).At(0)).ToList();
-
-        moments.Should().HaveCount(200).And.OnlyContain(m => m.Count() == 5);
-    }
-
-    [Fact]
     public void A_phase_depends_on_the_text_only_and_neighbouring_endpoints_are_spread()
     {
         var phases = Enumerable.Range(0, 100).Select(i => SlotSchedule.PhaseOf($"default/10.0.0.{i}:2379")).ToList();
