@@ -1,66 +1,56 @@
-using System.Diagnostics;
 using EtcdProbeExporter.Common;
-using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Etcd.Connection;
 using EtcdProbeExporter.Probes;
 using EtcdProbeExporter.Tests.Common;
 using EtcdProbeExporter.Tests.Etcd.Connection;
 using Etcdserverpb;
-using Google.Protobuf;
-using Xunit.Abstractions;
+using Grpc.Core;
 
 namespace EtcdProbeExporter.Tests.Probes;
 
-/// <summary>Slots, over a real connection: what is reported is the call's own time, whenever the slot was started.</summary>
-public sealed class RequestLatencyTests(ITestOutputHelper output)
+/// <summary>Slots over a real connection, by a clock that moves only where the test says that somebody takes time.</summary>
+public sealed class RequestLatencyTests
 {
+    private static readonly TimeSpan Servers = TimeSpan.FromMilliseconds(4);
+    private static readonly TimeSpan Ours = TimeSpan.FromMilliseconds(30);
+
     [Fact]
-    public async Task The_reported_median_is_the_calls_own()
+    public async Task A_latency_has_nothing_of_what_we_take_before_the_request_and_after_the_answer()
     {
-        await using var server = await GrpcTestServer.StartAsync(async context =>
+        var time = new ManualTime();
+        await using var server = await GrpcTestServer.StartAsync(context =>
         {
-            await Task.Delay(4); // some work, against which a tenth is more than what encoding takes
-            await GrpcTestServer.AnswerAsync(context, new RangeResponse { Header = new ResponseHeader { ClusterId = 1, MemberId = 2 } });
+            time.Advance(Servers);
+            return GrpcTestServer.AnswerAsync(context, new RangeResponse { Header = new ResponseHeader { ClusterId = 1, MemberId = 2 } });
         });
-        using var connection = new GrpcConnection(server.Address, null, TimeSpan.FromSeconds(5), _ => { }, TimeProvider.System);
-        var client = new EtcdClient(connection, null, TimeProvider.System);
-        var own = new List<double>();
-        var reported = new List<double>();
-        using var stop = new CancellationTokenSource();
-        var probe = new Probe(
-            new OperationState(ProbeOperation.GetLocal, Collect, TimeProvider.System),
-            new SlotPace(TimeSpan.FromMilliseconds(20), 0.3),
-            TestParts.Part(TestParts.Errors()),
-            TimeProvider.System)
+        using var connection = new GrpcConnection(server.Address, null, TimeSpan.FromSeconds(30), _ => { }, time);
+        var state = new OperationState(ProbeOperation.GetLocal, _ => { }, time);
+        var probe = new Probe(state, new SlotPace(TimeSpan.FromSeconds(1), 0), TestParts.Part(TestParts.Errors()), time)
         {
-            Call = CallAsync,
+            Call = async (_, token) => ProbeResult.From(
+                await connection.UnaryAsync(Dawdle, new RangeRequest(), TimeSpan.FromSeconds(5), null, token), answer => answer.Header),
         };
 
-        _ = probe.RunAsync(stop.Token);
-        await Condition.EventuallyAsync(() => reported.Count >= 200, "200 slots");
-        await stop.CancelAsync();
-
-        var (median, calls) = (Median(reported.Skip(50)), Median(own.Skip(50)));
-        output.WriteLine(FormattableString.Invariant($"reported {median:0.000} ms, the call itself {calls:0.000} ms"));
-        median.Should().BeApproximately(calls, calls * 0.1);
-
-        async Task<ProbeResult> CallAsync(Slot slot, CancellationToken cancellationToken)
+        for (var slot = 0; slot < 10; slot++)
         {
-            var watch = Stopwatch.StartNew();
-            var answer = await client.GetAsync(
-                ByteString.CopyFromUtf8("k"), serializable: true, TimeSpan.FromSeconds(5), cancellationToken);
-            own.Add(watch.Elapsed.TotalMilliseconds);
-            return ProbeResult.From(answer, r => r.Header);
+            await probe.ProbeAsync(new Slot(slot, time.Now() - Ours), CancellationToken.None);
         }
 
-        void Collect(ProbeEvent happened)
+        state.Recent().Should().HaveCount(10).And.OnlyContain(result => result.Succeeded);
+        state.Fastest.Should().Be(Servers, "only the answer to a ping that comes just behind a call makes it longer");
+
+        AsyncUnaryCall<RangeResponse> Dawdle(RangeRequest request, CallOptions options)
         {
-            if (happened is ProbeEvent.Finished { Result: { Succeeded: true } result })
-            {
-                reported.Add(result.Duration.TotalMilliseconds);
-            }
+            time.Advance(Ours);
+            var call = new KV.KVClient(connection.Invoker).RangeAsync(request, options);
+            return new(LateAsync(call.ResponseAsync), call.ResponseHeadersAsync, call.GetStatus, call.GetTrailers, call.Dispose);
+        }
+
+        async Task<RangeResponse> LateAsync(Task<RangeResponse> coming)
+        {
+            var answer = await coming;
+            time.Advance(Ours);
+            return answer;
         }
     }
-
-    private static double Median(IEnumerable<double> values) => values.Order().ToList() is var sorted ? sorted[sorted.Count / 2] : 0;
 }

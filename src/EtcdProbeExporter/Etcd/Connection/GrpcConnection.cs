@@ -170,7 +170,10 @@ internal sealed class GrpcConnection : IDisposable
             _allowance.CallEnds();
         }
 
-        return sending.HandedOver is { } sent ? result with { Span = (sent, _time.Now()) } : result;
+        // An answer was here with the last bytes that were read, at the latest. Since then it has waited for a thread and was decoded,
+        // which is our time and not the peer's.
+        var ended = result.IsOk && HeardAt is { } heard ? heard : _time.Now();
+        return sending.HandedOver is { } sent ? result with { Span = (sent, ended) } : result;
     }
 
     /// <summary>
