@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Google.Protobuf.WellKnownTypes;
 using Prometheus;
 
 namespace EtcdProbeExporter.Metrics;
@@ -16,8 +17,8 @@ internal sealed class Family(Metric row, Collector collector)
     public IEnumerable<Series> Series => _series;
 
     /// <summary>A new one; each label set once.</summary>
-    /// <param name="began">When counting began; null: that is kept elsewhere.</param>
-    public Series Add(string[] labels, DateTimeOffset? began)
+    /// <param name="began">When counting began.</param>
+    public Series Add(string[] labels, Timestamp began)
     {
         ChildBase child = collector switch
         {

@@ -1,7 +1,6 @@
 using System.Buffers;
 using EtcdProbeExporter.Metrics.Protos;
 using Google.Protobuf;
-using Google.Protobuf.WellKnownTypes;
 
 namespace EtcdProbeExporter.Metrics;
 
@@ -27,6 +26,8 @@ internal sealed class ProtobufWriter(MetricRegistry registry, bool classic)
         foreach (var family in registry.Families)
         {
             _all.ResetWrittenCount();
+            _histogram.Bucket.Clear();
+            _histogram.Bucket.AddRange(classic ? family.Row.Bounds.Select(bound => new Bucket { UpperBound = bound }) : []);
             foreach (var series in family.Series)
             {
                 Write(family.Row, series);
@@ -78,29 +79,26 @@ internal sealed class ProtobufWriter(MetricRegistry registry, bool classic)
                 _gauge.Value = series.Value;
                 return (Protos.Metric.GaugeFieldNumber, _gauge);
             case MetricType.Histogram:
-                Fill(_histogram, row, series);
+                Fill(_histogram, series);
                 return (Protos.Metric.HistogramFieldNumber, _histogram);
             default:
-                (_counter.Value, _counter.StartTimestamp) = (series.Value, BeganOf(series));
+                (_counter.Value, _counter.StartTimestamp) = (series.Value, series.Began);
                 return (Protos.Metric.CounterFieldNumber, _counter);
         }
     }
 
-    private void Fill(Histogram message, Metric row, Series series)
+    private static void Fill(Histogram message, Series series)
     {
-        (message.SampleCount, message.SampleSum, message.StartTimestamp) = ((ulong)series.Count, series.Sum, BeganOf(series));
-        message.Bucket.Clear();
+        (message.SampleCount, message.SampleSum, message.StartTimestamp) = ((ulong)series.Count, series.Sum, series.Began);
         var sum = 0ul;
-        for (var i = 0; classic && i < row.Bounds.Length; i++)
+        for (var i = 0; i < message.Bucket.Count; i++)
         {
             sum += series.Counts[i];
-            message.Bucket.Add(new Bucket { UpperBound = row.Bounds[i], CumulativeCount = sum });
+            message.Bucket[i].CumulativeCount = sum;
         }
 
         series.Native.WriteTo(message);
     }
-
-    private static Timestamp? BeganOf(Series series) => series.Began is { } began ? Timestamp.FromDateTimeOffset(began) : null;
 
     /// <summary>Sorted by name: the parser wants them as it stores them.</summary>
     private static byte[] LabelsOf(Metric row, Series series)

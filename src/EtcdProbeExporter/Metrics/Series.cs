@@ -1,3 +1,4 @@
+using Google.Protobuf.WellKnownTypes;
 using Prometheus;
 
 namespace EtcdProbeExporter.Metrics;
@@ -5,15 +6,15 @@ namespace EtcdProbeExporter.Metrics;
 /// <summary>
 /// A series of the library, and what that does not keep of it: native buckets, when counting began, and its labels in protobuf.
 /// </summary>
-internal sealed class Series(Metric row, ChildBase child, string[] labels, DateTimeOffset? began)
+internal sealed class Series(Metric row, ChildBase child, string[] labels, Timestamp began)
 {
-    private readonly ulong[] _counts = new ulong[row.Bounds.Length];
+    private readonly ulong[] _counts = row.Type == MetricType.Histogram ? new ulong[row.Bounds.Length] : [];
 
     /// <summary>The values, in the order of the row.</summary>
     public string[] Labels => labels;
 
     /// <summary>Null of a gauge, and of what is counted elsewhere.</summary>
-    public DateTimeOffset? Began => row.Type is MetricType.Counter or MetricType.Histogram ? began : null;
+    public Timestamp? Began => row.Type is MetricType.Counter or MetricType.Histogram ? began : null;
 
     /// <summary>Of a gauge or a counter.</summary>
     public double Value => child is Gauge.Child gauge ? gauge.Value : ((Counter.Child)child).Value;
@@ -28,7 +29,7 @@ internal sealed class Series(Metric row, ChildBase child, string[] labels, DateT
     public ReadOnlySpan<ulong> Counts => _counts;
 
     /// <inheritdoc cref="Sum"/>
-    public NativeBuckets Native { get; } = new();
+    public NativeBuckets Native => field ??= new();
 
     /// <summary>The labels as <see cref="ProtobufWriter"/> writes them, from the first time on.</summary>
     public byte[]? Written { get; set; }
@@ -50,7 +51,9 @@ internal sealed class Series(Metric row, ChildBase child, string[] labels, DateT
             case Histogram.Child histogram:
                 histogram.Observe(value);
                 Native.Add(value);
-                if (Array.FindIndex(row.Bounds, bound => value <= bound) is >= 0 and var bucket)
+                var found = Array.BinarySearch(row.Bounds, value);
+                var bucket = found < 0 ? ~found : found;
+                if (bucket < _counts.Length && !double.IsNaN(value))
                 {
                     _counts[bucket]++;
                 }

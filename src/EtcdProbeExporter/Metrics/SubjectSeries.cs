@@ -1,3 +1,5 @@
+using Google.Protobuf.WellKnownTypes;
+
 namespace EtcdProbeExporter.Metrics;
 
 /// <summary>The series of some tables about one thing: an endpoint, a cluster, the exporter itself. They go with it.</summary>
@@ -6,14 +8,14 @@ internal abstract class SubjectSeries<T>
 {
     private readonly Families<T> _families;
     private readonly string[] _subject;
-    private readonly DateTimeOffset _began;
+    private readonly Timestamp _began;
     private readonly Take _take;
     private int _reading; // the number of the family that is being read
 
     /// <param name="subject">The values of the labels that say what the series are about.</param>
     protected SubjectSeries(Families<T> families, string[] subject)
     {
-        (_families, _subject, _began) = (families, subject, families.Registry.Now);
+        (_families, _subject, _began) = (families, subject, families.Registry.Now.ToTimestamp());
         _take = (value, labels) => Take(_families.All[_reading].Family, value, labels);
     }
 

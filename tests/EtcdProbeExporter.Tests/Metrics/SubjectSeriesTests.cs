@@ -86,7 +86,7 @@ public sealed class SubjectSeriesTests
         _time.Now += TimeSpan.FromHours(1);
         new CountedSeries<Sample>(families, "me").Update(new Sample(0, "a"));
         (await _registry.SeriesAsync()).Should().Contain("c_total{n=a,who=me}", 0);
-        families.All[0].Family.Series.Select(series => (series.Labels[0], series.Began)).Should()
+        families.All[0].Family.Series.Select(series => (series.Labels[0], series.Began!.ToDateTimeOffset())).Should()
             .BeEquivalentTo([("me", _time.Now), ("you", DateTimeOffset.UnixEpoch)]);
     }
 }
