@@ -19,9 +19,9 @@ public sealed class StatusPageTests
         await exporter.EventuallyAsync(s => s.State(frozen) == "unresponsive", "the frozen member is seen");
         var ill = await BrowseAsync(exporter);
 
-        ill.Dom.Should()
-            .Contain("<title>PROBLEM").And.Contain($"{frozen.Endpoint} (").And.Contain("answers nothing").And.Contain(
-                "rect class=\"failed\"");
+        ill.Dom.Should().Contain("<title>PROBLEM")
+            .And.Contain($"{frozen.Endpoint} ({frozen.Name}) does not answer")
+            .And.Contain("rect class=\"failed\"");
         healthy.Console.Should().NotContain("Content Security Policy").And.NotContain("Uncaught");
         ill.Console.Should().NotContain("Content Security Policy").And.NotContain("Uncaught");
         using var json = JsonDocument.Parse(await (await exporter.GetAsync("/api/v1/status")).Content.ReadAsStringAsync());
