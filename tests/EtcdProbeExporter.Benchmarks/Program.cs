@@ -1,6 +1,7 @@
 using System.Globalization;
 using BenchmarkDotNet.Running;
 using EtcdProbeExporter.Benchmarks;
+using EtcdProbeExporter.Settings;
 
 // parts: the parts that are measured by themselves. whole: the exporter against real etcd, beside a peer and the floor where they are
 // given.
@@ -10,8 +11,13 @@ switch (args)
         BenchmarkSwitcher.FromAssembly(typeof(ScrapeBenchmarks).Assembly).Run(rest.Length > 0 ? rest : ["--filter", "*"]);
         return 0;
     case ["whole", var endpoints, var interval, .. var exporters]
-        when int.TryParse(endpoints, CultureInfo.InvariantCulture, out var count) && count > 0 && exporters.Length > 0:
-        await Comparison.RunAsync(count, interval, exporters, PathIn("ETCD_PROBE_PEER"), PathIn("BENCHMARK_FLOOR"));
+        when int.TryParse(endpoints, CultureInfo.InvariantCulture, out var count) && count > 0 && exporters.Length > 0
+        && PrometheusDuration.TryParse(interval, out var every, out _):
+        await using (var fleet = await Fleet.StartAsync(count))
+        {
+            await new Comparison(fleet, every).RunAsync(exporters, PathIn("ETCD_PROBE_PEER"), PathIn("BENCHMARK_FLOOR"));
+        }
+
         return 0;
     default:
         await Console.Error.WriteLineAsync("usage: benchmarks parts [BenchmarkDotNet's flags] | whole ENDPOINTS INTERVAL EXPORTER…");

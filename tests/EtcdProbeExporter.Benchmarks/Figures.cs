@@ -1,0 +1,60 @@
+using System.Globalization;
+
+namespace EtcdProbeExporter.Benchmarks;
+
+/// <summary>What was measured of one prober in one turn; null: it has no such figure. Times of calls are in milliseconds.</summary>
+internal sealed record Figures(double CpuOfRound, double Memory, double PutP50, double PutP99, double GetP50, double GetP99, double LagP99)
+{
+    private static readonly (string Name, Func<Figures, double?> Of)[] Rows =
+    [
+        ("put p50, ms", f => f.PutP50),
+        ("put p99, ms", f => f.PutP99),
+        ("get p50, ms", f => f.GetP50),
+        ("get p99, ms", f => f.GetP99),
+        ("status p50, ms", f => f.StatusP50),
+        ("cluster put p50, ms", f => f.ClusterPutP50),
+        ("own lag p99, ms", f => f.LagP99),
+        ("skipped slots", f => f.Skipped),
+        ("CPU of a round, ms", f => f.CpuOfRound),
+        ("memory, MB", f => f.Memory),
+        ("after thirty scrapes, MB", f => f.MemoryAfterScrapes ?? f.Memory),
+        ("CPU for a series as text, µs", f => f.CpuOfText),
+        ("CPU for a series as protobuf, µs", f => f.CpuOfProtobuf),
+    ];
+
+    public double? StatusP50 { get; init; }
+
+    public double? ClusterPutP50 { get; init; }
+
+    public double? Skipped { get; init; }
+
+    public double? MemoryAfterScrapes { get; init; }
+
+    public double? CpuOfText { get; init; }
+
+    public double? CpuOfProtobuf { get; init; }
+
+    /// <summary>Markdown: the median of each one's turns, and in brackets its ratio to that of <paramref name="peer"/>.</summary>
+    public static IEnumerable<string> Table(ILookup<string, Figures> turns, string peer)
+    {
+        yield return $"| | {string.Join(" | ", turns.Select(who => who.Key))} |";
+        yield return $"|---|{string.Concat(turns.Select(_ => "---:|"))}";
+        foreach (var (name, of) in Rows)
+        {
+            var cells =
+                from who in turns
+                let median = Median(who.Select(of))
+                let ratio = who.Key == peer ? null : median / Median(turns[peer].Select(of))
+                select ratio is null ? Text(median) : $"{Text(median)} ({Text(ratio)})";
+            yield return $"| {name} | {string.Join(" | ", cells)} |";
+        }
+    }
+
+    /// <summary>In the order of the table's rows.</summary>
+    public override string ToString() => string.Join(' ', Rows.Select(row => Text(row.Of(this))));
+
+    private static double? Median(IEnumerable<double?> values) =>
+        values.Order().ToList() is { Count: > 0 } sorted ? sorted[sorted.Count / 2] : null;
+
+    private static string Text(double? value) => value?.ToString("0.00", CultureInfo.InvariantCulture) ?? "-";
+}

@@ -1,0 +1,66 @@
+using EtcdProbeExporter.Metrics.Protos;
+
+namespace EtcdProbeExporter.Benchmarks;
+
+/// <summary>What was counted between two scrapes in protobuf: all calls of that time, as a user's Prometheus gets them.</summary>
+internal sealed class Increase(Stream first, Stream second)
+{
+    private readonly ILookup<string, Metric> _before = Read(first);
+    private readonly ILookup<string, Metric> _after = Read(second);
+
+    public double Of(string counter) => _after[counter].Sum(m => m.Counter.Value) - _before[counter].Sum(m => m.Counter.Value);
+
+    /// <summary>Milliseconds, over all series of a native histogram. In a bucket, 9 % wide, values count as evenly spread.</summary>
+    public double Quantile(double quantile, string histogram, string? operation = null)
+    {
+        var buckets = Buckets(_after, 1).Concat(Buckets(_before, -1))
+            .GroupBy(b => (b.From, b.To), (bounds, same) => (bounds.From, bounds.To, Count: same.Sum(b => b.Count)))
+            .OrderBy(b => b.To)
+            .ToList();
+        var rank = quantile * buckets.Sum(b => b.Count);
+        foreach (var (from, to, count) in buckets)
+        {
+            if (count > 0 && rank <= count)
+            {
+                return 1000 * (from + ((to - from) * rank / count));
+            }
+
+            rank -= count;
+        }
+
+        return double.NaN;
+
+        IEnumerable<(double From, double To, long Count)> Buckets(ILookup<string, Metric> scrape, int sign) => scrape[histogram]
+            .Where(m => operation is null || m.Label.Any(l => l.Name == "operation" && l.Value == operation))
+            .SelectMany(m => BucketsOf(m.Histogram))
+            .Select(b => b with { Count = sign * b.Count });
+    }
+
+    // https://prometheus.io/docs/specs/native_histograms/#buckets
+    private static IEnumerable<(double From, double To, long Count)> BucketsOf(Histogram histogram)
+    {
+        yield return (0, 0, (long)histogram.ZeroCount);
+        var growth = Math.Pow(2, Math.Pow(2, -histogram.Schema));
+        var (index, delta, count) = (0, 0, 0L);
+        foreach (var span in histogram.PositiveSpan)
+        {
+            index += span.Offset;
+            for (var i = 0; i < span.Length; i++, index++)
+            {
+                count += histogram.PositiveDelta[delta++];
+                yield return (Math.Pow(growth, index - 1), Math.Pow(growth, index), count);
+            }
+        }
+    }
+
+    private static ILookup<string, Metric> Read(Stream scrape)
+    {
+        var families = new List<MetricFamily>();
+        while (scrape.Position < scrape.Length)
+        {
+            families.Add(MetricFamily.Parser.ParseDelimitedFrom(scrape));
+        }
+
+        return families.SelectMany(f => f.Metric, (family, metric) => (family.Name, metric)).ToLookup(s => s.Name, s => s.metric);
+    }
+}
