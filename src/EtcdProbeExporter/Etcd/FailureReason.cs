@@ -77,6 +77,10 @@ internal static class FailureReasons
     public static bool IsWithheld(this FailureReason? reason) =>
         reason is FailureReason.PermissionDenied or FailureReason.Unauthenticated or FailureReason.NoLeader;
 
+    /// <summary>It shows no life: there was no answer, for whatever reason.</summary>
+    public static bool IsSilence(this FailureReason? reason) =>
+        reason is FailureReason.Timeout or FailureReason.Connect or FailureReason.Dns or FailureReason.Tls or FailureReason.Unavailable;
+
     private static FailureReason FromAnswer(GrpcFailure answer)
     {
         foreach (var (text, reason) in Texts)

@@ -170,7 +170,7 @@ internal sealed class EndpointJudge(StallPatience? patience = null)
             var label = endpoint.Address.Label;
             var before = _past.GetValueOrDefault(label);
             var verdict = (before.Verdict ?? EndpointVerdict.None).After(
-                patience ?? StallPatience.Longest, endpoint, Evidence.Of(endpoint, main), progress[label], known, now);
+                patience ?? StallPatience.Longest, endpoint, EndpointEvidence.Of(endpoint, main), progress[label], known, now);
             judged[label] = (verdict, Monitored(endpoint, verdict, before.Endpoint, cluster.TakenAt, now));
         }
 

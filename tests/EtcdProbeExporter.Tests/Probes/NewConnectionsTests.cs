@@ -97,7 +97,7 @@ public sealed class NewConnectionsTests
     [Fact]
     public void Such_an_endpoint_is_unreachable_and_its_member_takes_part_all_the_same()
     {
-        var served = new EndpointEvidence { Put = OperationVerdict.Ok, Get = OperationVerdict.Ok, Status = OperationVerdict.Ok };
+        var served = new EndpointEvidence { Put = new ProbeResult(), Get = new ProbeResult(), Status = new ProbeResult() };
         EndpointStates.Of(served).Should().Be(EndpointState.Healthy);
         EndpointStates.Of(served with { IsClosedToNewClients = true }).Should().Be(EndpointState.Unreachable);
 

@@ -5,6 +5,7 @@ using EtcdProbeExporter.Probes;
 using EtcdProbeExporter.Tests.Verdicts.Consensus;
 using EtcdProbeExporter.Tests.Views;
 using EtcdProbeExporter.Verdicts;
+using EtcdProbeExporter.Verdicts.Consensus;
 using static EtcdProbeExporter.Tests.Verdicts.ProbedEndpoint;
 
 namespace EtcdProbeExporter.Tests.Verdicts;
@@ -243,7 +244,7 @@ public sealed class EndpointVerdictTests
         };
         var progress = MemberProgress.After(_past.Progress, endpoint.Sample);
         _past = _past.After(
-            Patience, endpoint, Evidence.Of(endpoint, Told.ClusterId), progress,
+            Patience, endpoint, EndpointEvidence.Of(endpoint, Told.ClusterId), progress,
             [
                 .. new[] { progress, Other }.OfType<MemberProgress>(),
             ], TimeSpan.FromSeconds(now));

@@ -47,7 +47,7 @@ public sealed class EvidenceTests
             Operations = [new OperationSnapshot(ProbeOperation.Put, null, null, TimeSpan.FromSeconds(3))],
         };
 
-        Evidence.Of(endpoint, null).Put.Should().BeNull();
+        EndpointEvidence.Of(endpoint, null).Put.Should().BeNull();
         Reported.Cluster([endpoint]).Endpoints.Single().State.Should().Be(EndpointState.Unknown);
     }
 
@@ -76,7 +76,7 @@ public sealed class EvidenceTests
             ],
         };
 
-        Evidence.Of(endpoint, (ulong?)main).IsForeign.Should().Be(foreign);
+        EndpointEvidence.Of(endpoint, (ulong?)main).IsForeign.Should().Be(foreign);
     }
 
     [Fact]

@@ -78,20 +78,20 @@ public sealed class SilenceTests
             MembersAnsweredAt = TimeSpan.FromSeconds(listed),
         };
 
-        EndpointStates.Of(Evidence.Of(endpoint, null)).Should().Be(state, because);
+        EndpointStates.Of(EndpointEvidence.Of(endpoint, null)).Should().Be(state, because);
     }
 
     [Fact]
     public void Nothing_is_doubted_while_no_call_runs_out_of_time()
     {
-        var evidence = Evidence.Of(
+        var evidence = EndpointEvidence.Of(
             Ended(
                 (ProbeOperation.Put, FailureReason.Unavailable, 10, 11),
                 (ProbeOperation.GetLocal, null, 1, 2)) with
             { Members = [], MembersAnsweredAt = TimeSpan.Zero }, null);
 
-        (evidence.Put, evidence.GetLocal, evidence.MemberListAnswered).Should()
-            .Be((new OperationVerdict(FailureReason.Unavailable), OperationVerdict.Ok, true));
+        (evidence.Put?.Failure, evidence.GetLocal?.Succeeded, evidence.MemberListAnswered).Should()
+            .Be((FailureReason.Unavailable, true, true));
         (evidence.Get, evidence.Status).Should().Be((null, null));
     }
 
@@ -113,13 +113,13 @@ public sealed class SilenceTests
             MembersAnsweredAt = TimeSpan.FromSeconds(listed),
         };
 
-        EndpointStates.Of(Evidence.Of(endpoint, null)).Should().Be(state);
+        EndpointStates.Of(EndpointEvidence.Of(endpoint, null)).Should().Be(state);
     }
 
     [Fact]
     public void In_a_silence_only_what_is_silent_is_evidence()
     {
-        var evidence = Evidence.Of(
+        var evidence = EndpointEvidence.Of(
             Ended(
                 (ProbeOperation.Put, FailureReason.Timeout, 10, 13),
                 (ProbeOperation.Get, FailureReason.Connect, 11, 12),
@@ -144,7 +144,7 @@ public sealed class SilenceTests
                 12,
                 15), (ProbeOperation.Get, FailureReason.Timeout, 10, 13), (ProbeOperation.GetLocal, null, 9, answered));
 
-        Evidence.Of(endpoint, null).GetLocal.Should().Be(alive ? OperationVerdict.Ok : null, because);
+        (EndpointEvidence.Of(endpoint, null).GetLocal?.Succeeded).Should().Be(alive ? true : null, because);
     }
 
     [Theory]
@@ -158,10 +158,10 @@ public sealed class SilenceTests
             MembersAnsweredAt = TimeSpan.FromSeconds(listed),
         };
 
-        Evidence.Of(endpoint, null).MemberListAnswered.Should().Be(alive);
-        Evidence.Of(endpoint with { MembersAnsweredAt = null }, null).MemberListAnswered.Should()
+        EndpointEvidence.Of(endpoint, null).MemberListAnswered.Should().Be(alive);
+        EndpointEvidence.Of(endpoint with { MembersAnsweredAt = null }, null).MemberListAnswered.Should()
             .BeTrue("nobody has said when");
-        Evidence.Of(endpoint with { Members = null }, null).MemberListAnswered.Should().BeFalse();
+        EndpointEvidence.Of(endpoint with { Members = null }, null).MemberListAnswered.Should().BeFalse();
     }
 
     [Theory]
@@ -176,15 +176,15 @@ public sealed class SilenceTests
             MembersSilentSince = TimeSpan.FromSeconds(askedInVain),
         };
 
-        Evidence.Of(endpoint, null).GetLocal.Should().Be(alive ? OperationVerdict.Ok : null, because);
+        (EndpointEvidence.Of(endpoint, null).GetLocal?.Succeeded).Should().Be(alive ? true : null, because);
     }
 
     [Fact]
     public void A_watch_that_runs_out_of_time_is_no_silence_and_its_answers_are_no_life()
     {
-        Evidence.Of(Ended((ProbeOperation.Watch, FailureReason.Timeout, 10, 13), (ProbeOperation.GetLocal, null, 8, 9)), null)
-            .GetLocal.Should().Be(OperationVerdict.Ok);
-        Evidence.Of(
+        EndpointEvidence.Of(Ended((ProbeOperation.Watch, FailureReason.Timeout, 10, 13), (ProbeOperation.GetLocal, null, 8, 9)), null)
+            .GetLocal!.Value.Succeeded.Should().BeTrue();
+        EndpointEvidence.Of(
             Ended(
                 (ProbeOperation.Put, FailureReason.Timeout, 10, 13),
                 (ProbeOperation.Watch, null, 10, 12),
@@ -196,10 +196,10 @@ public sealed class SilenceTests
     [Fact]
     public void Of_two_results_that_exclude_each_other_and_ended_at_once_neither_is_from_before_the_other()
     {
-        var evidence = Evidence.Of(
+        var evidence = EndpointEvidence.Of(
             Ended((ProbeOperation.Put, FailureReason.Connect, 9, 10), (ProbeOperation.Get, null, 9.9, 10)), null);
 
-        (evidence.Put, evidence.Get).Should().Be((new OperationVerdict(FailureReason.Connect), new OperationVerdict(null)));
+        (evidence.Put?.Failure, evidence.Get?.Succeeded).Should().Be((FailureReason.Connect, true));
     }
 
     private static EndpointSnapshot Ended(params (ProbeOperation Operation, FailureReason? Failure, double Sent, double Ended)[] results) =>

@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Probes;
 using EtcdProbeExporter.Verdicts.Consensus;
 using Etcdserverpb;
 
@@ -109,11 +110,11 @@ public sealed class EndpointStatesTests
             .Should().BeEquivalentTo(EnumLabels.All<EndpointState>().Select(s => s.Label()));
     }
 
-    private static OperationVerdict? Verdict(string text) => text switch
+    private static ProbeResult? Verdict(string text) => text switch
     {
         "-" => null,
-        "ok" => OperationVerdict.Ok,
-        _ => new OperationVerdict(EnumLabels.All<FailureReason>().Single(r => r.Label() == text)),
+        "ok" => new ProbeResult(),
+        _ => ProbeResult.Failed(EnumLabels.All<FailureReason>().Single(r => r.Label() == text), ""),
     };
 
     private static MemberStatus? Member(string kind)
