@@ -178,6 +178,12 @@ internal sealed record ClusterMember(ulong Id, string Name, IReadOnlyList<string
     /// <summary>Where the other members reach it.</summary>
     public IReadOnlyList<string> PeerUrls { get; init; } = [];
 
+    public bool NeverStarted => Name.Length == 0 && ClientUrls.Count == 0;
+
+    /// <summary>Whether one of its addresses for clients has this host and port.</summary>
+    public bool Advertises(string authority) => ClientUrls.Any(url =>
+        Uri.TryCreate(url, UriKind.Absolute, out var uri) && string.Equals(uri.Authority, authority, StringComparison.OrdinalIgnoreCase));
+
     public static ClusterMember From(Member member) => new(
         member.ID, PeerText.Clean(member.Name, PeerText.LongestName), Bounded(member.ClientURLs), member.IsLearner)
     {

@@ -76,7 +76,7 @@ internal static class ClusterFindings
 
     // A leader that is only cut off steps down within two election timeouts; one that cannot write its log cannot even do that.
     private static string Cause(Round round, LeaderClaim claim) =>
-        round.Endpoints.FirstOrDefault(e => e.Probes.Address.Label == claim.Endpoint)?.Stall is StallSite.Log or StallSite.Disk
+        round.Endpoint(claim.Endpoint)?.Stall is StallSite.Log or StallSite.Disk
             ? "most likely a stalled disk"
             : "cut off from its peers, or stalled";
 
@@ -239,7 +239,7 @@ internal static class QuorumWords
     {
         var view = round.View;
         var voters = view.Voters!;
-        var (answering, quorum) = (voters.Count(v => v.Answers), (voters.Count / 2) + 1);
+        var (answering, quorum) = (view.AnsweringVoters, view.QuorumSize);
         var missing = Missing(round).ToList();
         return answering < quorum
             ? $"{answering} of {voters.Count} members {(answering == 1 ? "answers" : "answer")}, {quorum} are needed: bring back "
@@ -274,6 +274,6 @@ internal static class QuorumWords
         .Select(v => $"{v.DisplayName} ({Why(v, round)})");
 
     private static string Why(Voter voter, Round round) =>
-        round.Endpoints.FirstOrDefault(e => e.Probes.Address.Label == voter.Endpoint) is not { } endpoint ? "never started"
-            : EndpointCauses.Of(endpoint, round)?.Now.Split(',')[0] ?? StateTraits.Of(endpoint.State).Word;
+        voter.Endpoint is not { } endpoint ? "never started"
+            : EndpointCauses.Of(endpoint, round)?.Now.Split(',')[0] ?? endpoint.Traits.Word;
 }

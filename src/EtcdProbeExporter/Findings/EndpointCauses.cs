@@ -498,8 +498,8 @@ internal static class EndpointCauses
         Past = "was slow, and so was the leader",
         State = EndpointState.Slow,
         Explains = Specificity.Follows,
-        IsProven = static (endpoint, round) => round.View.Leader?.Endpoint is { } leader && leader != endpoint.Probes.Address.Label
-            && round.Endpoints.Any(e => e.Probes.Address.Label == leader && e.State is EndpointState.Slow or EndpointState.WriteStalled),
+        IsProven = static (endpoint, round) => round.View.Leader?.Endpoint is { } leader && leader != endpoint.Label
+            && round.Endpoint(leader)?.State is EndpointState.Slow or EndpointState.WriteStalled,
     });
 
     public static readonly Cause Slow = Add(new("slow", EndpointAlerts.ProbeSlowWrites, Verb.Relieve, Thing.Disk)
@@ -618,7 +618,7 @@ internal static class EndpointCauses
 
     /// <summary>By the hashes of all members; etcd itself may not have noticed.</summary>
     public static bool HasOtherData(MonitoredEndpoint endpoint, Round round) =>
-        round.Data?.Differing.Contains(endpoint.Probes.Address.Label) == true;
+        round.Data?.Differing.Contains(endpoint.Label) == true;
 
     /// <summary>Its process answers the other members, whatever clients meet.</summary>
     private static bool LivesForPeers(MonitoredEndpoint endpoint, Round round) => round.Peers?.IsAlive(endpoint) == true;

@@ -3,7 +3,7 @@ using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Probes;
 using EtcdProbeExporter.Rules;
 using EtcdProbeExporter.Rules.Table;
-using EtcdProbeExporter.Verdicts;
+using EtcdProbeExporter.Settings;
 using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Findings;
@@ -34,27 +34,47 @@ internal static class EndpointFindings
         .. Room(endpoint.Probes, round),
     ];
 
+    /// <summary>
+    /// A loopback address that means this member here and another one on every other node: exporters beside their members would all call
+    /// them by the same name. Null: there is no reason to warn.
+    /// </summary>
+    public static string? LoopbackObjection(EndpointSnapshot endpoint, ClusterView view)
+    {
+        if (endpoint.Address is not { IsLoopback: true, Name: null } || view.MemberAt(endpoint) is not { } member)
+        {
+            return null;
+        }
+
+        var advertised = view.MemberList?.FirstOrDefault(m => m.Id == member.Id)?.ClientUrls ?? [];
+        var isNamed = member.Name.Length > 0 && !MemberNames.IsShared(member.Name, view.MemberList);
+        return advertised.Count == 0
+            || advertised.Any(EndpointAddress.LeadsBack)
+            ? null
+            : $"a loopback address, and its member {member.Name} advertises {advertised[0]}: alerts of several nodes would look alike; "
+                + $"use the node's address, or give it a name: {(isNamed ? member.Name : "NAME")}={endpoint.Address}";
+    }
+
     // What it is decides what can be said of it, so it is said, though nothing is wrong with it.
     private static IEnumerable<Finding> Kind(MonitoredEndpoint endpoint, Round round)
     {
         if (endpoint.Probes.Kind is { } kind && kind.Explain() is { Length: > 0 } what)
         {
             yield return Finding
-                .Note(MemberAlerts.MemberListMismatch, endpoint.Probes.Address.Label,
+                .Note(MemberAlerts.MemberListMismatch, endpoint.Label,
                     $"{Wording.Who(endpoint.Probes, round.View)} {what}");
         }
 
         foreach (var missing in endpoint.Probes.Unsupported)
         {
             yield return Finding
-                .Note(MemberAlerts.MemberListMismatch, endpoint.Probes.Address.Label,
+                .Note(MemberAlerts.MemberListMismatch, endpoint.Label,
                     $"{Wording.Who(endpoint.Probes, round.View)} {missing.Explain()}");
         }
 
-        if (EndpointMember.LoopbackObjection(endpoint.Probes, round.View) is { } objection)
+        if (LoopbackObjection(endpoint.Probes, round.View) is { } objection)
         {
             yield return Finding
-                .Note(MemberAlerts.MemberListMismatch, endpoint.Probes.Address.Label, $"{endpoint.Probes.Address.Label} is {objection}");
+                .Note(MemberAlerts.MemberListMismatch, endpoint.Label, $"{endpoint.Label} is {objection}");
         }
     }
 
@@ -62,7 +82,7 @@ internal static class EndpointFindings
     {
         var (probes, who) = (endpoint.Probes, Wording.Who(endpoint.Probes, round.View));
         var label = probes.Address.Label;
-        if (StateTraits.Of(endpoint.State).IsUsable && endpoint.Outages is { ComeAndGo: true, LastState: var last } outages)
+        if (endpoint.Traits.IsUsable && endpoint.Outages is { ComeAndGo: true, LastState: var last } outages)
         {
             yield return Finding.Fault(EndpointCauses.ComesAndGoes, label, $"{who} comes and goes: {outages}, {last.Label()} last");
         }
@@ -95,7 +115,7 @@ internal static class EndpointFindings
         return endpoint.State switch
         {
             _ when cause.Name == EndpointCauses.PartHangs.Name || cause.Name == EndpointCauses.FullNoMore.Name => what,
-            EndpointState.WriteStalled or EndpointState.ApplyStalled or EndpointState.Defragmenting => StallWords.Of(endpoint, round),
+            _ when endpoint.Traits.Hangs => StallWords.Of(endpoint, round),
             EndpointState.Slow => StallWords.OfSlow(endpoint, round),
             EndpointState.ReadStalled => StallWords.OfReads(endpoint, round),
             EndpointState.WatchStalled => StallWords.OfWatch(endpoint, round),
@@ -136,7 +156,7 @@ internal static class EndpointFindings
         {
             yield return Finding.Fault(
                 EndpointCauses.DataDifferSilently,
-                endpoint.Probes.Address.Label,
+                endpoint.Label,
                 $"{Wording.Who(endpoint.Probes, round.View)} has other data than the {round.Data!.Members - 1} members that it was "
                     + "compared with: clients that read through it get wrong answers");
         }
@@ -144,7 +164,7 @@ internal static class EndpointFindings
 
     private static IEnumerable<Finding> Speed(MonitoredEndpoint endpoint, Round round)
     {
-        if (endpoint is { State: EndpointState.Healthy, Probes: var probes }
+        if (endpoint is { IsHealthy: true, Probes: var probes }
             && probes.Operation(ProbeOperation.Put)?.Last is { Succeeded: true, IsThrottled: false } put && put.Excess >= Slow)
         {
             var text = $"a put through {Wording.Who(probes, round.View)} took {Wording.Of(put.Duration)}"

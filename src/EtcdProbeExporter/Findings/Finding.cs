@@ -83,7 +83,7 @@ internal sealed record WriteHealth(bool Serves, string Line)
     {
         var failures = StallWords.LabelledFailures(endpoint.Probes);
         return new WriteHealth(
-            StateTraits.Of(endpoint.State).IsUsable,
+            endpoint.Traits.IsUsable,
             failures.Length == 0 ? endpoint.State.Label() : $"{endpoint.State.Label()}: {failures}");
     }
 

@@ -1,6 +1,5 @@
 using EtcdProbeExporter.Rules;
 using EtcdProbeExporter.Settings;
-using EtcdProbeExporter.Verdicts;
 using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Findings;
@@ -36,7 +35,7 @@ internal sealed record FirstStep(Cause Cause, string Text)
             return null;
         }
 
-        var endpoint = round.Endpoints.FirstOrDefault(e => e.Probes.Address.Label == finding.Endpoint);
+        var endpoint = round.Endpoint(finding.Endpoint);
         var (member, node) = endpoint is null ? ("", "")
             : (Wording.OwnNameOf(endpoint.Probes, round.View), NodeOf(endpoint.Probes, round.View));
         var isEnd = endpoint is not null && cause is { Verb: Verb.Restart or Verb.Stop, Object: Thing.Member };
@@ -53,7 +52,7 @@ internal sealed record FirstStep(Cause Cause, string Text)
         {
             Verb = isNeeded ? Verb.Wait : cause.Verb,
             Object = isNeeded ? Thing.Nothing : cause.Object,
-            Endpoint = endpoint?.Probes.Address.Label,
+            Endpoint = endpoint?.Label,
             Member = member,
             Node = node,
             Order = cause.Object == Thing.Space ? InOrder(round) : [],
@@ -65,7 +64,7 @@ internal sealed record FirstStep(Cause Cause, string Text)
             _ when endpoint is null => $"that {name}",
             "member" when member.Length > 0 => member,
             "node" => node,
-            _ => endpoint.Probes.Address.Label,
+            _ => endpoint.Label,
         };
     }
 
@@ -94,7 +93,7 @@ internal sealed record FirstStep(Cause Cause, string Text)
             return endpoint.Address.Host;
         }
 
-        var member = EndpointMember.Of(endpoint, view)?.Id;
+        var member = view.MemberAt(endpoint)?.Id;
         var peer = view.MemberList?.FirstOrDefault(m => m.Id == member)?.PeerUrls.FirstOrDefault(url => !EndpointAddress.LeadsBack(url));
         return Uri.TryCreate(peer, UriKind.Absolute, out var url) ? url.Host.Trim('[', ']')
             : endpoint.Address.Name ?? endpoint.Address.Host;
@@ -113,13 +112,13 @@ internal sealed record FirstStep(Cause Cause, string Text)
     /// <summary>Whether the member takes part in the quorum, how many do, and how many must; null: nothing can be written anyway.</summary>
     private static (bool TakesPart, int Part, int Quorum)? Part(MonitoredEndpoint endpoint, Round round) =>
         round.Probes.Writable != false && round.View is { Voters: { } voters, QuorumSize: { } quorum, IsLed: var isLed }
-            && voters.FirstOrDefault(v => v.Endpoint == endpoint.Probes.Address.Label) is { } own
+            && voters.FirstOrDefault(v => v.Endpoint?.Label == endpoint.Label) is { } own
             ? (own.TakesPart(isLed), voters.Count(v => v.TakesPart(isLed)), quorum)
             : null;
 
     private static IReadOnlyList<string> InOrder(Round round) =>
     [
-        .. round.Endpoints.Select(e => (e.Probes.Address.Label, Member: e.Facts?.MemberId))
+        .. round.Endpoints.Select(e => (e.Label, Member: e.Facts?.MemberId))
             .Where(e => e.Member is not null).OrderBy(e => e.Member == round.View.Leader?.MemberId)
             .DistinctBy(e => e.Member).Select(e => e.Label),
     ];

@@ -59,9 +59,9 @@ internal readonly record struct IncidentCosts(IncidentCost Cost, DateTimeOffset?
     private List<EndpointCost> Endpoints(Round round, SinceLastRound since, bool begins)
     {
         var endpoints = Cost.Endpoints.ToList();
-        foreach (var endpoint in round.Endpoints.Where(e => StateTraits.Of(e.State).LosesWrites))
+        foreach (var endpoint in round.Endpoints.Where(e => e.Traits.LosesWrites))
         {
-            var label = endpoint.Probes.Address.Label;
+            var label = endpoint.Label;
             var index = endpoints.FindIndex(e => e.Endpoint == label);
             var added = begins || HasBecome(since, label)
                 ? round.At - IncidentFold.FirstSign(endpoint.Probes.Operations, null, round.Probes)

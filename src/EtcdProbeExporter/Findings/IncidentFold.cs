@@ -290,7 +290,7 @@ internal sealed record IncidentFold(TimeSpan Calm)
     {
         var found = round.Findings.Where(f => f.IsFault).Select(f =>
         {
-            var endpoint = f.Endpoint is null ? null : round.Endpoints.FirstOrDefault(e => e.Probes.Address.Label == f.Endpoint);
+            var endpoint = round.Endpoint(f.Endpoint);
             var since = FirstSign(endpoint?.Probes.Operations ?? round.Probes.Operations, endpoint?.State, round.Probes);
             return new Fault
             {

@@ -1,6 +1,5 @@
 using EtcdProbeExporter.Probes;
 using EtcdProbeExporter.Verdicts;
-using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Findings;
 
@@ -38,6 +37,5 @@ internal static class LeaseFindings
         ];
     }
 
-    private static bool LeaderHangs(Round round) => round.Endpoints.Any(
-        e => e.Probes.Address.Label == round.View.Leader?.Endpoint && !StateTraits.Of(e.State).IsUsable);
+    private static bool LeaderHangs(Round round) => round.Endpoint(round.View.Leader?.Endpoint) is { Traits.IsUsable: false };
 }

@@ -75,9 +75,12 @@ internal sealed record Round(
     /// </summary>
     public string? Sentence => new IncidentFold(TimeSpan.Zero).After(this, SinceLastRound.Nothing).Incident?.Sentence;
 
+    /// <summary>The one with that label; null: there is none.</summary>
+    public MonitoredEndpoint? Endpoint(string? label) => label is null ? null : Endpoints.FirstOrDefault(e => e.Label == label);
+
     /// <summary>What fails at an endpoint; null: nothing.</summary>
     public Finding? FaultAt(MonitoredEndpoint endpoint) =>
-        Findings.FirstOrDefault(f => f.IsFault && f.Endpoint == endpoint.Probes.Address.Label);
+        Findings.FirstOrDefault(f => f.IsFault && f.Endpoint == endpoint.Label);
 }
 
 /// <summary>A violation and when it was noticed.</summary>

@@ -27,7 +27,7 @@ internal static class RoundChanges
     /// <summary>What is not well in the first round that is known.</summary>
     public static IReadOnlyList<TimelineEvent> First(Round now) =>
     [
-        .. now.Endpoints.Where(e => !IsWell(e.State) && !IsNew(e.Probes)).Select(e => StateOf(e, null, now)),
+        .. now.Endpoints.Where(e => !e.Traits.IsWell && !IsNew(e.Probes)).Select(e => StateOf(e, null, now)),
         .. Verdict(SplitBrainVerdict.None, now),
     ];
 
@@ -49,17 +49,17 @@ internal static class RoundChanges
 
     private static IEnumerable<TimelineEvent> States(Round before, Round now)
     {
-        var known = before.Endpoints.ToDictionary(e => e.Probes.Address.Label, StringComparer.Ordinal);
+        var known = before.Endpoints.ToDictionary(e => e.Label, StringComparer.Ordinal);
         foreach (var endpoint in now.Endpoints)
         {
-            var label = endpoint.Probes.Address.Label;
+            var label = endpoint.Label;
             if (!known.Remove(label, out var last))
             {
                 yield return Of(now, EventKind.Membership, $"{label} is probed from now on") with { Endpoint = label };
             }
 
             var state = last?.State ?? EndpointState.Unknown;
-            if (endpoint.State != state && !(IsNew(endpoint.Probes) || (state == EndpointState.Unknown && IsWell(endpoint.State))))
+            if (endpoint.State != state && !(IsNew(endpoint.Probes) || (state == EndpointState.Unknown && endpoint.Traits.IsWell)))
             {
                 yield return StateOf(endpoint, last, now);
             }
@@ -74,19 +74,17 @@ internal static class RoundChanges
     private static TimelineEvent StateOf(MonitoredEndpoint endpoint, MonitoredEndpoint? last, Round now) =>
         Of(now, EventKind.State, Words(endpoint, last, now)) with
         {
-            Endpoint = endpoint.Probes.Address.Label,
+            Endpoint = endpoint.Label,
             Before = (last?.State ?? EndpointState.Unknown).Label(),
             After = endpoint.State.Label(),
         };
 
     private static string Words(MonitoredEndpoint endpoint, MonitoredEndpoint? last, Round now) =>
-        now.FaultAt(endpoint) is { } fault && !IsWell(endpoint.State)
+        now.FaultAt(endpoint) is { } fault && !endpoint.Traits.IsWell
             ? fault.Text
             : $"{Wording.Who(endpoint.Probes, now.View)} is {endpoint.State.Label()}"
-                + (last is null || endpoint.Entered <= last.Entered || IsWell(last.State) ? ""
+                + (last is null || endpoint.Entered <= last.Entered || last.Traits.IsWell ? ""
                     : $" again, it was {last.State.Label()} for {Wording.OfSpan(endpoint.Entered - last.Entered)}");
-
-    private static bool IsWell(EndpointState state) => StateTraits.Of(state).IsWell;
 
     /// <summary>No probe of it has ended yet.</summary>
     private static bool IsNew(EndpointSnapshot endpoint) => endpoint.Operations.All(o => o.Last is null);
@@ -191,7 +189,7 @@ internal static class RoundChanges
     private static IEnumerable<TimelineEvent> Certificates(Round before, Round now)
     {
         var known = before.Endpoints.Where(e => e.Probes.PeerCertificate is not null)
-            .ToDictionary(e => e.Probes.Address.Label, e => e.Probes.PeerCertificate!, StringComparer.Ordinal);
+            .ToDictionary(e => e.Label, e => e.Probes.PeerCertificate!, StringComparer.Ordinal);
         foreach (var probes in now.Endpoints.Select(e => e.Probes).Where(p => p.Kind != EndpointKind.Gateway))
         {
             if (probes.PeerCertificate is { } shown && known.TryGetValue(probes.Address.Label, out var old)

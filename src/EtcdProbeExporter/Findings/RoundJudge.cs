@@ -58,7 +58,7 @@ internal sealed class RoundJudge(TimeSpan claimMemory, StallPatience? patience =
         var endpoints = _endpoints.Judge(probes, now);
         var speaking = endpoints.Where(e => e.Probes.Kind.SpeaksForAMember()).ToList();
         var view = WithoutHope(
-            ClusterViews.Of(speaking, new ViewContext
+            ClusterView.Of(speaking, new ViewContext
             {
                 ClusterId = _clusterId,
                 MemberList = _memberList,
@@ -154,15 +154,15 @@ internal sealed class RoundJudge(TimeSpan claimMemory, StallPatience? patience =
 
     private void Follow(IReadOnlyList<ClusterMember>? list, IEnumerable<MonitoredEndpoint> endpoints)
     {
-        if (_memberList is { } was && list is not null && !ClusterViews.AreSame(was, list))
+        if (_memberList is { } was && list is not null && !ClusterView.AreSame(was, list))
         {
-            _superseded = [.. _superseded.Where(old => !ClusterViews.AreSame(old, list)).TakeLast(Remembered - 1), was];
+            _superseded = [.. _superseded.Where(old => !ClusterView.AreSame(old, list)).TakeLast(Remembered - 1), was];
             _knowMemberList.Clear();
         }
 
         _memberList = list;
         _knowMemberList.UnionWith(endpoints
-            .Where(e => list is not null && e.Probes.Members is { } told && ClusterViews.AreSame(told, list))
+            .Where(e => list is not null && e.Probes.Members is { } told && ClusterView.AreSame(told, list))
             .Select(e => e.Label));
     }
 

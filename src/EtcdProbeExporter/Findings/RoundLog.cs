@@ -1,6 +1,5 @@
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
-using EtcdProbeExporter.Verdicts;
 using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Findings;
@@ -35,7 +34,7 @@ internal sealed partial class RoundLog(string cluster, ILogger logger)
         Leader(round.View);
         foreach (var endpoint in round.Probes.Endpoints)
         {
-            if (!_loopback.Contains(endpoint.Address.Label) && EndpointMember.LoopbackObjection(endpoint, round.View) is { } objection)
+            if (!_loopback.Contains(endpoint.Address.Label) && EndpointFindings.LoopbackObjection(endpoint, round.View) is { } objection)
             {
                 _loopback.Add(endpoint.Address.Label);
                 Log.Loopback(logger, endpoint.Address.Label, cluster, objection);

@@ -53,14 +53,13 @@ internal static class StallWords
 
     /// <summary>One sentence for all members, when every voter answers and no write through any of them ends.</summary>
     public static string? OfNoneCommitted(Round round) =>
-        round.View.Voters is { Count: > 1 } voters
-            && voters.All(v => round.Endpoints.Any(e => e.Probes.Address.Label == v.Endpoint && e.Stall == StallSite.Unclear))
+        round.View.Voters is { Count: > 1 } voters && voters.All(v => v.Endpoint?.Stall == StallSite.Unclear)
             ? $"all {voters.Count} members answer, and no write through any of them ends: most likely large messages between them are "
                 + "lost, as where the MTU of a tunnel or of one interface is wrong"
             : null;
 
     public static bool AllApplyNothing(Round round) =>
-        round.View.Voters is { Count: > 1 } voters && voters.All(v => v.State == EndpointState.ApplyStalled);
+        round.View.Voters is { Count: > 1 } voters && voters.All(v => v.Endpoint?.State == EndpointState.ApplyStalled);
 
     /// <summary><c>puts through m2 take 2.40 s, 3 of the last 10 slots were skipped</c>, of the operation that lost most.</summary>
     public static string OfSlow(MonitoredEndpoint endpoint, Round round)

@@ -51,8 +51,7 @@ internal static class UpgradeHealth
     private static IEnumerable<UpgradePoint> Absent(Round round)
     {
         var ill = from endpoint in round.Endpoints
-                  where endpoint.State is not (
-                      EndpointState.Healthy or EndpointState.Learner or EndpointState.NoSpace or EndpointState.Corrupt)
+                  where endpoint.Traits is { IsWell: false, IsAlarmed: false }
                   group Wording.Who(endpoint.Probes, round.View) by endpoint.State;
         foreach (var state in ill)
         {
@@ -124,7 +123,7 @@ internal static class UpgradeHealth
 
     private static IEnumerable<UpgradePoint> Versions(Round round, RunningReleases running)
     {
-        var silent = round.Endpoints.Where(e => e.State == EndpointState.Healthy && e.Probes.Status is null)
+        var silent = round.Endpoints.Where(e => e.IsHealthy && e.Probes.Status is null)
             .Select(e => Wording.Who(e.Probes, round.View)).ToList();
         if (silent.Count > 0)
         {

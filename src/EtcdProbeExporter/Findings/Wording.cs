@@ -2,7 +2,6 @@ using System.Globalization;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Probes;
-using EtcdProbeExporter.Verdicts;
 using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Findings;
@@ -101,7 +100,7 @@ internal static class Wording
         NameOf(endpoint, view) is { Length: > 0 } name ? $"{endpoint.Address.Label} ({name})" : endpoint.Address.Label;
 
     /// <summary>Name of the member that answers here, or last did; empty when that is not known.</summary>
-    public static string NameOf(EndpointSnapshot endpoint, ClusterView view) => EndpointMember.Of(endpoint, view)?.Name ?? "";
+    public static string NameOf(EndpointSnapshot endpoint, ClusterView view) => view.MemberAt(endpoint)?.Name ?? "";
 
     /// <summary>The same where it says which member is meant: empty when others are called so, too.</summary>
     public static string OwnNameOf(EndpointSnapshot endpoint, ClusterView view) =>

@@ -189,7 +189,7 @@ internal sealed class ClusterMonitor : IDisposable
         [
             .. _judge.WantWitness,
             .. _seen.Endpoints.Where(e => e.State is EndpointState.WriteStalled or EndpointState.ReadStalled)
-                .Select(e => e.Probes.Address.Label),
+                .Select(e => e.Label),
         ]);
 
     private SupervisedPart PartOf(EndpointSnapshot endpoint) =>

@@ -35,7 +35,7 @@ internal sealed partial class ClusterSet(Records records, InternalErrors errors,
 
     /// <summary>The members whose own metrics can be had.</summary>
     public IEnumerable<MemberTarget> Targets() =>
-        Now().SelectMany(w => MemberTargets.Of(w.Context.Configuration, w.Context.Credentials, w.Monitor.Newest));
+        Now().SelectMany(w => MemberTarget.AllOf(w.Context.Configuration, w.Context.Credentials, w.Monitor.Newest));
 
     /// <summary>The newest round of each.</summary>
     public IReadOnlyList<Round> Rounds() => [.. Now().Select(w => w.Monitor.Newest)];

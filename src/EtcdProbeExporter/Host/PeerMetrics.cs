@@ -3,7 +3,6 @@ using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Findings;
 using EtcdProbeExporter.Probes;
 using EtcdProbeExporter.Verdicts;
-using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Host;
 
@@ -21,7 +20,7 @@ internal sealed class PeerMetrics(ClusterContext cluster)
     /// <summary>Who is to be asked now, the leader if it answers; null: nobody has to, or can.</summary>
     public EndpointSnapshot? Due(Round round)
     {
-        if (!round.Endpoints.Any(e => e.State is EndpointState.Unresponsive or EndpointState.Unreachable))
+        if (!round.Endpoints.Any(e => e.Traits.IsSilent))
         {
             _newest = null;
             return null;

@@ -93,7 +93,7 @@ internal static class EndpointMetrics
                 + "and its name: kept while it is silent, so that alerts can name it. Absent while it is unknown, and where no single "
                 + "member is behind the endpoint.",
             ["member_id", "member_name"],
-            e => e.Probes.Kind != EndpointKind.Gateway && EndpointMember.Of(e.Probes, e.Round.View) is var (id, name)
+            e => e.Probes.Kind != EndpointKind.Gateway && e.Round.View.MemberAt(e.Probes) is var (id, name)
                 ? [EtcdId.Format(id), name]
                 : null)
         .States(

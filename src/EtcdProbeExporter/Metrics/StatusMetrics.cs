@@ -90,5 +90,5 @@ internal static class StatusMetrics
     private static string[] Member(RoundEndpoint e, ulong id, string version, ulong cluster) =>
         [EtcdId.Format(id), NameOf(e, id), version, EtcdId.Format(cluster)];
 
-    private static string NameOf(RoundEndpoint e, ulong id) => ClusterViews.NameOf(e.Round.View.MemberList, id);
+    private static string NameOf(RoundEndpoint e, ulong id) => ClusterView.NameOf(e.Round.View.MemberList, id);
 }

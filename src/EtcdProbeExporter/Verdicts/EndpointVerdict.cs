@@ -18,8 +18,7 @@ internal sealed record EndpointVerdict
     public EndpointState State { get; init; } = EndpointState.Unknown;
 
     /// <summary>Where it hangs; null: it does not.</summary>
-    public StallSite? Stall =>
-        State is EndpointState.WriteStalled or EndpointState.ApplyStalled or EndpointState.Defragmenting ? Site ?? StallSite.Unclear : null;
+    public StallSite? Stall => StateTraits.Of(State).Hangs ? Site ?? StallSite.Unclear : null;
 
     /// <summary>Where it hangs, once that is known.</summary>
     private StallSite? Site { get; init; }
@@ -96,7 +95,7 @@ internal sealed record EndpointVerdict
             IsWatchSilent = LostSlots.InWatch(endpoint, EventsCountFrom),
         };
         var state = EndpointStates.Of(judged);
-        var stalled = state is EndpointState.WriteStalled or EndpointState.ApplyStalled or EndpointState.Defragmenting;
+        var stalled = StateTraits.Of(state).Hangs;
         if (open && stalled)
         {
             // What ran out of time while there was no leader was lost with the old one, and says nothing of this member.
@@ -156,7 +155,7 @@ internal sealed class EndpointJudge(StallPatience? patience = null)
     /// <param name="now">On the monotonic clock of the samples.</param>
     public IReadOnlyList<MonitoredEndpoint> Judge(ClusterSnapshot cluster, TimeSpan now)
     {
-        var main = cluster.ClusterId ?? ClusterViews.MostShown(cluster.Endpoints.Select(e => e.Facts).OfType<ResponseFacts>());
+        var main = cluster.ClusterId ?? ClusterView.MostShown(cluster.Endpoints.Select(e => e.Facts).OfType<ResponseFacts>());
         var progress = cluster.Endpoints.ToDictionary(
             e => e.Address.Label,
             e => MemberProgress.After(_past.GetValueOrDefault(e.Address.Label).Verdict?.Progress, e.Sample),

@@ -27,7 +27,7 @@ internal sealed record PeerSight(IReadOnlyList<PeerReading> Readings)
     /// <summary>Whether the process behind an endpoint lives that answers no client; null: it does not show, or not yet.</summary>
     public bool? IsAlive(MonitoredEndpoint endpoint)
     {
-        var since = endpoint.Entered + (endpoint.State == EndpointState.Unreachable ? Farewell : TimeSpan.Zero);
+        var since = endpoint.Entered + (endpoint.Traits.IsGone ? Farewell : TimeSpan.Zero);
         if (endpoint.Probes.LastMemberId is not { } id
             || Readings.Where(reading => reading.At >= since).ToList() is not [var first, .., var last])
         {

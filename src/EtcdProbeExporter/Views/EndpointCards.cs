@@ -46,7 +46,7 @@ internal static class EndpointCards
         var (address, name) = (row.Facts[0].Text, row.Facts[1].Text);
 
         // The key has the level in it, so that one that falls sick unfolds on a page that is open.
-        var (word, label) = (StateTraits.Of(endpoint.State).Word, endpoint.State.Label());
+        var (word, label) = (endpoint.Traits.Word, endpoint.State.Label());
         html.Add($"<details class=\"endpoint {Class(row.Level)}\" data-key=\"{Class(row.Level)} {story.Name} {address}\"")
             .AddLiteral(isSick ? " open" : "");
         html.Add($"><summary><span class=\"badge {Class(row.Level)}\">{word}</span> ");

@@ -38,7 +38,7 @@ internal sealed record FactTable(IReadOnlyList<string> Columns, IReadOnlyList<Fa
 
     // Under an alarm hardly a put is tried, and the last one may have been a good one.
     private static Fact OfOperation(MonitoredEndpoint endpoint, ProbeOperation operation) =>
-        operation == ProbeOperation.Put && endpoint.State is EndpointState.NoSpace or EndpointState.Corrupt
+        operation == ProbeOperation.Put && endpoint.Traits.IsAlarmed
             ? new("refused", FindingLevel.Critical)
             : endpoint.Probes.Operation(operation) is var probed && probed?.Last is { Succeeded: false }
                 ? new(Wording.OfRunning(probed), FindingLevel.Critical)

@@ -2,7 +2,6 @@ using System.Text.Json.Serialization;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Findings;
 using EtcdProbeExporter.Settings;
-using EtcdProbeExporter.Verdicts;
 using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Views;
@@ -92,7 +91,7 @@ internal sealed record RunbookFacts
     /// <param name="exporter">Under which address the reader reaches us; null: not known.</param>
     public static RunbookFacts Of(Round round, ClusterConfiguration? configuration, string? endpoint, Uri? exporter)
     {
-        var concerned = round.Endpoints.FirstOrDefault(e => e.Label == endpoint);
+        var concerned = round.Endpoint(endpoint);
         var named = round.View.MemberList is { Count: > 0 } list && list.All(m => m.Name.Length > 0 && m.PeerUrls.Count > 0)
             && !list.Any(m => MemberNames.IsShared(m.Name, list)) ? list : [];
         var facts = new RunbookFacts
@@ -100,7 +99,7 @@ internal sealed record RunbookFacts
             Cluster = round.Name,
             Endpoints = [.. round.Endpoints.Select(e => Address(e.Probes.Address))],
             One = round.Endpoints.Where(e => e.Probes is { Status: not null, Kind: null or EndpointKind.Member })
-                .OrderByDescending(e => e.State == EndpointState.Healthy).ThenByDescending(e => e.Probes.Status!.RaftIndex)
+                .OrderByDescending(e => e.IsHealthy).ThenByDescending(e => e.Probes.Status!.RaftIndex)
                 .Select(e => Address(e.Probes.Address)).FirstOrDefault(),
             Concerned = concerned is null ? null : Endpoint(concerned, round, exporter),
             Order = Ordered(round),
@@ -157,7 +156,7 @@ internal sealed record RunbookFacts
         }
 
         var probed = round.Endpoints.Select(e => e.Probes).Where(p => p.Kind is null or EndpointKind.Member)
-            .ToLookup(p => EndpointMember.Of(p, view)?.Id, p => Address(p.Address));
+            .ToLookup(p => view.MemberAt(p)?.Id, p => Address(p.Address));
         var members = list.OrderBy(m => m.Id == leader.MemberId).Select(m => new RunbookMember(
             probed[m.Id].FirstOrDefault() ?? m.ClientUrls.FirstOrDefault(url => !EndpointAddress.LeadsBack(url)) ?? "",
             m.Name,
@@ -166,7 +165,7 @@ internal sealed record RunbookFacts
     }
 
     private static bool IsCalm(Round round, MonitoredEndpoint? concerned) => concerned is null ? round.IsHealthy
-        : concerned.State == EndpointState.Healthy
+        : concerned.IsHealthy
             && round.Findings.All(f => f.Level == FindingLevel.Info || f.Endpoint != concerned.Label);
 
     // Without a scheme etcdctl takes TLS only where it is given a certificate.

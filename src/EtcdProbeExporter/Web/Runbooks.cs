@@ -80,7 +80,7 @@ internal sealed class Runbooks(IServedExporter exporter, Func<HttpRequest, Scrap
         var (cluster, endpoint) = (Asked(request, "cluster"), Asked(request, "endpoint"));
         var rounds = exporter.Rounds();
         var meant = rounds.Where(r => cluster is not null ? r.Name == cluster
-            : rounds.Count == 1 || (endpoint is not null && Has(r, endpoint))).ToList();
+            : rounds.Count == 1 || r.Endpoint(endpoint) is not null).ToList();
         if (meant is not [var round])
         {
             List<string> choices = [.. rounds.Select(r => r.Name)];
@@ -102,8 +102,6 @@ internal sealed class Runbooks(IServedExporter exporter, Func<HttpRequest, Scrap
             DoNow = finding?.DoNow,
         };
     }
-
-    private static bool Has(Round round, string endpoint) => round.Endpoints.Any(e => e.Label == endpoint);
 
     /// <summary>What is wrong now by the alert of that name: at the endpoint, or the one thing in the cluster.</summary>
     private static Finding? FindingOf(Round round, string name, string? endpoint)

@@ -62,17 +62,6 @@ internal sealed partial class ServiceDiscoveryJsonContext : JsonSerializerContex
 /// <summary>Where Prometheus reaches the exporter: <c>http</c> or <c>https</c>, host and port, and what stands before its paths.</summary>
 internal sealed record ScrapeAddress(string Scheme, string Authority, string PathPrefix);
 
-/// <summary>The endpoints of the clusters that are watched, as sources of their members' own metrics. Pure.</summary>
-internal static class MemberTargets
-{
-    public static IEnumerable<MemberTarget> Of(ClusterConfiguration cluster, ClusterCredentials credentials, Round round)
-    {
-        var duplicates = round.View.Mismatch.DuplicateMember.Concat(round.View.Mismatch.ForeignCluster).ToHashSet(StringComparer.Ordinal);
-        return round.Endpoints.Select(e => e.Probes).Select(probes => new MemberTarget(
-            cluster, credentials, probes.Address, Wording.NameOf(probes, round.View), !duplicates.Contains(probes.Address.Label)));
-    }
-}
-
 /// <summary>
 /// An endpoint whose member's own metrics can be had. <paramref name="Member"/> is its name, empty while no member has reported it;
 /// <paramref name="IsFirst"/> is false where another endpoint leads to the same member, or the member belongs to another cluster.
@@ -81,4 +70,11 @@ internal sealed record MemberTarget(
     ClusterConfiguration Cluster, ClusterCredentials Credentials, EndpointAddress Endpoint, string Member, bool IsFirst)
 {
     public Uri MetricsUrl => MetricsUrlTemplate.Resolve(Cluster, Endpoint);
+
+    public static IEnumerable<MemberTarget> AllOf(ClusterConfiguration cluster, ClusterCredentials credentials, Round round)
+    {
+        var duplicates = round.View.Mismatch.DuplicateMember.Concat(round.View.Mismatch.ForeignCluster).ToHashSet(StringComparer.Ordinal);
+        return round.Endpoints.Select(e => e.Probes).Select(probes => new MemberTarget(
+            cluster, credentials, probes.Address, Wording.NameOf(probes, round.View), !duplicates.Contains(probes.Address.Label)));
+    }
 }

@@ -173,7 +173,7 @@ public sealed class CauseTableTests
     {
         var alone = Failing(FailureReason.Timeout, null) with { AcceptsConnections = true };
         var round = Reported.Cluster([alone], writable: false);
-        var voter = new Voter(Told.List(1)[0], "m1:2379", EndpointState.Unresponsive, false);
+        var voter = new Voter(Told.List(1)[0], round.Endpoints[0], false);
         round = round with { View = round.View with { Voters = [voter] } };
 
         CauseAndStep(round with { Endpoints = [round.Endpoints[0] with { CameFrom = before }] }).Should().Be((cause, step));

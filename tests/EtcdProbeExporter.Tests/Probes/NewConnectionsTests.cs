@@ -103,7 +103,7 @@ public sealed class NewConnectionsTests
 
         var endpoint = Told.Endpoint("a", null, state: EndpointState.Unreachable);
         var refusal = GrpcFailure.Answered(StatusCode.Unavailable, "");
-        Voters.Answers(endpoint).Should().BeFalse();
-        Voters.Answers(endpoint with { Probes = endpoint.Probes with { NewConnectionObjection = refusal } }).Should().BeTrue();
+        endpoint.Answers.Should().BeFalse();
+        (endpoint with { Probes = endpoint.Probes with { NewConnectionObjection = refusal } }).Answers.Should().BeTrue();
     }
 }

@@ -114,7 +114,7 @@ public sealed class DiscoveryTests
     [Fact]
     public void Without_a_list_nothing_changes()
     {
-        New().Follow(ClusterViews.Of([Told.Endpoint("m1:2379", null)]), _probed).Should().BeEquivalentTo(new DiscoveryChanges([], [], 0));
+        New().Follow(ClusterView.Of([Told.Endpoint("m1:2379", null)]), _probed).Should().BeEquivalentTo(new DiscoveryChanges([], [], 0));
     }
 
     [Fact]
@@ -199,7 +199,7 @@ public sealed class DiscoveryTests
         new(new ClusterConfiguration { Name = "a", Endpoints = [Address(endpoint)] });
 
     private DiscoveryChanges Follow(Discovery discovery, IReadOnlyList<ClusterMember> list) =>
-        discovery.Follow(ClusterViews.Of([Told.Endpoint("m1:2379", Told.Status(1, leader: 1), members: list)]), _probed);
+        discovery.Follow(ClusterView.Of([Told.Endpoint("m1:2379", Told.Status(1, leader: 1), members: list)]), _probed);
 
     private static EndpointAddress Address(string text) =>
         EndpointAddress.TryParse(text, false, out var address, out var error) ? address! : throw new ArgumentException(error);

@@ -109,7 +109,7 @@ public sealed class EndpointJudgeTests
         Run(judge, fault, 20, 60, 45, (_, o) => observations = o);
 
         observations[0].State.Should().Be(state);
-        ClusterViews.Of(observations).FailureTolerance.Should().Be(tolerance);
+        ClusterView.Of(observations).FailureTolerance.Should().Be(tolerance);
     }
 
     [Fact]

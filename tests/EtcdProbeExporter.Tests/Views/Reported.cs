@@ -96,7 +96,7 @@ internal static class Reported
                 ? new MonitoredEndpoint(e.Probes, told.State) { Stall = told.Stall }
                 : new MonitoredEndpoint(e.Probes, e.State) { Stall = e.Stall })
             .ToList();
-        return new Round(snapshot, judged, ClusterViews.Of(judged), verdict ?? SplitBrainVerdict.None);
+        return new Round(snapshot, judged, ClusterView.Of(judged), verdict ?? SplitBrainVerdict.None);
     }
 
     public static Round Healthy() =>

@@ -83,7 +83,7 @@ public sealed class ServiceDiscoveryTests
         MetricsUrlTemplate.Resolve(Cluster, new EndpointAddress("http", "::1", 2379)).Should().Be(new Uri("http://[::1]:2381/metrics"));
 
     private static List<MemberTarget> Targets() =>
-        [.. MemberTargets.Of(Cluster, ClusterCredentials.Open(Cluster, NullLogger.Instance).Credentials!, Reported.Cluster(
+        [.. MemberTarget.AllOf(Cluster, ClusterCredentials.Open(Cluster, NullLogger.Instance).Credentials!, Reported.Cluster(
     [
         Reported.Endpoint(1, Told.Status(1, 1)),
         Reported.Endpoint(2, Told.Status(2, 1)),

@@ -1,4 +1,5 @@
 using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Probes;
 
 namespace EtcdProbeExporter.Verdicts.Consensus;
 
@@ -68,7 +69,7 @@ internal sealed record ClusterView
     public required int? FailureTolerance { get; init; }
 
     /// <summary>Voters whose endpoint is healthy; null while no member list is known.</summary>
-    public int? HealthyVoters => Voters?.Count(v => v.State == EndpointState.Healthy);
+    public int? HealthyVoters => Voters?.Count(v => v.Endpoint is { IsHealthy: true });
 
     /// <summary>Voters whose process answers anything; null while no member list is known.</summary>
     public int? AnsweringVoters => Voters?.Count(v => v.Answers);
@@ -77,41 +78,30 @@ internal sealed record ClusterView
     public int? QuorumSize => Voters is { Count: var voters } ? (voters / 2) + 1 : null;
 
     public int ClaimsInMaxTerm => Claims.Count(c => c.Term == MaxTerm);
-}
-
-/// <summary>
-/// What a view needs besides the endpoints of its round: what cannot have changed unseen, and when rival claims began. Cluster id and
-/// membership change only by a quorum's decision, so what was known of them stays true while no member answers.
-/// </summary>
-internal sealed record ViewContext
-{
-    public static readonly ViewContext None = new();
-
-    /// <summary>The id of the cluster that is meant; null while no answer has shown one: then what most endpoints answer with.</summary>
-    public ulong? ClusterId { get; init; }
-
-    /// <summary>The member list that was known last; in force while no member reports one.</summary>
-    public IReadOnlyList<ClusterMember>? MemberList { get; init; }
 
     /// <summary>
-    /// Lists that were in force before it. Whoever tells one of them lags, unless it has told <see cref="MemberList"/> since: then a member
-    /// that was added has gone again.
+    /// Which member is behind an endpoint: the one that answers, or answered last, or whose address it is by the member list.
+    /// Null when it is not known, or when no single member is behind it; the name is empty where the list does not say it.
     /// </summary>
-    public IReadOnlyList<IReadOnlyList<ClusterMember>> Superseded { get; init; } = [];
+    public (ulong Id, string Name)? MemberAt(EndpointSnapshot endpoint)
+    {
+        if (!endpoint.Kind.SpeaksForAMember())
+        {
+            return null;
+        }
 
-    /// <summary>The endpoints that have told <see cref="MemberList"/> since it is in force.</summary>
-    public IReadOnlySet<string> KnowMemberList { get; init; } = new HashSet<string>();
+        if ((endpoint.Facts?.MemberId ?? endpoint.LastMemberId) is { } id)
+        {
+            return (id, NameOf(MemberList, id));
+        }
 
-    /// <summary>By member: when the first sample of its present claim to lead was asked for. See <see cref="LeaderVotes"/>.</summary>
-    public IReadOnlyDictionary<ulong, TimeSpan> ClaimedSince { get; init; } = new Dictionary<ulong, TimeSpan>();
+        var address = "://" + endpoint.Address.Authority;
+        var member = MemberList?
+            .FirstOrDefault(m => m.ClientUrls.Any(url => url.EndsWith(address, StringComparison.OrdinalIgnoreCase)));
+        return member is null ? null : (member.Id, member.Name);
+    }
 
-    /// <summary>Whether writes are acknowledged; null: unknown.</summary>
-    public bool? Writable { get; init; }
-}
-
-/// <summary>Puts a <see cref="ClusterView"/> together. Pure: the same endpoints and context give the same view.</summary>
-internal static class ClusterViews
-{
+    /// <summary>Pure: the same endpoints and context give the same view.</summary>
     public static ClusterView Of(IReadOnlyList<MonitoredEndpoint> endpoints, ViewContext? context = null)
     {
         context ??= ViewContext.None;
@@ -123,9 +113,9 @@ internal static class ClusterViews
             .GroupBy(s => s.Status.MemberId)
             .Select(g => g.MaxBy(s => s.Received)!)
             .ToList();
-        var (seen, listViews) = MemberList(native, context);
+        var (seen, listViews) = CommonList(native, context);
         var list = seen ?? context.MemberList;
-        var voters = list is null ? null : Voters.Of(list, endpoints, main);
+        var voters = list is null ? null : Voter.AllOf(list, endpoints, main);
         var voting = members.Where(s => !s.Status.IsLearner).ToList();
         var leader = Agreed(members, voting, list, voters, endpoints, context);
         bool? hasLeader = leader is not null ? true
@@ -156,7 +146,7 @@ internal static class ClusterViews
             Voters = voters,
             Learners = list?.Count(m => m.IsLearner),
             FailureTolerance = Tolerance(voters, isLed, context.Writable),
-            Mismatch = Mismatches.Of(endpoints, main, list, voters),
+            Mismatch = MemberMismatch.Of(endpoints, main, list, voters),
         };
     }
 
@@ -173,7 +163,7 @@ internal static class ClusterViews
     public static bool AreSame(IReadOnlyList<ClusterMember> one, IReadOnlyList<ClusterMember> other) =>
         one.Count == other.Count && one.All(m => other.Any(o => o.Id == m.Id && o.IsLearner == m.IsLearner));
 
-    private static (IReadOnlyList<ClusterMember>? List, int Views) MemberList(
+    private static (IReadOnlyList<ClusterMember>? List, int Views) CommonList(
         IReadOnlyList<MonitoredEndpoint> native, ViewContext context)
     {
         var listed = native.Where(e => e.Probes.Members is { Count: > 0 }).ToList();
@@ -208,7 +198,7 @@ internal static class ClusterViews
 
         // The followers say who it is; where it is, we know from when it last answered, or from its advertised address.
         var endpoint = members.FirstOrDefault(s => s.Status.MemberId == named.Leader)?.Endpoint
-            ?? voters?.FirstOrDefault(v => v.Member.Id == named.Leader)?.Endpoint
+            ?? voters?.FirstOrDefault(v => v.Member.Id == named.Leader)?.Endpoint?.Label
             ?? endpoints.FirstOrDefault(e => e.LastMemberId == named.Leader)?.Label;
         return new AgreedLeader(named.Leader, NameOf(list, named.Leader), endpoint ?? "", named.Term);
     }
@@ -217,7 +207,7 @@ internal static class ClusterViews
     private static int Needed(List<MemberSample> voting, IReadOnlyList<Voter>? voters)
     {
         var all = voters?.Count ?? voting.Count;
-        return Math.Min((all / 2) + 1, Math.Max(1, all - (voters?.Count(v => v.State is null) ?? 0)));
+        return Math.Min((all / 2) + 1, Math.Max(1, all - (voters?.Count(v => v.Endpoint is null) ?? 0)));
     }
 
     /// <summary>
@@ -250,6 +240,36 @@ internal static class ClusterViews
         var tolerance = voters.Count(v => v.TakesPart(isLed)) - ((voters.Count / 2) + 1);
         return writable == true ? Math.Max(0, tolerance) : tolerance;
     }
+}
+
+/// <summary>
+/// What a view needs besides the endpoints of its round: what cannot have changed unseen, and when rival claims began. Cluster id and
+/// membership change only by a quorum's decision, so what was known of them stays true while no member answers.
+/// </summary>
+internal sealed record ViewContext
+{
+    public static readonly ViewContext None = new();
+
+    /// <summary>The id of the cluster that is meant; null while no answer has shown one: then what most endpoints answer with.</summary>
+    public ulong? ClusterId { get; init; }
+
+    /// <summary>The member list that was known last; in force while no member reports one.</summary>
+    public IReadOnlyList<ClusterMember>? MemberList { get; init; }
+
+    /// <summary>
+    /// Lists that were in force before it. Whoever tells one of them lags, unless it has told <see cref="MemberList"/> since: then a member
+    /// that was added has gone again.
+    /// </summary>
+    public IReadOnlyList<IReadOnlyList<ClusterMember>> Superseded { get; init; } = [];
+
+    /// <summary>The endpoints that have told <see cref="MemberList"/> since it is in force.</summary>
+    public IReadOnlySet<string> KnowMemberList { get; init; } = new HashSet<string>();
+
+    /// <summary>By member: when the first sample of its present claim to lead was asked for. See <see cref="LeaderVotes"/>.</summary>
+    public IReadOnlyDictionary<ulong, TimeSpan> ClaimedSince { get; init; } = new Dictionary<ulong, TimeSpan>();
+
+    /// <summary>Whether writes are acknowledged; null: unknown.</summary>
+    public bool? Writable { get; init; }
 }
 
 /// <summary>

@@ -193,18 +193,19 @@ internal sealed record StateTraits(string Word, Vote Vote)
     {
         [EndpointState.Healthy] = new("healthy", Vote.Counts) { IsWell = true, IsUsable = true },
         [EndpointState.Slow] = new("slow", Vote.Counts) { IsUsable = true },
-        [EndpointState.WriteStalled] = new("writes hang", Vote.WhileNobodyLeads) { LosesWrites = true, IsOut = true },
-        [EndpointState.ApplyStalled] = new("applies nothing", Vote.Counts) { LosesWrites = true, IsOut = true },
+        [EndpointState.WriteStalled] = new("writes hang", Vote.WhileNobodyLeads) { LosesWrites = true, IsOut = true, Hangs = true },
+        [EndpointState.ApplyStalled] = new("applies nothing", Vote.Counts) { LosesWrites = true, IsOut = true, Hangs = true },
         [EndpointState.ReadStalled] = new("reads hang", Vote.Counts) { IsOut = true },
         [EndpointState.WatchStalled] = new("watch is silent", Vote.Counts) { IsUsable = true },
-        [EndpointState.Defragmenting] = new("defragmenting", Vote.Counts) { LosesWrites = true },
-        [EndpointState.Unresponsive] = new("does not answer", Vote.None) { LosesWrites = true, IsOut = true },
-        [EndpointState.Unreachable] = new("not reachable", Vote.IfItAnswers) { LosesWrites = true, IsOut = true, IsGone = true },
+        [EndpointState.Defragmenting] = new("defragmenting", Vote.Counts) { LosesWrites = true, Hangs = true },
+        [EndpointState.Unresponsive] = new("does not answer", Vote.None) { LosesWrites = true, IsOut = true, IsSilent = true },
+        [EndpointState.Unreachable] =
+            new("not reachable", Vote.IfItAnswers) { LosesWrites = true, IsOut = true, IsGone = true, IsSilent = true },
         [EndpointState.TlsError] = new("TLS fails", Vote.Counts) { LosesWrites = true, IsOut = true, IsGone = true },
         [EndpointState.Unauthorized] = new("user refused", Vote.Counts),
         [EndpointState.NoLeader] = new("sees no leader", Vote.WhileNobodyLeads) { LosesWrites = true },
-        [EndpointState.NoSpace] = new("database full", Vote.Counts) { LosesWrites = true },
-        [EndpointState.Corrupt] = new("data differ", Vote.Counts) { LosesWrites = true },
+        [EndpointState.NoSpace] = new("database full", Vote.Counts) { LosesWrites = true, IsAlarmed = true },
+        [EndpointState.Corrupt] = new("data differ", Vote.Counts) { LosesWrites = true, IsAlarmed = true },
         // Promoted a moment ago: the member list says so before its own status does.
         [EndpointState.Learner] = new("learner", Vote.Counts) { IsWell = true },
         [EndpointState.Foreign] = new("other cluster", Vote.None),
@@ -228,6 +229,15 @@ internal sealed record StateTraits(string Word, Vote Vote)
 
     /// <summary>There is no connection to it.</summary>
     public bool IsGone { get; private init; }
+
+    /// <summary>A client that comes now hears nothing from it, not even a refusal of TLS.</summary>
+    public bool IsSilent { get; private init; }
+
+    /// <summary>It answers something and ends no write: it has a <see cref="StallSite"/>.</summary>
+    public bool Hangs { get; private init; }
+
+    /// <summary>An alarm refuses all writes.</summary>
+    public bool IsAlarmed { get; private init; }
 
     public static StateTraits Of(EndpointState state) => Rows[state];
 }

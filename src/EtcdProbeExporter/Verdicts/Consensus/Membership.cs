@@ -35,11 +35,8 @@ internal sealed record MemberMismatch
         ("never_started", NeverStarted), ("learner_disagrees", LearnerDisagrees), ("duplicate_member", DuplicateMember),
         ("foreign_cluster", ForeignCluster),
     ];
-}
 
-/// <summary>Compares the endpoints with the member list. Pure.</summary>
-internal static class Mismatches
-{
+    /// <summary>Compares the endpoints with the member list. Pure.</summary>
     public static MemberMismatch Of(
         IReadOnlyList<MonitoredEndpoint> endpoints, ulong? main, IReadOnlyList<ClusterMember>? list, IReadOnlyList<Voter>? voters)
     {
@@ -59,10 +56,10 @@ internal static class Mismatches
             NotProbed = [.. (voters ?? []).Where(v => !v.IsKnown).Select(v => v.DisplayName)],
             LearnerNotProbed =
             [
-                .. (list ?? []).Where(m => m.IsLearner && HasStarted(m) && !endpoints.Any(e => Voters.LeadsTo(e, m)))
+                .. (list ?? []).Where(m => m.IsLearner && !m.NeverStarted && !endpoints.Any(e => e.LeadsTo(m)))
                     .Select(m => MemberNames.Of(m.Id, list)),
             ],
-            NeverStarted = [.. (list ?? []).Where(m => !HasStarted(m)).Select(m => MemberNames.Of(m.Id, list))],
+            NeverStarted = [.. (list ?? []).Where(m => m.NeverStarted).Select(m => MemberNames.Of(m.Id, list))],
             LearnerDisagrees = [.. native.Where(e => DisagreesOnLearner(e, list)).Select(e => e.Label)],
         };
     }
@@ -77,8 +74,6 @@ internal static class Mismatches
         endpoint.Probes.Sample is { Status: var status }
         && list?.FirstOrDefault(m => m.Id == status.MemberId) is { } member
         && member.IsLearner != status.IsLearner;
-
-    private static bool HasStarted(ClusterMember member) => member.Name.Length > 0 || member.ClientUrls.Count > 0;
 }
 
 /// <summary>
@@ -106,72 +101,13 @@ internal static class MemberNames
             && Uri.TryCreate(own, UriKind.Absolute, out var uri) ? uri.Authority : null;
 }
 
-/// <summary>Matches the voters of the member list with the endpoints that lead to them. Pure.</summary>
-internal static class Voters
-{
-    /// <summary>
-    /// An endpoint that does not answer is matched by the member that answered there before, or by its address; one that never answered,
-    /// under an address that no member advertises, may be any of the members that are left over.
-    /// </summary>
-    public static IReadOnlyList<Voter> Of(IReadOnlyList<ClusterMember> list, IReadOnlyList<MonitoredEndpoint> endpoints, ulong? main)
-    {
-        var native = endpoints.Where(e => e.Facts is not { } f || f.ClusterId == main).ToList();
-        var strangers = new Queue<MonitoredEndpoint>(native.Where(e => IsStranger(e, list)));
-        var voters = new List<Voter>();
-        foreach (var member in list.Where(m => !m.IsLearner))
-        {
-            var leading = native.Where(e => LeadsTo(e, member)).ToList();
-            var best = leading.Find(e => e.State == EndpointState.Healthy) ?? leading.Find(Answers) ?? leading.FirstOrDefault();
-            voters.Add(From(member, best, list));
-        }
-
-        // Strangers last: every member that is known by id or address has been matched then.
-        return [.. voters.Select(v => v.IsKnown || !strangers.TryDequeue(out var stranger) ? v : From(v.Member, stranger, list))];
-    }
-
-    /// <summary>Something of it answers, be it an error: its process lives.</summary>
-    public static bool Answers(MonitoredEndpoint endpoint) => endpoint.State switch
-    {
-        EndpointState.Unresponsive => false,
-        EndpointState.Unreachable => endpoint.Probes.NewConnectionObjection is not null,
-        EndpointState.Unknown => endpoint.Facts is not null,
-        _ => true,
-    };
-
-    /// <summary>Whether the endpoint is this member, or was when it last answered, or has one of its addresses.</summary>
-    public static bool LeadsTo(MonitoredEndpoint endpoint, ClusterMember member) =>
-        (endpoint.Facts?.MemberId ?? endpoint.LastMemberId) is { } id
-            ? id == member.Id
-            : IsAddressOf(endpoint.Probes.Address.Authority, member);
-
-    private static Voter From(ClusterMember member, MonitoredEndpoint? endpoint, IReadOnlyList<ClusterMember> list) =>
-        new(member, endpoint?.Label, endpoint?.State, endpoint is not null && Answers(endpoint))
-        {
-            DisplayName = MemberNames.Of(member.Name, member.Id, endpoint?.Label, list),
-            Stall = endpoint?.Stall,
-        };
-
-    private static bool IsStranger(MonitoredEndpoint endpoint, IReadOnlyList<ClusterMember> list) =>
-        endpoint is { Facts: null, LastMemberId: null, Probes.Kind: not EndpointKind.Gateway }
-            && !list.Any(m => IsAddressOf(endpoint.Probes.Address.Authority, m));
-
-    private static bool IsAddressOf(string authority, ClusterMember member) =>
-        member.ClientUrls.Any(url => Uri.TryCreate(url, UriKind.Absolute, out var uri)
-            && string.Equals(uri.Authority, authority, StringComparison.OrdinalIgnoreCase));
-}
-
 /// <summary>
-/// A voting member of the list and what is known of it. <see cref="State"/> is null when no endpoint leads to it, so that it is not known
-/// how it is; a member that was added and never started has no address that could be probed.
+/// A voting member of the list and the endpoint that leads to it. Where none does it is not known how it is; a member that was added and
+/// never started has no address that could be probed.
 /// </summary>
-internal sealed record Voter(ClusterMember Member, string? Endpoint, EndpointState? State, bool Answers)
+internal sealed record Voter(ClusterMember Member, MonitoredEndpoint? Endpoint, bool Answers)
 {
-    /// <summary>Where it hangs; null: it does not.</summary>
-    public StallSite? Stall { get; init; }
-
-    public bool NeverStarted => Member.Name.Length == 0 && Member.ClientUrls.Count == 0;
-
-    public bool IsKnown => State is not null || NeverStarted;
+    public bool IsKnown => Endpoint is not null || Member.NeverStarted;
 
     /// <summary>As people should read it: see <see cref="MemberNames"/>.</summary>
     public string DisplayName { get => field ?? MemberNames.Of(Member.Name, Member.Id, null, null); init; }
@@ -181,11 +117,38 @@ internal sealed record Voter(ClusterMember Member, string? Endpoint, EndpointSta
     /// a certificate that we refuse) takes part in raft all the same, and so does one that is slow, or hangs behind its log: what it saves
     /// counts (measured with etcd's failpoints). While there is no leader, every voter that answers may be part of the next quorum.
     /// </summary>
-    public bool TakesPart(bool isLed) => State is { } state && (Stall?.SavesLog() == true || StateTraits.Of(state).Vote switch
+    public bool TakesPart(bool isLed) => Endpoint is not null && (Endpoint.Stall?.SavesLog() == true || Endpoint.Traits.Vote switch
     {
         Vote.Counts => true,
         Vote.WhileNobodyLeads => !isLed && Answers,
         Vote.IfItAnswers => Answers,
         _ => false,
     });
+
+    /// <summary>
+    /// An endpoint that does not answer is matched by the member that answered there before, or by its address; one that never answered,
+    /// under an address that no member advertises, may be any of the members that are left over.
+    /// </summary>
+    public static IReadOnlyList<Voter> AllOf(IReadOnlyList<ClusterMember> list, IReadOnlyList<MonitoredEndpoint> endpoints, ulong? main)
+    {
+        var native = endpoints.Where(e => e.Facts is not { } f || f.ClusterId == main).ToList();
+        var strangers = new Queue<MonitoredEndpoint>(native.Where(e => IsStranger(e, list)));
+        var voters = new List<Voter>();
+        foreach (var member in list.Where(m => !m.IsLearner))
+        {
+            var leading = native.Where(e => e.LeadsTo(member)).ToList();
+            var best = leading.Find(e => e.IsHealthy) ?? leading.Find(e => e.Answers) ?? leading.FirstOrDefault();
+            voters.Add(From(member, best, list));
+        }
+
+        // Strangers last: every member that is known by id or address has been matched then.
+        return [.. voters.Select(v => v.IsKnown || !strangers.TryDequeue(out var stranger) ? v : From(v.Member, stranger, list))];
+    }
+
+    private static Voter From(ClusterMember member, MonitoredEndpoint? endpoint, IReadOnlyList<ClusterMember> list) =>
+        new(member, endpoint, endpoint?.Answers == true) { DisplayName = MemberNames.Of(member.Name, member.Id, endpoint?.Label, list) };
+
+    private static bool IsStranger(MonitoredEndpoint endpoint, IReadOnlyList<ClusterMember> list) =>
+        endpoint is { Facts: null, LastMemberId: null, Probes.Kind: not EndpointKind.Gateway }
+            && !list.Any(m => m.Advertises(endpoint.Probes.Address.Authority));
 }

@@ -15,6 +15,19 @@ internal sealed record MonitoredEndpoint(EndpointSnapshot Probes, EndpointState 
 
     public string Label => Probes.Address.Label;
 
+    public StateTraits Traits => StateTraits.Of(State);
+
+    public bool IsHealthy => State == EndpointState.Healthy;
+
+    /// <summary>Something of it answers, be it an error: its process lives.</summary>
+    public bool Answers => State switch
+    {
+        EndpointState.Unresponsive => false,
+        EndpointState.Unreachable => Probes.NewConnectionObjection is not null,
+        EndpointState.Unknown => Facts is not null,
+        _ => true,
+    };
+
     /// <summary>See <see cref="EndpointSnapshot.Facts"/>. Put together once: every view asks for it again and again.</summary>
     public ResponseFacts? Facts { get; private init; } = Probes.Facts;
 
@@ -41,6 +54,10 @@ internal sealed record MonitoredEndpoint(EndpointSnapshot Probes, EndpointState 
 
     /// <summary>When it could not be used, lately.</summary>
     public Outages Outages { get; init; } = Outages.None;
+
+    /// <summary>Whether it is this member, or was when it last answered, or has one of its addresses.</summary>
+    public bool LeadsTo(ClusterMember member) =>
+        (Facts?.MemberId ?? LastMemberId) is { } id ? id == member.Id : member.Advertises(Probes.Address.Authority);
 }
 
 /// <summary>

@@ -245,7 +245,7 @@ internal sealed class SplitBrainJudge(TimeSpan memory)
     }
 
     private static LeaderClaim Claim(ClaimSpan span, ClusterView view) => new(
-        span.MemberId, ClusterViews.NameOf(view.MemberList, span.MemberId), span.Last.Endpoint, span.Term);
+        span.MemberId, ClusterView.NameOf(view.MemberList, span.MemberId), span.Last.Endpoint, span.Term);
 
     private static string Name(ClaimSpan span, ClusterView view) => Name(Claim(span, view));
 

@@ -16,7 +16,7 @@ public sealed class ClusterViewLimitsTests
         View(a, b, Member(3, cluster: 0xb)).MainClusterId.Should().Be(0xb);
         View(a, b, b.But(label: "alias:2379")).MainClusterId.Should().Be(0xa, "a member behind two addresses is one");
         View(Silent(1)).MainClusterId.Should().BeNull();
-        ClusterViews.Of([Silent(1), b, a]).MainClusterId.Should().Be(0xb);
+        ClusterView.Of([Silent(1), b, a]).MainClusterId.Should().Be(0xb);
     }
 
     [Fact]
@@ -153,8 +153,8 @@ public sealed class ClusterViewLimitsTests
     {
         var (known, told) = (Told.List(2), Told.List(3));
 
-        ClusterViews.Of([Member(1, list: told)], new ViewContext { MemberList = known }).MemberList.Should().BeSameAs(told);
-        ClusterViews.Of([Member(1)], new ViewContext { MemberList = known }).MemberList.Should().BeSameAs(known);
+        ClusterView.Of([Member(1, list: told)], new ViewContext { MemberList = known }).MemberList.Should().BeSameAs(told);
+        ClusterView.Of([Member(1)], new ViewContext { MemberList = known }).MemberList.Should().BeSameAs(known);
     }
 
     [Fact]
@@ -189,10 +189,10 @@ public sealed class ClusterViewLimitsTests
         var list = Told.List(3);
         MonitoredEndpoint[] observations = [Member(1, list: list), Silent(2), Silent(3)];
 
-        ClusterViews.Of(observations, new ViewContext { Writable = writable }).FailureTolerance.Should().Be(tolerance);
+        ClusterView.Of(observations, new ViewContext { Writable = writable }).FailureTolerance.Should().Be(tolerance);
     }
 
-    private static ClusterView View(params MonitoredEndpoint[] observations) => ClusterViews.Of(observations);
+    private static ClusterView View(params MonitoredEndpoint[] observations) => ClusterView.Of(observations);
 
     private static MonitoredEndpoint Member(
         ulong id, ulong leader = 1, ulong term = 2, ulong applied = 10, ulong cluster = Told.ClusterId, double at = 0,

@@ -203,5 +203,5 @@ public sealed class ClusterViewsTests
         view.Leader.Should().BeNull();
     }
 
-    private static ClusterView View(params MonitoredEndpoint[] observations) => ClusterViews.Of(observations);
+    private static ClusterView View(params MonitoredEndpoint[] observations) => ClusterView.Of(observations);
 }

@@ -221,7 +221,7 @@ public sealed class ConsistencyCheckerTests
 
     private IReadOnlyList<Violation> Observe(params MonitoredEndpoint[] observations)
     {
-        var findings = _witness.Observe(ClusterViews.Of(observations));
+        var findings = _witness.Observe(ClusterView.Of(observations));
         _restored.AddRange(findings.Restored is { } restored ? [restored] : Array.Empty<Restoration>());
         return findings.Violations;
     }

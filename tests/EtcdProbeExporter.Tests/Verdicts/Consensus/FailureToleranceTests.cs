@@ -117,7 +117,7 @@ public sealed class FailureToleranceTests
     public void The_last_known_list_and_cluster_stay_in_force_while_nobody_answers()
     {
         var context = new ViewContext { ClusterId = Told.ClusterId, MemberList = Told.List(3), Writable = false };
-        var view = ClusterViews.Of(
+        var view = ClusterView.Of(
             [.. Enumerable.Range(1, 3).Select(i =>
                 Told.Endpoint($"m{i}:2379", null, state: EndpointState.Unreachable, lastMember: (ulong)i)),
                 Told.Endpoint("x:2379", Told.Status(9, 9, cluster: 0xbad), state: EndpointState.Foreign)],
@@ -146,5 +146,5 @@ public sealed class FailureToleranceTests
         Told.Endpoint($"m{member}:2379", Told.Status(member, leader, learner: learner), members: list ?? Told.List(3), state: state);
 
     private static ClusterView View(bool? writable, params MonitoredEndpoint[] observations) =>
-        ClusterViews.Of(observations, new ViewContext { Writable = writable });
+        ClusterView.Of(observations, new ViewContext { Writable = writable });
 }

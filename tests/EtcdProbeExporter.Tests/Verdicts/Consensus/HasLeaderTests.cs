@@ -32,7 +32,7 @@ public sealed class HasLeaderTests
     {
         var list = Told.List(members.Length);
 
-        var view = ClusterViews.Of(
+        var view = ClusterView.Of(
             [.. members.Select((told, i) => Observe(i + 1, told, list))], ViewContext.None with
             {
                 MemberList = list,
@@ -59,12 +59,12 @@ public sealed class HasLeaderTests
 
         var context = ViewContext.None with { MemberList = list, ClusterId = Told.ClusterId, Writable = writable };
 
-        ClusterViews.Of([.. members.Select((told, i) => Observe(i + 1, told, list))], context).HasLeader.Should().Be(expected);
+        ClusterView.Of([.. members.Select((told, i) => Observe(i + 1, told, list))], context).HasLeader.Should().Be(expected);
     }
 
     [Fact]
     public void Before_anybody_answered_it_is_unknown() =>
-        ClusterViews.Of([Observe(1, 'd', null), Observe(2, 'd', null)]).HasLeader.Should().BeNull();
+        ClusterView.Of([Observe(1, 'd', null), Observe(2, 'd', null)]).HasLeader.Should().BeNull();
 
     private static MonitoredEndpoint Observe(int number, char told, IReadOnlyList<ClusterMember>? list)
     {

@@ -19,6 +19,6 @@ public abstract class JudgedRounds
     }
 
     private protected SplitBrainVerdict Look(double now, MonitoredEndpoint[] observations) => Judge.Judge(
-        observations, ClusterViews.Of(
+        observations, ClusterView.Of(
             observations, new ViewContext { ClaimedSince = Judge.ClaimedSince, ClusterId = Told.ClusterId }), TimeSpan.FromSeconds(now));
 }

@@ -41,7 +41,7 @@ public sealed class LeadershipLedgerTests
         Round(0, leader: 1, term: 2).Leaderless.Should().Be(TimeSpan.Zero);
         Round(1, leader: 1, term: 2).Leaderless.Should().Be(TimeSpan.Zero);
         Round(3, leader: 0, term: 2).Leaderless.Should().Be(TimeSpan.FromSeconds(2));
-        var silence = ClusterViews.Of(
+        var silence = ClusterView.Of(
             [Told.Endpoint("m1:2379", null, state: EndpointState.Unreachable)],
             new ViewContext { ClusterId = Told.ClusterId, MemberList = Told.List(3) });
         (silence.HasLeader, _ledger.Observe(silence, TimeSpan.FromSeconds(5)).Leaderless).Should().Be((false, TimeSpan.Zero));
@@ -63,7 +63,7 @@ public sealed class LeadershipLedgerTests
     public void The_highest_term_is_remembered_while_nobody_answers()
     {
         Round(0, leader: 1, term: 5);
-        _ledger.Observe(ClusterViews.Of([Told.Endpoint("m1:2379", null)]), TimeSpan.FromSeconds(1)).TermRose.Should().BeFalse();
+        _ledger.Observe(ClusterView.Of([Told.Endpoint("m1:2379", null)]), TimeSpan.FromSeconds(1)).TermRose.Should().BeFalse();
 
         Round(2, leader: 1, term: 5).TermRose.Should().BeFalse();
         Round(3, leader: 1, term: 6).TermRose.Should().BeTrue();
@@ -91,13 +91,13 @@ public sealed class LeadershipLedgerTests
     }
 
     private LeadershipChanges Observe(double now, params MonitoredEndpoint[] told) =>
-        _ledger.Observe(ClusterViews.Of(told), TimeSpan.FromSeconds(now));
+        _ledger.Observe(ClusterView.Of(told), TimeSpan.FromSeconds(now));
 
     private static MonitoredEndpoint Member(ulong member, string endpoint, ulong term) =>
         Told.Endpoint(endpoint, Told.Status(member, leader: 0, term: term));
 
     private LeadershipChanges Round(double now, ulong leader, ulong term) => _ledger.Observe(
-        ClusterViews.Of([.. Enumerable.Range(1, 3).Select(i => Told.Endpoint(
+        ClusterView.Of([.. Enumerable.Range(1, 3).Select(i => Told.Endpoint(
             $"m{i}:2379", Told.Status((ulong)i, leader, term), atSeconds: now, members: Told.List(3)))]),
         TimeSpan.FromSeconds(now));
 }

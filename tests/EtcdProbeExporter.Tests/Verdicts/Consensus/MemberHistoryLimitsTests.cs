@@ -72,11 +72,11 @@ public sealed class MemberHistoryLimitsTests
     {
         Observe(5, (1, 7, 270, 250), (2, 7, 270, 250), (3, 7, 270, 250));
 
-        var view = ClusterViews.Of(
+        var view = ClusterView.Of(
             [.. Endpoints(10, (1, 2, 9, 36)), .. Endpoints(9.99, (2, 7, 280, 260))], new ViewContext { MemberList = Told.List(3) });
         _history.Observe(view).Violations.Should().BeEmpty("it may have been given before the restore");
         _history.Undecided.Should().BeTrue();
-        _history.Observe(ClusterViews.Of(
+        _history.Observe(ClusterView.Of(
             [.. Endpoints(10, (1, 2, 9, 36)), .. Endpoints(10.5, (2, 7, 280, 260))], new ViewContext
             {
                 MemberList = Told.List(3),
@@ -88,7 +88,7 @@ public sealed class MemberHistoryLimitsTests
     {
         Observe(5, (1, 7, 270, 250), (2, 7, 270, 250), (3, 7, 270, 250), (4, 7, 270, 250), (5, 7, 270, 250));
 
-        var view = ClusterViews.Of([.. Endpoints(10, (1, 2, 9, 36)), .. Endpoints(14, (2, 2, 9, 36)), .. Endpoints(12, (3, 7, 280, 260))]);
+        var view = ClusterView.Of([.. Endpoints(10, (1, 2, 9, 36)), .. Endpoints(14, (2, 2, 9, 36)), .. Endpoints(12, (3, 7, 280, 260))]);
 
         _history.Observe(view).Violations.Should().HaveCount(4, "the third went on after the first had begun anew");
     }
@@ -97,7 +97,7 @@ public sealed class MemberHistoryLimitsTests
     public void With_a_list_a_quorum_is_of_its_voters_whoever_was_seen()
     {
         ClusterView View(double at, params (ulong Member, ulong Term, ulong Applied, long Revision)[] samples) =>
-            ClusterViews.Of([.. Endpoints(at, samples)], new ViewContext { MemberList = Told.List(5) });
+            ClusterView.Of([.. Endpoints(at, samples)], new ViewContext { MemberList = Told.List(5) });
         _history.Observe(View(5, (1, 7, 270, 250), (2, 7, 270, 250), (3, 7, 270, 250)));
 
         _history.Observe(View(10, (1, 2, 9, 36), (2, 2, 9, 36))).Restored.Should().BeNull("two of five");
@@ -120,7 +120,7 @@ public sealed class MemberHistoryLimitsTests
         Observe(5, (1, 7, 270, 250), (2, 7, 270, 250), (3, 7, 270, 250));
         Observe(10, (1, 2, 9, 36));
         Observe(12, (2, 2, 9, 36));
-        var view = ClusterViews.Of([.. Endpoints(10, (1, 2, 9, 36)), .. Endpoints(12, (2, 2, 9, 36)), .. Endpoints(9, (3, 7, 280, 260))]);
+        var view = ClusterView.Of([.. Endpoints(10, (1, 2, 9, 36)), .. Endpoints(12, (2, 2, 9, 36)), .. Endpoints(9, (3, 7, 280, 260))]);
 
         _history.Restart(view);
 
@@ -133,7 +133,7 @@ public sealed class MemberHistoryLimitsTests
             ulong Member,
             ulong Term,
             ulong Applied,
-            long Revision)[] samples) => _history.Observe(ClusterViews.Of([.. Endpoints(at, samples)]));
+            long Revision)[] samples) => _history.Observe(ClusterView.Of([.. Endpoints(at, samples)]));
 
     private static IEnumerable<MonitoredEndpoint> Endpoints(
         double at, params (ulong Member, ulong Term, ulong Applied, long Revision)[] samples) =>

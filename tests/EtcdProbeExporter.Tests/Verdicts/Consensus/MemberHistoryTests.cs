@@ -63,7 +63,7 @@ public sealed class MemberHistoryTests
         Observe((1, 2, 27, 17), (2, 2, 27, 17), (3, 2, 27, 17));
         var old = Told.Endpoint("m3:2379", Told.Status(3, 1, 2, 27, revision: 17), _now);
         _now += 5;
-        var view = ClusterViews.Of(
+        var view = ClusterView.Of(
             [
                 Told.Endpoint("m1:2379", Told.Status(1, 1, 2, 10, revision: 10), _now),
                 Told.Endpoint("m2:2379", Told.Status(2, 1, 2, 10, revision: 10), _now), old,
@@ -101,7 +101,7 @@ public sealed class MemberHistoryTests
         var observations = samples.Select(s => Told.Endpoint(
             $"m{s.Member}:2379", Told.Status(s.Member, 1, s.Term, s.Applied, revision: s.Revision), _now)).ToList();
         _members = Math.Max(_members, samples.Length);
-        var (restored, violations) = _history.Observe(ClusterViews.Of(observations, new ViewContext { MemberList = Told.List(_members) }));
+        var (restored, violations) = _history.Observe(ClusterView.Of(observations, new ViewContext { MemberList = Told.List(_members) }));
         return (restored, violations.Count);
     }
 }

@@ -56,8 +56,8 @@ public sealed class MismatchesTests
 
     private static List<string> Kinds(IReadOnlyList<ClusterMember>? list, params MonitoredEndpoint[] observations)
     {
-        var voters = list is null ? null : Voters.Of(list, observations, Told.ClusterId);
-        var mismatch = Mismatches.Of(observations, Told.ClusterId, list, voters);
+        var voters = list is null ? null : Voter.AllOf(list, observations, Told.ClusterId);
+        var mismatch = MemberMismatch.Of(observations, Told.ClusterId, list, voters);
         return [.. mismatch.Kinds.Where(k => k.Names.Count > 0).Select(k => $"{k.Kind} {string.Join(", ", k.Names)}")];
     }
 

@@ -142,5 +142,5 @@ public sealed class SplitBrainJudgeTests
         ]);
 
     private SplitBrainVerdict Judge(double now, MonitoredEndpoint[] observations) =>
-        _judge.Judge(observations, ClusterViews.Of(observations), TimeSpan.FromSeconds(now));
+        _judge.Judge(observations, ClusterView.Of(observations), TimeSpan.FromSeconds(now));
 }

@@ -26,7 +26,7 @@ public sealed class SplitBrainSimulationTests(ITestOutputHelper output)
             var simulation = new RaftSimulation(Seed + i);
             var verdicts = Run(simulation, SecondsPerHistory * (interval == 1 ? 1 : 2), interval, (observations, now) =>
             {
-                var view = ClusterViews.Of(observations, new ViewContext { ClaimedSince = judge.ClaimedSince });
+                var view = ClusterView.Of(observations, new ViewContext { ClaimedSince = judge.ClaimedSince });
                 var verdict = judge.Judge(observations, view, now);
                 foreach (var stale in verdict.State == SplitBrainState.StaleLeader ? verdict.StaleClaims : [])
                 {
@@ -96,7 +96,7 @@ public sealed class SplitBrainSimulationTests(ITestOutputHelper output)
             var foreign = Foreign();
             var judge = new SplitBrainJudge(TimeSpan.FromSeconds(3));
             var verdicts = Run(Seed + i, 10, _ => { }, (observations, now) =>
-                judge.Judge([.. observations, foreign(now)], ClusterViews.Of([.. observations, foreign(now)]), now));
+                judge.Judge([.. observations, foreign(now)], ClusterView.Of([.. observations, foreign(now)]), now));
 
             verdicts.Should().Contain(v => v.State == SplitBrainState.Confirmed);
         }
@@ -117,7 +117,7 @@ public sealed class SplitBrainSimulationTests(ITestOutputHelper output)
                     judge.LinearizabilityBroken(now, "stale read");
                 }
 
-                return judge.Judge(observations, ClusterViews.Of(observations), now);
+                return judge.Judge(observations, ClusterView.Of(observations), now);
             });
 
             verdicts.Should().OnlyContain(v => v.State == SplitBrainState.Confirmed);
@@ -133,7 +133,7 @@ public sealed class SplitBrainSimulationTests(ITestOutputHelper output)
         return Run(seed, seconds, prepare, (observations, now) =>
         {
             var verdict = judge.Judge(
-                observations, ClusterViews.Of(observations, new ViewContext { ClaimedSince = judge.ClaimedSince }), now);
+                observations, ClusterView.Of(observations, new ViewContext { ClaimedSince = judge.ClaimedSince }), now);
             return verdict;
         }, () => judge.WantsAnotherLook);
     }

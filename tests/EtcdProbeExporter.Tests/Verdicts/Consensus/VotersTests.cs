@@ -17,7 +17,7 @@ public sealed class VotersTests
     [InlineData(EndpointState.WriteStalled, false, true)]
     [InlineData(EndpointState.Healthy, false, true)]
     internal void A_process_answers_unless_it_is_silent_or_nothing_is_known(EndpointState state, bool facts, bool answers) =>
-        Voters.Answers(Observed("m1:2379", state).But(headers: facts ? Facts : null)).Should().Be(answers);
+        Observed("m1:2379", state).But(headers: facts ? Facts : null).Answers.Should().Be(answers);
 
     [Theory]
     [InlineData(EndpointState.Healthy, true, true)]
@@ -30,7 +30,7 @@ public sealed class VotersTests
     [InlineData(null, false, false)]
     internal void Whose_vote_counts_while_somebody_leads_and_while_nobody_does(EndpointState? state, bool led, bool leaderless)
     {
-        var voter = new Voter(Told.List(1)[0], "m1:2379", state, Answers: true);
+        var voter = new Voter(Told.List(1)[0], state is { } known ? Observed("m1:2379", known) : null, Answers: true);
 
         (voter.TakesPart(isLed: true), voter.TakesPart(isLed: false)).Should().Be((led, leaderless));
     }
@@ -40,7 +40,7 @@ public sealed class VotersTests
     [InlineData(EndpointState.WriteStalled)]
     [InlineData(EndpointState.Unknown)]
     internal void Who_does_not_answer_is_no_part_of_the_next_quorum(EndpointState state) =>
-        new Voter(Told.List(1)[0], "m1:2379", state, Answers: false).TakesPart(isLed: false).Should().BeFalse();
+        new Voter(Told.List(1)[0], Observed("m1:2379", state), Answers: false).TakesPart(isLed: false).Should().BeFalse();
 
     [Fact]
     public void Members_that_share_a_name_are_called_by_their_address_or_else_by_their_id()
@@ -58,11 +58,13 @@ public sealed class VotersTests
     [Fact]
     public void A_voter_is_named_by_its_name_or_else_by_its_id_and_is_new_while_it_has_neither_name_nor_address()
     {
-        Voter Of(string name, params string[] urls) => new(new ClusterMember(0xab, name, urls, false), null, null, false);
+        Voter Of(string name, params string[] urls) => new(new ClusterMember(0xab, name, urls, false), null, false);
 
         (Of("m1").DisplayName, Of("").DisplayName).Should().Be(("m1", "ab"));
-        (Of("").NeverStarted, Of("m1").NeverStarted, Of("", "http://m1:2379").NeverStarted).Should().Be((true, false, false));
-        (Of("").IsKnown, Of("m1").IsKnown, (Of("m1") with { State = EndpointState.Unknown }).IsKnown).Should().Be((true, false, true));
+        (Of("").Member.NeverStarted, Of("m1").Member.NeverStarted, Of("", "http://m1:2379").Member.NeverStarted).Should()
+            .Be((true, false, false));
+        (Of("").IsKnown, Of("m1").IsKnown, (Of("m1") with { Endpoint = Observed("m1:2379", EndpointState.Unknown) }).IsKnown).Should()
+            .Be((true, false, true));
     }
 
     [Theory]
@@ -78,7 +80,7 @@ public sealed class VotersTests
         var observation = Observed(endpoint).But(
             headers: now is { } id ? Facts with { MemberId = (ulong)id } : null, lastMember: (ulong?)last);
 
-        Voters.LeadsTo(observation, new ClusterMember(1, "m1", ["nonsense", "http://m1:2379"], false)).Should().Be(leads, because);
+        observation.LeadsTo(new ClusterMember(1, "m1", ["nonsense", "http://m1:2379"], false)).Should().Be(leads, because);
     }
 
     [Fact]
@@ -92,9 +94,9 @@ public sealed class VotersTests
         Endpoints(1, dead, alive, well).Should().Equal("well:2379");
         Endpoints(1, dead, alive).Should().Equal("alive:2379");
         Endpoints(1, dead).Should().Equal("dead:2379");
-        Voters.Of(Told.List(1), [dead, alive], Told.ClusterId)[0].Should()
-            .Match<Voter>(v => v.State == EndpointState.WriteStalled && v.Answers);
-        Voters.Of(Told.List(1), [dead], Told.ClusterId)[0].Answers.Should().BeFalse();
+        Voter.AllOf(Told.List(1), [dead, alive], Told.ClusterId)[0].Should()
+            .Match<Voter>(v => v.Endpoint!.State == EndpointState.WriteStalled && v.Answers);
+        Voter.AllOf(Told.List(1), [dead], Told.ClusterId)[0].Answers.Should().BeFalse();
     }
 
     [Fact]
@@ -118,7 +120,7 @@ public sealed class VotersTests
     }
 
     private static IEnumerable<string?> Endpoints(int members, params MonitoredEndpoint[] observations) =>
-        Voters.Of(Told.List(members), observations, Told.ClusterId).Select(v => v.Endpoint);
+        Voter.AllOf(Told.List(members), observations, Told.ClusterId).Select(v => v.Endpoint?.Label);
 
     private static MonitoredEndpoint Observed(string endpoint, EndpointState state = EndpointState.Healthy) =>
         Told.Endpoint(endpoint, null, state: state);

@@ -124,7 +124,7 @@ public sealed class WitnessWordsTests
         Acknowledge(20);
         Read(19, null);
 
-        _witness.Observe(ClusterViews.Of([Told.Endpoint("m1:2379", null)])).Should().Be(WitnessFindings.None);
+        _witness.Observe(ClusterView.Of([Told.Endpoint("m1:2379", null)])).Should().Be(WitnessFindings.None);
         Observe(1, 2).Should().HaveCount(1);
     }
 
@@ -138,7 +138,7 @@ public sealed class WitnessWordsTests
         witness.Acknowledged(new ResponseFacts(Told.ClusterId, 1, 20, 2), "k", TimeSpan.FromSeconds(1));
         witness.LinearizableRead(new ResponseFacts(Told.ClusterId, 1, 19, 2), "k", 19, TimeSpan.FromSeconds(2), TimeSpan.FromSeconds(3));
 
-        witness.Observe(ClusterViews.Of([Withheld])).Violations.Should().HaveCount(1);
+        witness.Observe(ClusterView.Of([Withheld])).Violations.Should().HaveCount(1);
     }
 
     /// <summary>Reads come back before Status does where the interval is long, and it is Status that shows a restore.</summary>
@@ -149,7 +149,7 @@ public sealed class WitnessWordsTests
         Acknowledge(100);
         Read(20, null);
 
-        _witness.Observe(ClusterViews.Of([Withheld])).Violations.Should().BeEmpty();
+        _witness.Observe(ClusterView.Of([Withheld])).Violations.Should().BeEmpty();
         Observe((1, 20, 5), (2, 20, 5)).Should().BeEmpty();
         Observe((1, 21, 6), (2, 21, 6)).Should().BeEmpty();
     }
@@ -162,10 +162,10 @@ public sealed class WitnessWordsTests
 
         for (var round = 1; round < 10; round++)
         {
-            _witness.Observe(ClusterViews.Of([Withheld])).Violations.Should().BeEmpty();
+            _witness.Observe(ClusterView.Of([Withheld])).Violations.Should().BeEmpty();
         }
 
-        _witness.Observe(ClusterViews.Of([Withheld])).Violations.Should().HaveCount(1);
+        _witness.Observe(ClusterView.Of([Withheld])).Violations.Should().HaveCount(1);
     }
 
     [Theory]
@@ -176,7 +176,7 @@ public sealed class WitnessWordsTests
         Acknowledge(20);
         Read(19, null); // its answer was here at second 13
 
-        var view = ClusterViews.Of(
+        var view = ClusterView.Of(
             [
                 Told.Endpoint("m1:2379", Told.Status(1, leader: 1, commit: 21, revision: 20), asked),
                 Told.Endpoint("m2:2379", Told.Status(2, leader: 1, commit: 22, revision: 20), 11),
@@ -244,6 +244,6 @@ public sealed class WitnessWordsTests
         _witness.Observe(View(_now += 10, samples)).Violations;
 
     private static ClusterView View(double now, params (ulong Member, long Revision, ulong Applied)[] samples) =>
-        ClusterViews.Of([.. samples.Select(s =>
+        ClusterView.Of([.. samples.Select(s =>
         Told.Endpoint($"m{s.Member}:2379", Told.Status(s.Member, leader: 1, commit: s.Applied, revision: s.Revision), now))]);
 }
