@@ -4,6 +4,7 @@ using System.Net.Http.Headers;
 using System.Net.Security;
 using System.Net.Sockets;
 using EtcdProbeExporter.Etcd.Connection;
+using EtcdProbeExporter.Settings;
 
 namespace EtcdProbeExporter.Etcd;
 
@@ -143,10 +144,44 @@ internal static class MetricsContentType
             : Otherwise;
 }
 
-/// <summary>The lines of a member's answer, one after the other, in a block of fixed size whatever the member sends.</summary>
-internal static class Lines
+/// <summary>The lines of a member's own metrics, one after the other, in a block of fixed size whatever the member sends.</summary>
+internal static class MetricLines
 {
     private const int BlockSize = 64 * 1024;
+
+    private const int LongestObjection = 200;
+
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
+
+    /// <summary>Asks the member behind an endpoint, for those who look for a few lines.</summary>
+    /// <returns>Why they could not be read; null: they were.</returns>
+    public static async Task<string?> ReadAsync(
+        ClusterContext cluster, EndpointAddress endpoint, Action<ReadOnlySpan<byte>> add, CancellationToken cancellationToken)
+    {
+        using var patience = new CancellationTokenSource(Patience, cluster.Time);
+        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, patience.Token);
+        try
+        {
+            var url = MetricsUrlTemplate.Resolve(cluster.Configuration, endpoint);
+            using var fetch = await MemberFetch.StartAsync(url, cluster.Credentials.Tls, "", deadline.Token);
+            if ((fetch.Objection ?? (fetch.ContentEncoding is null ? null : "answered in an encoding that was not asked for")) is { } why)
+            {
+                return why;
+            }
+
+            await ReadAsync(fetch.Body, add, deadline.Token);
+            return null;
+        }
+        catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
+        {
+            return FormattableString.Invariant($"did not answer within {Patience.TotalSeconds:0} s");
+        }
+        catch (Exception e) when (e is HttpRequestException or IOException)
+        {
+            var why = (e.InnerException ?? e).Message; // may hold what the peer wrote
+            return why[..Math.Min(why.Length, LongestObjection)];
+        }
+    }
 
     /// <param name="take">Gets each line, without its end.</param>
     /// <exception cref="IOException">The member broke off, or says more than a member's metrics hold.</exception>

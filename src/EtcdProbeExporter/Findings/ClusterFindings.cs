@@ -20,6 +20,10 @@ internal static class ClusterFindings
 
     private const int MostNames = 12;
 
+    private static readonly TimeSpan OldestBackup = TimeSpan.FromSeconds(RuleValues.Default.Of(BackupAlerts.Age));
+
+    private static readonly double SmallestBackup = RuleValues.Default.Of(BackupAlerts.SmallestShare);
+
     public static IEnumerable<Finding> Of(Round round)
     {
         var view = round.View;
@@ -27,7 +31,7 @@ internal static class ClusterFindings
         [
             .. SplitBrain(round), .. Violations(round), .. Service(round), .. QuorumWords.Reserve(round), .. Restorations(round),
             .. Mismatches(view), .. TooMany(round), .. Differences(round), .. Releases(round), .. Credentials(round),
-            .. BackupFindings.Of(round), .. Throttling(round),
+            .. Backups(round), .. Throttling(round),
         ];
     }
 
@@ -45,6 +49,37 @@ internal static class ClusterFindings
     private static IEnumerable<Finding> Credentials(Round round) => round.CredentialObjections.Select(objection => Finding.Of(
         Conditions.CredentialsUnusable, null,
             $"credential files cannot be used, what was read before stays in use until they are repaired: {objection}"));
+
+    /// <summary>Backups that are missing, old or cut off, by the thresholds of the alerts.</summary>
+    private static IEnumerable<Finding> Backups(Round round) => round.Backups.SelectMany(backup => Backups(backup, round.At));
+
+    private static IEnumerable<Finding> Backups(BackupState backup, DateTimeOffset now)
+    {
+        if (backup.Objection is { } objection)
+        {
+            yield return Of(Conditions.BackupsNotListed, $"the backups {backup.Pattern} cannot be listed: {objection}");
+        }
+        else if (backup.Newest is not { } newest)
+        {
+            yield return Of(Conditions.BackupOld, $"there is no backup: no complete file matches {backup.Pattern}");
+        }
+        else
+        {
+            if (now - newest.ModifiedAt > OldestBackup)
+            {
+                yield return Of(
+                    Conditions.BackupOld, $"the newest backup is {Wording.OfSpan(now - newest.ModifiedAt)} old: {newest.Path}");
+            }
+
+            if (backup.UsualSize is { } usual && newest.Size < SmallestBackup * usual)
+            {
+                yield return Of(
+                    Conditions.BackupSmall,
+                    $"the newest backup has {Wording.OfBytes(newest.Size)}, those before it {Wording.OfBytes(usual)}: "
+                        + newest.Path);
+            }
+        }
+    }
 
     private static IEnumerable<Finding> SplitBrain(Round round)
     {
@@ -89,7 +124,7 @@ internal static class ClusterFindings
     private static IEnumerable<Finding> Service(Round round)
     {
         var view = round.View;
-        var (put, get) = (Last(round, ProbeOperation.Put), Last(round, ProbeOperation.Get));
+        var (put, get) = (round.Probes.Last(ProbeOperation.Put), round.Probes.Last(ProbeOperation.Get));
         if (view.FailureTolerance < 0)
         {
             yield return Fault(ClusterCauses.QuorumLost, $"quorum lost: {QuorumWords.Lost(round)}");
@@ -120,9 +155,6 @@ internal static class ClusterFindings
             yield return Fault(ClusterCauses.NoLeader, "no quorum of the members names a leader");
         }
     }
-
-    private static ProbeResult? Last(Round round, ProbeOperation operation) =>
-        round.Probes.Operations.FirstOrDefault(o => o.Operation == operation)?.Last;
 
     // What was restored is not wrong: it explains why terms and revisions are lower than before.
     private static IEnumerable<Finding> Restorations(Round round) =>

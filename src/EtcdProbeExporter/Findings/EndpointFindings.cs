@@ -4,6 +4,7 @@ using EtcdProbeExporter.Probes;
 using EtcdProbeExporter.Rules;
 using EtcdProbeExporter.Rules.Table;
 using EtcdProbeExporter.Settings;
+using EtcdProbeExporter.Verdicts;
 using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Findings;
@@ -29,7 +30,7 @@ internal static class EndpointFindings
         .. Speed(endpoint, round),
         .. LargeValues(endpoint, round),
         .. Watch(endpoint.Probes, round),
-        .. LeaseFindings.Of(endpoint.Probes, round),
+        .. Leases(endpoint.Probes, round),
         .. CertificateFindings.Of(endpoint.Probes, round),
         .. Room(endpoint.Probes, round),
     ];
@@ -59,22 +60,19 @@ internal static class EndpointFindings
     {
         if (endpoint.Probes.Kind is { } kind && kind.Explain() is { Length: > 0 } what)
         {
-            yield return Finding
-                .Note(MemberAlerts.MemberListMismatch, endpoint.Label,
-                    $"{Wording.Who(endpoint.Probes, round.View)} {what}");
+            yield return Finding.Note(
+                MemberAlerts.MemberListMismatch, endpoint.Label, $"{Wording.Who(endpoint.Probes, round.View)} {what}");
         }
 
         foreach (var missing in endpoint.Probes.Unsupported)
         {
-            yield return Finding
-                .Note(MemberAlerts.MemberListMismatch, endpoint.Label,
-                    $"{Wording.Who(endpoint.Probes, round.View)} {missing.Explain()}");
+            yield return Finding.Note(
+                MemberAlerts.MemberListMismatch, endpoint.Label, $"{Wording.Who(endpoint.Probes, round.View)} {missing.Explain()}");
         }
 
         if (LoopbackObjection(endpoint.Probes, round.View) is { } objection)
         {
-            yield return Finding
-                .Note(MemberAlerts.MemberListMismatch, endpoint.Label, $"{endpoint.Label} is {objection}");
+            yield return Finding.Note(MemberAlerts.MemberListMismatch, endpoint.Label, $"{endpoint.Label} is {objection}");
         }
     }
 
@@ -201,6 +199,39 @@ internal static class EndpointFindings
         }
     }
 
+    public static IEnumerable<Finding> Leases(EndpointSnapshot probes, Round round)
+    {
+        if (LeaseTroubles.Of(probes) is not { } trouble)
+        {
+            return [];
+        }
+
+        var (who, lease) = (Wording.Who(probes, round.View), probes.Lease!);
+        return
+        [
+            trouble switch
+            {
+                LeaseTrouble.NotRenewed => Finding.Fault(
+                    LeaderHangs(round) ? EndpointCauses.LeasesWaitForLeader : EndpointCauses.LeasesNotRenewed,
+                    probes.Address.Label,
+                    $"{who} renews no leases ({Wording.Failure(lease.KeepAlives.Last!.Value)}), while it takes writes. Clients that hold a "
+                        + "lock or a leadership through it lose it when the time of their lease is over"),
+                LeaseTrouble.EndedEarly => Finding.Of(
+                    EndpointCauses.LeaseEndedEarly,
+                    probes.Address.Label,
+                    $"a lease that was held through {who} ended before its time, {Wording.Of(lease.SinceEndedEarly!.Value)} ago. If no "
+                        + "person revoked it, other clients may have lost theirs too, and with it a lock that they believe they hold"),
+                _ => Finding.Of(
+                    EndpointCauses.LeaseNeverEnds,
+                    probes.Address.Label,
+                    $"a lease that was left alone through {who} should have ended {Wording.Of(lease.Overdue!.Value + LeaseProbe.Grace)} "
+                        + "ago and is still there. Locks of clients that are gone stay taken"),
+            },
+        ];
+    }
+
+    private static bool LeaderHangs(Round round) => round.Endpoint(round.View.Leader?.Endpoint) is { Traits.IsUsable: false };
+
     private static IEnumerable<Finding> Room(EndpointSnapshot probes, Round round)
     {
         if (probes.Status is { DbSizeQuota: > 0 and var quota, DbSize: var size } && size >= quota * QuotaNotice)
@@ -211,5 +242,61 @@ internal static class EndpointFindings
                 $"the database of {Wording.Who(probes, round.View)} fills {Wording.OfBytes(size)} of its quota of "
                     + $"{Wording.OfBytes(quota)}");
         }
+    }
+}
+
+/// <summary>What is to be said of certificates that end soon, by the shares and times of the alerts. Pure.</summary>
+internal static class CertificateFindings
+{
+    public static IEnumerable<Finding> Of(EndpointSnapshot probes, Round round) =>
+        probes is { PeerCertificate: null, PeerPortCertificate: null, ClientCertificateNotAfter: null }
+            ? []
+            : Shown(probes, Wording.Who(probes, round.View))
+                .SelectMany(shown => Expiring(shown, probes.Address.Label, round.Probes.TakenAt));
+
+    private static IEnumerable<(Cause Cause, string Which, DateTimeOffset? Begin, DateTimeOffset End)> Shown(
+        EndpointSnapshot probes, string who)
+    {
+        foreach (var (cause, which, shown) in new[]
+        {
+            (Conditions.CertificateEnds, $"the certificate of {who}", probes.PeerCertificate),
+            (Conditions.PeerCertificateEnds, $"the certificate that {who} shows the other members", probes.PeerPortCertificate),
+        })
+        {
+            if (shown is not null)
+            {
+                var names = shown.Subject.Length > 0 ? $" ({shown.Subject}, issued by {shown.Issuer})" : "";
+                yield return (cause, which + names, shown.NotBefore, shown.NotAfter);
+            }
+
+            if (shown?.ChainNotAfter < shown?.NotAfter)
+            {
+                yield return (cause, $"a CA certificate that vouches for {which}", null, shown.ChainNotAfter);
+            }
+        }
+
+        if (probes.ClientCertificateNotAfter is { } own)
+        {
+            yield return (
+                Conditions.OwnCertificateEnds, $"the exporter's client certificate for {who}", probes.ClientCertificateNotBefore, own);
+        }
+    }
+
+    private static IEnumerable<Finding> Expiring(
+        (Cause Cause, string Which, DateTimeOffset? Begin, DateTimeOffset End) shown, string endpoint, DateTimeOffset now)
+    {
+        var left = shown.End - now;
+        var text = $"{shown.Which} {(left <= TimeSpan.Zero ? "has expired" : "expires")} at {Wording.OfMinute(shown.End)}";
+        if (Reached(CertificateAlerts.Page, CertificateAlerts.PageShare))
+        {
+            yield return Finding.Of(shown.Cause with { Alert = CertificateAlerts.ExpiringPage }, endpoint, text);
+        }
+        else if (Reached(CertificateAlerts.Ticket, CertificateAlerts.TicketShare))
+        {
+            yield return Finding.Of(shown.Cause, endpoint, text);
+        }
+
+        bool Reached(RuleSetting time, RuleSetting share) => left.TotalSeconds < RuleValues.Default.Of(time)
+            && (shown.Begin is not { } begin || left / (shown.End - begin) < RuleValues.Default.Of(share));
     }
 }

@@ -1,7 +1,4 @@
-using EtcdProbeExporter.Common;
-using EtcdProbeExporter.Probes;
 using EtcdProbeExporter.Rules;
-using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Findings;
 
@@ -11,25 +8,13 @@ namespace EtcdProbeExporter.Findings;
 /// </summary>
 internal sealed record Finding(FindingLevel Level, string? Endpoint, string Text, string Runbook)
 {
-    /// <summary>Where the runbook is: at the exporter's own address, or where they are published if that is not known.</summary>
-    public Uri RunbookUrl(Uri? exporter) => exporter is null ? RunbookUrl(Runbook, null) : new(RunbookUrl(Runbook, exporter) + Query);
-
-    /// <summary>The same of any alert.</summary>
-    public static Uri RunbookUrl(string alert, Uri? exporter) =>
-        new(exporter is null ? $"{RulesText.PublishedRunbooks}{alert}.md" : $"{exporter.ToString().TrimEnd('/')}/runbooks/{alert}");
-
-    /// <summary>On the exporter's own pages, relative to the status page: a proxy may serve it under a path of its own.</summary>
-    public string RunbookPath => "runbooks/" + Runbook;
+    public Uri RunbookUrl(Uri? exporter) => RunbookLink.Url(exporter, Runbook, Cluster, Endpoint);
 
     /// <summary>The cluster that it is about; null: not known yet.</summary>
     public string? Cluster { get; init; }
 
     /// <summary>What is wrong; null of a note, which gives no reason to act.</summary>
     public Cause? Cause { get; init; }
-
-    /// <summary>By this the exporter's page of a runbook knows whose addresses belong into its commands.</summary>
-    private string Query => Cluster is null ? ""
-        : $"?cluster={Uri.EscapeDataString(Cluster)}{(Endpoint is null ? "" : $"&endpoint={Uri.EscapeDataString(Endpoint)}")}";
 
     /// <summary>What to do first; null: nothing.</summary>
     public FirstStep? Step { get; init; }
@@ -61,38 +46,6 @@ internal sealed record Finding(FindingLevel Level, string? Endpoint, string Text
         Severity.Warning => FindingLevel.Warning,
         _ => FindingLevel.Info,
     };
-}
-
-/// <summary>
-/// Whether clients should be sent to an endpoint, or may count on the cluster: for load balancers, keepalived, Patroni. Pure.
-/// </summary>
-/// <param name="Line">State and reason in one line.</param>
-internal sealed record WriteHealth(bool Serves, string Line)
-{
-    /// <summary>Of the cluster as a whole.</summary>
-    public static WriteHealth Of(Round round) => round.Probes.Writable switch
-    {
-        true => new WriteHealth(true, "writable"),
-        false => new WriteHealth(false, $"not writable: {Reason(round)}"),
-        null when Last(round, ProbeOperation.Get) is { Succeeded: true } => new WriteHealth(true, "readable; writes are not probed"),
-        null => new WriteHealth(false, "unknown: no probe has ended well"),
-    };
-
-    /// <summary>Of one endpoint.</summary>
-    public static WriteHealth Of(MonitoredEndpoint endpoint)
-    {
-        var failures = StallWords.LabelledFailures(endpoint.Probes);
-        return new WriteHealth(
-            endpoint.Traits.IsUsable,
-            failures.Length == 0 ? endpoint.State.Label() : $"{endpoint.State.Label()}: {failures}");
-    }
-
-    private static string Reason(Round round) =>
-        Last(round, ProbeOperation.Put) is { Succeeded: false } put ? Wording.LabelledFailure(put)
-            : "no endpoint acknowledged a write lately";
-
-    private static ProbeResult? Last(Round round, ProbeOperation operation) =>
-        round.Probes.Operations.FirstOrDefault(o => o.Operation == operation)?.Last;
 }
 
 /// <summary>How much a finding matters. Order is that of reporting: the worst first.</summary>

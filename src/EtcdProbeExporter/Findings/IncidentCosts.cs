@@ -109,7 +109,7 @@ internal readonly record struct IncidentCosts(IncidentCost Cost, DateTimeOffset?
             .Where(o => o.Operation == ProbeOperation.Put).ToList();
         var acknowledged = puts.Select(o => o.LastSuccessAt).OfType<DateTimeOffset>().Where(at => at <= round.At).ToList();
         var (newest, seconds) = (acknowledged.Count > 0 ? acknowledged.Max() : DateTimeOffset.MinValue, Cost.NotWritableSeconds ?? 0);
-        var put = probes.Operations.FirstOrDefault(o => o.Operation == ProbeOperation.Put)?.Last;
+        var put = probes.Last(ProbeOperation.Put);
         var fails = !writable || (put is { Succeeded: false } failed && probes.EndOf(failed) > newest);
         if (Acknowledged is { } last)
         {

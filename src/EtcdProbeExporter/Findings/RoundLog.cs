@@ -1,17 +1,19 @@
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Verdicts;
 using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Findings;
 
 /// <summary>
-/// One log line for each change between rounds: the leader, the verdict with the members it names, violations and restores.
+/// One log line for each change between rounds: the leader, the verdict with the members it names, violations, restores, what is probed.
 /// </summary>
 internal sealed partial class RoundLog(string cluster, ILogger logger)
 {
     private string _verdict = "";
     private readonly HashSet<string> _loopback = [];
     private ulong? _leader;
+    private bool _tooMany;
 
     public void Report(Round round)
     {
@@ -39,6 +41,33 @@ internal sealed partial class RoundLog(string cluster, ILogger logger)
                 _loopback.Add(endpoint.Address.Label);
                 Log.Loopback(logger, endpoint.Address.Label, cluster, objection);
             }
+        }
+    }
+
+    /// <summary>Each endpoint that is added or dropped, and that the member list has become too long.</summary>
+    public void Report(DiscoveryChanges changes)
+    {
+        if (changes.Left > 0 && !_tooMany)
+        {
+            Log.TooMany(logger, cluster, Discovery.MostDiscovered, changes.Left);
+        }
+
+        _tooMany = changes.Left > 0;
+        foreach (var address in changes.Gone)
+        {
+            if (changes.Doubled.Contains(address))
+            {
+                Log.Doubled(logger, address.Label, cluster);
+            }
+            else
+            {
+                Log.Gone(logger, address.Label, cluster);
+            }
+        }
+
+        foreach (var address in changes.Found)
+        {
+            Log.Found(logger, address.Label, cluster);
         }
     }
 
@@ -108,5 +137,19 @@ internal sealed partial class RoundLog(string cluster, ILogger logger)
         [LoggerMessage(114, LogLevel.Warning,
             "{Cluster} is another cluster now: most of its endpoints showed id {Before} and show {After}")]
         public static partial void Exchanged(ILogger logger, string cluster, string before, string after);
+
+        [LoggerMessage(111, LogLevel.Information, "the member list of {Cluster} names {Endpoint}, it is probed from now on")]
+        public static partial void Found(ILogger logger, string endpoint, string cluster);
+
+        [LoggerMessage(112, LogLevel.Information, "the member list of {Cluster} no longer names {Endpoint}, it is no longer probed")]
+        public static partial void Gone(ILogger logger, string endpoint, string cluster);
+
+        [LoggerMessage(
+            120, LogLevel.Information, "{Endpoint} of {Cluster} is no longer probed: a configured endpoint leads to the same member")]
+        public static partial void Doubled(ILogger logger, string endpoint, string cluster);
+
+        [LoggerMessage(
+            117, LogLevel.Warning, "the member list of {Cluster} is too long: {Most} discovered members are probed, {Left} are not")]
+        public static partial void TooMany(ILogger logger, string cluster, int most, int left);
     }
 }

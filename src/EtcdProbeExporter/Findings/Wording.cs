@@ -74,7 +74,7 @@ internal static class Wording
     public static string Of(OperationSnapshot? operation) => operation?.Last switch
     {
         null => "-",
-        { Failure: { } reason } => ReasonWords.Of(reason),
+        { Failure: { } reason } => Of(reason),
         { } last => Of(last.Duration),
     };
 
@@ -83,7 +83,7 @@ internal static class Wording
         operation is { InFlight.TotalSeconds: > 1 } ? $"waiting for {Of(operation.InFlight)}" : Of(operation);
 
     /// <summary>What a failed probe had to say: <c>timeout after 5.00 s</c>, <c>no connection: connection refused</c>.</summary>
-    public static string Failure(ProbeResult result) => Failure(result, ReasonWords.Of);
+    public static string Failure(ProbeResult result) => Failure(result, Of);
 
     /// <summary>The same with the label of the reason, for programs that look for it.</summary>
     public static string LabelledFailure(ProbeResult result) => Failure(result, reason => reason.Label());
@@ -93,6 +93,27 @@ internal static class Wording
     {
         ProbeOperation.GetLocal => "local read",
         var other => other.Label(),
+    };
+
+    /// <summary>As an operator would say it, in a few words that fit a table. Alerts go by the labels.</summary>
+    public static string Of(FailureReason reason) => reason switch
+    {
+        FailureReason.Dns => "name not found",
+        FailureReason.Connect => "no connection",
+        FailureReason.Tls => "TLS fails",
+        FailureReason.Unauthenticated => "login refused",
+        FailureReason.PermissionDenied => "not permitted",
+        FailureReason.NoLeader => "no leader",
+        FailureReason.LeaderChanged => "leader changed",
+        FailureReason.NoSpace => "no space",
+        FailureReason.Corrupt => "data differ",
+        FailureReason.Learner => "is a learner",
+        FailureReason.TooManyRequests => "overloaded",
+        FailureReason.ClusterMismatch => "other cluster",
+        FailureReason.Protocol => "not etcd",
+        FailureReason.Internal => "probe defect",
+        FailureReason.Other => "refused",
+        _ => reason.Label(),
     };
 
     /// <summary>The endpoint, and the name of the member behind it where that is known: <c>10.0.0.1:2379 (m1)</c>.</summary>

@@ -32,7 +32,6 @@ internal sealed class ClusterMonitor : IDisposable
     private readonly BackupWatch _backups;
     private readonly LoopGroup _loops;
     private readonly Discovery? _discovery;
-    private readonly DiscoveryLog _discoveryLog;
     private readonly OwnPause _pause;
     private TimeSpan _comparedAt = TimeSpan.MinValue / 2;
     private volatile Round _seen;
@@ -57,7 +56,6 @@ internal sealed class ClusterMonitor : IDisposable
         _backups = new BackupWatch(cluster, MatchingFiles.Of);
         _loops = new LoopGroup(_time);
         _discovery = cluster.Configuration.Discover ? new Discovery(cluster.Configuration) : null;
-        _discoveryLog = new DiscoveryLog(cluster.Name, cluster.Logger);
         _seen = Judge(); // so that there is one from the first moment
     }
 
@@ -222,7 +220,7 @@ internal sealed class ClusterMonitor : IDisposable
             return [];
         }
 
-        _discoveryLog.Report(changes);
+        _log.Report(changes);
         foreach (var address in changes.Gone)
         {
             await _prober.RemoveAsync(address);

@@ -50,6 +50,6 @@ internal sealed class HashComparison(ClusterProber prober, TimeProvider time)
 
         var hashes = await prober.HashesAsync(at, Timeout, cancellationToken);
         Newest = DataComparison.Of(hashes);
-        return (ConsistencyChecker.Hashes(at, [.. hashes.Select(h => (h.Endpoint, h.Hash, h.CompactRevision))]), hashes.Count);
+        return (DataComparison.Mismatch(at, hashes), hashes.Count);
     }
 }

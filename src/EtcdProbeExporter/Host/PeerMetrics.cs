@@ -37,7 +37,7 @@ internal sealed class PeerMetrics(ClusterContext cluster)
     {
         var at = cluster.Time.Now();
         var reader = new PeerReading.Reader();
-        var objection = await OwnMetrics.ReadAsync(cluster, member.Address, reader.Add, cancellationToken);
+        var objection = await MetricLines.ReadAsync(cluster, member.Address, reader.Add, cancellationToken);
         var before = _newest is { Readings: [.., var last] } known && last.By == member.Status!.MemberId ? known : PeerSight.None;
         _newest = objection is null ? before.After(reader.Read(at, member.Status!.MemberId, member.Status.Leader)) : null;
     }

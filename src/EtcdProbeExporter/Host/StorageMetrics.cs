@@ -46,7 +46,7 @@ internal sealed class StorageMetrics(ClusterContext cluster)
     {
         var at = cluster.Time.Now();
         var reader = new StorageReading.Reader();
-        var objection = await OwnMetrics.ReadAsync(cluster, endpoint, reader.Add, cancellationToken);
+        var objection = await MetricLines.ReadAsync(cluster, endpoint, reader.Add, cancellationToken);
         if (_asked.TryGetValue(endpoint.Label, out var last)) // or it hangs no more
         {
             var sight = objection is null && reader.Read(at) is { } reading ? last.Sight.After(reading)

@@ -30,6 +30,9 @@ internal sealed record ClusterSnapshot
     /// <summary>False when every endpoint is known to be a server that speaks for no member: then there is no cluster to judge.</summary>
     public bool HasMembers => Endpoints.Count == 0 || Endpoints.Any(e => e.Kind.SpeaksForAMember());
 
+    /// <summary>How the newest probe over all endpoints ended; null: none has.</summary>
+    public ProbeResult? Last(ProbeOperation operation) => Operations.FirstOrDefault(o => o.Operation == operation)?.Last;
+
     /// <summary>When a probe ended, by the wall clock of this snapshot: it may have been set since.</summary>
     public DateTimeOffset EndOf(ProbeResult result) => Taken > TimeSpan.Zero ? TakenAt - (Taken - result.Ended) : result.EndedAt;
 

@@ -1,4 +1,5 @@
 using EtcdProbeExporter.Probes;
+using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Verdicts;
 
@@ -14,8 +15,7 @@ internal sealed record DataComparison(int Members, IReadOnlyList<string> Differi
     /// <summary>Null: there are not two hashes that could be compared.</summary>
     public static DataComparison? Of(IReadOnlyList<MemberHash> hashes)
     {
-        // Compaction changes a hash: only those with the compact revision that most of them have are compared.
-        var comparable = hashes.GroupBy(h => h.CompactRevision).MaxBy(g => g.Count())?.ToList() ?? [];
+        var comparable = Comparable(hashes);
         if (comparable.Count < 2)
         {
             return null;
@@ -28,4 +28,15 @@ internal sealed record DataComparison(int Members, IReadOnlyList<string> Differi
             isMajority ? [.. comparable.Where(h => h.Hash != most.Key).Select(h => h.Endpoint)] : [],
             most.Count() == comparable.Count);
     }
+
+    /// <summary>What is to be said of hashes of that revision that differ; null: they do not.</summary>
+    public static Violation? Mismatch(long revision, IReadOnlyList<MemberHash> hashes) => Of(hashes) is { AreSame: false }
+        ? new Violation(
+            ViolationKind.HashMismatch,
+            $"different data at revision {revision}: {string.Join(", ", Comparable(hashes).Select(h => $"{h.Endpoint} {h.Hash:x8}"))}")
+        : null;
+
+    // Compaction changes a hash: only those with the compact revision that most of them have are compared.
+    private static List<MemberHash> Comparable(IReadOnlyList<MemberHash> hashes) =>
+        hashes.GroupBy(h => h.CompactRevision).MaxBy(g => g.Count())?.ToList() ?? [];
 }

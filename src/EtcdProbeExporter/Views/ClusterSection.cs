@@ -96,7 +96,7 @@ internal static class ClusterSection
             var (endpoint, operation, reason) = group.Key;
             var (first, last) = (group.MinBy(f => f.Probe.EndedAt), group.MaxBy(f => f.Probe.EndedAt).Probe);
             html.Add($"<tr><th data-of=\"Endpoint\">{endpoint}</th><td data-of=\"Operation\">{Wording.Of(operation)}</td>");
-            html.Add($"<td data-of=\"Reason\">{(reason is { } known ? ReasonWords.Of(known) : "")}</td>");
+            html.Add($"<td data-of=\"Reason\">{(reason is { } known ? Wording.Of(known) : "")}</td>");
             html.Add($"<td data-of=\"Times\">{group.Count()}</td>");
             html.Add($"<td data-of=\"First (UTC)\">{PageClock.OfDay(first.Probe.EndedAt)}");
             html.Add($"{(first.MayBeOlder ? " or earlier" : "")}</td>");
@@ -134,14 +134,10 @@ internal static class FindingList
                 html.Add($"<p class=\"now\"><strong>Then:</strong> {step}</p>");
             }
 
-            html.Add($" <a href=\"{Runbook(finding, story.Name)}\">Runbook</a> <small class=\"muted\">{finding.Runbook}</small></li>\n");
+            var runbook = RunbookLink.Path(finding.Runbook, story.Name, finding.Endpoint);
+            html.Add($" <a href=\"{runbook}\">Runbook</a> <small class=\"muted\">{finding.Runbook}</small></li>\n");
         }
 
         html.AddLiteral("</ul>\n");
     }
-
-    /// <summary>With cluster and endpoint, which its commands are about.</summary>
-    private static string Runbook(Finding finding, string cluster) =>
-        $"{finding.RunbookPath}?cluster={Uri.EscapeDataString(cluster)}"
-            + (finding.Endpoint is { } endpoint ? $"&endpoint={Uri.EscapeDataString(endpoint)}" : "");
 }

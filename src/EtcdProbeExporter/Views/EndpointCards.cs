@@ -189,5 +189,5 @@ internal static class HistoryStrip
     private static string Title(ProbeOperation operation, ProbeResult probe) => string.Create(
         CultureInfo.InvariantCulture,
         $"{probe.EndedAt.UtcDateTime:HH:mm:ss} {Wording.Of(operation)} "
-            + $"{(probe.Failure is { } reason ? $"{ReasonWords.Of(reason)} after " : "")}{Wording.Of(probe.Duration)}");
+            + $"{(probe.Failure is { } reason ? $"{Wording.Of(reason)} after " : "")}{Wording.Of(probe.Duration)}");
 }

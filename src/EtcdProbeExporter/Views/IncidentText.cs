@@ -118,7 +118,7 @@ internal static class IncidentText
     private static Uri RunbookOf(string alert, Incident incident, Uri? exporter)
     {
         var fault = incident.Cause.Alert == alert ? incident.Cause : incident.Faults.FirstOrDefault(f => f.Alert == alert);
-        return new Finding(FindingLevel.Info, fault?.Endpoint, "", alert) { Cluster = incident.Cluster }.RunbookUrl(exporter);
+        return RunbookLink.Url(exporter, alert, incident.Cluster, fault?.Endpoint);
     }
 
     /// <summary>With a word on what is missing in the middle of a long one, where it is missing.</summary>

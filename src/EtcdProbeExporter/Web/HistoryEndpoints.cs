@@ -1,7 +1,10 @@
 using System.Globalization;
 using System.Text.Json;
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Findings;
+using EtcdProbeExporter.Probes;
 using EtcdProbeExporter.Settings;
+using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Web;
 
@@ -20,7 +23,7 @@ internal sealed class HistoryEndpoints(History history, IServedExporter exporter
     /// <summary>200 while writes are served, else 503; one line that says why.</summary>
     public Task HealthAsync(HttpContext context)
     {
-        var (cluster, endpoint) = (Asked(context, "cluster"), Asked(context, "endpoint"));
+        var (cluster, endpoint) = (context.Request.Asked("cluster"), context.Request.Asked("endpoint"));
         var found = exporter.Rounds().Where(r => cluster is null || r.Name == cluster).ToList();
         if (found.Count != 1)
         {
@@ -40,13 +43,13 @@ internal sealed class HistoryEndpoints(History history, IServedExporter exporter
     private Task AnswerAsync(HttpContext context, Func<string?, DateTimeOffset?, byte[]> answer)
     {
         DateTimeOffset? since = null;
-        if (Asked(context, "since") is { } text && !TryReadSince(text, history.Now, out since))
+        if (context.Request.Asked("since") is { } text && !TryReadSince(text, history.Now, out since))
         {
             return Answers.SendAsync(
                 context, StatusCodes.Status400BadRequest, "since: expected a duration (2h) or a time (2026-03-01T03:00:00Z)\n");
         }
 
-        return Answers.SendAsync(context, StatusCodes.Status200OK, Answers.Json, answer(Asked(context, "cluster"), since));
+        return Answers.SendAsync(context, StatusCodes.Status200OK, Answers.Json, answer(context.Request.Asked("cluster"), since));
     }
 
     private static bool TryReadSince(string text, DateTimeOffset now, out DateTimeOffset? since)
@@ -56,7 +59,33 @@ internal sealed class HistoryEndpoints(History history, IServedExporter exporter
             : null;
         return since is not null;
     }
+}
 
-    private static string? Asked(HttpContext context, string name) =>
-        context.Request.Query[name].ToString() is { Length: > 0 } value ? value : null;
+/// <summary>
+/// Whether clients should be sent to an endpoint, or may count on the cluster: for load balancers, keepalived, Patroni. Pure.
+/// </summary>
+/// <param name="Line">State and reason in one line.</param>
+internal sealed record WriteHealth(bool Serves, string Line)
+{
+    /// <summary>Of the cluster as a whole.</summary>
+    public static WriteHealth Of(Round round) => round.Probes.Writable switch
+    {
+        true => new WriteHealth(true, "writable"),
+        false => new WriteHealth(false, $"not writable: {Reason(round)}"),
+        null when round.Probes.Last(ProbeOperation.Get) is { Succeeded: true } => new WriteHealth(true, "readable; writes are not probed"),
+        null => new WriteHealth(false, "unknown: no probe has ended well"),
+    };
+
+    /// <summary>Of one endpoint.</summary>
+    public static WriteHealth Of(MonitoredEndpoint endpoint)
+    {
+        var failures = StallWords.LabelledFailures(endpoint.Probes);
+        return new WriteHealth(
+            endpoint.Traits.IsUsable,
+            failures.Length == 0 ? endpoint.State.Label() : $"{endpoint.State.Label()}: {failures}");
+    }
+
+    private static string Reason(Round round) =>
+        round.Probes.Last(ProbeOperation.Put) is { Succeeded: false } put ? Wording.LabelledFailure(put)
+            : "no endpoint acknowledged a write lately";
 }

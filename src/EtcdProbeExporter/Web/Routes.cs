@@ -93,7 +93,6 @@ internal sealed class Routes(
 
     private Task PageAsync(HttpContext context)
     {
-        var cluster = context.Request.Query["cluster"].ToString();
         var page = StatusPage.Of(new PageContent
         {
             Clusters =
@@ -103,7 +102,7 @@ internal sealed class Routes(
                     Past = history.Past(round.Name),
                 }),
             ],
-            Chosen = cluster.Length > 0 ? cluster : null,
+            Chosen = context.Request.Asked("cluster"),
             Version = exporter.Version,
             TelemetryPath = web.TelemetryPath,
             Configuration = exporter.Configuration,
@@ -155,7 +154,7 @@ internal sealed class Routes(
             return;
         }
 
-        if (RequestOrigin.IsForeign(context.Request, web.ExternalUrl))
+        if (Requests.IsForeign(context.Request, web.ExternalUrl))
         {
             await Answers.SendAsync(context, StatusCodes.Status403Forbidden, "a page of another origin may not reload the configuration\n");
             return;
@@ -183,9 +182,13 @@ internal sealed class Routes(
     }
 }
 
-/// <summary>What a request says of where it comes from.</summary>
-internal static class RequestOrigin
+/// <summary>What a request asks for, and where it comes from.</summary>
+internal static class Requests
 {
+    /// <summary>A parameter of its query; an empty one is none.</summary>
+    public static string? Asked(this HttpRequest request, string name) =>
+        request.Query[name].ToString() is { Length: > 0 } value ? value : null;
+
     /// <summary>
     /// Whether a browser sends this on behalf of another site's page. Other clients send neither header. The host may be the one
     /// of this request or, behind a proxy that rewrites it, the one under which the exporter is reached.

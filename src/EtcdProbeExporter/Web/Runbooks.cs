@@ -65,9 +65,7 @@ internal sealed class Runbooks(IServedExporter exporter, Func<HttpRequest, Scrap
 
     private string PageOf(string name, HttpRequest request)
     {
-        var (cluster, endpoint) = (Asked(request, "cluster"), Asked(request, "endpoint"));
-        var query = cluster is null ? "" : $"?cluster={Uri.EscapeDataString(cluster)}"
-            + (endpoint is null ? "" : $"&endpoint={Uri.EscapeDataString(endpoint)}");
+        var query = RunbookLink.Query(request.Asked("cluster"), request.Asked("endpoint"));
 
         // Without the slash at its end the address of the list is that of a file beside the status page.
         return name == List
@@ -77,7 +75,7 @@ internal sealed class Runbooks(IServedExporter exporter, Func<HttpRequest, Scrap
 
     private RunbookFacts FactsFor(string name, HttpRequest request)
     {
-        var (cluster, endpoint) = (Asked(request, "cluster"), Asked(request, "endpoint"));
+        var (cluster, endpoint) = (request.Asked("cluster"), request.Asked("endpoint"));
         var rounds = exporter.Rounds();
         var meant = rounds.Where(r => cluster is not null ? r.Name == cluster
             : rounds.Count == 1 || r.Endpoint(endpoint) is not null).ToList();
@@ -110,7 +108,4 @@ internal sealed class Runbooks(IServedExporter exporter, Func<HttpRequest, Scrap
             .Where(f => f.Runbook == name && f.DoNow.Length > 0 && (endpoint is null || f.Endpoint == endpoint)).ToList();
         return found.Count == 1 ? found[0] : null;
     }
-
-    private static string? Asked(HttpRequest request, string name) =>
-        request.Query[name].ToString() is { Length: > 0 } value ? value : null;
 }

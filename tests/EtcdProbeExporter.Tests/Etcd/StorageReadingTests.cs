@@ -67,7 +67,7 @@ public sealed class StorageReadingTests
         var lines = new List<string>();
         using var body = new MemoryStream(Encoding.UTF8.GetBytes(text));
 
-        await Lines.ReadAsync(body, line => lines.Add(Encoding.UTF8.GetString(line)), CancellationToken.None);
+        await MetricLines.ReadAsync(body, line => lines.Add(Encoding.UTF8.GetString(line)), CancellationToken.None);
 
         lines.Should().Equal(text.Split('\n'));
     }
@@ -77,7 +77,7 @@ public sealed class StorageReadingTests
     {
         using var body = new MemoryStream(new byte[1_000_000]);
 
-        await FluentActions.Awaiting(() => Lines.ReadAsync(body, static _ => { }, CancellationToken.None)).Should()
+        await FluentActions.Awaiting(() => MetricLines.ReadAsync(body, static _ => { }, CancellationToken.None)).Should()
             .ThrowAsync<IOException>();
     }
 
@@ -85,7 +85,7 @@ public sealed class StorageReadingTests
     {
         var reader = new StorageReading.Reader();
         using var body = new MemoryStream(Encoding.UTF8.GetBytes(text));
-        await Lines.ReadAsync(body, reader.Add, CancellationToken.None);
+        await MetricLines.ReadAsync(body, reader.Add, CancellationToken.None);
         return reader.Read(TimeSpan.FromSeconds(3));
     }
 

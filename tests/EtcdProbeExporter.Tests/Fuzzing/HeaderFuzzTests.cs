@@ -47,6 +47,6 @@ public sealed class HeaderFuzzTests
         request.Headers.Host = random.Mutated(Hosts[random.Next(Hosts.Length)], HostPieces);
         request.Headers.Origin = random.Mutated("http://a.example:10379", HostPieces);
 
-        _ = RequestOrigin.IsForeign(request, null);
+        _ = Requests.IsForeign(request, null);
     });
 }

@@ -54,7 +54,7 @@ public sealed class LeaseTroublesTests
             Lease = new(Slots(ProbeOperation.Lease, "sttt") with { Last = lost }, null, null),
         };
 
-        LeaseFindings.Of(probes, report).Should().ContainSingle().Which.Cause!.Name.Should().Be(cause);
+        EndpointFindings.Leases(probes, report).Should().ContainSingle().Which.Cause!.Name.Should().Be(cause);
     }
 
     private static TimeSpan? Ago(int? seconds) => seconds is { } some ? TimeSpan.FromSeconds(some) : null;

@@ -112,20 +112,6 @@ internal sealed class ConsistencyChecker
             : new WitnessFindings([.. violations, .. Divergences(view), .. Settled(view)], null);
     }
 
-    /// <summary>
-    /// HashKV of members, all taken at one revision. Only those with the compact revision that most of them have are compared; nothing can
-    /// be said of fewer than two.
-    /// </summary>
-    public static Violation? Hashes(long revision, IReadOnlyList<(string Endpoint, uint Hash, long CompactRevision)> hashes)
-    {
-        var comparable = hashes.GroupBy(h => h.CompactRevision).MaxBy(g => g.Count())?.ToList() ?? [];
-        return comparable.Select(h => h.Hash).Distinct().Count() > 1
-            ? new Violation(
-                ViolationKind.HashMismatch,
-                $"different data at revision {revision}: {string.Join(", ", comparable.Select(h => $"{h.Endpoint} {h.Hash:x8}"))}")
-            : null;
-    }
-
     private void Restart(ClusterView view, ulong cluster)
     {
         _clusterId = cluster;

@@ -1,5 +1,6 @@
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Verdicts;
 using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Tests.Verdicts.Consensus;
@@ -183,11 +184,11 @@ public sealed class ConsistencyCheckerTests
     [Fact]
     public void Different_hashes_at_one_revision_are_a_mismatch()
     {
-        ConsistencyChecker.Hashes(7, [("a", 1, 3), ("b", 1, 3)]).Should().BeNull();
-        ConsistencyChecker.Hashes(7, [("a", 1, 3), ("b", 2, 3), ("c", 1, 3)])!.Kind.Should().Be(ViolationKind.HashMismatch);
-        ConsistencyChecker.Hashes(7, [("a", 1, 3), ("b", 1, 3), ("c", 2, 6)]).Should().BeNull("it was compacted further");
-        ConsistencyChecker.Hashes(7, [("a", 1, 3)]).Should().BeNull();
-        ConsistencyChecker.Hashes(7, []).Should().BeNull();
+        DataComparison.Mismatch(7, [new("a", 1, 1, 3), new("b", 2, 1, 3)]).Should().BeNull();
+        DataComparison.Mismatch(7, [new("a", 1, 1, 3), new("b", 2, 2, 3), new("c", 3, 1, 3)])!.Kind.Should().Be(ViolationKind.HashMismatch);
+        DataComparison.Mismatch(7, [new("a", 1, 1, 3), new("b", 2, 1, 3), new("c", 3, 2, 6)]).Should().BeNull("it was compacted further");
+        DataComparison.Mismatch(7, [new("a", 1, 1, 3)]).Should().BeNull();
+        DataComparison.Mismatch(7, []).Should().BeNull();
     }
 
     [Fact]

@@ -1,5 +1,6 @@
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Verdicts;
 using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Tests.Verdicts.Consensus;
@@ -215,7 +216,7 @@ public sealed class WitnessWordsTests
     [Fact]
     public void Different_hashes_are_told_with_their_endpoints_of_the_members_that_can_be_compared()
     {
-        ConsistencyChecker.Hashes(7, [("a:1", 0xab, 3), ("b:1", 0xcd, 3), ("c:1", 9, 6)])!.What
+        DataComparison.Mismatch(7, [new("a:1", 1, 0xab, 3), new("b:1", 2, 0xcd, 3), new("c:1", 3, 9, 6)])!.What
             .Should().Be("different data at revision 7: a:1 000000ab, b:1 000000cd");
     }
 

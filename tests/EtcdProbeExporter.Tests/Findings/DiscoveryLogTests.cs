@@ -1,17 +1,17 @@
-using EtcdProbeExporter.Host;
+using EtcdProbeExporter.Findings;
 using EtcdProbeExporter.Settings;
 using EtcdProbeExporter.Tests.Web;
 using EtcdProbeExporter.Verdicts;
 
-namespace EtcdProbeExporter.Tests.Host;
+namespace EtcdProbeExporter.Tests.Findings;
 
 /// <summary>Every line of discovery, word by word, and that a list that stays too long is told once.</summary>
 public sealed class DiscoveryLogTests
 {
-    private readonly RecordingLogger<DiscoveryLog> _logger = new();
-    private readonly DiscoveryLog _log;
+    private readonly RecordingLogger<RoundLog> _logger = new();
+    private readonly RoundLog _log;
 
-    public DiscoveryLogTests() => _log = new DiscoveryLog("prod", _logger);
+    public DiscoveryLogTests() => _log = new RoundLog("prod", _logger);
 
     [Fact]
     public void Each_endpoint_that_goes_or_comes_has_its_line()
