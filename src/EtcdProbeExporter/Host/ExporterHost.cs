@@ -59,8 +59,8 @@ internal static partial class ExporterHost
         }
 
         history.Report(EventKind.Exporter, $"the exporter started, version {build.Version}");
-        var clusters = new ClusterSet(new Records(metrics, history), errors, time, logger) { Processors = environment.Processors };
-        if (clusters.Accept(configuration.Clusters) is { } objection)
+        using var probing = new ProbingService(loaded, metrics, history, errors, logger) { Environment = environment };
+        if (probing.Accept(configuration.Clusters) is { } objection)
         {
             Log.ConfigurationRefused(logger, objection);
             return ExitCode.Usage;
@@ -72,7 +72,7 @@ internal static partial class ExporterHost
             return ExitCode.Usage;
         }
 
-        var webConfig = configuration.Web.ConfigFile is { } file ? WebConfigWatch.Open(file, environment.ReadFile, logger) : null;
+        var webConfig = configuration.Web.ConfigFile is { } file ? new WebConfigWatch(file, environment.ReadFile, logger) : null;
         if (webConfig is { AtStart: [_, ..] changed }) // it was good a moment ago
         {
             Log.ConfigurationRefused(logger, string.Join("; ", changed));
@@ -80,12 +80,7 @@ internal static partial class ExporterHost
         }
 
         metrics.ConfigurationLoaded(accepted: true);
-        metrics.Load = () => clusters.LoadRatio;
-        using var probing = new ProbingService(loaded.Reload, clusters, new Records(metrics, history), errors, logger)
-        {
-            Watch = new FileWatch(configuration.AutoReloadInterval, time),
-        };
-        var served = new ServedExporter(configuration, clusters, probing, build.Version);
+        metrics.Load = () => probing.LoadRatio;
         var scrapes = new MetricsEndpoint(metrics.Registry, metrics.Refresh, errors, configuration.Web.NativeHistogramsOnly);
         await using var app = Build(configuration.Web, webConfig, loggers, probing);
         if (configuration.Web.RoutePrefix != new WebConfiguration().RoutePrefix)
@@ -98,7 +93,7 @@ internal static partial class ExporterHost
             app.Use(new Admission(webConfig).AnswerAsync);
         }
 
-        new Routes(configuration.Web, served, history, scrapes, errors).Map(app);
+        new Routes(configuration.Web, probing, history, scrapes, errors).Map(app);
 #pragma warning disable RS0030 // the one signal that is not about the end of the process
         using var hangup = PosixSignalRegistration.Create(PosixSignal.SIGHUP, signal =>
         {
@@ -158,21 +153,4 @@ internal static partial class ExporterHost
         [LoggerMessage(204, LogLevel.Critical, "configuration refused: {Objection}")]
         public static partial void ConfigurationRefused(ILogger logger, string objection);
     }
-}
-
-/// <summary>What the HTTP side asks the exporter for.</summary>
-internal sealed class ServedExporter(ExporterConfiguration atStart, ClusterSet clusters, ProbingService probing, string version)
-    : IServedExporter
-{
-    public string Version => version;
-
-    public string Configuration => EffectiveConfiguration.Print(atStart with { Clusters = clusters.Configurations });
-
-    public bool Ready => clusters.Ready;
-
-    public IReadOnlyList<Round> Rounds() => clusters.Rounds();
-
-    public IEnumerable<MemberTarget> Targets() => clusters.Targets();
-
-    public Task<IReadOnlyList<string>> ReloadAsync() => probing.ReloadAsync();
 }

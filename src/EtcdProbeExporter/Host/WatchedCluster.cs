@@ -12,11 +12,11 @@ internal sealed class WatchedCluster : IDisposable
     private readonly CancellationTokenSource _stop = new();
     private Task _running = Task.CompletedTask;
 
-    public WatchedCluster(ClusterContext context, Records records)
+    public WatchedCluster(ClusterContext context, ProductMetrics metrics, History history)
     {
         Context = context;
-        _history = records.History.Begin(context.Configuration);
-        _instruments = new ClusterInstruments(records.Metrics, context.Configuration);
+        _history = history.Begin(context.Configuration);
+        _instruments = new ClusterInstruments(metrics, context.Configuration);
         try
         {
             Monitor = new ClusterMonitor(context, Complete, _history, _instruments);

@@ -17,7 +17,9 @@ internal sealed partial class WebConfigWatch
     private WebConfigFile _current;
     private Dictionary<string, string?> _seen;
 
-    private WebConfigWatch(string path, Func<string, string> read, ILogger logger)
+    /// <param name="read">Throws as File.ReadAllText does.</param>
+    /// <param name="logger">Gets a line for each new version.</param>
+    public WebConfigWatch(string path, Func<string, string> read, ILogger logger)
     {
         (_path, _read, _logger) = (path, read, logger);
         (_current, _seen, AtStart) = Load();
@@ -42,10 +44,6 @@ internal sealed partial class WebConfigWatch
             }
         }
     }
-
-    /// <param name="read">Throws as File.ReadAllText does.</param>
-    /// <param name="logger">Gets a line for each new version.</param>
-    public static WebConfigWatch Open(string path, Func<string, string> read, ILogger logger) => new(path, read, logger);
 
     private void Follow()
     {

@@ -59,7 +59,7 @@ public sealed class WatchedClusterTests : IDisposable
 
     public void Dispose() => _cluster.Dispose();
 
-    private WatchedCluster Watch() => new(TestParts.Context(Cluster), new Records(_metrics, new History(TimeProvider.System, null)));
+    private WatchedCluster Watch() => new(TestParts.Context(Cluster), _metrics, new History(TimeProvider.System, null));
 
     private async Task<Dictionary<string, double>> SeriesAsync()
     {

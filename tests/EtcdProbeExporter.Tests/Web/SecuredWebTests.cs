@@ -165,7 +165,7 @@ public sealed class SecuredWebTests : IAsyncDisposable
     {
         _certificates.Sign("server").Certificate.Dispose();
         await File.WriteAllTextAsync(Path, $"{Tls}, client_auth_type: RequireAnyClientCert }}");
-        var config = WebConfigWatch.Open(Path, RegularFile.ReadAllText, _log);
+        var config = new WebConfigWatch(Path, RegularFile.ReadAllText, _log);
         await using var connection = new DefaultConnectionContext();
 
         var first = ServerHandshake.Options(config, connection);
@@ -333,7 +333,7 @@ public sealed class SecuredWebTests : IAsyncDisposable
     {
         _certificates.Sign("server").Certificate.Dispose();
         await File.WriteAllTextAsync(Path, config);
-        var webConfig = WebConfigWatch.Open(Path, RegularFile.ReadAllText, _log);
+        var webConfig = new WebConfigWatch(Path, RegularFile.ReadAllText, _log);
         webConfig.AtStart.Should().BeEmpty();
         var errors = new InternalErrors(TimeProvider.System, _log);
         var scrapes = new MetricsEndpoint(new MetricRegistry(TimeProvider.System), () => { }, errors);
