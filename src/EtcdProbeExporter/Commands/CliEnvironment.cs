@@ -17,7 +17,7 @@ internal sealed record CliEnvironment(
     public TimeProvider Time { get; init; } = PreciseTimeProvider.Instance;
 
     /// <summary>How the domain of --discovery-srv is asked for endpoints.</summary>
-    public ServiceLookup Services { get; init; } = ServiceRecords.LookUpAsync;
+    public ServiceLookup Services { get; init; } = SrvRecords.LookUpAsync;
 
     /// <summary>Of all variables that there are.</summary>
     public IReadOnlyList<string> VariableNames { get; init; } = [];

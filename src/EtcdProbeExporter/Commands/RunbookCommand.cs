@@ -149,7 +149,7 @@ internal sealed class RunbookSubject(CommandCall call)
         {
             SkipsPem = true,
         };
-        var loaded = await new EndpointRecords(call.Environment.Services).AddAsync(loader.LoadAgain(), cancellationToken);
+        var loaded = await new SrvEndpoints(call.Environment.Services).AddAsync(loader.LoadAgain(), cancellationToken);
         foreach (var error in loaded.Errors)
         {
             if (call.Flags.ContainsKey(error.Key))

@@ -97,7 +97,7 @@ internal sealed record CommandCall(
             return (null, exitCode);
         }
 
-        var records = new EndpointRecords(Environment.Services);
+        var records = new SrvEndpoints(Environment.Services);
         loaded = await records.AddAsync(loaded, cancellationToken);
         if (!loaded.IsValid)
         {

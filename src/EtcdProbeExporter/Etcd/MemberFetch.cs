@@ -195,7 +195,7 @@ internal static class MetricLines
             while ((read = await body.ReadAsync(block.AsMemory(kept, BlockSize - kept), cancellationToken)) > 0)
             {
                 total += read;
-                kept = Take(block.AsSpan(0, kept + read), take);
+                kept = Split(block.AsSpan(0, kept + read), take);
                 if (kept == BlockSize || total > MemberFetch.LargestBody)
                 {
                     throw new IOException("it sends more than metrics");
@@ -211,7 +211,7 @@ internal static class MetricLines
     }
 
     /// <summary>Moves what is behind the last line's end to the front. Returns how much that is.</summary>
-    private static int Take(Span<byte> block, Action<ReadOnlySpan<byte>> take)
+    private static int Split(Span<byte> block, Action<ReadOnlySpan<byte>> take)
     {
         var rest = block;
         for (int end; (end = rest.IndexOf((byte)'\n')) >= 0; rest = rest[(end + 1)..])

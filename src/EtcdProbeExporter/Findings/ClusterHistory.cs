@@ -116,7 +116,7 @@ internal sealed class ClusterHistory(string cluster, TimeProvider time, Action<J
             {
                 var at = time.GetUtcNow();
                 _fold = _fold.Closed(at, why);
-                Written(at, time.Now());
+                WriteIncident(at, time.Now());
             }
         }
     }
@@ -128,7 +128,7 @@ internal sealed class ClusterHistory(string cluster, TimeProvider time, Action<J
         {
             if (_fold.IsOpen && _awaySince is null)
             {
-                Written(time.GetUtcNow(), time.Now());
+                WriteIncident(time.GetUtcNow(), time.Now());
             }
         }
     }
@@ -154,14 +154,14 @@ internal sealed class ClusterHistory(string cluster, TimeProvider time, Action<J
         {
             if (_before is not null || round.Probes.RoundDone) // nothing can be said before
             {
-                Take(round, time.Now());
+                Record(round, time.Now());
             }
 
             return round with { Incident = _fold.IsOpen ? _fold.Incident : null };
         }
     }
 
-    private void Take(Round round, TimeSpan now)
+    private void Record(Round round, TimeSpan now)
     {
         var elapsed = _before is null ? TimeSpan.Zero : now - _roundAt;
         var passed = _awaySince is { } seen ? round.At - seen : _roundAt > TimeSpan.Zero ? now - _roundAt : elapsed;
@@ -225,11 +225,11 @@ internal sealed class ClusterHistory(string cluster, TimeProvider time, Action<J
         if (incident is not null && !ReferenceEquals(incident, before)
             && (incident.Ended is not null || incident.Faults.Count != before?.Faults.Count || now - _writtenAt >= Every(incident.Lasted)))
         {
-            Written(at, now);
+            WriteIncident(at, now);
         }
     }
 
-    private void Written(DateTimeOffset at, TimeSpan now)
+    private void WriteIncident(DateTimeOffset at, TimeSpan now)
     {
         var incident = _fold.Incident!;
         _writtenAt = now;

@@ -86,11 +86,11 @@ internal sealed class History(TimeProvider time, Journal? journal)
             cluster.Save();
         }
 
-        Report(EventKind.Exporter, "the exporter stopped");
+        Add(EventKind.Exporter, "the exporter stopped");
     }
 
     /// <summary>Something happened to the exporter itself.</summary>
-    public void Report(EventKind kind, string text)
+    public void Add(EventKind kind, string text)
     {
         var happened = new TimelineEvent { At = time.GetUtcNow(), Cluster = null, Kind = kind, Text = text };
         _own.Enqueue(happened);

@@ -39,7 +39,7 @@ internal sealed record Incident
     public string Sentence => IncidentWords.Sentence(this);
 
     [Description("the fault that explains the others: the earliest specific one; it may be corrected while the incident goes on")]
-    public Fault Cause => Causes.Of(this);
+    public Fault Cause => IncidentCause.Of(this);
 
     [Description("everything that failed, in the order in which it began")]
     public required IReadOnlyList<Fault> Faults { get => field ?? []; init; }

@@ -119,7 +119,8 @@ internal sealed record IncidentFold(TimeSpan Calm)
             && faults[true].Any(f => f.Row.Explains == Specificity.Specific)
             && faults[true].All(f => over.TrueForAll(o => o.Endpoint != f.Endpoint))
             && (Healthy is not null
-                || (faults[true].All(f => f.Since - incident.Began > Causes.ShowsWithin) && over.TrueForAll(o => now - o.Until >= Calm)));
+                || (faults[true].All(f => f.Since - incident.Began > IncidentCause.ShowsWithin)
+                    && over.TrueForAll(o => now - o.Until >= Calm)));
     }
 
     /// <summary>What fails now goes on as an incident of its own, from the moment at which it began.</summary>

@@ -23,8 +23,8 @@ internal sealed class RoundJudge(TimeSpan claimMemory, StallPatience? patience =
     private readonly EndpointJudge _endpoints = new(patience);
     private readonly SplitBrainJudge _splitBrain = new(claimMemory);
     private readonly LeadershipLedger _ledger = new();
-    private readonly ConsistencyChecker _witness = new();
-    private readonly Lock _lock = new(); // the witness hears of many probes
+    private readonly ConsistencyChecker _consistency = new();
+    private readonly Lock _lock = new(); // the checker hears of many probes
     private readonly List<Violation> _found = []; // since the newest round
     private ImmutableList<PastViolation> _violations = [];
     private ImmutableList<PastRestoration> _restorations = [];
@@ -40,7 +40,7 @@ internal sealed class RoundJudge(TimeSpan claimMemory, StallPatience? patience =
     public bool WantsAnotherLook => _splitBrain.WantsAnotherLook || _endpoints.WantsAnotherLook;
 
     /// <summary>The endpoints whose members' own metrics would show where they hang.</summary>
-    public IReadOnlyList<string> WantWitness => _endpoints.WantWitness;
+    public IReadOnlyList<string> WantMetrics => _endpoints.WantMetrics;
 
     /// <param name="now">On the monotonic clock of the samples.</param>
     public Round Judge(ClusterSnapshot probes, TimeSpan now)
@@ -69,11 +69,11 @@ internal sealed class RoundJudge(TimeSpan claimMemory, StallPatience? patience =
             }),
             now);
         Follow(view.MemberList, speaking);
-        WitnessFindings findings;
+        ConsistencyFindings findings;
         List<Violation> violations;
         lock (_lock)
         {
-            findings = _witness.Observe(view);
+            findings = _consistency.Observe(view);
             violations = [.. _found, .. findings.Violations];
             _found.Clear();
         }
@@ -114,11 +114,11 @@ internal sealed class RoundJudge(TimeSpan claimMemory, StallPatience? patience =
         {
             if (result.Operation == ProbeOperation.Put)
             {
-                _witness.Acknowledged(answer, evidence.Key, result.Ended);
+                _consistency.Acknowledged(answer, evidence.Key, result.Ended);
             }
             else if (evidence.Key is { } key)
             {
-                _witness.LinearizableRead(answer, key, evidence.ModRevision, result.Sent, result.Ended);
+                _consistency.LinearizableRead(answer, key, evidence.ModRevision, result.Sent, result.Ended);
             }
         }
     }

@@ -15,7 +15,7 @@ internal sealed partial class RoundLog(string cluster, ILogger logger)
     private ulong? _leader;
     private bool _tooMany;
 
-    public void Report(Round round)
+    public void Write(Round round)
     {
         if (round.News.Exchanged is { } exchange)
         {
@@ -45,7 +45,7 @@ internal sealed partial class RoundLog(string cluster, ILogger logger)
     }
 
     /// <summary>Each endpoint that is added or dropped, and that the member list has become too long.</summary>
-    public void Report(DiscoveryChanges changes)
+    public void Write(DiscoveryChanges changes)
     {
         if (changes.Left > 0 && !_tooMany)
         {

@@ -26,7 +26,7 @@ internal sealed class ClusterMonitor : IDisposable
     private readonly ClusterProber _prober;
     private readonly RoundJudge _judge;
     private readonly RoundLog _log;
-    private readonly StorageMetrics _witness;
+    private readonly StorageMetrics _storage;
     private readonly PeerMetrics _peers;
     private readonly HashComparison _hashes;
     private readonly BackupWatch _backups;
@@ -50,7 +50,7 @@ internal sealed class ClusterMonitor : IDisposable
         _judge = new RoundJudge(_timing.ClaimMemory, _timing.Patience);
         _log = new RoundLog(cluster.Name, cluster.Logger);
         _prober = new ClusterProber(cluster, new ProbeObservers([.. observers, _judge]));
-        _witness = new StorageMetrics(cluster);
+        _storage = new StorageMetrics(cluster);
         _peers = new PeerMetrics(cluster);
         _hashes = new HashComparison(_prober, _time);
         _backups = new BackupWatch(cluster, MatchingFiles.Of);
@@ -96,9 +96,9 @@ internal sealed class ClusterMonitor : IDisposable
             await LookAgainAsync(cancellationToken);
         }
 
-        for (var due = Due(); due.Count > 0; due = Due())
+        for (var due = DueForMetrics(); due.Count > 0; due = DueForMetrics())
         {
-            await Task.WhenAll(due.Select(e => PartOf(e).RunAsync(token => _witness.AskAsync(e.Address, token), cancellationToken)));
+            await Task.WhenAll(due.Select(e => PartOf(e).RunAsync(token => _storage.AskAsync(e.Address, token), cancellationToken)));
             if (Judge().Probes.Endpoints.Any(e => e.Storage?.IsOpen == true))
             {
                 await Task.Delay(StorageMetrics.AgainAfter, _time, cancellationToken);
@@ -145,10 +145,10 @@ internal sealed class ClusterMonitor : IDisposable
         }
 
         var round = Judge();
-        var due = Due();
+        var due = DueForMetrics();
         foreach (var endpoint in due)
         {
-            _loops.AddOnce(PartOf(endpoint), token => _witness.AskAsync(endpoint.Address, token));
+            _loops.AddOnce(PartOf(endpoint), token => _storage.AskAsync(endpoint.Address, token));
         }
 
         if (_peers.Due(round) is { } asked)
@@ -182,10 +182,10 @@ internal sealed class ClusterMonitor : IDisposable
         }
     }
 
-    private IReadOnlyList<EndpointSnapshot> Due() => _witness.Due(
+    private IReadOnlyList<EndpointSnapshot> DueForMetrics() => _storage.Due(
         _seen.Probes.Endpoints,
         [
-            .. _judge.WantWitness,
+            .. _judge.WantMetrics,
             .. _seen.Endpoints.Where(e => e.State is EndpointState.WriteStalled or EndpointState.ReadStalled)
                 .Select(e => e.Label),
         ]);
@@ -195,7 +195,7 @@ internal sealed class ClusterMonitor : IDisposable
 
     private Round Judge()
     {
-        var round = _judge.Judge(_witness.AddTo(_prober.Snapshot()), _time.Now()) with
+        var round = _judge.Judge(_storage.AddTo(_prober.Snapshot()), _time.Now()) with
         {
             LeftUndiscovered = _discovery?.Left ?? 0,
             CredentialObjections = _cluster.Credentials.Objections,
@@ -204,7 +204,7 @@ internal sealed class ClusterMonitor : IDisposable
             Data = _hashes.Newest,
             Peers = _peers.Newest,
         };
-        _log.Report(round);
+        _log.Write(round);
         Round? complete = null;
         _cluster.Part(ExporterPart.History, "history").Run(() => complete = _complete(round)); // the next one may succeed
         (_seen, _newest) = (round, complete);
@@ -220,7 +220,7 @@ internal sealed class ClusterMonitor : IDisposable
             return [];
         }
 
-        _log.Report(changes);
+        _log.Write(changes);
         foreach (var address in changes.Gone)
         {
             await _prober.RemoveAsync(address);

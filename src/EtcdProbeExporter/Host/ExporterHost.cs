@@ -58,7 +58,7 @@ internal static partial class ExporterHost
             disk.Start();
         }
 
-        history.Report(EventKind.Exporter, $"the exporter started, version {build.Version}");
+        history.Add(EventKind.Exporter, $"the exporter started, version {build.Version}");
         using var probing = new ProbingService(loaded, metrics, history, errors, logger) { Environment = environment };
         if (probing.Accept(configuration.Clusters) is { } objection)
         {

@@ -38,8 +38,8 @@ internal sealed partial class ProbingService(
 
     public bool Ready => _watched.All(w => w.Monitor.RoundDone);
 
-    /// <inheritdoc cref="Load.Of"/>
-    public double LoadRatio => Load.Of(Configurations, Environment.Processors);
+    /// <inheritdoc cref="ProbeLoad.Of"/>
+    public double LoadRatio => ProbeLoad.Of(Configurations, Environment.Processors);
 
     /// <summary>What is watched now, as it was configured.</summary>
     private IReadOnlyList<ClusterConfiguration> Configurations => [.. _watched.Select(w => w.Context.Configuration)];
@@ -59,7 +59,7 @@ internal sealed partial class ProbingService(
         var accepted = new List<ClusterContext>();
         foreach (var cluster in clusters)
         {
-            var probe = Load.Attainable(cluster.Probe, clusters);
+            var probe = ProbeLoad.Attainable(cluster.Probe, clusters);
             if (before.Find(w => w.Context.Configuration == cluster && w.Context.Probe.Interval == probe.Interval) is { } kept)
             {
                 accepted.Add(kept.Context);
@@ -117,13 +117,13 @@ internal sealed partial class ProbingService(
             foreach (var objection in objections)
             {
                 Log.Refused(logger, objection);
-                history.Report(EventKind.Configuration, $"the configuration was refused, the old one stays in force: {objection}");
+                history.Add(EventKind.Configuration, $"the configuration was refused, the old one stays in force: {objection}");
             }
 
             if (objections.Count == 0)
             {
                 Log.Reloaded(logger, Configurations.Count);
-                history.Report(EventKind.Configuration, "the configuration was loaded again");
+                history.Add(EventKind.Configuration, "the configuration was loaded again");
             }
 
             return objections;
@@ -207,7 +207,7 @@ internal sealed partial class ProbingService(
 
         _watched = after;
         history.Keep([.. after.Select(w => w.Context.Name)]);
-        if (Load.Objection(Configurations, Environment.Processors) is { } objection)
+        if (ProbeLoad.Objection(Configurations, Environment.Processors) is { } objection)
         {
             Log.TooMuch(logger, objection);
         }

@@ -74,7 +74,7 @@ internal sealed class ClusterIdentity
         var most = _endpoints.Where(_shown.ContainsKey).GroupBy(e => _shown[e]).MaxBy(g => g.Count()); // the first of equals
         if (most is not null)
         {
-            Take(most.Key, isSettled: most.Count() > _endpoints.Count / 2);
+            Adopt(most.Key, isSettled: most.Count() > _endpoints.Count / 2);
         }
     }
 
@@ -84,11 +84,11 @@ internal sealed class ClusterIdentity
         var moved = _belonging.Where(e => _shown[e] != _id).GroupBy(e => _shown[e]).MaxBy(g => g.Count());
         if (moved?.Count() > _belonging.Count / 2)
         {
-            Take(moved.Key, isSettled: true);
+            Adopt(moved.Key, isSettled: true);
         }
     }
 
-    private void Take(ulong id, bool isSettled)
+    private void Adopt(ulong id, bool isSettled)
     {
         (_id, _isSettled) = (id, isSettled);
         _belonging.Clear();

@@ -29,7 +29,7 @@ internal sealed partial class DiskProbe(
     private TimeSpan[] _recent = []; // replaced as a whole: snapshots keep it
     private readonly string _folder = configuration.Path!;
     private Task _running = Task.CompletedTask;
-    private Task<Written> _write = Task.FromResult(default(Written));
+    private Task<WriteResult> _write = Task.FromResult(default(WriteResult));
     private SyncedFile? _file; // of the write that is under way; there is one at a time
     private long? _began;
     private long _failures;
@@ -115,7 +115,7 @@ internal sealed partial class DiskProbe(
     }
 
     /// <summary>All that touches the disk.</summary>
-    private Written Write()
+    private WriteResult Write()
     {
         try
         {
@@ -125,17 +125,17 @@ internal sealed partial class DiskProbe(
                 (_file, var objection) = SyncedFile.Open(_folder, FileName, Size, time);
                 if (_file is null)
                 {
-                    return new Written(null, objection, SpaceLeft());
+                    return new WriteResult(null, objection, SpaceLeft());
                 }
             }
 
-            return new Written(_file.Append(), null, SpaceLeft());
+            return new WriteResult(_file.Append(), null, SpaceLeft());
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or ObjectDisposedException)
         {
             _file?.Dispose();
             _file = null;
-            return new Written(null, e.Message, SpaceLeft());
+            return new WriteResult(null, e.Message, SpaceLeft());
         }
     }
 
@@ -184,7 +184,7 @@ internal sealed partial class DiskProbe(
 
     /// <param name="Took">How long fdatasync took; null: it failed.</param>
     /// <param name="Space">What is left; null: unknown.</param>
-    private readonly record struct Written(TimeSpan? Took, string? Objection, DiskSpace? Space);
+    private readonly record struct WriteResult(TimeSpan? Took, string? Objection, DiskSpace? Space);
 
     private static partial class Log
     {

@@ -11,20 +11,20 @@ internal sealed class EndpointCalls
 {
     private readonly ProbeConfiguration _probe;
     private readonly KnownMember _member;
-    private readonly MemberListProbe _life;
+    private readonly MemberListProbe _memberList;
     private readonly KeyProbe _key;
     private readonly GuardedPut _put;
     private readonly LeaseProbe _lease;
     private readonly UnsupportedOperations _unsupported;
     private readonly TimeProvider _time;
 
-    public EndpointCalls(ProbedCluster probed, KnownMember member, MemberListProbe life, UnsupportedOperations unsupported)
+    public EndpointCalls(ProbedCluster probed, KnownMember member, MemberListProbe memberList, UnsupportedOperations unsupported)
     {
         _unsupported = unsupported;
         var cluster = probed.Context;
         _probe = cluster.Probe;
         _member = member;
-        _life = life;
+        _memberList = memberList;
         _time = cluster.Time;
         _key = new KeyProbe(probed.Keys, probed.Keys.ForEndpoint(member.Endpoint), _probe, cluster.Exporter, _time);
         _put = new GuardedPut(_key, probed.Identity, member.Endpoint, _probe.Timeout);
@@ -70,7 +70,7 @@ internal sealed class EndpointCalls
     /// <summary>Everything but the put, the member list included, all at once, so that a hung member costs one timeout.</summary>
     public async Task<IReadOnlyList<ProbeResult>> ReadAsync(EtcdClient client, CancellationToken cancellationToken, bool isTrial = false)
     {
-        var members = _life.AskAsync(client, _probe.Timeout, cancellationToken, isTrial);
+        var members = _memberList.AskAsync(client, _probe.Timeout, cancellationToken, isTrial);
         var results = await Task.WhenAll(
             OperationsOf(_probe).Where(o => o != ProbeOperation.Put).Select(o => CallAsync(o, client, cancellationToken, isTrial)));
         await members;

@@ -141,7 +141,7 @@ internal sealed class WatchProbe(ByteString key, WatchPace pace, OperationState 
             }
 
             var now = time.Now();
-            foreach (var sent in Take(message, now))
+            foreach (var sent in Deliver(message, now))
             {
                 End(sent, now, new ProbeResult());
             }
@@ -167,7 +167,7 @@ internal sealed class WatchProbe(ByteString key, WatchPace pace, OperationState 
     }
 
     /// <summary>Returns when the puts were sent whose events are here and were waited for.</summary>
-    private List<TimeSpan> Take(WatchResponse message, TimeSpan now)
+    private List<TimeSpan> Deliver(WatchResponse message, TimeSpan now)
     {
         var delivered = new List<TimeSpan>(message.Events.Count);
         lock (_lock)

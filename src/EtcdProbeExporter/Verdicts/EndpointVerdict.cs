@@ -27,7 +27,7 @@ internal sealed record EndpointVerdict
     public bool WantsLook { get; init; }
 
     /// <summary>Its own metrics would help.</summary>
-    public bool WantsWitness { get; init; }
+    public bool WantsMetrics { get; init; }
 
     public MemberProgress? Progress { get; init; }
 
@@ -106,8 +106,8 @@ internal sealed record EndpointVerdict
         {
             State = state,
             Site = stalled ? site : null,
-            WantsLook = stalled && stall is { IsUndecided: true, WantsWitness: false },
-            WantsWitness = stalled && stall is { WantsWitness: true },
+            WantsLook = stalled && stall is { IsUndecided: true, WantsMetrics: false },
+            WantsMetrics = stalled && stall is { WantsMetrics: true },
             Progress = progress,
             Suspected = state == EndpointState.NoLeader ? null : suspected,
             Hanging = hang,
@@ -150,7 +150,7 @@ internal sealed class EndpointJudge(StallPatience? patience = null)
     public bool WantsAnotherLook => _past.Values.Any(p => p.Verdict.WantsLook);
 
     /// <summary>The endpoints whose members' own metrics would show where they hang.</summary>
-    public IReadOnlyList<string> WantWitness => [.. _past.Where(p => p.Value.Verdict.WantsWitness).Select(p => p.Key)];
+    public IReadOnlyList<string> WantMetrics => [.. _past.Where(p => p.Value.Verdict.WantsMetrics).Select(p => p.Key)];
 
     /// <param name="now">On the monotonic clock of the samples.</param>
     public IReadOnlyList<MonitoredEndpoint> Judge(ClusterSnapshot cluster, TimeSpan now)

@@ -16,8 +16,8 @@ namespace EtcdProbeExporter.Verdicts;
 /// </summary>
 /// <param name="Site">Null: not known yet, or it does not hang.</param>
 /// <param name="IsUndecided">Samples that are to come will decide.</param>
-/// <param name="WantsWitness">The member's own metrics can show more.</param>
-internal sealed record StallEvidence(StallSite? Site, bool IsUndecided = false, bool WantsWitness = false)
+/// <param name="WantsMetrics">The member's own metrics can show more.</param>
+internal sealed record StallEvidence(StallSite? Site, bool IsUndecided = false, bool WantsMetrics = false)
 {
     /// <summary>
     /// Standing still for less is what a slow disk does: with every sync 600 ms late, the log moves once in one or two seconds (measured).
@@ -44,7 +44,7 @@ internal sealed record StallEvidence(StallSite? Site, bool IsUndecided = false, 
 
         if (endpoint.Sample is null || own is null || own.Seen < hang.NoticedAt)
         {
-            return Hang.InStatus(endpoint) ? Witnessed(endpoint, hang, others)
+            return Hang.InStatus(endpoint) ? ByItsMetrics(endpoint, hang, others)
                 : endpoint.Operation(ProbeOperation.Status)?.Last?.Failure.IsWithheld() == true ? Withheld(endpoint, hang, others)
                 : Undecided;
         }
@@ -91,14 +91,14 @@ internal sealed record StallEvidence(StallSite? Site, bool IsUndecided = false, 
     /// Of a member that withholds its indexes only its own metrics say more: where its log goes on, it may apply a large delete as well.
     /// </summary>
     private static StallEvidence Withheld(EndpointSnapshot endpoint, Hang hang, IReadOnlyList<MemberProgress> others) =>
-        Witnessed(endpoint, hang, others) switch
+        ByItsMetrics(endpoint, hang, others) switch
         {
             { Site: null } => new StallEvidence(StallSite.Unclear),
             { Site: StallSite.Database } shown => shown with { Site = StallSite.Backend },
             var shown => shown,
         };
 
-    private static StallEvidence Witnessed(EndpointSnapshot endpoint, Hang hang, IReadOnlyList<MemberProgress> others)
+    private static StallEvidence ByItsMetrics(EndpointSnapshot endpoint, Hang hang, IReadOnlyList<MemberProgress> others)
     {
         var sight = endpoint.Storage ?? StorageSight.None;
         var readings = sight.Readings.Where(r => r.At >= hang.Since).ToList();
@@ -114,7 +114,7 @@ internal sealed record StallEvidence(StallSite? Site, bool IsUndecided = false, 
             _ when sight.Objection is not null => StallSite.Backend,
             _ => null,
         };
-        return new StallEvidence(site, site is null, WantsWitness: true);
+        return new StallEvidence(site, site is null, WantsMetrics: true);
     }
 }
 

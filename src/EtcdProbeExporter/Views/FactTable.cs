@@ -10,7 +10,7 @@ namespace EtcdProbeExporter.Views;
 /// <summary>A table about endpoints, which page and terminal each draw in their way; the sick ones first.</summary>
 internal sealed record FactTable(IReadOnlyList<string> Columns, IReadOnlyList<FactRow> Rows)
 {
-    private static readonly ProbeOperation[] Probed =
+    private static readonly ProbeOperation[] Operations =
         [ProbeOperation.Put, ProbeOperation.Get, ProbeOperation.GetLocal, ProbeOperation.Status];
 
     /// <summary>What probes bring.</summary>
@@ -24,7 +24,7 @@ internal sealed record FactTable(IReadOnlyList<string> Columns, IReadOnlyList<Fa
                     new(endpoint.Label),
                     new(Wording.Behind(endpoint.Probes, round.View)),
                     new(endpoint.State.Label(), LevelOf(endpoint, round)),
-                    .. Probed.Select(operation => OfOperation(endpoint, operation)),
+                    .. Operations.Select(operation => OfOperation(endpoint, operation)),
                 ])),
         ]);
 

@@ -105,7 +105,7 @@ internal static class IncidentText
             yield return ("do now", step);
         }
 
-        foreach (var alert in Causes.Runbooks(incident))
+        foreach (var alert in IncidentCause.Runbooks(incident))
         {
             yield return ("to do", RunbookOf(alert, incident, exporter).ToString());
         }

@@ -35,7 +35,7 @@ public sealed class DiscoveryLogTests
     private List<string> Lines(string[] found, string[] gone, int left = 0)
     {
         _logger.Entries.Clear();
-        _log.Report(new DiscoveryChanges([.. found.Select(Address)], [.. gone.Select(Address)], left));
+        _log.Write(new DiscoveryChanges([.. found.Select(Address)], [.. gone.Select(Address)], left));
         return [.. _logger.Entries.Select(e => $"{e.Level} {e.Message}")];
     }
 

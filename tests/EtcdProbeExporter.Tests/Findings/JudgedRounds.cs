@@ -50,7 +50,7 @@ internal sealed class JudgedRounds : IDisposable
                 TimeSpan.FromSeconds(_now + 0.01)),
         });
         var round = Judged(Snapshot(cluster, [.. endpoints]) with { TakenAt = TakenAt });
-        _log.Report(round);
+        _log.Write(round);
         return round;
     }
 

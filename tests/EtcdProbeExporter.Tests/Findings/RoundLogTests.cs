@@ -87,7 +87,7 @@ public sealed class RoundLogTests
     private List<string> Lines(Round round, RoundNews? news)
     {
         _logger.Entries.Clear();
-        _log.Report(round with { News = news ?? RoundNews.None });
+        _log.Write(round with { News = news ?? RoundNews.None });
         return [.. _logger.Entries.Select(e => $"{e.Level} {e.Message}")];
     }
 }

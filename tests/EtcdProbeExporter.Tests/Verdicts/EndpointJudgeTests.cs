@@ -200,7 +200,7 @@ public sealed class EndpointJudgeTests
                 judged(now, Judge(now + 0.5));
             }
 
-            if (judge.WantWitness.Count > 0 && now - askedAt >= 5)
+            if (judge.WantMetrics.Count > 0 && now - askedAt >= 5)
             {
                 endpoints[0].AskMetrics(now + 0.5);
                 (asked, askedAt) = (asked + 1, now);

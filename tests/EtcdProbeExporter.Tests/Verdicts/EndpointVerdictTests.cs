@@ -249,7 +249,7 @@ public sealed class EndpointVerdictTests
                 .. new[] { progress, Other }.OfType<MemberProgress>(),
             ], TimeSpan.FromSeconds(now));
         return _past.State.Label() + (_past.Stall is { } site ? $" {site.Label()}" : "") + (_past.WantsLook ? ", look" : "")
-            + (_past.WantsWitness ? ", witness" : "");
+            + (_past.WantsMetrics ? ", witness" : "");
     }
 
     private static MemberSample SampleOf(ulong member, double sent, ulong term = 2) =>

@@ -130,8 +130,8 @@ public sealed class StallEvidenceTests
         var endpoint = With(Ended(ProbeOperation.Status, FailureReason.Timeout, 10, 13)) with { Storage = sight };
         var others = Others(othersStand ? "50 1" : "50 1 60 16, 50 1");
 
-        Of(endpoint, Put, null, others).Should().Be(new StallEvidence(site, site is null, WantsWitness: true), because);
-        Of(endpoint with { Storage = null }, Put, null, others).Should().Be(new StallEvidence(null, true, WantsWitness: true));
+        Of(endpoint, Put, null, others).Should().Be(new StallEvidence(site, site is null, WantsMetrics: true), because);
+        Of(endpoint with { Storage = null }, Put, null, others).Should().Be(new StallEvidence(null, true, WantsMetrics: true));
     }
 
     [Fact]
@@ -156,7 +156,7 @@ public sealed class StallEvidenceTests
         Of(proxy, Put, null, []).Should().Be(new StallEvidence(StallSite.Unclear));
         Of(proxy with { Operations = [Slots(ProbeOperation.Put, "sttttttttt")] }, Put, null, []).Should()
             .Be(new StallEvidence((StallSite?)null));
-        Of(proxy with { Kind = EndpointKind.Member }, Put, null, []).WantsWitness.Should().BeTrue();
+        Of(proxy with { Kind = EndpointKind.Member }, Put, null, []).WantsMetrics.Should().BeTrue();
     }
 
     [Fact]

@@ -87,29 +87,29 @@ internal sealed class ConsistencyChecker
     }
 
     /// <summary>Takes a round of samples, and returns what is certain now.</summary>
-    public WitnessFindings Observe(ClusterView view)
+    public ConsistencyFindings Observe(ClusterView view)
     {
         if (view.MainClusterId is not { } cluster)
         {
-            return WitnessFindings.None;
+            return ConsistencyFindings.None;
         }
 
         if (_clusterId != cluster)
         {
             Restart(view, cluster);
-            return WitnessFindings.None;
+            return ConsistencyFindings.None;
         }
 
         var (restored, violations) = _history.Observe(view);
         if (restored is not null)
         {
             Restart(view, cluster);
-            return new WitnessFindings([], restored);
+            return new ConsistencyFindings([], restored);
         }
 
         return _history.Undecided
-            ? new WitnessFindings(violations, null)
-            : new WitnessFindings([.. violations, .. Divergences(view), .. Settled(view)], null);
+            ? new ConsistencyFindings(violations, null)
+            : new ConsistencyFindings([.. violations, .. Divergences(view), .. Settled(view)], null);
     }
 
     private void Restart(ClusterView view, ulong cluster)
@@ -173,9 +173,9 @@ internal sealed class ConsistencyChecker
 }
 
 /// <summary>What one round made certain: guarantees that were violated, or that the cluster was restored and begins anew.</summary>
-internal sealed record WitnessFindings(IReadOnlyList<Violation> Violations, Restoration? Restored)
+internal sealed record ConsistencyFindings(IReadOnlyList<Violation> Violations, Restoration? Restored)
 {
-    public static readonly WitnessFindings None = new([], null);
+    public static readonly ConsistencyFindings None = new([], null);
 }
 
 /// <summary>One violated guarantee, and a sentence that says what was expected and what came.</summary>

@@ -125,7 +125,7 @@ public sealed class WitnessWordsTests
         Acknowledge(20);
         Read(19, null);
 
-        _witness.Observe(ClusterView.Of([Told.Endpoint("m1:2379", null)])).Should().Be(WitnessFindings.None);
+        _witness.Observe(ClusterView.Of([Told.Endpoint("m1:2379", null)])).Should().Be(ConsistencyFindings.None);
         Observe(1, 2).Should().HaveCount(1);
     }
 

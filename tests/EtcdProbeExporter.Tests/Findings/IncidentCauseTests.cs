@@ -9,7 +9,7 @@ using EtcdProbeExporter.Verdicts.Consensus;
 namespace EtcdProbeExporter.Tests.Findings;
 
 /// <summary>Which of several faults explains the others.</summary>
-public sealed class CausesTests
+public sealed class IncidentCauseTests
 {
     /// <summary>
     /// Faults by endpoint, state, when they began and how long they took, negative while they go on; the first is the cause's. An alert in

@@ -3,7 +3,7 @@ using EtcdProbeExporter.Settings;
 
 namespace EtcdProbeExporter.Tests.Host;
 
-public sealed class LoadTests
+public sealed class ProbeLoadTests
 {
     [Theory]
     [InlineData(3, 5, 1, 0.004)]
@@ -16,12 +16,12 @@ public sealed class LoadTests
     {
         var clusters = Clusters(endpoints, TimeSpan.FromSeconds(seconds));
 
-        Load.Of(clusters, processors).Should().BeApproximately(expected, 0.001);
-        (Load.Objection(clusters, processors) is null).Should().Be(expected <= 1);
+        ProbeLoad.Of(clusters, processors).Should().BeApproximately(expected, 0.001);
+        (ProbeLoad.Objection(clusters, processors) is null).Should().Be(expected <= 1);
     }
 
     [Fact]
-    public void Too_much_is_said_with_what_to_do() => Load.Objection(Clusters(3000, TimeSpan.FromSeconds(5)), 2).Should().Be(
+    public void Too_much_is_said_with_what_to_do() => ProbeLoad.Objection(Clusters(3000, TimeSpan.FromSeconds(5)), 2).Should().Be(
         "3000 endpoints with 600 rounds of probes a second; one exporter manages 1000 endpoints and, on 2 processors, 300 rounds a second: "
         + "let a second one probe some of the clusters, or probe less often (--probe.interval); until then none is probed more often than "
         + "every 15 s");
@@ -35,7 +35,7 @@ public sealed class LoadTests
     {
         var clusters = Clusters(endpoints, TimeSpan.FromSeconds(configured));
 
-        Load.Attainable(clusters[1].Probe, clusters).Should()
+        ProbeLoad.Attainable(clusters[1].Probe, clusters).Should()
             .Be(clusters[1].Probe with { Interval = TimeSpan.FromSeconds(attained) });
     }
 

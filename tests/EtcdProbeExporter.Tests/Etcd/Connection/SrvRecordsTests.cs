@@ -5,14 +5,14 @@ using EtcdProbeExporter.Harness;
 namespace EtcdProbeExporter.Tests.Etcd.Connection;
 
 /// <summary>Against name servers of our own, on loopback.</summary>
-public sealed class ServiceRecordsTests : IAsyncDisposable
+public sealed class SrvRecordsTests : IAsyncDisposable
 {
     private const string Name = "_etcd-client._tcp.example.com";
 
     private readonly NameServer _server = new();
     private readonly NameServer _other = new();
 
-    public ServiceRecordsTests()
+    public SrvRecordsTests()
     {
         _server.Services[Name] = [("m1.example.com", 2379), ("m2.example.com", 12379)];
     }
@@ -49,8 +49,8 @@ public sealed class ServiceRecordsTests : IAsyncDisposable
         Break(_other, code);
         var settings = Settings(isFirst ? [_other, _server] : [_server, _other]);
 
-        (await ServiceRecords.LookUpAsync(settings, Name, default)).Should().HaveCount(2);
-        (await ServiceRecords.LookUpAsync(settings, "_etcd-client-ssl._tcp.example.com", default)).Should().BeEmpty();
+        (await SrvRecords.LookUpAsync(settings, Name, default)).Should().HaveCount(2);
+        (await SrvRecords.LookUpAsync(settings, "_etcd-client-ssl._tcp.example.com", default)).Should().BeEmpty();
         _other.Asked.Should().HaveCountLessThanOrEqualTo(2, "one that is dead is not waited for twice");
     }
 
@@ -59,7 +59,7 @@ public sealed class ServiceRecordsTests : IAsyncDisposable
     {
         var settings = Settings(_server) with { Search = ["corp.example", "example.com"] };
 
-        (await ServiceRecords.LookUpAsync(settings, "_etcd-client._tcp", default)).Should().HaveCount(2);
+        (await SrvRecords.LookUpAsync(settings, "_etcd-client._tcp", default)).Should().HaveCount(2);
         _server.Asked.Should().Equal("_etcd-client._tcp", "_etcd-client._tcp.corp.example", Name);
     }
 
@@ -75,7 +75,7 @@ public sealed class ServiceRecordsTests : IAsyncDisposable
         server.Failures[""] = code ?? 0;
     }
 
-    private Task<IReadOnlyList<ServiceTarget>> LookUpAsync(string name) => ServiceRecords.LookUpAsync(Settings(_server), name, default);
+    private Task<IReadOnlyList<ServiceTarget>> LookUpAsync(string name) => SrvRecords.LookUpAsync(Settings(_server), name, default);
 
     private static ResolverSettings Settings(params NameServer[] servers) => new()
     {

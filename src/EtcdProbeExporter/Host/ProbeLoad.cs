@@ -6,7 +6,7 @@ namespace EtcdProbeExporter.Host;
 /// How much the probes of all clusters ask of this machine. Beyond 1 an exporter does not fail at once: slots are late, then calls run out
 /// of time of which etcd knows nothing. Pure. Both limits were measured, see docs/performance.md.
 /// </summary>
-internal static class Load
+internal static class ProbeLoad
 {
     /// <summary>Rounds of probes through one endpoint that a processor manages in a second, with time left for scrapes.</summary>
     public const int RoundsPerProcessor = 150;

@@ -11,7 +11,7 @@ namespace EtcdProbeExporter.Etcd.Connection;
 /// reason to ask the next, and fails beside one that is dead, since one of the two names of a cluster is normally missing. Nothing is kept:
 /// a record that changed is to be seen.
 /// </summary>
-internal static class ServiceRecords
+internal static class SrvRecords
 {
     /// <summary>For all servers and names together; where nobody answers, Go tries for minutes.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
@@ -92,7 +92,7 @@ internal static class ServiceRecords
 /// <param name="Port">From 0 to 65535.</param>
 internal readonly record struct ServiceTarget(string Host, int Port);
 
-/// <summary>What the SRV records of a name lead to, see <see cref="ServiceRecords"/>.</summary>
+/// <summary>What the SRV records of a name lead to, see <see cref="SrvRecords"/>.</summary>
 internal delegate Task<IReadOnlyList<ServiceTarget>> ServiceLookup(string name, CancellationToken cancellationToken);
 
 /// <summary>The name servers did not answer, or not the question.</summary>

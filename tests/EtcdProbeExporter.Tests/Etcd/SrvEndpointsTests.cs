@@ -6,7 +6,7 @@ using EtcdProbeExporter.Tests.Settings;
 namespace EtcdProbeExporter.Tests.Etcd;
 
 /// <summary>What a domain names is probed as if it had been written down.</summary>
-public sealed class EndpointRecordsTests
+public sealed class SrvEndpointsTests
 {
     private readonly Dictionary<string, ServiceTarget[]> _records = new()
     {
@@ -18,11 +18,11 @@ public sealed class EndpointRecordsTests
     private readonly HashSet<string> _failing =
         ["_etcd-client-ssl._tcp.silent.example", "_etcd-client._tcp.silent.example", "_etcd-client-ssl._tcp.half-silent.example"];
 
-    private readonly EndpointRecords _known;
+    private readonly SrvEndpoints _known;
 
-    public EndpointRecordsTests()
+    public SrvEndpointsTests()
     {
-        _known = new EndpointRecords((name, _) => _failing.Contains(name)
+        _known = new SrvEndpoints((name, _) => _failing.Contains(name)
             ? throw new ServiceLookupException("Connection Timeout")
             : Task.FromResult<IReadOnlyList<ServiceTarget>>(_records.GetValueOrDefault(name) ?? []));
     }

@@ -9,7 +9,7 @@ namespace EtcdProbeExporter.Etcd;
 /// etcdctl/ctlv3/command/global.go: endpointsFromFlagValue). They become part of the configuration, so that a changed record is a changed
 /// configuration.
 /// </summary>
-internal sealed class EndpointRecords(ServiceLookup lookUp)
+internal sealed class SrvEndpoints(ServiceLookup lookUp)
 {
     /// <summary>Raft clusters have some ten members; more records than this are a mistake.</summary>
     public const int Most = 256;

@@ -5,7 +5,7 @@ namespace EtcdProbeExporter.Findings;
 /// vague (slow) and what can only follow (no leader, quorum lost), although these often show first: followers miss their leader at once,
 /// and that it is frozen shows when the first call to it runs out of time. Pure.
 /// </summary>
-internal static class Causes
+internal static class IncidentCause
 {
     /// <summary>What is specific and begins within that time explains what was there before; later it must weigh more.</summary>
     public static readonly TimeSpan ShowsWithin = TimeSpan.FromSeconds(30);
