@@ -5,7 +5,6 @@ namespace EtcdProbeExporter.Common;
 /// <summary>The values of labels that form a closed set: each is the snake_case of its enum member.</summary>
 internal static class EnumLabels
 {
-    /// <summary>The label value of one member.</summary>
     public static string Label<T>(this T member)
         where T : struct, Enum => Set<T>.Labels[member];
 

@@ -26,7 +26,6 @@ internal sealed record ClusterContext
     /// <summary>Gets one line per change of state.</summary>
     public required ILogger Logger { get; init; }
 
-    /// <summary>Gets every unforeseen exception.</summary>
     public required InternalErrors Errors { get; init; }
 
     public string Name => Configuration.Name;

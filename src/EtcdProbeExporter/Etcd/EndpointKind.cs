@@ -16,7 +16,6 @@ internal enum EndpointKind
     Compatible,
 }
 
-/// <summary>Labels and words for kinds.</summary>
 internal static class EndpointKinds
 {
     /// <summary>

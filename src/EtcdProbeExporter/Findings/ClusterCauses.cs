@@ -124,10 +124,4 @@ internal static class Conditions
     public static readonly Cause BackupOld = new("backup_old", BackupAlerts.Old, Verb.Look);
 
     public static readonly Cause BackupSmall = new("backup_small", BackupAlerts.Small, Verb.Look);
-
-    public static IReadOnlyList<Cause> All { get; } =
-    [
-        CertificateEnds, PeerCertificateEnds, OwnCertificateEnds, CredentialsUnusable, NotInMemberList, NeverStarted, LearnerDisagrees,
-        DuplicateMember, ListsDiffer, MayLoseData, FillingUp, QuotaLow, SlowWrites, BackupsNotListed, BackupOld, BackupSmall,
-    ];
 }

@@ -47,9 +47,6 @@ internal sealed class ClusterHistory(string cluster, TimeProvider time, Action<J
     /// <summary>What is to be said of the exporter itself, and of where it runs.</summary>
     public Func<IReadOnlyList<Finding>> OfExporter { private get; init; } = static () => [];
 
-    /// <summary>The incident that goes on.</summary>
-    public Incident? OpenIncident => Incidents.LastOrDefault(i => i.Ended is null);
-
     /// <summary>The last ones, oldest first.</summary>
     public IReadOnlyList<TimelineEvent> Events => Volatile.Read(ref _events);
 

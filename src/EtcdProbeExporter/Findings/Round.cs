@@ -64,7 +64,6 @@ internal sealed record Round(
     /// <summary>Of the cluster, as it is configured.</summary>
     public string Name => Probes.Name;
 
-    /// <summary>When it was taken.</summary>
     public DateTimeOffset At => Probes.TakenAt;
 
     /// <summary>Nothing is wrong: there may be findings, but none that asks for action.</summary>
@@ -92,7 +91,6 @@ internal sealed record PastRestoration(DateTimeOffset At, Restoration Restoratio
 /// <summary>What one round added to the history of a cluster.</summary>
 internal sealed record RoundNews(LeadershipChanges Leadership, IReadOnlyList<Violation> Violations)
 {
-    /// <summary>Nothing new.</summary>
     public static readonly RoundNews None = new(LeadershipChanges.None, []);
 
     /// <summary>Whether it has anything that is counted.</summary>

@@ -95,15 +95,6 @@ internal static class StallWords
                 + "that watch through it, such as an API server, see no changes";
     }
 
-    /// <summary>Why it does not count for a quorum, in a few words.</summary>
-    public static string Short(StallSite? stall) => stall switch
-    {
-        StallSite.Log => "its log hangs",
-        StallSite.Disk => "its disk hangs",
-        StallSite.Backend => "its backend hangs",
-        _ => "its writes hang",
-    };
-
     /// <summary>Operations by what became of them: <c>put, get: timeout after 5.00 s</c>.</summary>
     public static string Failures(EndpointSnapshot probes) => Failures(probes, Wording.Failure);
 

@@ -39,7 +39,6 @@ internal sealed partial class DiskProbe(
     /// <summary>Gets how long each fdatasync took.</summary>
     public required Action<TimeSpan> Synced { private get; init; }
 
-    /// <summary>What is known now.</summary>
     public DiskSnapshot Now
     {
         get

@@ -337,8 +337,6 @@ internal sealed partial class EndpointProber : IDisposable
         {
             Log.Member(_cluster.Logger, Address.Label, _cluster.Name);
         }
-
-        Tell(new ProbeEvent.Recognised(kind));
     }
 
     /// <summary>Nothing is answered, be it an error.</summary>

@@ -12,7 +12,6 @@ internal sealed class KnownMember(string endpoint, ClusterIdentity identity, Ser
     /// <summary>The label of the endpoint.</summary>
     public string Endpoint => endpoint;
 
-    /// <summary>What kind of server it is.</summary>
     public ServerRecognition Server => server;
 
     /// <summary>

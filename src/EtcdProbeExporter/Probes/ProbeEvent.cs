@@ -1,4 +1,3 @@
-using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Etcd.Connection;
 using EtcdProbeExporter.Settings;
 
@@ -24,9 +23,6 @@ internal abstract record ProbeEvent
         /// <summary>It ended otherwise than the one before: success, or failure for a certain reason.</summary>
         public bool IsNews { get; init; }
     }
-
-    /// <summary>It is known now what is behind this endpoint, or something else is there than before.</summary>
-    internal sealed record Recognised(EndpointKind Kind) : ProbeEvent;
 
     /// <summary>A connection was opened, or not.</summary>
     internal sealed record Connected(ConnectAttempt Attempt) : ProbeEvent;

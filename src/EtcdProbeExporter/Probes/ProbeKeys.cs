@@ -25,7 +25,6 @@ internal sealed class ProbeKeys
         Cluster = ByteString.CopyFromUtf8(prefix + "cluster");
     }
 
-    /// <summary>The key of the cluster probe.</summary>
     public ByteString Cluster { get; }
 
     /// <summary>The key of large values; it is read by those who wrote it, and by no other probe.</summary>

@@ -57,9 +57,6 @@ internal sealed partial class RunbookValues
         }
     }
 
-    /// <summary>Nothing is known.</summary>
-    public static RunbookValues None { get; } = new(new RunbookFacts());
-
     public RunbookFacts Facts { get; }
 
     private bool IsTls => Facts.Endpoints.Any(endpoint => endpoint.StartsWith("https:", StringComparison.Ordinal));

@@ -134,7 +134,6 @@ internal static class StatusPage
     }
 }
 
-/// <summary>What the page shows.</summary>
 internal sealed record PageContent
 {
     /// <summary>In the order of the configuration.</summary>

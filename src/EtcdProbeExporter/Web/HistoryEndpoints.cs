@@ -76,7 +76,6 @@ internal sealed record WriteHealth(bool Serves, string Line)
         null => new WriteHealth(false, "unknown: no probe has ended well"),
     };
 
-    /// <summary>Of one endpoint.</summary>
     public static WriteHealth Of(MonitoredEndpoint endpoint)
     {
         var failures = StallWords.LabelledFailures(endpoint.Probes);

@@ -17,7 +17,8 @@ public sealed class CauseTableTests
     private static readonly ProbeOperation[] All =
         [ProbeOperation.Put, ProbeOperation.Get, ProbeOperation.GetLocal, ProbeOperation.Status];
 
-    private static IEnumerable<Cause> Rows => EndpointCauses.All.Concat(ClusterCauses.All).Concat(Conditions.All);
+    internal static IEnumerable<Cause> Rows => EndpointCauses.All.Concat(ClusterCauses.All)
+        .Concat(typeof(Conditions).GetFields().Select(condition => (Cause)condition.GetValue(null)!));
 
     /// <summary>The words are the runbook's, the verb is the table's: they must not contradict each other.</summary>
     [Fact]

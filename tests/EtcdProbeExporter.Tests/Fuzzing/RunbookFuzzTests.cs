@@ -24,7 +24,7 @@ public sealed class RunbookFuzzTests
         text = random.Mutated(text[begin..Math.Min(text.Length, begin + 1500)], Pieces);
 
         var html = new HtmlText();
-        RunbookPage.Write(html, Markdown.Read(text), RunbookValues.None, "?cluster=a&endpoint=\"b");
+        RunbookPage.Write(html, Markdown.Read(text), new RunbookValues(new RunbookFacts()), "?cluster=a&endpoint=\"b");
 
         WellFormed.Check(html.ToString());
         if (html.ToString().Contains("<script", StringComparison.OrdinalIgnoreCase))

@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using EtcdProbeExporter.Findings;
 using EtcdProbeExporter.Metrics;
+using EtcdProbeExporter.Tests.Findings;
 
 namespace EtcdProbeExporter.Tests.Rules;
 
@@ -68,7 +69,7 @@ public sealed class RulesTests
 
     /// <summary>Held by types as well: a finding is made of a cause, and a cause has an alert.</summary>
     [Fact]
-    public void A_finding_weighs_as_much_as_its_alert() => EndpointCauses.All.Concat(ClusterCauses.All).Concat(Conditions.All).Should()
+    public void A_finding_weighs_as_much_as_its_alert() => CauseTableTests.Rows.Should()
         .AllSatisfy(cause =>
         {
             var finding = Finding.Of(cause, null, "what");

@@ -27,7 +27,7 @@ public sealed class MarkdownTests
     public void Every_runbook_is_a_whole_page(string name)
     {
         var runbook = ShippedFiles.Runbook(name)!;
-        var page = RunbookPage.Of(name, RunbookValues.None, "")!;
+        var page = RunbookPage.Of(name, new RunbookValues(new RunbookFacts()), "")!;
 
         WellFormed.Check(page);
         page.Should().NotContain("```").And.NotContain("**").And.NotContain("|---");
@@ -43,7 +43,7 @@ public sealed class MarkdownTests
         // Every word of it is there.
         var words = System.Net.WebUtility.HtmlDecode(WellFormed.Text(page));
         Markdown.Read(runbook).Where(block => block.Kind == MarkdownKind.Commands).SelectMany(block => block.Lines)
-            .SelectMany(RunbookValues.None.Commands).Select(line => line.Split("  ")[0].TrimStart('#', ' '))
+            .SelectMany(new RunbookValues(new RunbookFacts()).Commands).Select(line => line.Split("  ")[0].TrimStart('#', ' '))
             .Should().OnlyContain(command => words.Contains(command));
     }
 }

@@ -7,6 +7,8 @@ namespace EtcdProbeExporter.Tests.Views;
 /// <summary>What commands of runbooks have in place of their examples.</summary>
 public sealed class RunbookValuesTests
 {
+    private static readonly RunbookValues Unknown = new(new RunbookFacts());
+
     private const string Every =
         "export ETCDCTL_ENDPOINTS=10.0.0.1:2379,10.0.0.2:2379,10.0.0.3:2379     # every member; with TLS also ETCDCTL_CACERT";
 
@@ -47,13 +49,13 @@ public sealed class RunbookValuesTests
     [InlineData("ETCDCTL_ENDPOINTS=$ENDPOINT etcdctl defrag", "ETCDCTL_ENDPOINTS=${ENDPOINT:?} etcdctl defrag")]
     [InlineData("export EXPORTER=127.0.0.1:10379", "export EXPORTER=127.0.0.1:10379")]
     [InlineData("export BACKUP=/var/tmp/etcd-now.db", "export BACKUP=/var/tmp/etcd-now.db")]
-    public void What_is_not_known_does_no_harm(string line, string shown) => RunbookValues.None.Commands(line).Should().Equal(shown);
+    public void What_is_not_known_does_no_harm(string line, string shown) => Unknown.Commands(line).Should().Equal(shown);
 
     [Fact]
     public void A_sentence_has_names_or_says_who_is_meant()
     {
         Values.Text("Stop {member} on {node} of {cluster}, {where}").Should().Be("Stop m1 on m1 of prod, {where}");
-        RunbookValues.None.Text("Stop member {member} on node {node}: {node} is ill").Should()
+        Unknown.Text("Stop member {member} on node {node}: {node} is ill").Should()
             .Be("Stop the member that the alert names: the member's node is ill");
     }
 
@@ -67,7 +69,7 @@ public sealed class RunbookValuesTests
             "ETCDCTL_ENDPOINTS=m1:2379 etcdctl defrag     # m1",
             "ETCDCTL_ENDPOINTS=m3:2379 etcdctl defrag     # m3",
             "ETCDCTL_ENDPOINTS=m2:2379 etcdctl defrag     # m2, which leads");
-        RunbookValues.None.Commands(Loop).Should().Equal(Loop);
+        Unknown.Commands(Loop).Should().Equal(Loop);
     }
 
     /// <summary>The member may ask for a certificate, and no exporter stands between.</summary>
