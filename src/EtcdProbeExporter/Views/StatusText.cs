@@ -101,9 +101,10 @@ internal static class StatusText
             }
         }
 
-        if (round.FirstStep is not null)
+        if (round.FirstStep is { } firstStep)
         {
-            var first = round.Findings.First(finding => finding.Step == round.FirstStep && finding.Cause == round.FirstStep.Cause);
+            // Findings on the cluster borrow the step. That of an endpoint is its own, even where it has another cause to spare the quorum.
+            var first = round.Findings.First(f => f.Step == firstStep && (f.Endpoint is not null || f.Cause == firstStep.Cause));
             text.Append(Paint(Bold, "the commands:", colour)).Append(' ')
                 .Append(cluster is null ? $"etcd-probe-exporter runbook {first.Runbook}" : RunbookLine.Of(first, round, cluster))
                 .Append('\n');

@@ -45,6 +45,18 @@ public sealed class StatusTextTests
             """);
     }
 
+    /// <summary>Two of three hang and writes go on, so neither is to be stopped: the first step is not that of their cause.</summary>
+    [Fact]
+    public void A_first_step_that_spares_the_quorum_leads_to_the_runbook_of_its_finding()
+    {
+        var round = Diagnosis.Of(Reported.Cluster(
+            Reported.Healthy().Probes.Endpoints,
+            verdicts: [(2, EndpointState.WriteStalled, StallSite.Log), (3, EndpointState.WriteStalled, StallSite.Log)]));
+
+        round.FirstStep!.Cause.Should().Be(EndpointCauses.CutFromClients);
+        StatusText.Of(round, colour: false).Should().Contain("the commands: etcd-probe-exporter runbook EtcdEndpointWriteStalled");
+    }
+
     /// <summary>Hardly a put is tried then, and the last one was good.</summary>
     [Fact]
     public void Under_an_alarm_no_latency_stands_where_writes_are_refused() =>
