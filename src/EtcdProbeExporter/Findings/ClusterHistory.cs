@@ -47,9 +47,6 @@ internal sealed class ClusterHistory(string cluster, TimeProvider time, Action<J
     /// <summary>What is to be said of the exporter itself, and of where it runs.</summary>
     public Func<IReadOnlyList<Finding>> OfExporter { private get; init; } = static () => [];
 
-    /// <summary>The incident that goes on.</summary>
-    public Incident? OpenIncident => Incidents.LastOrDefault(i => i.Ended is null);
-
     /// <summary>The last ones, oldest first.</summary>
     public IReadOnlyList<TimelineEvent> Events => Volatile.Read(ref _events);
 
@@ -116,7 +113,7 @@ internal sealed class ClusterHistory(string cluster, TimeProvider time, Action<J
             {
                 var at = time.GetUtcNow();
                 _fold = _fold.Closed(at, why);
-                Written(at, time.Now());
+                WriteIncident(at, time.Now());
             }
         }
     }
@@ -128,7 +125,7 @@ internal sealed class ClusterHistory(string cluster, TimeProvider time, Action<J
         {
             if (_fold.IsOpen && _awaySince is null)
             {
-                Written(time.GetUtcNow(), time.Now());
+                WriteIncident(time.GetUtcNow(), time.Now());
             }
         }
     }
@@ -154,14 +151,14 @@ internal sealed class ClusterHistory(string cluster, TimeProvider time, Action<J
         {
             if (_before is not null || round.Probes.RoundDone) // nothing can be said before
             {
-                Take(round, time.Now());
+                Record(round, time.Now());
             }
 
             return round with { Incident = _fold.IsOpen ? _fold.Incident : null };
         }
     }
 
-    private void Take(Round round, TimeSpan now)
+    private void Record(Round round, TimeSpan now)
     {
         var elapsed = _before is null ? TimeSpan.Zero : now - _roundAt;
         var passed = _awaySince is { } seen ? round.At - seen : _roundAt > TimeSpan.Zero ? now - _roundAt : elapsed;
@@ -225,11 +222,11 @@ internal sealed class ClusterHistory(string cluster, TimeProvider time, Action<J
         if (incident is not null && !ReferenceEquals(incident, before)
             && (incident.Ended is not null || incident.Faults.Count != before?.Faults.Count || now - _writtenAt >= Every(incident.Lasted)))
         {
-            Written(at, now);
+            WriteIncident(at, now);
         }
     }
 
-    private void Written(DateTimeOffset at, TimeSpan now)
+    private void WriteIncident(DateTimeOffset at, TimeSpan now)
     {
         var incident = _fold.Incident!;
         _writtenAt = now;

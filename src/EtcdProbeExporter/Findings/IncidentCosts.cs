@@ -59,9 +59,9 @@ internal readonly record struct IncidentCosts(IncidentCost Cost, DateTimeOffset?
     private List<EndpointCost> Endpoints(Round round, SinceLastRound since, bool begins)
     {
         var endpoints = Cost.Endpoints.ToList();
-        foreach (var endpoint in round.Endpoints.Where(e => StateTraits.Of(e.State).LosesWrites))
+        foreach (var endpoint in round.Endpoints.Where(e => e.Traits.LosesWrites))
         {
-            var label = endpoint.Probes.Address.Label;
+            var label = endpoint.Label;
             var index = endpoints.FindIndex(e => e.Endpoint == label);
             var added = begins || HasBecome(since, label)
                 ? round.At - IncidentFold.FirstSign(endpoint.Probes.Operations, null, round.Probes)
@@ -109,7 +109,7 @@ internal readonly record struct IncidentCosts(IncidentCost Cost, DateTimeOffset?
             .Where(o => o.Operation == ProbeOperation.Put).ToList();
         var acknowledged = puts.Select(o => o.LastSuccessAt).OfType<DateTimeOffset>().Where(at => at <= round.At).ToList();
         var (newest, seconds) = (acknowledged.Count > 0 ? acknowledged.Max() : DateTimeOffset.MinValue, Cost.NotWritableSeconds ?? 0);
-        var put = probes.Operations.FirstOrDefault(o => o.Operation == ProbeOperation.Put)?.Last;
+        var put = probes.Last(ProbeOperation.Put);
         var fails = !writable || (put is { Succeeded: false } failed && probes.EndOf(failed) > newest);
         if (Acknowledged is { } last)
         {

@@ -64,7 +64,6 @@ internal sealed record Round(
     /// <summary>Of the cluster, as it is configured.</summary>
     public string Name => Probes.Name;
 
-    /// <summary>When it was taken.</summary>
     public DateTimeOffset At => Probes.TakenAt;
 
     /// <summary>Nothing is wrong: there may be findings, but none that asks for action.</summary>
@@ -75,9 +74,12 @@ internal sealed record Round(
     /// </summary>
     public string? Sentence => new IncidentFold(TimeSpan.Zero).After(this, SinceLastRound.Nothing).Incident?.Sentence;
 
+    /// <summary>The one with that label; null: there is none.</summary>
+    public MonitoredEndpoint? Endpoint(string? label) => label is null ? null : Endpoints.FirstOrDefault(e => e.Label == label);
+
     /// <summary>What fails at an endpoint; null: nothing.</summary>
     public Finding? FaultAt(MonitoredEndpoint endpoint) =>
-        Findings.FirstOrDefault(f => f.IsFault && f.Endpoint == endpoint.Probes.Address.Label);
+        Findings.FirstOrDefault(f => f.IsFault && f.Endpoint == endpoint.Label);
 }
 
 /// <summary>A violation and when it was noticed.</summary>
@@ -89,7 +91,6 @@ internal sealed record PastRestoration(DateTimeOffset At, Restoration Restoratio
 /// <summary>What one round added to the history of a cluster.</summary>
 internal sealed record RoundNews(LeadershipChanges Leadership, IReadOnlyList<Violation> Violations)
 {
-    /// <summary>Nothing new.</summary>
     public static readonly RoundNews None = new(LeadershipChanges.None, []);
 
     /// <summary>Whether it has anything that is counted.</summary>

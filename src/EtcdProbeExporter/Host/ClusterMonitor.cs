@@ -26,13 +26,12 @@ internal sealed class ClusterMonitor : IDisposable
     private readonly ClusterProber _prober;
     private readonly RoundJudge _judge;
     private readonly RoundLog _log;
-    private readonly StorageMetrics _witness;
+    private readonly StorageMetrics _storage;
     private readonly PeerMetrics _peers;
     private readonly HashComparison _hashes;
     private readonly BackupWatch _backups;
     private readonly LoopGroup _loops;
     private readonly Discovery? _discovery;
-    private readonly DiscoveryLog _discoveryLog;
     private readonly OwnPause _pause;
     private TimeSpan _comparedAt = TimeSpan.MinValue / 2;
     private volatile Round _seen;
@@ -51,13 +50,12 @@ internal sealed class ClusterMonitor : IDisposable
         _judge = new RoundJudge(_timing.ClaimMemory, _timing.Patience);
         _log = new RoundLog(cluster.Name, cluster.Logger);
         _prober = new ClusterProber(cluster, new ProbeObservers([.. observers, _judge]));
-        _witness = new StorageMetrics(cluster);
+        _storage = new StorageMetrics(cluster);
         _peers = new PeerMetrics(cluster);
         _hashes = new HashComparison(_prober, _time);
         _backups = new BackupWatch(cluster, MatchingFiles.Of);
         _loops = new LoopGroup(_time);
         _discovery = cluster.Configuration.Discover ? new Discovery(cluster.Configuration) : null;
-        _discoveryLog = new DiscoveryLog(cluster.Name, cluster.Logger);
         _seen = Judge(); // so that there is one from the first moment
     }
 
@@ -98,9 +96,9 @@ internal sealed class ClusterMonitor : IDisposable
             await LookAgainAsync(cancellationToken);
         }
 
-        for (var due = Due(); due.Count > 0; due = Due())
+        for (var due = DueForMetrics(); due.Count > 0; due = DueForMetrics())
         {
-            await Task.WhenAll(due.Select(e => PartOf(e).RunAsync(token => _witness.AskAsync(e.Address, token), cancellationToken)));
+            await Task.WhenAll(due.Select(e => PartOf(e).RunAsync(token => _storage.AskAsync(e.Address, token), cancellationToken)));
             if (Judge().Probes.Endpoints.Any(e => e.Storage?.IsOpen == true))
             {
                 await Task.Delay(StorageMetrics.AgainAfter, _time, cancellationToken);
@@ -147,10 +145,10 @@ internal sealed class ClusterMonitor : IDisposable
         }
 
         var round = Judge();
-        var due = Due();
+        var due = DueForMetrics();
         foreach (var endpoint in due)
         {
-            _loops.AddOnce(PartOf(endpoint), token => _witness.AskAsync(endpoint.Address, token));
+            _loops.AddOnce(PartOf(endpoint), token => _storage.AskAsync(endpoint.Address, token));
         }
 
         if (_peers.Due(round) is { } asked)
@@ -184,12 +182,12 @@ internal sealed class ClusterMonitor : IDisposable
         }
     }
 
-    private IReadOnlyList<EndpointSnapshot> Due() => _witness.Due(
+    private IReadOnlyList<EndpointSnapshot> DueForMetrics() => _storage.Due(
         _seen.Probes.Endpoints,
         [
-            .. _judge.WantWitness,
+            .. _judge.WantMetrics,
             .. _seen.Endpoints.Where(e => e.State is EndpointState.WriteStalled or EndpointState.ReadStalled)
-                .Select(e => e.Probes.Address.Label),
+                .Select(e => e.Label),
         ]);
 
     private SupervisedPart PartOf(EndpointSnapshot endpoint) =>
@@ -197,7 +195,7 @@ internal sealed class ClusterMonitor : IDisposable
 
     private Round Judge()
     {
-        var round = _judge.Judge(_witness.AddTo(_prober.Snapshot()), _time.Now()) with
+        var round = _judge.Judge(_storage.AddTo(_prober.Snapshot()), _time.Now()) with
         {
             LeftUndiscovered = _discovery?.Left ?? 0,
             CredentialObjections = _cluster.Credentials.Objections,
@@ -206,7 +204,7 @@ internal sealed class ClusterMonitor : IDisposable
             Data = _hashes.Newest,
             Peers = _peers.Newest,
         };
-        _log.Report(round);
+        _log.Write(round);
         Round? complete = null;
         _cluster.Part(ExporterPart.History, "history").Run(() => complete = _complete(round)); // the next one may succeed
         (_seen, _newest) = (round, complete);
@@ -222,7 +220,7 @@ internal sealed class ClusterMonitor : IDisposable
             return [];
         }
 
-        _discoveryLog.Report(changes);
+        _log.Write(changes);
         foreach (var address in changes.Gone)
         {
             await _prober.RemoveAsync(address);

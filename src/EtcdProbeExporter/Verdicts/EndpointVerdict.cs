@@ -18,8 +18,7 @@ internal sealed record EndpointVerdict
     public EndpointState State { get; init; } = EndpointState.Unknown;
 
     /// <summary>Where it hangs; null: it does not.</summary>
-    public StallSite? Stall =>
-        State is EndpointState.WriteStalled or EndpointState.ApplyStalled or EndpointState.Defragmenting ? Site ?? StallSite.Unclear : null;
+    public StallSite? Stall => StateTraits.Of(State).Hangs ? Site ?? StallSite.Unclear : null;
 
     /// <summary>Where it hangs, once that is known.</summary>
     private StallSite? Site { get; init; }
@@ -28,7 +27,7 @@ internal sealed record EndpointVerdict
     public bool WantsLook { get; init; }
 
     /// <summary>Its own metrics would help.</summary>
-    public bool WantsWitness { get; init; }
+    public bool WantsMetrics { get; init; }
 
     public MemberProgress? Progress { get; init; }
 
@@ -96,7 +95,7 @@ internal sealed record EndpointVerdict
             IsWatchSilent = LostSlots.InWatch(endpoint, EventsCountFrom),
         };
         var state = EndpointStates.Of(judged);
-        var stalled = state is EndpointState.WriteStalled or EndpointState.ApplyStalled or EndpointState.Defragmenting;
+        var stalled = StateTraits.Of(state).Hangs;
         if (open && stalled)
         {
             // What ran out of time while there was no leader was lost with the old one, and says nothing of this member.
@@ -107,8 +106,8 @@ internal sealed record EndpointVerdict
         {
             State = state,
             Site = stalled ? site : null,
-            WantsLook = stalled && stall is { IsUndecided: true, WantsWitness: false },
-            WantsWitness = stalled && stall is { WantsWitness: true },
+            WantsLook = stalled && stall is { IsUndecided: true, WantsMetrics: false },
+            WantsMetrics = stalled && stall is { WantsMetrics: true },
             Progress = progress,
             Suspected = state == EndpointState.NoLeader ? null : suspected,
             Hanging = hang,
@@ -151,12 +150,12 @@ internal sealed class EndpointJudge(StallPatience? patience = null)
     public bool WantsAnotherLook => _past.Values.Any(p => p.Verdict.WantsLook);
 
     /// <summary>The endpoints whose members' own metrics would show where they hang.</summary>
-    public IReadOnlyList<string> WantWitness => [.. _past.Where(p => p.Value.Verdict.WantsWitness).Select(p => p.Key)];
+    public IReadOnlyList<string> WantMetrics => [.. _past.Where(p => p.Value.Verdict.WantsMetrics).Select(p => p.Key)];
 
     /// <param name="now">On the monotonic clock of the samples.</param>
     public IReadOnlyList<MonitoredEndpoint> Judge(ClusterSnapshot cluster, TimeSpan now)
     {
-        var main = cluster.ClusterId ?? ClusterViews.MostShown(cluster.Endpoints.Select(e => e.Facts).OfType<ResponseFacts>());
+        var main = cluster.ClusterId ?? ClusterView.MostShown(cluster.Endpoints.Select(e => e.Facts).OfType<ResponseFacts>());
         var progress = cluster.Endpoints.ToDictionary(
             e => e.Address.Label,
             e => MemberProgress.After(_past.GetValueOrDefault(e.Address.Label).Verdict?.Progress, e.Sample),
@@ -170,7 +169,7 @@ internal sealed class EndpointJudge(StallPatience? patience = null)
             var label = endpoint.Address.Label;
             var before = _past.GetValueOrDefault(label);
             var verdict = (before.Verdict ?? EndpointVerdict.None).After(
-                patience ?? StallPatience.Longest, endpoint, Evidence.Of(endpoint, main), progress[label], known, now);
+                patience ?? StallPatience.Longest, endpoint, EndpointEvidence.Of(endpoint, main), progress[label], known, now);
             judged[label] = (verdict, Monitored(endpoint, verdict, before.Endpoint, cluster.TakenAt, now));
         }
 

@@ -17,7 +17,8 @@ public sealed class CauseTableTests
     private static readonly ProbeOperation[] All =
         [ProbeOperation.Put, ProbeOperation.Get, ProbeOperation.GetLocal, ProbeOperation.Status];
 
-    private static IEnumerable<Cause> Rows => EndpointCauses.All.Concat(ClusterCauses.All).Concat(Conditions.All);
+    internal static IEnumerable<Cause> Rows => EndpointCauses.All.Concat(ClusterCauses.All)
+        .Concat(typeof(Conditions).GetFields().Select(condition => (Cause)condition.GetValue(null)!));
 
     /// <summary>The words are the runbook's, the verb is the table's: they must not contradict each other.</summary>
     [Fact]
@@ -173,7 +174,7 @@ public sealed class CauseTableTests
     {
         var alone = Failing(FailureReason.Timeout, null) with { AcceptsConnections = true };
         var round = Reported.Cluster([alone], writable: false);
-        var voter = new Voter(Told.List(1)[0], "m1:2379", EndpointState.Unresponsive, false);
+        var voter = new Voter(Told.List(1)[0], round.Endpoints[0], false);
         round = round with { View = round.View with { Voters = [voter] } };
 
         CauseAndStep(round with { Endpoints = [round.Endpoints[0] with { CameFrom = before }] }).Should().Be((cause, step));

@@ -109,7 +109,7 @@ public sealed class EndpointJudgeTests
         Run(judge, fault, 20, 60, 45, (_, o) => observations = o);
 
         observations[0].State.Should().Be(state);
-        ClusterViews.Of(observations).FailureTolerance.Should().Be(tolerance);
+        ClusterView.Of(observations).FailureTolerance.Should().Be(tolerance);
     }
 
     [Fact]
@@ -200,7 +200,7 @@ public sealed class EndpointJudgeTests
                 judged(now, Judge(now + 0.5));
             }
 
-            if (judge.WantWitness.Count > 0 && now - askedAt >= 5)
+            if (judge.WantMetrics.Count > 0 && now - askedAt >= 5)
             {
                 endpoints[0].AskMetrics(now + 0.5);
                 (asked, askedAt) = (asked + 1, now);

@@ -5,6 +5,7 @@ using EtcdProbeExporter.Probes;
 using EtcdProbeExporter.Tests.Verdicts.Consensus;
 using EtcdProbeExporter.Tests.Views;
 using EtcdProbeExporter.Verdicts;
+using EtcdProbeExporter.Verdicts.Consensus;
 using static EtcdProbeExporter.Tests.Verdicts.ProbedEndpoint;
 
 namespace EtcdProbeExporter.Tests.Verdicts;
@@ -243,12 +244,12 @@ public sealed class EndpointVerdictTests
         };
         var progress = MemberProgress.After(_past.Progress, endpoint.Sample);
         _past = _past.After(
-            Patience, endpoint, Evidence.Of(endpoint, Told.ClusterId), progress,
+            Patience, endpoint, EndpointEvidence.Of(endpoint, Told.ClusterId), progress,
             [
                 .. new[] { progress, Other }.OfType<MemberProgress>(),
             ], TimeSpan.FromSeconds(now));
         return _past.State.Label() + (_past.Stall is { } site ? $" {site.Label()}" : "") + (_past.WantsLook ? ", look" : "")
-            + (_past.WantsWitness ? ", witness" : "");
+            + (_past.WantsMetrics ? ", witness" : "");
     }
 
     private static MemberSample SampleOf(ulong member, double sent, ulong term = 2) =>

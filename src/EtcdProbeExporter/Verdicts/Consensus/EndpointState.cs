@@ -1,4 +1,5 @@
 using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Probes;
 
 namespace EtcdProbeExporter.Verdicts.Consensus;
 
@@ -117,14 +118,14 @@ internal static class EndpointStates
             : EndpointState.Healthy;
     }
 
-    private static bool IsServed(OperationVerdict? verdict) => verdict is null or { Succeeded: true } or { Failure: FailureReason.Timeout };
+    private static bool IsServed(ProbeResult? result) => result is null or { Succeeded: true } or { Failure: FailureReason.Timeout };
 
     /// <summary>Null when anything at all was answered, be it an error of etcd's own.</summary>
     private static EndpointState? Unanswered(EndpointEvidence evidence)
     {
         // The member list separates a hang from silence. Where no connection was had, it is from before that, or ahead of the first probe
         // after it.
-        if (evidence.Any(static v => !IsSilence(v.Failure))
+        if (evidence.Any(static v => !v.Failure.IsSilence())
             || (evidence.MemberListAnswered && evidence.Any(static v => v.Failure == FailureReason.Timeout)))
         {
             return null;
@@ -140,63 +141,6 @@ internal static class EndpointStates
             ? EndpointState.Unreachable
             : EndpointState.Unresponsive;
     }
-
-    /// <summary>A result that shows no life: there was no answer, for whatever reason.</summary>
-    public static bool IsSilence(FailureReason? failure) => failure
-        is FailureReason.Timeout or FailureReason.Connect or FailureReason.Dns or FailureReason.Tls or FailureReason.Unavailable;
-}
-
-/// <summary>
-/// What the newest probes of one endpoint brought. An operation that is not probed, or has not ended yet, is null.
-/// </summary>
-internal sealed record EndpointEvidence
-{
-    public OperationVerdict? Put { get; init; }
-
-    public OperationVerdict? Get { get; init; }
-
-    public OperationVerdict? GetLocal { get; init; }
-
-    public OperationVerdict? Status { get; init; }
-
-    /// <summary>The member list was answered from the member's memory: something of it lives even when its disk does not.</summary>
-    public bool MemberListAnswered { get; init; }
-
-    /// <summary>The newest answer to Status, null when it failed.</summary>
-    public MemberStatus? Member { get; init; }
-
-    /// <summary>Where it hangs, judged over several rounds; null: it does not.</summary>
-    public StallSite? Stall { get; init; }
-
-    /// <summary>None of the last linearizable reads ended, while puts, local reads and Status did.</summary>
-    public bool AreReadsStalled { get; init; }
-
-    /// <summary>Some of its last ten slots ran out of time or were skipped, and others succeeded.</summary>
-    public bool IsSlow { get; init; }
-
-    /// <summary>The last two events that were due on its watch did not come, while nothing else was wrong.</summary>
-    public bool IsWatchSilent { get; init; }
-
-    /// <summary>Not every operation has ended once: the one that is missing may hang.</summary>
-    public bool IsNew { get; init; }
-
-    /// <summary>Connections that are made now fail, while an older one goes on.</summary>
-    public bool IsClosedToNewClients { get; init; }
-
-    /// <summary>The member belongs to another cluster than the endpoints it is configured with.</summary>
-    public bool IsForeign { get; init; }
-
-    /// <summary>Whether this holds for some operation that has ended.</summary>
-    public bool Any(Func<OperationVerdict, bool> holds) => (Put is { } put && holds(put)) || (Get is { } get && holds(get))
-        || (GetLocal is { } local && holds(local)) || (Status is { } status && holds(status));
-}
-
-/// <summary>Success (null), or the reason of the failure.</summary>
-internal readonly record struct OperationVerdict(FailureReason? Failure)
-{
-    public static readonly OperationVerdict Ok;
-
-    public bool Succeeded => Failure is null;
 }
 
 /// <summary>
@@ -249,18 +193,19 @@ internal sealed record StateTraits(string Word, Vote Vote)
     {
         [EndpointState.Healthy] = new("healthy", Vote.Counts) { IsWell = true, IsUsable = true },
         [EndpointState.Slow] = new("slow", Vote.Counts) { IsUsable = true },
-        [EndpointState.WriteStalled] = new("writes hang", Vote.WhileNobodyLeads) { LosesWrites = true, IsOut = true },
-        [EndpointState.ApplyStalled] = new("applies nothing", Vote.Counts) { LosesWrites = true, IsOut = true },
+        [EndpointState.WriteStalled] = new("writes hang", Vote.WhileNobodyLeads) { LosesWrites = true, IsOut = true, Hangs = true },
+        [EndpointState.ApplyStalled] = new("applies nothing", Vote.Counts) { LosesWrites = true, IsOut = true, Hangs = true },
         [EndpointState.ReadStalled] = new("reads hang", Vote.Counts) { IsOut = true },
         [EndpointState.WatchStalled] = new("watch is silent", Vote.Counts) { IsUsable = true },
-        [EndpointState.Defragmenting] = new("defragmenting", Vote.Counts) { LosesWrites = true },
-        [EndpointState.Unresponsive] = new("does not answer", Vote.None) { LosesWrites = true, IsOut = true },
-        [EndpointState.Unreachable] = new("not reachable", Vote.IfItAnswers) { LosesWrites = true, IsOut = true, IsGone = true },
+        [EndpointState.Defragmenting] = new("defragmenting", Vote.Counts) { LosesWrites = true, Hangs = true },
+        [EndpointState.Unresponsive] = new("does not answer", Vote.None) { LosesWrites = true, IsOut = true, IsSilent = true },
+        [EndpointState.Unreachable] =
+            new("not reachable", Vote.IfItAnswers) { LosesWrites = true, IsOut = true, IsGone = true, IsSilent = true },
         [EndpointState.TlsError] = new("TLS fails", Vote.Counts) { LosesWrites = true, IsOut = true, IsGone = true },
         [EndpointState.Unauthorized] = new("user refused", Vote.Counts),
         [EndpointState.NoLeader] = new("sees no leader", Vote.WhileNobodyLeads) { LosesWrites = true },
-        [EndpointState.NoSpace] = new("database full", Vote.Counts) { LosesWrites = true },
-        [EndpointState.Corrupt] = new("data differ", Vote.Counts) { LosesWrites = true },
+        [EndpointState.NoSpace] = new("database full", Vote.Counts) { LosesWrites = true, IsAlarmed = true },
+        [EndpointState.Corrupt] = new("data differ", Vote.Counts) { LosesWrites = true, IsAlarmed = true },
         // Promoted a moment ago: the member list says so before its own status does.
         [EndpointState.Learner] = new("learner", Vote.Counts) { IsWell = true },
         [EndpointState.Foreign] = new("other cluster", Vote.None),
@@ -284,6 +229,15 @@ internal sealed record StateTraits(string Word, Vote Vote)
 
     /// <summary>There is no connection to it.</summary>
     public bool IsGone { get; private init; }
+
+    /// <summary>A client that comes now hears nothing from it, not even a refusal of TLS.</summary>
+    public bool IsSilent { get; private init; }
+
+    /// <summary>It answers something and ends no write: it has a <see cref="StallSite"/>.</summary>
+    public bool Hangs { get; private init; }
+
+    /// <summary>An alarm refuses all writes.</summary>
+    public bool IsAlarmed { get; private init; }
 
     public static StateTraits Of(EndpointState state) => Rows[state];
 }
