@@ -5,10 +5,8 @@ using EtcdProbeExporter.Views;
 namespace EtcdProbeExporter.Commands;
 
 /// <summary>The verb <c>check</c>: how it is called, and what it is about to write. The round itself is the host's.</summary>
-internal sealed class CheckCommand() : Verb("check")
+internal sealed class CheckCommand() : Verb("check", [.. CheckSettings.Rows.All])
 {
-    public override string Help => new HelpLines(Usage).Topics(Reads).ToString();
-
     protected override string Usage => """
         Usage: etcd-probe-exporter check [flags] [-o json]
 
@@ -19,22 +17,18 @@ internal sealed class CheckCommand() : Verb("check")
 
         """;
 
-    public override async Task<int> RunAsync(CommandCall call, CancellationToken cancellationToken)
-    {
-        var (loaded, exitCode) = await call.LoadEndpointsAsync(cancellationToken);
-        if (loaded is null)
+    public override Task<int> RunAsync(CommandCall call, CancellationToken cancellationToken) => call.ProbeAsync(
+        (loaded, environment, token) =>
         {
-            return exitCode;
-        }
+            call.Warn(loaded.Warnings);
+            if (environment.ErrorIsTerminal || loaded.Configuration.Check is { IsOutputChosen: true, Output: CheckOutput.Table })
+            {
+                environment.Error.Write(Notice(loaded.Configuration.Clusters));
+            }
 
-        await call.WarnAsync(loaded.Warnings);
-        if (call.Environment.ErrorIsTerminal || loaded.Configuration.Check.Names(CheckOutput.Table))
-        {
-            await call.Environment.Error.WriteAsync(Notice(loaded.Configuration.Clusters));
-        }
-
-        return await call.Check(loaded, call.Environment, cancellationToken);
-    }
+            return call.Check(loaded, environment, token);
+        },
+        cancellationToken);
 
     protected override bool Reads(Setting setting) =>
         setting is Setting<ClusterConfiguration> || setting.IsOfCheck || setting == ConfigurationFile.Location;
@@ -46,7 +40,7 @@ internal sealed class CheckCommand() : Verb("check")
         var text = new StringBuilder();
         foreach (var what in clusters.Select(cluster => WritesOf(cluster.Probe)).OfType<string>().Distinct())
         {
-            WrappedText.Append(text, $"{what}; --write none only reads", 0, "  ", HelpLines.Width);
+            WrappedText.Append(text, $"{what}; --write none only reads", 0, "  ", HelpText.Width);
         }
 
         return text.ToString();

@@ -2,6 +2,7 @@ using System.Globalization;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd.Connection;
 using EtcdProbeExporter.Metrics;
+using EtcdProbeExporter.Settings;
 using Microsoft.Win32.SafeHandles;
 
 namespace EtcdProbeExporter.Commands;
@@ -77,9 +78,7 @@ internal sealed record CliEnvironment(
     /// another program is searched line by line.
     /// </summary>
     public static int WidthOf(string? columns, int? terminal) =>
-        (int.TryParse(columns, NumberStyles.None, CultureInfo.InvariantCulture, out var asked) && asked > 0 ? asked : terminal) is { } width
-            ? Math.Clamp(width, 60, 200)
-            : int.MaxValue;
+        (ValueForms.WholeNumber(columns) is > 0 and var asked ? asked : terminal) is { } width ? Math.Clamp(width, 60, 200) : int.MaxValue;
 
     /// <summary>
     /// Takes descriptors 0 to 2 where they are free, so that no socket of ours ever gets them: the runtime and the C library write to them
@@ -125,8 +124,7 @@ internal sealed record CliEnvironment(
 
     private static IEnumerable<IReadOnlyList<string>> OfAllProcesses() =>
         (Directory.Exists("/proc") ? Directory.EnumerateDirectories("/proc").Select(Path.GetFileName) : [])
-            .Select(name => int.TryParse(name, NumberStyles.None, CultureInfo.InvariantCulture, out var id) ? id : 0)
-            .Where(id => id > 0).Order()
+            .Select(ValueForms.WholeNumber).Where(id => id > 0).Order()
             .Select(id => Proc($"/proc/{id}/cmdline")).OfType<string>()
             .Select(line => line.TrimEnd('\0').Split('\0'));
 

@@ -23,13 +23,9 @@ internal static class ExporterCall
     /// <param name="readFile">Throws as File.ReadAllText does.</param>
     /// <param name="errors">What is returned is of no use when this gets any.</param>
     public static HttpClientConfiguration ClientOf(
-        string? file, TlsConfiguration? etcd, Func<string, string> readFile, ConfigurationErrors errors)
-    {
-        var files = new NamedFiles(readFile, errors);
-        return file is not null || etcd is null
-            ? HttpClientConfiguration.Read(new Written(file ?? "", new Origin(CheckSettings.HttpConfigFile.Flag!)), files)
-            : new HttpClientConfiguration().With(etcd, files).WithSystemAuthorities();
-    }
+        string? file, TlsConfiguration? etcd, Func<string, string> readFile, ConfigurationErrors errors) =>
+        file is null && etcd is not null ? HttpClientConfiguration.Beside(etcd, readFile) : HttpClientConfiguration.Read(
+            new Written(file ?? "", new Origin(CheckSettings.HttpConfigFile.Name)), new NamedFiles(readFile, errors));
 
     /// <summary>
     /// What it answered, or why there is no such answer. The timeout is for all of it. Throws only when the caller gives up.

@@ -29,10 +29,9 @@ internal sealed class HealthCheckCommand() : Verb("healthcheck")
 
     public override async Task<int> RunAsync(CommandCall call, CancellationToken cancellationToken)
     {
-        var (loaded, exitCode) = await LoadAsync(call);
-        if (loaded?.Configuration is not { } configuration)
+        if (Load(call) is not { } configuration)
         {
-            return exitCode;
+            return call.Refuse();
         }
 
         var listen = configuration.Web.ListenAddresses[0];
@@ -57,38 +56,28 @@ internal sealed class HealthCheckCommand() : Verb("healthcheck")
     /// Its own flags, or, where they name no address, that of the exporter that runs: the health check of an image is the same line
     /// whatever that one was started with, and it may write no file that would tell.
     /// </summary>
-    public static Task<(ConfigurationResult? Loaded, int ExitCode)> LoadAsync(CommandCall call)
+    public static ExporterConfiguration? Load(CommandCall call)
     {
-        var flags = new Dictionary<string, IReadOnlyList<string>>(call.Flags);
-        if (!flags.ContainsKey(ListenAddress))
+        var flags = call.Flags.ToDictionary();
+        var running = call.Environment.CommandLines().Select(OfThisProgram).Where(line => line?.Verb is RunCommand)
+            .Select(line => line!.Texts(WebSettings.ListenAddresses));
+
+        // Of several, the one at the default address is meant: that is what the same words mean where no process can be seen.
+        if (!flags.ContainsKey(ListenAddress) && running.ToList() is [var first, ..] all && all.TrueForAll(given => given.Count > 0))
         {
-            // Of several, the one at the default address is meant: that is what the same words mean where no process can be seen.
-            var running = call.Environment.CommandLines().Select(FlagsOf).OfType<IReadOnlyDictionary<string, IReadOnlyList<string>>>()
-                .Select(exporter => exporter.GetValueOrDefault(ListenAddress)).ToList();
-            if (running.Count > 0 && !running.Contains(null))
-            {
-                flags[ListenAddress] = running[0]!;
-            }
+            flags[ListenAddress] = first;
         }
 
-        return call.LoadAsync((call with { Flags = flags }).Loader.LoadFlags);
+        return call.Accept((call with { Flags = flags }).Loader.LoadFlags());
     }
 
     protected override bool Reads(Setting setting) => setting == WebSettings.ListenAddresses;
 
-    /// <summary>Null: it is no exporter that serves.</summary>
-    private static IReadOnlyDictionary<string, IReadOnlyList<string>>? FlagsOf(IReadOnlyList<string> commandLine)
+    private static ParsedLine? OfThisProgram(IReadOnlyList<string> commandLine)
     {
         // Its own name, or the second word after what runs it: dotnet, or an emulator of another processor.
         var own = commandLine.Take(2).ToList().FindIndex(word => Path.GetFileName(word) is Program or $"{Program}.dll");
-        if (own < 0 || (own == 1 && !IsRunner(Path.GetFileName(commandLine[0]))))
-        {
-            return null;
-        }
-
-        var syntax = new CommandSyntax();
-        var parsed = syntax.Parse([.. commandLine.Skip(own + 1)]);
-        return syntax.VerbOf(parsed) == syntax.Run ? syntax.Flags(parsed) : null;
+        return own == 0 || (own == 1 && IsRunner(Path.GetFileName(commandLine[0]))) ? new ParsedLine(commandLine.Skip(own + 1)) : null;
     }
 
     private static bool IsRunner(string program) => program == "dotnet" || program.StartsWith("qemu-", StringComparison.Ordinal);

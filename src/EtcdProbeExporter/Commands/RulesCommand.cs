@@ -1,4 +1,3 @@
-using System.CommandLine;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Rules;
 using EtcdProbeExporter.Settings;
@@ -6,30 +5,26 @@ using EtcdProbeExporter.Settings;
 namespace EtcdProbeExporter.Commands;
 
 /// <summary>The verb <c>rules</c>: prints the rules for a site, or writes them and all that belongs to them into a folder.</summary>
-internal sealed class RulesCommand : Verb
+internal sealed class RulesCommand() : Verb("rules", Output, Set, Profile, Values)
 {
-    private readonly Option<string> _output;
-    private readonly Option<string[]> _set = new("--set")
-    {
-        Arity = ArgumentArity.OneOrMore,
-        HelpName = "key=value",
-        Description = "a threshold, a duration, a selector; may be repeated",
-    };
+    private static readonly VerbFlag<string?> Output = new(
+        "--output -o", ValueForms.Text("folder"), "write all files there; without it the rules are printed");
 
-    private readonly Option<string> _profile;
-    private readonly Option<string> _values;
+    private static readonly VerbFlag<string?> Set =
+        new("--set", ValueForms.Text("key=value"), "a threshold, a duration, a selector; may be repeated") { IsRepeatable = true };
 
-    public RulesCommand()
-        : base("rules")
-    {
-        _output = AddOption("--output", "folder", "write all files there; without it the rules are printed", "-o");
-        Options.Add(_set);
-        var profiles = string.Join(", ", SiteValues.Profiles.Keys.Where(name => name != "default"));
-        _profile = AddOption("--profile", "name", $"values that belong together: {profiles}");
-        _values = AddOption("--values", "file", "the same keys as YAML; --set beats it");
-    }
+    private static readonly VerbFlag<string?> Profile = new(
+        "--profile", ValueForms.Text("name"),
+        $"values that belong together: {string.Join(", ", SiteValues.Profiles.Keys.Where(name => name != "default"))}");
 
-    public override string Help => new HelpLines(Usage).Options("Flags:", this).Keys().ToString();
+    private static readonly VerbFlag<string?> Values = new("--values", ValueForms.File, "the same keys as YAML; --set beats it");
+
+    public override string Help => base.Help
+        + "\nKeys for all rules:\n"
+        + string.Concat(RuleSettings.General.Select(setting => HelpText.Entry(setting.Key, Explanation(setting))))
+        + "\nKeys of single alerts, with their defaults; each alert also has\nALERT.enabled and ALERT.severity:\n"
+        + string.Concat(Alerts.All.SelectMany(alert => alert.Settings.Except([alert.Enabled, alert.SeverityInForce])).Distinct()
+            .Select(setting => $"  {setting.Key}={setting.Default}\n"));
 
     protected override string Usage => """
         Usage: etcd-probe-exporter rules [flags]
@@ -39,32 +34,28 @@ internal sealed class RulesCommand : Verb
 
         """;
 
-    public override async Task<int> RunAsync(CommandCall call, CancellationToken cancellationToken)
+    public override Task<int> RunAsync(CommandCall call, CancellationToken cancellationToken) => Task.FromResult(Run(call));
+
+    private static int Run(CommandCall call)
     {
-        var values = call.Text(_values);
-        var text = values is null ? null
-            : new NamedFiles(call.Environment.ReadFile, call.Errors).Read(new Written(values, new Origin("--values")));
+        var (values, folder) = (call.Given(Values), call.Given(Output));
         var site = SiteValues.Read(
-            [.. call.Parsed.GetResult(_set)?.Tokens.Select(token => TypedText.Of(token.Value)) ?? []],
-            call.Text(_profile),
-            text is null ? null : (values!, text),
+            [.. call.Line.Texts(Set).Select(TypedText.Of)],
+            call.Read(Profile),
+            call.Files.Read(values) is { } text ? (values.Text, text) : null,
             call.Errors);
-        var folder = call.Text(_output);
-        if (!call.Errors.HasErrors && folder is not null && OutputFolder.Write(folder, ShippedFiles.For(site)) is { } objection)
+        if (!call.Errors.HasErrors && !folder.IsNone)
         {
-            call.Errors.Refuse(new ConfigurationError("--output", folder, objection));
+            call.Errors.Refuse(folder, OutputFolder.Write(folder.Text, ShippedFiles.For(site)));
         }
 
-        if (call.Errors.HasErrors)
-        {
-            return await call.RefuseAsync();
-        }
-
-        await call.Environment.Output.WriteAsync(folder is null
-            ? "groups:\n" + RulesText.Groups(site)
-            : $"wrote {ShippedFiles.For(site).Count} files to {folder}\n{AskForAddresses(site)}");
-        return ExitCode.Success;
+        return call.Errors.HasErrors ? call.Refuse()
+            : folder.IsNone ? call.Answer("groups:\n" + RulesText.Groups(site))
+            : call.Answer($"wrote {ShippedFiles.For(site).Count} files to {folder.Text}\n{AskForAddresses(site)}");
     }
+
+    private static IEnumerable<string> Explanation(RuleSetting setting) => setting.Help.Split(' ')
+        .Concat(setting.Default.Length is 0 or > HelpText.Width - HelpText.Column ? [] : [$"[default {setting.Default}]"]);
 
     /// <summary>Only the site knows them, and a link that does not open is noticed at night.</summary>
     private static string AskForAddresses(RuleValues site)
@@ -75,113 +66,5 @@ internal sealed class RulesCommand : Verb
             .. site.Text("runbook_url").Length > 0 ? Array.Empty<string>() : ["--set runbook_url=https://YOURS/{name}"],
         ];
         return asked.Length == 0 ? "" : $"alerts link to the exporter's own pages; to others with {string.Join(" and ", asked)}\n";
-    }
-}
-
-/// <summary>
-/// From what a site wrote for its rules to the values in force: a profile, the file of <c>--values</c> over it, <c>--set</c> over both.
-/// Everything wrong is reported at once.
-/// </summary>
-internal static class SiteValues
-{
-    private const string ProfileKey = "profile";
-
-    /// <summary>Stands in the settings for a label of any name.</summary>
-    private const string OwnLabel = RuleValues.LabelPrefix + "NAME";
-
-    /// <summary>Values that belong together, as <c>--set</c> takes them.</summary>
-    public static IReadOnlyDictionary<string, string[]> Profiles { get; } = new Dictionary<string, string[]>
-    {
-        ["default"] = [],
-
-        // Network disks of clouds with the timings that their vendors set for them: OpenShift's hardware speed "Slower" is a heartbeat of
-        // 500 ms and an election timeout of 2.5 s. What follows from the election timeout follows here, too.
-        ["slow-disk"] =
-        [
-            "election_timeout=2s500ms", "EtcdWalFsyncSlow.ticket=100ms", "EtcdBackendCommitSlow.ticket=100ms",
-            "EtcdProbeSlowWrites.slow=250ms",
-        ],
-    };
-
-    /// <param name="sets">As given with --set.</param>
-    /// <param name="profile">As given with --profile; null: as in the file.</param>
-    /// <param name="file">Name and text of the file; null: there is none.</param>
-    /// <param name="errors">Gets what is wrong; then the result means nothing.</param>
-    public static RuleValues Read(IReadOnlyList<string> sets, string? profile, (string Name, string Text)? file, ConfigurationErrors errors)
-    {
-        List<(string Key, Written Value)> written =
-            [.. file is var (name, text) ? InFile(text, name, errors) : [], .. Flags(sets, errors)];
-        var named = profile is not null ? new Written(profile, new Origin("--profile"))
-            : written.LastOrDefault(one => one.Key == ProfileKey).Value;
-        if (named is not null && !Profiles.ContainsKey(named.Text))
-        {
-            errors.Refuse(named.Error($"unknown profile; known are {string.Join(", ", Profiles.Keys)}"));
-        }
-
-        var places = new Dictionary<string, Written>();
-        foreach (var (key, value) in Flags(Profiles.GetValueOrDefault(named?.Text ?? "", []), errors)
-            .Concat(written.Where(one => one.Key != ProfileKey)))
-        {
-            var label = key.StartsWith(RuleValues.LabelPrefix, StringComparison.Ordinal) ? key[RuleValues.LabelPrefix.Length..] : null;
-            if (Alerts.Settings.FirstOrDefault(setting => setting.Key == (label is null ? key : OwnLabel)) is not { } setting)
-            {
-                errors.Refuse(value.Origin.Error(null, $"unknown key; {Hint(key)}"));
-            }
-            else if (((label is null ? null : RuleForm.ObjectionToLabel(label)) ?? setting.Objection(value.Text)) is { } objection)
-            {
-                errors.Refuse(value.Error(objection));
-            }
-            else
-            {
-                places[key] = value;
-            }
-        }
-
-        var site = new RuleValues(places.ToDictionary(place => place.Key, place => place.Value.Text));
-        foreach (var setting in RuleSettings.All.Where(setting => setting.Below is not null))
-        {
-            if (RuleSettings.Of(setting.Below!) is var bound && site.Of(setting) >= site.Of(bound))
-            {
-                var objection = $"must be below {bound.Key}, which is {site.Print(bound)}";
-                errors.Refuse(places.TryGetValue(setting.Key, out var place)
-                    ? place.Error(objection)
-                    : new ConfigurationError(setting.Key, site.Print(setting), objection));
-            }
-        }
-
-        return site;
-    }
-
-    // Of an alert that exists, its own keys are of more help than the nearest of all.
-    private static string Hint(string key)
-    {
-        var alert = key[..(key.IndexOf('.', StringComparison.Ordinal) + 1)];
-        List<string> own = [
-            .. Alerts.Settings.Select(setting => setting.Key)
-                .Where(known => alert.Length > 0 && known.StartsWith(alert, StringComparison.Ordinal))];
-        return own.Count > 0 && NearestName.Find(key[alert.Length..], own.Select(known => known[alert.Length..])) is { } word
-            ? $"did you mean {alert}{word}?"
-            : own.Count > 0 ? $"known here: {string.Join(", ", own)}"
-            : NearestName.Find(key, Alerts.Settings.Select(setting => setting.Key)) is { } nearest ? $"did you mean {nearest}?"
-            : "etcd-probe-exporter rules --help lists all keys";
-    }
-
-    /// <summary>The texts behind the keys of a small YAML file: <c>EtcdWalFsyncSlow.page: 1s</c>, or the same as nested mappings.</summary>
-    private static IEnumerable<(string Key, Written Value)> InFile(string text, string file, ConfigurationErrors errors) =>
-        new YamlFile(file, ["*", "*.*", "*.*.*"], errors).Read(text).Texts.Select(pair => (pair.Key, pair.Value));
-
-    private static IEnumerable<(string Key, Written Value)> Flags(IEnumerable<string> sets, ConfigurationErrors errors)
-    {
-        foreach (var set in sets)
-        {
-            if (set.Split('=', 2) is [{ Length: > 0 } key, var value])
-            {
-                yield return (key, new Written(value, new Origin($"--set {key}")));
-            }
-            else
-            {
-                errors.Refuse(new ConfigurationError("--set", set, "expected KEY=VALUE, such as EtcdWalFsyncSlow.page=1s"));
-            }
-        }
     }
 }

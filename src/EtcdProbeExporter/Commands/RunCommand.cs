@@ -1,4 +1,3 @@
-using EtcdProbeExporter.Findings;
 using EtcdProbeExporter.Settings;
 
 namespace EtcdProbeExporter.Commands;
@@ -14,45 +13,8 @@ internal sealed class RunCommand() : Verb("run")
 
         """;
 
-    public override async Task<int> RunAsync(CommandCall call, CancellationToken cancellationToken)
-    {
-        var (loaded, exitCode) = await call.LoadEndpointsAsync(cancellationToken);
-        return loaded is null ? exitCode : await call.Serve(loaded, call.Environment, cancellationToken);
-    }
-
-    protected override bool Reads(Setting setting) => !setting.IsOfCheck;
-}
-
-/// <summary>The verb <c>check-config</c>.</summary>
-internal sealed class CheckConfigCommand() : Verb("check-config")
-{
-    protected override string Usage => """
-        Usage: etcd-probe-exporter check-config [flags]
-
-        Reads flags, variables and the configuration file as the exporter would, and
-        prints what is in effect, with secrets hidden. Exit code: 0 good, 2 refused,
-        with all errors at once.
-
-        """;
-
-    public override async Task<int> RunAsync(CommandCall call, CancellationToken cancellationToken)
-    {
-        var (loaded, exitCode) = await call.LoadAsync(call.Loader.Load);
-        if (loaded?.Configuration is not { } configuration)
-        {
-            return exitCode;
-        }
-
-        await call.WarnAsync(loaded.Warnings);
-        if (Journal.ObjectionTo(configuration.Journal) is { } unwritable)
-        {
-            await call.Environment.Error.WriteLineAsync($"error: {unwritable}");
-            return await call.RefuseAsync();
-        }
-
-        await call.Environment.Output.WriteAsync(EffectiveConfiguration.Print(configuration));
-        return ExitCode.Success;
-    }
+    public override Task<int> RunAsync(CommandCall call, CancellationToken cancellationToken) =>
+        call.ProbeAsync(call.Serve, cancellationToken);
 
     protected override bool Reads(Setting setting) => !setting.IsOfCheck;
 }

@@ -1,5 +1,3 @@
-using System.CommandLine;
-using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Rules;
 using EtcdProbeExporter.Settings;
 using EtcdProbeExporter.Views;
@@ -7,25 +5,22 @@ using EtcdProbeExporter.Views;
 namespace EtcdProbeExporter.Commands;
 
 /// <summary>The verb <c>runbook</c>: prints one with the addresses of a cluster in its commands, or the list of all.</summary>
-internal sealed class RunbookCommand : Verb
+internal sealed class RunbookCommand() : Verb("runbook", Cluster, Endpoint, Exporter, HttpConfigFile)
 {
-    private readonly Argument<string> _name = new("name") { Arity = ArgumentArity.ZeroOrOne };
-    private readonly Option<string> _cluster;
-    private readonly Option<string> _endpoint;
-    private readonly Option<string> _exporter;
-    private readonly Option<string> _client;
+    private static readonly VerbFlag<string?> Cluster = new(
+        "--cluster", ValueForms.Text("name"), "the cluster, where the configuration file or the exporter has several");
 
-    public RunbookCommand()
-        : base("runbook")
-    {
-        Arguments.Add(_name);
-        _cluster = AddOption("--cluster", "name", "the cluster, where the configuration file or the exporter has several");
-        _endpoint = AddOption("--endpoint", "host:port", "the endpoint that the alert names");
-        _exporter = AddOption("--exporter", "url",
-            "a running exporter that watches the cluster: it knows who leads, what members are called and where they run");
-        _client = AddOption("--http.config.file", "file",
-            "password and TLS for asking that exporter, as in promtool: basic_auth, tls_config");
-    }
+    private static readonly VerbFlag<string?> Endpoint = new(
+        "--endpoint", ValueForms.Text("host:port"), "the endpoint that the alert names");
+
+    private static readonly VerbFlag<Uri?> Exporter = new(
+        "--exporter", ValueForms.ExporterUrl,
+        "a running exporter that watches the cluster: it knows who leads, what members are called and where they run");
+
+    private static readonly VerbFlag<string?> HttpConfigFile = new(
+        "--http.config.file", ValueForms.File, "password and TLS for asking that exporter, as in promtool: basic_auth, tls_config");
+
+    public override bool TakesWord => true;
 
     protected override string Usage => """
         Usage: etcd-probe-exporter runbook [NAME] [flags]
@@ -44,7 +39,7 @@ internal sealed class RunbookCommand : Verb
 
     public override async Task<int> RunAsync(CommandCall call, CancellationToken cancellationToken)
     {
-        var asked = call.Text(_name);
+        var asked = call.Line.Word;
         var names = Alerts.All.Select(alert => alert.Name).Distinct().ToList();
         var name = names.Find(known => known.Equals(asked, StringComparison.OrdinalIgnoreCase));
         if (asked is not null && name is null)
@@ -54,145 +49,14 @@ internal sealed class RunbookCommand : Verb
                 + (nearest is null ? "etcd-probe-exporter runbook lists them" : $"did you mean {nearest}?")));
         }
 
-        var subject = new RunbookSubject(call)
-        {
-            Cluster = call.Text(_cluster),
-            Endpoint = call.Text(_endpoint),
-            Exporter = call.Read(_exporter, WebSettings.ExternalUrl.Form, null),
-            HttpConfigFile = call.Text(_client),
-        };
+        var subject = new RunbookSubject(call, call.Read(Cluster), call.Read(Endpoint), call.Read(Exporter), call.Read(HttpConfigFile));
         var facts = name is null || call.Errors.HasErrors ? new RunbookFacts() : await subject.FindAsync(name, cancellationToken);
-        if (call.Errors.HasErrors)
-        {
-            return await call.RefuseAsync();
-        }
-
-        await call.Environment.Output.WriteAsync(
-            name is null ? RunbookText.List() : RunbookText.Of(name, new RunbookValues(facts), call.Environment.OutputWidth));
-        return ExitCode.Success;
+        return call.Errors.HasErrors ? call.Refuse()
+            : call.Answer(name is null ? RunbookText.List() : RunbookText.Of(name, new RunbookValues(facts), call.Environment.OutputWidth));
     }
 
     /// <summary>Those that say which cluster is meant, and how it is reached.</summary>
     protected override bool Reads(Setting setting) =>
         setting == ConfigurationFile.Location
         || (setting is Setting<ClusterConfiguration> { IsForAllClusters: false } && setting != ClusterSettings.Name);
-}
-
-/// <summary>
-/// Finds out which cluster a runbook is printed for, and what is known of it: from flags, variables and the configuration file as for
-/// <c>check</c>, and from a running exporter where one is named. A runbook is printed whatever of this fails.
-/// </summary>
-internal sealed class RunbookSubject(CommandCall call)
-{
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
-
-    /// <summary>What says where etcd is; without any of them the addresses are not known.</summary>
-    private static readonly Setting[] Places = [ClusterSettings.Endpoints, ClusterSettings.DiscoverySrv, ConfigurationFile.Location];
-
-    /// <summary>They are those of this machine, whoever knows the addresses.</summary>
-    private static readonly Setting[] Credentials = [TlsSettings.CaFile, TlsSettings.CertFile, TlsSettings.KeyFile];
-
-    /// <summary>Not read: nothing of them is printed, and etcdctl may ask for the password.</summary>
-    private static readonly Setting[] Secrets = [AuthSettings.Username, AuthSettings.Password];
-
-    public string? Cluster { get; init; }
-
-    public string? Endpoint { get; init; }
-
-    public Uri? Exporter { get; init; }
-
-    public string? HttpConfigFile { get; init; }
-
-    /// <summary>It means something only when nothing is wrong with the command line.</summary>
-    public async Task<RunbookFacts> FindAsync(string runbook, CancellationToken cancellationToken)
-    {
-        var clusters = await ConfiguredAsync(cancellationToken);
-        EndpointAddress? address = null;
-        if (Endpoint is not null && Named(clusters) is null
-            && !EndpointAddress.TryParse(Endpoint, clusters.Any(c => c.Endpoints.Any(e => e.IsTls)), out address, out var objection))
-        {
-            call.Errors.Refuse(new ConfigurationError("--endpoint", Endpoint, objection));
-        }
-
-        var meant = clusters.Where(c => Cluster is not null ? c.Name == Cluster : Endpoint is null || Named([c]) is not null).ToList();
-        var own = meant is [var one] ? one : clusters is [var only] && (Cluster is null || Exporter is not null) ? only : null;
-        if (Exporter is not null && await WatchedAsync(runbook, address, own?.Tls, cancellationToken) is { } watched)
-        {
-            return own?.Tls is { } tls && (tls.CaFile ?? tls.CertFile) is not null ? watched.With(own) : watched;
-        }
-
-        if (own is null && clusters.Any(c => c.Name.Length > 0) && !call.Errors.HasErrors)
-        {
-            await call.WarnAsync([$"its commands lack addresses: --cluster takes {RunbookFacts.Some([.. clusters.Select(c => c.Name)])}"]);
-        }
-
-        return RunbookFacts.Of(own ?? new ClusterConfiguration { Name = "", Endpoints = [] }, Named(clusters) ?? address);
-    }
-
-    private EndpointAddress? Named(IEnumerable<ClusterConfiguration> clusters) =>
-        clusters.SelectMany(c => c.Endpoints).FirstOrDefault(e => e.Label == Endpoint || e.Authority == Endpoint);
-
-    /// <summary>None where nothing is said here; one without endpoints where only credentials are named.</summary>
-    private async Task<IReadOnlyList<ClusterConfiguration>> ConfiguredAsync(CancellationToken cancellationToken)
-    {
-        var isPlaced = Places.Any(IsGiven);
-        if (!isPlaced && !Credentials.Any(IsGiven))
-        {
-            return [];
-        }
-
-        var given = call.Flags.Where(flag => !Secrets.Any(secret => secret.Flag == flag.Key)).ToDictionary();
-        var loader = new ConfigurationLoader(
-            given,
-            name => Secrets.Any(secret => secret.Variables.Contains(name)) ? null : call.Environment.Variable(name),
-            call.Environment.ReadFile)
-        {
-            SkipsPem = true,
-        };
-        var loaded = await new EndpointRecords(call.Environment.Services).AddAsync(loader.LoadAgain(), cancellationToken);
-        foreach (var error in loaded.Errors)
-        {
-            if (call.Flags.ContainsKey(error.Key))
-            {
-                call.Errors.Refuse(error);
-            }
-            else
-            {
-                await call.WarnAsync([error.ToString()]);
-            }
-        }
-
-        return loaded.Configuration?.Clusters
-            .Select(cluster => WithUser(isPlaced ? cluster : cluster with { Name = "", Endpoints = [] })).ToList() ?? [];
-    }
-
-    private ClusterConfiguration WithUser(ClusterConfiguration cluster) =>
-        cluster.Auth is null && IsGiven(AuthSettings.Username) ? cluster with { Auth = new AuthConfiguration { Username = "" } } : cluster;
-
-    private bool IsGiven(Setting setting) =>
-        call.Flags.ContainsKey(setting.Flag!) || setting.Variables.Any(name => call.Environment.Variable(name) is { Length: > 0 });
-
-    /// <summary>Null: it does not answer, or does not know which cluster is meant.</summary>
-    private async Task<RunbookFacts?> WatchedAsync(
-        string runbook, EndpointAddress? address, TlsConfiguration? tls, CancellationToken cancellationToken)
-    {
-        var client = ExporterCall.ClientOf(HttpConfigFile, tls, call.Environment.ReadFile, call.Errors);
-        if (call.Errors.HasErrors)
-        {
-            return null;
-        }
-
-        var label = Endpoint?.Contains("://", StringComparison.Ordinal) == true ? address?.Authority : Endpoint; // as labels are written
-        var query = string.Join('&', new[] { ("cluster", Cluster), ("endpoint", label) }
-            .Where(asked => asked.Item2 is not null).Select(asked => $"{asked.Item1}={Uri.EscapeDataString(asked.Item2!)}"));
-        var (facts, objection) = await ExporterCall.ReadAsync(
-            Exporter!, client, $"runbooks/{runbook}.json?{query}", RunbookJsonContext.Default.RunbookFacts, Patience, cancellationToken);
-        if (facts?.Cluster is not null)
-        {
-            return facts;
-        }
-
-        await call.WarnAsync([objection ?? $"{Exporter} knows several clusters: --cluster takes {RunbookFacts.Some(facts!.Choices)}"]);
-        return null;
-    }
 }

@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Text;
 
 namespace EtcdProbeExporter.Commands;
@@ -26,30 +25,19 @@ internal sealed class StandardWriter(Stream? stream, bool mustArrive) : TextWrit
 
     public override void Write(ReadOnlySpan<char> buffer)
     {
-        if (stream is null)
-        {
-            Failed(new IOException("it is closed"));
-            return;
-        }
-
         try
         {
             var bytes = new byte[Encoding.GetByteCount(buffer)];
             Encoding.GetBytes(buffer, bytes);
-            stream.Write(bytes);
+            (stream ?? throw new IOException("it is closed")).Write(bytes);
             stream.Flush();
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or ObjectDisposedException)
         {
-            Failed(e); // .NET reports EBADF as an access that was denied
-        }
-    }
-
-    private void Failed(Exception e)
-    {
-        if (mustArrive)
-        {
-            throw new OutputFailedException((e.InnerException ?? e).Message, e);
+            if (mustArrive)
+            {
+                throw new OutputFailedException((e.InnerException ?? e).Message, e); // .NET reports EBADF as an access that was denied
+            }
         }
     }
 }
@@ -76,33 +64,7 @@ internal static class InheritedDescriptor
             return true; // a kernel that says nothing: as other programs do
         }
 
-        var bits = flags.Aggregate(0L, (value, digit) => unchecked((value * 8) + CharUnicodeInfo.GetDecimalDigitValue(digit)));
+        var bits = flags.Aggregate(0L, (value, digit) => unchecked((value * 8) + (digit - '0')));
         return (bits & AccessMode) != 0 && (bits & CloseOnExec) == 0;
-    }
-}
-
-/// <summary>A line on a terminal that says what is waited for; nothing where standard error is no terminal.</summary>
-internal static class WaitingLine
-{
-    private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(200);
-
-    /// <summary>
-    /// Shows it until the call ends, and takes it away before anything else is printed. False: nobody waits any longer. What the call
-    /// throws is for whoever awaits it.
-    /// </summary>
-    public static async Task<bool> ShowAsync(Task call, Func<string> text, CliEnvironment environment, Func<bool>? isGivenUp = null)
-    {
-        var isShown = false;
-        while (await Task.WhenAny(call, Task.Delay(Tick, environment.Time, CancellationToken.None)) != call && isGivenUp?.Invoke() != true)
-        {
-            if (environment.ErrorIsTerminal)
-            {
-                isShown = true;
-                await environment.Error.WriteAsync($"\r\e[K{text()}");
-            }
-        }
-
-        await environment.Error.WriteAsync(isShown ? "\r\e[K" : "");
-        return call.IsCompleted;
     }
 }

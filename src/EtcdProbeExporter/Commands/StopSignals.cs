@@ -7,37 +7,26 @@ namespace EtcdProbeExporter.Commands;
 /// service that is just starting is reported to have crashed. What remains is the start of the runtime itself, in which nothing of ours
 /// runs yet.
 /// </summary>
-internal sealed class StopSignals : IDisposable
+internal sealed class StopSignals
 {
-    private readonly CancellationTokenSource _stop = new();
-    private readonly PosixSignalRegistration[] _registrations;
+    // For as long as the process lives.
+    private static readonly List<PosixSignalRegistration> Held = [];
+    private static readonly CancellationTokenSource Stop = new();
 
     public StopSignals()
     {
-        _registrations =
-        [
-            PosixSignalRegistration.Create(PosixSignal.SIGTERM, Handle), PosixSignalRegistration.Create(PosixSignal.SIGINT, Handle),
-        ];
+        Held.Add(PosixSignalRegistration.Create(PosixSignal.SIGTERM, Handle));
+        Held.Add(PosixSignalRegistration.Create(PosixSignal.SIGINT, Handle));
     }
 
     /// <summary>Cancelled by the first signal.</summary>
-    public CancellationToken Token => _stop.Token;
-
-    public void Dispose()
-    {
-        foreach (var registration in _registrations)
-        {
-            registration.Dispose();
-        }
-
-        _stop.Dispose();
-    }
+    public CancellationToken Token { get; } = Stop.Token;
 
     // A second SIGINT is from a user who does not want to wait: it does what it does by default. A second SIGTERM is from a supervisor
     // that signals the process and its group, and means what the first one means.
-    private void Handle(PosixSignalContext signal)
+    private static void Handle(PosixSignalContext signal)
     {
-        signal.Cancel = signal.Signal == PosixSignal.SIGTERM || !_stop.IsCancellationRequested;
-        _stop.Cancel();
+        signal.Cancel = signal.Signal == PosixSignal.SIGTERM || !Stop.IsCancellationRequested;
+        Stop.Cancel();
     }
 }

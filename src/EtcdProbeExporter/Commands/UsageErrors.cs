@@ -10,8 +10,9 @@ namespace EtcdProbeExporter.Commands;
 /// </summary>
 internal static class UsageErrors
 {
-    public static void Describe(ParseResult result, IReadOnlyList<string> args, ConfigurationErrors errors)
+    public static ConfigurationErrors Of(ParseResult result, IReadOnlyList<string> args)
     {
+        var errors = new ConfigurationErrors();
         var unmatched = new List<string>(result.UnmatchedTokens);
         for (var i = 0; i < args.Count; i++)
         {
@@ -20,68 +21,49 @@ internal static class UsageErrors
                 continue;
             }
 
-            // The value is not repeated: the flag may be a misspelt --password.
-            var (name, hasMore) = (args[i].Split('=', ' ')[0], true);
-            if (HintOfWord(args[i]) is { } instead)
-            {
-                Refuse(QuotedText.Of(name), $"unknown command; {instead}");
-            }
-            else if (args[i].StartsWith('-'))
-            {
-                var known = result.RootCommandResult.Command.Options.Concat(result.CommandResult.Command.Options);
-                var nearest = NearestName.Find(name, known.Select(option => option.Name));
-                var hint = HintOfFlag(name) ?? (nearest is null || nearest == name ? null : $"did you mean {nearest}?");
-                Refuse(name, $"unknown flag{(hint is null ? "" : $"; {hint}")}");
-            }
-            else
-            {
-                hasMore = false;
-                DescribeWord(args[i], i > 0 ? args[i - 1] : "", result.RootCommandResult.Command);
-            }
-
-            if (hasMore && i + 1 < args.Count && !args[i + 1].StartsWith('-') && unmatched.Remove(args[i + 1]))
+            var isFlag = args[i].StartsWith('-');
+            errors.Refuse(isFlag ? UnknownFlag(NameIn(args[i]), result) : UnknownWord(args[i], before: i > 0 ? args[i - 1] : ""));
+            if ((isFlag || HintOfWord(args[i]) is not null)
+                && i + 1 < args.Count && !args[i + 1].StartsWith('-') && unmatched.Remove(args[i + 1]))
             {
                 i++; // its value, or the second word of "endpoint health"
             }
         }
 
-        foreach (var option in result.Errors.Select(error => Owner(error.SymbolResult)).OfType<OptionResult>().Distinct())
+        foreach (var option in result.Errors.Select(error => error.SymbolResult)
+            .Select(symbol => symbol is ArgumentResult ? symbol.Parent : symbol).OfType<OptionResult>())
         {
-            Refuse(option.Option.Name, option.Tokens.Count == 0 ? "the value is missing" : "given more than once");
+            errors.Refuse(new Origin(option.Option.Name), option.Tokens.Count == 0 ? "the value is missing" : "given more than once");
         }
 
-        void Refuse(string key, string message) => errors.Refuse(new ConfigurationError(key, null, message));
+        return errors;
+    }
 
-        void DescribeWord(string word, string before, Command root)
-        {
-            var known = root.Subcommands.Select(command => command.Name).ToList();
-            if (before.StartsWith('-'))
-            {
-                Refuse(before.Split('=')[0], "unexpected word after its value; quote a value that contains spaces");
-            }
-            else if (LooksLikeEndpoints(word))
-            {
-                Refuse(QuotedText.Of(word), $"unexpected word; endpoints are given with --endpoints {word}");
-            }
-            else
-            {
-                var nearest = NearestName.Find(word, known);
-                Refuse(QuotedText.Of(word), "unknown command; "
-                    + (nearest is null ? $"known are {string.Join(", ", known)}" : $"did you mean {nearest}?"));
-            }
-        }
+    // The value is not repeated: the flag may be a misspelt --password.
+    private static string NameIn(string arg) => arg.Split('=', ' ')[0];
+
+    private static ConfigurationError UnknownFlag(string name, ParseResult result)
+    {
+        var known = result.RootCommandResult.Command.Options.Concat(result.CommandResult.Command.Options);
+        var nearest = NearestName.Find(name, known.Select(option => option.Name));
+        var hint = HintOfFlag(name) ?? (nearest is null || nearest == name ? null : $"did you mean {nearest}?");
+        return new(name, null, hint is null ? "unknown flag" : $"unknown flag; {hint}");
+    }
+
+    private static ConfigurationError UnknownWord(string word, string before)
+    {
+        var known = Verb.All.Select(verb => verb.Name).ToList();
+        var (key, message) = HintOfWord(word) is { } instead ? (QuotedText.Of(NameIn(word)), $"unknown command; {instead}")
+            : before.StartsWith('-') ? (before.Split('=')[0], "unexpected word after its value; quote a value that contains spaces")
+            : LooksLikeEndpoints(word) ? (QuotedText.Of(word), $"unexpected word; endpoints are given with --endpoints {word}")
+            : NearestName.Find(word, known) is { } nearest ? (QuotedText.Of(word), $"unknown command; did you mean {nearest}?")
+            : (QuotedText.Of(word), $"unknown command; known are {string.Join(", ", known)}");
+        return new(key, null, message);
     }
 
     // No user information, which could hold a password, and at least a port or a scheme: anything else may be a misspelt command.
     private static bool LooksLikeEndpoints(string word) =>
         !word.Contains('@') && word.Split(',').All(part => part.Contains(':') && EndpointAddress.TryParse(part, false, out _, out _));
-
-    private static OptionResult? Owner(SymbolResult? symbol) => symbol switch
-    {
-        OptionResult option => option,
-        ArgumentResult { Parent: OptionResult option } => option,
-        _ => null,
-    };
 
     /// <summary>What to call instead of a word that people bring along from elsewhere; null: no such word is known.</summary>
     private static string? HintOfWord(string word) => word switch

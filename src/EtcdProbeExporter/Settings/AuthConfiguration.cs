@@ -32,12 +32,12 @@ internal static class AuthSettings
         Nobody, cluster => cluster.Auth ?? Nobody, (cluster, auth) => cluster with { Auth = auth });
 
     public static readonly Setting Username = Rows.Add(
-        "auth.username --user ETCDCTL_USER", ValueForms.Text with { Name = "name[:password]", SecretMark = ':' },
+        "auth.username --user ETCDCTL_USER", ValueForms.Text("name[:password]") with { SecretMark = ':' },
         "user name; never prompts for a password",
         auth => auth.Username.Length == 0 ? null : auth.Username, (auth, name) => auth with { Username = name ?? "" });
 
     public static readonly Setting Password = Rows.Add(
-        "auth.password --password ETCDCTL_PASSWORD", ValueForms.Text with { Name = "password", IsSecret = true },
+        "auth.password --password ETCDCTL_PASSWORD", ValueForms.Text("password") with { IsSecret = true },
         "its password; then --user is the name alone",
         auth => auth.Password, (auth, text) => auth with { Password = text ?? "" });
 
@@ -46,7 +46,7 @@ internal static class AuthSettings
         "file with the password, read again at every login",
         auth => auth.PasswordFile, (auth, path) => auth with { PasswordFile = path });
 
-    private static void InspectPassword(NamedFiles files, Written path)
+    private static void InspectPassword(Written path, NamedFiles files)
     {
         if (files.Read(path) is not { } content)
         {
@@ -54,13 +54,9 @@ internal static class AuthSettings
         }
 
         var (password, objection) = AuthConfiguration.PasswordIn(content);
-        if (objection is not null)
+        if (!files.Errors.Refuse(path, objection) && TypedText.Oddity(password!) is { } oddity)
         {
-            files.Errors.Refuse(path.Error(objection));
-        }
-        else if (TypedText.Oddity(password!) is { } oddity)
-        {
-            files.Errors.Warn(path.Error($"the password in the file {oddity}"));
+            files.Errors.Warn(path, $"the password in the file {oddity}");
         }
     }
 
@@ -93,7 +89,7 @@ internal static class AuthSettings
         var (password, file) = (values[Password], values[PasswordFile]);
         if (password is { IsInFile: true } && file is not null)
         {
-            errors.Refuse(file.Error($"set {Password.Key} or {PasswordFile.Key}, not both"));
+            errors.Refuse(file, $"set {Password.Key} or {PasswordFile.Key}, not both");
         }
 
         var secret = (password ?? file)?.Origin;
@@ -101,12 +97,12 @@ internal static class AuthSettings
         {
             if (secret is { File: not null })
             {
-                errors.Refuse(secret.Error(null, "a password needs auth.username"));
+                errors.Refuse(secret, "a password needs auth.username");
             }
             else if (secret is not null)
             {
                 // etcdctl ignores it silently, and ETCDCTL_PASSWORD may just be around.
-                errors.Warn(secret.Error(null, "has no effect without --user or ETCDCTL_USER"));
+                errors.Warn(secret, "has no effect without --user or ETCDCTL_USER");
             }
 
             return cluster with { Auth = null };
@@ -114,23 +110,23 @@ internal static class AuthSettings
 
         if (secret is null)
         {
-            errors.Refuse(user.Error(
-                "the user has no password: give name:password, --password, ETCDCTL_PASSWORD or auth.password_file (nothing here prompts)"));
+            errors.Refuse(user,
+                "the user has no password: give name:password, --password, ETCDCTL_PASSWORD or auth.password_file (nothing here prompts)");
         }
 
         if (password is { IsInFile: false } && TypedText.Oddity(password.Text) is { } oddity)
         {
-            errors.Warn(password.Error($"the password {oddity}"));
+            errors.Warn(password, $"the password {oddity}");
         }
 
         if (password is { Text: EffectiveConfiguration.Secret })
         {
-            errors.Warn(password.Error($"{EffectiveConfiguration.Secret} is what check-config prints in place of a password"));
+            errors.Warn(password, $"{EffectiveConfiguration.Secret} is what check-config prints in place of a password");
         }
 
         if (cluster.Endpoints.FirstOrDefault(endpoint => !endpoint.IsTls) is { } plain)
         {
-            errors.Warn(user.Error($"the password travels unencrypted to {plain}"));
+            errors.Warn(user, $"the password travels unencrypted to {plain}");
         }
 
         return cluster;

@@ -1,11 +1,9 @@
-using System.Diagnostics.CodeAnalysis;
-
 namespace EtcdProbeExporter.Settings;
 
 /// <summary>What the verb <c>check</c> is given beside the configuration that all verbs share.</summary>
 internal sealed record CheckConfiguration
 {
-    public CheckOutput Output { get; private init; }
+    public CheckOutput Output { get; init; }
 
     /// <summary>For connecting alone; zero: what the timeout of a probe leaves for it.</summary>
     public TimeSpan DialTimeout { get; init; }
@@ -15,7 +13,8 @@ internal sealed record CheckConfiguration
     /// <summary>Whether the data of all members is compared.</summary>
     public bool Hash { get; init; }
 
-    private bool IsOutputChosen { get; init; }
+    /// <summary>Whether the output was asked for by name, and is not only the default.</summary>
+    internal bool IsOutputChosen { get; init; }
 
     /// <summary>An exporter that has been watching and knows since when something is wrong; null: none is asked.</summary>
     public Uri? Exporter { get; init; }
@@ -25,11 +24,6 @@ internal sealed record CheckConfiguration
 
     /// <summary>The release that etcd is about to be upgraded to; null: that is not the question.</summary>
     public Version? UpgradeTo { get; init; }
-
-    /// <summary>Whether that output was asked for by name, and is not only the default.</summary>
-    public bool Names(CheckOutput output) => IsOutputChosen && Output == output;
-
-    public CheckConfiguration With(CheckOutput output) => this with { Output = output, IsOutputChosen = true };
 }
 
 /// <summary>From which findings on <c>check</c> ends with exit code 1.</summary>
@@ -52,19 +46,15 @@ internal enum CheckOutput
 internal static class CheckSettings
 {
     public static readonly SettingRows<ExporterConfiguration, CheckConfiguration> Rows = new(
-        new(), exporter => exporter.Check, (exporter, check) => exporter with { Check = check })
-    {
-        IsOfCheck = true,
-    };
+        new(), exporter => exporter.Check, (exporter, check) => exporter with { Check = check });
 
-    public static readonly Setting<ExporterConfiguration, CheckOutput> Output = Rows.Add(
-        "--output -o --write-out -w", ValueForms.OneOf("format", [("table", CheckOutput.Table), ("json", CheckOutput.Json)]),
+    public static readonly Setting Output = Rows.Add(
+        "--output -o --write-out -w", ValueForms.OneOf<CheckOutput>("format"),
         "table or json; -w and --write-out, as in etcdctl, are the same",
-        check => check.Output, (check, output) => check.With(output));
+        check => check.Output, (check, output) => check with { Output = output, IsOutputChosen = true });
 
     public static readonly Setting DialTimeout = Rows.Add(
-        "--dial-timeout", ValueForms.Duration with { Parse = GoDuration.TryParse },
-        "after this time connecting has failed, as in etcdctl",
+        "--dial-timeout", ValueForms.EtcdctlDuration, "after this time connecting has failed, as in etcdctl",
         check => check.DialTimeout, (check, time) => check with { DialTimeout = time },
         otherwise: "what the timeout leaves");
 
@@ -73,7 +63,7 @@ internal static class CheckSettings
         check => check.Hash, (check, hash) => check with { Hash = hash });
 
     public static readonly Setting FailOn = Rows.Add(
-        "--fail-on", ValueForms.OneOf("severity", [("warning", Settings.FailOn.Warning), ("critical", Settings.FailOn.Critical)]),
+        "--fail-on", ValueForms.OneOf<FailOn>("severity"),
         "which findings make the exit code 1: warning, tickets and pages; critical, pages alone",
         check => check.FailOn, (check, severity) => check with { FailOn = severity });
 
@@ -84,13 +74,13 @@ internal static class CheckSettings
         otherwise: "none");
 
     public static readonly Setting Exporter = Rows.Add(
-        "--exporter", WebSettings.ExternalUrl.Form,
+        "--exporter", ValueForms.ExporterUrl,
         "a running exporter that watches these clusters: check asks it since when something is wrong",
         check => check.Exporter, (check, url) => check with { Exporter = url },
         otherwise: "none");
 
     public static readonly Setting HttpConfigFile = Rows.Add(
-        "--http.config.file", ValueForms.Text with { Name = "file", Inspect = (files, path) => HttpClientConfiguration.Read(path, files) },
+        "--http.config.file", ValueForms.Text("file") with { Inspect = (path, files) => HttpClientConfiguration.Read(path, files) },
         "password and TLS for asking that exporter, as in promtool: basic_auth, tls_config",
         check => check.HttpConfigFile, (check, path) => check with { HttpConfigFile = path },
         otherwise: "none");
@@ -102,22 +92,17 @@ internal static class UpgradeTarget
     /// <summary>The minor versions whose upgrades are known here; their patch releases go on appearing.</summary>
     public static readonly IReadOnlyList<Version> Known = [new(3, 4), new(3, 5), new(3, 6), new(3, 7)];
 
-    public static readonly ValueForm<Version?> Form = new("release", TryParse, version => version?.ToString() ?? "");
+    public static readonly ValueForm<Version?> Form = new("release", Parse);
 
     /// <summary>Without its patch release.</summary>
     public static Version Minor(Version version) => new(version.Major, version.Minor);
 
-    private static bool TryParse(string text, out Version? version, out string? error)
-    {
-        error = TryRead(text, out version) && Known.Contains(Minor(version)) ? null
-            : $"expected one of {string.Join(", ", Known)}, or a patch release of these, such as {Known[^1]}.4";
-        return error is null;
-    }
-
     // Version.TryParse takes blanks, signs and leading zeros as well, which no release has.
-    private static bool TryRead(string text, [NotNullWhen(true)] out Version? version)
+    private static (Version? Release, string? Objection) Parse(Written written)
     {
-        var number = text.StartsWith('v') ? text[1..] : text;
-        return Version.TryParse(number, out version) && version.Revision < 0 && version.ToString() == number;
+        var number = written.Text.StartsWith('v') ? written.Text[1..] : written.Text;
+        return Version.TryParse(number, out var version) && version.Revision < 0 && $"{version}" == number && Known.Contains(Minor(version))
+            ? (version, null)
+            : (null, $"expected one of {string.Join(", ", Known)}, or a patch release of these, such as {Known[^1]}.4");
     }
 }

@@ -19,10 +19,8 @@ internal sealed record ClusterConfiguration
     /// <summary>Which of the clusters of that domain; null: the one without a name.</summary>
     public string? DiscoverySrvName { get; init; }
 
-    /// <summary>Whether endpoints without TLS are taken from that domain, too.</summary>
     public bool DiscoverySrvInsecure { get; init; } = true;
 
-    /// <summary>Also probe client URLs that the member list advertises.</summary>
     public bool Discover { get; init; }
 
     /// <summary>See <see cref="MetricsUrlTemplate"/>; null: the members serve their metrics at their client addresses.</summary>
@@ -65,13 +63,13 @@ internal static class ClusterSettings
         "name --cluster.name", ValueForms.Name, "value of the etcd_cluster label, which distinguishes clusters",
         cluster => cluster.Name, (cluster, name) => cluster with { Name = name });
 
-    public static readonly EndpointsSetting Endpoints = Rows.Add(new EndpointsSetting
+    public static readonly EndpointsSetting Endpoints = Rows.Add(new EndpointsSetting(
+        "endpoints --endpoints ETCDCTL_ENDPOINTS ETCDCTL_ENDPOINT ETCDCTL_PEERS",
+        "host:port or URLs, comma separated, may be repeated, NAME=URL gives one a name for its label; without a scheme http, or "
+            + "https when an option for TLS is given")
     {
-        Names = "endpoints --endpoints ETCDCTL_ENDPOINTS ETCDCTL_ENDPOINT ETCDCTL_PEERS",
         IsRepeatable = true,
         DefaultText = "127.0.0.1:2379", // as for etcdctl
-        Help = "host:port or URLs, comma separated, may be repeated, NAME=URL gives one a name for its label; without a scheme http, or "
-            + "https when an option for TLS is given",
     });
 
     public static readonly Setting DiscoverySrv = Rows.Add(
@@ -101,15 +99,13 @@ internal static class ClusterSettings
             + "alone (--listen-client-http-urls, as in k3s and RKE2)",
         cluster => cluster.MetricsUrl, (cluster, url) => cluster with { MetricsUrl = url }, otherwise: "/metrics at the client address");
 
-    public static readonly Setting Backups = Rows.Add(new Setting<ClusterConfiguration, string>
-    {
-        Names = "backups",
-        IsRepeatable = true,
-        Form = new("patterns", IsPattern, pattern => pattern) { IsPath = true },
-        Help = "the cluster's backup files, as a pattern such as /backup/etcd-*.db or a list of them: their age and size are watched, "
+    public static readonly Setting Backups = Rows.Add(new Setting<ClusterConfiguration, string>(
+        "backups", new("patterns", written => (written.Path, ObjectionToPattern(written.Path))),
+        "the cluster's backup files, as a pattern such as /backup/etcd-*.db or a list of them: their age and size are watched, "
             + "their content is not read; * and ? stand for letters of a name",
-        Get = cluster => cluster.Backups,
-        Set = (cluster, patterns) => cluster with { Backups = patterns },
+        cluster => cluster.Backups, (cluster, patterns) => cluster with { Backups = patterns })
+    {
+        IsRepeatable = true,
         DefaultInWords = "none",
     });
 
@@ -124,20 +120,16 @@ internal static class ClusterSettings
             ClusterConfiguration.Default, (configuration, setting) => setting.Apply(configuration, values, files));
         if (values[DiscoverySrvName] is { Text.Length: > 0 } name && cluster.DiscoverySrv is null)
         {
-            files.Errors.Warn(name.Error("has no effect without discovery_srv"));
+            files.Errors.Warn(name, "has no effect without discovery_srv");
         }
 
         TlsSettings.Check(cluster, values, files);
         return AuthSettings.Check(ProbeSettings.Check(cluster, values, files.Errors), values, files.Errors);
     }
 
-    private static bool IsPattern(string text, out string value, out string? error)
-    {
-        value = text;
-        error = string.IsNullOrWhiteSpace(text) ? "the value is empty"
-            : text.EndsWith('/') ? "expected files, such as /backup/etcd-*.db, found a folder"
-            : text.Contains("**", StringComparison.Ordinal) ? "a * stands for one folder or a part of a name; ** is not known"
-            : null;
-        return error is null;
-    }
+    private static string? ObjectionToPattern(string text) =>
+        string.IsNullOrWhiteSpace(text) ? "the value is empty"
+        : text.EndsWith('/') ? "expected files, such as /backup/etcd-*.db, found a folder"
+        : text.Contains("**", StringComparison.Ordinal) ? "a * stands for one folder or a part of a name; ** is not known"
+        : null;
 }

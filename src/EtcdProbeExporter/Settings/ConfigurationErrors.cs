@@ -14,9 +14,22 @@ internal sealed class ConfigurationErrors
 
     public IReadOnlyList<string> Warnings => [.. InReadingOrder(_warnings).Select(warning => warning.ToString())];
 
-    public void Refuse(ConfigurationError error) => _errors.Add(error);
+    public void Refuse(params IEnumerable<ConfigurationError> errors) => _errors.AddRange(errors);
+
+    public void Refuse(Origin place, string objection) => Refuse(new ConfigurationError(place, null, objection));
+
+    /// <summary>Refuses a value if there is an objection, and says whether there is.</summary>
+    public bool Refuse(Written written, [NotNullWhen(true)] string? objection)
+    {
+        Refuse(objection is null ? [] : [written.Error(objection)]);
+        return objection is not null;
+    }
 
     public void Warn(ConfigurationError warning) => _warnings.Add(warning);
+
+    public void Warn(Origin place, string warning) => Warn(new ConfigurationError(place, null, warning));
+
+    public void Warn(Written written, string warning) => Warn(written.Error(warning));
 
     private static List<ConfigurationError> InReadingOrder(List<ConfigurationError> found) =>
         [.. found.Distinct().OrderBy(finding => finding.File is null ? -1 : finding.Line ?? 0)];
@@ -29,12 +42,14 @@ internal sealed class ConfigurationErrors
 /// <param name="Message">What is wrong with it and what would be right.</param>
 internal sealed record ConfigurationError(string Key, string? Value, string Message)
 {
-    /// <summary>The configuration file, when the error stands in it.</summary>
-    public string? File { get; init; }
+    public ConfigurationError(Origin place, string? value, string message)
+        : this(place.Key, value, message) => (_, File, Line, Column) = place;
 
-    public long? Line { get; init; }
+    public string? File { get; }
 
-    public long? Column { get; init; }
+    public long? Line { get; }
+
+    public long? Column { get; }
 
     /// <summary>One line: <c>etcd.yml:7: clusters[0].probe.interval "5": …</c>, a form that editors can jump to.</summary>
     public override string ToString()

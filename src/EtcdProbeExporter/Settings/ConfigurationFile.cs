@@ -8,8 +8,8 @@ internal static class ConfigurationFile
 
     /// <summary>Read by the loader and no part of the configuration.</summary>
     public static readonly Setting Location = Rows.Add(
-        "--config.file", ValueForms.Text with { Name = "file", Parse = ValueForms.Text.ParseInFile }, "YAML file; unknown keys are errors",
-        _ => null, (exporter, _) => exporter, otherwise: "none");
+        "--config.file", ValueForms.Name with { Name = "file" }, "YAML file; unknown keys are errors",
+        _ => null!, (exporter, _) => exporter, otherwise: "none");
 
     public static readonly Setting AutoReloadInterval = Rows.Add(
         "--config.auto-reload-interval", ValueForms.OffOrBetween(TimeSpan.FromSeconds(1), TimeSpan.FromDays(1)),
@@ -33,11 +33,11 @@ internal static class ConfigurationFile
         if (mustNameEndpoints && !values.Has(Clusters) && !errors.Errors.Any(error => error.File == file && !error.Key.Contains('.')))
         {
             var found = values.Has("") ? "the file has no clusters" : "the file is empty or holds comments only";
-            errors.Refuse(new Origin(Clusters, file).Error(
-                null, $"{found}, so there is no endpoint to probe; name some here, with --endpoints or in ETCDCTL_ENDPOINTS"));
+            errors.Refuse(new Origin(Clusters, file),
+                $"{found}, so there is no endpoint to probe; name some here, with --endpoints or in ETCDCTL_ENDPOINTS");
         }
 
-        return values;
+        return values.Checked(SettingTable.OfExporter, errors);
     }
 
     /// <summary>A list may also be written as a single text, and an endpoint as a mapping.</summary>

@@ -35,11 +35,11 @@ internal sealed class ConfigurationLoader(
     {
         var errors = new ConfigurationErrors();
         var files = new NamedFiles(readFile, errors) { SkipsPem = SkipsPem };
-        var typed = Typed(errors);
+        var typed = TypedValues.Read(SettingTable.All, flags, variable, errors);
+        EtcdctlVariables.Judge(VariableNames, variable, typed, errors);
         var file = isWhole && typed[ConfigurationFile.Location] is { } path && files.Read(path) is { } text
             ? ConfigurationFile.Read(text, path.Text, mustNameEndpoints: !ClusterSettings.NameEndpoints(typed), errors)
             : new WrittenValues();
-        Check(SettingTable.OfExporter, file, errors);
         var exporter = settings.Aggregate(
             ExporterConfiguration.Default, (configuration, setting) => setting.Apply(configuration, typed.Over(file), files));
 
@@ -54,42 +54,6 @@ internal sealed class ConfigurationLoader(
         };
     }
 
-    /// <summary>What flags and variables say.</summary>
-    private WrittenValues Typed(ConfigurationErrors errors)
-    {
-        var typed = new WrittenValues();
-        foreach (var setting in SettingTable.All)
-        {
-            var (name, texts) = Given(setting);
-            foreach (var (index, text) in texts.Index())
-            {
-                if (TypedText.Read(text, new Origin(name), setting, errors) is { } written)
-                {
-                    typed.Add(setting.IsRepeatable ? $"{setting.Name}[{index}]" : setting.Name, written);
-                }
-            }
-        }
-
-        Check(SettingTable.All, typed, errors);
-        EtcdctlVariables.Judge(VariableNames, variable, typed, errors);
-        AuthSettings.SplitUser(typed);
-        return typed;
-    }
-
-    // An empty variable is none (etcd, pkg/flags/flag.go: SetPflagsFromEnv).
-    private (string Name, IReadOnlyList<string> Texts) Given(Setting setting) =>
-        setting.Flag is { } flag && flags.TryGetValue(flag, out var texts) ? (flag, texts)
-            : setting.Variables.FirstOrDefault(name => variable(name) is { Length: > 0 }) is { } set ? (set, [variable(set)!])
-            : ("", []);
-
-    private static void Check(IEnumerable<Setting> settings, WrittenValues values, ConfigurationErrors errors)
-    {
-        foreach (var setting in settings)
-        {
-            setting.Check(values, errors);
-        }
-    }
-
     /// <summary>What is written about each cluster; without any in the file, there is the one that flags and variables speak of.</summary>
     private static List<WrittenValues> Clusters(WrittenValues typed, WrittenValues file, ConfigurationErrors errors)
     {
@@ -99,9 +63,8 @@ internal sealed class ConfigurationLoader(
             var ofOneCluster = SettingTable.OfCluster.Where(setting => !setting.IsForAllClusters && typed.TextsOf(setting).Any()).ToList();
             foreach (var origin in ofOneCluster.Select(setting => typed.TextsOf(setting).First().Origin).Distinct())
             {
-                errors.Refuse(origin.Error(
-                    null,
-                    $"the configuration file has {clusters.Count} clusters, and this could mean any of them; set it in the file"));
+                errors.Refuse(origin,
+                    $"the configuration file has {clusters.Count} clusters, and this could mean any of them; set it in the file");
             }
 
             ofOneCluster.ForEach(typed.Refuse);
@@ -109,11 +72,10 @@ internal sealed class ConfigurationLoader(
 
         return clusters.Count == 0 ? [typed] : clusters.ConvertAll(cluster =>
         {
-            Check(SettingTable.OfCluster, cluster, errors);
-            var merged = typed.Over(cluster);
+            var merged = typed.Over(cluster.Checked(SettingTable.OfCluster, errors));
             if (!ClusterSettings.NameEndpoints(merged))
             {
-                errors.Refuse(cluster.PlaceOf(ClusterSettings.Endpoints.Name).Error(null, "the cluster needs at least one endpoint"));
+                errors.Refuse(cluster.PlaceOf(ClusterSettings.Endpoints.Name), "the cluster needs at least one endpoint");
             }
 
             return merged;
@@ -128,8 +90,9 @@ internal sealed class ConfigurationLoader(
             if (first < i)
             {
                 var message = $"{written[first].PlaceOf("").Key} has this name already; it is the label that keeps them apart";
-                errors.Refuse(written[i][ClusterSettings.Name]?.Error(message) ?? written[i].PlaceOf(ClusterSettings.Name.Name)
-                    .Error(null, $"a cluster without a name is called \"{clusters[i].Name}\", and {message}"));
+                var name = written[i][ClusterSettings.Name];
+                errors.Refuse(new ConfigurationError(written[i].PlaceOf(ClusterSettings.Name.Name), name?.Shown,
+                    name is null ? $"a cluster without a name is called \"{clusters[i].Name}\", and {message}" : message));
             }
         }
     }

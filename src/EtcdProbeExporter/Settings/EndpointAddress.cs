@@ -1,5 +1,4 @@
 using System.Diagnostics.CodeAnalysis;
-using System.Globalization;
 using System.Net;
 
 namespace EtcdProbeExporter.Settings;
@@ -23,7 +22,7 @@ internal sealed record EndpointAddress(string Scheme, string Host, int Port)
     public string Label => Name ?? Authority;
 
     /// <summary>host:port, IPv6 in brackets.</summary>
-    public string Authority { get; } = string.Create(CultureInfo.InvariantCulture, $"{(Host.Contains(':') ? $"[{Host}]" : Host)}:{Port}");
+    public string Authority { get; } = $"{HostName.InUrl(Host)}:{Port}";
 
     public bool IsTls => Scheme == "https";
 
@@ -52,42 +51,27 @@ internal sealed record EndpointAddress(string Scheme, string Host, int Port)
     /// Reads <c>host</c>, <c>host:port</c> or an http(s) URL without path. Without a scheme it is http, or https by default when
     /// the cluster has a certificate option, as in etcdctl. The error never repeats the text, which may hold a password.
     /// </summary>
+    public static (EndpointAddress? Address, string? Objection) Parse(string text, bool tlsByDefault)
+    {
+        var parts = text.Split("://", 2);
+        var scheme = parts.Length == 2 ? parts[0].ToLowerInvariant() : tlsByDefault ? "https" : "http";
+
+        // Other programs print endpoints with a final slash, and it says nothing.
+        var authority = parts[^1].EndsWith('/') ? parts[^1][..^1] : parts[^1];
+        var (host, port, ofAuthority) = HostAndPort.Parse(authority);
+        var objection = scheme is not ("http" or "https") ? "only http:// and https:// endpoints can be probed"
+            : authority.Contains('@') ? "user information does not belong here; use --user or auth"
+            : authority.IndexOfAny(['/', '?', '#', '\\']) >= 0 ? "an endpoint is host:port without path or query"
+            : authority.Any(c => char.IsWhiteSpace(c) || char.IsControl(c)) ? "an endpoint contains no spaces"
+            : ofAuthority;
+        return (objection is null ? new EndpointAddress(scheme, host, port) : null, objection);
+    }
+
+    /// <inheritdoc cref="Parse"/>
     public static bool TryParse(
         string text, bool tlsByDefault, [NotNullWhen(true)] out EndpointAddress? address, [NotNullWhen(false)] out string? error)
     {
-        address = null;
-        var authority = text;
-        var scheme = tlsByDefault ? "https" : "http";
-        if (text.IndexOf("://", StringComparison.Ordinal) is >= 0 and var end)
-        {
-            scheme = text[..end].ToLowerInvariant();
-            authority = text[(end + 3)..];
-            if (scheme is not ("http" or "https"))
-            {
-                error = "only http:// and https:// endpoints can be probed";
-                return false;
-            }
-        }
-
-        // Other programs print endpoints with a final slash, and it says nothing.
-        if (authority.EndsWith('/'))
-        {
-            authority = authority[..^1];
-        }
-
-        error = authority switch
-        {
-            "" => "the host is missing",
-            _ when authority.Contains('@') => "user information does not belong here; use --user or auth",
-            _ when authority.IndexOfAny(['/', '?', '#', '\\']) >= 0 => "an endpoint is host:port without path or query",
-            _ when authority.Any(c => char.IsWhiteSpace(c) || char.IsControl(c)) => "an endpoint contains no spaces",
-            _ => null,
-        };
-        if (error is null && HostAndPort.TryParse(authority, out var host, out var port, out error))
-        {
-            address = new EndpointAddress(scheme, host, port);
-        }
-
-        return address is not null && error is null;
+        (address, error) = Parse(text, tlsByDefault);
+        return address is not null;
     }
 }

@@ -3,19 +3,15 @@ using System.Text.RegularExpressions;
 namespace EtcdProbeExporter.Settings;
 
 /// <summary>One endpoint as it was written. Whether it is http or https depends on the TLS settings.</summary>
-/// <param name="Address">Host and port, or a URL.</param>
-/// <param name="Name">What to call it; null: nothing else.</param>
-/// <param name="MetricsUrl">Of this endpoint alone.</param>
 internal sealed record WrittenEndpoint(Written Address, Written? Name = null, Written? MetricsUrl = null);
 
 /// <summary>
 /// The row of the endpoints: texts that may hold several, each perhaps with a name, or in the file mappings that say more of one.
 /// </summary>
-internal sealed partial class EndpointsSetting : Setting<ClusterConfiguration>
+internal sealed partial class EndpointsSetting(string names, string help)
+    : Setting<ClusterConfiguration>(names, ValueForms.Text("list") with { SecretMark = '@' }, help)
 {
     public static readonly string[] KeysOfAnEndpoint = ["url", "name", "metrics_url"];
-
-    public override string Placeholder => "list";
 
     /// <summary>
     /// With commas as for etcdctl, and as people, templates and other programs write lists: with blanks, semicolons or line breaks, in
@@ -25,7 +21,7 @@ internal sealed partial class EndpointsSetting : Setting<ClusterConfiguration>
     public static IEnumerable<WrittenEndpoint> Split(Written written)
     {
         var text = string.Concat(written.Text.Where(c => !TypedText.IsQuote(c))).Trim();
-        if (IsBracketed(text) && !HostName.TryNormalizeIpv6(text[1..^1], out _))
+        if (IsBracketed(text) && HostName.Ipv6(text[1..^1]) is null)
         {
             text = text[1..^1].Trim();
         }
@@ -43,7 +39,7 @@ internal sealed partial class EndpointsSetting : Setting<ClusterConfiguration>
     {
         foreach (var item in values.Items(Name).Where(key => values[key] is null && values[$"{key}.url"] is null))
         {
-            errors.Refuse(values.PlaceOf(item).Error(null, "an endpoint that is a mapping needs url"));
+            errors.Refuse(values.PlaceOf(item), "an endpoint that is a mapping needs url");
         }
 
         var endpoints = Read(values).ToList();
@@ -54,23 +50,18 @@ internal sealed partial class EndpointsSetting : Setting<ClusterConfiguration>
                 Refuse(name, "the name of an endpoint has letters, digits and . - _ : only, 64 of them at most");
             }
 
-            if (!EndpointAddress.TryParse(address.Text, tlsByDefault: false, out _, out var error))
+            Refuse(address, address.Text.Length == 0 && endpoints.Count > 1
+                ? "between two separators, or after the last one, an endpoint is missing"
+                : EndpointAddress.Parse(address.Text, tlsByDefault: false).Objection);
+            if (metricsUrl is not null)
             {
-                Refuse(address, address.Text.Length == 0 && endpoints.Count > 1
-                    ? "between two separators, or after the last one, an endpoint is missing"
-                    : error);
-            }
-
-            if (metricsUrl is not null && !MetricsUrlTemplate.TryParse(metricsUrl.Text, needsHost: false, out _, out error))
-            {
-                Refuse(metricsUrl, error);
+                Refuse(metricsUrl, MetricsUrlTemplate.Fill(metricsUrl.Text).Objection);
             }
         }
 
-        void Refuse(Written written, string objection)
+        void Refuse(Written written, string? objection)
         {
-            errors.Refuse(written.WithoutUserInfo().Error(objection));
-            if (!written.IsInFile)
+            if (errors.Refuse(Form.Shown(written), objection) && !written.IsInFile)
             {
                 values.Refuse(this); // what the file says counts then, and its other errors are told
             }
@@ -95,21 +86,14 @@ internal sealed partial class EndpointsSetting : Setting<ClusterConfiguration>
             }
 
             // An endpoint that a flag picks out of those of the file keeps what the file says of it.
-            var inFile = Read(values.Beaten ?? values).Where(one => one.Address.Text == endpoint.Address.Text);
-            List<WrittenEndpoint> said = [.. inFile, endpoint];
-            address = address with { Name = said.Select(one => one.Name).OfType<Written>().LastOrDefault()?.Text };
-            if (addresses.Exists(known => known.Label == address.Label || known.Authority == address.Authority))
+            var inFile = Read(values.Beaten ?? values).Where(one => one.Address.Text == endpoint.Address.Text).ToList();
+            var name = endpoint.Name ?? inFile.FindLast(one => one.Name is not null)?.Name;
+            var url = endpoint.MetricsUrl ?? inFile.FindLast(one => one.MetricsUrl is not null)?.MetricsUrl;
+            address = address with { Name = name?.Text, MetricsUrl = url is null ? null : MetricsUrlTemplate.Fill(url.Text).Url };
+            if (!files.Errors.Refuse(endpoint.Address, Repetition(address, addresses)))
             {
-                files.Errors.Refuse(endpoint.Address.Error(addresses.Exists(known => known.Authority == address.Authority)
-                    ? $"the endpoint {address.Authority} is listed twice"
-                    : $"the name {address.Label} is listed twice; names are labels and need not be the members' own: "
-                        + "give each endpoint another, or none"));
-                continue;
+                addresses.Add(address);
             }
-
-            addresses.Add(said.Select(one => one.MetricsUrl).OfType<Written>().LastOrDefault() is { } metricsUrl
-                && MetricsUrlTemplate.TryParse(metricsUrl.Text, needsHost: false, out var url, out _) ? address with { MetricsUrl = url }
-                : address);
         }
 
         return owner with { Endpoints = addresses };
@@ -127,6 +111,12 @@ internal sealed partial class EndpointsSetting : Setting<ClusterConfiguration>
         values[key] is { } text ? Split(text)
         : values[$"{key}.url"] is { } url ? [new WrittenEndpoint(url, values[$"{key}.name"], values[$"{key}.metrics_url"])]
         : []);
+
+    private static string? Repetition(EndpointAddress address, List<EndpointAddress> before) =>
+        before.Exists(known => known.Authority == address.Authority) ? $"the endpoint {address.Authority} is listed twice"
+        : before.Exists(known => known.Label == address.Label) ? $"the name {address.Label} is listed twice; "
+            + "names are labels and need not be the members' own: give each endpoint another, or none"
+        : null;
 
     /// <summary>Whether the first bracket is closed by the last one: not so in <c>[::1],[::2]</c>.</summary>
     private static bool IsBracketed(string text)

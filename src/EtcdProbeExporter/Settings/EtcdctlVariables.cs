@@ -8,10 +8,10 @@ namespace EtcdProbeExporter.Settings;
 internal static class EtcdctlVariables
 {
     private const string Prefix = "ETCDCTL_";
-    private const string Api = "ETCDCTL_API";
-    private const string OnlyApi = "3";
     private const string InsecureTransport = "--insecure-transport";
     private const string Token = "--auth-jwt-token";
+
+    private static readonly string[] Known = [.. SettingTable.All.SelectMany(setting => setting.Variables)];
 
     /// <summary>
     /// What to say of a flag that etcdctl knows and this program does not (etcdctl --help, 3.4 to 3.7, and the flags of its v2 API):
@@ -38,14 +38,10 @@ internal static class EtcdctlVariables
 
     public static void Judge(IEnumerable<string> names, Func<string, string?> variable, WrittenValues typed, ConfigurationErrors errors)
     {
-        string[] known = [.. SettingTable.All.SelectMany(setting => setting.Variables)];
-        foreach (var name in names.Where(name => name.StartsWith(Prefix, StringComparison.Ordinal)).Except(known)
-            .Order(StringComparer.Ordinal))
+        var unread = names.Where(name => name.StartsWith(Prefix, StringComparison.Ordinal) && variable(name) is { Length: > 0 });
+        foreach (var name in unread.Except(Known).Order(StringComparer.Ordinal))
         {
-            if (variable(name) is { Length: > 0 } text)
-            {
-                Judge(new Origin(name), TypedText.Of(text), known, typed, errors);
-            }
+            Judge(new Written(TypedText.Of(variable(name)!), new Origin(name)), typed, errors);
         }
 
         foreach (var setting in SettingTable.All)
@@ -54,43 +50,42 @@ internal static class EtcdctlVariables
             foreach (var older in setting.Variables.Skip(1).Where(
                 name => isRead && variable(name) is { Length: > 0 } text && text != variable(setting.Variable!)))
             {
-                errors.Warn(new Origin(older).Error(null, $"not read, because {setting.Variable} is set as well"));
+                errors.Warn(new Origin(older), $"not read, because {setting.Variable} is set as well");
             }
         }
     }
 
-    private static void Judge(Origin origin, string text, string[] known, WrittenValues typed, ConfigurationErrors errors)
+    private static void Judge(Written set, WrittenValues typed, ConfigurationErrors errors)
     {
-        var flag = "--" + origin.Key[Prefix.Length..].ToLowerInvariant().Replace('_', '-');
-        var hint = Hint(flag);
-        if (origin.Key == Api)
+        var name = set.Origin.Key[Prefix.Length..];
+        var flag = "--" + name.ToLowerInvariant().Replace('_', '-');
+        if (name == "API")
         {
-            if (text != OnlyApi)
+            if (set.Text != "3")
             {
-                errors.Warn(origin.Error(text, "the v2 API is gone from etcd; here everything speaks v3"));
+                errors.Warn(set, "the v2 API is gone from etcd; here everything speaks v3");
             }
         }
-        else if (ChangesWhatIsProbed(flag, text, typed))
+        else if (Hint(flag) is not { } hint)
         {
-            errors.Refuse(origin.Error(flag == Token ? null : text, hint!));
+            var nearest = NearestName.Find(name, Known.Select(known => known[Prefix.Length..]));
+            errors.Warn(set.Origin, $"unrecognized environment variable{(nearest is null ? "" : $"; did you mean {Prefix}{nearest}?")}");
         }
-        else if (hint is null)
+        else if (ChangesWhatIsProbed(flag, set, typed))
         {
-            var nearest = NearestName.Find(origin.Key[Prefix.Length..], known.Select(name => name[Prefix.Length..]));
-            errors.Warn(origin.Error(
-                null, $"unrecognized environment variable{(nearest is null ? "" : $"; did you mean {Prefix}{nearest}?")}"));
+            errors.Refuse(flag == Token ? set with { Shown = null } : set, hint);
         }
         else if (flag != InsecureTransport)
         {
-            errors.Warn(origin.Error(null, $"has no effect: {hint}"));
+            errors.Warn(set.Origin, $"has no effect: {hint}");
         }
     }
 
     /// <summary>Not so where a flag says the same in a way that is supported: a flag beats a variable.</summary>
-    private static bool ChangesWhatIsProbed(string flag, string text, WrittenValues typed) => flag switch
+    private static bool ChangesWhatIsProbed(string flag, Written set, WrittenValues typed) => flag switch
     {
         Token => typed[AuthSettings.Username] is null,
-        InsecureTransport => ValueForms.Switch.Parse(text, out var isPlain, out _) && !isPlain && !TlsSettings.AreGiven(typed)
+        InsecureTransport => ValueForms.Switch.Parse(set) is (false, null) && !TlsSettings.AreGiven(typed)
             && (typed.TextsOf(ClusterSettings.Endpoints).ToList() is { Count: > 0 } endpoints
                 ? endpoints.SelectMany(EndpointsSetting.Split).Any(one => !one.Address.Text.Contains("://", StringComparison.Ordinal))
                 : typed[ConfigurationFile.Location] is null),

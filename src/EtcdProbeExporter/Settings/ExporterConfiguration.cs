@@ -37,7 +37,7 @@ internal static class LogSettings
         log => log.Level, (log, level) => log with { Level = level });
 
     public static readonly Setting Format = Rows.Add(
-        "--log.format", ValueForms.OneOf("format", [("logfmt", LogFormat.Logfmt), ("json", LogFormat.Json)]), "logfmt or json",
+        "--log.format", ValueForms.OneOf<LogFormat>("format"), "logfmt or json",
         log => log.Format, (log, format) => log with { Format = format });
 }
 
@@ -91,28 +91,17 @@ internal static class JournalSettings
         otherwise: "none");
 
     public static readonly Setting MaxSize = Rows.Add(
-        "journal.max_size", new ValueForm<long>("size", IsSize, Format).Between(1 << 20, 1L << 40),
+        "journal.max_size", new ValueForm<long>("size", Size) { Print = Format }.Between(1 << 20, 1L << 40),
         "how large FILE and FILE.1 may be together; at least the newest half is kept",
         journal => journal.MaxSize, (journal, size) => journal with { MaxSize = size });
 
     /// <summary>As Kubernetes and Prometheus write it: a number and a unit, in powers of 1024.</summary>
-    private static bool IsSize(string text, out long value, out string? error)
-    {
-        value = 0;
-        foreach (var (name, shift) in Units)
-        {
-            if (text.EndsWith(name, StringComparison.Ordinal)
-                && long.TryParse(text.AsSpan(0, text.Length - name.Length), NumberStyles.None, CultureInfo.InvariantCulture, out var number)
-                && number <= long.MaxValue >> shift)
-            {
-                (value, error) = (number << shift, null);
-                return true;
-            }
-        }
-
-        error = "expected a whole number with a unit, such as 64MiB";
-        return false;
-    }
+    private static (long Bytes, string? Objection) Size(Written written) =>
+        Array.Find(Units, unit => written.Text.EndsWith(unit.Name, StringComparison.Ordinal)) is (string name, var shift)
+        && long.TryParse(written.Text[..^name.Length], NumberStyles.None, CultureInfo.InvariantCulture, out var number)
+        && number <= long.MaxValue >> shift
+            ? (number << shift, null)
+            : (0, "expected a whole number with a unit, such as 64MiB");
 
     private static string Format(long value)
     {

@@ -1,6 +1,5 @@
 using System.Net.Security;
 using System.Security.Cryptography.X509Certificates;
-using EtcdProbeExporter.Common;
 
 namespace EtcdProbeExporter.Settings;
 
@@ -36,56 +35,69 @@ internal sealed record HttpClientConfiguration
     /// <param name="files">Reads it, and those that it names. What is returned is of no use when it finds errors.</param>
     public static HttpClientConfiguration Read(Written path, NamedFiles files)
     {
-        var values = new YamlFile(path.Path, Keys, files.Errors) { EmptyIsNone = true }.Read(files.Read(path) ?? "");
+        var values = YamlFile.OfPrometheus(path, Keys, files);
         var pem = new PemSettings(values.Below("tls_config"), files);
         var password = values["basic_auth.password"]?.Text
             ?? (values["basic_auth.password_file"] is { } file ? files.Read(file)?.Trim() : null); // as prometheus/common does
+        if (pem.IsGiven("cert") || pem.IsGiven("key"))
+        {
+            pem.RequirePair();
+        }
+
+        var (ca, certificate) = pem.Open();
         return new HttpClientConfiguration
         {
             User = values.Has("basic_auth") ? (values["basic_auth.username"]?.Text ?? "", password ?? "") : null,
-            Ca = pem.Certificates("ca"),
-            Certificate = pem.IsGiven("cert") || pem.IsGiven("key") ? pem.KeyPair() : null,
+            Ca = ca,
+            Certificate = certificate,
             ServerName = values["tls_config.server_name"]?.Text,
             InsecureSkipVerify = ValueForms.GoYamlSwitch.Read(values["tls_config.insecure_skip_verify"], preset: false, files.Errors),
         };
     }
 
-    /// <summary>The same with the files that flags name, as they do for etcd; each beats what is there.</summary>
-    /// <param name="files">Reads them. What is returned is of no use when it finds errors.</param>
-    public HttpClientConfiguration With(TlsConfiguration tls, NamedFiles files)
+    /// <summary>With etcd's certificates, as far as they can be read. Whom the system trusts is trusted, too.</summary>
+    public static HttpClientConfiguration Beside(TlsConfiguration etcd, Func<string, string> readFile)
     {
-        var (ca, certificate, key) = (
-            Pem(TlsSettings.CaFile, tls.CaFile), Pem(TlsSettings.CertFile, tls.CertFile), Pem(TlsSettings.KeyFile, tls.KeyFile));
-        var ((roots, pair, chain), objections) = PemText.Identity(ca, certificate, key);
-        foreach (var (file, objection) in objections)
-        {
-            Refuse(file == ca ? TlsSettings.CaFile : file == certificate ? TlsSettings.CertFile : TlsSettings.KeyFile, objection);
-        }
-
-        if (tls.CertFile is null != tls.KeyFile is null)
-        {
-            var given = tls.CertFile is null ? TlsSettings.KeyFile : TlsSettings.CertFile;
-            Refuse(given, "a certificate and its key go together: --cert and --key");
-        }
-
-        return this with
-        {
-            Ca = roots ?? Ca,
-            CaName = tls.CaFile ?? CaName,
-            Certificate = pair is null || chain is null ? Certificate : SslStreamCertificateContext.Create(pair, chain, offline: true),
-            InsecureSkipVerify = InsecureSkipVerify || tls.InsecureSkipVerify,
-        };
-
-        PemFile? Pem(Setting setting, string? path) => path is null ? null : files.Pem(new Written(path, new Origin(setting.Flag!)));
-
-        void Refuse(Setting setting, string objection) => files.Errors.Refuse(new Origin(setting.Flag!).Error(null, objection));
+        var paths = new WrittenValues();
+        paths.Add("ca_file", new Written(etcd.CaFile ?? "", new Origin("")));
+        paths.Add("cert_file", new Written(etcd.CertFile ?? "", new Origin("")));
+        paths.Add("key_file", new Written(etcd.KeyFile ?? "", new Origin("")));
+        var client = new HttpClientConfiguration { InsecureSkipVerify = etcd.InsecureSkipVerify }
+            .WithCertificates(paths, new NamedFiles(readFile, new ConfigurationErrors()));
+        using var system = new X509Store(StoreName.Root, StoreLocation.LocalMachine, OpenFlags.ReadOnly);
+        return client.Ca is null ? client : client with { Ca = [.. client.Ca, .. system.Certificates] };
     }
 
-    /// <summary>The same, and whom the system trusts is trusted, too.</summary>
-    public HttpClientConfiguration WithSystemAuthorities()
+    /// <summary>The same with the credentials that flags name, as they do for etcd; each beats what is there.</summary>
+    public HttpClientConfiguration With(IReadOnlyDictionary<string, IReadOnlyList<string>> flags, NamedFiles files)
     {
-        using var store = new X509Store(StoreName.Root, StoreLocation.LocalMachine);
-        store.Open(OpenFlags.ReadOnly);
-        return Ca is null ? this : this with { Ca = [.. Ca, .. store.Certificates] };
+        // The variables are etcdctl's, and what they hold is meant for etcd.
+        var typed = TypedValues.Read([.. TlsSettings.Rows.All, .. AuthSettings.Rows.All], flags, _ => null, files.Errors);
+        var client = WithCertificates(typed.Below("tls"), files);
+        var (cert, key, user) = (Given(TlsSettings.CertFile), Given(TlsSettings.KeyFile), Given(AuthSettings.Username));
+        if (cert is null != key is null)
+        {
+            files.Errors.Refuse((cert ?? key)!.Origin, "a certificate and its key go together: --cert and --key");
+        }
+
+        var password = typed[AuthSettings.Password];
+        if (user is not null && password is null)
+        {
+            files.Errors.Refuse(user, "the user has no password: give name:password or --password");
+        }
+
+        return client with
+        {
+            User = user is null || password is null ? User : (user.Text, password.Text),
+            InsecureSkipVerify = ValueForms.Switch.Read(typed[TlsSettings.InsecureSkipVerify], InsecureSkipVerify, files.Errors),
+        };
+
+        Written? Given(Setting setting) => typed[setting] is { IsNone: false } written ? written : null;
+    }
+
+    private HttpClientConfiguration WithCertificates(WrittenValues paths, NamedFiles files)
+    {
+        var (ca, certificate) = new PemSettings(paths, files).Open();
+        return this with { Ca = ca ?? Ca, CaName = ca is null ? CaName : paths["ca_file"]!.Text, Certificate = certificate ?? Certificate };
     }
 }

@@ -1,5 +1,3 @@
-using System.Diagnostics.CodeAnalysis;
-
 namespace EtcdProbeExporter.Settings;
 
 /// <summary>
@@ -8,56 +6,26 @@ namespace EtcdProbeExporter.Settings;
 /// </summary>
 internal static class MetricsUrlTemplate
 {
-    public const string Host = "{host}";
-
+    private const string Host = "{host}";
     private const string DefaultPath = "/metrics";
 
     /// <summary>That of a whole cluster.</summary>
-    public static readonly ValueForm<string?> Form = new("url", IsTemplate, url => $"{url}") { SecretMark = '@' };
+    public static readonly ValueForm<string?> Form = new("url", written => (written.Text, Objection(written.Text))) { SecretMark = '@' };
 
     /// <summary>The setting of the endpoint, or else of the cluster, or else <c>/metrics</c> at the client address.</summary>
     public static Uri Resolve(ClusterConfiguration cluster, EndpointAddress endpoint) =>
-        endpoint.MetricsUrl
-        ?? (cluster.MetricsUrl is { } template ? Fill(template, endpoint) : new Uri(endpoint.Uri, DefaultPath));
+        endpoint.MetricsUrl ?? Fill(cluster.MetricsUrl ?? $"{endpoint}", endpoint.Host).Url
+        ?? throw new UriFormatException($"metrics_url is no URL with the host of {endpoint}");
 
-    /// <summary>Null and why, when no host makes it a URL.</summary>
-    public static bool TryParse(string text, bool needsHost, [NotNullWhen(true)] out Uri? url, [NotNullWhen(false)] out string? error)
-    {
-        url = null;
-        error = null;
-        if (needsHost && !text.Contains(Host, StringComparison.Ordinal))
+    /// <param name="host">Null: any, to see whether it makes a URL.</param>
+    public static (Uri? Url, string? Objection) Fill(string template, string? host = null) =>
+        HostAndPort.HttpUrl(template.Replace(Host, HostName.InUrl(host ?? "host"), StringComparison.Ordinal)) switch
         {
-            error =
-                $"the members of a cluster have different addresses: write {Host} in place of the host, or metrics_url at each endpoint";
-        }
-        else if (!Uri.TryCreate(
-                HostAndPort.WithoutNeedlessBrackets(text).Replace(Host, "host", StringComparison.Ordinal), UriKind.Absolute, out url)
-            || url.Scheme is not ("http" or "https"))
-        {
-            error = "expected an http:// or https:// URL, such as http://{host}:2381/metrics";
-        }
-        else if (url.UserInfo.Length > 0 || url.Fragment.Length > 0)
-        {
-            error = "a URL without user information and fragment is expected";
-        }
-        else if (url.AbsolutePath == "/")
-        {
-            url = new Uri(url, DefaultPath);
-        }
+            null => (null, "expected an http:// or https:// URL, such as http://{host}:2381/metrics"),
+            { UserInfo: "", Fragment: "" } url => (url.AbsolutePath == "/" ? new Uri(url, DefaultPath) : url, null),
+            _ => (null, "a URL without user information and fragment is expected"),
+        };
 
-        return error is null;
-    }
-
-    private static bool IsTemplate(string text, out string? value, out string? error)
-    {
-        value = text;
-        return TryParse(text, needsHost: true, out _, out error);
-    }
-
-    private static Uri Fill(string template, EndpointAddress endpoint)
-    {
-        var host = endpoint.Host.Contains(':') ? $"[{endpoint.Host}]" : endpoint.Host;
-        var url = new Uri(HostAndPort.WithoutNeedlessBrackets(template.Replace(Host, host, StringComparison.Ordinal)));
-        return url.AbsolutePath == "/" ? new Uri(url, DefaultPath) : url;
-    }
+    private static string? Objection(string template) => template.Contains(Host, StringComparison.Ordinal) ? Fill(template).Objection
+        : $"the members of a cluster have different addresses: write {Host} in place of the host, or metrics_url at each endpoint";
 }

@@ -22,15 +22,10 @@ internal sealed class NamedFiles(Func<string, string> read, ConfigurationErrors 
         {
             // A relative path of the file was resolved: say where it was looked for.
             var resolved = path.Text == path.Path ? "" : $" {path.Path}";
-            errors.Refuse(path.Error(exception is FileNotFoundException or DirectoryNotFoundException
+            errors.Refuse(path, exception is FileNotFoundException or DirectoryNotFoundException
                 ? $"{RegularFile.Objection(exception)}{resolved}"
-                : $"the file cannot be read: {RegularFile.Objection(exception)}"));
+                : $"the file cannot be read: {RegularFile.Objection(exception)}");
             return null;
         }
     }
-
-    /// <summary>Certificates and keys are PEM, the only form that etcd's own tools read. Null: none is named, or, with an error, none can
-    /// be read.</summary>
-    public PemFile? Pem(Written? path) =>
-        !SkipsPem && path is not null && Read(path) is { } content ? new PemFile(path.Path, content) : null;
 }

@@ -66,29 +66,26 @@ internal static class ProbeSettings
 
     public static readonly Setting Timeout = Rows.Add(
         "probe.timeout --probe.timeout --command-timeout ETCDCTL_COMMAND_TIMEOUT",
-        ValueForms.Duration with
+        ValueForms.EtcdctlDuration with
         {
-            Parse = GoDuration.TryParse,
-            Limit = new("at most ten intervals", timeout => timeout < TimeSpan.FromMilliseconds(1) ? "must be 1ms at least" : null),
+            LimitText = "at most ten intervals",
+            Limit = timeout => timeout < TimeSpan.FromMilliseconds(1) ? "must be 1ms at least" : null,
         },
         "after this time a probe has failed, connecting included; --command-timeout, as in etcdctl, is the same",
         probe => probe.Timeout, (probe, timeout) => probe with { Timeout = timeout },
         isForAllClusters: true);
 
     public static readonly Setting KeyPrefix = Rows.Add(
-        "probe.key_prefix", new ValueForm<string>("prefix", AsWritten, prefix => prefix)
+        "probe.key_prefix", new ValueForm<string>("prefix", written => (written.Text, null))
         {
-            Limit = new("nothing inside or above /registry", KeyPrefixRule.Objection),
+            LimitText = "nothing inside or above /registry",
+            Limit = KeyPrefixRule.Objection,
         },
         "every key that is ever written lies under it",
         probe => probe.KeyPrefix, (probe, prefix) => probe with { KeyPrefix = prefix });
 
     public static readonly Setting Write = Rows.Add(
-        "probe.write --write",
-        ValueForms.OneOf("mode", [("put", WriteMode.Put), ("commit", WriteMode.Commit), ("none", WriteMode.None)]) with
-        {
-            Limit = new("put, commit or none", _ => null),
-        },
+        "probe.write --write", ValueForms.OneOf<WriteMode>("mode") with { LimitText = "put, commit or none" },
         "how writes are tested: by a small key, by a transaction that changes nothing, or not at all",
         probe => probe.Write, (probe, mode) => probe with { Write = mode },
         isForAllClusters: true);
@@ -112,7 +109,7 @@ internal static class ProbeSettings
         probe => probe.LargeValueEvery, (probe, every) => probe with { LargeValueEvery = every });
 
     public static readonly Setting ReadBesideWatch = Rows.Add(
-        "probe.read_beside_watch", ValueForms.Text,
+        "probe.read_beside_watch", ValueForms.Text("text"),
         "keys that begin like this, such as /registry/pods/, are read through every endpoint by ten readers for two seconds of "
             + "each minute, and a watch on the same connection is timed",
         probe => probe.ReadBesideWatch, (probe, keys) => probe with { ReadBesideWatch = keys });
@@ -130,7 +127,7 @@ internal static class ProbeSettings
     {
         var probe = cluster.Probe;
         var longest = probe.Interval * TimeoutPerInterval;
-        if (Interval.Form.Limit!.Objection(probe.Interval) is not null || probe.Timeout <= longest)
+        if (Interval.Form.Limit(probe.Interval) is not null || probe.Timeout <= longest)
         {
             return cluster;
         }
@@ -139,21 +136,14 @@ internal static class ProbeSettings
         if (values[Timeout] is { } around && around.Origin.Key == Timeout.Variables[0])
         {
             // It may stand in the environment for the sake of a long etcdctl defrag.
-            errors.Warn(around.Error($"more than ten times the interval of {interval}; {limit} is used"));
+            errors.Warn(around, $"more than ten times the interval of {interval}; {limit} is used");
             return cluster with { Probe = probe with { Timeout = longest } };
         }
 
-        errors.Refuse(values[Timeout] is { } timeout
-            ? timeout.Error($"must be at most ten times the interval of {interval}, which is {limit}")
-            : values[Interval]!.Error(
-                $"the default timeout of {Timeout.DefaultText} is more than ten times this; set a timeout of at most {limit}, too"));
+        errors.Refuse(values[Timeout] ?? values[Interval]!, values[Timeout] is null
+            ? $"the default timeout of {Timeout.DefaultText} is more than ten times this; set a timeout of at most {limit}, too"
+            : $"must be at most ten times the interval of {interval}, which is {limit}");
         return cluster;
-    }
-
-    private static bool AsWritten(string text, out string value, out string? error)
-    {
-        (value, error) = (text, null);
-        return true;
     }
 }
 

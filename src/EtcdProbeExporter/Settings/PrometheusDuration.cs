@@ -32,6 +32,9 @@ internal static partial class PrometheusDuration
         return error is null;
     }
 
+    public static (TimeSpan Value, string? Objection) Parse(string text) =>
+        TryParse(text, out var duration, out var error) ? (duration, null) : (default, error);
+
     /// <summary>Whole milliseconds only; what is below is cut off.</summary>
     public static string Format(TimeSpan duration)
     {
@@ -75,24 +78,13 @@ internal static partial class GoDuration
         ["ns"] = 0.000_001,
     };
 
-    public static bool TryParse(string text, out TimeSpan duration, out string? error)
+    public static (TimeSpan Value, string? Objection) Parse(string text)
     {
-        if (PrometheusDuration.TryParse(text, out duration, out error))
-        {
-            return true;
-        }
-
         var total = Form().Match(text) is { Success: true } match
             ? match.Groups["number"].Captures.Zip(match.Groups["unit"].Captures)
                 .Sum(part => double.Parse(part.First.Value, CultureInfo.InvariantCulture) * Milliseconds[part.Second.Value])
             : double.MaxValue;
-        if (total > TimeSpan.MaxValue.TotalMilliseconds / 2)
-        {
-            return false;
-        }
-
-        (duration, error) = (TimeSpan.FromMilliseconds(total), null);
-        return true;
+        return total > TimeSpan.MaxValue.TotalMilliseconds / 2 ? PrometheusDuration.Parse(text) : (TimeSpan.FromMilliseconds(total), null);
     }
 
     [GeneratedRegex(@"^((?<number>[0-9]+(\.[0-9]*)?|\.[0-9]+)(?<unit>h|ms|m|us|µs|ns|s))+$", RegexOptions.CultureInvariant)]

@@ -1,5 +1,3 @@
-using EtcdProbeExporter.Common;
-
 namespace EtcdProbeExporter.Settings;
 
 /// <summary>The TLS identity of a cluster's client; paths are absolute or relative to the working directory.</summary>
@@ -36,7 +34,7 @@ internal static class TlsSettings
         tls => tls.KeyFile, (tls, path) => tls with { KeyFile = path });
 
     public static readonly Setting ServerName = Rows.Add(
-        "tls.server_name", ValueForms.Text, "the name to verify the servers' certificates against",
+        "tls.server_name", ValueForms.Text("text"), "the name to verify the servers' certificates against",
         tls => tls.ServerName, (tls, name) => tls with { ServerName = name },
         otherwise: "the endpoint's host");
 
@@ -54,24 +52,15 @@ internal static class TlsSettings
     /// <summary>What no single row can see.</summary>
     public static void Check(ClusterConfiguration cluster, WrittenValues values, NamedFiles files)
     {
-        var (ca, cert, key) = (values[CaFile], values[CertFile], values[KeyFile]);
-        var (caPem, certPem, keyPem) = (files.Pem(ca), files.Pem(cert), files.Pem(key));
-        foreach (var (file, objection) in PemText.Identity(caPem, certPem, keyPem).Objections)
+        new PemSettings(values.Below("tls"), files).Read();
+        if (values[CertFile] is { IsNone: false } cert && cluster.Tls.KeyFile is null)
         {
-            var written = (file == caPem ? ca : file == certPem ? cert : key)!;
-            files.Errors.Refuse(written.Error(objection.StartsWith($"{written.Text}: ", StringComparison.Ordinal)
-                ? objection[(written.Text.Length + 2)..] // the path stands before it already
-                : objection));
+            files.Errors.Refuse(cert, "a certificate needs its key (--key, ETCDCTL_KEY or tls.key_file)");
         }
 
-        if (cert is { Text.Length: > 0 } && cluster.Tls.KeyFile is null)
+        if (values[KeyFile] is { IsNone: false } key && cluster.Tls.CertFile is null)
         {
-            files.Errors.Refuse(cert.Error("a certificate needs its key (--key, ETCDCTL_KEY or tls.key_file)"));
-        }
-
-        if (key is { Text.Length: > 0 } && cluster.Tls.CertFile is null)
-        {
-            files.Errors.Refuse(key.Error("a key needs its certificate (--cert, ETCDCTL_CERT or tls.cert_file)"));
+            files.Errors.Refuse(key, "a key needs its certificate (--cert, ETCDCTL_CERT or tls.cert_file)");
         }
 
         if (cluster.Endpoints.FirstOrDefault(endpoint => !endpoint.IsTls) is not { } plain)
@@ -82,15 +71,12 @@ internal static class TlsSettings
         var isMixed = cluster.Endpoints.Any(endpoint => endpoint.IsTls);
         foreach (var option in Given(values).Take(isMixed ? 1 : int.MaxValue))
         {
-            files.Errors.Warn(option.Origin.Error(null, isMixed
+            files.Errors.Warn(option.Origin, isMixed
                 ? $"does not apply to the endpoint {plain}, which is probed without TLS"
-                : "has no effect: no endpoint of this cluster is https"));
+                : "has no effect: no endpoint of this cluster is https");
         }
     }
 
-    private static IEnumerable<Written> Given(WrittenValues values) =>
-        new[] { CaFile, CertFile, KeyFile, ServerName }.Select(setting => values[setting]).OfType<Written>()
-            .Where(written => written.Text.Length > 0)
-            .Concat(values[InsecureSkipVerify] is { } insecure && ValueForms.Switch.TryRead(insecure, out var isSet, out _) && isSet
-                ? [insecure] : []);
+    private static IEnumerable<Written> Given(WrittenValues values) => Rows.All.SelectMany(setting =>
+        values.TextsOf(setting).Where(written => setting.Form.IsSwitch ? ValueForms.Switch.Parse(written).Value : !written.IsNone));
 }

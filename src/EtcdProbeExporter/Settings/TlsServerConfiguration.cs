@@ -1,7 +1,6 @@
 using System.Net.Security;
 using System.Security.Authentication;
 using System.Security.Cryptography.X509Certificates;
-using EtcdProbeExporter.Common;
 
 namespace EtcdProbeExporter.Settings;
 
@@ -70,39 +69,39 @@ internal sealed record TlsServerConfiguration
         {
             if (Keys.FirstOrDefault(values.Has) is { } other)
             {
-                errors.Warn(values.PlaceOf(other).Error(
-                    null, "has no effect: without cert_file and key_file there is no TLS, as in other exporters"));
+                errors.Warn(values.PlaceOf(other), "has no effect: without cert_file and key_file there is no TLS, as in other exporters");
             }
 
             return null;
         }
 
-        var (pair, ca) = (pem.KeyPair(), pem.Certificates("client_ca"));
+        pem.RequirePair();
+        var (ca, pair) = pem.Open("client_ca");
         var authentication = ClientAuthTypes.Read(values["client_auth_type"], ClientAuthentication.None, errors);
         var least = Versions.Read(values["min_version"], SslProtocols.Tls12, errors);
         var most = Versions.Read(values["max_version"], SslProtocols.Tls13, errors);
         if (least > most)
         {
-            errors.Refuse(values.PlaceOf("min_version").Error(null, "is above max_version"));
+            errors.Refuse(values.PlaceOf("min_version"), "is above max_version");
         }
 
         if (pem.IsGiven("client_ca") && authentication == ClientAuthentication.None)
         {
-            errors.Refuse(values.PlaceOf("client_auth_type").Error(
-                null, "a client CA is given, and no client is asked for a certificate; write RequireAndVerifyClientCert"));
+            errors.Refuse(values.PlaceOf("client_auth_type"),
+                "a client CA is given, and no client is asked for a certificate; write RequireAndVerifyClientCert");
         }
 
         var names = Values("client_allowed_sans", ValueForms.Name);
         if (names.Count > 0 && authentication is not (ClientAuthentication.RequireAny or ClientAuthentication.RequireAndVerify))
         {
-            errors.Refuse(values.PlaceOf("client_allowed_sans").Error(
-                null, "needs the client_auth_type RequireAndVerifyClientCert; without a certificate there are no names"));
+            errors.Refuse(values.PlaceOf("client_allowed_sans"),
+                "needs the client_auth_type RequireAndVerifyClientCert; without a certificate there are no names");
         }
 
         if (values.Has("curve_preferences"))
         {
-            errors.Refuse(values.PlaceOf("curve_preferences").Error(
-                null, "not supported by this exporter: OpenSSL chooses the curve, by Groups in its own configuration; take it out"));
+            errors.Refuse(values.PlaceOf("curve_preferences"),
+                "not supported by this exporter: OpenSSL chooses the curve, by Groups in its own configuration; take it out");
         }
 
         ValueForms.GoYamlSwitch.Read(values["prefer_server_cipher_suites"], true, errors); // Go ignores it since 1.17, and so does this
@@ -130,58 +129,4 @@ internal enum ClientAuthentication
     RequireAny,
     VerifyIfGiven,
     RequireAndVerify,
-}
-
-/// <summary>
-/// Certificates and keys as the files of Prometheus name them: <c>cert_file</c> is a path, relative to the file that says it, and
-/// <c>cert</c> the text itself.
-/// </summary>
-internal sealed class PemSettings(WrittenValues values, NamedFiles files)
-{
-    private static readonly string[] Pair = ["cert", "key"];
-
-    public bool IsGiven(string name) => values.Has(name) || values.Has($"{name}_file");
-
-    /// <summary>Null when there are none or, with an error, none that are good.</summary>
-    public X509Certificate2Collection? Certificates(string name) =>
-        Pem(name) is var (place, pem) ? Good(place, PemText.Certificates(pem)) : null;
-
-    /// <summary>The certificate with its key, and with what leads from it to a root; null, with an error, when one is missing or
-    /// bad.</summary>
-    public SslStreamCertificateContext? KeyPair()
-    {
-        foreach (var missing in Pair.Where(name => !IsGiven(name)))
-        {
-            files.Errors.Refuse(values.PlaceOf($"{missing}_file").Error(null, "is missing; a certificate and its key go together"));
-        }
-
-        return Pem("cert") is var (place, certificate) && Pem("key") is var (keyPlace, key)
-            && Good(place, PemText.Certificates(certificate)) is { } chain && Good(keyPlace, PemText.KeyPair(certificate, key)) is { } pair
-            ? SslStreamCertificateContext.Create(pair, chain, offline: true)
-            : null;
-    }
-
-    private T? Good<T>(Written place, (T? Value, string? Objection) read)
-        where T : class
-    {
-        if (read.Objection is { } objection)
-        {
-            files.Errors.Refuse(place.Error(objection));
-        }
-
-        return read.Value;
-    }
-
-    private (Written Place, PemFile Pem)? Pem(string name)
-    {
-        if (values.Has(name) && values.Has($"{name}_file"))
-        {
-            files.Errors.Refuse(values.PlaceOf(name).Error(null, $"set {name} or {name}_file, not both"));
-            return null;
-        }
-
-        return values[name] is { } text ? (text with { Shown = null }, new PemFile(name, text.Text)) // may be a secret
-            : values[$"{name}_file"] is { } path && files.Read(path) is { } content ? (path, new PemFile(path.Path, content))
-            : null;
-    }
 }

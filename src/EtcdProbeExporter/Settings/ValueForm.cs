@@ -1,148 +1,135 @@
 using System.Globalization;
+using EtcdProbeExporter.Common;
 
 namespace EtcdProbeExporter.Settings;
 
-/// <summary>Reads one value; false comes with an error that says what would be right.</summary>
-internal delegate bool TextParser<T>(string text, out T value, out string? error);
-
-/// <summary>
-/// How values of one kind are read, printed and limited. The name is what the help shows for a value:
-/// <c>--probe.interval &lt;duration&gt;</c>.
-/// </summary>
-internal sealed record ValueForm<T>(string Name, TextParser<T> Parse, Func<T, string> Print)
+/// <summary>A kind of values. Its name is what the help shows for one: <c>--probe.interval &lt;duration&gt;</c>.</summary>
+internal abstract record ValueForm(string Name)
 {
-    /// <summary>Where the file is read differently from flags and variables.</summary>
-    public TextParser<T> ParseInFile { get; init; } = Parse;
+    /// <summary>Which of those that can be written are allowed, for people: <c>100ms to 1d</c>.</summary>
+    public string? LimitText { get; init; }
 
-    /// <summary>Asked only about the value that is in force.</summary>
-    public Limit<T>? Limit { get; init; }
-
-    /// <summary>Looks into the file that the value names.</summary>
-    public Action<NamedFiles, Written> Inspect { get; init; } = (_, _) => { };
-
-    /// <summary>See <see cref="Written.Path"/>.</summary>
-    public bool IsPath { get; init; }
-
+    /// <summary>Its flag needs no value: given alone, it means true.</summary>
     public bool IsSwitch { get; init; }
 
+    /// <summary>Never printed, neither in an error nor by check-config.</summary>
     public bool IsSecret { get; init; }
 
     /// <summary>Of a text that holds this letter, a part may be a password: <c>user:password@host</c>.</summary>
     public char? SecretMark { get; init; }
 
-    public bool TryRead(Written written, out T value, out string? error) =>
-        (written.IsInFile ? ParseInFile : Parse)(IsPath ? written.Path : written.Text, out value, out error);
-
-    public ValueForm<T> Between(T least, T most)
-    {
-        var (from, to, order) = (Print(least), Print(most), Comparer<T>.Default);
-        return this with
-        {
-            Limit = new($"{from} to {to}", value =>
-                order.Compare(value, least) < 0 || order.Compare(value, most) > 0 ? $"must be between {from} and {to}" : null),
-        };
-    }
-
-    /// <summary>The preset where nothing is written and, with an error, where it cannot be read.</summary>
-    public T Read(Written? written, T preset, ConfigurationErrors errors)
-    {
-        if (written is null)
-        {
-            return preset;
-        }
-
-        if (TryRead(written, out var value, out var error))
-        {
-            return value;
-        }
-
-        errors.Refuse(Shown(written).Error(error ?? "not understood"));
-        return preset;
-    }
-
     /// <summary>The same, without what must not be repeated.</summary>
     public Written Shown(Written written) =>
         IsSecret || (SecretMark is { } mark && written.Shown?.Contains(mark) == true) ? written with { Shown = null } : written;
+
+    /// <summary>Why it cannot be read; null: it can.</summary>
+    public abstract string? Objection(Written written);
 }
 
-/// <summary>Which of the values that can be written are allowed.</summary>
-/// <param name="Text">For people: <c>100ms to 1d</c>.</param>
-/// <param name="Objection">What is wrong with a value; null: nothing.</param>
-internal sealed record Limit<T>(string Text, Func<T, string?> Objection);
+/// <param name="Parse">An objection says what would be right, and the value beside it means nothing.</param>
+internal sealed record ValueForm<T>(string Name, Func<Written, (T Value, string? Objection)> Parse) : ValueForm(Name)
+{
+    public Func<T, string> Print { get; init; } = value => $"{value}";
+
+    /// <summary>Why a value is not allowed. Asked only about the one that is in force.</summary>
+    public Func<T, string?> Limit { get; init; } = _ => null;
+
+    /// <summary>Looks into the file that the value names.</summary>
+    public Action<Written, NamedFiles>? Inspect { get; init; }
+
+    public override string? Objection(Written written) => Parse(written).Objection;
+
+    public ValueForm<T> Between(T least, T most) => this with
+    {
+        LimitText = $"{Print(least)} to {Print(most)}",
+        Limit = value => Comparer<T>.Default.Compare(value, least) >= 0 && Comparer<T>.Default.Compare(value, most) <= 0 ? null
+            : $"must be between {Print(least)} and {Print(most)}",
+    };
+
+    /// <summary>The preset where nothing is written and, with an error, where it cannot be read.</summary>
+    public T Read(Written? written, T preset, ConfigurationErrors errors) =>
+        written is null || errors.Refuse(Shown(written), Objection(written)) ? preset : Parse(written).Value;
+}
 
 /// <summary>The forms that several settings share.</summary>
 internal static class ValueForms
 {
-    public static readonly ValueForm<TimeSpan> Duration = new("duration", PrometheusDuration.TryParse!, PrometheusDuration.Format);
+    public static readonly ValueForm<TimeSpan> Duration =
+        new("duration", written => PrometheusDuration.Parse(written.Text)) { Print = PrometheusDuration.Format };
+
+    /// <summary>Of a flag that etcdctl has, too.</summary>
+    public static readonly ValueForm<TimeSpan> EtcdctlDuration = Duration with
+    {
+        Parse = written => written.IsInFile ? Duration.Parse(written) : GoDuration.Parse(written.Text),
+    };
 
     /// <summary>As Go's strconv.ParseBool reads it, and with it etcdctl; in the file as YAML 1.2 does.</summary>
-    public static readonly ValueForm<bool> Switch = new(
-        "true|false", Words("1 t T true TRUE True", "0 f F false FALSE False"), value => value ? "true" : "false")
+    public static readonly ValueForm<bool> Switch = new("true|false", written => written.Text switch
     {
-        ParseInFile = Words("true True TRUE", "false False FALSE"),
+        "true" or "True" or "TRUE" => (true, null),
+        "false" or "False" or "FALSE" => (false, null),
+        "1" or "t" or "T" when !written.IsInFile => (true, null),
+        "0" or "f" or "F" when !written.IsInFile => (false, null),
+        _ => (false, "expected true or false"),
+    })
+    {
+        Print = value => value ? "true" : "false",
         IsSwitch = true,
     };
 
     /// <summary>As programs in Go read it in a file (go-yaml): the words of YAML 1.1, too.</summary>
-    public static readonly ValueForm<bool> GoYamlSwitch = Switch with
+    public static readonly ValueForm<bool> GoYamlSwitch = new(Switch.Name, written => written.Text switch
     {
-        ParseInFile = Words("true True TRUE yes Yes YES on On ON y Y", "false False FALSE no No NO off Off OFF n N"),
-    };
+        "yes" or "Yes" or "YES" or "on" or "On" or "ON" or "y" or "Y" => (true, null),
+        "no" or "No" or "NO" or "off" or "Off" or "OFF" or "n" or "N" => (false, null),
+        _ => Switch.Parse(written),
+    });
 
-    /// <summary>An empty flag is none, and takes a variable's or the file's value away; in the file it would be a slip.</summary>
-    public static readonly ValueForm<string?> Text = new("text", EmptyIsNone, value => value ?? "") { ParseInFile = NotBlank! };
-
-    public static readonly ValueForm<string> Name = new("name", NotBlank, value => value);
+    public static readonly ValueForm<string> Name = new("name", written =>
+        (written.Text, string.IsNullOrWhiteSpace(written.Text) ? "the value is empty" : null));
 
     /// <summary>The name of a file or a folder.</summary>
-    public static readonly ValueForm<string?> File = Text with { Name = "file", IsPath = true };
+    public static readonly ValueForm<string?> File = new("file", written =>
+        written.IsNone ? (null, null) : (written.Path, Name.Objection(written)));
 
-    public static readonly ValueForm<int> Number = new("number", WholeNumber, value => value.ToString(CultureInfo.InvariantCulture));
+    public static readonly ValueForm<int> Number = new("number", written =>
+        WholeNumber(written.Text) is { } number ? (number, null) : (0, "expected a whole number"));
 
-    /// <summary>Zero means off.</summary>
-    public static ValueForm<TimeSpan> OffOrBetween(TimeSpan least, TimeSpan most)
+    /// <summary>As Prometheus' --web.external-url, always with scheme and host: both stand in the targets of /sd/etcd.</summary>
+    public static readonly ValueForm<Uri?> ExporterUrl = new("url", written => HostAndPort.HttpUrl(written.Text) switch
     {
-        var (from, to) = (PrometheusDuration.Format(least), PrometheusDuration.Format(most));
-        return Duration with
-        {
-            Limit = new($"0s (off), or {from} to {to}", value =>
-                value != TimeSpan.Zero && (value < least || value > most) ? $"must be 0s (off), or between {from} and {to}" : null),
-        };
-    }
-
-    public static ValueForm<T> OneOf<T>(string name, IReadOnlyList<(string Name, T Value)> labels) => new(
-        name,
-        (string text, out T value, out string? error) =>
-        {
-            var known = labels.FirstOrDefault(label => label.Name.Equals(text, StringComparison.OrdinalIgnoreCase));
-            value = known.Value;
-            error = known.Name is null ? $"expected one of {string.Join(", ", labels.Select(label => label.Name))}" : null;
-            return error is null;
-        },
-        value => labels.First(label => EqualityComparer<T>.Default.Equals(label.Value, value)).Name);
-
-    private static TextParser<bool> Words(string yes, string no) => (string text, out bool value, out string? error) =>
+        _ when written.IsNone => (null, null),
+        null => (null, "expected an http:// or https:// URL, such as https://monitoring.example.com/etcd-probe"),
+        { UserInfo: "", Query: "", Fragment: "" } url => (url, null),
+        _ => (null, "a URL without user information, query and fragment is expected"),
+    })
     {
-        value = yes.Split(' ').Contains(text);
-        error = value || no.Split(' ').Contains(text) ? null : "expected true or false";
-        return error is null;
+        SecretMark = '@',
     };
 
-    private static bool WholeNumber(string text, out int value, out string? error)
-    {
-        error = int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out value) ? null : "expected a whole number";
-        return error is null;
-    }
+    public static ValueForm<string?> Text(string name) => new(name, written =>
+        (written.IsNone ? null : written.Text, written.IsInFile ? Name.Objection(written) : null));
 
-    private static bool EmptyIsNone(string text, out string? value, out string? error)
+    public static ValueForm<TimeSpan> OffOrBetween(TimeSpan least, TimeSpan most) => Duration with
     {
-        (value, error) = (text.Length == 0 ? null : text, null);
-        return true;
-    }
+        LimitText = $"0s (off), or {Duration.Print(least)} to {Duration.Print(most)}",
+        Limit = value => value == TimeSpan.Zero || (value >= least && value <= most) ? null
+            : $"must be 0s (off), or between {Duration.Print(least)} and {Duration.Print(most)}",
+    };
 
-    private static bool NotBlank(string text, out string value, out string? error)
+    public static ValueForm<T> OneOf<T>(string name)
+        where T : struct, Enum => OneOf(name, [.. EnumLabels.All<T>().Select(member => (member.Label(), member))]);
+
+    public static ValueForm<T> OneOf<T>(string name, IReadOnlyList<(string Word, T Value)> known) => new(name, written =>
     {
-        (value, error) = (text, string.IsNullOrWhiteSpace(text) ? "the value is empty" : null);
-        return error is null;
-    }
+        var (word, value) = known.FirstOrDefault(one => one.Word.Equals(written.Text, StringComparison.OrdinalIgnoreCase));
+        return (value, word is null ? $"expected one of {string.Join(", ", known.Select(one => one.Word))}" : null);
+    })
+    {
+        Print = value => known.First(one => Equals(one.Value, value)).Word,
+    };
+
+    /// <summary>Digits alone, without sign or blanks; null: it is none.</summary>
+    public static int? WholeNumber(string? text) =>
+        int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : null;
 }

@@ -48,10 +48,10 @@ internal sealed partial record WebConfigFile
     /// <param name="files">Reads it, and those that it names. What is returned is of no use when it finds errors.</param>
     public static WebConfigFile Read(Written path, NamedFiles files)
     {
-        var values = new YamlFile(path.Path, Keys, files.Errors) { EmptyIsNone = true }.Read(files.Read(path) ?? "");
+        var values = YamlFile.OfPrometheus(path, Keys, files);
         if (values.Has(RateLimit))
         {
-            files.Errors.Refuse(values.PlaceOf(RateLimit).Error(null, "not supported by this exporter; take it out"));
+            files.Errors.Refuse(values.PlaceOf(RateLimit), "not supported by this exporter; take it out");
         }
 
         return new WebConfigFile
@@ -63,29 +63,17 @@ internal sealed partial record WebConfigFile
         };
     }
 
-    private static Dictionary<string, string> ReadHeaders(WrittenValues values, ConfigurationErrors errors)
+    private static Dictionary<string, string> ReadHeaders(WrittenValues headers, ConfigurationErrors errors)
     {
-        var headers = new Dictionary<string, string>();
-        foreach (var (name, allowed) in KnownHeaders)
+        foreach (var (name, value) in headers.Texts)
         {
-            if (values[name] is not { } written)
-            {
-                continue;
-            }
-
-            if (allowed.Length > 0 && !allowed.Contains(written.Text))
-            {
-                errors.Refuse(written.Error($"expected {string.Join(" or ", allowed)}"));
-            }
-            else if (written.Text.Any(c => c is < ' ' or > '~'))
-            {
-                errors.Refuse(written.Error("a header is one line of ASCII"));
-            }
-
-            headers[name] = written.Text;
+            var allowed = KnownHeaders[name];
+            errors.Refuse(value, allowed.Length > 0 && !allowed.Contains(value.Text) ? $"expected {string.Join(" or ", allowed)}"
+                : value.Text.Any(c => c is < ' ' or > '~') ? "a header is one line of ASCII"
+                : null);
         }
 
-        return headers;
+        return headers.Texts.ToDictionary(header => header.Key, header => header.Value.Text);
     }
 
     private static Dictionary<string, string> ReadUsers(WrittenValues users, ConfigurationErrors errors)
@@ -94,17 +82,16 @@ internal sealed partial record WebConfigFile
         {
             if (name.Contains(':', StringComparison.Ordinal))
             {
-                errors.Refuse(hash.Origin.Error(null, "a user name with a colon cannot log in (RFC 7617)"));
+                errors.Refuse(hash.Origin, "a user name with a colon cannot log in (RFC 7617)");
             }
 
             if (!Bcrypt().IsMatch(hash.Text))
             {
                 // Not shown: this may be the password itself.
-                errors.Refuse(hash.Origin.Error(
-                    null,
+                errors.Refuse(hash.Origin,
                     hash.Text.StartsWith("$$2", StringComparison.Ordinal)
                         ? "no bcrypt hash: write each $ once; doubled ones are for Compose files"
-                        : "no bcrypt hash, which begins with $2y$10$ or the like; htpasswd -nBC 10 \"\" makes one from a password"));
+                        : "no bcrypt hash, which begins with $2y$10$ or the like; htpasswd -nBC 10 \"\" makes one from a password");
             }
         }
 

@@ -15,11 +15,22 @@ internal sealed class WrittenValues(params IEnumerable<KeyValuePair<string, Writ
     public Written? this[string key] => _written.GetValueOrDefault(key) is { HasText: true } text ? text : null;
 
     /// <inheritdoc cref="this[string]"/>
-    public Written? this[Setting setting] => this[setting.Name] is { } text ? setting.Shown(text) : null;
+    public Written? this[Setting setting] => this[setting.Name] is { } text ? setting.Form.Shown(text) : null;
 
     public IEnumerable<KeyValuePair<string, Written>> Texts => _written.Where(pair => pair.Value.HasText);
 
     public void Add(string key, Written written) => _written[key] = written;
+
+    /// <summary>Without what these settings cannot read, which is an error.</summary>
+    public WrittenValues Checked(IEnumerable<Setting> settings, ConfigurationErrors errors)
+    {
+        foreach (var setting in settings)
+        {
+            setting.Check(this, errors);
+        }
+
+        return this;
+    }
 
     /// <summary>Takes the text of a setting away. Its place stays: what was refused is not missing.</summary>
     public void Refuse(Setting setting)
@@ -52,7 +63,7 @@ internal sealed class WrittenValues(params IEnumerable<KeyValuePair<string, Writ
 
     /// <summary>The texts of a setting; one at most, unless it is a list.</summary>
     public IEnumerable<Written> TextsOf(Setting setting) =>
-        Items(setting.Name).Select(key => this[key]).OfType<Written>().Select(setting.Shown);
+        Items(setting.Name).Select(key => this[key]).OfType<Written>().Select(setting.Form.Shown);
 
     /// <summary>A part of it, with paths that begin there.</summary>
     public WrittenValues Below(string key) => new(_written
@@ -88,17 +99,14 @@ internal sealed record Written(string Text, Origin Origin)
     public string Path => Origin.File is null || string.IsNullOrWhiteSpace(Text) || Text.Contains('\0') ? Text
         : System.IO.Path.GetFullPath(Text, System.IO.Path.GetDirectoryName(System.IO.Path.GetFullPath(Origin.File)) ?? "/");
 
-    /// <summary>What stands before an "@" may be a password, and is not repeated then.</summary>
-    public Written WithoutUserInfo() => Shown?.Contains('@') == true ? this with { Shown = null } : this;
+    /// <summary>An empty flag is none, and takes a variable's or the file's value away; in the file it would be a slip.</summary>
+    public bool IsNone => Text.Length == 0 && !IsInFile;
 
-    public ConfigurationError Error(string message) => Origin.Error(Shown, message);
+    public ConfigurationError Error(string message) => new(Origin, Shown, message);
 
     // A record prints all its members, and the text may be a password.
     public override string ToString() => $"{Origin.Key} {Shown}";
 }
 
 /// <summary>Where something was written, in the words of the user.</summary>
-internal sealed record Origin(string Key, string? File = null, long? Line = null)
-{
-    public ConfigurationError Error(string? value, string message) => new(Key, value, message) { File = File, Line = Line };
-}
+internal sealed record Origin(string Key, string? File = null, long? Line = null, long? Column = null);

@@ -20,20 +20,19 @@ internal sealed class YamlFile(string file, IReadOnlyCollection<string> known, C
     private readonly Dictionary<int, int> _aliases = [];
 
     /// <summary>Nothing, an empty text and an empty list are silence, as to programs in Go.</summary>
-    public bool EmptyIsNone { get; init; }
+    private bool EmptyIsNone { get; init; }
+
+    /// <summary>A file that the programs of Prometheus read, too. An empty path names none.</summary>
+    public static WrittenValues OfPrometheus(Written path, IReadOnlyCollection<string> known, NamedFiles files) =>
+        new YamlFile(path.Path, known, files.Errors) { EmptyIsNone = true }.Read(files.Read(path) ?? "");
 
     public WrittenValues Read(string text)
     {
-        if (!IsYaml(text))
-        {
-            return _values;
-        }
-
-        List<int> documents = [.. _events.Index().Where(one => one.Item is DocumentStart).Select(one => one.Index + 1)];
+        List<int> documents = IsYaml(text) ? [.. _events.Index().Where(one => one.Item is DocumentStart).Select(one => one.Index + 1)] : [];
         if (documents.Count > 1)
         {
             var second = new Origin("(file)", file, _events[documents[1]].Start.Line);
-            errors.Refuse(second.Error(null, "a second YAML document starts here; the configuration is a single one"));
+            errors.Refuse(second, "a second YAML document starts here; the configuration is a single one");
         }
 
         if (documents.Count > 0)
@@ -79,22 +78,14 @@ internal sealed class YamlFile(string file, IReadOnlyCollection<string> known, C
         {
             // The start is where the enclosing block begins; for a tab in the indentation YamlDotNet knows no place at all and says 1:1.
             var tab = exception.End.Index == 0 ? YamlHints.LineIndentedByTab(text) : null;
-            errors.Refuse(new ConfigurationError("syntax", null, exception.Message + YamlHints.Near(text, exception.End.Line))
-            {
-                File = file,
-                Line = tab ?? exception.End.Line,
-                Column = tab is null ? exception.End.Column : 1,
-            });
+            var place = new Origin("syntax", file, tab ?? exception.End.Line, tab is null ? exception.End.Column : 1);
+            errors.Refuse(place, exception.Message + YamlHints.Near(text, exception.End.Line));
         }
         catch (Exception exception)
         {
             // The parser has defects of its own (fuzzing found an InvalidOperationException of its scanner), and a text that it cannot read
             // is a bad text, not a reason to crash.
-            errors.Refuse(new ConfigurationError("syntax", null, $"the text cannot be read as YAML: {exception.Message}")
-            {
-                File = file,
-                Line = parser.Current?.End.Line,
-            });
+            errors.Refuse(new Origin("syntax", file, parser.Current?.End.Line), $"the text cannot be read as YAML: {exception.Message}");
         }
 
         return false;
@@ -142,11 +133,11 @@ internal sealed class YamlFile(string file, IReadOnlyCollection<string> known, C
         else if (isText || isList || form.EndsWith(']') || !IsNull(node)) // an empty section says nothing
         {
             var found = form.EndsWith(']') && node is Scalar ? "a single value" : Kind(node);
-            errors.Refuse((place.Key.Length == 0 ? place with { Key = "(file)" } : place).Error(null,
+            errors.Refuse(place.Key.Length == 0 ? place with { Key = "(file)" } : place,
                 isList ? isEmptyList ? "the list is empty" : $"expected a list, found {found}"
                 : isText ? node is Scalar ? "the value is missing" : $"expected a single value, found {found}"
                 : keys is ["*"] ? $"expected keys and values, found {found}"
-                : $"expected a mapping with the keys {string.Join(", ", keys)}, found {found}"));
+                : $"expected a mapping with the keys {string.Join(", ", keys)}, found {found}");
         }
     }
 
@@ -159,7 +150,7 @@ internal sealed class YamlFile(string file, IReadOnlyCollection<string> known, C
             var inner = place with { Key = place.Key.Length == 0 ? name ?? "?" : $"{place.Key}.{name ?? "?"}", Line = key.Start.Line };
             if (name is not null && !written.Add(name))
             {
-                errors.Refuse((inner with { Key = name }).Error(null, "the key is written twice"));
+                errors.Refuse(inner with { Key = name }, "the key is written twice");
             }
             else if (name is not null && (keys is ["*"] || keys.Contains(name)))
             {
@@ -171,7 +162,7 @@ internal sealed class YamlFile(string file, IReadOnlyCollection<string> known, C
                 var hint = keys is ["*"] ? "it is no text"
                     : nearest is null ? $"known here: {string.Join(", ", keys)}"
                     : $"did you mean \"{nearest}\"?";
-                errors.Refuse(inner.Error(null, $"unknown key; {hint}"));
+                errors.Refuse(inner, $"unknown key; {hint}");
             }
         }
     }
@@ -197,7 +188,7 @@ internal sealed class YamlFile(string file, IReadOnlyCollection<string> known, C
         var text = scalar.Style == ScalarStyle.Plain ? TypedText.Of(scalar.Value) : scalar.Value;
         if (text.Length < scalar.Value.Trim().Length)
         {
-            errors.Warn(place.Error(null, "the quotes around the value are no quotes to YAML, and are taken away; write \" or '"));
+            errors.Warn(place, "the quotes around the value are no quotes to YAML, and are taken away; write \" or '");
         }
 
         return new Written(text, place);

@@ -296,6 +296,28 @@ public sealed class CommandLineTests
     public void Lines_are_broken_for_a_terminal_or_as_COLUMNS_says(string? columns, int? terminal, int width) =>
         CliEnvironment.WidthOf(columns, terminal).Should().Be(width);
 
+    /// <summary>What a script makes of <c>--web.config.file "$FILE"</c> when the variable is empty.</summary>
+    [Theory]
+    [InlineData("--web.config.file", ExitCode.Success)]
+    [InlineData("--cacert", ExitCode.Success)]
+    [InlineData("--probe.interval", ExitCode.Usage)]
+    [InlineData("check", ExitCode.Usage)]
+    public async Task An_empty_argument_is_none_or_an_error(string before, int exitCode) =>
+        (await CommandRun.OfAsync([before, ""], new CliEnvironment(TextWriter.Null, TextWriter.Null, _ => null, _ => ""))).ExitCode
+            .Should().Be(exitCode);
+
+    [Theory]
+    [InlineData("runbook --cluster check")]
+    [InlineData("--cluster.name report --cluster")]
+    public async Task A_cluster_may_have_the_name_of_a_command(string line) => (await CommandRun.OfAsync(line)).Error.Should().BeEmpty();
+
+    [Theory]
+    [InlineData("--cacert /empty/a --cert /empty/a --key /pki/k", "--cacert \"/empty/a\": holds no", "--cert \"/empty/a\": holds no")]
+    [InlineData($"--web.config.file {Settings.Loading.Path}", "cert_file \"/c\": no such file", "key_file \"/k\": no such file")]
+    public async Task Each_bad_certificate_or_key_is_told_at_its_own_setting(string line, string first, string second) =>
+        (await CommandRun.OfAsync(line, readFile: Settings.Loading.Files("tls_server_config: { cert_file: /c, key_file: /k }"))).Error
+            .Should().ContainAll(first, second);
+
     /// <summary>The words of etcdctl and of many others.</summary>
     [Theory]
     [InlineData("version", "etcd-probe-exporter ")]

@@ -22,13 +22,11 @@ internal sealed record CommandRun(int ExitCode, string Output, string Error, str
     public static async Task<(int ExitCode, string? Called)> OfAsync(string[] args, CliEnvironment environment)
     {
         string? called = null;
-        var syntax = new CommandSyntax();
-        var parsed = syntax.Parse(args);
-        if (syntax.VerbOf(parsed) is HealthCheckCommand && !args.Contains("--help"))
+        if (new ParsedLine(args) is { Verb: HealthCheckCommand } line && !args.Contains("--help"))
         {
-            var call = new CommandCall(parsed, syntax.Flags(parsed), environment) { Serve = Verb(_ => ""), Check = Verb(_ => "") };
-            var (asked, exitCode) = await HealthCheckCommand.LoadAsync(call);
-            return (exitCode, asked is null ? null : $"healthcheck {string.Join(' ', asked.Configuration!.Web.ListenAddresses)}");
+            var call = new CommandCall(line, environment, Verb(_ => ""), Verb(_ => ""));
+            return HealthCheckCommand.Load(call) is { } asked ? (0, $"healthcheck {string.Join(' ', asked.Web.ListenAddresses)}")
+                : (call.Refuse(), null);
         }
 
         return (await CommandLine.RunAsync(args, Verb(_ => "run"), Verb(Check), environment), called);

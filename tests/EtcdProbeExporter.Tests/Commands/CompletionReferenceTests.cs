@@ -10,7 +10,7 @@ namespace EtcdProbeExporter.Tests.Commands;
 /// </summary>
 public sealed partial class CompletionReferenceTests
 {
-    private static readonly Command Root = new CommandSyntax().Root;
+    private static readonly Command Root = new ParsedLine([]).Root;
 
     [Fact]
     public void The_completion_offers_what_the_help_names() =>
@@ -51,7 +51,7 @@ public sealed partial class CompletionReferenceTests
             .Concat(Flags(command).Select(flag => flag.Name)).Append("--help");
 
     private static IEnumerable<(string Name, bool TakesValue)> Flags(Command command) =>
-        Flag().Matches(command is Verb verb ? verb.Help : HelpText.Page)
+        Flag().Matches(command == Root ? HelpText.Page : Verb.Named(command.Name).Help)
             .Select(match => (match.Groups["name"].Value, match.Groups["value"].Success)).Distinct();
 
     [GeneratedRegex("^  (-\\w, )?(?<name>--[\\w.-]+)(?<value> <)?", RegexOptions.Multiline)]

@@ -6,7 +6,7 @@ namespace EtcdProbeExporter.Tests.Commands;
 
 public sealed class HelpTests
 {
-    public static TheoryData<string> Commands { get; } = ["", .. new CommandSyntax().Root.Subcommands.Select(command => command.Name)];
+    public static TheoryData<string> Commands { get; } = ["", .. new ParsedLine([]).Root.Subcommands.Select(command => command.Name)];
 
     [Theory]
     [InlineData("--help")]
@@ -72,7 +72,7 @@ public sealed class HelpTests
     [Fact]
     public void The_page_names_every_option_of_the_parser()
     {
-        var syntax = new CommandSyntax();
+        var syntax = new ParsedLine([]);
 
         HelpText.Page.Should().ContainAll(
             syntax.Root.Options.Concat(syntax.Root.Subcommands.SelectMany(command => command.Options))

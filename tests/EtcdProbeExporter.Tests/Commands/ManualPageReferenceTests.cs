@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Text;
 using EtcdProbeExporter.Commands;
 using EtcdProbeExporter.Settings;
@@ -38,7 +37,6 @@ public sealed class ManualPageReferenceTests
     {
         // What it is, how it is called, examples, then the options, and the exit codes at the end.
         var help = HelpText.Page.Split("\n\n");
-        var syntax = new CommandSyntax();
         var text = new StringBuilder(Head)
             .Append(".SH DESCRIPTION\n").Append(Escaped(help[0])).Append('\n')
             .Append(".SH COMMANDS\n").Append(Entries(help[1]))
@@ -46,13 +44,13 @@ public sealed class ManualPageReferenceTests
         foreach (var topic in SettingTable.Topics)
         {
             Section(topic.Heading, topic.Rows.Where(setting => setting.Flag is not null)
-                .Select(setting => (HelpLines.Names(setting), string.Join(' ', HelpLines.Explanation(setting)))));
+                .Select(setting => (HelpText.Names(setting), string.Join(' ', HelpText.Explanation(setting)))));
             text.Append(topic.Note is null ? "" : $".PP\n{Escaped(topic.Note)}\n");
         }
 
-        Section("Options of rules:", Options(syntax.Rules));
-        Section("Options of report:", Options(syntax.Report));
-        Section("Options of runbook:", Options(syntax.Runbook));
+        Section("Options of rules:", Options("rules"));
+        Section("Options of report:", Options("report"));
+        Section("Options of runbook:", Options("runbook"));
         return text.Append(".SH EXAMPLES\n").Append(Entries(help[2]))
             .Append(Files)
             .Append(".SH EXIT STATUS\n").Append(Escaped(help[^1].Replace("Exit codes: ", "", StringComparison.Ordinal)))
@@ -68,8 +66,8 @@ public sealed class ManualPageReferenceTests
         }
     }
 
-    private static IEnumerable<(string Names, string Explanation)> Options(Command command) =>
-        command.Options.Select(option => (HelpLines.Names(option), option.Description!));
+    private static IEnumerable<(string Names, string Explanation)> Options(string verb) =>
+        Verb.Named(verb).Flags.Select(option => (HelpText.Names(option), option.Help));
 
     /// <summary>A paragraph of the help below its heading: what to type, then, further to the right, what it does.</summary>
     private static string Entries(string paragraph)

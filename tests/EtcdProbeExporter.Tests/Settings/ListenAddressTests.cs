@@ -12,8 +12,9 @@ public sealed class ListenAddressTests
     [InlineData("[127.0.0.1]:10379", "127.0.0.1", 10379)] // [$(HOST_IP)]:10379
     public void Go_listen_addresses_are_read(string text, string? address, int port)
     {
-        ListenAddress.TryParse(text, out var listen, out var error).Should().BeTrue(error);
+        var (listen, error) = ListenAddress.Parse(text);
 
+        error.Should().BeNull();
         listen!.Address?.ToString().Should().Be(address);
         (listen.Address is null).Should().Be(address is null);
         listen.Port.Should().Be(port);
@@ -30,7 +31,7 @@ public sealed class ListenAddressTests
     [InlineData("127.0.0.1]:10379")]
     public void Others_are_refused(string text)
     {
-        ListenAddress.TryParse(text, out var listen, out var error).Should().BeFalse();
+        var (listen, error) = ListenAddress.Parse(text);
 
         listen.Should().BeNull();
         error.Should().NotBeNullOrEmpty();

@@ -69,10 +69,13 @@ internal sealed record SettingSamples(string? Good, string? Other, string? Bad, 
 
     public static string NameOf(Setting setting) => setting.Path ?? setting.Flag!;
 
+    /// <summary>What the reference says: a changed cluster acts at the next reload, all else at the next start.</summary>
+    public static bool IsReloadable(Setting setting) => setting is Setting<ClusterConfiguration> { Path: not null };
+
     public static Setting Row(string name) => SettingTable.All.Single(setting => NameOf(setting) == name);
 
     public static SettingSamples Of(Setting setting) =>
-        OfRows.GetValueOrDefault(NameOf(setting)) ?? OfForms.GetValueOrDefault(setting.Placeholder)
+        OfRows.GetValueOrDefault(NameOf(setting)) ?? OfForms.GetValueOrDefault(setting.Form.Name)
         ?? throw new InvalidOperationException($"a new form of values: write samples for {NameOf(setting)} here");
 
     /// <summary>The background with these values instead of its own; a null takes one away.</summary>

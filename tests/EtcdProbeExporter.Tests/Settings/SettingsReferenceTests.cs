@@ -66,8 +66,8 @@ public sealed class SettingsReferenceTests
                     setting.Flags.Select(Code))
                     + (setting.IsOfCheck ? " (`check`)" : ""),
                 string.Join(", ", setting.Variables.Select(Code)),
-                string.Join("; ", new[] { preset, setting.LimitText }.OfType<string>()),
-                setting.IsReloadable ? "yes" : setting.IsOfCheck ? "" : "no",
+                string.Join("; ", new[] { preset, setting.Form.LimitText }.OfType<string>()),
+                SettingSamples.IsReloadable(setting) ? "yes" : setting.IsOfCheck ? "" : "no",
                 setting.Help,
             ];
             text.Append("| ").AppendJoin(" | ", columns).Append(" |\n");

@@ -20,7 +20,8 @@ public sealed class SettingsTests
             .Where(field => field.FieldType.IsAssignableTo(typeof(Setting)))
             .Select(field => (Setting)field.GetValue(null)!);
 
-        declared.Except(SettingTable.All).Select(SettingSamples.NameOf).Should().BeEmpty();
+        var ofVerbs = Verb.All.SelectMany(verb => verb.Flags).Where(flag => flag is not Setting<ExporterConfiguration>);
+        declared.Except(SettingTable.All).Except(ofVerbs).Select(SettingSamples.NameOf).Should().BeEmpty();
         SettingTable.All.Should().OnlyHaveUniqueItems().And.OnlyContain(setting => setting.Path != null || setting.Flag != null);
         SettingTable.OfCluster.Count.Should().Be(SettingTable.All.Count - SettingTable.OfExporter.Count);
     }
@@ -47,7 +48,8 @@ public sealed class SettingsTests
         }
 
         var expected = Load((setting, SourcesOf(setting)[0], good));
-        Lines(setting, expected).Should().Contain(line => line.Contains(setting.IsSecret ? EffectiveConfiguration.Secret : good));
+        Lines(setting, expected).Should()
+            .Contain(line => line.Contains(setting.Form.IsSecret ? EffectiveConfiguration.Secret : good));
         foreach (var source in SourcesOf(setting))
         {
             Flat(Load((setting, source, good))).Should().Equal(Flat(expected), "{0} sets it", source);
@@ -88,7 +90,7 @@ public sealed class SettingsTests
             var cli = await CommandRun.OfAsync($"check {string.Join(' ', arguments)} {file}", variables, Loading.Files(yaml));
 
             cli.ExitCode.Should().Be(2);
-            cli.Error.Should().Contain(KeyOf(setting, source) + (setting.IsSecret ? ": " : $" {QuotedText.Of(bad)}: "));
+            cli.Error.Should().Contain(KeyOf(setting, source) + (setting.Form.IsSecret ? ": " : $" {QuotedText.Of(bad)}: "));
             cli.Called.Should().BeNull();
         }
     }
@@ -117,7 +119,7 @@ public sealed class SettingsTests
     public void What_the_file_may_set_is_read_again_at_a_reload(string name)
     {
         var setting = SettingSamples.Row(name);
-        setting.IsReloadable.Should().Be(setting is { Path: not null, Section: not ("journal" or "disk") });
+        SettingSamples.IsReloadable(setting).Should().Be(setting is { Path: not null, Section: not ("journal" or "disk") });
         if (setting.Path is null)
         {
             return;
@@ -195,11 +197,7 @@ public sealed class SettingsTests
     }
 
     /// <summary>The verb check takes all flags.</summary>
-    private static Flags Parsed(IEnumerable<string> arguments)
-    {
-        var syntax = new CommandSyntax();
-        return [.. syntax.Flags(syntax.Parse(["check", .. arguments]))];
-    }
+    private static Flags Parsed(IEnumerable<string> arguments) => [.. new ParsedLine(["check", .. arguments]).Flags];
 
     private static ExporterConfiguration Load(params (Setting Setting, string Source, string Value)[] given)
     {

@@ -11,7 +11,7 @@ public sealed class UpgradeTargetTests
     [InlineData("v3.5.99", "3.5.99")]
     public void Releases_are_read_as_people_write_them(string text, string release)
     {
-        UpgradeTarget.Form.Parse(text, out var read, out var error).Should().BeTrue();
+        var (read, error) = UpgradeTarget.Form.Parse(new Written(text, new Origin("--upgrade-to")));
 
         (read, error).Should().Be((Version.Parse(release), null));
     }
@@ -31,7 +31,7 @@ public sealed class UpgradeTargetTests
     [InlineData("")]
     public void What_is_no_known_release_is_refused_with_those_that_are(string text)
     {
-        UpgradeTarget.Form.Parse(text, out _, out var error).Should().BeFalse();
+        var error = UpgradeTarget.Form.Objection(new Written(text, new Origin("--upgrade-to")));
 
         error.Should().Be("expected one of 3.4, 3.5, 3.6, 3.7, or a patch release of these, such as 3.7.4");
     }

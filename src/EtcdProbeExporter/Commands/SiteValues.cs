@@ -1,0 +1,106 @@
+using EtcdProbeExporter.Rules;
+using EtcdProbeExporter.Settings;
+
+namespace EtcdProbeExporter.Commands;
+
+/// <summary>
+/// From what a site wrote for its rules to the values in force: a profile, the file of <c>--values</c> over it, <c>--set</c> over both.
+/// Everything wrong is reported at once.
+/// </summary>
+internal static class SiteValues
+{
+    private const string ProfileKey = "profile";
+
+    /// <summary>Stands in the settings for a label of any name.</summary>
+    private const string OwnLabel = RuleValues.LabelPrefix + "NAME";
+
+    /// <summary>Values that belong together, as <c>--set</c> takes them.</summary>
+    public static IReadOnlyDictionary<string, string[]> Profiles { get; } = new Dictionary<string, string[]>
+    {
+        ["default"] = [],
+
+        // Network disks of clouds with the timings that their vendors set for them: OpenShift's hardware speed "Slower" is a heartbeat of
+        // 500 ms and an election timeout of 2.5 s. What follows from the election timeout follows here, too.
+        ["slow-disk"] =
+        [
+            "election_timeout=2s500ms", "EtcdWalFsyncSlow.ticket=100ms", "EtcdBackendCommitSlow.ticket=100ms",
+            "EtcdProbeSlowWrites.slow=250ms",
+        ],
+    };
+
+    /// <param name="sets">As given with --set.</param>
+    /// <param name="profile">As given with --profile; null: as in the file.</param>
+    /// <param name="file">Name and text of the file; null: there is none.</param>
+    /// <param name="errors">Gets what is wrong; then the result means nothing.</param>
+    public static RuleValues Read(IReadOnlyList<string> sets, string? profile, (string Name, string Text)? file, ConfigurationErrors errors)
+    {
+        List<(string Key, Written Value)> written =
+            [.. file is var (name, text) ? InFile(text, name, errors) : [], .. Flags(sets, errors)];
+        var named = profile is not null ? new Written(profile, new Origin("--profile"))
+            : written.LastOrDefault(one => one.Key == ProfileKey).Value;
+        if (named is not null && !Profiles.ContainsKey(named.Text))
+        {
+            errors.Refuse(named, $"unknown profile; known are {string.Join(", ", Profiles.Keys)}");
+        }
+
+        var places = new Dictionary<string, Written>();
+        foreach (var (key, value) in Flags(Profiles.GetValueOrDefault(named?.Text ?? "", []), errors)
+            .Concat(written.Where(one => one.Key != ProfileKey)))
+        {
+            var label = key.StartsWith(RuleValues.LabelPrefix, StringComparison.Ordinal) ? key[RuleValues.LabelPrefix.Length..] : null;
+            if (Alerts.Settings.FirstOrDefault(setting => setting.Key == (label is null ? key : OwnLabel)) is not { } setting)
+            {
+                errors.Refuse(value.Origin, $"unknown key; {Hint(key)}");
+            }
+            else if (!errors.Refuse(value, (label is null ? null : RuleForm.ObjectionToLabel(label)) ?? setting.Objection(value.Text)))
+            {
+                places[key] = value;
+            }
+        }
+
+        var site = new RuleValues(places.ToDictionary(place => place.Key, place => place.Value.Text));
+        foreach (var setting in RuleSettings.All.Where(setting => setting.Below is not null))
+        {
+            if (RuleSettings.Of(setting.Below!) is var bound && site.Of(setting) >= site.Of(bound))
+            {
+                var place = places.GetValueOrDefault(setting.Key) ?? new Written(site.Print(setting), new Origin(setting.Key));
+                errors.Refuse(place, $"must be below {bound.Key}, which is {site.Print(bound)}");
+            }
+        }
+
+        return site;
+    }
+
+    // Of an alert that exists, its own keys are of more help than the nearest of all.
+    private static string Hint(string key)
+    {
+        var alert = key[..(key.IndexOf('.', StringComparison.Ordinal) + 1)];
+        List<string> own = [
+            .. Alerts.Settings.Select(setting => setting.Key)
+                .Where(known => alert.Length > 0 && known.StartsWith(alert, StringComparison.Ordinal))];
+        return own.Count > 0 && NearestName.Find(key[alert.Length..], own.Select(known => known[alert.Length..])) is { } word
+            ? $"did you mean {alert}{word}?"
+            : own.Count > 0 ? $"known here: {string.Join(", ", own)}"
+            : NearestName.Find(key, Alerts.Settings.Select(setting => setting.Key)) is { } nearest ? $"did you mean {nearest}?"
+            : "etcd-probe-exporter rules --help lists all keys";
+    }
+
+    /// <summary>The texts behind the keys of a small YAML file: <c>EtcdWalFsyncSlow.page: 1s</c>, or the same as nested mappings.</summary>
+    private static IEnumerable<(string Key, Written Value)> InFile(string text, string file, ConfigurationErrors errors) =>
+        new YamlFile(file, ["*", "*.*", "*.*.*"], errors).Read(text).Texts.Select(pair => (pair.Key, pair.Value));
+
+    private static IEnumerable<(string Key, Written Value)> Flags(IEnumerable<string> sets, ConfigurationErrors errors)
+    {
+        foreach (var set in sets)
+        {
+            if (set.Split('=', 2) is [{ Length: > 0 } key, var value])
+            {
+                yield return (key, new Written(value, new Origin($"--set {key}")));
+            }
+            else
+            {
+                errors.Refuse(new ConfigurationError("--set", set, "expected KEY=VALUE, such as EtcdWalFsyncSlow.page=1s"));
+            }
+        }
+    }
+}

@@ -1,0 +1,60 @@
+using System.Net.Security;
+using System.Security.Cryptography.X509Certificates;
+using EtcdProbeExporter.Common;
+
+namespace EtcdProbeExporter.Settings;
+
+/// <summary>
+/// Certificates and keys as the files of Prometheus name them, and ours: <c>cert_file</c> is a path, relative to the file that says it, and
+/// <c>cert</c> the text itself. They are PEM, the only form that etcd's own tools read.
+/// </summary>
+internal sealed class PemSettings(WrittenValues values, NamedFiles files)
+{
+    private static readonly string[] Pair = ["cert", "key"];
+
+    public bool IsGiven(string name) => values.Has(name) || values.Has($"{name}_file");
+
+    public void RequirePair()
+    {
+        foreach (var missing in Pair.Where(name => !IsGiven(name)))
+        {
+            files.Errors.Refuse(values.PlaceOf($"{missing}_file"), "is missing; a certificate and its key go together");
+        }
+    }
+
+    /// <summary>Each part is null where it is not given or, with an error, not good.</summary>
+    public PemIdentity Read(string authority = "ca")
+    {
+        (Written? Place, PemFile? File)[] read = [Pem(authority), Pem("cert"), Pem("key")];
+        var (identity, objections) = PemText.Identity(read[0].File, read[1].File, read[2].File);
+        foreach (var (file, objection) in objections)
+        {
+            var place = read.First(one => ReferenceEquals(one.File, file)).Place!;
+            var path = $"{place.Shown}: "; // stands before the objection already
+            files.Errors.Refuse(place, objection.StartsWith(path, StringComparison.Ordinal) ? objection[path.Length..] : objection);
+        }
+
+        return identity;
+    }
+
+    /// <summary>The same for a handshake: whom to trust, and the certificate with its key and what leads from it to a root.</summary>
+    public (X509Certificate2Collection? Ca, SslStreamCertificateContext? Certificate) Open(string authority = "ca")
+    {
+        var (roots, pair, chain) = Read(authority);
+        return (roots, pair is null ? null : SslStreamCertificateContext.Create(pair, chain, offline: true));
+    }
+
+    private (Written? Place, PemFile? File) Pem(string name)
+    {
+        if (values.Has(name) && values.Has($"{name}_file"))
+        {
+            files.Errors.Refuse(values.PlaceOf(name), $"set {name} or {name}_file, not both");
+            return default;
+        }
+
+        return files.SkipsPem ? default
+            : values[name] is { } text ? (text with { Shown = null }, new PemFile(name, text.Text)) // may be a secret
+            : values[$"{name}_file"] is { } path && files.Read(path) is { } content ? (path, new PemFile(path.Path, content))
+            : default;
+    }
+}
