@@ -50,12 +50,13 @@ internal sealed partial class EndpointsSetting(string names, string help)
                 Refuse(name, "the name of an endpoint has letters, digits and . - _ : only, 64 of them at most");
             }
 
+            var (parsed, objection) = EndpointAddress.Parse(address.Text, tlsByDefault: false);
             Refuse(address, address.Text.Length == 0 && endpoints.Count > 1
                 ? "between two separators, or after the last one, an endpoint is missing"
-                : EndpointAddress.Parse(address.Text, tlsByDefault: false).Objection);
+                : objection);
             if (metricsUrl is not null)
             {
-                Refuse(metricsUrl, MetricsUrlTemplate.Fill(metricsUrl.Text).Objection);
+                Refuse(metricsUrl, MetricsUrlTemplate.Fill(metricsUrl.Text, parsed?.Host).Objection);
             }
         }
 
@@ -89,7 +90,8 @@ internal sealed partial class EndpointsSetting(string names, string help)
             var inFile = Read(values.Beaten ?? values).Where(one => one.Address.Text == endpoint.Address.Text).ToList();
             var name = endpoint.Name ?? inFile.FindLast(one => one.Name is not null)?.Name;
             var url = endpoint.MetricsUrl ?? inFile.FindLast(one => one.MetricsUrl is not null)?.MetricsUrl;
-            address = address with { Name = name?.Text, MetricsUrl = url is null ? null : MetricsUrlTemplate.Fill(url.Text).Url };
+            var metricsUrl = url is null ? null : MetricsUrlTemplate.Fill(url.Text, address.Host).Url;
+            address = address with { Name = name?.Text, MetricsUrl = metricsUrl };
             if (!files.Errors.Refuse(endpoint.Address, Repetition(address, addresses)))
             {
                 addresses.Add(address);
@@ -138,6 +140,6 @@ internal sealed partial class EndpointsSetting(string names, string help)
     private static partial Regex Separator();
 
     /// <summary>It becomes a label, and part of the key that probes write.</summary>
-    [GeneratedRegex("^[a-zA-Z0-9._:-]{1,64}$")]
+    [GeneratedRegex(@"\A[a-zA-Z0-9._:-]{1,64}\z")]
     private static partial Regex GoodName();
 }

@@ -57,4 +57,14 @@ public sealed class EndpointListTests
     public void A_separator_without_an_endpoint_is_refused(string text) =>
         Loading.Load(new Flags { { "--endpoints", text } }).Errors.Select(error => error.ToString()).Should().Equal(
             "--endpoints \"\": between two separators, or after the last one, an endpoint is missing");
+
+    [Fact]
+    public void The_metrics_url_of_one_endpoint_has_its_host_filled_in() =>
+        Loading.Load(yaml: "clusters: [{ endpoints: [{ url: 'a:1', metrics_url: 'http://{host}:2381' }] }]").Only().Endpoints[0].MetricsUrl
+            .Should().Be(new Uri("http://a:2381/metrics"));
+
+    [Fact]
+    public void A_name_ends_with_no_line_break() =>
+        Loading.Load(yaml: """clusters: [{ endpoints: [{ url: 'a:1', name: "a\n" }] }]""").Errors
+            .Should().ContainSingle().Which.Key.Should().Be("clusters[0].endpoints[0].name");
 }
