@@ -418,6 +418,16 @@ internal static class EndpointCauses
         State = EndpointState.Defragmenting,
     });
 
+    // The state stays until each call that failed was made again, which is an interval later.
+    public static readonly Cause LeaderChanged = Add(new("leader_changed", EndpointAlerts.EndpointDown, Verb.Wait)
+    {
+        Now = "lost calls while it waited for a leader, and has one now",
+        Past = "lost calls while it waited for a leader",
+        State = EndpointState.NoLeader,
+        Explains = Specificity.Follows,
+        IsProven = static (endpoint, round) => round.View.HasLeader == true && IsLedAgain(endpoint),
+    });
+
     public static readonly Cause CutFromPeers = Add(new("cut_from_peers", EndpointAlerts.EndpointDown, Verb.Repair, Thing.Network)
     {
         Now = "sees no leader",
@@ -622,6 +632,20 @@ internal static class EndpointCauses
 
     /// <summary>Its process answers the other members, whatever clients meet.</summary>
     private static bool LivesForPeers(MonitoredEndpoint endpoint, Round round) => round.Peers?.IsAlive(endpoint) == true;
+
+    /// <summary>
+    /// It has named a leader, or served a call that needs one, since it last said that it has none. "leader changed" does not say so: with
+    /// that a member ends its reads when it learns of a new one (etcd server/etcdserver/v3_server.go, leaderChangedNotifier).
+    /// </summary>
+    private static bool IsLedAgain(MonitoredEndpoint endpoint)
+    {
+        var sample = endpoint.Probes.Sample;
+        var without = Last(endpoint).Where(last => last.Failure == FailureReason.NoLeader).Select(last => last.Ended)
+            .Append(sample is { Status.HasLeader: false } ? sample.Received : TimeSpan.MinValue).Max();
+        return (sample is { Status.HasLeader: true } && sample.Sent > without)
+            || endpoint.Probes.Operations.Any(
+                o => o is { Operation: ProbeOperation.Put or ProbeOperation.Get, Last: { Succeeded: true } last } && last.Sent > without);
+    }
 
     /// <summary>Another member has applied more, and shows no alarm.</summary>
     private static bool HasOldAlarm(MonitoredEndpoint endpoint, Round round) => endpoint.Probes.Status is { } own

@@ -109,7 +109,7 @@ internal sealed record IncidentFold(TimeSpan Calm)
 
     /// <summary>
     /// Whether what fails now by itself has nothing to do with what began the incident: all of that was over before anything of this began,
-    /// or has been over for a while.
+    /// or has been over for a while. A hang shows a timeout after it began: what it caused meanwhile may be over by then.
     /// </summary>
     private bool IsAnother(Incident incident, DateTimeOffset now)
     {
@@ -118,9 +118,8 @@ internal sealed record IncidentFold(TimeSpan Calm)
         return over.Count > 0
             && faults[true].Any(f => f.Row.Explains == Specificity.Specific)
             && faults[true].All(f => over.TrueForAll(o => o.Endpoint != f.Endpoint))
-            && (Healthy is not null
-                || (faults[true].All(f => f.Since - incident.Began > IncidentCause.ShowsWithin)
-                    && over.TrueForAll(o => now - o.Until >= Calm)));
+            && faults[true].All(f => f.Since >= Healthy?.At || f.Since - incident.Began > IncidentCause.ShowsWithin)
+            && (Healthy is not null || over.TrueForAll(o => now - o.Until >= Calm));
     }
 
     /// <summary>What fails now goes on as an incident of its own, from the moment at which it began.</summary>

@@ -94,6 +94,30 @@ public sealed class CauseTableTests
         (status.FirstStep!.Cause.Name, Step(status)).Should().Be((cause, step));
     }
 
+    /// <summary>Its last get failed at the second 0; the others have a leader.</summary>
+    [Theory]
+    [InlineData(FailureReason.LeaderChanged, 3, -1, -1, "leader_changed")]
+    [InlineData(FailureReason.LeaderChanged, 0, 1, -1, "cut_from_peers")]
+    [InlineData(FailureReason.NoLeader, 3, 1, -1, "leader_changed")]
+    [InlineData(FailureReason.NoLeader, 3, -1, -1, "cut_from_peers")]
+    [InlineData(FailureReason.NoLeader, 0, 1, 2, "leader_changed")]
+    [InlineData(FailureReason.NoLeader, 0, 2, 1, "cut_from_peers")]
+    internal void A_member_that_has_a_leader_again_is_not_cut_off(FailureReason get, ulong names, int askedAt, int putAt, string cause)
+    {
+        var member = Reported.Endpoint(1, Told.Status(1, names), 3, (ProbeOperation.Get, get, "told"));
+        var (put, asked) = (member.Operations[0], TimeSpan.FromSeconds(askedAt));
+        member = member with
+        {
+            Sample = member.Sample! with { Sent = asked, Received = asked },
+            Operations = [put with { Last = put.Last!.Value with { Sent = TimeSpan.FromSeconds(putAt) } }, .. member.Operations.Skip(1)],
+        };
+        var round = Reported.Cluster(
+            [member, Reported.Endpoint(2, Told.Status(2, 3)), Reported.Endpoint(3, Told.Status(3, 3))],
+            verdicts: (1, EndpointState.NoLeader, null));
+
+        Diagnosis.Of(round).Findings.Single(f => f.Endpoint == "m1:2379" && f.IsFault).Cause!.Name.Should().Be(cause);
+    }
+
     [Fact]
     public void No_member_is_to_be_ended_without_which_the_cluster_takes_no_writes()
     {

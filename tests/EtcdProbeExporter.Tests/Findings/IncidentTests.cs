@@ -3,6 +3,7 @@ using EtcdProbeExporter.Findings;
 using EtcdProbeExporter.Probes;
 using EtcdProbeExporter.Tests.Verdicts.Consensus;
 using EtcdProbeExporter.Tests.Views;
+using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Tests.Findings;
 
@@ -285,6 +286,20 @@ public sealed class IncidentTests
             .Equal(("m1:2379", false, 45), ("m2:2379", true, 24));
         rounds.Newest.Cost.Endpoints.Select(e => (e.Endpoint, Math.Round(e.NotWritableSeconds))).Should().Equal(("m2:2379", 24));
         rounds.Lines.Should().ContainSingle(l => l.Incident != null && l.Incident.Ended != null);
+    }
+
+    [Fact]
+    public void An_election_that_is_over_before_the_hang_shows_that_caused_it_is_the_same_incident()
+    {
+        var rounds = new WatchedRounds { AreNew = true };
+        rounds.Watch(Reported.Healthy(), 10);
+        rounds.Watch(Reported.Cluster(
+            [Reported.Endpoint(1, Told.Status(1, 1)), Reported.Endpoint(2, Told.Status(2, 1)), Reported.Endpoint(3, Told.Status(3, 0))],
+            verdicts: (3, EndpointState.NoLeader, null)));
+        rounds.Watch(Reported.Healthy());
+        rounds.Watch(Reported.HungLeader(), 20);
+
+        rounds.History.Incidents.Should().ContainSingle().Which.Sentence.Should().Contain("m1 cannot write to its disk");
     }
 
     [Theory]
