@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # Installs what the tests need, builds once, and runs in five minutes every pure test and, on etcd 3.5, a test of all that the exporter promises;
 # the last line is 'N passed, N failed'.
-#   ./eng/test.sh --all          runs all tests, as CI=true does: on real etcd those without [Trait("Run", "quick")] too, the random cases of
-#                                which else every tenth is tried, and two minutes of the campaign, whose episodes count as tests
+#   ./eng/test.sh --all          runs all, as CI=true does: the analyzers, the random cases of which else every tenth is tried, on real etcd the
+#                                native program and the tests without [Trait("Run", "quick")] too, and two minutes of the campaign
 #   ./eng/test.sh … RELEASE…     runs the tests on real etcd once more on each of these releases (docs/testing.md says where they come from);
 #                                with RELEASE:truth only those that cause a fault and look at the state of every endpoint
 set -euo pipefail
@@ -25,7 +25,12 @@ results=$root/artifacts/test-results
 rm -rf "$results"
 
 say "building"
-dotnet build EtcdProbeExporter.sln -c Release -v quiet
+export DOTNET_TieredPGO=0 # compiler and tests have ended before profiles of their code would pay
+if [ -n "$all" ]; then
+  dotnet build EtcdProbeExporter.sln -c Release -v quiet
+else
+  dotnet build tests/quick.slnf -c Release -v quiet -p:RunAnalyzers=false
+fi
 
 failed=0 runs=0 alone=0
 # What failed in a result file, a line for each: the test, a tab, and why.
@@ -85,18 +90,25 @@ run_on_etcd() {
   fi
   failed=1
 }
-# What is tested on real etcd is the program that is shipped; it is made while the first tests run, in the time that they leave.
+# A whole run tests on real etcd the program that is shipped; it is made while the first tests run, in the time that they leave. That would be
+# half of a quick run, which takes the program that was built.
 program=$root/artifacts/program
-rm -rf "$program"
-RunAnalyzers=false nice -n 19 "$root/eng/publish.sh" "$program" & # the build has run them
-publishing=$!
+if [ -n "$all" ]; then
+  rm -rf "$program"
+  RunAnalyzers=false nice -n 19 "$root/eng/publish.sh" "$program" & # the build has run them
+  publishing=$!
+fi
 # They simulate histories of a cluster by the ten thousand: without these, the garbage collector takes as long as the tests.
 DOTNET_gcConcurrent=0 DOTNET_GCgen0size=8000000 run EtcdProbeExporter.Tests EtcdProbeExporter.Tests || failed=1
-if wait "$publishing"; then
-  export EXPORTER_PROGRAM=$program/etcd-probe-exporter
+if [ -n "$all" ]; then
+  if wait "$publishing"; then
+    export EXPORTER_PROGRAM=$program/etcd-probe-exporter
+  else
+    echo "the program could not be published: what was built is tested in its place" >&2
+    failed=1
+  fi
 else
-  echo "the program could not be published: what was built is tested in its place" >&2
-  failed=1
+  export DOTNET_TC_CallCountThreshold=0x2000 # exporters that live for seconds would spend them compiling their code a second time
 fi
 run_on_etcd EtcdProbeExporter.IntegrationTests EtcdProbeExporter.IntegrationTests "FullyQualifiedName~Tests"
 for release in "${releases[@]}"; do
@@ -128,7 +140,7 @@ total() {
 }
 if [ -z "$all" ]; then
   left=$(dotnet test tests/EtcdProbeExporter.IntegrationTests -c Release --no-build --list-tests --filter "Run!=quick" | grep '^    ' || true)
-  say "left out: nine in ten random cases, the campaign, and $(grep -c . <<<"$left") tests on real etcd, in"
+  say "left out: the analyzers, the native program, nine in ten random cases, four in five hostile peers, the campaign, and $(grep -c . <<<"$left") tests on real etcd, in"
   sed -E 's/^ *EtcdProbeExporter\.IntegrationTests\.(\w+)\..*/\1/' <<<"$left" | sort -u | paste -sd ' ' | fold -s -w 120 | sed 's/^/  /'
   say "./eng/test.sh --all runs everything; dotnet test tests/EtcdProbeExporter.IntegrationTests --filter NAME one of these"
 fi

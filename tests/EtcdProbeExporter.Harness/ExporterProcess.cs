@@ -122,7 +122,7 @@ internal sealed class ExporterProcess : IAsyncDisposable
     }
 
     /// <summary>
-    /// How it is started: the program that EXPORTER_PROGRAM names, the published one where eng/test.sh runs the tests; else what was built
+    /// How it is started: the program that EXPORTER_PROGRAM names, the published one where eng/test.sh runs all tests; else what was built
     /// beside them.
     /// </summary>
     public static IReadOnlyList<string> Command { get; } = Environment.GetEnvironmentVariable("EXPORTER_PROGRAM") is { Length: > 0 } program

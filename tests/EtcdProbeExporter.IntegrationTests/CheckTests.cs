@@ -5,10 +5,10 @@ using EtcdProbeExporter.Harness;
 namespace EtcdProbeExporter.IntegrationTests;
 
 /// <summary>The verb check on real clusters: what it says, how long it takes, what it leaves behind.</summary>
-[Trait("Run", "quick")]
 public sealed class CheckTests
 {
     [EtcdFact]
+    [Trait("Run", "quick")]
     public async Task A_healthy_cluster_ends_with_zero_and_says_that_nothing_is_wrong()
     {
         await using var etcd = await EtcdCluster.StartAsync();
@@ -27,6 +27,7 @@ public sealed class CheckTests
     }
 
     [EtcdFact]
+    [Trait("Run", "quick")]
     public async Task Without_writes_it_writes_nothing()
     {
         await using var etcd = await EtcdCluster.StartAsync();
@@ -104,6 +105,7 @@ public sealed class CheckTests
     }
 
     [EtcdFact]
+    [Trait("Run", "quick")]
     public async Task Two_dead_members_are_a_lost_quorum()
     {
         await using var etcd = await EtcdCluster.StartAsync();

@@ -5,11 +5,11 @@ using EtcdProbeExporter.Harness;
 namespace EtcdProbeExporter.IntegrationTests;
 
 /// <summary>What an operator looks at every morning, and where that is not all there is.</summary>
-[Trait("Run", "quick")]
 public sealed class DailyViewTests
 {
     /// <summary>All that <c>etcdctl endpoint status</c> shows.</summary>
     [EtcdFact]
+    [Trait("Run", "quick")]
     public async Task Every_endpoint_is_shown_with_the_facts_that_etcdctl_has()
     {
         await using var etcd = await EtcdCluster.StartAsync();

@@ -8,7 +8,6 @@ namespace EtcdProbeExporter.IntegrationTests;
 /// Started and stopped as badly as shells, containers and service managers do it: an exit code means what it always means.
 /// </summary>
 [Trait("NeedsEtcd", "no")]
-[Trait("Run", "quick")]
 public sealed class LifeOfTheProcessTests
 {
     [Theory]
@@ -91,6 +90,7 @@ public sealed class LifeOfTheProcessTests
     }
 
     [Fact]
+    [Trait("Run", "quick")]
     public async Task It_serves_on_the_sockets_that_systemd_opens()
     {
         // As sd_listen_fds(3) has it, by a language that every Debian has.
@@ -134,6 +134,7 @@ public sealed class LifeOfTheProcessTests
     }
 
     [Fact]
+    [Trait("Run", "quick")]
     public async Task A_port_that_is_taken_is_told_in_one_line()
     {
         using var other = new TcpListener(IPAddress.Loopback, Ports.Next());

@@ -3,7 +3,6 @@ using EtcdProbeExporter.Harness;
 namespace EtcdProbeExporter.IntegrationTests;
 
 /// <summary>What others do with the exporter's output.</summary>
-[Trait("Run", "quick")]
 public sealed class ScrapeTests
 {
     /// <summary>
@@ -14,6 +13,7 @@ public sealed class ScrapeTests
     [InlineData("application/openmetrics-text;version=1.0.0")]
     [InlineData(
         "application/vnd.google.protobuf;proto=io.prometheus.client.MetricFamily;encoding=delimited", "--enable-feature=native-histograms")]
+    [Trait("Run", "quick")]
     public async Task A_real_Prometheus_scrapes_it_and_answers_a_quantile(string accept, params string[] arguments)
     {
         await using var etcd = await EtcdCluster.StartAsync();
@@ -69,6 +69,7 @@ public sealed class ScrapeTests
     }
 
     [EtcdFact]
+    [Trait("Run", "quick")]
     public async Task Health_and_readiness_do_not_depend_on_etcd_and_a_signal_ends_it_with_zero()
     {
         await using var exporter = await ExporterProcess.StartAsync(
@@ -115,6 +116,7 @@ public sealed class ScrapeTests
     }
 
     [EtcdFact]
+    [Trait("Run", "quick")]
     public async Task Reloading_adds_a_cluster_keeps_the_counters_of_the_other_and_refuses_a_bad_file()
     {
         await using var etcd = await EtcdCluster.StartAsync(members: 1);

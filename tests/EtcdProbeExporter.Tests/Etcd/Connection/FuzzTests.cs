@@ -103,7 +103,7 @@ public sealed class FuzzTests
 
     private static void Run<T>(int cases, Arbitrary<T> arbitrary, Func<T, bool> holds) =>
         Check.One(
-            Config.QuickThrowOnFailure.WithMaxTest(cases).WithReplay(Seed, 1),
+            Config.QuickThrowOnFailure.WithMaxTest(Thorough.Cases(cases)).WithReplay(Seed, 1),
             Prop.ForAll(arbitrary, holds));
 
     private static bool IsPlain(string text) => text.Length <= PeerText.MaxLength && !text.Any(char.IsControl);

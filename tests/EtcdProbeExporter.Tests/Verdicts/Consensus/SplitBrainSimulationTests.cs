@@ -62,7 +62,7 @@ public sealed class SplitBrainSimulationTests(ITestOutputHelper output)
     [InlineData(false, SplitBrainState.Suspected)]
     internal void A_second_leader_that_commits_is_found_in_every_history_without_other_faults(bool sameTerm, SplitBrainState atLeast)
     {
-        for (var i = 0; i < 1000; i++)
+        for (var i = 0; i < Thorough.Cases(1000); i++)
         {
             var worst = Run(Seed + i, SecondsPerHistory, s =>
             {
@@ -81,11 +81,12 @@ public sealed class SplitBrainSimulationTests(ITestOutputHelper output)
     internal void A_second_leader_that_commits_is_found_in_most_histories_that_have_other_faults_as_well(
         bool sameTerm, SplitBrainState atLeast)
     {
-        var found = Enumerable.Range(0, 300).Count(i =>
+        var histories = Thorough.Cases(300);
+        var found = Enumerable.Range(0, histories).Count(i =>
             Run(Seed + i, 6 * SecondsPerHistory, s => s.AddRogueLeader(sameTerm)).Exists(v => v.State >= atLeast));
 
-        output.WriteLine($"{found} of 300");
-        found.Should().BeGreaterThan(200, "it can hide only while one of the two does not answer or does not commit");
+        output.WriteLine($"{found} of {histories}");
+        found.Should().BeGreaterThan(histories * 2 / 3, "it can hide only while one of the two does not answer or does not commit");
     }
 
     [Fact]

@@ -24,7 +24,8 @@ public sealed class HostilePeerTests(CalmMember calm, ITestOutputHelper output) 
     /// <summary>What tells an operator nothing.</summary>
     private static readonly string[] Internals = ["disposed object", "Exception:", "did not complete the HTTP/2 handshake"];
 
-    public static TheoryData<string> Names => [.. Peers.Keys];
+    /// <summary>Each has the machine to itself for up to a second, so a quick run takes every fifth.</summary>
+    public static TheoryData<string> Names => [.. Peers.Keys.Where((_, i) => Thorough.IsRun || i % 5 == 0)];
 
     [Theory]
     [MemberData(nameof(Names))]
