@@ -2,5 +2,5 @@ using EtcdProbeExporter.Commands;
 using EtcdProbeExporter.Host;
 
 RuntimeVariables.Set();
-var stop = new StopSignals(); // first of all that takes time, never disposed of: a signal in the last moment must not change the exit code
+var stop = new StopSignals(); // first of all that takes time
 return await CommandLine.RunAsync(args, ExporterHost.RunAsync, CheckRound.RunAsync, CliEnvironment.OfProcess(), stop.Token);

@@ -26,7 +26,7 @@ internal sealed partial class EndpointProber : IDisposable
     private readonly int _place;
     private readonly ServerRecognition _server;
     private readonly KnownMember _member;
-    private readonly MemberListProbe _life;
+    private readonly MemberListProbe _memberList;
     private readonly PeerPort _peerPort;
     private readonly NewConnections _newConnections;
     private readonly LargeValues _largeValues;
@@ -44,7 +44,7 @@ internal sealed partial class EndpointProber : IDisposable
         _cluster = cluster;
         _time = cluster.Time;
         _link = new RotatingLink(address, cluster, OnConnectAttempt);
-        _life = new MemberListProbe(_link, _member, cluster.Probe.Timeout, _time);
+        _memberList = new MemberListProbe(_link, _member, cluster.Probe.Timeout, _time);
         _peerPort = new PeerPort(_member, cluster);
         _newConnections = new NewConnections(_link, _member, cluster);
         _largeValues = new LargeValues(_link, address.Label, probed, () => LastPut) { Place = place };
@@ -53,7 +53,7 @@ internal sealed partial class EndpointProber : IDisposable
                 _link, address.Label, probed, () => _server.Kind == EndpointKind.Member && IsDue(ProbeOperation.Watch))
             : null;
         Unsupported = new UnsupportedOperations(address.Label, cluster, _server);
-        _calls = new EndpointCalls(probed, _member, _life, Unsupported);
+        _calls = new EndpointCalls(probed, _member, _memberList, Unsupported);
         _place = place;
         _operations = [.. EndpointCalls.OperationsOf(cluster.Probe).Select(ProbeOf)];
         _get = _operations.Select(o => o.State).First(o => o.Operation == ProbeOperation.Get);
@@ -116,7 +116,7 @@ internal sealed partial class EndpointProber : IDisposable
         }
 
         var memberList = Part(ExporterPart.Probe, "member list");
-        var members = new SlotTimer(memberList, (_, token) => _life.AskAsync(token), static (_, _) => { }, _time);
+        var members = new SlotTimer(memberList, (_, token) => _memberList.AskAsync(token), static (_, _) => { }, _time);
         var asked = _probed.Timetable.OfMemberList(_place);
         loops.Add(memberList, token => members.RunAsync(SlotSchedule.Create(_time, asked.Interval, asked.Phase), token));
         if (_watch is { } watch)
@@ -156,7 +156,7 @@ internal sealed partial class EndpointProber : IDisposable
     /// <param name="status">The first half, which may still be under way.</param>
     public async Task CheckDataAsync(Task status, CancellationToken cancellationToken)
     {
-        Task[] others = [_life.AskAsync(cancellationToken), RecogniseGatewayAsync(cancellationToken), status];
+        Task[] others = [_memberList.AskAsync(cancellationToken), RecogniseGatewayAsync(cancellationToken), status];
         await Task.WhenAll([.. _operations.SkipLast(1).Select(o => o.ProbeNowAsync(0, cancellationToken)), .. others]);
         var failures = _operations.SkipLast(1).Select(o => o.State.Last?.Failure); // Status says so of a member that is cut off, too
         if (failures.Any(f => f is FailureReason.NoLeader or FailureReason.LeaderChanged))
@@ -289,7 +289,7 @@ internal sealed partial class EndpointProber : IDisposable
         {
             using var link = _link.Use();
             var call = _calls.CallAsync(operation, link.Client, cancellationToken);
-            await _life.LookForAsync(call, cancellationToken);
+            await _memberList.LookForAsync(call, cancellationToken);
             result = await call;
         }
 
