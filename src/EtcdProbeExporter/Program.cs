@@ -2,5 +2,5 @@ using EtcdProbeExporter.Commands;
 using EtcdProbeExporter.Host;
 
 RuntimeVariables.Set();
-var stop = new StopSignals(); // first of all that takes time
-return await CommandLine.RunAsync(args, ExporterHost.RunAsync, CheckRound.RunAsync, CliEnvironment.OfProcess(), stop.Token);
+var stop = StopSignals.Listen(); // first of all that takes time
+return await CommandLine.RunAsync(args, ExporterHost.RunAsync, CheckRound.RunAsync, CliEnvironment.OfProcess(), stop);

@@ -7,20 +7,19 @@ namespace EtcdProbeExporter.Commands;
 /// service that is just starting is reported to have crashed. What remains is the start of the runtime itself, in which nothing of ours
 /// runs yet.
 /// </summary>
-internal sealed class StopSignals
+internal static class StopSignals
 {
-    // For as long as the process lives.
+    // For as long as the process lives: a signal in the last moment must not change the exit code.
     private static readonly List<PosixSignalRegistration> Held = [];
     private static readonly CancellationTokenSource Stop = new();
 
-    public StopSignals()
+    /// <summary>The token is cancelled by the first signal.</summary>
+    public static CancellationToken Listen()
     {
         Held.Add(PosixSignalRegistration.Create(PosixSignal.SIGTERM, Handle));
         Held.Add(PosixSignalRegistration.Create(PosixSignal.SIGINT, Handle));
+        return Stop.Token;
     }
-
-    /// <summary>Cancelled by the first signal.</summary>
-    public CancellationToken Token { get; } = Stop.Token;
 
     // A second SIGINT is from a user who does not want to wait: it does what it does by default. A second SIGTERM is from a supervisor
     // that signals the process and its group, and means what the first one means.
