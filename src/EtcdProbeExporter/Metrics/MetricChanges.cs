@@ -30,7 +30,9 @@ internal sealed class MetricChanges
         try
         {
             TakeInAll();
-            await read();
+
+            // Not in the thread pool, which has one thread for each processor: answers would wait there for the scrape, as etcd's latency.
+            await Task.Factory.StartNew(read, cancellationToken, TaskCreationOptions.LongRunning, TaskScheduler.Default).Unwrap();
         }
         finally
         {

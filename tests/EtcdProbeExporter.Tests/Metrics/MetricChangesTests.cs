@@ -29,6 +29,17 @@ public sealed class MetricChangesTests
         _made.Should().Equal(1, 2);
     }
 
+    /// <summary>On one processor the pool has one thread, and every answer of etcd would wait for the scrape.</summary>
+    [Fact]
+    public async Task A_reader_takes_no_thread_from_the_probes()
+    {
+        bool? isInPool = null;
+
+        await Task.Run(() => _changes.ReadAsync(() => Task.FromResult(isInPool = Thread.CurrentThread.IsThreadPoolThread), default));
+
+        isInPool.Should().BeFalse();
+    }
+
     [Fact]
     public async Task Readers_and_changes_from_many_threads_meet_nobody_half_way()
     {
