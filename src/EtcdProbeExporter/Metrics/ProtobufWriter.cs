@@ -1,4 +1,5 @@
 using System.Buffers;
+using System.Buffers.Binary;
 using EtcdProbeExporter.Metrics.Protos;
 using Google.Protobuf;
 
@@ -7,17 +8,18 @@ namespace EtcdProbeExporter.Metrics;
 /// <summary>
 /// Writes what the library cannot: protobuf, one length-prefixed <c>MetricFamily</c> after the other as Prometheus'
 /// <c>encoding=delimited</c> wants it, with native buckets and the times at which counting began. To be used while nothing changes the
-/// metrics, by one thread at a time: the same few messages serve for all series, so that a scrape leaves no garbage of its size.
+/// metrics, by one thread at a time: the same message serves for all histograms, so that a scrape leaves no garbage of its size.
 /// </summary>
 /// <param name="classic">Whether histograms have classic buckets beside the native ones.</param>
 internal sealed class ProtobufWriter(MetricRegistry registry, bool classic)
 {
     public const string ContentType = "application/vnd.google.protobuf; proto=io.prometheus.client.MetricFamily; encoding=delimited";
 
+    /// <summary>Field 1, eight bytes: the value of a <see cref="Gauge"/> and of a <see cref="Counter"/>.</summary>
+    private const byte ValueTag = (Gauge.ValueFieldNumber << 3) | 1;
+
     private readonly ArrayBufferWriter<byte> _all = new();
     private readonly ArrayBufferWriter<byte> _head = new();
-    private readonly Gauge _gauge = new();
-    private readonly Counter _counter = new();
     private readonly Histogram _histogram = new();
 
     /// <summary>A family without series is not written.</summary>
@@ -30,7 +32,14 @@ internal sealed class ProtobufWriter(MetricRegistry registry, bool classic)
             _histogram.Bucket.AddRange(classic ? family.Row.Bounds.Select(bound => new Bucket { UpperBound = bound }) : []);
             foreach (var series in family.Series)
             {
-                Write(family.Row, series);
+                if (family.Row.Type == MetricType.Histogram)
+                {
+                    WriteHistogram(family.Row, series);
+                }
+                else
+                {
+                    WriteNumber(family.Row, series);
+                }
             }
 
             if (_all.WrittenCount > 0)
@@ -57,34 +66,40 @@ internal sealed class ProtobufWriter(MetricRegistry registry, bool classic)
         },
     };
 
-    /// <summary>A message <c>Metric</c>: its labels, and one of three messages with the value.</summary>
-    private void Write(Metric row, Series series)
+    private void WriteHistogram(Metric row, Series series)
     {
-        var labels = series.Written ??= LabelsOf(row, series);
-        var (field, value) = ValueOf(row, series);
-        var size = value.CalculateSize();
-        WriteTag(MetricFamily.MetricFieldNumber, _all);
-        WriteVarint(labels.Length + 1 + SizeOf(size) + size, _all);
-        _all.Write(labels);
-        WriteTag(field, _all);
-        WriteVarint(size, _all);
-        value.WriteTo(_all);
+        Fill(_histogram, series);
+        Begin(series.Written ??= LabelsOf(row, series), Protos.Metric.HistogramFieldNumber, _histogram.CalculateSize(), _all);
+        _histogram.WriteTo(_all);
     }
 
-    private (int Field, IMessage Message) ValueOf(Metric row, Series series)
+    /// <summary>Fields may come in any order: with the value as the last one, only eight bytes differ from scrape to scrape.</summary>
+    private void WriteNumber(Metric row, Series series)
     {
-        switch (row.Type)
-        {
-            case MetricType.Gauge:
-                _gauge.Value = series.Value;
-                return (Protos.Metric.GaugeFieldNumber, _gauge);
-            case MetricType.Histogram:
-                Fill(_histogram, series);
-                return (Protos.Metric.HistogramFieldNumber, _histogram);
-            default:
-                (_counter.Value, _counter.StartTimestamp) = (series.Value, series.Began);
-                return (Protos.Metric.CounterFieldNumber, _counter);
-        }
+        var before = series.Written ??= BeforeValue(row, series);
+        var room = _all.GetSpan(before.Length + sizeof(double));
+        before.CopyTo(room);
+        BinaryPrimitives.WriteDoubleLittleEndian(room[before.Length..], series.Value);
+        _all.Advance(before.Length + sizeof(double));
+    }
+
+    private byte[] BeforeValue(Metric row, Series series)
+    {
+        var field = row.Type == MetricType.Gauge ? Protos.Metric.GaugeFieldNumber : Protos.Metric.CounterFieldNumber;
+        var began = series.Began is null ? [] : new Counter { StartTimestamp = series.Began }.ToByteArray();
+        _head.ResetWrittenCount();
+        Begin(LabelsOf(row, series), field, began.Length + 1 + sizeof(double), _head);
+        return [.. _head.WrittenSpan, .. began, ValueTag];
+    }
+
+    /// <summary>A message <c>Metric</c> with its labels, up to the message of that size in it that has the value.</summary>
+    private static void Begin(byte[] labels, int field, int size, ArrayBufferWriter<byte> output)
+    {
+        WriteTag(MetricFamily.MetricFieldNumber, output);
+        WriteVarint(labels.Length + 1 + SizeOf(size) + size, output);
+        output.Write(labels);
+        WriteTag(field, output);
+        WriteVarint(size, output);
     }
 
     private static void Fill(Histogram message, Series series)

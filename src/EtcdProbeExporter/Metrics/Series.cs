@@ -31,10 +31,10 @@ internal sealed class Series(Metric row, ChildBase child, string[] labels, Times
     /// <inheritdoc cref="Sum"/>
     public NativeBuckets Native => field ??= new();
 
-    /// <summary>The labels as <see cref="ProtobufWriter"/> writes them, from the first time on.</summary>
+    /// <summary>What <see cref="ProtobufWriter"/> writes the same each time, from the first time on.</summary>
     public byte[]? Written { get; set; }
 
-    /// <inheritdoc cref="Take"/>
+    /// <summary>What a gauge shows or a total has reached, what is added to a counter, what a histogram observes.</summary>
     public void Take(double value)
     {
         switch (child)
