@@ -30,11 +30,11 @@ internal sealed class ClusterHistory(string cluster, TimeProvider time, Action<J
     private static readonly (TimeSpan Least, TimeSpan Most) WriteEvery = (TimeSpan.FromSeconds(15), TimeSpan.FromHours(1));
 
     private readonly Lock _lock = new();
+    private readonly WritesBefore _earlier = new();
     private ImmutableList<TimelineEvent> _events = [];
     private ImmutableList<Incident> _closed = [];
     private IncidentFold _fold = new(TimeSpan.FromMinutes(1));
     private WriteTally _writes;
-    private WritesBefore _earlier = WritesBefore.None;
     private Round? _before;
     private TimeSpan _roundAt;
     private DateTimeOffset _takenAt;
@@ -199,7 +199,15 @@ internal sealed class ClusterHistory(string cluster, TimeProvider time, Action<J
         };
         var before = _fold.Incident;
         _fold = _awaySince is null ? _fold.After(round, since) : _fold.AfterAbsence(round, since);
-        _earlier = _fold.IsOpen ? WritesBefore.None : _earlier.With(_writes, now);
+        if (_fold.IsOpen)
+        {
+            _earlier.Clear();
+        }
+        else
+        {
+            _earlier.Add(_writes, now);
+        }
+
         (_before, _roundAt, _takenAt, _writes, _awaySince) = (round, now, round.At, default, null);
         if (events.Count > 0)
         {

@@ -16,20 +16,25 @@ internal readonly record struct WriteTally(long Failed, TimeSpan? Slowest)
 
 /// <summary>
 /// Probe writes by the round that met them. What is judged by several slots has failed before there is an incident: until one opens, the
-/// writes of the last two minutes are kept for it. Immutable.
+/// writes of the last two minutes are kept for it. One thread at a time.
 /// </summary>
-internal sealed record WritesBefore
+internal sealed class WritesBefore
 {
-    public static readonly WritesBefore None = new();
+    private readonly Queue<(TimeSpan At, WriteTally Writes)> _rounds = new();
 
-    private IReadOnlyList<(TimeSpan At, WriteTally Writes)> Rounds { get; init; } = [];
+    public WriteTally Sum => _rounds.Aggregate(default(WriteTally), (sum, round) => sum.With(round.Writes));
 
-    public WriteTally Sum => Rounds.Aggregate(default(WriteTally), (sum, round) => sum.With(round.Writes));
-
-    public WritesBefore With(WriteTally writes, TimeSpan now) => this with
+    public void Add(WriteTally writes, TimeSpan now)
     {
-        Rounds = [.. Rounds.Where(r => now - r.At <= IncidentFold.Longest), .. writes == default ? [] : new[] { (now, writes) }],
-    };
+        while (_rounds.TryPeek(out var oldest) && now - oldest.At > IncidentFold.Longest)
+        {
+            _rounds.Dequeue();
+        }
+
+        _rounds.Enqueue((now, writes));
+    }
+
+    public void Clear() => _rounds.Clear();
 }
 
 /// <summary>What an incident costs clients, added up round by round. Pure.</summary>

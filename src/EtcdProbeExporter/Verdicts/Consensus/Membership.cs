@@ -83,7 +83,9 @@ internal sealed record MemberMismatch
 internal static class MemberNames
 {
     public static string Of(ulong id, IReadOnlyList<ClusterMember>? list) =>
-        list?.FirstOrDefault(m => m.Id == id) is { } member ? Of(member.Name, id, AddressOf(member, list), list) : EtcdId.Format(id);
+        list?.FirstOrDefault(m => m.Id == id) is { } member
+            ? Of(member.Name, id, IsShared(member.Name, list) ? AddressOf(member, list) : null, list)
+            : EtcdId.Format(id);
 
     public static string Of(AgreedLeader leader, IReadOnlyList<ClusterMember>? list) =>
         Of(leader.MemberName, leader.MemberId, leader.Endpoint, list);
