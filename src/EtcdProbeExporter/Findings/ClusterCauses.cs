@@ -119,6 +119,8 @@ internal static class Conditions
 
     public static readonly Cause SlowWrites = new("slow_writes", EndpointAlerts.ProbeSlowWrites, Verb.Relieve, Thing.Disk);
 
+    public static readonly Cause SlowWritesOnTheWay = new("slow_way", EndpointAlerts.ProbeSlowWrites, Verb.Open, Thing.Way);
+
     public static readonly Cause BackupsNotListed = new("not_listed", BackupAlerts.Old, Verb.Look);
 
     public static readonly Cause BackupOld = new("backup_old", BackupAlerts.Old, Verb.Look);

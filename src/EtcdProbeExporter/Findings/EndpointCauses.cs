@@ -490,14 +490,14 @@ internal static class EndpointCauses
         IsProven = static (endpoint, _) => IsShared(endpoint),
     });
 
-    // A local read and the status wait for no disk and for no other member.
+    // Where slots are so short that they are lost before a call is late: a local read and the status wait for no log and no other member.
     public static readonly Cause SlowWay = Add(new("slow_way", EndpointAlerts.ProbeSlowWrites, Verb.Open, Thing.Way)
     {
         Now = "is slow, also where no disk is needed",
         Past = "was slow, also where no disk was needed",
         State = EndpointState.Slow,
         Explains = Specificity.Vague,
-        IsProven = static (endpoint, _) => new[] { ProbeOperation.GetLocal, ProbeOperation.Status }.All(
+        IsProven = static (endpoint, _) => endpoint.Probes.IsWaySlow ?? new[] { ProbeOperation.GetLocal, ProbeOperation.Status }.All(
             operation => endpoint.Probes.Operation(operation)?.Slots.Any(slot => slot.End is SlotEnd.TimedOut or SlotEnd.Skipped) == true),
     });
 

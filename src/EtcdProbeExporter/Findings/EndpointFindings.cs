@@ -167,9 +167,12 @@ internal static class EndpointFindings
         {
             var text = $"a put through {Wording.Who(probes, round.View)} took {Wording.Of(put.Duration)}"
                 + (put.Way >= Slow / 10 ? $", {Wording.Of(put.Way)} of it for the way" : "");
-            yield return put.Excess >= TooSlow
-                ? Finding.Of(Conditions.SlowWrites, probes.Address.Label, text)
-                : Finding.Note(EndpointAlerts.ProbeSlowWrites, probes.Address.Label, text);
+            yield return (put.Excess >= TooSlow, probes.IsWaySlow) switch
+            {
+                (false, _) => Finding.Note(EndpointAlerts.ProbeSlowWrites, endpoint.Label, text),
+                (_, true) => Finding.Of(Conditions.SlowWritesOnTheWay, endpoint.Label, $"{text}, and calls that need no disk wait as well"),
+                _ => Finding.Of(Conditions.SlowWrites, endpoint.Label, text),
+            };
         }
     }
 

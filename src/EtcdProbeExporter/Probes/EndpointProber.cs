@@ -27,6 +27,7 @@ internal sealed partial class EndpointProber : IDisposable
     private readonly ServerRecognition _server;
     private readonly KnownMember _member;
     private readonly MemberListProbe _memberList;
+    private readonly WayProbe _way;
     private readonly PeerPort _peerPort;
     private readonly NewConnections _newConnections;
     private readonly LargeValues _largeValues;
@@ -45,6 +46,7 @@ internal sealed partial class EndpointProber : IDisposable
         _time = cluster.Time;
         _link = new RotatingLink(address, cluster, OnConnectAttempt);
         _memberList = new MemberListProbe(_link, _member, cluster.Probe.Timeout, _time);
+        _way = new WayProbe(cluster.Probe.Timeout, _time);
         _peerPort = new PeerPort(_member, cluster);
         _newConnections = new NewConnections(_link, _member, cluster);
         _largeValues = new LargeValues(_link, address.Label, probed, () => LastPut) { Place = place };
@@ -221,6 +223,7 @@ internal sealed partial class EndpointProber : IDisposable
             AcceptsConnections = _link.AcceptsConnections,
             AnswersLate = IsAway() && _link.HeardAt is { } heard
                 && heard > _operations.Select(o => o.State.Last).OfType<ProbeResult>().Max(last => last.Sent),
+            IsWaySlow = _way.IsSlow,
             AreLargeValuesLost = _largeValues.AreLost,
             WatchDelayBesideReads = _watchBesideReads?.Delay,
             Unsupported = Unsupported.All,
@@ -289,7 +292,16 @@ internal sealed partial class EndpointProber : IDisposable
         {
             using var link = _link.Use();
             var call = _calls.CallAsync(operation, link.Client, cancellationToken);
-            await _memberList.LookForAsync(call, cancellationToken);
+            await ((Task)call).WaitAsync(_way.Late, _time, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            if (!call.IsCompleted && !cancellationToken.IsCancellationRequested)
+            {
+                // Two kinds of calls tell enough: what is slow already is not asked twice as much.
+                var isRaced = operation is ProbeOperation.Put or ProbeOperation.GetLocal;
+                await Task.WhenAll(
+                    isRaced ? _way.RaceAsync(call, link.Client, cancellationToken) : Task.CompletedTask,
+                    _memberList.LookForAsync(call, _way.Late, cancellationToken));
+            }
+
             result = await call;
         }
 

@@ -83,6 +83,9 @@ internal sealed record EndpointSnapshot
     /// <summary>No call ends in time, and its answers still come: later than anybody waits.</summary>
     public bool AnswersLate { get; init; }
 
+    /// <summary>See <see cref="WayProbe.IsSlow"/>.</summary>
+    public bool? IsWaySlow { get; init; }
+
     /// <summary>See <see cref="LargeValues.AreLost"/>.</summary>
     public bool? AreLargeValuesLost { get; init; }
 

@@ -61,10 +61,11 @@ internal sealed class MemberListProbe(RotatingLink link, KnownMember member, Tim
     /// A call that has been silent for half of its time may be silent because the process hangs, or because its disk does. The member is
     /// asked for its list then, so that it is known by the time the call has failed which of them it is.
     /// </summary>
-    public async Task LookForAsync(Task<ProbeResult> call, CancellationToken cancellationToken)
+    /// <param name="age">Of the call; less than half of its time.</param>
+    public async Task LookForAsync(Task<ProbeResult> call, TimeSpan age, CancellationToken cancellationToken)
     {
         var half = timeout / 2;
-        await ((Task)call).WaitAsync(half, time, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await ((Task)call).WaitAsync(half - age, time, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (call.IsCompleted || cancellationToken.IsCancellationRequested || Interlocked.Exchange(ref _isLooking, 1) != 0)
         {
             return;
