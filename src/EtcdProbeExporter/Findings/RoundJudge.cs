@@ -42,6 +42,9 @@ internal sealed class RoundJudge(TimeSpan claimMemory, StallPatience? patience =
     /// <summary>The endpoints whose members' own metrics would show where they hang.</summary>
     public IReadOnlyList<string> WantMetrics => _endpoints.WantMetrics;
 
+    /// <inheritdoc cref="EndpointJudge.WantsHashes"/>
+    public bool WantsHashes => _endpoints.WantsHashes;
+
     /// <param name="now">On the monotonic clock of the samples.</param>
     public Round Judge(ClusterSnapshot probes, TimeSpan now)
     {

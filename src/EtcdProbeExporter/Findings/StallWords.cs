@@ -59,7 +59,7 @@ internal static class StallWords
             : null;
 
     public static bool AllApplyNothing(Round round) =>
-        round.View.Voters is { Count: > 1 } voters && voters.All(v => v.Endpoint?.State == EndpointState.ApplyStalled);
+        round.View.Voters is { Count: > 1 } voters && voters.All(v => v.Endpoint?.Stall == StallSite.Apply);
 
     /// <summary><c>puts through m2 take 2.40 s, 3 of the last 10 slots were skipped</c>, of the operation that lost most.</summary>
     public static string OfSlow(MonitoredEndpoint endpoint, Round round)

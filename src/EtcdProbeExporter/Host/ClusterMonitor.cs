@@ -3,7 +3,6 @@ using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Findings;
 using EtcdProbeExporter.Probes;
 using EtcdProbeExporter.Settings;
-using EtcdProbeExporter.Verdicts.Consensus;
 using EtcdProbeExporter.Verdicts;
 
 namespace EtcdProbeExporter.Host;
@@ -157,8 +156,7 @@ internal sealed class ClusterMonitor : IDisposable
                 _cluster.Part(ExporterPart.Witness, "what members hear of each other"), token => _peers.AskAsync(asked, token));
         }
 
-        if ((round.Data?.AreSame == false || round.Endpoints.Any(e => e.State == EndpointState.Corrupt))
-            && _time.Now() - _comparedAt >= HashComparison.Every)
+        if ((round.Data?.AreSame == false || _judge.WantsHashes) && _time.Now() - _comparedAt >= HashComparison.Every)
         {
             _comparedAt = _time.Now();
             _loops.AddOnce(
@@ -182,13 +180,7 @@ internal sealed class ClusterMonitor : IDisposable
         }
     }
 
-    private IReadOnlyList<EndpointSnapshot> DueForMetrics() => _storage.Due(
-        _seen.Probes.Endpoints,
-        [
-            .. _judge.WantMetrics,
-            .. _seen.Endpoints.Where(e => e.State is EndpointState.WriteStalled or EndpointState.ReadStalled)
-                .Select(e => e.Label),
-        ]);
+    private IReadOnlyList<EndpointSnapshot> DueForMetrics() => _storage.Due(_seen.Probes.Endpoints, _judge.WantMetrics);
 
     private SupervisedPart PartOf(EndpointSnapshot endpoint) =>
         _cluster.Part(ExporterPart.Witness, $"metrics of the member at {endpoint.Address.Label}");

@@ -56,7 +56,7 @@ internal sealed class StorageMetrics(ClusterContext cluster)
     }
 
     /// <summary>The same snapshot, with what was said in it.</summary>
-    public ClusterSnapshot AddTo(ClusterSnapshot snapshot) => snapshot with
+    public ClusterSnapshot AddTo(ClusterSnapshot snapshot) => _asked.IsEmpty ? snapshot : snapshot with
     {
         Endpoints =
         [

@@ -14,7 +14,7 @@ internal sealed class ClusterInstruments : IProbeObserver, IDisposable
     private readonly ClusterConfiguration _cluster;
     private readonly ProbeTarget _target;
     private readonly Dictionary<string, EndpointInstruments> _endpoints = new(StringComparer.Ordinal);
-    private CountedSeries<Probed>? _probes; // null: it is gone
+    private CountedSeries<TargetEvent>? _probes; // null: it is gone
     private ShownSeries<Round>? _round;
     private Round? _unseen; // the newest one, until a scrape shows it
     private Exception? _defect;
@@ -27,7 +27,7 @@ internal sealed class ClusterInstruments : IProbeObserver, IDisposable
             metrics.Add(cluster.Name, this);
             _probes = new(metrics.ClusterProbes, cluster.Name);
             _round = new(metrics.ClusterRounds, cluster.Name);
-            Try(() => _probes.Update(new Probed(_target, null)));
+            Try(() => _probes.Update(new TargetEvent(_target, null)));
         });
     }
 
@@ -42,9 +42,9 @@ internal sealed class ClusterInstruments : IProbeObserver, IDisposable
         var own = endpoint is null ? null : _endpoints.GetValueOrDefault(endpoint.Label);
         if ((endpoint is null ? _probes : own?.Probes) is { } series)
         {
-            var probed = new Probed(own?.Target ?? _target, happened);
-            series.Update(probed);
-            _metrics.CountLag(probed);
+            var told = new TargetEvent(own?.Target ?? _target, happened);
+            series.Update(told);
+            _metrics.CountLag(told);
         }
     });
 
@@ -155,12 +155,12 @@ internal sealed class ClusterInstruments : IProbeObserver, IDisposable
             Probes = new(metrics.EndpointProbes, subject);
             _round = new(metrics.EndpointRounds, subject);
             _running = new(metrics.EndpointsNow, subject);
-            Probes.Update(new Probed(Target, null));
+            Probes.Update(new TargetEvent(Target, null));
         }
 
         public ProbeTarget Target { get; }
 
-        public CountedSeries<Probed> Probes { get; }
+        public CountedSeries<TargetEvent> Probes { get; }
 
         public void Show(RoundEndpoint found)
         {

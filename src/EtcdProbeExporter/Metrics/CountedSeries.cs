@@ -15,12 +15,12 @@ internal sealed class CountedSeries<T>(Families<T> families, params string[] sub
         _series.Clear();
     }
 
-    protected override void Take(Family family, double? value, ReadOnlySpan<string> labels)
+    protected override void Record(Family family, double? value, ReadOnlySpan<string> labels)
     {
         var series = Find(family, labels) ?? Add(family, labels);
         if (value is { } known)
         {
-            series.Take(known);
+            series.Record(known);
         }
         else
         {

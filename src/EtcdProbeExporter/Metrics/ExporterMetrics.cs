@@ -65,7 +65,7 @@ internal static class ExporterMetrics
             e => e.Load);
 
     /// <summary>Fed by what happens in probes, of whatever cluster.</summary>
-    public static readonly MetricTable<Probed> Probes = new MetricTable<Probed>()
+    public static readonly MetricTable<TargetEvent> Probes = new MetricTable<TargetEvent>()
         .Histogram(
             "etcd_probe_exporter_scheduler_lag_seconds",
             "How late probe slots were started, over all clusters: the exporter's own delay, which is not part of any measured latency.",

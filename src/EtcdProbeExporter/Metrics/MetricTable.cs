@@ -17,11 +17,11 @@ internal sealed class MetricTable<T>(params string[] subject)
 
     /// <summary>A series that is always 1: what it says are its labels. Null: there is none.</summary>
     public MetricTable<T> Info(string name, string help, string[] labels, Func<T, string[]?> values) =>
-        Add(MetricType.Gauge, name, help, labels, (record, take) =>
+        Add(MetricType.Gauge, name, help, labels, (record, emit) =>
         {
             if (values(record) is { } known)
             {
-                take(1, known);
+                emit(1, known);
             }
         });
 
@@ -29,12 +29,12 @@ internal sealed class MetricTable<T>(params string[] subject)
     public MetricTable<T> States(string name, string help, string label, IEnumerable<string> all, Func<T, string?> present)
     {
         string[] states = [.. all];
-        return Add(MetricType.Gauge, name, help, [label], (record, take) =>
+        return Add(MetricType.Gauge, name, help, [label], (record, emit) =>
         {
             var now = present(record);
             foreach (var state in now is null ? [] : states)
             {
-                take(state == now ? 1 : 0, state);
+                emit(state == now ? 1 : 0, state);
             }
         });
     }
@@ -55,11 +55,11 @@ internal sealed class MetricTable<T>(params string[] subject)
         string name, string help, double[] bounds, string[] labels, Func<T, IEnumerable<Sample>> observed) =>
         Add(MetricType.Histogram, name, help, labels, Each(observed), bounds);
 
-    private static Action<T, Take> Each(Func<T, IEnumerable<Sample>> series) => (record, take) =>
+    private static Action<T, Emit> Each(Func<T, IEnumerable<Sample>> series) => (record, emit) =>
     {
         foreach (var sample in series(record))
         {
-            take(sample.Value, sample.Labels);
+            emit(sample.Value, sample.Labels);
         }
     };
 
@@ -67,16 +67,16 @@ internal sealed class MetricTable<T>(params string[] subject)
         Add(type, name, help, labels, Each(series));
 
     private MetricTable<T> Add(MetricType type, string name, string help, Func<T, double?> value) =>
-        Add(type, name, help, [], (record, take) =>
+        Add(type, name, help, [], (record, emit) =>
         {
             if (value(record) is { } known)
             {
-                take(known);
+                emit(known);
             }
         });
 
     private MetricTable<T> Add(
-        MetricType type, string name, string help, string[] labels, Action<T, Take> read, double[]? bounds = null)
+        MetricType type, string name, string help, string[] labels, Action<T, Emit> read, double[]? bounds = null)
     {
         _rows.Add(new Metric<T>
         {
@@ -119,7 +119,7 @@ internal abstract class Metric
 internal sealed class Metric<T> : Metric
 {
     /// <summary>Says which series there are, and what each of them gets.</summary>
-    public required Action<T, Take> Read { get; init; }
+    public required Action<T, Emit> Read { get; init; }
 }
 
 /// <summary>Takes what a row says of one series.</summary>
@@ -128,9 +128,9 @@ internal sealed class Metric<T> : Metric
 /// all the same.
 /// </param>
 /// <param name="labels">Without those of the table.</param>
-internal delegate void Take(double? value, params ReadOnlySpan<string> labels);
+internal delegate void Emit(double? value, params ReadOnlySpan<string> labels);
 
-/// <summary>What a row says of one series, see <see cref="Take"/>.</summary>
+/// <summary>What a row says of one series, see <see cref="Emit"/>.</summary>
 internal readonly record struct Sample(double? Value, params string[] Labels);
 
 internal enum MetricType

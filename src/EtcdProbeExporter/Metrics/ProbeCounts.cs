@@ -20,59 +20,59 @@ internal static class ProbeCounts
         (ConnectPhase.Tls, "tls", attempt => attempt.Tls),
     ];
 
-    public static IEnumerable<Sample> Attempts(Probed probed) => probed.Happened switch
+    public static IEnumerable<Sample> Attempts(TargetEvent told) => told.Happened switch
     {
-        null => probed.Target.All.Select(operation => new Sample(0, operation.Label())),
+        null => told.Target.All.Select(operation => new Sample(0, operation.Label())),
         ProbeEvent.Finished { Result: var result } => [new Sample(1, result.Operation.Label())],
         _ => [],
     };
 
-    public static IEnumerable<Sample> Failures(Probed probed) => probed.Happened switch
+    public static IEnumerable<Sample> Failures(TargetEvent told) => told.Happened switch
     {
-        null => PossibleFailures(probed.Target),
+        null => PossibleFailures(told.Target),
         ProbeEvent.Finished { Result: { Failure: { } reason } failed } => [new Sample(1, failed.Operation.Label(), reason.Label())],
         _ => [],
     };
 
-    public static IEnumerable<Sample> Skipped(Probed probed) => probed.Happened switch
+    public static IEnumerable<Sample> Skipped(TargetEvent told) => told.Happened switch
     {
-        null => PossibleSkips(probed.Target),
+        null => PossibleSkips(told.Target),
         ProbeEvent.Skipped skipped => [new Sample(1, skipped.Operation.Label(), skipped.Reason.Label())],
         _ => [],
     };
 
-    public static IEnumerable<Sample> Durations(Probed probed) => probed.Happened switch
+    public static IEnumerable<Sample> Durations(TargetEvent told) => told.Happened switch
     {
-        null => probed.Target.Operations.Select(operation => new Sample(null, operation.Label())),
+        null => told.Target.Operations.Select(operation => new Sample(null, operation.Label())),
         ProbeEvent.Finished { Result: { Failure: null, IsThrottled: false, Operation: not ProbeOperation.Watch } result } =>
             [new Sample(result.Duration.TotalSeconds, result.Operation.Label())],
         _ => [],
     };
 
-    public static IEnumerable<Sample> Excesses(Probed probed) => probed.Happened switch
+    public static IEnumerable<Sample> Excesses(TargetEvent told) => told.Happened switch
     {
-        null => probed.Target.Operations.Contains(ProbeOperation.Put) ? [new Sample(null)] : [],
+        null => told.Target.Operations.Contains(ProbeOperation.Put) ? [new Sample(null)] : [],
         ProbeEvent.Finished { Result: { Failure: null, IsThrottled: false, Operation: ProbeOperation.Put } result } =>
             [new Sample(result.Excess.TotalSeconds)],
         _ => [],
     };
 
-    public static IEnumerable<Sample> Deliveries(Probed probed) => probed.Happened switch
+    public static IEnumerable<Sample> Deliveries(TargetEvent told) => told.Happened switch
     {
-        null => probed.Target.Watches ? [new Sample(null)] : [],
+        null => told.Target.Watches ? [new Sample(null)] : [],
         ProbeEvent.Finished { Result: { Failure: null, IsThrottled: false, Operation: ProbeOperation.Watch } result } =>
             [new Sample(result.Duration.TotalSeconds)],
         _ => [],
     };
 
-    public static IEnumerable<Sample> Connects(Probed probed) => probed.Happened switch
+    public static IEnumerable<Sample> Connects(TargetEvent told) => told.Happened switch
     {
-        null => PhasesOf(probed.Target).Select(phase => new Sample(null, phase.Label)),
-        ProbeEvent.Connected { Attempt: var attempt } => Took(PhasesOf(probed.Target), attempt),
+        null => PhasesOf(told.Target).Select(phase => new Sample(null, phase.Label)),
+        ProbeEvent.Connected { Attempt: var attempt } => Took(PhasesOf(told.Target), attempt),
         _ => [],
     };
 
-    public static IEnumerable<Sample> Lags(Probed probed) => probed.Happened switch
+    public static IEnumerable<Sample> Lags(TargetEvent told) => told.Happened switch
     {
         null => [new Sample(null)],
         ProbeEvent.Started started => [new Sample(started.Lag.TotalSeconds)],
@@ -124,7 +124,7 @@ internal sealed record ProbeTarget(IReadOnlyList<ProbeOperation> Operations, boo
 /// What; null: it is probed from now on. Then everything that can happen there is counted 0 times, because <c>increase()</c> misses the
 /// first event of a series that appears with it.
 /// </param>
-internal readonly record struct Probed(ProbeTarget Target, ProbeEvent? Happened);
+internal readonly record struct TargetEvent(ProbeTarget Target, ProbeEvent? Happened);
 
 /// <summary>What can happen where: what cannot has no series. Pure.</summary>
 internal static class Possible

@@ -8,7 +8,7 @@ namespace EtcdProbeExporter.Metrics;
 internal sealed class ProductMetrics
 {
     private readonly TimeProvider _time;
-    private readonly CountedSeries<Probed> _lags;
+    private readonly CountedSeries<TargetEvent> _lags;
     private readonly ShownSeries<ExporterState> _exporter;
     private readonly CountedSeries<TimeSpan?> _syncs;
     private readonly ShownSeries<DiskSnapshot> _disk;
@@ -56,13 +56,13 @@ internal sealed class ProductMetrics
 
     public MetricRegistry Registry { get; }
 
-    public Families<Probed> EndpointProbes { get; }
+    public Families<TargetEvent> EndpointProbes { get; }
 
     public Families<RoundEndpoint> EndpointRounds { get; }
 
     public Families<RoundEndpoint> EndpointsNow { get; }
 
-    public Families<Probed> ClusterProbes { get; }
+    public Families<TargetEvent> ClusterProbes { get; }
 
     public Families<Round> ClusterRounds { get; }
 
@@ -71,7 +71,7 @@ internal sealed class ProductMetrics
         _state = _state with { Loaded = accepted, LoadedAt = accepted ? _time.GetUtcNow() : _state.LoadedAt });
 
     /// <summary>A slot was started late or in time.</summary>
-    public void CountLag(Probed probed) => _lags.Update(probed);
+    public void CountLag(TargetEvent told) => _lags.Update(told);
 
     /// <summary>A record is on the disk beside the exporter.</summary>
     /// <param name="took">How long its fdatasync took; null: there will be some, and none is there yet.</param>

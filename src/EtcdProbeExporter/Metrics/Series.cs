@@ -35,7 +35,7 @@ internal sealed class Series(Metric row, ChildBase child, string[] labels, Times
     public byte[]? Written { get; set; }
 
     /// <summary>What a gauge shows or a total has reached, what is added to a counter, what a histogram observes.</summary>
-    public void Take(double value)
+    public void Record(double value)
     {
         switch (child)
         {

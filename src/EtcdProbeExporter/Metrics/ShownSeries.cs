@@ -33,12 +33,12 @@ internal sealed class ShownSeries<T>(Families<T> families, params string[] subje
         _shown.Clear();
     }
 
-    protected override void Take(Family family, double? value, ReadOnlySpan<string> labels)
+    protected override void Record(Family family, double? value, ReadOnlySpan<string> labels)
     {
         if (value is { } known)
         {
             var shown = Find(family, labels) ?? Add(family, labels);
-            shown.Series.Take(known);
+            shown.Series.Record(known);
             shown.Record = _record;
             _mentioned++;
         }

@@ -9,14 +9,14 @@ internal abstract class SubjectSeries<T>
     private readonly Families<T> _families;
     private readonly string[] _subject;
     private readonly Timestamp _began;
-    private readonly Take _take;
+    private readonly Emit _emit;
     private int _reading; // the number of the family that is being read
 
     /// <param name="subject">The values of the labels that say what the series are about.</param>
     protected SubjectSeries(Families<T> families, string[] subject)
     {
         (_families, _subject, _began) = (families, subject, families.Registry.Now.ToTimestamp());
-        _take = (value, labels) => Take(_families.All[_reading].Family, value, labels);
+        _emit = (value, labels) => Record(_families.All[_reading].Family, value, labels);
     }
 
     /// <summary>There is no such thing any more.</summary>
@@ -27,11 +27,11 @@ internal abstract class SubjectSeries<T>
     {
         for (_reading = 0; _reading < _families.All.Length; _reading++)
         {
-            _families.All[_reading].Row.Read(record, _take);
+            _families.All[_reading].Row.Read(record, _emit);
         }
     }
 
     protected Series Make(Family family, ReadOnlySpan<string> labels) => family.Add([.. _subject, .. labels], _began);
 
-    protected abstract void Take(Family family, double? value, ReadOnlySpan<string> labels);
+    protected abstract void Record(Family family, double? value, ReadOnlySpan<string> labels);
 }

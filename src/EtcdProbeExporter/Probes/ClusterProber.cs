@@ -17,7 +17,7 @@ internal sealed class ClusterProber : IDisposable
 
     private readonly ClusterContext _cluster;
     private readonly TimeProvider _time;
-    private readonly ProbedCluster _probed;
+    private readonly SharedByProbes _shared;
     private readonly FailoverProber _failover;
     private readonly LoopGroup _loops;
     private readonly Dictionary<EndpointProber, LoopGroup.Loop> _running = [];
@@ -29,9 +29,9 @@ internal sealed class ClusterProber : IDisposable
         _cluster = cluster;
         _time = cluster.Time;
         var start = new StartBarrier(cluster.Configuration.Endpoints.Count, _time);
-        _probed = new ProbedCluster(cluster, observers, new ProbeKeys(cluster.Probe.KeyPrefix), new ClusterIdentity(), start);
+        _shared = new SharedByProbes(cluster, observers, new ProbeKeys(cluster.Probe.KeyPrefix), new ClusterIdentity(), start);
         _loops = new LoopGroup(_time);
-        _failover = new FailoverProber(_probed);
+        _failover = new FailoverProber(_shared);
         foreach (var address in cluster.Configuration.Endpoints)
         {
             Start(address, EndpointSource.Configured);
@@ -88,8 +88,8 @@ internal sealed class ClusterProber : IDisposable
             _running.Remove(gone, out var loop);
             await loop!.StopAsync();
             _failover.Remove(address);
-            _probed.Identity.Remove(address.Label);
-            _probed.Observers.Closed(address);
+            _shared.Identity.Remove(address.Label);
+            _shared.Observers.Closed(address);
             gone.Dispose();
         }
     }
@@ -106,7 +106,7 @@ internal sealed class ClusterProber : IDisposable
             Taken = _time.Now(),
             Endpoints = endpoints,
             Operations = operations,
-            ClusterId = endpoints.Any(e => e.Kind.SpeaksForAMember()) ? _probed.Identity.Id : null,
+            ClusterId = endpoints.Any(e => e.Kind.SpeaksForAMember()) ? _shared.Identity.Id : null,
             Writable = Writable(
                 [.. puts],
                 Pauses.Of(_time).AwakeNow() - _cluster.Probe.Interval - _cluster.Probe.Timeout,
@@ -168,9 +168,9 @@ internal sealed class ClusterProber : IDisposable
 
     private void Start(EndpointAddress address, EndpointSource source)
     {
-        _probed.Observers.Opened(address);
-        _probed.Identity.Add(address.Label);
-        var prober = new EndpointProber(address, source, ++_place, _probed);
+        _shared.Observers.Opened(address);
+        _shared.Identity.Add(address.Label);
+        var prober = new EndpointProber(address, source, ++_place, _shared);
         _running.Add(prober, _loops.Add(_cluster.Part(ExporterPart.Probe, address.Label), prober.RunAsync));
         _endpoints = [.. _endpoints, prober];
         _failover.Add(prober);

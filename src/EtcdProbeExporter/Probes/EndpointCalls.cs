@@ -18,16 +18,16 @@ internal sealed class EndpointCalls
     private readonly UnsupportedOperations _unsupported;
     private readonly TimeProvider _time;
 
-    public EndpointCalls(ProbedCluster probed, KnownMember member, MemberListProbe memberList, UnsupportedOperations unsupported)
+    public EndpointCalls(SharedByProbes shared, KnownMember member, MemberListProbe memberList, UnsupportedOperations unsupported)
     {
         _unsupported = unsupported;
-        var cluster = probed.Context;
+        var cluster = shared.Context;
         _probe = cluster.Probe;
         _member = member;
         _memberList = memberList;
         _time = cluster.Time;
-        _key = new KeyProbe(probed.Keys, probed.Keys.ForEndpoint(member.Endpoint), _probe, cluster.Exporter, _time);
-        _put = new GuardedPut(_key, probed.Identity, member.Endpoint, _probe.Timeout);
+        _key = new KeyProbe(shared.Keys, shared.Keys.ForEndpoint(member.Endpoint), _probe, cluster.Exporter, _time);
+        _put = new GuardedPut(_key, shared.Identity, member.Endpoint, _probe.Timeout);
         _lease = new LeaseProbe(_put, new LeasePace(_probe.Interval, _probe.Timeout), _time);
     }
 

@@ -15,7 +15,7 @@ internal sealed partial class EndpointProber : IDisposable
 
     private readonly WatchProbe? _watch;
     private readonly Probe? _lease;
-    private readonly ProbedCluster _probed;
+    private readonly SharedByProbes _shared;
     private readonly ClusterContext _cluster;
     private readonly EndpointCalls _calls;
     private readonly TimeProvider _time;
@@ -34,14 +34,14 @@ internal sealed partial class EndpointProber : IDisposable
     private readonly WatchBesideReads? _watchBesideReads;
 
     /// <param name="place">In the cluster's <see cref="Timetable"/>.</param>
-    public EndpointProber(EndpointAddress address, EndpointSource source, int place, ProbedCluster probed)
+    public EndpointProber(EndpointAddress address, EndpointSource source, int place, SharedByProbes shared)
     {
-        var cluster = probed.Context;
+        var cluster = shared.Context;
         Address = address;
         Source = source;
-        _probed = probed;
+        _shared = shared;
         _server = new ServerRecognition(OnRecognised);
-        _member = new KnownMember(address.Label, probed.Identity, _server);
+        _member = new KnownMember(address.Label, shared.Identity, _server);
         _cluster = cluster;
         _time = cluster.Time;
         _link = new RotatingLink(address, cluster, OnConnectAttempt);
@@ -49,13 +49,13 @@ internal sealed partial class EndpointProber : IDisposable
         _way = new WayProbe(cluster.Probe.Timeout, _time);
         _peerPort = new PeerPort(_member, cluster);
         _newConnections = new NewConnections(_link, _member, cluster);
-        _largeValues = new LargeValues(_link, address.Label, probed, () => LastPut) { Place = place };
+        _largeValues = new LargeValues(_link, address.Label, shared, () => LastPut) { Place = place };
         _watchBesideReads = cluster.Probe.ReadBesideWatch is { Length: > 0 }
             ? new WatchBesideReads(
-                _link, address.Label, probed, () => _server.Kind == EndpointKind.Member && IsDue(ProbeOperation.Watch))
+                _link, address.Label, shared, () => _server.Kind == EndpointKind.Member && IsDue(ProbeOperation.Watch))
             : null;
         Unsupported = new UnsupportedOperations(address.Label, cluster, _server);
-        _calls = new EndpointCalls(probed, _member, _memberList, Unsupported);
+        _calls = new EndpointCalls(shared, _member, _memberList, Unsupported);
         _place = place;
         _operations = [.. EndpointCalls.OperationsOf(cluster.Probe).Select(ProbeOf)];
         _get = _operations.Select(o => o.State).First(o => o.Operation == ProbeOperation.Get);
@@ -63,7 +63,7 @@ internal sealed partial class EndpointProber : IDisposable
         var pause = cluster.Probe.Interval < LongestPause ? cluster.Probe.Interval : LongestPause;
         _watch = Watches(cluster.Probe)
             ? new WatchProbe(
-                probed.Keys.Cluster,
+                shared.Keys.Cluster,
                 new WatchPace(cluster.Probe.Timeout, pause),
                 new OperationState(ProbeOperation.Watch, Tell, _time),
                 Part(ExporterPart.Watch, "watch"),
@@ -103,8 +103,8 @@ internal sealed partial class EndpointProber : IDisposable
         // The first call of a process compiles code for some 50 ms and opens the connection: that is our latency, not etcd's.
         await InTurnAsync(() => Task.WhenAll(
             _link.UseAsync(client => _calls.ReadAsync(client, cancellationToken)), RecogniseGatewayAsync(cancellationToken)));
-        _probed.Start.Arrive();
-        await _probed.Start.WaitAsync(cancellationToken);
+        _shared.Start.Arrive();
+        await _shared.Start.WaitAsync(cancellationToken);
         await InTurnAsync(() => _link.UseAsync(async client =>
         {
             await _calls.FirstPutAsync(client, cancellationToken);
@@ -119,7 +119,7 @@ internal sealed partial class EndpointProber : IDisposable
 
         var memberList = Part(ExporterPart.Probe, "member list");
         var members = new SlotTimer(memberList, (_, token) => _memberList.AskAsync(token), static (_, _) => { }, _time);
-        var asked = _probed.Timetable.OfMemberList(_place);
+        var asked = _shared.Timetable.OfMemberList(_place);
         loops.Add(memberList, token => members.RunAsync(SlotSchedule.Create(_time, asked.Interval, asked.Phase), token));
         if (_watch is { } watch)
         {
@@ -264,7 +264,7 @@ internal sealed partial class EndpointProber : IDisposable
 
     private Probe ProbeOf(ProbeOperation operation) => new(
         new OperationState(operation, Tell, _time),
-        _probed.Timetable.Of(_place, operation),
+        _shared.Timetable.Of(_place, operation),
         Part(ExporterPart.Probe, operation.Label()),
         _time)
     {
@@ -311,7 +311,7 @@ internal sealed partial class EndpointProber : IDisposable
 
     private void Tell(ProbeEvent happened)
     {
-        _probed.Observers.Happened(Address, happened);
+        _shared.Observers.Happened(Address, happened);
         if (happened is not ProbeEvent.Finished { IsNews: true, Result: var result })
         {
             return;

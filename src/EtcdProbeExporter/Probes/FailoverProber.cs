@@ -17,7 +17,7 @@ internal sealed partial class FailoverProber
 
     private static readonly TimeSpan LongestPatience = TimeSpan.FromMilliseconds(500);
 
-    private readonly ProbedCluster _probed;
+    private readonly SharedByProbes _shared;
     private readonly ClusterContext _cluster;
     private readonly KeyProbe _key;
     private readonly TimeProvider _time;
@@ -25,12 +25,12 @@ internal sealed partial class FailoverProber
     private volatile List<FailoverLink> _links = []; // replaced as a whole, never changed
     private readonly IReadOnlyList<Probe> _operations;
 
-    public FailoverProber(ProbedCluster probed)
+    public FailoverProber(SharedByProbes shared)
     {
-        _probed = probed;
-        _cluster = probed.Context;
+        _shared = shared;
+        _cluster = shared.Context;
         _time = _cluster.Time;
-        _key = new KeyProbe(probed.Keys, probed.Keys.Cluster, _cluster.Probe, _cluster.Exporter, _time);
+        _key = new KeyProbe(shared.Keys, shared.Keys.Cluster, _cluster.Probe, _cluster.Exporter, _time);
         _operations = [.. OperationsOf(_cluster.Probe).Select(ProbeOf)];
     }
 
@@ -44,7 +44,7 @@ internal sealed partial class FailoverProber
     /// <summary>Runs until cancelled.</summary>
     public async Task RunAsync(CancellationToken cancellationToken)
     {
-        await _probed.Start.WaitAsync(cancellationToken);
+        await _shared.Start.WaitAsync(cancellationToken);
         var loops = new LoopGroup(_time);
         foreach (var operation in _operations)
         {
@@ -72,7 +72,7 @@ internal sealed partial class FailoverProber
     /// </summary>
     /// <param name="own">The probes of that endpoint alone: they show when it serves again, and whether it may be asked at all.</param>
     public void Add(EndpointProber own) =>
-        _links = [.. _links, new FailoverLink(own, new GuardedPut(_key, _probed.Identity, own.Address.Label, _cluster.Probe.Timeout))];
+        _links = [.. _links, new FailoverLink(own, new GuardedPut(_key, _shared.Identity, own.Address.Label, _cluster.Probe.Timeout))];
 
     /// <summary>Asks this endpoint no more.</summary>
     public void Remove(EndpointAddress endpoint) => _links = [.. _links.Where(l => l.Own.Address != endpoint)];
@@ -109,7 +109,7 @@ internal sealed partial class FailoverProber
     /// member reports them; those of another cluster are not ours.
     /// </summary>
     public IEnumerable<SkipReason?> WriteRefusals(long slot) =>
-        _links.Select(l => l.Own.Status).Where(s => _probed.Identity.Means(s?.ClusterId)).Select(s => WriteGuard.Refusal(s, slot));
+        _links.Select(l => l.Own.Status).Where(s => _shared.Identity.Means(s?.ClusterId)).Select(s => WriteGuard.Refusal(s, slot));
 
     /// <summary>
     /// An acknowledged cluster put makes one event due on every endpoint. What is not there when the time is over has failed.
@@ -124,7 +124,7 @@ internal sealed partial class FailoverProber
 
     private void Tell(ProbeEvent happened)
     {
-        _probed.Observers.Happened(null, happened);
+        _shared.Observers.Happened(null, happened);
         if (happened is not ProbeEvent.Finished { Result: var result } finished)
         {
             return;
@@ -158,7 +158,7 @@ internal sealed partial class FailoverProber
 
     private Probe ProbeOf(ProbeOperation operation) => new(
         new OperationState(operation, Tell, _time),
-        _probed.Timetable.Of(Timetable.ClusterPlace, operation),
+        _shared.Timetable.Of(Timetable.ClusterPlace, operation),
         Part(ExporterPart.Probe, operation.Label()),
         _time)
     {

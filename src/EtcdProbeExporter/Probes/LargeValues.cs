@@ -32,11 +32,11 @@ internal sealed class LargeValues
     private volatile bool _isKnown; // set after the other: rounds read both on other threads
 
     /// <param name="lastPut">The newest put on the usual connection.</param>
-    public LargeValues(RotatingLink link, string endpoint, ProbedCluster probed, Func<ProbeResult?> lastPut)
+    public LargeValues(RotatingLink link, string endpoint, SharedByProbes shared, Func<ProbeResult?> lastPut)
     {
-        (_link, _cluster, _lastPut) = (link, probed.Context, lastPut);
-        _key = new KeyProbe(probed.Keys, probed.Keys.Large, _cluster.Probe, _cluster.Exporter, _cluster.Time) { ValueSize = Size };
-        _put = new GuardedPut(_key, probed.Identity, endpoint, _cluster.Probe.Timeout);
+        (_link, _cluster, _lastPut) = (link, shared.Context, lastPut);
+        _key = new KeyProbe(shared.Keys, shared.Keys.Large, _cluster.Probe, _cluster.Exporter, _cluster.Time) { ValueSize = Size };
+        _put = new GuardedPut(_key, shared.Identity, endpoint, _cluster.Probe.Timeout);
     }
 
     /// <summary>Of the endpoint, in the cluster's <see cref="Timetable"/>.</summary>

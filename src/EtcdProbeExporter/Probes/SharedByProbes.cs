@@ -3,7 +3,7 @@ using EtcdProbeExporter.Etcd;
 namespace EtcdProbeExporter.Probes;
 
 /// <summary>What the probes of one cluster share while they run.</summary>
-internal sealed record ProbedCluster(
+internal sealed record SharedByProbes(
     ClusterContext Context, ProbeObservers Observers, ProbeKeys Keys, ClusterIdentity Identity, StartBarrier Start)
 {
     public Timetable Timetable { get; } = new(Context.Name, Context.Configuration.Endpoints.Count, Context.Probe.Interval);

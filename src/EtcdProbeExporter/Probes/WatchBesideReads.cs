@@ -15,7 +15,7 @@ namespace EtcdProbeExporter.Probes;
 /// What is read is not looked at.
 /// </summary>
 /// <param name="isDue">Whether the endpoint is one that watches can be had through.</param>
-internal sealed partial class WatchBesideReads(RotatingLink link, string endpoint, ProbedCluster probed, Func<bool> isDue)
+internal sealed partial class WatchBesideReads(RotatingLink link, string endpoint, SharedByProbes shared, Func<bool> isDue)
 {
     /// <summary>Events take milliseconds. From here on they wait for something, and the more is read at once the longer.</summary>
     public static readonly TimeSpan Late = TimeSpan.FromSeconds(0.5);
@@ -29,8 +29,8 @@ internal sealed partial class WatchBesideReads(RotatingLink link, string endpoin
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
     private static readonly WatchRequest HowFar = new() { ProgressRequest = new WatchProgressRequest() };
 
-    private readonly ClusterContext _cluster = probed.Context;
-    private readonly ByteString _first = ByteString.CopyFromUtf8(probed.Context.Probe.ReadBesideWatch!);
+    private readonly ClusterContext _cluster = shared.Context;
+    private readonly ByteString _first = ByteString.CopyFromUtf8(shared.Context.Probe.ReadBesideWatch!);
     private int _keys = 500; // as kubectl's pages; fewer where that is more than a message may carry
     private bool _isLate;
     private string? _objection;
@@ -82,7 +82,7 @@ internal sealed partial class WatchBesideReads(RotatingLink link, string endpoin
         var questions = Channel.CreateUnbounded<WatchRequest>();
         using var over = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         var opened = await client.WatchAsync(
-            probed.Keys.Cluster, 0, _cluster.Probe.Timeout, cancellationToken, questions.Reader.ReadAllAsync(over.Token));
+            shared.Keys.Cluster, 0, _cluster.Probe.Timeout, cancellationToken, questions.Reader.ReadAllAsync(over.Token));
         if (!opened.IsOk)
         {
             return null;
@@ -160,7 +160,7 @@ internal sealed partial class WatchBesideReads(RotatingLink link, string endpoin
         while (!reading.IsCompleted)
         {
             var asked = _cluster.Time.Now();
-            await link.UseAsync(c => c.GetAsync(probed.Keys.Cluster, serializable: true, _cluster.Probe.Timeout, cancellationToken));
+            await link.UseAsync(c => c.GetAsync(shared.Keys.Cluster, serializable: true, _cluster.Probe.Timeout, cancellationToken));
             longest = _cluster.Time.Now() - asked is var waited && waited > longest ? waited : longest;
             await Task.Delay(Pause, _cluster.Time, cancellationToken);
         }

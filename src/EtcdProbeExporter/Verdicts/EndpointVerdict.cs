@@ -107,7 +107,7 @@ internal sealed record EndpointVerdict
             State = state,
             Site = stalled ? site : null,
             WantsLook = stalled && stall is { IsUndecided: true, WantsMetrics: false },
-            WantsMetrics = stalled && stall is { WantsMetrics: true },
+            WantsMetrics = state is EndpointState.WriteStalled or EndpointState.ReadStalled || (stalled && stall is { WantsMetrics: true }),
             Progress = progress,
             Suspected = state == EndpointState.NoLeader ? null : suspected,
             Hanging = hang,
@@ -151,6 +151,9 @@ internal sealed class EndpointJudge(StallPatience? patience = null)
 
     /// <summary>The endpoints whose members' own metrics would show where they hang.</summary>
     public IReadOnlyList<string> WantMetrics => [.. _past.Where(p => p.Value.Verdict.WantsMetrics).Select(p => p.Key)];
+
+    /// <summary>An alarm says that data differ: the hashes of all members would show whose.</summary>
+    public bool WantsHashes => _past.Values.Any(p => p.Verdict.State == EndpointState.Corrupt);
 
     /// <param name="now">On the monotonic clock of the samples.</param>
     public IReadOnlyList<MonitoredEndpoint> Judge(ClusterSnapshot cluster, TimeSpan now)

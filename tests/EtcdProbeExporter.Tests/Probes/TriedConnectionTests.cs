@@ -72,12 +72,12 @@ public sealed class TriedConnectionTests
         {
             Lookup = (host, _) => Task.FromResult<IPAddress[]>([IPAddress.Parse(host)]),
         };
-        var probed = new ProbedCluster(
+        var shared = new SharedByProbes(
             context, new ProbeObservers([]), new ProbeKeys("/probe/"), new ClusterIdentity(), new StartBarrier(1, TimeProvider.System));
         var link = new RotatingLink(cluster.Endpoints[0], context, static _ => { });
-        var member = new KnownMember("a", probed.Identity, new ServerRecognition(static (_, _) => { }));
+        var member = new KnownMember("a", shared.Identity, new ServerRecognition(static (_, _) => { }));
         var life = new MemberListProbe(link, member, cluster.Probe.Timeout, context.Time);
-        return (new EndpointCalls(probed, member, life, new UnsupportedOperations("a", context, member.Server)), member, link);
+        return (new EndpointCalls(shared, member, life, new UnsupportedOperations("a", context, member.Server)), member, link);
     }
 
     private Task AnswerAsync(HttpContext context)
