@@ -26,7 +26,7 @@ internal sealed class CheckCommand() : Verb("check", [.. CheckSettings.Rows.All]
                 environment.Error.Write(Notice(loaded.Configuration.Clusters));
             }
 
-            return call.Check(loaded, environment, token);
+            return call.Check(loaded with { TypedUser = AuthSettings.Typed(call.Flags, call.Errors) }, environment, token);
         },
         cancellationToken);
 

@@ -82,4 +82,8 @@ internal delegate Task<int> HostedVerb(LoadedConfiguration loaded, CliEnvironmen
 /// The configuration to start with, and the way to read it again with the same flags and variables (SIGHUP, POST /-/reload).
 /// </summary>
 internal sealed record LoadedConfiguration(
-    ExporterConfiguration Configuration, Func<Task<ConfigurationResult>> Reload, IReadOnlyList<string> Warnings);
+    ExporterConfiguration Configuration, Func<Task<ConfigurationResult>> Reload, IReadOnlyList<string> Warnings)
+{
+    /// <summary>See <see cref="AuthSettings.Typed"/>; of <c>check</c> only.</summary>
+    public AuthConfiguration? TypedUser { get; init; }
+}

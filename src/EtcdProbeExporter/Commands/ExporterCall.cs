@@ -16,7 +16,7 @@ internal static class ExporterCall
 {
     /// <summary>
     /// How to ask an exporter beside etcd: as the file says; without one with etcd's certificates, since one authority often signs for
-    /// both. A user of etcd is none of the exporter, and its password is not sent there.
+    /// both. Passwords of files and variables are for etcd alone.
     /// </summary>
     /// <param name="file">Of <c>--http.config.file</c>; null: none.</param>
     /// <param name="etcd">Of the cluster that is meant; null: there are several.</param>
@@ -28,7 +28,7 @@ internal static class ExporterCall
             new Written(file ?? "", new Origin(CheckSettings.HttpConfigFile.Name)), new NamedFiles(readFile, errors));
 
     /// <summary>
-    /// What it answered, or why there is no such answer. The timeout is for all of it. Throws only when the caller gives up.
+    /// What it answered, or why there is no such answer. The timeout is for each request. Throws only when the caller gives up.
     /// </summary>
     public static async Task<(byte[]? Body, string? Objection, Heard Heard)> GetAsync(
         Uri url,
@@ -50,6 +50,11 @@ internal static class ExporterCall
                 ? new AuthenticationHeaderValue("Basic", Convert.ToBase64String(Encoding.UTF8.GetBytes($"{name}:{password}")))
                 : null;
             using var answer = await http.SendAsync(request, cancellationToken);
+            if (answer.StatusCode == HttpStatusCode.Unauthorized && client.AsSpareUser(url) is { } spare)
+            {
+                return await GetAsync(url, spare, timeout, cancellationToken, tls);
+            }
+
             return answer.IsSuccessStatusCode
                 ? (await answer.Content.ReadAsByteArrayAsync(cancellationToken), null, Heard.Http)
                 : (null, $"{url} answered {(int)answer.StatusCode}"

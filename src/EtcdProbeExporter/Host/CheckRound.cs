@@ -68,7 +68,7 @@ internal static class CheckRound
             rounds = [.. rounds.Zip(configuration.Clusters, (r, c) => r with { Upgrade = UpgradeCheck.Of(r, release, HasAuth(c)) })];
         }
 
-        var watched = await WatchedAsync(configuration, environment, cancellationToken);
+        var watched = await WatchedAsync(loaded, environment, cancellationToken);
         var incidents = rounds.Select(round => watched?.Of(round)?.Incident).ToList();
         if (configuration.Check.Output == CheckOutput.Json)
         {
@@ -107,17 +107,17 @@ internal static class CheckRound
 
     /// <summary>That it is not known since when is worth a line, and changes no exit code.</summary>
     private static async Task<StatusDocument?> WatchedAsync(
-        ExporterConfiguration configuration, CliEnvironment environment, CancellationToken cancellationToken)
+        LoadedConfiguration loaded, CliEnvironment environment, CancellationToken cancellationToken)
     {
-        var check = configuration.Check;
+        var check = loaded.Configuration.Check;
         if (check.Exporter is not { } exporter)
         {
             return null;
         }
 
-        var etcd = configuration.Clusters is [var only] ? only.Tls : null;
+        var etcd = loaded.Configuration.Clusters is [var only] ? only.Tls : null;
         var errors = new ConfigurationErrors(); // none: the files were good just now
-        var client = ExporterCall.ClientOf(check.HttpConfigFile, etcd, environment.ReadFile, errors);
+        var client = ExporterCall.ClientOf(check.HttpConfigFile, etcd, environment.ReadFile, errors) with { SpareUser = loaded.TypedUser };
         var (watched, objection) = await ExporterCall.ReadAsync(
             exporter, client, "api/v1/status", StatusJsonContext.Default.StatusDocument, ExporterPatience, cancellationToken);
         if (objection is not null)

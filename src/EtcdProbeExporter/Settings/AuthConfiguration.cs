@@ -83,6 +83,15 @@ internal static class AuthSettings
         }
     }
 
+    /// <summary>The user whose name and password both stand on the command line; null: none does.</summary>
+    public static AuthConfiguration? Typed(IReadOnlyDictionary<string, IReadOnlyList<string>> flags, ConfigurationErrors errors)
+    {
+        var typed = TypedValues.Read([.. Rows.All], flags, _ => null, errors);
+        return (typed[Username], typed[Password]) is ({ IsNone: false } user, { } password)
+            ? new AuthConfiguration { Username = user.Text, Password = password.Text }
+            : null;
+    }
+
     /// <summary>What no single row can see. Without a user there is no login.</summary>
     public static ClusterConfiguration Check(ClusterConfiguration cluster, WrittenValues values, ConfigurationErrors errors)
     {

@@ -18,6 +18,9 @@ internal sealed record HttpClientConfiguration
     /// <summary>Null: no password is sent.</summary>
     public (string Name, string Password)? User { get; init; }
 
+    /// <summary>For an exporter that asks for one where none was sent. It may be etcd's, so it crosses no network in the open.</summary>
+    public AuthConfiguration? SpareUser { private get; init; }
+
     /// <summary>Whom to trust; null: whom the system trusts.</summary>
     public X509Certificate2Collection? Ca { get; private init; }
 
@@ -94,6 +97,12 @@ internal sealed record HttpClientConfiguration
 
         Written? Given(Setting setting) => typed[setting] is { IsNone: false } written ? written : null;
     }
+
+    /// <summary>The same as the spare user; null: there is none that may be sent there.</summary>
+    public HttpClientConfiguration? AsSpareUser(Uri url) =>
+        User is null && SpareUser is { Password: { } password } && (url.Scheme == Uri.UriSchemeHttps || url.IsLoopback)
+            ? this with { User = (SpareUser.Username, password) }
+            : null;
 
     private HttpClientConfiguration WithCertificates(WrittenValues paths, NamedFiles files)
     {

@@ -1,6 +1,9 @@
 using System.Text;
 using EtcdProbeExporter.Commands;
+using EtcdProbeExporter.Host;
+using EtcdProbeExporter.Settings;
 using EtcdProbeExporter.Tests.Web;
+using Microsoft.AspNetCore.Http;
 
 namespace EtcdProbeExporter.Tests.Commands;
 
@@ -24,13 +27,54 @@ public sealed class ExporterCallTests
     public async Task Runbook_asks_although_the_certificates_of_etcd_cannot_be_read() =>
         (await UserAsync(["runbook", "EtcdNoLeader", "--cacert=/ca", "--cert=/cert", "--key=/key", "--exporter"])).Should().Be("");
 
+    [Theory]
+    [InlineData(401, "--user=alice:secret", null, "", "alice:secret")]
+    [InlineData(200, "--user=alice:secret", null, "")]
+    [InlineData(401, "--user=alice", "secret", "")] // a password in a variable is etcd's
+    public async Task Check_tries_the_user_that_was_typed_where_the_exporter_asks_for_one(
+        int status, string flag, string? variable, params string[] sent)
+    {
+        var users = new List<string>();
+        await using var server = await TestServer.StartAsync(context =>
+        {
+            if (context.Request.Path == "/api/v1/status")
+            {
+                users.Add(UserOf(context));
+            }
+
+            context.Response.StatusCode = status;
+            return Task.CompletedTask;
+        });
+        var environment = new CliEnvironment(
+            TextWriter.Null, TextWriter.Null, name => name == "ETCDCTL_PASSWORD" ? variable : null, _ => throw new FileNotFoundException());
+        string[] line = ["check", $"--endpoints={server.Address.Authority}", flag, $"--exporter={server.Address}"];
+
+        await CommandLine.RunAsync(line, ExporterHost.RunAsync, CheckRound.RunAsync, environment);
+
+        users.Should().Equal(sent);
+    }
+
+    [Theory]
+    [InlineData("https://exporter", true)]
+    [InlineData("http://localhost", true)]
+    [InlineData("http://exporter", false)]
+    public void A_password_that_may_be_that_of_etcd_crosses_no_network_in_the_open(string url, bool isSent)
+    {
+        var client = new HttpClientConfiguration { SpareUser = new AuthConfiguration { Username = "root", Password = "secret" } };
+
+        (client.AsSpareUser(new Uri(url)) is not null).Should().Be(isSent);
+    }
+
+    private static string UserOf(HttpContext context) =>
+        Encoding.UTF8.GetString(Convert.FromBase64String(context.Request.Headers.Authorization.ToString().Split(' ')[^1]));
+
     /// <summary>Name and password that arrive at the address which is put behind these words; null: no request does.</summary>
     private static async Task<string?> UserAsync(string[] words)
     {
         string? user = null;
         await using var server = await TestServer.StartAsync(context =>
         {
-            user = Encoding.UTF8.GetString(Convert.FromBase64String(context.Request.Headers.Authorization.ToString().Split(' ')[^1]));
+            user = UserOf(context);
             return Task.CompletedTask;
         });
         var environment = new CliEnvironment(TextWriter.Null, TextWriter.Null, _ => null, _ => throw new UnauthorizedAccessException());
