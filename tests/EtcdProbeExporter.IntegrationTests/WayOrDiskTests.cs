@@ -4,7 +4,7 @@ using EtcdProbeExporter.Harness;
 
 namespace EtcdProbeExporter.IntegrationTests;
 
-/// <summary>A long way and a slow database both make every call slow. The first step is for the one that it is.</summary>
+/// <summary>Ways and disks make calls slow alike. The first step is for the one that it is.</summary>
 public sealed class WayOrDiskTests
 {
     [EtcdFact]
@@ -17,7 +17,7 @@ public sealed class WayOrDiskTests
 
         way.Delay = TimeSpan.FromMilliseconds(350); // there and back within a slot: the endpoint stays healthy
 
-        (await StepsAsync(exporter, calls: 3, "put")).Should().Contain("open").And.NotContain("relieve");
+        (await StepsAsync(exporter, way.Endpoint, calls: 3, "put")).Should().Contain("open").And.NotContain("relieve");
     }
 
     [EtcdFact("strace")]
@@ -25,33 +25,56 @@ public sealed class WayOrDiskTests
     {
         await using var etcd = await EtcdCluster.StartAsync();
         var member = await etcd.FollowerAsync();
-        await using var exporter = await StartAsync(member.Endpoint, "500ms");
+        await using var exporter = await StartAsync(etcd.Endpoints, "500ms");
 
         await using var slow = await member.DelayDatabaseSyncAsync(TimeSpan.FromMilliseconds(700));
 
-        (await StepsAsync(exporter, calls: 6, "get_local")).Should().Contain("relieve").And.NotContain("open");
+        (await StepsAsync(exporter, member.Endpoint, calls: 8, "get_local")).Should().Contain("relieve").And.NotContain(["open", "repair"]);
     }
 
-    private static async Task<ExporterProcess> StartAsync(string endpoint, string interval)
+    [RootFact("ip", "nft")]
+    public async Task Packets_that_are_lost_between_members_are_no_slow_disk()
     {
-        var exporter = await ExporterProcess.StartAsync(["--endpoints", endpoint, "--probe.interval", interval, "--probe.timeout", "5s"]);
-        await exporter.EventuallyAsync(s => s.Text.Value("etcd_probe_endpoint_state", ("state", "healthy")) == 1, "it is healthy");
+        await using var etcd = await NamespacedCluster.StartAsync();
+        var follower = (await etcd.LeaderAsync() + 1) % 3;
+        await using var exporter = await StartAsync(string.Join(',', etcd.Endpoints), "500ms");
+
+        await etcd.DropPeerPacketsAsync(follower, percent: 20);
+
+        var step = await Condition.EventuallyAsync(
+            () => FirstStepAsync(exporter), told => $"{told?["cause"]}" == "slow_peers", TimeSpan.FromSeconds(120), "it is no disk");
+        $"{step!["verb"]} {step["what"]} {step["endpoint"]}".Should().Be($"repair network {etcd.Endpoints[follower]}");
+    }
+
+    private static async Task<JsonNode?> FirstStepAsync(ExporterProcess exporter)
+    {
+        using var status = await exporter.GetAsync("/api/v1/status");
+        return JsonNode.Parse(await status.Content.ReadAsStringAsync())!["clusters"]![0]!["first_step"];
+    }
+
+    private static async Task<ExporterProcess> StartAsync(string endpoints, string interval)
+    {
+        var exporter = await ExporterProcess.StartAsync(["--endpoints", endpoints, "--probe.interval", interval, "--probe.timeout", "5s"]);
+        await exporter.EventuallyAsync(
+            s => s.Text.Samples("etcd_probe_endpoint_state").Count(state => state.Has(("state", "healthy")) && state.Value == 1)
+                == endpoints.Split(',').Length,
+            "all are healthy");
         return exporter;
     }
 
     /// <summary>The verb of every first step that is told until so many calls have taken more than half a second.</summary>
-    private static async Task<HashSet<string>> StepsAsync(ExporterProcess exporter, int calls, string operation)
+    private static async Task<HashSet<string>> StepsAsync(ExporterProcess exporter, string endpoint, int calls, string operation)
     {
+        (string, string)[] labels = [("etcd_endpoint", endpoint), ("operation", operation)];
         var steps = new HashSet<string>(StringComparer.Ordinal);
         await Condition.EventuallyAsync(
             async () =>
             {
-                using var status = await exporter.GetAsync("/api/v1/status");
-                var step = JsonNode.Parse(await status.Content.ReadAsStringAsync())!["clusters"]![0]!["first_step"];
+                var step = await FirstStepAsync(exporter);
                 steps.Add($"{step?["verb"]}");
                 var scrape = (await exporter.ScrapeAsync()).Text;
-                return scrape.Value("etcd_probe_duration_seconds_count", ("operation", operation))
-                    - scrape.Value("etcd_probe_duration_seconds_bucket", ("operation", operation), ("le", "0.5")) >= calls;
+                return scrape.Value("etcd_probe_duration_seconds_count", labels)
+                    - scrape.Value("etcd_probe_duration_seconds_bucket", [.. labels, ("le", "0.5")]) >= calls;
             },
             TimeSpan.FromSeconds(60),
             $"{calls} calls were slow");

@@ -19,6 +19,9 @@ internal sealed record StorageReading(TimeSpan At, bool? IsDefragmenting, double
     /// </summary>
     public double SlowReads { get; init; }
 
+    /// <summary>Syncs of the log and commits of the database that took more than 64 ms, an edge of both histograms.</summary>
+    public double SlowSyncs { get; init; }
+
     /// <summary><c>etcd_network_peer_sent_bytes_total</c>, for each other member.</summary>
     public IReadOnlyList<double> SentToPeers { get; init; } = [];
 
@@ -52,6 +55,8 @@ internal sealed record StorageReading(TimeSpan At, bool? IsDefragmenting, double
         private double? _logSyncs;
         private double _committed;
         private double _slowReads;
+        private double _commits;
+        private double _quickSyncs;
         private readonly List<double> _sent = [];
 
         public void Add(ReadOnlySpan<byte> line)
@@ -60,6 +65,9 @@ internal sealed record StorageReading(TimeSpan At, bool? IsDefragmenting, double
             _committed = Value(line, "etcd_server_proposals_committed_total "u8) ?? _committed;
             _logSyncs = Value(line, "etcd_disk_wal_fsync_duration_seconds_count "u8) ?? _logSyncs;
             _slowReads = Value(line, "etcd_server_slow_read_indexes_total "u8) ?? _slowReads;
+            _commits = Value(line, "etcd_disk_backend_commit_duration_seconds_count "u8) ?? _commits;
+            _quickSyncs += Value(line, "etcd_disk_wal_fsync_duration_seconds_bucket{le=\"0.064\"} "u8)
+                ?? Value(line, "etcd_disk_backend_commit_duration_seconds_bucket{le=\"0.064\"} "u8) ?? 0;
             if (line.StartsWith("etcd_network_peer_sent_bytes_total{"u8)
                 && Utf8Parser.TryParse(line[(line.LastIndexOf((byte)' ') + 1)..], out double sent, out _))
             {
@@ -70,7 +78,13 @@ internal sealed record StorageReading(TimeSpan At, bool? IsDefragmenting, double
         /// <summary>Null: these are not the metrics of an etcd member.</summary>
         public StorageReading? Read(TimeSpan at) =>
             _logSyncs is { } syncs
-                ? new StorageReading(at, _defragmenting, syncs) { Committed = _committed, SlowReads = _slowReads, SentToPeers = _sent }
+                ? new StorageReading(at, _defragmenting, syncs)
+                {
+                    Committed = _committed,
+                    SlowReads = _slowReads,
+                    SlowSyncs = syncs + _commits - _quickSyncs,
+                    SentToPeers = _sent,
+                }
                 : null;
 
         private static double? Value(ReadOnlySpan<byte> line, ReadOnlySpan<byte> name) =>

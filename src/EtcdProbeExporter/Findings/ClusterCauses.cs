@@ -121,6 +121,8 @@ internal static class Conditions
 
     public static readonly Cause SlowWritesOnTheWay = new("slow_way", EndpointAlerts.ProbeSlowWrites, Verb.Open, Thing.Way);
 
+    public static readonly Cause SlowWritesBetweenPeers = new("slow_peers", EndpointAlerts.ProbeSlowWrites, Verb.Repair, Thing.Network);
+
     public static readonly Cause BackupsNotListed = new("not_listed", BackupAlerts.Old, Verb.Look);
 
     public static readonly Cause BackupOld = new("backup_old", BackupAlerts.Old, Verb.Look);

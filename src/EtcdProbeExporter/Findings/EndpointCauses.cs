@@ -383,6 +383,16 @@ internal static class EndpointCauses
         Sites = [StallSite.Backend],
     });
 
+    public static readonly Cause PeersCrawl = Add(new("slow_peers", EndpointAlerts.EndpointWriteStalled, Verb.Repair, Thing.Network)
+    {
+        Now = "completes no writes in time though no disk is slow",
+        Past = "completed no writes in time though no disk was slow",
+        State = EndpointState.WriteStalled,
+        Sites = [StallSite.Unclear],
+        Explains = Specificity.Vague,
+        IsProven = WaitsForNoDisk,
+    });
+
     // It follows the leader and completes nothing in time: what is left is a disk that crawls.
     public static readonly Cause Crawls = Add(new("crawls", EndpointAlerts.EndpointWriteStalled, Verb.Relieve, Thing.Disk)
     {
@@ -512,6 +522,15 @@ internal static class EndpointCauses
             && round.Endpoint(leader)?.State is EndpointState.Slow or EndpointState.WriteStalled,
     });
 
+    public static readonly Cause SlowPeers = Add(new("slow_peers", EndpointAlerts.ProbeSlowWrites, Verb.Repair, Thing.Network)
+    {
+        Now = "is slow though no disk is",
+        Past = "was slow though no disk was",
+        State = EndpointState.Slow,
+        Explains = Specificity.Vague,
+        IsProven = WaitsForNoDisk,
+    });
+
     public static readonly Cause Slow = Add(new("slow", EndpointAlerts.ProbeSlowWrites, Verb.Relieve, Thing.Disk)
     {
         Now = "is slow",
@@ -629,6 +648,9 @@ internal static class EndpointCauses
     /// <summary>By the hashes of all members; etcd itself may not have noticed.</summary>
     public static bool HasOtherData(MonitoredEndpoint endpoint, Round round) =>
         round.Data?.Differing.Contains(endpoint.Label) == true;
+
+    /// <summary>Its writes wait, by the metrics of all members not for a disk.</summary>
+    public static bool WaitsForNoDisk(MonitoredEndpoint endpoint, Round round) => round.Disks?.SawWriteWait(endpoint.Probes) == true;
 
     /// <summary>Its process answers the other members, whatever clients meet.</summary>
     private static bool LivesForPeers(MonitoredEndpoint endpoint, Round round) => round.Peers?.IsAlive(endpoint) == true;

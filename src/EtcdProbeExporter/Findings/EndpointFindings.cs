@@ -113,6 +113,8 @@ internal static class EndpointFindings
         return endpoint.State switch
         {
             _ when cause.Name == EndpointCauses.PartHangs.Name || cause.Name == EndpointCauses.FullNoMore.Name => what,
+            _ when cause == EndpointCauses.PeersCrawl => what,
+            _ when cause == EndpointCauses.SlowPeers => $"{StallWords.OfSlow(endpoint, round)}; by their metrics no member's disk is slow",
             _ when endpoint.Traits.Hangs => StallWords.Of(endpoint, round),
             EndpointState.Slow => StallWords.OfSlow(endpoint, round),
             EndpointState.ReadStalled => StallWords.OfReads(endpoint, round),
@@ -171,6 +173,8 @@ internal static class EndpointFindings
             {
                 (false, _) => Finding.Note(EndpointAlerts.ProbeSlowWrites, endpoint.Label, text),
                 (_, true) => Finding.Of(Conditions.SlowWritesOnTheWay, endpoint.Label, $"{text}, and calls that need no disk wait as well"),
+                _ when EndpointCauses.WaitsForNoDisk(endpoint, round) =>
+                    Finding.Of(Conditions.SlowWritesBetweenPeers, endpoint.Label, $"{text}, and no member's disk is slow"),
                 _ => Finding.Of(Conditions.SlowWrites, endpoint.Label, text),
             };
         }
@@ -233,7 +237,9 @@ internal static class EndpointFindings
         ];
     }
 
-    private static bool LeaderHangs(Round round) => round.Endpoint(round.View.Leader?.Endpoint) is { Traits.IsUsable: false };
+    /// <summary>Also now and then: one whose database is slow loses puts of its own while those through the others are served.</summary>
+    private static bool LeaderHangs(Round round) => round.Endpoint(round.View.Leader?.Endpoint) is { } leader
+        && (!leader.Traits.IsUsable || (leader.Probes.IsWaySlow == false && LostSlots.Any(leader.Probes, since: TimeSpan.Zero)));
 
     private static IEnumerable<Finding> Room(EndpointSnapshot probes, Round round)
     {

@@ -37,6 +37,9 @@ internal sealed record Round(
     /// <summary>What members hear of each other while one answers no client; null: all do, or that is not known.</summary>
     public PeerSight? Peers { get; init; }
 
+    /// <summary>What members say of their syncs while writes are slow; null: none are, or that is not known.</summary>
+    public QuickDisks? Disks { get; init; }
+
     /// <summary>Why credential files cannot be used at present; see <see cref="ClusterCredentials.Objections"/>.</summary>
     public IReadOnlyList<string> CredentialObjections { get; init; } = [];
 

@@ -27,6 +27,7 @@ internal sealed class ClusterMonitor : IDisposable
     private readonly RoundLog _log;
     private readonly StorageMetrics _storage;
     private readonly PeerMetrics _peers;
+    private readonly SyncMetrics _syncs;
     private readonly HashComparison _hashes;
     private readonly BackupWatch _backups;
     private readonly LoopGroup _loops;
@@ -51,6 +52,7 @@ internal sealed class ClusterMonitor : IDisposable
         _prober = new ClusterProber(cluster, new ProbeObservers([.. observers, _judge]));
         _storage = new StorageMetrics(cluster);
         _peers = new PeerMetrics(cluster);
+        _syncs = new SyncMetrics(cluster);
         _hashes = new HashComparison(_prober, _time);
         _backups = new BackupWatch(cluster, MatchingFiles.Of);
         _loops = new LoopGroup(_time);
@@ -156,6 +158,11 @@ internal sealed class ClusterMonitor : IDisposable
                 _cluster.Part(ExporterPart.Witness, "what members hear of each other"), token => _peers.AskAsync(asked, token));
         }
 
+        if (_syncs.Due(_newest ?? round) is { } voters)
+        {
+            _loops.AddOnce(_cluster.Part(ExporterPart.Witness, "what members say of their syncs"), token => _syncs.AskAsync(voters, token));
+        }
+
         if ((round.Data?.AreSame == false || _judge.WantsHashes) && _time.Now() - _comparedAt >= HashComparison.Every)
         {
             _comparedAt = _time.Now();
@@ -195,6 +202,7 @@ internal sealed class ClusterMonitor : IDisposable
             Backups = _backups.States,
             Data = _hashes.Newest,
             Peers = _peers.Newest,
+            Disks = _syncs.Newest,
         };
         _log.Write(round);
         Round? complete = null;

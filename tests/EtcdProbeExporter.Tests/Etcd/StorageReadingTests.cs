@@ -11,7 +11,18 @@ public sealed class StorageReadingTests
         "# TYPE etcd_disk_defrag_inflight gauge\netcd_disk_defrag_inflight 0\netcd_disk_wal_fsync_duration_seconds_count 7", false, 7)]
     [InlineData("etcd_disk_wal_fsync_duration_seconds_count 7\netcd_disk_wal_fsync_duration_seconds_sum 9\n", null, 7)]
     public async Task The_lines_that_matter_are_found(string text, bool? defragmenting, double syncs) =>
-        (await ReadAsync(text)).Should().BeEquivalentTo(new StorageReading(TimeSpan.FromSeconds(3), defragmenting, syncs));
+        (await ReadAsync(text)).Should().BeEquivalentTo(
+            new StorageReading(TimeSpan.FromSeconds(3), defragmenting, syncs) { SlowSyncs = syncs }); // none is shown to be quick
+
+    [Fact]
+    public async Task Slow_syncs_are_those_above_one_edge_of_both_histograms() => (await ReadAsync("""
+        etcd_disk_backend_commit_duration_seconds_bucket{le="0.032"} 1
+        etcd_disk_backend_commit_duration_seconds_bucket{le="0.064"} 8
+        etcd_disk_backend_commit_duration_seconds_count 10
+        etcd_disk_wal_fsync_duration_seconds_bucket{le="0.064"} 70
+        etcd_disk_wal_fsync_duration_seconds_bucket{le="0.128"} 99
+        etcd_disk_wal_fsync_duration_seconds_count 100
+        """))!.SlowSyncs.Should().Be(32);
 
     [Theory]
     [InlineData("")]
@@ -103,6 +114,7 @@ public sealed class StorageReadingTests
             reader.Add(System.Text.Encoding.UTF8.GetBytes(line));
         }
 
-        reader.Read(TimeSpan.FromSeconds(1)).Should().BeEquivalentTo(new StorageReading(TimeSpan.FromSeconds(1), true, 8));
+        reader.Read(TimeSpan.FromSeconds(1)).Should()
+            .BeEquivalentTo(new StorageReading(TimeSpan.FromSeconds(1), true, 8) { SlowSyncs = 8 });
     }
 }

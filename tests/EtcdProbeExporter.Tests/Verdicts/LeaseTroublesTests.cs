@@ -40,13 +40,16 @@ public sealed class LeaseTroublesTests
 
     /// <summary>The leader renews the leases of all members: while it hangs, the network between them is not to blame.</summary>
     [Theory]
-    [InlineData(false, "not_renewed")]
-    [InlineData(true, "leader_hangs")]
-    public void While_the_leader_hangs_no_other_member_is_accused(bool hangs, string cause)
+    [InlineData(false, "ssss", "not_renewed")]
+    [InlineData(false, "stss", "leader_hangs")] // now and then, in a slow database
+    [InlineData(true, "tttt", "leader_hangs")]
+    public void While_the_leader_hangs_no_other_member_is_accused(bool hangs, string ownPuts, string cause)
     {
         var report = Reported.Cluster(
             [.. Enumerable.Range(1, 3).Select(i => Reported.Endpoint(i, Told.Status((ulong)i, 1)))],
             verdicts: hangs ? [(1, EndpointState.WriteStalled, StallSite.Backend)] : []);
+        var leader = report.Endpoints[0].Probes with { Operations = [Slots(ProbeOperation.Put, ownPuts)], IsWaySlow = false };
+        report = report with { Endpoints = [report.Endpoints[0] with { Probes = leader }, .. report.Endpoints.Skip(1)] };
         var lost = Reported.Endpoint(2, null, 3, (ProbeOperation.Get, FailureReason.Timeout, "told")).Operation(ProbeOperation.Get)!.Last;
         var probes = report.Endpoints[1].Probes with
         {
