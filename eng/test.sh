@@ -19,7 +19,6 @@ done
 [ -z "$all" ] || export TEST_ALL=true
 
 need_dotnet
-"$root/eng/install-test-tools.sh"
 cd "$root"
 results=$root/artifacts/test-results
 rm -rf "$results"
@@ -27,10 +26,13 @@ rm -rf "$results"
 say "building"
 export DOTNET_TieredPGO=0 # compiler and tests have ended before profiles of their code would pay
 if [ -n "$all" ]; then
-  dotnet build EtcdProbeExporter.sln -c Release -v quiet
+  dotnet build EtcdProbeExporter.sln -c Release -v quiet &
 else
-  dotnet build tests/quick.slnf -c Release -v quiet -p:RunAnalyzers=false
+  dotnet build tests/quick.slnf -c Release -v quiet -p:RunAnalyzers=false &
 fi
+building=$!
+"$root/eng/install-test-tools.sh" || { wait "$building"; exit 1; } # meanwhile, and in front: it may ask for a password
+wait "$building"
 
 failed=0 runs=0 alone=0
 # What failed in a result file, a line for each: the test, a tab, and why.
