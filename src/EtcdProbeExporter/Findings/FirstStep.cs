@@ -104,10 +104,11 @@ internal sealed record FirstStep(Cause Cause, string Text)
         Part(endpoint, round) is var (takesPart, part, quorum) && takesPart && part <= quorum;
 
     /// <summary>
-    /// The cluster takes writes although fewer members seem to take part than a quorum needs: one that is silent to us does.
+    /// The cluster takes writes although fewer members seem to take part than a quorum needs: one that is silent to us does. It is
+    /// not this one where the other members miss it as well.
     /// </summary>
     private static bool IsSilentPart(MonitoredEndpoint endpoint, Round round) =>
-        Part(endpoint, round) is var (takesPart, part, quorum) && !takesPart && part < quorum;
+        Part(endpoint, round) is var (takesPart, part, quorum) && !takesPart && part < quorum && round.Peers?.IsAlive(endpoint) != false;
 
     /// <summary>Whether the member takes part in the quorum, how many do, and how many must; null: nothing can be written anyway.</summary>
     private static (bool TakesPart, int Part, int Quorum)? Part(MonitoredEndpoint endpoint, Round round) =>

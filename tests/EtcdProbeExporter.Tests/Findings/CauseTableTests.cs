@@ -132,6 +132,18 @@ public sealed class CauseTableTests
         status.Findings.Single(f => f.Endpoint == "m1:2379").DoNow.Should().StartWith("Open the way to m1:2379");
     }
 
+    /// <summary>Writes go on, so one of the two takes part: not the one of which the leader hears nothing.</summary>
+    [Fact]
+    public void Of_two_silent_members_the_one_that_its_peers_miss_is_restarted()
+    {
+        var frozen = Failing(FailureReason.Timeout, null) with { AcceptsConnections = true };
+        var cut = Failing(FailureReason.Connect, Obstacle.Unanswered, 3);
+
+        var round = Diagnosis.Of(Reported.Cluster([frozen, Reported.Endpoint(2, Told.Status(2, 2)), cut]) with { Peers = Hearing(2, 0) });
+
+        (Step(round), round.FirstStep!.Endpoint).Should().Be(("restart member", "m1:2379"));
+    }
+
     /// <summary>Its database hangs, and it still saves what a quorum needs of it.</summary>
     [Fact]
     public void One_that_hangs_and_still_counts_is_left_alone_until_another_is_back()
