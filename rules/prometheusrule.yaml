@@ -1470,12 +1470,14 @@ spec:
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
               }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
         # With --unsafe-no-fsync a member counts no fsync at all, and its own proposals go on.
+        # Nor does one to which no entries come: where it is probed, the exporter says so, and EtcdEndpointWriteStalled pages.
         - alert: EtcdDiskStalled
           expr: |-
             increase(etcd_disk_wal_fsync_duration_seconds_count[2m]) == 0
               and on (job, cluster, etcd_cluster) max by (job, cluster, etcd_cluster) (delta(etcd_server_proposals_committed_total[2m])) > 0
               and on (job, instance, etcd_member) min_over_time(etcd_server_has_leader[2m]) == 1
               unless on (job, instance, etcd_member) delta(etcd_server_proposals_committed_total[2m]) > 0
+              unless on (etcd_cluster, etcd_endpoint) last_over_time(etcd_probe_endpoint_cause_info{cause=~"entries_lost|log_unread"}[2m])
           for: 30s
           keep_firing_for: 2m
           labels:

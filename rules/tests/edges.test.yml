@@ -1525,6 +1525,29 @@ tests:
         eval_time: 10m
         exp_samples:
           - { labels: '{instance="b:2379"}', value: 1 }
+  - name: 'EtcdDiskStalled: not where the exporter knows that no entries come'
+    interval: 15s
+    input_series:
+      - { series: 'etcd_server_has_leader{job="etcd",instance="a:2379",etcd_cluster="prod",etcd_endpoint="a:2379"}', values: '1x80' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_count{job="etcd",instance="a:2379",etcd_cluster="prod",etcd_endpoint="a:2379"}', values: '0+20x80' }
+      - { series: 'etcd_server_proposals_committed_total{job="etcd",instance="a:2379",etcd_cluster="prod",etcd_endpoint="a:2379"}', values: '0+20x80' }
+      - { series: 'etcd_server_has_leader{job="etcd",instance="b:2379",etcd_cluster="prod",etcd_endpoint="b:2379"}', values: '1x80' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_count{job="etcd",instance="b:2379",etcd_cluster="prod",etcd_endpoint="b:2379"}', values: '90x80' }
+      - { series: 'etcd_server_proposals_committed_total{job="etcd",instance="b:2379",etcd_cluster="prod",etcd_endpoint="b:2379"}', values: '90x80' }
+      - { series: 'etcd_server_has_leader{job="etcd",instance="c:2379",etcd_cluster="prod",etcd_endpoint="c:2379"}', values: '1x80' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_count{job="etcd",instance="c:2379",etcd_cluster="prod",etcd_endpoint="c:2379"}', values: '90x80' }
+      - { series: 'etcd_server_proposals_committed_total{job="etcd",instance="c:2379",etcd_cluster="prod",etcd_endpoint="c:2379"}', values: '90x80' }
+      - { series: 'etcd_server_has_leader{job="etcd",instance="d:2379",etcd_cluster="prod",etcd_endpoint="d:2379"}', values: '1x80' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_count{job="etcd",instance="d:2379",etcd_cluster="prod",etcd_endpoint="d:2379"}', values: '90x80' }
+      - { series: 'etcd_server_proposals_committed_total{job="etcd",instance="d:2379",etcd_cluster="prod",etcd_endpoint="d:2379"}', values: '90x80' }
+      - { series: 'etcd_probe_endpoint_cause_info{etcd_cluster="prod",etcd_endpoint="b:2379",cause="entries_lost"}', values: '1x80' }
+      - { series: 'etcd_probe_endpoint_cause_info{etcd_cluster="prod",etcd_endpoint="c:2379",cause="log_unread"}', values: '1x80' }
+      - { series: 'etcd_probe_endpoint_cause_info{etcd_cluster="prod",etcd_endpoint="d:2379",cause="disk_hangs"}', values: '1x80' }
+    promql_expr_test:
+      - expr: 'count by (instance) (ALERTS{alertname="EtcdDiskStalled",alertstate="firing"}) > bool 0'
+        eval_time: 10m
+        exp_samples:
+          - { labels: '{instance="d:2379"}', value: 1 }
   - name: 'EtcdDiskStalled: a member whose peers come back has a leader some seconds before it has entries, which one scrape may see'
     interval: 1m
     input_series:

@@ -71,12 +71,14 @@ groups:
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}
       ## A leader all the while: a member whose peers come back has one some seconds before it has entries.
       # With --unsafe-no-fsync a member counts no fsync at all, and its own proposals go on.
+      # Nor does one to which no entries come: where it is probed, the exporter says so, and EtcdEndpointWriteStalled pages.
       - alert: EtcdDiskStalled # fsyncs
         expr: |-
           increase(etcd_disk_wal_fsync_duration_seconds_count[2m]) == 0
             and on (job, cluster, etcd_cluster) max by (job, cluster, etcd_cluster) (delta(etcd_server_proposals_committed_total[2m])) > 0
             and on (job, instance, etcd_member) min_over_time(etcd_server_has_leader[2m]) == 1
             unless on (job, instance, etcd_member) delta(etcd_server_proposals_committed_total[2m]) > 0
+            unless on (etcd_cluster, etcd_endpoint) last_over_time(etcd_probe_endpoint_cause_info{cause=~"entries_lost|log_unread"}[2m])
         for: 30s
         keep_firing_for: ${keep_firing_for}
         labels:
