@@ -69,7 +69,6 @@ internal sealed class NamespacedCluster : IAsyncDisposable
         member, "nft", "add table inet fault; add chain inet fault in { type filter hook input priority 0; }; "
             + $"add rule inet fault in {LeaseRenewals} drop");
 
-    /// <summary>Ends what was taken away.</summary>
     /// <summary>A part of what the member and its peers send each other.</summary>
     public Task DropPeerPacketsAsync(int member, int percent) => InsideAsync(
         member, "nft", "add table inet fault; add chain inet fault in { type filter hook input priority 0; }; "
@@ -77,6 +76,7 @@ internal sealed class NamespacedCluster : IAsyncDisposable
             + $"add rule inet fault in iifname != client0 numgen random mod 100 < {percent} drop; "
             + $"add rule inet fault out oifname != client0 numgen random mod 100 < {percent} drop");
 
+    /// <summary>Ends what was taken away.</summary>
     public Task LetPassAsync(int member) => InsideAsync(member, "nft", "delete table inet fault");
 
     /// <summary>As a way with a smaller MTU does that tells nobody: between the member and its clients, in both directions.</summary>

@@ -3,6 +3,7 @@ using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Findings;
 using EtcdProbeExporter.Probes;
 using EtcdProbeExporter.Settings;
+using EtcdProbeExporter.Verdicts.Consensus;
 using EtcdProbeExporter.Verdicts;
 
 namespace EtcdProbeExporter.Host;
@@ -187,7 +188,13 @@ internal sealed class ClusterMonitor : IDisposable
         }
     }
 
-    private IReadOnlyList<EndpointSnapshot> DueForMetrics() => _storage.Due(_seen.Probes.Endpoints, _judge.WantMetrics);
+    private IReadOnlyList<EndpointSnapshot> DueForMetrics() => _storage.Due(
+        _seen.Probes.Endpoints,
+        [
+            .. _judge.WantMetrics,
+            .. _seen.Endpoints.Where(e => e.State is EndpointState.WriteStalled or EndpointState.ReadStalled)
+                .Select(e => e.Label),
+        ]);
 
     private SupervisedPart PartOf(EndpointSnapshot endpoint) =>
         _cluster.Part(ExporterPart.Witness, $"metrics of the member at {endpoint.Address.Label}");

@@ -107,7 +107,7 @@ internal sealed record EndpointVerdict
             State = state,
             Site = stalled ? site : null,
             WantsLook = stalled && stall is { IsUndecided: true, WantsMetrics: false },
-            WantsMetrics = state is EndpointState.WriteStalled or EndpointState.ReadStalled || (stalled && stall is { WantsMetrics: true }),
+            WantsMetrics = stalled && stall is { WantsMetrics: true },
             Progress = progress,
             Suspected = state == EndpointState.NoLeader ? null : suspected,
             Hanging = hang,
