@@ -1525,6 +1525,35 @@ tests:
         eval_time: 10m
         exp_samples:
           - { labels: '{instance="b:2379"}', value: 1 }
+  - name: 'Slow writes and leases that are not renewed have the first step of the cause that the exporter found'
+    interval: 15s
+    input_series:
+      - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="a:2379",job="any",instance="x:10379",source="configured"}', values: '1x40' }
+      - { series: 'etcd_probe_endpoint_lease_info{etcd_cluster="prod",etcd_endpoint="a:2379",job="any",instance="x:10379",trouble="not_renewed"}', values: '1x40' }
+      - { series: 'etcd_probe_endpoint_cause_info{etcd_cluster="prod",etcd_endpoint="a:2379",job="any",instance="x:10379",cause="leader_hangs",first_step="Wait for the leader."}', values: '1x40' }
+      - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="b:2379",job="any",instance="x:10379",source="configured"}', values: '1x40' }
+      - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="b:2379",job="any",instance="x:10379",state="slow"}', values: '1x40' }
+      - { series: 'etcd_probe_endpoint_cause_info{etcd_cluster="prod",etcd_endpoint="b:2379",job="any",instance="x:10379",cause="slow_way",first_step="Open the way."}', values: '1x40' }
+      - { series: 'etcd_endpoint:etcd_probe_put_slow:ratio5m{etcd_cluster="prod",etcd_endpoint="b:2379",node="b"}', values: '0.5x40' }
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: EtcdLeaseFailing
+        exp_alerts:
+          - exp_labels: { severity: critical, etcd_cluster: prod, etcd_endpoint: 'a:2379', node: a }
+            exp_annotations:
+              summary: "Leases through one etcd endpoint are not renewed."
+              description: "Endpoint a:2379 on node a, cluster prod, takes writes, and has renewed no lease for 2 minutes. Clients that hold a lock or a leadership through it lose it when its time is over. Do now: Wait for the leader."
+              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdLeaseFailing.md"
+              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+      - eval_time: 3m
+        alertname: EtcdProbeSlowWrites
+        exp_alerts:
+          - exp_labels: { severity: warning, etcd_cluster: prod, etcd_endpoint: 'b:2379', node: b }
+            exp_annotations:
+              summary: "Writes through an etcd endpoint are slow."
+              description: "Endpoint b:2379 on node b, cluster prod, answers slowly: 50% of the successful writes of the last five minutes took longer than 100 ms, distance not counted; some of its last ten slots ran out of time or were skipped while others succeeded. Do now: Open the way."
+              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdProbeSlowWrites.md"
+              dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
   - name: 'EtcdDiskStalled: not where the exporter knows that no entries come'
     interval: 15s
     input_series:

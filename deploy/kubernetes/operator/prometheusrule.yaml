@@ -690,17 +690,17 @@ spec:
             description: >-
               Endpoint {{ $labels.etcd_endpoint }}{{ with $labels.etcd_member }} (member {{ . }}){{ end }} on node {{ $labels.node
               }}, cluster {{ $labels.etcd_cluster }}, takes writes, and has renewed no lease for 2 minutes. Clients that hold a lock
-              or a leadership through it lose it when its time is over. Do now: {{ $case := "" }}{{ range printf "max by (trouble)
-              ((etcd_probe_endpoint_lease_info == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member,
-              node) etcd_endpoint:etcd_probe_member:info{etcd_cluster=%q,etcd_endpoint=%q,node=%q})" $labels.etcd_cluster
-              $labels.etcd_endpoint $labels.node | query }}{{ $case = .Labels.trouble }}{{ end }}{{ if eq $case "not_renewed"
-              }}Repair the way from node {{ $labels.node }} to the leader's peer port (2380): a firewall, or a peer certificate that
-              has ended, keeps {{ or $labels.etcd_member $labels.etcd_endpoint }} from renewing leases.{{ else if eq $case
-              "ended_early" }}Make whoever holds a lock or a leadership in etcd take it again, for two may hold the same one; etcd
-              before 3.4.31 and 3.5.13 ends leases early by itself: upgrade it.{{ else if eq $case "leader_hangs" }}Wait for the
-              leader, which renews the leases of all members: repair it first, and leave the network between them alone.{{ else
-              }}Count the leases with etcdctl lease list: stop what takes tens of thousands, or, if there are few, move the
-              leadership to another member.{{ end }}
+              or a leadership through it lose it when its time is over. Do now: {{ range printf "topk(1, max by (first_step)
+              ((etcd_probe_endpoint_cause_info == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member,
+              node) etcd_endpoint:etcd_probe_member:info{etcd_cluster=%q,etcd_endpoint=%q,node=%q}))" $labels.etcd_cluster
+              $labels.etcd_endpoint $labels.node | query }}{{ .Labels.first_step }}{{ else }}{{ $case := "not_renewed" }}{{ if eq
+              $case "not_renewed" }}Repair the way from node {{ $labels.node }} to the leader's peer port (2380): a firewall, or a
+              peer certificate that has ended, keeps {{ or $labels.etcd_member $labels.etcd_endpoint }} from renewing leases.{{ else
+              if eq $case "ended_early" }}Make whoever holds a lock or a leadership in etcd take it again, for two may hold the same
+              one; etcd before 3.4.31 and 3.5.13 ends leases early by itself: upgrade it.{{ else if eq $case "leader_hangs" }}Wait
+              for the leader, which renews the leases of all members: repair it first, and leave the network between them alone.{{
+              else }}Count the leases with etcdctl lease list: stop what takes tens of thousands, or, if there are few, move the
+              leadership to another member.{{ end }}{{ end }}
             runbook_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
               }}http://{{ .Labels.instance }}/runbooks/EtcdLeaseFailing{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{
@@ -846,8 +846,12 @@ spec:
               ((etcd_probe_endpoint_state{state=\"slow\"} == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left
               (etcd_member, node) etcd_endpoint:etcd_probe_member:info{etcd_cluster=%q,etcd_endpoint=%q,node=%q})"
               $labels.etcd_cluster $labels.etcd_endpoint $labels.node | query }}; some of its last ten slots ran out of time or were
-              skipped while others succeeded{{ end }}. Do now: Relieve the disk of node {{ $labels.node }}: find what else keeps it
-              busy, such as a backup or a neighbour, and stop that; if all endpoints are slow, begin with the leader's node.
+              skipped while others succeeded{{ end }}. Do now: {{ range printf "topk(1, max by (first_step)
+              ((etcd_probe_endpoint_cause_info == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member,
+              node) etcd_endpoint:etcd_probe_member:info{etcd_cluster=%q,etcd_endpoint=%q,node=%q}))" $labels.etcd_cluster
+              $labels.etcd_endpoint $labels.node | query }}{{ .Labels.first_step }}{{ else }}Relieve the disk of node {{
+              $labels.node }}: find what else keeps it busy, such as a backup or a neighbour, and stop that; if all endpoints are
+              slow, begin with the leader's node.{{ end }}
             runbook_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
               }}http://{{ .Labels.instance }}/runbooks/EtcdProbeSlowWrites{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery

@@ -29,7 +29,7 @@ internal sealed record QuickDisks(IReadOnlyDictionary<string, StorageReading> Re
     public bool SawWriteWait(EndpointSnapshot endpoint) => endpoint.IsWaySlow != true
         && endpoint.Operation(ProbeOperation.Status) is { Last.Failure: not FailureReason.Timeout } status && status.InFlight < Waited
         && endpoint.Operation(ProbeOperation.Put)?.Recent.TakeLast(OperationState.JudgedSlots)
-            .Any(put => put.Excess >= Waited && put.Sent >= From && put.Sent + Waited <= Until) == true;
+            .Any(put => put.Duration >= Waited && put.Sent >= From && put.Sent + Waited <= Until) == true;
 
     private static bool IsQuick(StorageReading before, StorageReading now) =>
         now.SlowSyncs == before.SlowSyncs && (now.HasWrittenSince(before) || now.HasAnsweredSince(before));

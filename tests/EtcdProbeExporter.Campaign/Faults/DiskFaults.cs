@@ -40,6 +40,11 @@ internal static class DiskFaults
     private static async Task<Repair> HangAsync(Scene scene, string[] states, Part part, Func<EtcdMember, Task<IAsyncDisposable>> begin)
     {
         var member = scene.Take();
+        if (scene.Client.LeaderEndpoint() == scene.EndpointOf(member))
+        {
+            scene.Ledger.MayPage.Add("EtcdLeaseFailing"); // it renews the leases of all, and goes on leading if only its database hangs
+        }
+
         IAsyncDisposable? trace = null;
         return await scene.HoldAsync(
             member,

@@ -43,7 +43,8 @@ public sealed class QuickDisksTests
 
     private static EndpointSnapshot Endpoint(int sent, int statusWaits = 0)
     {
-        var put = new ProbeResult { Sent = TimeSpan.FromSeconds(sent), Duration = TimeSpan.FromSeconds(1) };
+        // After a minute of a long way between members, all of it counts as distance.
+        var put = new ProbeResult { Sent = TimeSpan.FromSeconds(sent), Duration = TimeSpan.FromSeconds(1), Way = TimeSpan.FromSeconds(1) };
         return Reported.Healthy().Endpoints[0].Probes with
         {
             Operations =

@@ -369,8 +369,7 @@ groups:
           description: >-
             ${subject} takes writes, and has renewed no lease for ${for}. Clients that hold a lock or a leadership through it lose it when
             its time is over.
-            Do now: {{ $case := "" }}{{ range printf "max by (trouble) ((etcd_probe_endpoint_lease_info == 1) ${here})" ${here_is} | query
-            }}{{ $case = .Labels.trouble }}{{ end }}${do_now}
+            Do now: ${step_of_cause}{{ $case := "not_renewed" }}${do_now}{{ end }}
           runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}
       - alert: EtcdLeaseFailing # ticket
@@ -460,7 +459,7 @@ groups:
             than ${EtcdProbeSlowWrites.slow}, distance not counted{{ range printf "max by (state)
             ((etcd_probe_endpoint_state{state=\"slow\"} == 1) ${here})" ${here_is} | query }}; some of its last ten slots ran out of time or
             were skipped while others succeeded{{ end }}.
-            Do now: ${do_now}
+            Do now: ${step_of_cause}${do_now}{{ end }}
           runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}
       - alert: EtcdStaleLeader

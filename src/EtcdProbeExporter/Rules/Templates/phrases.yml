@@ -23,10 +23,14 @@ here_is: $labels.etcd_cluster $labels.etcd_endpoint $labels.node
 # What to do first about an endpoint that fails: what the exporter says, which knows the cause. Older exporters say nothing, nor is there anything to say
 # once it is over.
 step_of_endpoint: >-
-  {{ range printf "topk(1, max by (first_step) ((etcd_probe_endpoint_cause_info == 1) ${here}))" ${here_is} | query }}{{ .Labels.first_step
-  }}{{ else }}Run etcd-probe-exporter check, and do what it says first.{{ end }}
+  ${step_of_cause}Run etcd-probe-exporter check, and do what it says first.{{ end }}
 
-# The same of a cluster. It stands before ${do_now}, which speaks where the exporter does not, and {{ end }}.
+# Its first half. It stands before what speaks where the exporter does not, such as ${do_now}, and {{ end }}.
+step_of_cause: >-
+  {{ range printf "topk(1, max by (first_step) ((etcd_probe_endpoint_cause_info == 1) ${here}))" ${here_is} | query }}{{ .Labels.first_step
+  }}{{ else }}
+
+# The same of a cluster.
 step_of_cluster: >-
   {{ range printf "topk(1, max by (first_step) (etcd_probe_cluster_cause_info{etcd_cluster=%q}))" $labels.etcd_cluster | query }}{{
   .Labels.first_step }}{{ else }}
