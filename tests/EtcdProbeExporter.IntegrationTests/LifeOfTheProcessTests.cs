@@ -144,7 +144,8 @@ public sealed class LifeOfTheProcessTests
         await process.WaitAsync(TimeSpan.FromSeconds(15));
 
         process.ExitCode.Should().Be(1);
-        var errors = process.Errors.Split('\n').Where(line => line.Contains("level=error", StringComparison.Ordinal)); // probes warn before
+        var errors = process.Errors.Split('\n').Where(line => line.Contains("level=error", StringComparison.Ordinal))
+            .Where(line => !line.Contains("through any endpoint", StringComparison.Ordinal)); // probing begins before, and finds no etcd
         errors.Should().ContainSingle().Which.Should().Contain($"cannot listen on --web.listen-address {other.LocalEndpoint}");
     }
 
