@@ -372,7 +372,7 @@ internal static class EndpointCauses
         Now = "hangs in its database or disk",
         Past = "hung in its database or disk",
         Sites = [StallSite.Backend],
-        IsProven = static (endpoint, _) => endpoint.Lasted >= LongDefragmentation,
+        IsProven = static (endpoint, _) => endpoint.Lasted >= LongWork,
     });
 
     public static readonly Cause BackendHangs = Add(new("backend_hangs", EndpointAlerts.EndpointWriteStalled, Verb.Wait)
@@ -412,6 +412,16 @@ internal static class EndpointCauses
         State = EndpointState.WriteStalled,
         Sites = [StallSite.Unclear],
         Explains = Specificity.Vague,
+    });
+
+    // All members apply the same entries, so it is no large request. Applying a change of members logs a line, and waits for that.
+    public static readonly Cause ApplyHangs = Add(new("apply_hangs", EndpointAlerts.EndpointWriteStalled, Verb.Start, Thing.LogReader)
+    {
+        Now = "has applied no changes for minutes while the others go on",
+        Past = "applied no changes for minutes while the others went on",
+        State = EndpointState.ApplyStalled,
+        IsProven = static (endpoint, round) => endpoint.Lasted >= LongWork && round.Probes.Writable == true
+            && round.Endpoints.Any(other => other.IsHealthy),
     });
 
     public static readonly Cause AppliesNothing = Add(new("applies_nothing", EndpointAlerts.EndpointWriteStalled, Verb.Wait)
@@ -626,8 +636,8 @@ internal static class EndpointCauses
 
     private static readonly TimeSpan Soon = TimeSpan.FromMilliseconds(500);
 
-    /// <summary>A long one takes so long.</summary>
-    private static readonly TimeSpan LongDefragmentation = TimeSpan.FromMinutes(2);
+    /// <summary>A long defragmentation, delete or compaction takes so long.</summary>
+    private static readonly TimeSpan LongWork = TimeSpan.FromMinutes(2);
 
     public static IReadOnlyList<Cause> All => Rows;
 

@@ -113,7 +113,7 @@ internal static class EndpointFindings
         return endpoint.State switch
         {
             _ when cause.Name == EndpointCauses.PartHangs.Name || cause.Name == EndpointCauses.FullNoMore.Name => what,
-            _ when cause == EndpointCauses.PeersCrawl => what,
+            _ when cause == EndpointCauses.PeersCrawl || cause == EndpointCauses.ApplyHangs => what,
             _ when cause == EndpointCauses.SlowPeers => $"{StallWords.OfSlow(endpoint, round)}; by their metrics no member's disk is slow",
             _ when endpoint.Traits.Hangs => StallWords.Of(endpoint, round),
             EndpointState.Slow => StallWords.OfSlow(endpoint, round),

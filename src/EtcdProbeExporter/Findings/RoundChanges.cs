@@ -119,7 +119,11 @@ internal static class RoundChanges
         }
         else if (now.News.Leadership.TermRose && leader is not null)
         {
-            yield return Of(now, EventKind.Term, $"the term rose to {now.View.MaxTerm}; {Name(leader, now)} still leads");
+            // Statuses are of different moments: the first one of a new term comes while the others still name the old leader.
+            var who = leader.Term < now.View.MaxTerm
+                ? $"a quorum last named {Name(leader, now)}, at term {leader.Term}"
+                : $"{Name(leader, now)} still leads";
+            yield return Of(now, EventKind.Term, $"the term rose to {now.View.MaxTerm}; {who}");
         }
     }
 

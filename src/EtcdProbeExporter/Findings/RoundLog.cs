@@ -102,7 +102,7 @@ internal sealed partial class RoundLog(string cluster, ILogger logger)
         _leader = view.Leader?.MemberId;
         if (view.Leader is { } leader)
         {
-            Log.Leads(logger, leader.MemberName, EtcdId.Format(leader.MemberId), cluster, view.MaxTerm ?? 0);
+            Log.Leads(logger, leader.MemberName, EtcdId.Format(leader.MemberId), cluster, leader.Term);
         }
         else
         {

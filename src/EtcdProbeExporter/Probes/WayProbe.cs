@@ -53,6 +53,11 @@ internal sealed class WayProbe(TimeSpan timeout, TimeProvider time)
             await ended.CancelAsync();
             await ((Task)question).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
+
+        if (question.IsFaulted)
+        {
+            await question; // a defect, which fails this probe
+        }
     }
 
     /// <summary>The call has ended now. One that was nearly there, or broke off, shows nothing.</summary>

@@ -80,6 +80,16 @@ public sealed class RoundChangesTests
             "Term: the term rose to 2; m1 still leads");
     }
 
+    [Fact]
+    public void The_leader_of_an_older_term_is_not_said_to_lead_the_new_one()
+    {
+        var before = WatchedRounds.Down(leader: 1);
+        var electing = before with { View = before.View with { Leader = before.View.Leader! with { Term = 1 } } };
+
+        Events(before, electing, RoundNews.None with { Leadership = LeadershipChanges.None with { TermRose = true } }).Should().Equal(
+            "Term: the term rose to 2; a quorum last named m1, at term 1");
+    }
+
     [Theory]
     [InlineData("StaleLeader", "evidence")]
     [InlineData("Suspected", "split brain suspected: evidence")]

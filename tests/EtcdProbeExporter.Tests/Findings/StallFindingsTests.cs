@@ -22,6 +22,20 @@ public sealed class StallFindingsTests
             + "endpoint fail, while writes through other endpoints succeed. Why: it persists committed entries but does not apply them (3 "
             + "entries behind): a large delete, compaction or a slow CPU; the quorum still counts it");
 
+    [Theory]
+    [InlineData(119, "Wait", "a large delete")]
+    [InlineData(120, "Start what reads the log", "while the others go on")]
+    public void Nobody_waits_for_ever_for_one_that_alone_applies_nothing(int seconds, string step, string text)
+    {
+        var round = Stalled(StallSite.Apply, Writes, behind: 3);
+        var stalled = round.Endpoints[0] with { Lasted = TimeSpan.FromSeconds(seconds) };
+
+        round = Diagnosis.Of(round with { Endpoints = [stalled, .. round.Endpoints.Skip(1)] });
+
+        round.FirstStep!.Text.Should().StartWith(step);
+        round.FaultAt(stalled)!.Text.Should().Contain(text);
+    }
+
     [Fact]
     public void A_defragmentation_is_no_fault_of_the_disk() => Texts(Stalled(StallSite.Defragmentation, Everything)).Should().Equal(
         "Warning EtcdEndpointDown: m1:2379 (m1) is defragmenting its database and answers nothing that needs it until that is done; the "
