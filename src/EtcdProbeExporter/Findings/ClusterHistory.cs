@@ -191,7 +191,7 @@ internal sealed class ClusterHistory(string cluster, TimeProvider time, Action<J
         }
 
         _knownSince ??= round.At;
-        events.AddRange(_before is null ? RoundChanges.First(round) : RoundChanges.Between(_before, round));
+        events.AddRange(_before is null ? RoundChanges.First(round, _fold.Incident?.Faults ?? []) : RoundChanges.Between(_before, round));
         var since = new SinceLastRound(events, elapsed, _fold.IsOpen ? _writes : _earlier.Sum.With(_writes))
         {
             Earlier = _events,

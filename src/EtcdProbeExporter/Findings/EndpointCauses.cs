@@ -383,6 +383,17 @@ internal static class EndpointCauses
         Sites = [StallSite.Backend],
     });
 
+    public static readonly Cause Rejoins = Add(new("rejoins", EndpointAlerts.EndpointWriteStalled, Verb.Wait)
+    {
+        Now = "has a leader again and completes no writes yet",
+        Past = "had a leader again and completed no writes yet",
+        State = EndpointState.WriteStalled,
+        Sites = [StallSite.Unclear],
+        Explains = Specificity.Vague,
+        IsProven = static (endpoint, round) =>
+            endpoint.CameFrom == EndpointState.NoLeader && endpoint.Lasted < PeersReconnect && round.Probes.Writable == true,
+    });
+
     public static readonly Cause PeersCrawl = Add(new("slow_peers", EndpointAlerts.EndpointWriteStalled, Verb.Repair, Thing.Network)
     {
         Now = "completes no writes in time though no disk is slow",
@@ -417,11 +428,12 @@ internal static class EndpointCauses
     // All members apply the same entries, so it is no large request. Applying a change of members logs a line, and waits for that.
     public static readonly Cause ApplyHangs = Add(new("apply_hangs", EndpointAlerts.EndpointWriteStalled, Verb.Start, Thing.LogReader)
     {
-        Now = "has applied no changes for minutes while the others go on",
-        Past = "applied no changes for minutes while the others went on",
+        Now = "has not applied for minutes what other members have",
+        Past = "did not apply for minutes what other members had",
         State = EndpointState.ApplyStalled,
-        IsProven = static (endpoint, round) => endpoint.Lasted >= LongWork && round.Probes.Writable == true
-            && round.Endpoints.Any(other => other.IsHealthy),
+        IsProven = static (endpoint, round) => endpoint.Lasted >= LongWork
+            && round.View.Members.Any(other => other.Status.RaftAppliedIndex > endpoint.Probes.Status?.RaftAppliedIndex)
+            && !StallWords.AllApplyNothing(round),
     });
 
     public static readonly Cause AppliesNothing = Add(new("applies_nothing", EndpointAlerts.EndpointWriteStalled, Verb.Wait)
@@ -563,6 +575,15 @@ internal static class EndpointCauses
         IsProven = Meets(Obstacle.NotEtcd),
     });
 
+    public static readonly Cause NotJudged = Add(new("not_judged", EndpointAlerts.EndpointDown, Verb.Wait)
+    {
+        Now = "is not judged yet",
+        Past = "was not judged yet",
+        State = EndpointState.Unknown,
+        Explains = Specificity.Vague,
+        IsProven = static (endpoint, _) => !endpoint.Probes.RoundDone,
+    });
+
     public static readonly Cause Unclear = Add(new("unknown", EndpointAlerts.EndpointDown, Verb.Look)
     {
         Now = "cannot be judged",
@@ -633,6 +654,9 @@ internal static class EndpointCauses
     private const int GoodAgain = 3;
 
     private static readonly TimeSpan ReadsAreCounted = TimeSpan.FromSeconds(9);
+
+    /// <summary>See <see cref="Verdicts.MemberProgress.WasLeaderless"/>.</summary>
+    private static readonly TimeSpan PeersReconnect = TimeSpan.FromSeconds(30);
 
     private static readonly TimeSpan Soon = TimeSpan.FromMilliseconds(500);
 

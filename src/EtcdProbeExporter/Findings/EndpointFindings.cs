@@ -113,7 +113,7 @@ internal static class EndpointFindings
         return endpoint.State switch
         {
             _ when cause.Name == EndpointCauses.PartHangs.Name || cause.Name == EndpointCauses.FullNoMore.Name => what,
-            _ when cause == EndpointCauses.PeersCrawl || cause == EndpointCauses.ApplyHangs => what,
+            _ when cause == EndpointCauses.PeersCrawl || cause == EndpointCauses.ApplyHangs || cause == EndpointCauses.Rejoins => what,
             _ when cause == EndpointCauses.SlowPeers => $"{StallWords.OfSlow(endpoint, round)}; by their metrics no member's disk is slow",
             _ when endpoint.Traits.Hangs => StallWords.Of(endpoint, round),
             EndpointState.Slow => StallWords.OfSlow(endpoint, round),
@@ -125,7 +125,6 @@ internal static class EndpointFindings
                 + "differ, do not restart or defragment before reading the runbook",
             EndpointState.Foreign => $"{who} {cause.Now}: it answers for {Cluster(probes.Status?.ClusterId)}, the others for "
                 + Cluster(round.View.MainClusterId),
-            EndpointState.Unknown when failures.Length == 0 => $"{who} is not judged yet",
             _ => what,
         };
     }

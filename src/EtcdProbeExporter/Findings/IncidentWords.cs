@@ -44,12 +44,17 @@ internal static class IncidentWords
     private static string Over(Incident incident)
     {
         var fail = incident.Faults.Where(f => f.Until is null).Select(Subject).ToHashSet(StringComparer.Ordinal);
-        var over = ByThemselves(incident).Where(f => f.Until is not null && !fail.Contains(Subject(f))).DistinctBy(Subject).ToList();
+        var over = ByThemselves(incident).Where(f => f.Until is not null && !fail.Contains(Subject(f)) && !WasDropped(f, incident))
+            .DistinctBy(Subject).ToList();
         return over.Count == 0 ? ""
             : over.Count > MostOthers ? $" ({over.Count} others failed before and are well again)"
             : $" ({string.Join(", ", over.Select(f => $"{Subject(f)} {Predicate(f, now: false)} for {Span(f.Seconds)}"))}"
                 + $"{(over.Count == 1 ? " and is" : "; they are")} well again)";
     }
+
+    /// <summary>It ended because its endpoint was not probed any more.</summary>
+    private static bool WasDropped(Fault fault, Incident incident) =>
+        incident.Timeline.Any(e => e.Kind == EventKind.Membership && e.Endpoint == fault.Endpoint && e.At == fault.Until);
 
     private static IEnumerable<Fault> ByThemselves(Incident incident) =>
         incident.Faults.Where(f => f.Endpoint is not null && f.Row.Explains == Specificity.Specific);

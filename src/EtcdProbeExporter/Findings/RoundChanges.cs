@@ -25,8 +25,11 @@ internal static class RoundChanges
     ];
 
     /// <summary>What is not well in the first round that is known.</summary>
-    public static IReadOnlyList<TimelineEvent> First(Round now) =>
+    /// <param name="faults">Of the incident that went on before a reload or a restart.</param>
+    public static IReadOnlyList<TimelineEvent> First(Round now, params IEnumerable<Fault> faults) =>
     [
+        .. faults.Where(f => f is { Until: null, Endpoint: not null } && now.Endpoint(f.Endpoint) is null)
+            .DistinctBy(f => f.Endpoint).Select(f => Dropped(f.Endpoint!, now)),
         .. now.Endpoints.Where(e => !e.Traits.IsWell && !IsNew(e.Probes)).Select(e => StateOf(e, null, now)),
         .. Verdict(SplitBrainVerdict.None, now),
     ];
@@ -67,9 +70,12 @@ internal static class RoundChanges
 
         foreach (var gone in known.Keys)
         {
-            yield return Of(now, EventKind.Membership, $"{gone} is no longer probed") with { Endpoint = gone };
+            yield return Dropped(gone, now);
         }
     }
+
+    private static TimelineEvent Dropped(string endpoint, Round now) =>
+        Of(now, EventKind.Membership, $"{endpoint} is no longer probed") with { Endpoint = endpoint };
 
     private static TimelineEvent StateOf(MonitoredEndpoint endpoint, MonitoredEndpoint? last, Round now) =>
         Of(now, EventKind.State, Words(endpoint, last, now)) with

@@ -41,6 +41,8 @@ internal sealed record MemberProgress
     /// </summary>
     public bool WasLeaderless { get; init; }
 
+    private bool HasLeader { get; init; }
+
     /// <summary>For how long its log has stood still.</summary>
     public TimeSpan LogStands => Seen - RaftSince;
 
@@ -71,7 +73,9 @@ internal sealed record MemberProgress
             AppliedSince = applies ? sent : past!.AppliedSince,
             BehindSince = status.RaftAppliedIndex >= status.RaftIndex ? null : applies ? sent : past!.BehindSince ?? sent,
             Seen = sent,
-            WasLeaderless = !status.HasLeader || (!goesOn && past!.WasLeaderless),
+            HasLeader = status.HasLeader,
+            // The first heartbeat may move the index: it commits what had arrived before the cut (etcd-io/raft raft.go, sendHeartbeat).
+            WasLeaderless = !status.HasLeader || past is { HasLeader: false } || (!goesOn && past!.WasLeaderless),
             Known = goesOn ? KnownIndex.After(past?.Known, sample.Received, status.RaftIndex) : past!.Known,
         };
     }

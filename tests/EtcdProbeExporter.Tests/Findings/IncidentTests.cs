@@ -272,6 +272,25 @@ public sealed class IncidentTests
             .And.Contain(": m2 is down (m1 was down for 7 s and is well again).");
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Who_failed_and_is_probed_no_more_is_not_called_well(bool byReload)
+    {
+        var (rounds, down) = (new WatchedRounds { AreNew = true }, WatchedRounds.Down(leader: 3, 1, 2));
+        rounds.Watch(Reported.Healthy());
+        rounds.Watch(down, 3);
+        if (byReload)
+        {
+            rounds.History.Begin(new());
+        }
+
+        rounds.Watch(Reported.Cluster([.. down.Probes.Endpoints.Skip(1)]), 2);
+
+        rounds.Newest.Sentence.Should().Contain("m2 is down").And.NotContain("well again");
+        rounds.Texts.Should().ContainSingle(text => text == "m1:2379 is no longer probed");
+    }
+
     /// <summary>Both began together, and one goes on after the other has long been over.</summary>
     [Fact]
     public void What_goes_on_when_nothing_is_left_of_the_beginning_is_an_incident_of_its_own()

@@ -24,7 +24,7 @@ public sealed class StallFindingsTests
 
     [Theory]
     [InlineData(119, "Wait", "a large delete")]
-    [InlineData(120, "Start what reads the log", "while the others go on")]
+    [InlineData(120, "Start what reads the log", "what other members have")]
     public void Nobody_waits_for_ever_for_one_that_alone_applies_nothing(int seconds, string step, string text)
     {
         var round = Stalled(StallSite.Apply, Writes, behind: 3);
@@ -34,6 +34,27 @@ public sealed class StallFindingsTests
 
         round.FirstStep!.Text.Should().StartWith(step);
         round.FaultAt(stalled)!.Text.Should().Contain(text);
+    }
+
+    [Theory]
+    [InlineData(29, "rejoins")]
+    [InlineData(30, "crawls")]
+    public void The_disk_of_one_that_was_cut_off_a_moment_ago_is_not_blamed(int seconds, string cause)
+    {
+        var round = Stalled(StallSite.Unclear, Writes);
+        var back = round.Endpoints[0] with { CameFrom = EndpointState.NoLeader, Lasted = TimeSpan.FromSeconds(seconds) };
+
+        EndpointCauses.Of(back, round)!.Name.Should().Be(cause);
+    }
+
+    [Fact]
+    public void Answers_that_have_not_come_yet_do_not_contradict_each_other()
+    {
+        var round = Reported.Healthy();
+        var probes = round.Endpoints[0].Probes;
+        var asked = probes with { Operations = [new(ProbeOperation.Put, null, null, TimeSpan.Zero), .. probes.Operations.Skip(1)] };
+
+        EndpointCauses.Of(new MonitoredEndpoint(asked, EndpointState.Unknown), round)!.Verb.Should().Be(Verb.Wait);
     }
 
     [Fact]

@@ -187,12 +187,15 @@ public sealed class StallEvidenceTests
         Of(Answering(), Put, own with { WasLeaderless = true }, Others(others)).Should().Be(new StallEvidence(StallSite.Unclear));
     }
 
-    [Fact]
-    public void That_there_was_no_leader_counts_until_the_log_goes_on()
+    /// <param name="told">The raft index that the first heartbeat brings.</param>
+    [Theory]
+    [InlineData(50UL)]
+    [InlineData(51UL)]
+    public void That_there_was_no_leader_counts_until_the_log_goes_on(ulong told)
     {
         MemberProgress? progress = null;
         var seen = new List<bool>();
-        foreach (var (leader, commit) in new[] { (2UL, 50UL), (0UL, 50UL), (2UL, 50UL), (2UL, 51UL), (2UL, 51UL) })
+        foreach (var (leader, commit) in new[] { (2UL, 50UL), (0UL, 50UL), (2UL, told), (2UL, 52UL), (2UL, 52UL) })
         {
             var at = Seconds(seen.Count + 1);
             progress = MemberProgress.After(progress, new MemberSample("m1:2379", Told.Status(1, leader, 2, commit: commit), at, at));
