@@ -8,6 +8,8 @@ namespace EtcdProbeExporter.Settings;
 internal sealed class ConfigurationLoader(
     IReadOnlyDictionary<string, IReadOnlyList<string>> flags, Func<string, string?> variable, Func<string, string> readFile)
 {
+    private volatile Tuple<ConfigurationResult, NamedFiles>? _accepted;
+
     /// <summary>Of all variables that there are, so that those which are not read can be told.</summary>
     public IEnumerable<string> VariableNames { get; init; } = [];
 
@@ -18,9 +20,10 @@ internal sealed class ConfigurationLoader(
 
     /// <summary>
     /// For a process that runs already: without the web configuration file, which the web side follows by itself. A broken one must not
-    /// keep a changed cluster from being probed.
+    /// keep a changed cluster from being probed. Files that say the same are not parsed again: those of a large fleet hold up its probes.
     /// </summary>
-    public ConfigurationResult LoadAgain() => Load(WithoutWebFile, isWhole: true);
+    public ConfigurationResult LoadAgain() =>
+        _accepted is var (result, files) && files.AreUnchanged() ? result : Load(WithoutWebFile, isWhole: true);
 
     /// <summary>
     /// What flags and variables say of the exporter, for a question to the one that runs. It goes on when its files are broken, or half
@@ -46,12 +49,14 @@ internal sealed class ConfigurationLoader(
         List<WrittenValues> written = isWhole ? Clusters(typed, file, errors) : [];
         List<ClusterConfiguration> clusters = [.. written.Select(values => ClusterSettings.Build(values, files))];
         RefuseSameNames(written, clusters, errors);
-        return new ConfigurationResult
+        var result = new ConfigurationResult
         {
             Configuration = errors.HasErrors ? null : exporter with { Clusters = clusters },
             Errors = errors.Errors,
             Warnings = errors.Warnings,
         };
+        _accepted = isWhole && result.IsValid ? new(result, files) : null;
+        return result;
     }
 
     /// <summary>What is written about each cluster; without any in the file, there is the one that flags and variables speak of.</summary>

@@ -78,16 +78,18 @@ internal sealed partial class EndpointsSetting(string names, string help)
             written.Add(new WrittenEndpoint(new Written(DefaultText!, new Origin(Flag!))));
         }
 
+        var isTls = TlsSettings.AreGiven(values);
+        var ofFile = Read(values.Beaten ?? values).ToLookup(one => one.Address.Text);
         var addresses = new List<EndpointAddress>();
         foreach (var endpoint in written)
         {
-            if (!EndpointAddress.TryParse(endpoint.Address.Text, TlsSettings.AreGiven(values), out var address, out _))
+            if (!EndpointAddress.TryParse(endpoint.Address.Text, isTls, out var address, out _))
             {
                 continue;
             }
 
             // An endpoint that a flag picks out of those of the file keeps what the file says of it.
-            var inFile = Read(values.Beaten ?? values).Where(one => one.Address.Text == endpoint.Address.Text).ToList();
+            var inFile = ofFile[endpoint.Address.Text].ToList();
             var name = endpoint.Name ?? inFile.FindLast(one => one.Name is not null)?.Name;
             var url = endpoint.MetricsUrl ?? inFile.FindLast(one => one.MetricsUrl is not null)?.MetricsUrl;
             var metricsUrl = url is null ? null : MetricsUrlTemplate.Fill(url.Text, address.Host).Url;

@@ -5,17 +5,33 @@ namespace EtcdProbeExporter.Settings;
 /// <summary>Reads files that a setting names; a failure is an error at that setting and never shows content.</summary>
 internal sealed class NamedFiles(Func<string, string> read, ConfigurationErrors errors)
 {
+    private readonly HashSet<(string Path, string Text)> _seen = [];
+
     public ConfigurationErrors Errors => errors;
 
     /// <summary>Only the paths of certificates and keys are wanted: the files may be for somebody else alone.</summary>
     public bool SkipsPem { get; init; }
+
+    /// <summary>Whether each file that was read can still be, and says the same.</summary>
+    public bool AreUnchanged()
+    {
+        var now = new NamedFiles(read, new ConfigurationErrors());
+        return _seen.All(seen => now.Read(new Written(seen.Path, new Origin(""))) == seen.Text);
+    }
 
     /// <summary>Null: the path is empty, which names none, or, with an error, the file cannot be read.</summary>
     public string? Read(Written path)
     {
         try
         {
-            return path.Text.Length == 0 ? null : read(path.Path);
+            if (path.Text.Length == 0)
+            {
+                return null;
+            }
+
+            var text = read(path.Path);
+            _seen.Add((path.Path, text));
+            return text;
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or ArgumentException
             or NotSupportedException)

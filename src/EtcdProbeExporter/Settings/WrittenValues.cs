@@ -67,7 +67,7 @@ internal sealed class WrittenValues(params IEnumerable<KeyValuePair<string, Writ
 
     /// <summary>A part of it, with paths that begin there.</summary>
     public WrittenValues Below(string key) => new(_written
-        .Where(pair => pair.Key == key || pair.Key.StartsWith($"{key}.", StringComparison.Ordinal))
+        .Where(pair => pair.Key.StartsWith(key, StringComparison.Ordinal) && pair.Key.AsSpan(key.Length) is [] or ['.', ..])
         .Select(pair => KeyValuePair.Create(pair.Key == key ? "" : pair.Key[(key.Length + 1)..], pair.Value)));
 
     /// <summary>This where it speaks, the other where it is silent. Of two lists one counts, and not some items of each.</summary>

@@ -6,6 +6,25 @@ namespace EtcdProbeExporter.Tests.Settings;
 
 public sealed class ConfigurationLoaderTests
 {
+    [Fact]
+    public void Files_are_parsed_again_only_when_one_of_them_has_changed_or_gone()
+    {
+        var files = new Dictionary<string, string> { ["/c.yml"] = "clusters: [{ endpoints: [a:1], tls: { ca_file: /ca } }]" };
+        files["/ca"] = Loading.Pem;
+        var loader = new ConfigurationLoader(new Flags { { "--config.file", "/c.yml" } }, _ => null, Loading.Files(null, files));
+        var first = loader.Load();
+        loader.LoadAgain().Should().BeSameAs(first);
+
+        files["/c.yml"] = files["/c.yml"].Replace("a:1", "b:1", StringComparison.Ordinal);
+        loader.LoadAgain().Only().Endpoints[0].Host.Should().Be("b");
+
+        files.Remove("/ca");
+        loader.LoadAgain().Errors.Should().ContainSingle();
+
+        files["/ca"] = Loading.Pem;
+        loader.LoadAgain().Errors.Should().BeEmpty();
+    }
+
     [Theory]
     [InlineData(null)]
     [InlineData("clusters:\n  - endpoints: [127.0.0.1:2379]\n")]
