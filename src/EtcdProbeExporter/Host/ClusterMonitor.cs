@@ -16,6 +16,9 @@ internal sealed class ClusterMonitor : IDisposable
 {
     private const int LooksOfCheck = 4;
 
+    /// <summary>Judged at once, hundreds of clusters would hold up all probes; each at its own moment, they take more CPU.</summary>
+    private const int MomentsOfRounds = 40;
+
     private static readonly TimeSpan SecondLookAfter = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan SecondLookTimeout = TimeSpan.FromMilliseconds(500);
 
@@ -65,7 +68,7 @@ internal sealed class ClusterMonitor : IDisposable
     public Task RunAsync(CancellationToken cancellationToken)
     {
         var round = _cluster.Part(ExporterPart.Round, "round");
-        var phase = SlotSchedule.PhaseOf($"{_cluster.Name} round"); // judged at once, hundreds of clusters would hold up all probes
+        var phase = Math.Floor(SlotSchedule.PhaseOf($"{_cluster.Name} round") * MomentsOfRounds) / MomentsOfRounds;
         var rounds = new SlotTimer(round, RoundAsync, static (_, _) => { }, _time);
         _loops.Add(_cluster.Part(ExporterPart.Probe, "probes"), _prober.RunAsync);
         _loops.Add(round, token => rounds.RunAsync(SlotSchedule.Create(_time, _timing.Every, phase), token));

@@ -22,7 +22,9 @@ internal sealed class NewConnections(RotatingLink link, KnownMember member, Clus
     private volatile GrpcFailure? _objection;
     private int _failures;
     private int _version = cluster.Credentials.Version;
-    private TimeSpan _next = cluster.Time.Now() + Every;
+
+    // Each endpoint has its own moment of the minute: a thousand handshakes at once would be told as etcd's latency.
+    private TimeSpan _next = cluster.Time.Now() + (Every * (1 + SlotSchedule.PhaseOf($"{member.Endpoint} new connections")));
 
     /// <summary>Why the last ones failed; null: they are let in, or that is not known.</summary>
     public GrpcFailure? Objection => _objection;

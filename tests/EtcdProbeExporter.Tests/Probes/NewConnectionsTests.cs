@@ -50,6 +50,25 @@ public sealed class NewConnectionsTests
     }
 
     [Fact]
+    public void Those_of_a_fleet_are_spread_over_the_minute()
+    {
+        var time = new ManualTime();
+        var context = TestParts.Context(new ClusterConfiguration { Name = "c", Endpoints = [new("http", "127.0.0.1", 1)] }, time);
+        using var link = new RotatingLink(context.Configuration.Endpoints[0], context, static _ => { });
+        var fleet = Enumerable.Range(0, 600)
+            .Select(i => new KnownMember($"m{i}:2379", new ClusterIdentity(), new ServerRecognition(static (_, _) => { })))
+            .Select(member => new NewConnections(link, member, context)).ToList();
+
+        for (var second = 0; second < 120; second++)
+        {
+            time.Advance(TimeSpan.FromSeconds(1));
+            fleet.RemoveAll(connections => connections.IsDue).Should().BeLessThan(30);
+        }
+
+        fleet.Should().BeEmpty();
+    }
+
+    [Fact]
     public async Task It_is_told_when_three_new_connections_in_a_row_fail_and_until_one_is_let_in()
     {
         await using var member = await GrpcTestServer.StartAsync(
