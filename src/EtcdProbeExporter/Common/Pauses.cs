@@ -16,6 +16,7 @@ internal sealed class Pauses(TimeProvider time)
     public static readonly TimeSpan Tolerated = TimeSpan.FromMilliseconds(100);
 
     private const int Kept = 64;
+    private const int ManyTasks = 300; // forty endpoints have fewer slots than that
 
     private static readonly ConditionalWeakTable<TimeProvider, Pauses> All = [];
 
@@ -85,8 +86,16 @@ internal sealed class Pauses(TimeProvider time)
         }
     }
 
+    /// <summary>So many tasks wait for a thread that answers wait here. If that lasts it is a pause: no beat counts meanwhile.</summary>
+    public bool IsBacklogged => WaitingTasks() > ManyTasks;
+
     public void Beat()
     {
+        if (IsBacklogged)
+        {
+            return;
+        }
+
         lock (_lock)
         {
             var now = time.Now();

@@ -13,6 +13,11 @@ namespace EtcdProbeExporter.Probes;
 internal sealed class SlotTimer(
     SupervisedPart part, Func<Slot, CancellationToken, Task> probe, Action<Slot, SkipReason> skipped, TimeProvider time)
 {
+    private const int MostGivenUpInARow = 7;
+
+    /// <summary>A call waits for a thread several times, and each time as long as its slot did.</summary>
+    private static readonly TimeSpan TooLate = TimeSpan.FromMilliseconds(50);
+
     private readonly Pauses _pauses = Pauses.Of(time);
     private readonly Lock _lock = new();
     private SlotSchedule _schedule;
@@ -63,7 +68,7 @@ internal sealed class SlotTimer(
     private void Use(Slot slot)
     {
         var now = time.Now();
-        var missed = _schedule.At(_next) <= now || Overload.GivesUp(now - slot.Due, _givenUp, _pauses.WaitingTasks);
+        var missed = _schedule.At(_next) <= now || GivesUp(now - slot.Due);
         _givenUp = missed ? _givenUp + 1 : 0;
         if (missed || _stop is not null)
         {
@@ -77,6 +82,12 @@ internal sealed class SlotTimer(
         _stop = stop;
         _running = ProbeAsync(slot, stop.Token);
     }
+
+    /// <summary>
+    /// If an exporter that has more to do than it manages used all slots, every answer would wait in it until it looks like a timeout of
+    /// etcd, and what follows from that would be more work still.
+    /// </summary>
+    private bool GivesUp(TimeSpan late) => late > TooLate && _givenUp < MostGivenUpInARow && _pauses.IsBacklogged;
 
     // A method of its own: its closure would be made for every slot otherwise.
     private void Skip(Slot slot, SkipReason reason) => part.Run(() => skipped(slot, reason));
@@ -95,22 +106,4 @@ internal sealed class SlotTimer(
         // Both would be kept until the next slot, and what lives for an interval is what costs the collector most.
         (_running, _stop) = (null, null);
     }
-}
-
-/// <summary>
-/// Which slots an exporter gives up that has more to do than it manages. If it used them all, every answer would wait in it until it looks
-/// like a timeout of etcd, and what follows from that would be more work still.
-/// </summary>
-internal static class Overload
-{
-    private const int MostInARow = 3;
-    private const int ManyTasks = 300; // forty endpoints have fewer slots than that
-
-    private static readonly TimeSpan Late = TimeSpan.FromMilliseconds(200);
-
-    /// <param name="late">How long after its time a slot would begin.</param>
-    /// <param name="givenUp">How many of the same kind were given up since the last one that was used.</param>
-    /// <param name="waitingTasks">How many wait for a thread, in the whole program.</param>
-    public static bool GivesUp(TimeSpan late, int givenUp, Func<long> waitingTasks) =>
-        late > Late && givenUp < MostInARow && waitingTasks() > ManyTasks;
 }

@@ -8,6 +8,23 @@ public sealed class OwnPauseTests
 {
     private readonly ManualTime _time = new();
 
+    [Theory]
+    [InlineData(300, false)]
+    [InlineData(301, true)]
+    public void A_timeout_behind_hundreds_of_our_own_tasks_is_not_told_of_etcd(int waiting, bool isOurs)
+    {
+        var (pauses, began) = (Pauses.Of(_time), _time.Now());
+        pauses.Beat();
+        pauses.WaitingTasks = () => waiting;
+        for (var beat = 0; beat < 40; beat++)
+        {
+            _time.Advance(Pauses.BeatEvery);
+            pauses.Beat();
+        }
+
+        pauses.Spoils(began, _time.Now(), timedOut: true).Should().Be(isOurs);
+    }
+
     // What the second before each round was: calm, a pause, or a pause that lasts until this very moment and that no beat has noticed yet.
     [Theory]
     [InlineData("calm calm calm", "judges judges judges")]

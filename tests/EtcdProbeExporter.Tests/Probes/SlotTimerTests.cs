@@ -108,28 +108,28 @@ public sealed class SlotTimerTests : IDisposable
         await StopAsync(loop);
     }
 
-    [Fact]
-    public async Task Late_slots_are_given_up_while_there_is_too_much_to_do_but_not_all_of_them()
+    [Theory]
+    [InlineData(51, 301, "-------+-")]
+    [InlineData(50, 5000, "+++++++++")]
+    [InlineData(400, 300, "+++++++++")]
+    public async Task Late_slots_are_given_up_while_there_is_too_much_to_do_but_not_all_of_them(int late, int waiting, string used)
     {
-        Pauses.Of(_time).WaitingTasks = () => 1000;
-        var seen = new List<string>();
+        Pauses.Of(_time).WaitingTasks = () => waiting;
+        var seen = "";
+        var schedule = SlotSchedule.Create(_time, Interval, 0.5);
         var loop = new SlotTimer(
             TestParts.Part(_errors),
-            (slot, _) =>
-            {
-                seen.Add($"{slot.Number} used");
-                return Task.CompletedTask;
-            },
-            (slot, reason) => seen.Add($"{slot.Number} {reason}"),
-            _time).RunAsync(SlotSchedule.Create(_time, Interval, 0.5), _stop.Token);
+            (_, _) => Task.FromResult(seen += '+'),
+            (_, reason) => seen += reason == SkipReason.Paused ? '-' : '?',
+            _time).RunAsync(schedule, _stop.Token);
 
-        for (var i = 1; i <= 5; i++)
+        for (var i = 0; i < used.Length; i++)
         {
-            await NextSlotAsync();
-            await Condition.EventuallyAsync(() => seen.Count == i, $"slot {i} is over");
+            _time.WakeLate(schedule.At(i) + TimeSpan.FromMilliseconds(late) - _time.Now());
+            await Condition.EventuallyAsync(() => seen.Length > i, $"slot {i} is over");
         }
 
-        seen.Should().Equal("0 Paused", "1 Paused", "2 Paused", "3 used", "4 Paused");
+        seen.Should().Be(used);
         await StopAsync(loop);
     }
 
