@@ -208,7 +208,7 @@ break_member() {
       say "fault: m$victim is stopped (SIGSTOP). Its port stays open, its connections too."
       kill -STOP "${member[victim]}" ;;
     slow-disk)
-      say "fault: fdatasync of the leader, m$victim, hangs. It keeps claiming leadership."
+      say "fault: fdatasync of the leader, m$victim, hangs. As long as it answers for its status, it claims to lead."
       # For half an hour each, nearly the longest that strace knows: a disk that answers once a minute would be another fault.
       start strace -f -qq -p "${member[victim]}" -e trace=fdatasync -e inject=fdatasync:delay_enter=2000000000 -o /dev/null 2>"$data/strace.log" &
       tracer=$!
