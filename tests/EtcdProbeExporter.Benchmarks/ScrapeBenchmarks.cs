@@ -2,6 +2,7 @@ using System.Text;
 using BenchmarkDotNet.Attributes;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Metrics;
+using EtcdProbeExporter.Probes;
 using EtcdProbeExporter.Settings;
 using Microsoft.Extensions.Logging.Abstractions;
 
@@ -27,7 +28,8 @@ public class ScrapeBenchmarks : IDisposable
             new ClusterConfiguration { Name = "production", Endpoints = [] });
         for (var i = 0; i < Endpoints; i++)
         {
-            instruments.Opened(new EndpointAddress("http", $"10.90.4.{i}", 2379));
+            var address = new EndpointAddress("http", $"10.90.4.{i}", 2379);
+            instruments.Happened(address, new ProbeEvent.Opened(EndpointProber.OperationsOf(new()), address));
         }
 
         _registry = metrics.Registry;

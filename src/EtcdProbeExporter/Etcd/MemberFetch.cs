@@ -3,6 +3,7 @@ using System.Net;
 using System.Net.Http.Headers;
 using System.Net.Security;
 using System.Net.Sockets;
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd.Connection;
 using EtcdProbeExporter.Settings;
 
@@ -153,11 +154,11 @@ internal static class MetricLines
 
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
 
-    /// <summary>Asks the member behind an endpoint, for those who look for a few lines.</summary>
-    /// <returns>Why they could not be read; null: they were.</returns>
-    public static async Task<string?> ReadAsync(
-        ClusterContext cluster, EndpointAddress endpoint, Action<ReadOnlySpan<byte>> add, CancellationToken cancellationToken)
+    /// <summary>Asks the member behind an endpoint. Returns what it said, or why that could not be read.</summary>
+    public static async Task<(MemberReading? Reading, string Objection)> AskAsync(
+        ClusterContext cluster, EndpointAddress endpoint, CancellationToken cancellationToken)
     {
+        var (at, reader) = (cluster.Time.Now(), new MemberReading.Reader());
         using var patience = new CancellationTokenSource(Patience, cluster.Time);
         using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, patience.Token);
         try
@@ -166,20 +167,20 @@ internal static class MetricLines
             using var fetch = await MemberFetch.StartAsync(url, cluster.Credentials.Tls, "", deadline.Token);
             if ((fetch.Objection ?? (fetch.ContentEncoding is null ? null : "answered in an encoding that was not asked for")) is { } why)
             {
-                return why;
+                return (null, why);
             }
 
-            await ReadAsync(fetch.Body, add, deadline.Token);
-            return null;
+            await ReadAsync(fetch.Body, reader.Add, deadline.Token);
+            return reader.Read(at) is { } reading ? (reading, "") : (null, "answered with something else than the metrics of etcd");
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            return FormattableString.Invariant($"did not answer within {Patience.TotalSeconds:0} s");
+            return (null, FormattableString.Invariant($"did not answer within {Patience.TotalSeconds:0} s"));
         }
         catch (Exception e) when (e is HttpRequestException or IOException)
         {
             var why = (e.InnerException ?? e).Message; // may hold what the peer wrote
-            return why[..Math.Min(why.Length, LongestObjection)];
+            return (null, why[..Math.Min(why.Length, LongestObjection)]);
         }
     }
 

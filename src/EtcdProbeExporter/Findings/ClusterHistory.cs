@@ -11,7 +11,7 @@ namespace EtcdProbeExporter.Findings;
 /// </summary>
 /// <param name="time">The clock that rounds are timed by.</param>
 /// <param name="write">Gets every event, and an incident whenever it has changed.</param>
-internal sealed class ClusterHistory(string cluster, TimeProvider time, Action<JournalLine> write) : IProbeObserver
+internal sealed class ClusterHistory(string cluster, TimeProvider time, Action<JournalLine> write)
 {
     public const int MostEvents = 250;
 

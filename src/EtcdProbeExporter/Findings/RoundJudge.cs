@@ -14,7 +14,7 @@ namespace EtcdProbeExporter.Findings;
 /// </summary>
 /// <param name="claimMemory">See <see cref="SplitBrainJudge"/>.</param>
 /// <param name="patience">See <see cref="EndpointJudge"/>.</param>
-internal sealed class RoundJudge(TimeSpan claimMemory, StallPatience? patience = null) : IProbeObserver
+internal sealed class RoundJudge(TimeSpan claimMemory, StallPatience? patience = null)
 {
     private const int Remembered = 5;
 

@@ -44,7 +44,7 @@ internal sealed class ClusterMonitor : IDisposable
 
     /// <param name="complete">Gets every round, one after the other, and returns it with what follows from it.</param>
     /// <param name="observers">Are told all that happens in probes.</param>
-    public ClusterMonitor(ClusterContext cluster, Func<Round, Round> complete, params IReadOnlyList<IProbeObserver> observers)
+    public ClusterMonitor(ClusterContext cluster, Func<Round, Round> complete, ProbeObserver? observers = null)
     {
         _cluster = cluster;
         _complete = complete;
@@ -53,7 +53,7 @@ internal sealed class ClusterMonitor : IDisposable
         _pause = new OwnPause(_time);
         _judge = new RoundJudge(_timing.ClaimMemory, _timing.Patience);
         _log = new RoundLog(cluster.Name, cluster.Logger);
-        _prober = new ClusterProber(cluster, new ProbeObservers([.. observers, _judge]));
+        _prober = new ClusterProber(cluster, observers + _judge.Happened);
         _storage = new StorageMetrics(cluster);
         _peers = new PeerMetrics(cluster);
         _syncs = new SyncMetrics(cluster);

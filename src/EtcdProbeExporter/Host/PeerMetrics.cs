@@ -35,10 +35,9 @@ internal sealed class PeerMetrics(ClusterContext cluster)
 
     public async Task AskAsync(EndpointSnapshot member, CancellationToken cancellationToken)
     {
-        var at = cluster.Time.Now();
-        var reader = new PeerReading.Reader();
-        var objection = await MetricLines.ReadAsync(cluster, member.Address, reader.Add, cancellationToken);
-        var before = _newest is { Readings: [.., var last] } known && last.By == member.Status!.MemberId ? known : PeerSight.None;
-        _newest = objection is null ? before.After(reader.Read(at, member.Status!.MemberId, member.Status.Leader)) : null;
+        var (by, leader) = (member.Status!.MemberId, member.Status.Leader);
+        var (reading, _) = await MetricLines.AskAsync(cluster, member.Address, cancellationToken);
+        var before = _newest is { Readings: [.., var last] } known && last.By == by ? known : PeerSight.None;
+        _newest = reading is null ? null : before.After(new PeerReading(reading.At, by, leader, reading.ReceivedFromPeers));
     }
 }

@@ -44,13 +44,10 @@ internal sealed class StorageMetrics(ClusterContext cluster)
 
     public async Task AskAsync(EndpointAddress endpoint, CancellationToken cancellationToken)
     {
-        var at = cluster.Time.Now();
-        var reader = new StorageReading.Reader();
-        var objection = await MetricLines.ReadAsync(cluster, endpoint, reader.Add, cancellationToken);
+        var (reading, objection) = await MetricLines.AskAsync(cluster, endpoint, cancellationToken);
         if (_asked.TryGetValue(endpoint.Label, out var last)) // or it hangs no more
         {
-            var sight = objection is null && reader.Read(at) is { } reading ? last.Sight.After(reading)
-                : last.Sight.Without(objection ?? "answered with something else than the metrics of etcd");
+            var sight = reading is null ? last.Sight.Without(objection) : last.Sight.After(reading);
             _asked.TryUpdate(endpoint.Label, last with { Sight = sight }, last);
         }
     }

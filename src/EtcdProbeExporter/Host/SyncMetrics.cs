@@ -42,13 +42,12 @@ internal sealed class SyncMetrics(ClusterContext cluster)
 
     public async Task AskAsync(IReadOnlyList<EndpointAddress> voters, CancellationToken cancellationToken)
     {
-        var readings = new Dictionary<string, StorageReading>(StringComparer.Ordinal);
+        var readings = new Dictionary<string, MemberReading>(StringComparer.Ordinal);
         try
         {
             foreach (var voter in voters)
             {
-                var (at, reader) = (cluster.Time.Now(), new StorageReading.Reader());
-                if (await MetricLines.ReadAsync(cluster, voter, reader.Add, cancellationToken) is null && reader.Read(at) is { } reading)
+                if (await MetricLines.AskAsync(cluster, voter, cancellationToken) is ({ } reading, _))
                 {
                     readings[voter.Label] = reading;
                 }

@@ -1,6 +1,7 @@
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Findings;
 using EtcdProbeExporter.Metrics;
+using EtcdProbeExporter.Probes;
 
 namespace EtcdProbeExporter.Host;
 
@@ -19,7 +20,7 @@ internal sealed class WatchedCluster : IDisposable
         _instruments = new ClusterInstruments(metrics, context.Configuration);
         try
         {
-            Monitor = new ClusterMonitor(context, Complete, _history, _instruments);
+            Monitor = new ClusterMonitor(context, Complete, (ProbeObserver)_history.Happened + _instruments.Happened);
         }
         catch
         {

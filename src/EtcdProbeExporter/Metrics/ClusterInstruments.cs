@@ -8,43 +8,45 @@ namespace EtcdProbeExporter.Metrics;
 /// The series of one cluster and of its endpoints, fed by all that happens there. They live as long as this, those of an endpoint as long
 /// as it is probed. Safe for use by many threads; none of them waits for a scrape.
 /// </summary>
-internal sealed class ClusterInstruments : IProbeObserver, IDisposable
+internal sealed class ClusterInstruments : IDisposable
 {
     private readonly ProductMetrics _metrics;
     private readonly ClusterConfiguration _cluster;
-    private readonly ProbeTarget _target;
     private readonly Dictionary<string, EndpointInstruments> _endpoints = new(StringComparer.Ordinal);
-    private CountedSeries<TargetEvent>? _probes; // null: it is gone
-    private ShownSeries<Round>? _round;
+    private SubjectSeries<ProbeEvent>? _probes; // null: it is gone
+    private SubjectSeries<Round>? _round;
     private Round? _unseen; // the newest one, until a scrape shows it
     private Exception? _defect;
 
     public ClusterInstruments(ProductMetrics metrics, ClusterConfiguration cluster)
     {
-        (_metrics, _cluster, _target) = (metrics, cluster, ProbeTarget.Of(cluster.Probe));
+        (_metrics, _cluster) = (metrics, cluster);
         metrics.Registry.Changes.Post(() =>
         {
             metrics.Add(cluster.Name, this);
             _probes = new(metrics.ClusterProbes, cluster.Name);
             _round = new(metrics.ClusterRounds, cluster.Name);
-            Try(() => _probes.Update(new TargetEvent(_target, null)));
+            Try(() => _probes.Count(new ProbeEvent.Opened(FailoverProber.OperationsOf(cluster.Probe))));
         });
     }
 
-    public void Opened(EndpointAddress endpoint) => Change(() =>
-    {
-        Close(endpoint);
-        _endpoints.Add(endpoint.Label, new EndpointInstruments(_metrics, _cluster, endpoint));
-    });
-
+    /// <inheritdoc cref="ProbeObserver"/>
     public void Happened(EndpointAddress? endpoint, ProbeEvent happened) => Change(() =>
     {
-        var own = endpoint is null ? null : _endpoints.GetValueOrDefault(endpoint.Label);
-        if ((endpoint is null ? _probes : own?.Probes) is { } series)
+        if (happened is ProbeEvent.Opened or ProbeEvent.Closed && endpoint is not null && _endpoints.Remove(endpoint.Label, out var gone))
         {
-            var told = new TargetEvent(own?.Target ?? _target, happened);
-            series.Update(told);
-            _metrics.CountLag(told);
+            gone.Remove();
+        }
+
+        if (happened is ProbeEvent.Opened { Address: { } address })
+        {
+            _endpoints.Add(address.Label, new EndpointInstruments(_metrics, _cluster.Name, address.Label));
+        }
+
+        if ((endpoint is null ? _probes : _endpoints.GetValueOrDefault(endpoint.Label)?.Probes) is { } series)
+        {
+            series.Count(happened);
+            _metrics.CountLag(happened);
         }
     });
 
@@ -60,8 +62,6 @@ internal sealed class ClusterInstruments : IProbeObserver, IDisposable
             Write(round);
         }
     });
-
-    public void Closed(EndpointAddress endpoint) => Change(() => Close(endpoint));
 
     public void Dispose() => _metrics.Registry.Changes.Post(() => _metrics.Remove(_cluster.Name, this));
 
@@ -102,21 +102,13 @@ internal sealed class ClusterInstruments : IProbeObserver, IDisposable
     private void Write(Round round)
     {
         _unseen = null; // first: what could not be written is not counted twice
-        _round!.Update(round);
+        _round!.Show(round);
         foreach (var endpoint in round.Endpoints)
         {
             if (_endpoints.TryGetValue(endpoint.Probes.Address.Label, out var own))
             {
                 own.Show(new RoundEndpoint(round, endpoint));
             }
-        }
-    }
-
-    private void Close(EndpointAddress endpoint)
-    {
-        if (_endpoints.Remove(endpoint.Label, out var own))
-        {
-            own.Remove();
         }
     }
 
@@ -142,37 +134,25 @@ internal sealed class ClusterInstruments : IProbeObserver, IDisposable
     }
 
     /// <summary>The series of one endpoint.</summary>
-    private sealed class EndpointInstruments
+    private sealed class EndpointInstruments(ProductMetrics metrics, params string[] subject)
     {
-        private readonly ShownSeries<RoundEndpoint> _round;
-        private readonly ShownSeries<RoundEndpoint> _running;
+        private readonly SubjectSeries<RoundEndpoint> _round = new(metrics.EndpointRounds, subject);
+        private readonly SubjectSeries<RoundEndpoint> _running = new(metrics.EndpointsNow, subject);
         private RoundEndpoint? _newest;
 
-        public EndpointInstruments(ProductMetrics metrics, ClusterConfiguration cluster, EndpointAddress address)
-        {
-            string[] subject = [cluster.Name, address.Label];
-            Target = ProbeTarget.Of(cluster.Probe, address);
-            Probes = new(metrics.EndpointProbes, subject);
-            _round = new(metrics.EndpointRounds, subject);
-            _running = new(metrics.EndpointsNow, subject);
-            Probes.Update(new TargetEvent(Target, null));
-        }
-
-        public ProbeTarget Target { get; }
-
-        public CountedSeries<TargetEvent> Probes { get; }
+        public SubjectSeries<ProbeEvent> Probes { get; } = new(metrics.EndpointProbes, subject);
 
         public void Show(RoundEndpoint found)
         {
             _newest = found;
-            _round.Update(found);
+            _round.Show(found);
         }
 
         public void Refresh()
         {
             if (_newest is { } newest)
             {
-                _running.Update(newest);
+                _running.Show(newest);
             }
         }
 

@@ -11,7 +11,7 @@ namespace EtcdProbeExporter.Metrics;
 internal static class ClusterMetrics
 {
     /// <summary>Fed by what happens in probes over all endpoints, with failover.</summary>
-    public static readonly MetricTable<TargetEvent> Probes = new MetricTable<TargetEvent>(Label.Cluster)
+    public static readonly MetricTable<ProbeEvent> Probes = new MetricTable<ProbeEvent>(Label.Cluster)
         .Counter(
             "etcd_probe_cluster_attempts_total",
             "Cluster probes, successful or not, counted when they end. One probe may ask several endpoints. Probes that a pause of the "

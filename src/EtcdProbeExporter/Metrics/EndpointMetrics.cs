@@ -24,7 +24,7 @@ internal static class EndpointMetrics
     private static readonly double[] ConnectBounds = [0.001, 0.01, 0.1, 0.5, 1, 5];
 
     /// <summary>Fed by what happens in its probes.</summary>
-    public static readonly MetricTable<TargetEvent> Probes = new MetricTable<TargetEvent>(Label.Cluster, Label.Endpoint)
+    public static readonly MetricTable<ProbeEvent> Probes = new MetricTable<ProbeEvent>(Label.Cluster, Label.Endpoint)
         .Counter(
             "etcd_probe_attempts_total",
             "Probes of this endpoint, successful or not, counted when they end: a running one is not included yet; for watch: events due, "

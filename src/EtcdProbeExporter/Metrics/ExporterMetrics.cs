@@ -1,4 +1,5 @@
 using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Probes;
 using static EtcdProbeExporter.Metrics.GaugeValue;
 
 namespace EtcdProbeExporter.Metrics;
@@ -65,7 +66,7 @@ internal static class ExporterMetrics
             e => e.Load);
 
     /// <summary>Fed by what happens in probes, of whatever cluster.</summary>
-    public static readonly MetricTable<TargetEvent> Probes = new MetricTable<TargetEvent>()
+    public static readonly MetricTable<ProbeEvent> Probes = new MetricTable<ProbeEvent>()
         .Histogram(
             "etcd_probe_exporter_scheduler_lag_seconds",
             "How late probe slots were started, over all clusters: the exporter's own delay, which is not part of any measured latency.",

@@ -84,7 +84,6 @@ internal sealed class MetricTable<T>(params string[] subject)
             Name = name,
             Help = help,
             Labels = [.. subject, .. labels],
-            SubjectLabels = subject.Length,
             Bounds = bounds ?? [],
             Read = read,
         });
@@ -107,9 +106,6 @@ internal abstract class Metric
 
     /// <summary>Those that all rows of its table have come first: they say what the metric is about.</summary>
     public required string[] Labels { get; init; }
-
-    /// <summary>How many those are.</summary>
-    public required int SubjectLabels { get; init; }
 
     /// <summary>The finite upper bounds of a histogram's classic buckets, ascending.</summary>
     public double[] Bounds { get; init; } = [];

@@ -8,11 +8,11 @@ namespace EtcdProbeExporter.Metrics;
 internal sealed class ProductMetrics
 {
     private readonly TimeProvider _time;
-    private readonly CountedSeries<TargetEvent> _lags;
-    private readonly ShownSeries<ExporterState> _exporter;
-    private readonly CountedSeries<TimeSpan?> _syncs;
-    private readonly ShownSeries<DiskSnapshot> _disk;
-    private readonly ShownSeries<ProcessState> _process;
+    private readonly SubjectSeries<ProbeEvent> _lags;
+    private readonly SubjectSeries<ExporterState> _exporter;
+    private readonly SubjectSeries<TimeSpan?> _syncs;
+    private readonly SubjectSeries<DiskSnapshot> _disk;
+    private readonly SubjectSeries<ProcessState> _process;
     private readonly Dictionary<string, ClusterInstruments> _clusters = new(StringComparer.Ordinal);
     private readonly ProcessState _processState = new();
     private ExporterState _state;
@@ -32,7 +32,7 @@ internal sealed class ProductMetrics
         ClusterProbes = Registry.Add(ClusterMetrics.Probes);
         ClusterRounds = Registry.Add(ClusterMetrics.Round);
         _process = new(Registry.Add(ProcessMetrics.State));
-        _lags.Update(default);
+        _lags.Count(new ProbeEvent.Opened([]));
     }
 
     /// <summary>The rows of all tables, in the order of the reference.</summary>
@@ -56,13 +56,13 @@ internal sealed class ProductMetrics
 
     public MetricRegistry Registry { get; }
 
-    public Families<TargetEvent> EndpointProbes { get; }
+    public Families<ProbeEvent> EndpointProbes { get; }
 
     public Families<RoundEndpoint> EndpointRounds { get; }
 
     public Families<RoundEndpoint> EndpointsNow { get; }
 
-    public Families<TargetEvent> ClusterProbes { get; }
+    public Families<ProbeEvent> ClusterProbes { get; }
 
     public Families<Round> ClusterRounds { get; }
 
@@ -71,11 +71,11 @@ internal sealed class ProductMetrics
         _state = _state with { Loaded = accepted, LoadedAt = accepted ? _time.GetUtcNow() : _state.LoadedAt });
 
     /// <summary>A slot was started late or in time.</summary>
-    public void CountLag(TargetEvent told) => _lags.Update(told);
+    public void CountLag(ProbeEvent happened) => _lags.Count(happened);
 
     /// <summary>A record is on the disk beside the exporter.</summary>
     /// <param name="took">How long its fdatasync took; null: there will be some, and none is there yet.</param>
-    public void CountSync(TimeSpan? took) => Registry.Changes.Post(() => _syncs.Update(took));
+    public void CountSync(TimeSpan? took) => Registry.Changes.Post(() => _syncs.Count(took));
 
     /// <summary>
     /// The cluster is shown from now on. One that it replaces is not any more, even if it is disposed later: both would have the same
@@ -105,11 +105,11 @@ internal sealed class ProductMetrics
     /// is.</exception>
     public void Refresh()
     {
-        _exporter.Update(_state with { Throttled = Pauses.Of(_time).Throttled, PendingLines = PendingLines(), Load = Load() });
-        _process.Update(_processState.Now());
+        _exporter.Show(_state with { Throttled = Pauses.Of(_time).Throttled, PendingLines = PendingLines(), Load = Load() });
+        _process.Show(_processState.Now());
         if (Disk() is { } disk)
         {
-            _disk.Update(disk);
+            _disk.Show(disk);
         }
 
         foreach (var cluster in _clusters.Values)

@@ -24,14 +24,14 @@ internal sealed class ClusterProber : IDisposable
     private volatile List<EndpointProber> _endpoints = []; // replaced as a whole, never changed
     private int _place = Timetable.ClusterPlace; // the last one that was given away
 
-    public ClusterProber(ClusterContext cluster, ProbeObservers observers)
+    public ClusterProber(ClusterContext cluster, ProbeObserver observers)
     {
         _cluster = cluster;
         _time = cluster.Time;
         var start = new StartBarrier(cluster.Configuration.Endpoints.Count, _time);
         _shared = new SharedByProbes(cluster, observers, new ProbeKeys(cluster.Probe.KeyPrefix), new ClusterIdentity(), start);
         _loops = new LoopGroup(_time);
-        _failover = new FailoverProber(_shared);
+        _failover = new FailoverProber(_shared, () => _endpoints);
         foreach (var address in cluster.Configuration.Endpoints)
         {
             Start(address, EndpointSource.Configured);
@@ -87,9 +87,8 @@ internal sealed class ClusterProber : IDisposable
             _endpoints = [.. _endpoints.Where(e => e != gone)];
             _running.Remove(gone, out var loop);
             await loop!.StopAsync();
-            _failover.Remove(address);
             _shared.Identity.Remove(address.Label);
-            _shared.Observers.Closed(address);
+            _shared.Tell(address, new ProbeEvent.Closed());
             gone.Dispose();
         }
     }
@@ -168,12 +167,11 @@ internal sealed class ClusterProber : IDisposable
 
     private void Start(EndpointAddress address, EndpointSource source)
     {
-        _shared.Observers.Opened(address);
+        _shared.Tell(address, new ProbeEvent.Opened(EndpointProber.OperationsOf(_cluster.Probe), address));
         _shared.Identity.Add(address.Label);
         var prober = new EndpointProber(address, source, ++_place, _shared);
         _running.Add(prober, _loops.Add(_cluster.Part(ExporterPart.Probe, address.Label), prober.RunAsync));
         _endpoints = [.. _endpoints, prober];
-        _failover.Add(prober);
     }
 
     private Task<TimeSpan> RefreshCredentialsAsync(CancellationToken cancellationToken)

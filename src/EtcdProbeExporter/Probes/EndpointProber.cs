@@ -91,11 +91,19 @@ internal sealed partial class EndpointProber : IDisposable
     /// <inheritdoc cref="OperationState.Fastest"/>
     public TimeSpan FastestGet => _get.Fastest;
 
+    /// <summary>All that is probed through an endpoint of a cluster that is configured so.</summary>
+    public static IReadOnlyList<ProbeOperation> OperationsOf(ProbeConfiguration probe) =>
+    [
+        .. EndpointCalls.OperationsOf(probe),
+        .. Enumerable.Repeat(ProbeOperation.Lease, HoldsLease(probe) ? 1 : 0),
+        .. Enumerable.Repeat(ProbeOperation.Watch, Watches(probe) ? 1 : 0),
+    ];
+
     /// <summary>Whether there is a watch: only a put that is carried out makes an event.</summary>
-    public static bool Watches(ProbeConfiguration probe) => probe is { Watch: true, Write: WriteMode.Put };
+    private static bool Watches(ProbeConfiguration probe) => probe is { Watch: true, Write: WriteMode.Put };
 
     /// <summary>Whether a lease is kept through it: where nothing may be written, none is granted.</summary>
-    public static bool HoldsLease(ProbeConfiguration probe) => probe is { Lease: true, Write: WriteMode.Put };
+    private static bool HoldsLease(ProbeConfiguration probe) => probe is { Lease: true, Write: WriteMode.Put };
 
     /// <summary>Runs until cancelled.</summary>
     public async Task RunAsync(CancellationToken cancellationToken)
@@ -311,7 +319,7 @@ internal sealed partial class EndpointProber : IDisposable
 
     private void Tell(ProbeEvent happened)
     {
-        _shared.Observers.Happened(Address, happened);
+        _shared.Tell(Address, happened);
         if (happened is not ProbeEvent.Finished { IsNews: true, Result: var result })
         {
             return;

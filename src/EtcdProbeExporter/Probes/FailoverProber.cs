@@ -22,11 +22,13 @@ internal sealed partial class FailoverProber
     private readonly KeyProbe _key;
     private readonly TimeProvider _time;
     private volatile LoopGroup? _loops; // null: a single round is made, and nobody waits for events
-    private volatile List<FailoverLink> _links = []; // replaced as a whole, never changed
+    private readonly Func<List<EndpointProber>> _endpoints;
     private readonly IReadOnlyList<Probe> _operations;
 
-    public FailoverProber(SharedByProbes shared)
+    /// <param name="endpoints">The probes of each endpoint alone, as of now: they show whether it serves, and may be asked.</param>
+    public FailoverProber(SharedByProbes shared, Func<List<EndpointProber>> endpoints)
     {
+        _endpoints = endpoints;
         _shared = shared;
         _cluster = shared.Context;
         _time = _cluster.Time;
@@ -68,16 +70,6 @@ internal sealed partial class FailoverProber
     }
 
     /// <summary>
-    /// Asks one more endpoint from now on. Not safe for use by two threads at once, and neither is <see cref="Remove"/>.
-    /// </summary>
-    /// <param name="own">The probes of that endpoint alone: they show when it serves again, and whether it may be asked at all.</param>
-    public void Add(EndpointProber own) =>
-        _links = [.. _links, new FailoverLink(own, new GuardedPut(_key, _shared.Identity, own.Address.Label, _cluster.Probe.Timeout))];
-
-    /// <summary>Asks this endpoint no more.</summary>
-    public void Remove(EndpointAddress endpoint) => _links = [.. _links.Where(l => l.Own.Address != endpoint)];
-
-    /// <summary>
     /// In which order endpoints are asked: beginning with another one each time, and those last that failed when they were probed alone.
     /// Learners refuse linearizable calls and are asked only where there are no others.
     /// </summary>
@@ -109,22 +101,22 @@ internal sealed partial class FailoverProber
     /// member reports them; those of another cluster are not ours.
     /// </summary>
     public IEnumerable<SkipReason?> WriteRefusals(long slot) =>
-        _links.Select(l => l.Own.Status).Where(s => _shared.Identity.Means(s?.ClusterId)).Select(s => WriteGuard.Refusal(s, slot));
+        _endpoints().Select(e => e.Status).Where(s => _shared.Identity.Means(s?.ClusterId)).Select(s => WriteGuard.Refusal(s, slot));
 
     /// <summary>
     /// An acknowledged cluster put makes one event due on every endpoint. What is not there when the time is over has failed.
     /// </summary>
     private async Task AwaitEventsAsync(long revision, TimeSpan sent, CancellationToken cancellationToken)
     {
-        _links.ForEach(l => l.Own.ExpectEvent(revision, sent));
+        _endpoints().ForEach(e => e.ExpectEvent(revision, sent));
         var left = Math.Ceiling((sent + _cluster.Probe.Timeout - _time.Now()).TotalMilliseconds); // timers take whole ones, and are early
         await Task.Delay(TimeSpan.FromMilliseconds(Math.Max(0, left)), _time, cancellationToken);
-        _links.ForEach(l => l.Own.ExpireEvent(revision));
+        _endpoints().ForEach(e => e.ExpireEvent(revision));
     }
 
     private void Tell(ProbeEvent happened)
     {
-        _shared.Observers.Happened(null, happened);
+        _shared.Tell(null, happened);
         if (happened is not ProbeEvent.Finished { Result: var result } finished)
         {
             return;
@@ -152,9 +144,9 @@ internal sealed partial class FailoverProber
     }
 
     /// <summary>Some endpoint has it.</summary>
-    private bool IsDue(ProbeOperation operation) => _links.Count == 0 || WhoHave(operation).Count > 0;
+    private bool IsDue(ProbeOperation operation) => _endpoints().Count == 0 || WhoHave(operation).Count > 0;
 
-    private List<FailoverLink> WhoHave(ProbeOperation operation) => _links.FindAll(l => l.Own.Unsupported.Has(operation));
+    private List<EndpointProber> WhoHave(ProbeOperation operation) => _endpoints().FindAll(e => e.Unsupported.Has(operation));
 
     private Probe ProbeOf(ProbeOperation operation) => new(
         new OperationState(operation, Tell, _time),
@@ -171,21 +163,21 @@ internal sealed partial class FailoverProber
 
     private async Task<ProbeResult> CallAsync(ProbeOperation operation, Slot slot, CancellationToken cancellationToken)
     {
-        var links = WhoHave(operation) is { Count: > 0 } some ? some : _links; // the last one may have lost it a moment ago
+        var endpoints = WhoHave(operation) is { Count: > 0 } some ? some : _endpoints(); // the last one may have lost it a moment ago
         var began = _time.Now();
         using var deadline = new CancellationTokenSource(_cluster.Probe.Timeout, _time);
         using var linked = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
-        var call = new HedgedCall<FailoverLink, ProbeResult>(
-            (link, token) => AskAsync(operation, link, token), r => r.Succeeded, _time);
+        var call = new HedgedCall<EndpointProber, ProbeResult>(
+            (endpoint, token) => AskAsync(operation, endpoint, token), r => r.Succeeded, _time);
         try
         {
-            var order = Order(links, slot.Number, l => HasFailed(l, operation), l => l.Own.IsLearner);
+            var order = Order(endpoints, slot.Number, e => HasFailed(e, operation), e => e.IsLearner);
             if (await call.RunAsync(order, PatienceOf(_cluster.Probe.Timeout), linked.Token) is not ({ } server, { } served))
             {
                 return MostTelling(call.Failures) with { Sent = began, Duration = _time.Now() - began };
             }
 
-            return operation == ProbeOperation.Put ? served with { Way = server.Own.FastestGet } : served;
+            return operation == ProbeOperation.Put ? served with { Way = server.FastestGet } : served;
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
@@ -193,18 +185,16 @@ internal sealed partial class FailoverProber
         }
     }
 
-    private static bool HasFailed(FailoverLink endpoint, ProbeOperation operation) =>
-        (operation == ProbeOperation.Put ? endpoint.Own.LastPut : endpoint.Own.LastGet) is { Succeeded: false };
+    private static bool HasFailed(EndpointProber endpoint, ProbeOperation operation) =>
+        (operation == ProbeOperation.Put ? endpoint.LastPut : endpoint.LastGet) is { Succeeded: false };
 
-    private async Task<ProbeResult> AskAsync(ProbeOperation operation, FailoverLink endpoint, CancellationToken cancellationToken)
+    private async Task<ProbeResult> AskAsync(ProbeOperation operation, EndpointProber endpoint, CancellationToken cancellationToken)
     {
-        var result = await endpoint.Own.AskAsync(operation, client => operation == ProbeOperation.Put
-            ? endpoint.Put.PutAsync(client, cancellationToken)
+        var result = await endpoint.AskAsync(operation, client => operation == ProbeOperation.Put
+            ? new GuardedPut(_key, _shared.Identity, endpoint.Address.Label, _cluster.Probe.Timeout).PutAsync(client, cancellationToken)
             : _key.GetLinearizableAsync(client, cancellationToken));
-        return result.Succeeded ? result : result with { Detail = $"{endpoint.Own.Address.Label}: {result.Detail}" };
+        return result.Succeeded ? result : result with { Detail = $"{endpoint.Address.Label}: {result.Detail}" };
     }
-
-    private sealed record FailoverLink(EndpointProber Own, GuardedPut Put);
 
     private static partial class Log
     {

@@ -4,11 +4,17 @@ using EtcdProbeExporter.Settings;
 namespace EtcdProbeExporter.Probes;
 
 /// <summary>
-/// What happens while probing: what <see cref="IProbeObserver"/> is told. Counters and histograms are fed from these; everything that
+/// What happens while probing: what a <see cref="ProbeObserver"/> is told. Counters and histograms are fed from these; everything that
 /// describes a present state is read from <c>EndpointSnapshot</c> instead.
 /// </summary>
 internal abstract record ProbeEvent
 {
+    /// <summary>These operations are probed from now on, at this address or, without one, through any.</summary>
+    internal sealed record Opened(IReadOnlyList<ProbeOperation> Operations, EndpointAddress? Address = null) : ProbeEvent;
+
+    /// <summary>The endpoint is no longer probed: what has already begun there may still be told, and counts for nothing.</summary>
+    internal sealed record Closed : ProbeEvent;
+
     /// <summary>A slot started, <paramref name="Lag"/> after it was due.</summary>
     internal sealed record Started(ProbeOperation Operation, TimeSpan Lag) : ProbeEvent;
 
@@ -50,50 +56,5 @@ internal enum SkipReason
 /// <summary>
 /// Is told everything that happens while one cluster is probed, as it happens, on any thread. What is told of one operation comes in order.
 /// </summary>
-internal interface IProbeObserver
-{
-    /// <summary>The endpoint is probed from now on.</summary>
-    void Opened(EndpointAddress endpoint)
-    {
-    }
-
-    /// <param name="endpoint">Where it happened; null: in the probe of the cluster as a whole.</param>
-    void Happened(EndpointAddress? endpoint, ProbeEvent happened)
-    {
-    }
-
-    /// <summary>
-    /// The endpoint is no longer probed: what has already begun there may still be told, and counts for nothing.
-    /// </summary>
-    void Closed(EndpointAddress endpoint)
-    {
-    }
-}
-
-/// <summary>All observers of one cluster, told one after the other.</summary>
-internal sealed class ProbeObservers(IProbeObserver[] all) : IProbeObserver
-{
-    public void Opened(EndpointAddress endpoint)
-    {
-        foreach (var observer in all)
-        {
-            observer.Opened(endpoint);
-        }
-    }
-
-    public void Happened(EndpointAddress? endpoint, ProbeEvent happened)
-    {
-        foreach (var observer in all)
-        {
-            observer.Happened(endpoint, happened);
-        }
-    }
-
-    public void Closed(EndpointAddress endpoint)
-    {
-        foreach (var observer in all)
-        {
-            observer.Closed(endpoint);
-        }
-    }
-}
+/// <param name="endpoint">Where it happened; null: in the probe of the cluster as a whole.</param>
+internal delegate void ProbeObserver(EndpointAddress? endpoint, ProbeEvent happened);

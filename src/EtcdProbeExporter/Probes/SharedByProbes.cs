@@ -4,7 +4,7 @@ namespace EtcdProbeExporter.Probes;
 
 /// <summary>What the probes of one cluster share while they run.</summary>
 internal sealed record SharedByProbes(
-    ClusterContext Context, ProbeObservers Observers, ProbeKeys Keys, ClusterIdentity Identity, StartBarrier Start)
+    ClusterContext Context, ProbeObserver Tell, ProbeKeys Keys, ClusterIdentity Identity, StartBarrier Start)
 {
     public Timetable Timetable { get; } = new(Context.Name, Context.Configuration.Endpoints.Count, Context.Probe.Interval);
 }

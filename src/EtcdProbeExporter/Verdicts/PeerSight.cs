@@ -1,4 +1,3 @@
-using System.Buffers.Text;
 using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Verdicts;
@@ -51,23 +50,4 @@ internal sealed record PeerSight(IReadOnlyList<PeerReading> Readings)
 /// <param name="At">When it was asked, on the monotonic clock.</param>
 /// <param name="Leader">Whom it followed then; 0: nobody.</param>
 /// <param name="Received">Bytes, by the id of who sent them.</param>
-internal sealed record PeerReading(TimeSpan At, ulong By, ulong Leader, IReadOnlyDictionary<ulong, double> Received)
-{
-    /// <summary>Collects the lines that matter from an exposition in text.</summary>
-    internal sealed class Reader
-    {
-        private readonly Dictionary<ulong, double> _received = [];
-
-        public void Add(ReadOnlySpan<byte> line)
-        {
-            var name = "etcd_network_peer_received_bytes_total{From=\""u8;
-            if (line.StartsWith(name) && Utf8Parser.TryParse(line[name.Length..], out ulong id, out _, 'x')
-                && Utf8Parser.TryParse(line[(line.LastIndexOf((byte)' ') + 1)..], out double bytes, out _))
-            {
-                _received[id] = bytes;
-            }
-        }
-
-        public PeerReading Read(TimeSpan at, ulong by, ulong leader) => new(at, by, leader, _received);
-    }
-}
+internal sealed record PeerReading(TimeSpan At, ulong By, ulong Leader, IReadOnlyDictionary<ulong, double> Received);

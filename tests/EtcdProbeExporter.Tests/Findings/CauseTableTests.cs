@@ -265,7 +265,7 @@ public sealed class CauseTableTests
     public void A_log_that_stands_is_a_disk_a_network_or_a_reader_by_the_members_own_metrics(
         int seconds, int sent, int slowReads, string cause, string step)
     {
-        var first = new StorageReading(TimeSpan.FromSeconds(1), false, 7) { SentToPeers = [1000, 1000] };
+        var first = new MemberReading(TimeSpan.FromSeconds(1), false, 7) { SentToPeers = [1000, 1000] };
         var sight = StorageSight.None.After(first);
         Cause(sight).Should().Be(("log_stands", "wait "));
         var second = first with { At = TimeSpan.FromSeconds(seconds), SentToPeers = [1040, 1000 + sent], SlowReads = slowReads };
@@ -291,7 +291,7 @@ public sealed class CauseTableTests
     [InlineData(12, 8, "reads_wait", "repair network")]
     public void Reads_hang_for_want_of_a_leader_or_of_somebody_who_takes_the_log(int seconds, int slow, string cause, string step)
     {
-        var first = new StorageReading(TimeSpan.FromSeconds(1), false, 7) { SlowReads = 7 };
+        var first = new MemberReading(TimeSpan.FromSeconds(1), false, 7) { SlowReads = 7 };
         var sight = StorageSight.None.After(first).After(first with { At = TimeSpan.FromSeconds(1 + seconds), SlowReads = slow });
         var round = Diagnosis.Of(Reported.Cluster(
             [

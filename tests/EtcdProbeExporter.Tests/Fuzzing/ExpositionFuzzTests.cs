@@ -23,10 +23,10 @@ public sealed class ExpositionFuzzTests
     {
         var registry = new MetricRegistry(TimeProvider.System);
         var who = Text(random);
-        var series = new CountedSeries<Sample>(registry.Add(Table), who);
+        var series = new SubjectSeries<Sample>(registry.Add(Table), who);
         var samples = Enumerable.Range(0, PerScrape).Select(_ => new Sample(Number(random), Text(random))).DistinctBy(s => s.Labels[0])
             .ToList();
-        samples.ForEach(series.Update);
+        samples.ForEach(series.Count);
 
         using var stream = new MemoryStream();
         registry.Library.CollectAndExportAsTextAsync(stream).IsCompletedSuccessfully.Should().BeTrue("memory never waits");

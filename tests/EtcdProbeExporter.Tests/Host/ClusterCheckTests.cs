@@ -237,7 +237,7 @@ public sealed class ClusterCheckTests : IAsyncLifetime
             Probe = new ProbeConfiguration { Timeout = TimeSpan.FromMinutes(5) },
         };
         var context = TestParts.Context(cluster, _time, _logger);
-        return new ClusterMonitor(context, _observer.Complete, _observer);
+        return new ClusterMonitor(context, _observer.Complete, _observer.Happened);
     }
 
     private async Task<(Round Report, IReadOnlyList<EndpointAddress> Ended)> CheckAsync(ClusterMonitor monitor)

@@ -25,7 +25,7 @@ public sealed class ClusterMonitorTests : IDisposable
             Probe = new ProbeConfiguration { Interval = TimeSpan.FromMilliseconds(100), Timeout = TimeSpan.FromSeconds(5) },
         };
         var context = TestParts.Context(cluster);
-        _monitor = new ClusterMonitor(context, _observer.Complete, _observer);
+        _monitor = new ClusterMonitor(context, _observer.Complete, _observer.Happened);
     }
 
     [Fact]

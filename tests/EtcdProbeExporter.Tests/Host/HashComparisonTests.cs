@@ -22,7 +22,7 @@ public sealed class HashComparisonTests : IAsyncLifetime, IDisposable
         var cluster = new ClusterConfiguration { Name = "c", Endpoints = [_first.Address, _second.Address] };
         _prober = new ClusterProber(
             TestParts.Context(cluster, _time),
-            new ProbeObservers([]));
+            static (_, _) => { });
     }
 
     [Fact]

@@ -6,17 +6,15 @@ using EtcdProbeExporter.Settings;
 namespace EtcdProbeExporter.Tests.Host;
 
 /// <summary>Keeps all that it is told.</summary>
-internal sealed class RecordingObserver : IProbeObserver
+internal sealed class RecordingObserver
 {
-    public ConcurrentQueue<EndpointAddress> EndpointsOpened { get; } = new();
+    public IEnumerable<EndpointAddress> EndpointsOpened => Events.Where(e => e.Happened is ProbeEvent.Opened).Select(e => e.Endpoint!);
 
     public ConcurrentQueue<(EndpointAddress? Endpoint, ProbeEvent Happened)> Events { get; } = new();
 
     public ConcurrentQueue<Round> Rounds { get; } = new();
 
-    public ConcurrentQueue<EndpointAddress> EndpointsClosed { get; } = new();
-
-    public void Opened(EndpointAddress endpoint) => EndpointsOpened.Enqueue(endpoint);
+    public IEnumerable<EndpointAddress> EndpointsClosed => Events.Where(e => e.Happened is ProbeEvent.Closed).Select(e => e.Endpoint!);
 
     public void Happened(EndpointAddress? endpoint, ProbeEvent happened) => Events.Enqueue((endpoint, happened));
 
@@ -26,6 +24,4 @@ internal sealed class RecordingObserver : IProbeObserver
         Rounds.Enqueue(round);
         return Diagnosis.Of(round);
     }
-
-    public void Closed(EndpointAddress endpoint) => EndpointsClosed.Enqueue(endpoint);
 }

@@ -26,7 +26,7 @@ public sealed class ClusterInstrumentsTests : IDisposable
         _instruments = new ClusterInstruments(
             _metrics,
             new ClusterConfiguration { Name = "prod", Endpoints = Endpoints });
-        _instruments.Opened(Endpoints[0]);
+        _instruments.Happened(Endpoints[0], new ProbeEvent.Opened(EndpointProber.OperationsOf(new()), Endpoints[0]));
     }
 
     public void Dispose() => _instruments.Dispose();
@@ -129,12 +129,12 @@ public sealed class ClusterInstrumentsTests : IDisposable
     public async Task A_term_that_rose_is_counted_where_it_was_seen_as_long_as_the_endpoint_is_probed()
     {
         var rose = new RoundNews(LeadershipChanges.None with { TermRoseOn = ["m1:2379"] }, []);
-        _instruments.Opened(Endpoints[1]);
+        _instruments.Happened(Endpoints[1], new ProbeEvent.Opened(EndpointProber.OperationsOf(new()), Endpoints[1]));
 
         Report(rose);
         (await TermChangesAsync()).Should().BeEquivalentTo(new Dictionary<string, double> { ["m1"] = 1, ["m2"] = 0 });
 
-        _instruments.Closed(Endpoints[0]);
+        _instruments.Happened(Endpoints[0], new ProbeEvent.Closed());
         Report(rose);
         (await TermChangesAsync()).Should().BeEquivalentTo(new Dictionary<string, double> { ["m2"] = 0 });
 
@@ -191,7 +191,7 @@ public sealed class ClusterInstrumentsTests : IDisposable
         Report(RoundNews.None);
         _metrics.Refresh();
 
-        _instruments.Closed(Endpoints[0]);
+        _instruments.Happened(Endpoints[0], new ProbeEvent.Closed());
         _instruments.Happened(Endpoints[0], new ProbeEvent.Finished(Result(ProbeOperation.Get, null)));
 
         (await SeriesAsync()).Keys.Should().NotContain(k => k.Contains(Labels, StringComparison.Ordinal)).And.NotBeEmpty();

@@ -5,7 +5,7 @@ namespace EtcdProbeExporter.Tests.Metrics;
 public sealed class DotnetMetricsTests
 {
     private readonly MetricRegistry _registry = new(TimeProvider.System);
-    private readonly ShownSeries<ProcessState> _series;
+    private readonly SubjectSeries<ProcessState> _series;
 
     public DotnetMetricsTests() => _series = new(_registry.Add(ProcessMetrics.State));
 
@@ -43,7 +43,7 @@ public sealed class DotnetMetricsTests
 
     private Task<Dictionary<string, double>> ValuesAsync()
     {
-        _series.Update(new ProcessState());
+        _series.Show(new ProcessState());
         return _registry.SeriesAsync();
     }
 }

@@ -13,7 +13,7 @@ public sealed class ProcessMetricsTests : IDisposable
 
     private readonly DirectoryInfo _proc = Directory.CreateTempSubdirectory("proc");
     private readonly MetricRegistry _registry = new(TimeProvider.System);
-    private readonly ShownSeries<ProcessState> _series;
+    private readonly SubjectSeries<ProcessState> _series;
 
     public ProcessMetricsTests() => _series = new(_registry.Add(ProcessMetrics.State));
 
@@ -96,7 +96,7 @@ public sealed class ProcessMetricsTests : IDisposable
 
     private async Task<Dictionary<string, double>> ValuesAsync(ProcessState state)
     {
-        _series.Update(state.Now());
+        _series.Show(state.Now());
         return (await _registry.SeriesAsync()).Where(s => s.Key.StartsWith("process_", StringComparison.Ordinal))
             .ToDictionary(s => s.Key[..^2], s => s.Value); // without {}
     }

@@ -15,15 +15,15 @@ public sealed class ProtobufWriterTests
         .Histogram("latency_seconds", "Latency.", [0.5, 1], ["op"], value => [new Sample(value, "put")]);
 
     private readonly MetricRegistry _registry = new(new FixedTime(Start));
-    private readonly CountedSeries<double> _series;
+    private readonly SubjectSeries<double> _series;
 
     public ProtobufWriterTests() => _series = new(_registry.Add(Table), "z\"1");
 
     [Fact]
     public void It_is_a_stream_of_families_with_sorted_labels_and_times_at_which_counting_began()
     {
-        _series.Update(0.25);
-        _series.Update(7);
+        _series.Count(0.25);
+        _series.Count(7);
 
         var families = Written(_registry, classic: true);
 

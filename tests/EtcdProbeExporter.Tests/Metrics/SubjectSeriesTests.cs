@@ -22,7 +22,7 @@ public sealed class SubjectSeriesTests
     [Fact]
     public async Task What_a_record_does_not_mention_is_gone()
     {
-        var shown = new ShownSeries<Sample[]>(_registry.Add(Gauges), "me");
+        var shown = new SubjectSeries<Sample[]>(_registry.Add(Gauges), "me");
         Sample[][] records =
         [
             [new(1, "a"), new(2, "b"), new(3, "c")], [new(1, "a"), new(4, "d"), new(3, "c")], [new(3, "c"), new(1, "a")],
@@ -31,7 +31,7 @@ public sealed class SubjectSeriesTests
 
         foreach (var record in records)
         {
-            shown.Update(record);
+            shown.Show(record);
 
             (await _registry.SeriesAsync()).Where(s => s.Key[0] == 'g').Should().BeEquivalentTo(
                 record.Where(s => s.Value is not null)
@@ -44,10 +44,10 @@ public sealed class SubjectSeriesTests
     [Fact]
     public async Task A_record_that_cannot_be_read_to_its_end_leaves_nothing_behind()
     {
-        var shown = new ShownSeries<Sample[]>(_registry.Add(Gauges), "me");
-        shown.Invoking(s => s.Update([new(1, "a"), new(1)])).Should().Throw<ArgumentException>("a label is missing");
+        var shown = new SubjectSeries<Sample[]>(_registry.Add(Gauges), "me");
+        shown.Invoking(s => s.Show([new(1, "a"), new(1)])).Should().Throw<ArgumentException>("a label is missing");
 
-        shown.Update([new(2, "b")]);
+        shown.Show([new(2, "b")]);
 
         (await _registry.SeriesAsync()).Should().BeEquivalentTo(new Dictionary<string, double>
         {
@@ -61,13 +61,13 @@ public sealed class SubjectSeriesTests
     [Fact]
     public async Task Counters_add_up_totals_are_what_they_are_and_an_empty_histogram_exists()
     {
-        var counted = new CountedSeries<Sample>(_registry.Add(Counts), "me");
+        var counted = new SubjectSeries<Sample>(_registry.Add(Counts), "me");
 
-        counted.Update(new Sample(null, "a"));
+        counted.Count(new Sample(null, "a"));
         (await _registry.SeriesAsync()).Should().Contain("h{n=a,who=me}", 0);
 
-        counted.Update(new Sample(2, "a"));
-        counted.Update(new Sample(3, "a"));
+        counted.Count(new Sample(2, "a"));
+        counted.Count(new Sample(3, "a"));
         (await _registry.SeriesAsync()).Should().BeEquivalentTo(
             new Dictionary<string, double> { ["c_total{n=a,who=me}"] = 5, ["t_total{who=me}"] = 3, ["h{n=a,who=me}"] = 2 });
     }
@@ -76,15 +76,15 @@ public sealed class SubjectSeriesTests
     public async Task Series_go_with_what_they_are_about_and_begin_anew_at_zero()
     {
         var families = _registry.Add(Counts);
-        var (goes, stays) = (new CountedSeries<Sample>(families, "me"), new CountedSeries<Sample>(families, "you"));
-        goes.Update(new Sample(2, "a"));
-        stays.Update(new Sample(2, "a"));
+        var (goes, stays) = (new SubjectSeries<Sample>(families, "me"), new SubjectSeries<Sample>(families, "you"));
+        goes.Count(new Sample(2, "a"));
+        stays.Count(new Sample(2, "a"));
 
         goes.Remove();
         (await _registry.SeriesAsync()).Keys.Should().HaveCount(3).And.OnlyContain(series => series.Contains("who=you"));
 
         _time.Now += TimeSpan.FromHours(1);
-        new CountedSeries<Sample>(families, "me").Update(new Sample(0, "a"));
+        new SubjectSeries<Sample>(families, "me").Count(new Sample(0, "a"));
         (await _registry.SeriesAsync()).Should().Contain("c_total{n=a,who=me}", 0);
         families.All[0].Family.Series.Select(series => (series.Labels[0], series.Began!.ToDateTimeOffset())).Should()
             .BeEquivalentTo([("me", _time.Now), ("you", DateTimeOffset.UnixEpoch)]);

@@ -66,8 +66,7 @@ public sealed class CpuThrottlingTests
         throttled = TimeSpan.Zero;
         await probe.ProbeNowAsync(2, CancellationToken.None);
 
-        var counted = events.OfType<ProbeEvent.Finished>().Select(e =>
-            new TargetEvent(new ProbeTarget([ProbeOperation.Put], false, null), e));
+        var counted = events.OfType<ProbeEvent.Finished>();
         counted.Select(e => (ProbeCounts.Attempts(e).Count(), ProbeCounts.Failures(e).Count(), ProbeCounts.Durations(e).Count()))
             .Should().Equal((1, 0, 1), (1, 0, 0), (1, 0, 1));
         probe.State.Last!.Value.Succeeded.Should().BeTrue();

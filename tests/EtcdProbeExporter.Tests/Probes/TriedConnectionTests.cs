@@ -73,7 +73,7 @@ public sealed class TriedConnectionTests
             Lookup = (host, _) => Task.FromResult<IPAddress[]>([IPAddress.Parse(host)]),
         };
         var shared = new SharedByProbes(
-            context, new ProbeObservers([]), new ProbeKeys("/probe/"), new ClusterIdentity(), new StartBarrier(1, TimeProvider.System));
+            context, static (_, _) => { }, new ProbeKeys("/probe/"), new ClusterIdentity(), new StartBarrier(1, TimeProvider.System));
         var link = new RotatingLink(cluster.Endpoints[0], context, static _ => { });
         var member = new KnownMember("a", shared.Identity, new ServerRecognition(static (_, _) => { }));
         var life = new MemberListProbe(link, member, cluster.Probe.Timeout, context.Time);

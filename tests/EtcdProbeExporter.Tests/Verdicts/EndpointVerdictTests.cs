@@ -43,7 +43,7 @@ public sealed class EndpointVerdictTests
     [Fact]
     public void The_first_round_that_meets_a_hang_of_Status_asks_for_its_metrics_before_it_says_anything()
     {
-        var defragments = StorageSight.None.After(new StorageReading(TimeSpan.FromSeconds(14.1), true, 1));
+        var defragments = StorageSight.None.After(new MemberReading(TimeSpan.FromSeconds(14.1), true, 1));
         Round(10);
         Round(14.1, put: "10-13!", status: "10-13!").Should().Be("healthy, witness", "it was noticed over a second ago, between rounds");
         Round(14.4, put: "10-13!", status: "10-13!", storage: defragments).Should().Be("defragmenting defragmentation, witness");
@@ -97,7 +97,7 @@ public sealed class EndpointVerdictTests
     [Fact]
     public void A_place_that_is_known_stays_known_while_the_hang_lasts_and_is_forgotten_with_it()
     {
-        var defragments = StorageSight.None.After(new StorageReading(TimeSpan.FromSeconds(13.4), true, 1));
+        var defragments = StorageSight.None.After(new MemberReading(TimeSpan.FromSeconds(13.4), true, 1));
         Round(10);
         Round(14, put: "10-13!", status: "10-13!", storage: defragments).Should().Be("defragmenting defragmentation, witness");
         Round(15, put: "10-13!", status: "10-13!").Should().Be("defragmenting defragmentation, witness");
@@ -108,7 +108,7 @@ public sealed class EndpointVerdictTests
     [Fact]
     public void Silence_ends_what_was_known_of_where_it_hangs()
     {
-        var defragments = StorageSight.None.After(new StorageReading(TimeSpan.FromSeconds(13.4), true, 1));
+        var defragments = StorageSight.None.After(new MemberReading(TimeSpan.FromSeconds(13.4), true, 1));
         Round(10);
         Round(14, put: "10-13!", status: "10-13!", storage: defragments).Should().Be("defragmenting defragmentation, witness");
         Round(18, all: FailureReason.Timeout).Should().Be("unresponsive");
@@ -164,7 +164,7 @@ public sealed class EndpointVerdictTests
     [Fact]
     public void What_was_lost_while_it_hung_in_a_known_place_does_not_make_it_slow_afterwards()
     {
-        var defragments = StorageSight.None.After(new StorageReading(TimeSpan.FromSeconds(13.4), true, 1));
+        var defragments = StorageSight.None.After(new MemberReading(TimeSpan.FromSeconds(13.4), true, 1));
         Round(10);
         Round(14, put: "10-13!", status: "10-13!", storage: defragments);
         Round(15, slots: [Lost(13.9), Good(14.9)]).Should().Be("healthy");

@@ -1,4 +1,5 @@
 using System.Text;
+using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Tests.Views;
 using EtcdProbeExporter.Verdicts;
 using EtcdProbeExporter.Verdicts.Consensus;
@@ -12,9 +13,10 @@ public sealed class PeerSightTests
     [Fact]
     public void What_was_received_is_read_by_the_id_of_who_sent_it()
     {
-        var reader = new PeerReading.Reader();
+        var reader = new MemberReading.Reader();
         string[] lines =
         [
+            "etcd_disk_wal_fsync_duration_seconds_count 1",
             "# TYPE etcd_network_peer_received_bytes_total counter",
             "etcd_network_peer_received_bytes_total{From=\"0\"} 160",
             "etcd_network_peer_received_bytes_total{From=\"2ea1df5ab\"} 1.724e+03",
@@ -24,7 +26,8 @@ public sealed class PeerSightTests
 
         lines.ToList().ForEach(line => reader.Add(Encoding.UTF8.GetBytes(line)));
 
-        reader.Read(TimeSpan.Zero, 1, 1).Received.Should().Equal(new Dictionary<ulong, double> { [0] = 160, [0x2ea1df5ab] = 1724 });
+        reader.Read(TimeSpan.Zero)!.ReceivedFromPeers.Should()
+            .Equal(new Dictionary<ulong, double> { [0] = 160, [0x2ea1df5ab] = 1724 });
     }
 
     /// <param name="by">Who is asked of member 1.</param>

@@ -28,13 +28,13 @@ public sealed class QuickDisksTests
         Read(last => last).SawWriteWait(Endpoint(11, statusWaits: 2)).Should().BeFalse();
 
     /// <param name="change">Of the last reading of the other member.</param>
-    private static QuickDisks Read(Func<StorageReading, StorageReading> change)
+    private static QuickDisks Read(Func<MemberReading, MemberReading> change)
     {
         QuickDisks? disks = null;
         for (var second = 10; second <= 14; second += 2)
         {
-            var reading = new StorageReading(TimeSpan.FromSeconds(second), false, LogSyncs: second);
-            var readings = new Dictionary<string, StorageReading> { ["m1"] = reading, ["m2"] = second == 14 ? change(reading) : reading };
+            var reading = new MemberReading(TimeSpan.FromSeconds(second), false, LogSyncs: second);
+            var readings = new Dictionary<string, MemberReading> { ["m1"] = reading, ["m2"] = second == 14 ? change(reading) : reading };
             disks = QuickDisks.After(disks, readings, reading.At);
         }
 

@@ -88,7 +88,7 @@ internal sealed class SimulatedEndpoint(int number, string fault, double from, d
         var syncs = 100 + ((fault == "disk" ? Math.Min(at, from) : at) * 4);
         _storage = fault == "backend"
             ? sight.Without("connection refused")
-            : sight.After(new StorageReading(Seconds(at), fault == "defrag", syncs));
+            : sight.After(new MemberReading(Seconds(at), fault == "defrag", syncs));
     }
 
     public EndpointSnapshot Snapshot(double now) => Reported.Endpoint(number, null) with

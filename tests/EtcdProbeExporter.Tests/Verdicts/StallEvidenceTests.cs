@@ -248,8 +248,8 @@ public sealed class StallEvidenceTests
             Known = known.Aggregate((KnownIndex?)null, (before, k) => KnownIndex.After(before, Seconds(k.At), k.Index))!,
         };
 
-    private static StorageReading Reading(string text) => text.TrimEnd('d').Split(' ').Select(Number).ToList() is var numbers
-        ? new StorageReading(Seconds(numbers[0]), text.EndsWith('d'), numbers[1])
+    private static MemberReading Reading(string text) => text.TrimEnd('d').Split(' ').Select(Number).ToList() is var numbers
+        ? new MemberReading(Seconds(numbers[0]), text.EndsWith('d'), numbers[1])
         : throw new ArgumentException(text);
 
     private static double Number(string text) => double.Parse(text, System.Globalization.CultureInfo.InvariantCulture);

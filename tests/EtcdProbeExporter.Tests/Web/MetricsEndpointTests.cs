@@ -26,7 +26,7 @@ public sealed class MetricsEndpointTests : IAsyncLifetime, IDisposable
         var table = new MetricTable<int>()
             .Counter("requests_total", "Help with a ü.", ["n"], count => Enumerable.Range(0, count).Select(n => new Sample(0, $"{n}")))
             .Histogram("latency_seconds", "Help.", [0.5, 1, 25], ["role"], _ => [new Sample(0.7, "5")]);
-        new CountedSeries<int>(_registry.Add(table)).Update(3000);
+        new SubjectSeries<int>(_registry.Add(table)).Count(3000);
     }
 
     public async Task InitializeAsync()

@@ -3,7 +3,7 @@ using EtcdProbeExporter.Etcd;
 
 namespace EtcdProbeExporter.Tests.Etcd;
 
-public sealed class StorageReadingTests
+public sealed class MemberReadingTests
 {
     [Theory]
     [InlineData("etcd_disk_defrag_inflight 1\netcd_disk_wal_fsync_duration_seconds_count 1.5e+06\n", true, 1.5e6)]
@@ -12,7 +12,7 @@ public sealed class StorageReadingTests
     [InlineData("etcd_disk_wal_fsync_duration_seconds_count 7\netcd_disk_wal_fsync_duration_seconds_sum 9\n", null, 7)]
     public async Task The_lines_that_matter_are_found(string text, bool? defragmenting, double syncs) =>
         (await ReadAsync(text)).Should().BeEquivalentTo(
-            new StorageReading(TimeSpan.FromSeconds(3), defragmenting, syncs) { SlowSyncs = syncs }); // none is shown to be quick
+            new MemberReading(TimeSpan.FromSeconds(3), defragmenting, syncs) { SlowSyncs = syncs }); // none is shown to be quick
 
     [Fact]
     public async Task Slow_syncs_are_those_above_one_edge_of_both_histograms() => (await ReadAsync("""
@@ -63,7 +63,7 @@ public sealed class StorageReadingTests
     [InlineData(7, 90, false)]
     public void Entries_are_lost_where_heartbeats_are_answered_and_the_log_stands(double syncs, double sent, bool areLost)
     {
-        var first = new StorageReading(TimeSpan.Zero, false, 7) { SentToPeers = [100, 100] };
+        var first = new MemberReading(TimeSpan.Zero, false, 7) { SentToPeers = [100, 100] };
 
         var next = first with { At = TimeSpan.FromSeconds(1.5), LogSyncs = syncs, SentToPeers = [140, 100 + sent] };
 
@@ -92,9 +92,9 @@ public sealed class StorageReadingTests
             .ThrowAsync<IOException>();
     }
 
-    private static async Task<StorageReading?> ReadAsync(string text)
+    private static async Task<MemberReading?> ReadAsync(string text)
     {
-        var reader = new StorageReading.Reader();
+        var reader = new MemberReading.Reader();
         using var body = new MemoryStream(Encoding.UTF8.GetBytes(text));
         await MetricLines.ReadAsync(body, reader.Add, CancellationToken.None);
         return reader.Read(TimeSpan.FromSeconds(3));
@@ -103,7 +103,7 @@ public sealed class StorageReadingTests
     [Fact]
     public void Of_lines_that_come_twice_the_last_count_counts_and_any_that_says_so_defragments()
     {
-        var reader = new StorageReading.Reader();
+        var reader = new MemberReading.Reader();
         string[] lines =
         [
             "etcd_disk_defrag_inflight 1", "etcd_disk_wal_fsync_duration_seconds_count 7",
@@ -115,6 +115,6 @@ public sealed class StorageReadingTests
         }
 
         reader.Read(TimeSpan.FromSeconds(1)).Should()
-            .BeEquivalentTo(new StorageReading(TimeSpan.FromSeconds(1), true, 8) { SlowSyncs = 8 });
+            .BeEquivalentTo(new MemberReading(TimeSpan.FromSeconds(1), true, 8) { SlowSyncs = 8 });
     }
 }
