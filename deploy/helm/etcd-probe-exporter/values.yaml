@@ -53,7 +53,7 @@ priorityClassName: ""
 
 resources:
   requests: { cpu: 50m, memory: 96Mi }
-  limits: { memory: 512Mi } # no CPU limit: throttling would be measured as latency of etcd
+  limits: { memory: 1Gi } # no CPU limit: throttling would be measured as latency of etcd
 
 # Both speak of the exporter alone: a sick etcd must never restart the one who reports it.
 livenessProbe:

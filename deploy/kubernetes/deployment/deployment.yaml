@@ -35,7 +35,7 @@ spec:
             httpGet: { path: /-/ready, port: metrics }
           resources:
             requests: { cpu: 50m, memory: 96Mi }
-            limits: { memory: 512Mi } # no CPU limit: throttling would be measured as latency of etcd
+            limits: { memory: 1Gi } # no CPU limit: throttling would be measured as latency of etcd
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
