@@ -68,7 +68,7 @@ internal static class EndpointCauses
         Past = "was removed from the cluster and was still probed",
         State = EndpointState.Unreachable,
         IsOurs = true,
-        IsProven = static (endpoint, round) => endpoint.Probes.LastMemberId is { } id
+        IsProven = static (endpoint, round) => endpoint is { Probes.LastMemberId: { } id, CameFrom: not EndpointState.Foreign }
             && round.View is { MemberList: { Count: > 0 } list } && list.All(member => member.Id != id),
     });
 

@@ -238,7 +238,7 @@ internal static class EndpointFindings
 
     /// <summary>Also now and then: one whose database is slow loses puts of its own while those through the others are served.</summary>
     private static bool LeaderHangs(Round round) => round.Endpoint(round.View.Leader?.Endpoint) is { } leader
-        && (!leader.Traits.IsUsable || (leader.Probes.IsWaySlow == false && LostSlots.Any(leader.Probes, since: TimeSpan.Zero)));
+        && (!leader.Traits.IsUsable || (leader.Probes.IsWaySlow != true && LostSlots.Any(leader.Probes, since: TimeSpan.Zero)));
 
     private static IEnumerable<Finding> Room(EndpointSnapshot probes, Round round)
     {

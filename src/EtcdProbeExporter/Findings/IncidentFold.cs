@@ -249,9 +249,13 @@ internal sealed record IncidentFold(TimeSpan Calm)
 
     /// <summary>The fault of the incident that goes on with this one; its alert may be another while its state is the same.</summary>
     private static Fault? Known(Fault now, IReadOnlyList<Fault> faults) =>
-        faults.FirstOrDefault(f => f.Alert == now.Alert && f.Endpoint == now.Endpoint)
+        faults.FirstOrDefault(f => f.Alert == now.Alert && f.Endpoint == now.Endpoint && !IsLeftBehind(f, now))
             ?? faults.FirstOrDefault(f => f.Endpoint == now.Endpoint && f.State == now.State && f.State is not null
                 && f.Row.State == now.Row.State && f.Row.State is not null);
+
+    /// <summary>Who was down and now sees no leader is down no more, though that says more: one has ended, the other begins.</summary>
+    private static bool IsLeftBehind(Fault known, Fault now) =>
+        known.State != now.State && known.Row.Explains == Specificity.Specific && now.Row.Explains != Specificity.Specific;
 
     private static ImmutableDictionary<StateOfFault, double> Lasted(
         ImmutableDictionary<StateOfFault, double> states, IReadOnlyList<Fault> known, List<Fault> faults, TimeSpan elapsed)

@@ -292,6 +292,11 @@ internal static class DataFaults
     private static async Task<Repair> DefragLongAsync(Scene scene)
     {
         var member = scene.Take();
+        if (scene.Client.LeaderEndpoint() == scene.EndpointOf(member))
+        {
+            scene.Ledger.MayPage.Add("EtcdLeaseFailing"); // it goes on leading, and renews nobody's leases meanwhile
+        }
+
         IAsyncDisposable? trace = null;
         var order = Task.CompletedTask;
         return await scene.HoldAsync(

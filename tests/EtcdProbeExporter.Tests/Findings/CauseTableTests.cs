@@ -82,6 +82,16 @@ public sealed class CauseTableTests
         status.Findings.Single(f => f.Endpoint == "m1:2379" && f.IsFault).DoNow.Should().Be(status.FirstStep.Text);
     }
 
+    [Theory]
+    [InlineData(EndpointState.Healthy, "removed")]
+    [InlineData(EndpointState.Foreign, "down")]
+    internal void A_member_of_another_cluster_was_not_removed_from_this_one(EndpointState before, string cause)
+    {
+        var probes = Failing(FailureReason.Connect, Obstacle.Refused) with { LastMemberId = 99 };
+
+        EndpointCauses.Of(new(probes, EndpointState.Unreachable) { CameFrom = before }, Reported.Healthy())!.Name.Should().Be(cause);
+    }
+
     /// <summary>A process that hangs leaves its kernel to accept connections; a machine that is gone accepts none.</summary>
     [Theory]
     [InlineData(true, "frozen", "restart member")]

@@ -291,6 +291,23 @@ public sealed class IncidentTests
         rounds.Texts.Should().ContainSingle(text => text == "m1:2379 is no longer probed");
     }
 
+    [Theory]
+    [InlineData(0)]
+    [InlineData(3)]
+    public void Who_was_down_and_answers_without_a_leader_is_not_called_down(int wellBetween)
+    {
+        var (rounds, down) = (new WatchedRounds { AreNew = true }, WatchedRounds.Down(leader: 3, 1));
+        rounds.Watch(Reported.Healthy());
+        rounds.Watch(down, 5);
+        rounds.Watch(WatchedRounds.Down(leader: 3), wellBetween);
+
+        rounds.Watch(Reported.Cluster([WatchedRounds.Down(leader: 0).Probes.Endpoints[0], .. down.Probes.Endpoints.Skip(1)]), 2);
+        rounds.Newest.Sentence.Should().Contain("m1 sees no leader").And.NotContain("is down");
+
+        rounds.Watch(WatchedRounds.Down(leader: 3), 11);
+        rounds.History.Incidents.Should().ContainSingle().Which.Sentence.Should().Contain("m1 was down");
+    }
+
     /// <summary>Both began together, and one goes on after the other has long been over.</summary>
     [Fact]
     public void What_goes_on_when_nothing_is_left_of_the_beginning_is_an_incident_of_its_own()

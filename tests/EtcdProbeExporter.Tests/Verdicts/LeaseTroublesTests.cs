@@ -42,13 +42,14 @@ public sealed class LeaseTroublesTests
     [Theory]
     [InlineData(false, "ssss", "not_renewed")]
     [InlineData(false, "stss", "leader_hangs")] // now and then, in a slow database
+    [InlineData(false, "ssst", "leader_hangs", null)] // no late call has shown yet where it waits
     [InlineData(true, "tttt", "leader_hangs")]
-    public void While_the_leader_hangs_no_other_member_is_accused(bool hangs, string ownPuts, string cause)
+    public void While_the_leader_hangs_no_other_member_is_accused(bool hangs, string ownPuts, string cause, bool? isWaySlow = false)
     {
         var report = Reported.Cluster(
             [.. Enumerable.Range(1, 3).Select(i => Reported.Endpoint(i, Told.Status((ulong)i, 1)))],
             verdicts: hangs ? [(1, EndpointState.WriteStalled, StallSite.Backend)] : []);
-        var leader = report.Endpoints[0].Probes with { Operations = [Slots(ProbeOperation.Put, ownPuts)], IsWaySlow = false };
+        var leader = report.Endpoints[0].Probes with { Operations = [Slots(ProbeOperation.Put, ownPuts)], IsWaySlow = isWaySlow };
         report = report with { Endpoints = [report.Endpoints[0] with { Probes = leader }, .. report.Endpoints.Skip(1)] };
         var lost = Reported.Endpoint(2, null, 3, (ProbeOperation.Get, FailureReason.Timeout, "told")).Operation(ProbeOperation.Get)!.Last;
         var probes = report.Endpoints[1].Probes with
