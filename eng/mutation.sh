@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Mutation testing of the verdict model: changes Verdicts and Etcd in small ways, one at a time, and runs the unit tests
 # against each change. A change that no test notices is a gap in the tests, or code that does nothing.
-#   ./eng/mutation.sh [FILE...]     e.g. ./eng/mutation.sh 'Verdicts/Consensus/*.cs' '!Verdicts/Consensus/EndpointState.cs'
+#   ./eng/mutation.sh [FILE...]     e.g. ./eng/mutation.sh 'Verdicts/Consensus/*.cs' '!Verdicts/EndpointState.cs'
 # Without FILE both folders, about an hour on two cores; it runs at low priority, one change at a time. Prints each change that
 # survived and the score; the exit code is 1 below 90 %. The report to click through is artifacts/mutation/reports/mutation-report.html.
 # Which tests take part, and why not all, is in eng/stryker-config.yaml; what may survive is explained in docs/mutation.md.

@@ -27,10 +27,10 @@ public sealed partial class ArchitectureTests
     }
 
     [Fact]
-    public void The_connection_knows_no_etcd_and_the_verdicts_on_consensus_need_no_other_verdicts()
+    public void The_connection_knows_no_etcd_and_the_verdicts_on_endpoints_need_none_on_consensus()
     {
         UsedBy("Etcd/Connection").Distinct().Should().BeSubsetOf(["Common", "Etcd.Connection"]);
-        UsedBy("Verdicts/Consensus").Distinct().Should().BeSubsetOf(["Common", "Etcd", "Probes", "Verdicts.Consensus"]);
+        UsedBy("Verdicts").Should().Contain("Probes").And.NotContain("Verdicts.Consensus");
     }
 
     /// <summary>What needs more is more than one thing, or has no name for what it is given.</summary>

@@ -25,7 +25,7 @@ public sealed class FixedRoundsTests
     [Fact]
     public async Task A_member_whose_log_hangs_is_shown_as_in_the_reference()
     {
-        var (round, history, metrics) = Watch("log", until: 40);
+        var (round, metrics) = Watch("log", until: 40);
         metrics.Refresh();
         var series = (await metrics.Registry.TextAsync()).Split('\n')
             .Where(line => line.Contains("etcd_cluster=", StringComparison.Ordinal))
@@ -37,7 +37,7 @@ public sealed class FixedRoundsTests
         ReferenceFile.ShouldBe($"{Folder}/metrics.txt", string.Join('\n', series) + "\n");
         ReferenceFile.ShouldBe($"{Folder}/status.json", Encoding.UTF8.GetString(json.ToArray()) + "\n");
         ReferenceFile.ShouldBe($"{Folder}/check.txt", StatusText.Of(round, colour: false, width: 120));
-        ReferenceFile.ShouldBe($"{Folder}/page.html", Page(round, history));
+        ReferenceFile.ShouldBe($"{Folder}/page.html", Page(round));
     }
 
     [Fact]
@@ -46,29 +46,23 @@ public sealed class FixedRoundsTests
         var text = new StringBuilder();
         foreach (var fault in Faults)
         {
-            var (round, history, _) = Watch(fault, until: 90);
+            var (round, _) = Watch(fault, until: 90);
             text.Append("# ").AppendLine(fault)
-                .AppendJoin("", history.Events.Select(happened => $"{happened.At:mm:ss} {happened.Text}\n"))
-                .AppendLine(IncidentText.Of(history.Incidents, round.At, null, int.MaxValue));
+                .AppendJoin("", round.Events.Select(happened => $"{happened.At:mm:ss} {happened.Text}\n"))
+                .AppendLine(IncidentText.Of(round.Incidents, round.At, null, int.MaxValue));
         }
 
         ReferenceFile.ShouldBe($"{Folder}/timelines.txt", text.ToString());
     }
 
-    private static string Page(Round round, ClusterHistory history)
+    private static string Page(Round round)
     {
-        var page = StatusPage.Of(new PageContent
-        {
-            Clusters = [new ClusterStory(round, history.Incidents) { Past = history.Past }],
-            Version = "1",
-            TelemetryPath = "/metrics",
-            Configuration = "",
-        })!;
+        var page = new StatusPage("1", "/metrics").Of([round], null, "")!;
         return page[page.IndexOf("<main", StringComparison.Ordinal)..page.IndexOf("<footer>", StringComparison.Ordinal)];
     }
 
     /// <summary>Three members, of which the first has the fault from second 20 to second 50.</summary>
-    private static (Round Round, ClusterHistory History, ProductMetrics Metrics) Watch(string fault, int until)
+    private static (Round Round, ProductMetrics Metrics) Watch(string fault, int until)
     {
         SimulatedEndpoint[] members = [new(1, fault, 20, 50), new(2, "", 0, 0), new(3, "", 0, 0)];
         var time = new ManualTime();
@@ -101,6 +95,6 @@ public sealed class FixedRoundsTests
             }
         }
 
-        return (round!, history, metrics);
+        return (round!, metrics);
     }
 }

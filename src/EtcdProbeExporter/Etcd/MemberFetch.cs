@@ -46,12 +46,13 @@ internal sealed class MemberFetch : IDisposable
 
     public Stream Body { get; }
 
-    /// <param name="url">Where the member serves its metrics.</param>
-    /// <param name="identity">The cluster's, used where the address is https.</param>
+    /// <param name="cluster">Says where its members serve their metrics, and has the identity that is shown where that is https.</param>
     /// <param name="accept">Which formats are wanted; empty: whatever there is.</param>
-    public static async Task<MemberFetch> StartAsync(Uri url, TlsCredentials identity, string accept, CancellationToken cancellationToken)
+    public static async Task<MemberFetch> StartAsync(
+        ClusterContext cluster, EndpointAddress endpoint, string accept, CancellationToken cancellationToken)
     {
-        var credentials = url.Scheme == Uri.UriSchemeHttps ? identity : null;
+        var url = MetricsUrlTemplate.Resolve(cluster.Configuration, endpoint);
+        var credentials = url.Scheme == Uri.UriSchemeHttps ? cluster.Credentials.Tls : null;
         HttpClient? http = null;
         HttpResponseMessage? answer = null;
         try
@@ -163,8 +164,7 @@ internal static class MetricLines
         using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, patience.Token);
         try
         {
-            var url = MetricsUrlTemplate.Resolve(cluster.Configuration, endpoint);
-            using var fetch = await MemberFetch.StartAsync(url, cluster.Credentials.Tls, "", deadline.Token);
+            using var fetch = await MemberFetch.StartAsync(cluster, endpoint, "", deadline.Token);
             if ((fetch.Objection ?? (fetch.ContentEncoding is null ? null : "answered in an encoding that was not asked for")) is { } why)
             {
                 return (null, why);

@@ -158,6 +158,12 @@ internal sealed record ResponseFacts(ulong ClusterId, ulong MemberId, long Revis
     public static ResponseFacts? From(ResponseHeader? header, KeyEvidence? evidence = null) => header is null
         ? null
         : new ResponseFacts(header.ClusterId, header.MemberId, header.Revision, header.RaftTerm) { Evidence = evidence };
+
+    /// <summary>The cluster that most members answer for; among equals the first, so that a lone pair does not flip.</summary>
+    public static ulong? MostShown(IEnumerable<ResponseFacts> answers) => answers
+        .GroupBy(f => f.ClusterId)
+        .OrderByDescending(g => g.Select(f => f.MemberId).Distinct().Count())
+        .FirstOrDefault()?.Key;
 }
 
 /// <summary>What a successful put or linearizable get lets one demand of later reads.</summary>

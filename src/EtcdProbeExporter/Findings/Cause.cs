@@ -1,5 +1,5 @@
 using EtcdProbeExporter.Rules;
-using EtcdProbeExporter.Verdicts.Consensus;
+using EtcdProbeExporter.Verdicts;
 
 namespace EtcdProbeExporter.Findings;
 
@@ -26,7 +26,7 @@ internal sealed record Cause(string Name, Alert Alert, Verb Verb, Thing Object =
     public IReadOnlyList<StallSite> Sites { get; init; } = [];
 
     /// <summary>What else proves it; null: nothing has to, it is what is left of its state.</summary>
-    public Func<MonitoredEndpoint, Round, bool>? IsProven { get; init; }
+    public Func<EndpointVerdict, Round, bool>? IsProven { get; init; }
 
     /// <summary>How well it explains what else fails.</summary>
     public Specificity Explains { get; init; }

@@ -50,19 +50,6 @@ internal sealed class ClusterHistory(string cluster, TimeProvider time, Action<J
     /// <summary>The last ones, oldest first.</summary>
     public IReadOnlyList<TimelineEvent> Events => Volatile.Read(ref _events);
 
-    /// <summary>Null before the first round.</summary>
-    public ClusterPast? Past
-    {
-        get
-        {
-            lock (_lock)
-            {
-                // What was before the oldest event may be forgotten, once there are as many as are remembered.
-                return _knownSince is { } since ? new ClusterPast(_events, _events.Count < MostEvents ? since : _events[0].At) : null;
-            }
-        }
-    }
-
     /// <summary>The last ones, oldest first; one that goes on is the last.</summary>
     public IReadOnlyList<Incident> Incidents
     {
@@ -143,7 +130,7 @@ internal sealed class ClusterHistory(string cluster, TimeProvider time, Action<J
     }
 
     /// <summary>Takes the next round down.</summary>
-    /// <returns>The same with its findings, and the incident that goes on.</returns>
+    /// <returns>The same with its findings and its past.</returns>
     public Round After(Round seen)
     {
         var round = Diagnosis.Of(seen, OfExporter());
@@ -154,7 +141,9 @@ internal sealed class ClusterHistory(string cluster, TimeProvider time, Action<J
                 Record(round, time.Now());
             }
 
-            return round with { Incident = _fold.IsOpen ? _fold.Incident : null };
+            // What was before the oldest event may be forgotten, once there are as many as are remembered.
+            var knownSince = _events.Count < MostEvents ? _knownSince : _events[0].At;
+            return round with { Incidents = Incidents, Events = _events, KnownSince = knownSince };
         }
     }
 
@@ -257,8 +246,3 @@ internal sealed class ClusterHistory(string cluster, TimeProvider time, Action<J
         Text = text,
     };
 }
-
-/// <summary>What is remembered of a cluster, and from when on: a time without events was calm only if somebody watched.</summary>
-/// <param name="Events">Oldest first.</param>
-/// <param name="KnownSince">Of the time before, nothing can be said.</param>
-internal sealed record ClusterPast(IReadOnlyList<TimelineEvent> Events, DateTimeOffset KnownSince);

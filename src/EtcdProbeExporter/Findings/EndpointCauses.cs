@@ -2,7 +2,7 @@ using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Etcd.Connection;
 using EtcdProbeExporter.Probes;
 using EtcdProbeExporter.Rules.Table;
-using EtcdProbeExporter.Verdicts.Consensus;
+using EtcdProbeExporter.Verdicts;
 
 namespace EtcdProbeExporter.Findings;
 
@@ -666,7 +666,7 @@ internal static class EndpointCauses
     public static IReadOnlyList<Cause> All => Rows;
 
     /// <summary>What is wrong with an endpoint, by its state and what else is known of it; null: nothing that its state shows.</summary>
-    public static Cause? Of(MonitoredEndpoint endpoint, Round round)
+    public static Cause? Of(EndpointVerdict endpoint, Round round)
     {
         // Who lets no new client in because of its certificate, or ours, is told of as one whose TLS fails.
         var state = endpoint.Probes.NewConnectionObjection is { Kind: GrpcFailureKind.Tls } ? EndpointState.TlsError : endpoint.State;
@@ -680,20 +680,20 @@ internal static class EndpointCauses
             : Rows.FindLast(row => row.State == state)?.Level ?? FindingLevel.Info;
 
     /// <summary>By the hashes of all members; etcd itself may not have noticed.</summary>
-    public static bool HasOtherData(MonitoredEndpoint endpoint, Round round) =>
+    public static bool HasOtherData(EndpointVerdict endpoint, Round round) =>
         round.Data?.Differing.Contains(endpoint.Label) == true;
 
     /// <summary>Its writes wait, by the metrics of all members not for a disk.</summary>
-    public static bool WaitsForNoDisk(MonitoredEndpoint endpoint, Round round) => round.Disks?.SawWriteWait(endpoint.Probes) == true;
+    public static bool WaitsForNoDisk(EndpointVerdict endpoint, Round round) => round.Disks?.SawWriteWait(endpoint.Probes) == true;
 
     /// <summary>Its process answers the other members, whatever clients meet.</summary>
-    private static bool LivesForPeers(MonitoredEndpoint endpoint, Round round) => round.Peers?.IsAlive(endpoint) == true;
+    private static bool LivesForPeers(EndpointVerdict endpoint, Round round) => round.Peers?.IsAlive(endpoint) == true;
 
     /// <summary>
     /// It has named a leader, or served a call that needs one, since it last said that it has none. "leader changed" does not say so: with
     /// that a member ends its reads when it learns of a new one (etcd server/etcdserver/v3_server.go, leaderChangedNotifier).
     /// </summary>
-    private static bool IsLedAgain(MonitoredEndpoint endpoint)
+    private static bool IsLedAgain(EndpointVerdict endpoint)
     {
         var sample = endpoint.Probes.Sample;
         var without = Last(endpoint).Where(last => last.Failure == FailureReason.NoLeader).Select(last => last.Ended)
@@ -704,20 +704,20 @@ internal static class EndpointCauses
     }
 
     /// <summary>Another member has applied more, and shows no alarm.</summary>
-    private static bool HasOldAlarm(MonitoredEndpoint endpoint, Round round) => endpoint.Probes.Status is { } own
+    private static bool HasOldAlarm(EndpointVerdict endpoint, Round round) => endpoint.Probes.Status is { } own
         && round.View.Members.Any(other => other.Status.RaftAppliedIndex > own.RaftAppliedIndex && other.Status.Alarms.Count == 0);
 
     /// <summary>Several members may be behind it.</summary>
-    private static bool IsShared(MonitoredEndpoint endpoint) => endpoint.Probes.Kind is EndpointKind.Gateway or EndpointKind.Proxy;
+    private static bool IsShared(EndpointVerdict endpoint) => endpoint.Probes.Kind is EndpointKind.Gateway or EndpointKind.Proxy;
 
-    private static Func<MonitoredEndpoint, Round, bool> Meets(params Obstacle[] obstacles) =>
+    private static Func<EndpointVerdict, Round, bool> Meets(params Obstacle[] obstacles) =>
         (endpoint, _) => Meets(endpoint, obstacles);
 
-    private static bool Meets(MonitoredEndpoint endpoint, params Obstacle[] obstacles) =>
+    private static bool Meets(EndpointVerdict endpoint, params Obstacle[] obstacles) =>
         Last(endpoint).Select(last => last.Obstacle).Append(endpoint.Probes.NewConnectionObjection?.Obstacle)
             .Any(met => met is { } obstacle && obstacles.Contains(obstacle));
 
-    private static IEnumerable<ProbeResult> Last(MonitoredEndpoint endpoint) =>
+    private static IEnumerable<ProbeResult> Last(EndpointVerdict endpoint) =>
         endpoint.Probes.Operations.Select(operation => operation.Last).OfType<ProbeResult>().Where(last => !last.Succeeded);
 
     private static Cause Add(Cause row)

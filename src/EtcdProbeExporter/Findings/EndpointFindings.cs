@@ -22,7 +22,7 @@ internal static class EndpointFindings
 
     private static readonly double Full = RuleValues.Default.Of(DatabaseAlerts.Full);
 
-    public static IEnumerable<Finding> Of(MonitoredEndpoint endpoint, Round round) =>
+    public static IEnumerable<Finding> Of(EndpointVerdict endpoint, Round round) =>
     [
         .. Kind(endpoint, round),
         .. State(endpoint, round),
@@ -56,7 +56,7 @@ internal static class EndpointFindings
     }
 
     // What it is decides what can be said of it, so it is said, though nothing is wrong with it.
-    private static IEnumerable<Finding> Kind(MonitoredEndpoint endpoint, Round round)
+    private static IEnumerable<Finding> Kind(EndpointVerdict endpoint, Round round)
     {
         if (endpoint.Probes.Kind is { } kind && kind.Explain() is { Length: > 0 } what)
         {
@@ -76,7 +76,7 @@ internal static class EndpointFindings
         }
     }
 
-    private static IEnumerable<Finding> State(MonitoredEndpoint endpoint, Round round)
+    private static IEnumerable<Finding> State(EndpointVerdict endpoint, Round round)
     {
         var (probes, who) = (endpoint.Probes, Wording.Who(endpoint.Probes, round.View));
         var label = probes.Address.Label;
@@ -105,7 +105,7 @@ internal static class EndpointFindings
     }
 
     /// <summary>What is wrong with it, and by what that is known.</summary>
-    private static string Evidence(Cause cause, MonitoredEndpoint endpoint, Round round)
+    private static string Evidence(Cause cause, EndpointVerdict endpoint, Round round)
     {
         var (probes, who) = (endpoint.Probes, Wording.Who(endpoint.Probes, round.View));
         var failures = probes.NewConnectionObjection is { } objection ? objection.Detail : StallWords.Failures(probes);
@@ -149,7 +149,7 @@ internal static class EndpointFindings
         return ahead > learner.RaftAppliedIndex ? $", {ahead - learner.RaftAppliedIndex} entries behind" : ", in step with the voters";
     }
 
-    private static IEnumerable<Finding> Data(MonitoredEndpoint endpoint, Round round)
+    private static IEnumerable<Finding> Data(EndpointVerdict endpoint, Round round)
     {
         if (endpoint.State != EndpointState.Corrupt && EndpointCauses.HasOtherData(endpoint, round))
         {
@@ -161,7 +161,7 @@ internal static class EndpointFindings
         }
     }
 
-    private static IEnumerable<Finding> Speed(MonitoredEndpoint endpoint, Round round)
+    private static IEnumerable<Finding> Speed(EndpointVerdict endpoint, Round round)
     {
         if (endpoint is { IsHealthy: true, Probes: var probes }
             && probes.Operation(ProbeOperation.Put)?.Last is { Succeeded: true, IsThrottled: false } put && put.Excess >= Slow)
@@ -179,7 +179,7 @@ internal static class EndpointFindings
         }
     }
 
-    private static IEnumerable<Finding> LargeValues(MonitoredEndpoint endpoint, Round round)
+    private static IEnumerable<Finding> LargeValues(EndpointVerdict endpoint, Round round)
     {
         var probes = endpoint.Probes;
         if (probes.AreLargeValuesLost == true && endpoint.State != EndpointState.Unauthorized) // who is refused tries none

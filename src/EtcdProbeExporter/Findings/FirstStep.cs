@@ -1,5 +1,6 @@
 using EtcdProbeExporter.Rules;
 using EtcdProbeExporter.Settings;
+using EtcdProbeExporter.Verdicts;
 using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Findings;
@@ -100,18 +101,18 @@ internal sealed record FirstStep(Cause Cause, string Text)
     }
 
     /// <summary>The cluster takes writes, and would not without this member.</summary>
-    private static bool IsNeeded(MonitoredEndpoint endpoint, Round round) =>
+    private static bool IsNeeded(EndpointVerdict endpoint, Round round) =>
         Part(endpoint, round) is var (takesPart, part, quorum) && takesPart && part <= quorum;
 
     /// <summary>
     /// The cluster takes writes although fewer members seem to take part than a quorum needs: one that is silent to us does. It is
     /// not this one where the other members miss it as well.
     /// </summary>
-    private static bool IsSilentPart(MonitoredEndpoint endpoint, Round round) =>
+    private static bool IsSilentPart(EndpointVerdict endpoint, Round round) =>
         Part(endpoint, round) is var (takesPart, part, quorum) && !takesPart && part < quorum && round.Peers?.IsAlive(endpoint) != false;
 
     /// <summary>Whether the member takes part in the quorum, how many do, and how many must; null: nothing can be written anyway.</summary>
-    private static (bool TakesPart, int Part, int Quorum)? Part(MonitoredEndpoint endpoint, Round round) =>
+    private static (bool TakesPart, int Part, int Quorum)? Part(EndpointVerdict endpoint, Round round) =>
         round.Probes.Writable != false && round.View is { Voters: { } voters, QuorumSize: { } quorum, IsLed: var isLed }
             && voters.FirstOrDefault(v => v.Endpoint?.Label == endpoint.Label) is { } own
             ? (own.TakesPart(isLed), voters.Count(v => v.TakesPart(isLed)), quorum)

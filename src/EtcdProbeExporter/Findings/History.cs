@@ -45,9 +45,6 @@ internal sealed class History(TimeProvider time, Journal? journal)
         .. _own.Concat(Of(cluster).SelectMany(c => c.Events)).Where(e => since is null || e.At >= since).OrderBy(e => e.At),
     ];
 
-    /// <summary>Null: nothing is known of that cluster yet.</summary>
-    public ClusterPast? Past(string cluster) => _clusters.GetValueOrDefault(cluster)?.Past;
-
     /// <summary>The cluster is watched from now on.</summary>
     public ClusterHistory Begin(ClusterConfiguration cluster)
     {

@@ -10,7 +10,7 @@ namespace EtcdProbeExporter.Findings;
 /// this record, which is made and judged once, so that no two parts of it contradict each other.
 /// </summary>
 internal sealed record Round(
-    ClusterSnapshot Probes, IReadOnlyList<MonitoredEndpoint> Endpoints, ClusterView View, SplitBrainVerdict SplitBrain)
+    ClusterSnapshot Probes, IReadOnlyList<EndpointVerdict> Endpoints, ClusterView View, SplitBrainVerdict SplitBrain)
 {
     /// <summary>What it added to the history of the cluster.</summary>
     public RoundNews News { get; init; } = RoundNews.None;
@@ -59,7 +59,16 @@ internal sealed record Round(
     public FirstStep? FirstStep { get; init; }
 
     /// <summary>The incident that goes on; null: none does, or nobody was watching.</summary>
-    public Incident? Incident { get; init; }
+    public Incident? Incident => Incidents is [.., { Ended: null } open] ? open : null;
+
+    /// <summary>The last ones, oldest first; one that goes on is the last.</summary>
+    public IReadOnlyList<Incident> Incidents { get; init; } = [];
+
+    /// <summary>The last ones, oldest first.</summary>
+    public IReadOnlyList<TimelineEvent> Events { get; init; } = [];
+
+    /// <summary>From when on a time without events was calm: nothing can be said of what was before. Null: nobody was watching.</summary>
+    public DateTimeOffset? KnownSince { get; init; }
 
     /// <summary>What stands in the way of upgrading etcd; null: that was not asked.</summary>
     public UpgradePlan? Upgrade { get; init; }
@@ -78,10 +87,10 @@ internal sealed record Round(
     public string? Sentence => new IncidentFold(TimeSpan.Zero).After(this, SinceLastRound.Nothing).Incident?.Sentence;
 
     /// <summary>The one with that label; null: there is none.</summary>
-    public MonitoredEndpoint? Endpoint(string? label) => label is null ? null : Endpoints.FirstOrDefault(e => e.Label == label);
+    public EndpointVerdict? Endpoint(string? label) => label is null ? null : Endpoints.FirstOrDefault(e => e.Label == label);
 
     /// <summary>What fails at an endpoint; null: nothing.</summary>
-    public Finding? FaultAt(MonitoredEndpoint endpoint) =>
+    public Finding? FaultAt(EndpointVerdict endpoint) =>
         Findings.FirstOrDefault(f => f.IsFault && f.Endpoint == endpoint.Label);
 }
 

@@ -2,6 +2,7 @@ using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Probes;
 using EtcdProbeExporter.Rules.Table;
+using EtcdProbeExporter.Verdicts;
 using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Findings;
@@ -77,7 +78,7 @@ internal static class RoundChanges
     private static TimelineEvent Dropped(string endpoint, Round now) =>
         Of(now, EventKind.Membership, $"{endpoint} is no longer probed") with { Endpoint = endpoint };
 
-    private static TimelineEvent StateOf(MonitoredEndpoint endpoint, MonitoredEndpoint? last, Round now) =>
+    private static TimelineEvent StateOf(EndpointVerdict endpoint, EndpointVerdict? last, Round now) =>
         Of(now, EventKind.State, Words(endpoint, last, now)) with
         {
             Endpoint = endpoint.Label,
@@ -85,7 +86,7 @@ internal static class RoundChanges
             After = endpoint.State.Label(),
         };
 
-    private static string Words(MonitoredEndpoint endpoint, MonitoredEndpoint? last, Round now) =>
+    private static string Words(EndpointVerdict endpoint, EndpointVerdict? last, Round now) =>
         now.FaultAt(endpoint) is { } fault && !endpoint.Traits.IsWell
             ? fault.Text
             : $"{Wording.Who(endpoint.Probes, now.View)} is {endpoint.State.Label()}"

@@ -13,19 +13,20 @@ namespace EtcdProbeExporter.Findings;
 /// <see cref="Happened"/> may be called by any thread.
 /// </summary>
 /// <param name="claimMemory">See <see cref="SplitBrainJudge"/>.</param>
-/// <param name="patience">See <see cref="EndpointJudge"/>.</param>
+/// <param name="patience">See <see cref="EndpointJudge"/>; null: the longest.</param>
 internal sealed class RoundJudge(TimeSpan claimMemory, StallPatience? patience = null)
 {
     private const int Remembered = 5;
 
     private static readonly TimeSpan ElectionIsOver = TimeSpan.FromSeconds(10);
 
-    private readonly EndpointJudge _endpoints = new(patience);
+    private readonly EndpointJudge _endpoints = new(patience ?? StallPatience.Longest);
     private readonly SplitBrainJudge _splitBrain = new(claimMemory);
     private readonly LeadershipLedger _ledger = new();
     private readonly ConsistencyChecker _consistency = new();
     private readonly Lock _lock = new(); // the checker hears of many probes
     private readonly List<Violation> _found = []; // since the newest round
+    private IReadOnlyList<EndpointVerdict> _verdicts = [];
     private ImmutableList<PastViolation> _violations = [];
     private ImmutableList<PastRestoration> _restorations = [];
     private (AgreedLeader Leader, DateTimeOffset Since)? _leader;
@@ -37,13 +38,7 @@ internal sealed class RoundJudge(TimeSpan claimMemory, StallPatience? patience =
     private TimeSpan? _leaderlessSince;
 
     /// <summary>Whether the newest round shows anything that wants a second look at once.</summary>
-    public bool WantsAnotherLook => _splitBrain.WantsAnotherLook || _endpoints.WantsAnotherLook;
-
-    /// <summary>The endpoints whose members' own metrics would show where they hang.</summary>
-    public IReadOnlyList<string> WantMetrics => _endpoints.WantMetrics;
-
-    /// <inheritdoc cref="EndpointJudge.WantsHashes"/>
-    public bool WantsHashes => _endpoints.WantsHashes;
+    public bool WantsAnotherLook => _splitBrain.WantsAnotherLook || _verdicts.Any(verdict => verdict.WantsLook);
 
     /// <param name="now">On the monotonic clock of the samples.</param>
     public Round Judge(ClusterSnapshot probes, TimeSpan now)
@@ -58,7 +53,7 @@ internal sealed class RoundJudge(TimeSpan claimMemory, StallPatience? patience =
         }
 
         _clusterId = probes.ClusterId ?? _clusterId;
-        var endpoints = _endpoints.Judge(probes, now);
+        var endpoints = _verdicts = _endpoints.After(_verdicts, probes, now);
         var speaking = endpoints.Where(e => e.Probes.Kind.SpeaksForAMember()).ToList();
         var view = WithoutHope(
             ClusterView.Of(speaking, new ViewContext
@@ -155,7 +150,7 @@ internal sealed class RoundJudge(TimeSpan claimMemory, StallPatience? patience =
         }
     }
 
-    private void Follow(IReadOnlyList<ClusterMember>? list, IEnumerable<MonitoredEndpoint> endpoints)
+    private void Follow(IReadOnlyList<ClusterMember>? list, IEnumerable<EndpointVerdict> endpoints)
     {
         if (_memberList is { } was && list is not null && !ClusterView.AreSame(was, list))
         {

@@ -1,6 +1,5 @@
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
-using EtcdProbeExporter.Verdicts;
 using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Findings;

@@ -2,7 +2,7 @@ using System.Globalization;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Probes;
-using EtcdProbeExporter.Verdicts.Consensus;
+using EtcdProbeExporter.Verdicts;
 
 namespace EtcdProbeExporter.Findings;
 
@@ -14,7 +14,7 @@ internal static class StallWords
     private const string Counted = "the quorum still counts it";
 
     /// <summary>One sentence on a member that ends no writes.</summary>
-    public static string Of(MonitoredEndpoint endpoint, Round round)
+    public static string Of(EndpointVerdict endpoint, Round round)
     {
         var (probes, who) = (endpoint.Probes, Wording.Who(endpoint.Probes, round.View));
         return endpoint.Stall switch
@@ -62,7 +62,7 @@ internal static class StallWords
         round.View.Voters is { Count: > 1 } voters && voters.All(v => v.Endpoint?.Stall == StallSite.Apply);
 
     /// <summary><c>puts through m2 take 2.40 s, 3 of the last 10 slots were skipped</c>, of the operation that lost most.</summary>
-    public static string OfSlow(MonitoredEndpoint endpoint, Round round)
+    public static string OfSlow(EndpointVerdict endpoint, Round round)
     {
         var worst = endpoint.Probes.Operations.Where(o => o.Operation != ProbeOperation.Watch)
             .MaxBy(o => o.Slots.Count(s => s.End is SlotEnd.Skipped or SlotEnd.TimedOut))!;
@@ -77,14 +77,14 @@ internal static class StallWords
             + $"slow{(endpoint.Probes.Kind.SpeaksForAMember() ? $", and {Counted}" : "")}";
     }
 
-    public static string OfReads(MonitoredEndpoint endpoint, Round round) =>
+    public static string OfReads(EndpointVerdict endpoint, Round round) =>
         $"{Wording.Who(endpoint.Probes, round.View)} answers no linearizable reads (read_stalled), and clients that read through it, such "
             + $"as an API server, hang. Puts and local reads through it are fine ({Failures(endpoint.Probes)}). "
             + (endpoint.Probes.Storage?.ReadsWait == true ? "By its own metrics the leader does not answer them"
                 : "Most likely no process reads the member's log any more: see who holds the other end of its standard error")
             + $"; {Counted}";
 
-    public static string OfWatch(MonitoredEndpoint endpoint, Round round)
+    public static string OfWatch(EndpointVerdict endpoint, Round round)
     {
         var watch = endpoint.Probes.Operation(ProbeOperation.Watch)!;
         var missing = watch.Slots.Reverse().TakeWhile(s => s.End != SlotEnd.Succeeded).Count();

@@ -3,6 +3,7 @@ using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Rules;
 using EtcdProbeExporter.Rules.Table;
 using EtcdProbeExporter.Settings;
+using EtcdProbeExporter.Verdicts;
 using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Findings;

@@ -167,7 +167,8 @@ internal sealed class ClusterMonitor : IDisposable
             _loops.AddOnce(_cluster.Part(ExporterPart.Witness, "what members say of their syncs"), token => _syncs.AskAsync(voters, token));
         }
 
-        if ((round.Data?.AreSame == false || _judge.WantsHashes) && _time.Now() - _comparedAt >= HashComparison.Every)
+        if ((round.Data?.AreSame == false || round.Endpoints.Any(e => e.WantsHashes))
+            && _time.Now() - _comparedAt >= HashComparison.Every)
         {
             _comparedAt = _time.Now();
             _loops.AddOnce(
@@ -191,13 +192,8 @@ internal sealed class ClusterMonitor : IDisposable
         }
     }
 
-    private IReadOnlyList<EndpointSnapshot> DueForMetrics() => _storage.Due(
-        _seen.Probes.Endpoints,
-        [
-            .. _judge.WantMetrics,
-            .. _seen.Endpoints.Where(e => e.State is EndpointState.WriteStalled or EndpointState.ReadStalled)
-                .Select(e => e.Label),
-        ]);
+    private IReadOnlyList<EndpointSnapshot> DueForMetrics() =>
+        _storage.Due([.. _seen.Endpoints.Where(e => e.WantsMetrics || e.Traits.MetricsTellWhy).Select(e => e.Probes)]);
 
     private SupervisedPart PartOf(EndpointSnapshot endpoint) =>
         _cluster.Part(ExporterPart.Witness, $"metrics of the member at {endpoint.Address.Label}");

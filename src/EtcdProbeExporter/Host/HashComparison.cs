@@ -1,5 +1,4 @@
 using EtcdProbeExporter.Probes;
-using EtcdProbeExporter.Verdicts;
 using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Host;

@@ -46,8 +46,7 @@ internal sealed partial class ProbingService(
 
     public IReadOnlyList<Round> Rounds() => [.. _watched.Select(w => w.Monitor.Newest)];
 
-    public IEnumerable<MemberTarget> Targets() =>
-        _watched.SelectMany(w => MemberTarget.AllOf(w.Context.Configuration, w.Context.Credentials, w.Monitor.Newest));
+    public ClusterContext? ContextOf(string cluster) => _watched.Find(w => w.Context.Name == cluster)?.Context;
 
     /// <summary>
     /// Takes these clusters for the next <see cref="SwitchAsync"/>. Returns why it cannot (files of credentials that are no good); then

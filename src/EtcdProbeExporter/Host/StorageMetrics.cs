@@ -21,11 +21,9 @@ internal sealed class StorageMetrics(ClusterContext cluster)
     private readonly ConcurrentDictionary<string, (TimeSpan AskedAt, StorageSight Sight)> _asked = new(StringComparer.Ordinal);
 
     /// <summary>Those of the endpoints that hang now whose turn it is; what was said by the others is forgotten.</summary>
-    /// <param name="hang">The labels of those that hang.</param>
-    public IReadOnlyList<EndpointSnapshot> Due(IReadOnlyList<EndpointSnapshot> endpoints, IReadOnlyList<string> hang)
+    public IReadOnlyList<EndpointSnapshot> Due(IReadOnlyList<EndpointSnapshot> hanging)
     {
         var now = cluster.Time.Now();
-        var hanging = endpoints.Where(e => hang.Contains(e.Address.Label)).ToList();
         foreach (var over in _asked.Keys.Except(hanging.Select(e => e.Address.Label)))
         {
             _asked.TryRemove(over, out _);

@@ -3,7 +3,6 @@ using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Findings;
 using EtcdProbeExporter.Probes;
 using EtcdProbeExporter.Verdicts;
-using EtcdProbeExporter.Verdicts.Consensus;
 using static EtcdProbeExporter.Metrics.GaugeValue;
 
 namespace EtcdProbeExporter.Metrics;
@@ -183,7 +182,7 @@ internal static class EndpointMetrics
 }
 
 /// <summary>An endpoint as a round found it.</summary>
-internal readonly record struct RoundEndpoint(Round Round, MonitoredEndpoint Endpoint)
+internal readonly record struct RoundEndpoint(Round Round, EndpointVerdict Endpoint)
 {
     public EndpointSnapshot Probes => Endpoint.Probes;
 }

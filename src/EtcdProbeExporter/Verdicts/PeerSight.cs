@@ -1,5 +1,3 @@
-using EtcdProbeExporter.Verdicts.Consensus;
-
 namespace EtcdProbeExporter.Verdicts;
 
 /// <summary>
@@ -24,7 +22,7 @@ internal sealed record PeerSight(IReadOnlyList<PeerReading> Readings)
     public PeerSight After(PeerReading reading) => new([.. Readings.TakeLast(Kept - 1), reading]);
 
     /// <summary>Whether the process behind an endpoint lives that answers no client; null: it does not show, or not yet.</summary>
-    public bool? IsAlive(MonitoredEndpoint endpoint)
+    public bool? IsAlive(EndpointVerdict endpoint)
     {
         var since = endpoint.Entered + (endpoint.Traits.IsGone ? Farewell : TimeSpan.Zero);
         if (endpoint.Probes.LastMemberId is not { } id

@@ -1,5 +1,4 @@
 using EtcdProbeExporter.Settings;
-using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Verdicts;
 
@@ -11,7 +10,7 @@ internal sealed class RoundTiming(ProbeConfiguration probe)
     /// <summary>From one round to the next.</summary>
     public TimeSpan Every => TimeSpan.FromTicks(Math.Min(probe.Interval.Ticks, Longest.Ticks));
 
-    /// <summary>For how long a claim to lead counts that is not seen again; see <see cref="SplitBrainJudge"/>.</summary>
+    /// <summary>For how long a claim to lead counts that is not seen again; see <see cref="Consensus.SplitBrainJudge"/>.</summary>
     public TimeSpan ClaimMemory => probe.Interval + probe.Timeout;
 
     public StallPatience Patience => StallPatience.For(probe.Interval, probe.Timeout);

@@ -1,6 +1,5 @@
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Probes;
-using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Verdicts;
 

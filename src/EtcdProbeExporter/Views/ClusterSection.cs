@@ -10,14 +10,13 @@ internal static class ClusterSection
 {
     private const int FailuresShown = 12;
 
-    public static void Write(HtmlText html, ClusterStory story)
+    public static void Write(HtmlText html, Round round)
     {
-        var round = story.Now;
-        html.Add($"<section class=\"cluster\">\n<h2><span class=\"badge {Class(round)}\">{Word(round)}</span> {story.Name}</h2>\n");
-        if (story.Open is { } open)
+        html.Add($"<section class=\"cluster\">\n<h2><span class=\"badge {Class(round)}\">{Word(round)}</span> {round.Name}</h2>\n");
+        if (round.Incident is { } open)
         {
             html.Add($"<p class=\"sentence\">{open.Sentence}</p>\n");
-            html.Add($"<p>Since {PageClock.Moment(open.Began, story.At)} UTC{Duration(open)}.</p>\n");
+            html.Add($"<p>Since {PageClock.Moment(open.Began, round.At)} UTC{Duration(open)}.</p>\n");
         }
 
         if (round.FirstStep is { } step)
@@ -25,7 +24,7 @@ internal static class ClusterSection
             html.Add($"<p class=\"now\"><strong>Do now:</strong> {step.Text}</p>\n");
         }
 
-        FindingList.Write(html, story);
+        FindingList.Write(html, round);
         html.Add($"<p>{Wording.Summary(round)}{Leader(round)}</p>\n");
         if (round.Probes.Operations.Any(o => o.Last is not null))
         {
@@ -33,19 +32,19 @@ internal static class ClusterSection
             html.Add($"{string.Join(", ", round.Probes.Operations.Select(o => $"{Wording.Of(o.Operation)} {Wording.Of(o)}"))}</p>\n");
         }
 
-        if (story.Open is null)
+        if (round.Incident is null)
         {
-            DaySection.Write(html, story);
+            DaySection.Write(html, round);
         }
 
-        EndpointCards.Write(html, story);
-        if (story.Open is not null) // who is ill now comes before who was
+        EndpointCards.Write(html, round);
+        if (round.Incident is not null) // who is ill now comes before who was
         {
-            DaySection.Write(html, story);
+            DaySection.Write(html, round);
         }
 
         WriteFailures(html, round);
-        IncidentSection.Write(html, story);
+        IncidentSection.Write(html, round);
         html.AddLiteral("</section>\n");
     }
 
@@ -112,20 +111,20 @@ internal static class ClusterSection
 /// <summary>What is wrong with a cluster, on the page: the worst first, each with what to do now and the way to its runbook.</summary>
 internal static class FindingList
 {
-    public static void Write(HtmlText html, ClusterStory story)
+    public static void Write(HtmlText html, Round round)
     {
-        if (story.Now.IsHealthy)
+        if (round.IsHealthy)
         {
             html.AddLiteral("<p>Nothing is wrong.</p>\n");
         }
 
-        if (story.Now.Findings.Count == 0)
+        if (round.Findings.Count == 0)
         {
             return;
         }
 
         html.AddLiteral("<ul class=\"findings\">\n");
-        foreach (var (finding, text, step) in Diagnosis.Told(story.Now))
+        foreach (var (finding, text, step) in Diagnosis.Told(round))
         {
             var level = finding.Level.Label();
             html.Add($"<li class=\"{level}\"><strong>{level}</strong> {text}");
@@ -134,7 +133,7 @@ internal static class FindingList
                 html.Add($"<p class=\"now\"><strong>Then:</strong> {step}</p>");
             }
 
-            var runbook = RunbookLink.Path(finding.Runbook, story.Name, finding.Endpoint);
+            var runbook = RunbookLink.Path(finding.Runbook, round.Name, finding.Endpoint);
             html.Add($" <a href=\"{runbook}\">Runbook</a> <small class=\"muted\">{finding.Runbook}</small></li>\n");
         }
 

@@ -1,6 +1,6 @@
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Findings;
-using EtcdProbeExporter.Verdicts.Consensus;
+using EtcdProbeExporter.Verdicts;
 
 namespace EtcdProbeExporter.Views;
 
@@ -17,32 +17,32 @@ internal static class DaySection
 
     private static readonly TimeSpan Day = TimeSpan.FromHours(24);
 
-    public static void Write(HtmlText html, ClusterStory story)
+    public static void Write(HtmlText html, Round round)
     {
-        if (story.Past is not { } past)
+        if (round.KnownSince is not { } knownSince)
         {
             return;
         }
 
-        var (from, to) = (story.At - Day, story.At);
-        var incidents = story.Incidents.Count(i => (i.Ended ?? to) >= from);
-        var endpoints = story.Now.Endpoints;
-        var names = endpoints.Select(e => Wording.NameOf(e.Probes, story.Now.View)).ToList();
+        var (from, to) = (round.At - Day, round.At);
+        var incidents = round.Incidents.Count(i => (i.Ended ?? to) >= from);
+        var endpoints = round.Endpoints;
+        var names = endpoints.Select(e => Wording.NameOf(e.Probes, round.View)).ToList();
         var areNames = names.All(name => name.Length > 0) && names.Distinct().Count() == names.Count;
         var rows = endpoints.Zip(names)
             .Select(e => (
                 Name: areNames ? e.Second : e.First.Label,
-                Bands: EndpointDay.Of(e.First, past, from, to)))
+                Bands: EndpointDay.Of(e.First, round, from)))
             .ToList();
         var shown = rows.OrderBy(row => row.Bands.All(IsCalm)).Take(MostRows).Select(row => row.Name).ToHashSet();
-        html.Add($"<h3>{Heading(incidents, past.KnownSince > from ? past.KnownSince : null, to)}</h3>\n<div class=\"drawing day\">\n");
+        html.Add($"<h3>{Heading(incidents, knownSince > from ? knownSince : null, to)}</h3>\n<div class=\"drawing day\">\n");
         foreach (var (name, bands) in rows.Where(row => shown.Contains(row.Name)))
         {
             html.Add($"<span>{name}</span><svg viewBox=\"0 0 {Width} 12\" preserveAspectRatio=\"none\" role=\"img\" ");
             html.Add($"aria-label=\"{name} in the last 24 hours\">");
             foreach (var band in bands.OrderByDescending(IsCalm)) // the short ones stand above those that are calm
             {
-                WriteBand(html, name, band, story);
+                WriteBand(html, name, band, round);
             }
 
             html.AddLiteral("</svg>\n");
@@ -61,24 +61,24 @@ internal static class DaySection
         }
     }
 
-    private static void WriteBand(HtmlText html, string name, StateBand band, ClusterStory story)
+    private static void WriteBand(HtmlText html, string name, StateBand band, Round round)
     {
         var (from, to) = (X(band.From), X(band.To));
         var colour = band.State is { } state ? EndpointCards.Class(state, isLed: true) : "unknown";
         var width = IsCalm(band) ? to - from : Math.Max(LeastWidth, to - from);
-        var incident = IsCalm(band) ? null : story.Incidents.TakeLast(IncidentSection.Shown)
-            .LastOrDefault(i => i.Began <= band.To && (i.Ended ?? story.At) >= band.From);
+        var incident = IsCalm(band) ? null : round.Incidents.TakeLast(IncidentSection.Shown)
+            .LastOrDefault(i => i.Began <= band.To && (i.Ended ?? round.At) >= band.From);
         if (incident is not null)
         {
             html.Add($"<a href=\"#{Uri.EscapeDataString(incident.Id)}\">");
         }
 
         html.Add($"<rect class=\"{colour}\" x=\"{Math.Min(from, Width - width)}\" width=\"{width}\" height=\"12\"><title>{name}: ");
-        html.Add($"{(band.State is { } known ? StateTraits.Of(known).Word : "no data")} from {PageClock.Moment(band.From, story.At)} ");
-        html.Add($"to {PageClock.Moment(band.To, story.At)}</title></rect>");
+        html.Add($"{(band.State is { } known ? StateTraits.Of(known).Word : "no data")} from {PageClock.Moment(band.From, round.At)} ");
+        html.Add($"to {PageClock.Moment(band.To, round.At)}</title></rect>");
         html.AddLiteral(incident is null ? "" : "</a>");
 
-        int X(DateTimeOffset at) => (int)Math.Round(Width * (1 - ((story.At - at) / Day)));
+        int X(DateTimeOffset at) => (int)Math.Round(Width * (1 - ((round.At - at) / Day)));
     }
 
     private static string Heading(int incidents, DateTimeOffset? knownSince, DateTimeOffset now) => (incidents, knownSince) switch
@@ -105,14 +105,14 @@ internal static class EndpointDay
     /// Newest first, without a gap. Goes back from the state that is so now, change by change: of a calm endpoint there are no events, and
     /// after a time without data only what is not well is an event.
     /// </summary>
-    public static IReadOnlyList<StateBand> Of(MonitoredEndpoint endpoint, ClusterPast past, DateTimeOffset from, DateTimeOffset to)
+    public static IReadOnlyList<StateBand> Of(EndpointVerdict endpoint, Round round, DateTimeOffset from)
     {
         var label = endpoint.Label;
         var bands = new List<StateBand>();
-        var end = to;
+        var end = round.At;
         EndpointState? state = endpoint.State == EndpointState.Unknown ? null : endpoint.State;
         var isTold = false; // by the next older event
-        foreach (var change in past.Events.Reverse())
+        foreach (var change in round.Events.Reverse())
         {
             if (change.NothingKnownSince is { } since)
             {
@@ -132,7 +132,7 @@ internal static class EndpointDay
             }
         }
 
-        Add(past.KnownSince, isTold ? EndpointState.Healthy : state);
+        Add(round.KnownSince ?? end, isTold ? EndpointState.Healthy : state);
         Add(from, null);
         return bands;
 

@@ -1,8 +1,9 @@
 using System.Globalization;
 using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Findings;
 using EtcdProbeExporter.Probes;
-using EtcdProbeExporter.Verdicts.Consensus;
+using EtcdProbeExporter.Verdicts;
 
 namespace EtcdProbeExporter.Views;
 
@@ -14,16 +15,14 @@ internal static class EndpointCards
 {
     private const int FirstOperation = 3; // before it stand endpoint, name and state
 
-    public static void Write(HtmlText html, ClusterStory story)
+    public static void Write(HtmlText html, Round round)
     {
-        var round = story.Now;
-        var (probes, members) = (FactTable.OfProbes(round), FactTable.OfMembers(round));
-        foreach (var row in probes.Rows)
+        foreach (var endpoint in FactTable.WorstFirst(round))
         {
-            WriteCard(html, probes.Columns, row, story);
-            if (round.Probes.HasMembers && members.Rows.FirstOrDefault(r => r.Endpoint == row.Endpoint) is { } member)
+            WriteCard(html, endpoint, round);
+            if (endpoint.Probes.Kind.SpeaksForAMember())
             {
-                WriteFacts(html, "facts narrow", members.Columns, member, 1);
+                WriteFacts(html, "facts narrow", FactTable.MemberColumns, FactTable.MemberRow(endpoint.Probes, round.View), 1);
             }
 
             html.AddLiteral("</details>\n");
@@ -31,7 +30,7 @@ internal static class EndpointCards
 
         if (round.Probes.HasMembers)
         {
-            WriteTable(html, members);
+            WriteTable(html, FactTable.OfMembers(round));
         }
     }
 
@@ -40,25 +39,25 @@ internal static class EndpointCards
 
     private static string Class(FindingLevel level) => level == FindingLevel.Info ? "ok" : level.Label();
 
-    private static void WriteCard(HtmlText html, IReadOnlyList<string> columns, FactRow row, ClusterStory story)
+    private static void WriteCard(HtmlText html, EndpointVerdict endpoint, Round round)
     {
-        var (endpoint, isSick) = (row.Endpoint, row.Level != FindingLevel.Info);
-        var (address, name) = (row.Facts[0].Text, row.Facts[1].Text);
+        var (columns, row, level) = (FactTable.ProbeColumns, FactTable.ProbeRow(endpoint, round), FactTable.LevelOf(endpoint, round));
+        var (address, name, isSick) = (row[0].Text, row[1].Text, level != FindingLevel.Info);
 
         // The key has the level in it, so that one that falls sick unfolds on a page that is open.
         var (word, label) = (endpoint.Traits.Word, endpoint.State.Label());
-        html.Add($"<details class=\"endpoint {Class(row.Level)}\" data-key=\"{Class(row.Level)} {story.Name} {address}\"")
+        html.Add($"<details class=\"endpoint {Class(level)}\" data-key=\"{Class(level)} {round.Name} {address}\"")
             .AddLiteral(isSick ? " open" : "");
-        html.Add($"><summary><span class=\"badge {Class(row.Level)}\">{word}</span> ");
+        html.Add($"><summary><span class=\"badge {Class(level)}\">{word}</span> ");
         html.Add($"<strong>{(name.Length > 0 ? name : address)}</strong> ");
         if (isSick)
         {
             html.Add($"<span class=\"muted\">{(name.Length > 0 ? address : "")} ");
-            html.Add($"<small>{(word == label ? "" : label)}</small> since {PageClock.Moment(Since(endpoint, story), story.At)}</span>");
+            html.Add($"<small>{(word == label ? "" : label)}</small> since {PageClock.Moment(Since(endpoint, round), round.At)}</span>");
         }
         else
         {
-            foreach (var (fact, column) in row.Facts.Zip(columns).Skip(FirstOperation).Take(2))
+            foreach (var (fact, column) in row.Zip(columns).Skip(FirstOperation).Take(2))
             {
                 html.Add($"<span class=\"{(fact.Level is null ? "" : "bad")}\">{column.ToLowerInvariant()} {fact.Text}</span>, ");
             }
@@ -72,13 +71,13 @@ internal static class EndpointCards
     }
 
     /// <summary>The same moment as in the incident, which counts from the first call that failed.</summary>
-    private static DateTimeOffset Since(MonitoredEndpoint endpoint, ClusterStory story) =>
-        story.Open?.Faults.FirstOrDefault(f => f.Until is null && f.Endpoint == endpoint.Label)?.Since ?? endpoint.Since;
+    private static DateTimeOffset Since(EndpointVerdict endpoint, Round round) =>
+        round.Incident?.Faults.FirstOrDefault(f => f.Until is null && f.Endpoint == endpoint.Label)?.Since ?? endpoint.Since;
 
-    private static void WriteFacts(HtmlText html, string style, IReadOnlyList<string> columns, FactRow row, int first)
+    private static void WriteFacts(HtmlText html, string style, IReadOnlyList<string> columns, IReadOnlyList<Fact> row, int first)
     {
         html.Add($"<dl class=\"{style}\">");
-        foreach (var (fact, column) in row.Facts.Zip(columns).Skip(first).Where(f => f.First.Text is not ("" or "-")))
+        foreach (var (fact, column) in row.Zip(columns).Skip(first).Where(f => f.First.Text is not ("" or "-")))
         {
             html.Add($"<div><dt>{column}</dt><dd class=\"{(fact.Level is null ? "" : "bad")}\">{fact.Text}</dd></div>");
         }
@@ -98,7 +97,7 @@ internal static class EndpointCards
         foreach (var row in table.Rows)
         {
             html.AddLiteral("<tr>");
-            foreach (var fact in row.Facts)
+            foreach (var fact in row)
             {
                 html.Add($"<td class=\"{(fact.Level is null ? "" : "bad")}\">{fact.Text}</td>");
             }

@@ -1,6 +1,6 @@
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Findings;
-using EtcdProbeExporter.Verdicts.Consensus;
+using EtcdProbeExporter.Verdicts;
 
 namespace EtcdProbeExporter.Views;
 
@@ -11,32 +11,32 @@ internal static class IncidentSection
 
     private const int EventsShown = 30;
 
-    public static void Write(HtmlText html, ClusterStory story)
+    public static void Write(HtmlText html, Round round)
     {
-        if (story.Incidents.Count == 0)
+        if (round.Incidents.Count == 0)
         {
             return;
         }
 
         html.AddLiteral("<h3>Incidents</h3>\n");
-        foreach (var incident in story.Incidents.Reverse().Take(Shown))
+        foreach (var incident in round.Incidents.Reverse().Take(Shown))
         {
             var open = incident.Ended is null;
             html.Add($"<details class=\"incident\" data-key=\"{incident.Id}\"").AddLiteral(open ? " open" : "");
             var (colour, word) = IncidentWords.Fails(incident) ? (incident.Level, "ongoing") : ("ok", open ? "recovering" : "resolved");
             html.Add($"><summary><span class=\"badge {colour}\">{word}</span> ");
-            var began = PageClock.Moment(incident.Began, story.At);
-            html.Add($"{(incident.Ended is { } ended ? $"{began} to {PageClock.Moment(ended, story.At)}: " : $"since {began}")}");
+            var began = PageClock.Moment(incident.Began, round.At);
+            html.Add($"{(incident.Ended is { } ended ? $"{began} to {PageClock.Moment(ended, round.At)}: " : $"since {began}")}");
             html.Add($"{(open ? "" : incident.Sentence)}");
             html.AddLiteral("</summary>\n");
-            IncidentDrawing.Write(html, incident, story.At);
+            IncidentDrawing.Write(html, incident, round.At);
             html.Add($"<p>{IncidentText.Cost(incident)}</p>\n");
             if (incident.EndedBy is { } end)
             {
                 html.Add($"<p>Ended by: {end}</p>\n");
             }
 
-            WriteEvents(html, incident, PageClock.Within(incident, story.At));
+            WriteEvents(html, incident, PageClock.Within(incident, round.At));
             html.AddLiteral("</details>\n");
         }
     }

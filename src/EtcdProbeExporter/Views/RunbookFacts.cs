@@ -2,6 +2,7 @@ using System.Text.Json.Serialization;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Findings;
 using EtcdProbeExporter.Settings;
+using EtcdProbeExporter.Verdicts;
 using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Views;
@@ -128,7 +129,7 @@ internal sealed record RunbookFacts
         HasUsers = HasUsers || cluster.Auth is not null,
     };
 
-    private static RunbookEndpoint Endpoint(MonitoredEndpoint endpoint, Round round, Uri? exporter)
+    private static RunbookEndpoint Endpoint(EndpointVerdict endpoint, Round round, Uri? exporter)
     {
         var (probes, view) = (endpoint.Probes, round.View);
         return new RunbookEndpoint
@@ -164,7 +165,7 @@ internal sealed record RunbookFacts
         return members.TrueForAll(m => m.Address.Length > 0) && members.Exists(m => m.Leads) ? members : [];
     }
 
-    private static bool IsCalm(Round round, MonitoredEndpoint? concerned) => concerned is null ? round.IsHealthy
+    private static bool IsCalm(Round round, EndpointVerdict? concerned) => concerned is null ? round.IsHealthy
         : concerned.IsHealthy
             && round.Findings.All(f => f.Level == FindingLevel.Info || f.Endpoint != concerned.Label);
 

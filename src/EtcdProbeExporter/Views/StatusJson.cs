@@ -4,6 +4,7 @@ using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Findings;
 using EtcdProbeExporter.Probes;
+using EtcdProbeExporter.Verdicts;
 using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Views;
@@ -73,7 +74,7 @@ internal static class StatusJson
         };
     }
 
-    private static EndpointDocument Endpoint(MonitoredEndpoint endpoint, ClusterView view)
+    private static EndpointDocument Endpoint(EndpointVerdict endpoint, ClusterView view)
     {
         var (probes, state) = endpoint;
         var status = probes.Status;

@@ -9,7 +9,9 @@ namespace EtcdProbeExporter.Views;
 /// two seconds. What may run or be loaded is pinned by <see cref="ContentSecurityPolicy"/>. Every link is relative: a proxy may serve the
 /// page under a path of its own.
 /// </summary>
-internal static class StatusPage
+/// <param name="version">Of the exporter.</param>
+/// <param name="telemetryPath">Where the link to the metrics leads.</param>
+internal sealed class StatusPage(string version, string telemetryPath)
 {
     /// <summary>Of many clusters with a problem, the worst are shown in full: a page of fifty must stay readable, and small.</summary>
     public const int MostInFull = 3;
@@ -23,10 +25,13 @@ internal static class StatusPage
             + "'none'; frame-ancestors 'none'";
 
     /// <summary>Null: the chosen cluster is not there.</summary>
-    public static string? Of(PageContent page)
+    /// <param name="clusters">In the order of the configuration.</param>
+    /// <param name="chosen">The one that is asked for; null: all.</param>
+    /// <param name="configuration">The effective one as text, secrets already hidden.</param>
+    public string? Of(IReadOnlyList<Round> clusters, string? chosen, string configuration)
     {
-        var shown = page.Chosen is null ? page.Clusters : [.. page.Clusters.Where(c => c.Name == page.Chosen)];
-        if (shown.Count == 0 && page.Chosen is not null)
+        var shown = chosen is null ? clusters : [.. clusters.Where(c => c.Name == chosen)];
+        if (shown.Count == 0 && chosen is not null)
         {
             return null;
         }
@@ -44,10 +49,10 @@ internal static class StatusPage
         html.AddLiteral("\n<noscript><meta http-equiv=\"refresh\" content=\"5\"></noscript>\n<style>").AddLiteral(Style)
             .AddLiteral("</style>\n</head>\n<body>\n");
         html.AddLiteral("<main id=\"status\">\n");
-        html.Add($"<header><h1>etcd probe exporter</h1><p class=\"muted\">version {page.Version}, as of {Clock(shown)}</p></header>\n");
+        html.Add($"<header><h1>etcd probe exporter</h1><p class=\"muted\">version {version}, as of {Clock(shown)}</p></header>\n");
         if (shown.Count == 1)
         {
-            html.AddLiteral(page.Clusters.Count > 1 ? "<p><a href=\"./\">All clusters</a></p>\n" : "");
+            html.AddLiteral(clusters.Count > 1 ? "<p><a href=\"./\">All clusters</a></p>\n" : "");
             ClusterSection.Write(html, shown[0]);
         }
         else
@@ -56,20 +61,20 @@ internal static class StatusPage
         }
 
         html.AddLiteral("</main>\n<footer>\n");
-        html.Add($"<p><a href=\"{page.TelemetryPath.TrimStart('/')}\">Metrics</a> ");
+        html.Add($"<p><a href=\"{telemetryPath.TrimStart('/')}\">Metrics</a> ");
         html.AddLiteral("<a href=\"api/v1/status\">This page as JSON</a> <a href=\"api/v1/incidents\">Incidents as JSON</a> ");
         html.AddLiteral("<a href=\"sd/etcd\">Targets for Prometheus</a> <a href=\"runbooks/\">Runbooks</a></p>\n");
-        html.Add($"<details data-key=\"configuration\"><summary>Configuration in force</summary><pre>{page.Configuration}</pre>");
+        html.Add($"<details data-key=\"configuration\"><summary>Configuration in force</summary><pre>{configuration}</pre>");
         html.AddLiteral("</details>\n");
         html.AddLiteral("</footer>\n<script>").AddLiteral(Script).AddLiteral("</script>\n</body>\n</html>\n");
         return html.ToString();
     }
 
-    private static void WriteOverview(HtmlText html, IReadOnlyList<ClusterStory> clusters)
+    private static void WriteOverview(HtmlText html, IReadOnlyList<Round> clusters)
     {
-        var sick = clusters.Where(c => !c.Now.IsHealthy).OrderBy(c => c.Now.Findings[0].Level)
-            .ThenBy(c => c.Now.Probes.Writable).ToList(); // false first
-        var healthy = clusters.Where(c => c.Now.IsHealthy).ToList();
+        var sick = clusters.Where(c => !c.IsHealthy).OrderBy(c => c.Findings[0].Level)
+            .ThenBy(c => c.Probes.Writable).ToList(); // false first
+        var healthy = clusters.Where(c => c.IsHealthy).ToList();
         var whose = sick.Count == 0 ? $"All {clusters.Count}" : $"{healthy.Count} of {clusters.Count}";
         html.Add($"<p class=\"sentence\">{whose} clusters are healthy.</p>\n");
         if (sick.Count > 0)
@@ -78,11 +83,11 @@ internal static class StatusPage
                 .AddLiteral("<tbody>\n");
             foreach (var cluster in sick)
             {
-                html.Add($"<tr><th data-of=\"Cluster\" class=\"whole\"><a href=\"{cluster.Link}\">{cluster.Name}</a></th>");
-                html.Add($"<td data-of=\"State\"><span class=\"badge {ClusterSection.Class(cluster.Now)}\">");
-                html.Add($"{ClusterSection.Word(cluster.Now)}</span></td>");
-                html.Add($"<td data-of=\"Problem\">{cluster.Open?.Sentence ?? cluster.Now.Findings[0].Text}</td>");
-                var since = cluster.Open is { } open ? PageClock.Moment(open.Began, cluster.At) : "";
+                html.Add($"<tr><th data-of=\"Cluster\" class=\"whole\"><a href=\"{Link(cluster)}\">{cluster.Name}</a></th>");
+                html.Add($"<td data-of=\"State\"><span class=\"badge {ClusterSection.Class(cluster)}\">");
+                html.Add($"{ClusterSection.Word(cluster)}</span></td>");
+                html.Add($"<td data-of=\"Problem\">{cluster.Incident?.Sentence ?? cluster.Findings[0].Text}</td>");
+                var since = cluster.Incident is { } open ? PageClock.Moment(open.Began, cluster.At) : "";
                 html.Add($"<td data-of=\"Since\" class=\"whole\">{since}</td></tr>\n");
             }
 
@@ -100,18 +105,21 @@ internal static class StatusPage
             html.AddLiteral("<table>\n<tbody>\n");
             foreach (var cluster in healthy)
             {
-                html.Add($"<tr><th data-of=\"Cluster\" class=\"whole\"><a href=\"{cluster.Link}\">{cluster.Name}</a></th>");
-                html.Add($"<td data-of=\"State\">{Wording.Summary(cluster.Now)}</td></tr>\n");
+                html.Add($"<tr><th data-of=\"Cluster\" class=\"whole\"><a href=\"{Link(cluster)}\">{cluster.Name}</a></th>");
+                html.Add($"<td data-of=\"State\">{Wording.Summary(cluster)}</td></tr>\n");
             }
 
             html.AddLiteral("</tbody></table></details>\n");
         }
     }
 
+    /// <summary>To the page of this cluster alone.</summary>
+    private static string Link(Round cluster) => "?cluster=" + Uri.EscapeDataString(cluster.Name);
+
     /// <summary>Who has the page among twenty tabs must see whose it is, and whether to look.</summary>
-    private static string Title(IReadOnlyList<ClusterStory> clusters)
+    private static string Title(IReadOnlyList<Round> clusters)
     {
-        var sick = clusters.Where(c => !c.Now.IsHealthy).Select(c => c.Name).ToList();
+        var sick = clusters.Where(c => !c.IsHealthy).Select(c => c.Name).ToList();
         return sick.Count switch
         {
             0 => $"OK: {(clusters.Count == 1 ? clusters[0].Name : $"{clusters.Count} clusters")}",
@@ -120,7 +128,7 @@ internal static class StatusPage
         };
     }
 
-    private static string Clock(IReadOnlyList<ClusterStory> clusters) =>
+    private static string Clock(IReadOnlyList<Round> clusters) =>
         clusters.Count > 0 ? Wording.OfMoment(clusters.Max(c => c.At)) : "never";
 
     public static string Hash(string content) => "sha256-" + Convert.ToBase64String(SHA256.HashData(Encoding.UTF8.GetBytes(content)));
@@ -132,39 +140,4 @@ internal static class StatusPage
         using var reader = new StreamReader(stream);
         return reader.ReadToEnd();
     }
-}
-
-internal sealed record PageContent
-{
-    /// <summary>In the order of the configuration.</summary>
-    public required IReadOnlyList<ClusterStory> Clusters { get; init; }
-
-    /// <summary>The one cluster that is asked for; null: all.</summary>
-    public string? Chosen { get; init; }
-
-    /// <summary>Of the exporter.</summary>
-    public required string Version { get; init; }
-
-    /// <summary>Where the link to the metrics leads.</summary>
-    public required string TelemetryPath { get; init; }
-
-    /// <summary>The effective one as text, secrets already hidden.</summary>
-    public required string Configuration { get; init; }
-}
-
-/// <summary>A cluster as it is, and what happened to it.</summary>
-internal sealed record ClusterStory(Round Now, IReadOnlyList<Incident> Incidents)
-{
-    public string Name => Now.Name;
-
-    public DateTimeOffset At => Now.At;
-
-    /// <summary>Null: it is not to be shown.</summary>
-    public ClusterPast? Past { get; init; }
-
-    /// <summary>The incident that goes on; null: none does.</summary>
-    public Incident? Open => Incidents.LastOrDefault(i => i.Ended is null);
-
-    /// <summary>To the page of this cluster alone.</summary>
-    public string Link => "?cluster=" + Uri.EscapeDataString(Name);
 }

@@ -159,11 +159,11 @@ internal static class TextTable
             WriteRow(headings, columns, isHeading: true);
             foreach (var row in table.Rows)
             {
-                WriteRow(row.Facts, columns, isHeading: false);
+                WriteRow(row, columns, isHeading: false);
             }
         }
 
-        int Width(int column) => table.Rows.Max(r => r.Facts[column].Text.Length) is > 0 and var longest
+        int Width(int column) => table.Rows.Max(r => r[column].Text.Length) is > 0 and var longest
             ? Math.Max(longest, headings[column].Text.Length)
             : 0;
 

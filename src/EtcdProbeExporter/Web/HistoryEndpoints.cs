@@ -4,7 +4,7 @@ using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Findings;
 using EtcdProbeExporter.Probes;
 using EtcdProbeExporter.Settings;
-using EtcdProbeExporter.Verdicts.Consensus;
+using EtcdProbeExporter.Verdicts;
 
 namespace EtcdProbeExporter.Web;
 
@@ -76,7 +76,7 @@ internal sealed record WriteHealth(bool Serves, string Line)
         null => new WriteHealth(false, "unknown: no probe has ended well"),
     };
 
-    public static WriteHealth Of(MonitoredEndpoint endpoint)
+    public static WriteHealth Of(EndpointVerdict endpoint)
     {
         var failures = StallWords.LabelledFailures(endpoint.Probes);
         return new WriteHealth(

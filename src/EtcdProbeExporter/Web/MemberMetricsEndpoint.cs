@@ -3,6 +3,7 @@ using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
 using System.Threading.RateLimiting;
 using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Settings;
 
 namespace EtcdProbeExporter.Web;
 
@@ -12,9 +13,9 @@ namespace EtcdProbeExporter.Web;
 /// in blocks; when the member breaks off or says too much the connection is broken too, so that half an exposition is not taken for a whole
 /// one.
 /// </summary>
-/// <param name="targets">The members that are probed now.</param>
+
 [SuppressMessage("Design", "CA1001", Justification = "There is one, for as long as the process serves.")]
-internal sealed class MemberMetricsEndpoint(Func<IEnumerable<MemberTarget>> targets)
+internal sealed class MemberMetricsEndpoint(IServedExporter exporter)
 {
     private const int BlockSize = 64 * 1024;
     private const int LongestReason = 300;
@@ -32,13 +33,13 @@ internal sealed class MemberMetricsEndpoint(Func<IEnumerable<MemberTarget>> targ
     /// <summary>No scraper waits longer, and for so long the others wait for their turn.</summary>
     private static readonly TimeSpan LongestTimeout = TimeSpan.FromMinutes(2);
 
-    private readonly PartitionedRateLimiter<MemberTarget> _turns = TurnsAtMembers();
+    private readonly PartitionedRateLimiter<(string Cluster, string Endpoint)> _turns = TurnsAtMembers();
 
     public async Task HandleAsync(HttpContext context)
     {
         var (cluster, endpoint) = (context.Request.Query["cluster"].ToString(), context.Request.Query["endpoint"].ToString());
-        var target = targets().FirstOrDefault(t => t.Cluster.Name == cluster && t.Endpoint.Label == endpoint);
-        if (target is null)
+        if (exporter.ContextOf(cluster) is not { } reached
+            || exporter.Rounds().FirstOrDefault(round => round.Name == cluster)?.Endpoint(endpoint) is not { } probed)
         {
             await RefuseAsync(
                 context, StatusCodes.Status404NotFound, "no member is probed under this cluster and endpoint; /sd/etcd lists them");
@@ -50,7 +51,7 @@ internal sealed class MemberMetricsEndpoint(Func<IEnumerable<MemberTarget>> targ
         deadline.CancelAfter(timeout);
         try
         {
-            await InTurnAsync(context, target, deadline.Token);
+            await InTurnAsync(context, reached, probed.Probes.Address, deadline.Token);
         }
         catch (OperationCanceledException) when (!context.RequestAborted.IsCancellationRequested)
         {
@@ -77,9 +78,10 @@ internal sealed class MemberMetricsEndpoint(Func<IEnumerable<MemberTarget>> targ
     /// One fetch per member at a time: fifty scrapers at once must not load a member that answers one in ten seconds. A few wait for their
     /// turn, more are turned away.
     /// </summary>
-    internal static PartitionedRateLimiter<MemberTarget> TurnsAtMembers() => PartitionedRateLimiter.Create<MemberTarget, (string, string)>(
-        target => RateLimitPartition.GetConcurrencyLimiter((target.Cluster.Name, target.Endpoint.Label), static _ =>
-            new ConcurrencyLimiterOptions
+    internal static PartitionedRateLimiter<(string Cluster, string Endpoint)> TurnsAtMembers() =>
+        PartitionedRateLimiter.Create(static ((string Cluster, string Endpoint) member) => RateLimitPartition.GetConcurrencyLimiter(
+            member,
+            static _ => new ConcurrencyLimiterOptions
             {
                 PermitLimit = 1,
                 QueueLimit = MostWaiting,
@@ -99,22 +101,22 @@ internal sealed class MemberMetricsEndpoint(Func<IEnumerable<MemberTarget>> targ
         return left > LongestTimeout ? LongestTimeout : left > ShortestTimeout ? left : ShortestTimeout;
     }
 
-    private async Task InTurnAsync(HttpContext context, MemberTarget target, CancellationToken cancellationToken)
+    private async Task InTurnAsync(
+        HttpContext context, ClusterContext cluster, EndpointAddress endpoint, CancellationToken cancellationToken)
     {
-        using var turn = await _turns.AcquireAsync(target, cancellationToken: cancellationToken);
+        using var turn = await _turns.AcquireAsync((cluster.Name, endpoint.Label), cancellationToken: cancellationToken);
         if (!turn.IsAcquired)
         {
             context.Response.Headers.RetryAfter = "1";
             await RefuseAsync(
-                context, StatusCodes.Status503ServiceUnavailable, $"too many ask for the metrics of {target.Endpoint.Label} at once");
+                context, StatusCodes.Status503ServiceUnavailable, $"too many ask for the metrics of {endpoint.Label} at once");
             return;
         }
 
-        using var fetch = await MemberFetch.StartAsync(
-            target.MetricsUrl, target.Credentials.Tls, context.Request.Headers.Accept.ToString(), cancellationToken);
+        using var fetch = await MemberFetch.StartAsync(cluster, endpoint, context.Request.Headers.Accept.ToString(), cancellationToken);
         if (fetch.Objection is { } objection)
         {
-            await RefuseAsync(context, StatusCodes.Status502BadGateway, $"{target.Endpoint.Label} {objection}");
+            await RefuseAsync(context, StatusCodes.Status502BadGateway, $"{endpoint.Label} {objection}");
             return;
         }
 

@@ -1,5 +1,6 @@
 using System.Text;
 using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Findings;
 using EtcdProbeExporter.Settings;
 using EtcdProbeExporter.Views;
@@ -18,7 +19,8 @@ internal sealed class Routes(
     /// </summary>
     public static readonly string[] Reading = [HttpMethods.Get, HttpMethods.Head, HttpMethods.Options];
 
-    private readonly MemberMetricsEndpoint _memberMetrics = new(exporter.Targets);
+    private readonly StatusPage _page = new(exporter.Version, web.TelemetryPath);
+    private readonly MemberMetricsEndpoint _memberMetrics = new(exporter);
 
     /// <summary>What <see cref="Map"/> needs of the framework.</summary>
     public static void AddServices(IServiceCollection services)
@@ -93,20 +95,7 @@ internal sealed class Routes(
 
     private Task PageAsync(HttpContext context)
     {
-        var page = StatusPage.Of(new PageContent
-        {
-            Clusters =
-            [
-                .. exporter.Rounds().Select(round => new ClusterStory(round, history.Incidents(round.Name))
-                {
-                    Past = history.Past(round.Name),
-                }),
-            ],
-            Chosen = context.Request.Asked("cluster"),
-            Version = exporter.Version,
-            TelemetryPath = web.TelemetryPath,
-            Configuration = exporter.Configuration,
-        });
+        var page = _page.Of(exporter.Rounds(), context.Request.Asked("cluster"), exporter.Configuration);
         if (page is null)
         {
             return Answers.SendAsync(context, StatusCodes.Status404NotFound, "no such cluster\n");
@@ -133,7 +122,7 @@ internal sealed class Routes(
         }
 
         return Answers.SendAsync(
-            context, StatusCodes.Status200OK, Answers.Json, ServiceDiscovery.Write(exporter.Targets(), address, direct));
+            context, StatusCodes.Status200OK, Answers.Json, ServiceDiscovery.Write(exporter, address, direct));
     }
 
     // The address under which the one who asks reaches us is the one under which it will scrape, unless the configuration says another.
@@ -226,8 +215,8 @@ internal interface IServedExporter
     /// <summary>Each cluster by its newest round, in the order of the configuration.</summary>
     IReadOnlyList<Round> Rounds();
 
-    /// <summary>The members whose own metrics can be had.</summary>
-    IEnumerable<MemberTarget> Targets();
+    /// <summary>How the cluster of that name is reached; null: there is none, or none any more.</summary>
+    ClusterContext? ContextOf(string cluster);
 
     /// <summary>Reads the configuration again; returns every reason why the old one stays in force.</summary>
     Task<IReadOnlyList<string>> ReloadAsync();

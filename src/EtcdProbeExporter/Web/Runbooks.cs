@@ -91,7 +91,7 @@ internal sealed class Runbooks(IServedExporter exporter, Func<HttpRequest, Scrap
         }
 
         var finding = FindingOf(round, name, endpoint);
-        var configuration = exporter.Targets().FirstOrDefault(t => t.Cluster.Name == round.Name)?.Cluster;
+        var configuration = exporter.ContextOf(round.Name)?.Configuration;
         var address = reachedAt(request) is { } at ? $"{at.Scheme}://{at.Authority}{at.PathPrefix}/" : null;
         var url = Uri.TryCreate(address, UriKind.Absolute, out var reached) ? reached : null;
         return RunbookFacts.Of(round, configuration, endpoint ?? finding?.Endpoint, url) with

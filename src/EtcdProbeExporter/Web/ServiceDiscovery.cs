@@ -1,7 +1,7 @@
-using System.Text.Json.Serialization;
 using System.Text.Json;
-using EtcdProbeExporter.Etcd;
+using System.Text.Json.Serialization;
 using EtcdProbeExporter.Findings;
+using EtcdProbeExporter.Probes;
 using EtcdProbeExporter.Settings;
 using Microsoft.AspNetCore.WebUtilities;
 
@@ -15,14 +15,28 @@ namespace EtcdProbeExporter.Web;
 /// </summary>
 internal static class ServiceDiscovery
 {
-    public static byte[] Write(IEnumerable<MemberTarget> targets, ScrapeAddress exporter, bool direct) =>
-        JsonSerializer.SerializeToUtf8Bytes(
-            [.. targets.Where(t => t.IsFirst).Select(t => Of(t, exporter, direct))], // two targets for one member would count it twice
-            ServiceDiscoveryJsonContext.Default.DiscoveredTargetArray);
+    public static byte[] Write(IServedExporter exporter, ScrapeAddress address, bool direct) => JsonSerializer.SerializeToUtf8Bytes(
+        [
+            .. from round in exporter.Rounds()
+               let cluster = exporter.ContextOf(round.Name)?.Configuration
+               where cluster is not null
+               from endpoint in OneOfEachMember(round)
+               select Of(cluster, endpoint.Address, Wording.NameOf(endpoint, round.View), address, direct),
+        ],
+        ServiceDiscoveryJsonContext.Default.DiscoveredTargetArray);
 
-    private static DiscoveredTarget Of(MemberTarget target, ScrapeAddress exporter, bool direct)
+    /// <summary>Two targets for one member would count it twice, and a member of another cluster is none of this one.</summary>
+    private static IEnumerable<EndpointSnapshot> OneOfEachMember(Round round)
     {
-        var url = target.MetricsUrl;
+        var others = round.View.Mismatch.DuplicateMember.Concat(round.View.Mismatch.ForeignCluster).ToHashSet(StringComparer.Ordinal);
+        return round.Probes.Endpoints.Where(endpoint => !others.Contains(endpoint.Address.Label));
+    }
+
+    /// <param name="member">Its name; empty while no member has reported it.</param>
+    private static DiscoveredTarget Of(
+        ClusterConfiguration cluster, EndpointAddress endpoint, string member, ScrapeAddress exporter, bool direct)
+    {
+        var url = MetricsUrlTemplate.Resolve(cluster, endpoint);
         var labels = new Dictionary<string, string>
         {
             ["__scheme__"] = direct ? url.Scheme : exporter.Scheme,
@@ -30,8 +44,8 @@ internal static class ServiceDiscovery
         };
         if (!direct)
         {
-            labels["__param_cluster"] = target.Cluster.Name;
-            labels["__param_endpoint"] = target.Endpoint.Label;
+            labels["__param_cluster"] = cluster.Name;
+            labels["__param_endpoint"] = endpoint.Label;
         }
         else
         {
@@ -44,10 +58,10 @@ internal static class ServiceDiscovery
             }
         }
 
-        labels["etcd_cluster"] = target.Cluster.Name;
-        labels["etcd_endpoint"] = target.Endpoint.Label;
-        labels["etcd_member"] = target.Member;
-        labels["instance"] = target.Endpoint.Label;
+        labels["etcd_cluster"] = cluster.Name;
+        labels["etcd_endpoint"] = endpoint.Label;
+        labels["etcd_member"] = member;
+        labels["instance"] = endpoint.Label;
         return new DiscoveredTarget([direct ? url.Authority : exporter.Authority], labels);
     }
 }
@@ -61,20 +75,3 @@ internal sealed partial class ServiceDiscoveryJsonContext : JsonSerializerContex
 
 /// <summary>Where Prometheus reaches the exporter: <c>http</c> or <c>https</c>, host and port, and what stands before its paths.</summary>
 internal sealed record ScrapeAddress(string Scheme, string Authority, string PathPrefix);
-
-/// <summary>
-/// An endpoint whose member's own metrics can be had. <paramref name="Member"/> is its name, empty while no member has reported it;
-/// <paramref name="IsFirst"/> is false where another endpoint leads to the same member, or the member belongs to another cluster.
-/// </summary>
-internal sealed record MemberTarget(
-    ClusterConfiguration Cluster, ClusterCredentials Credentials, EndpointAddress Endpoint, string Member, bool IsFirst)
-{
-    public Uri MetricsUrl => MetricsUrlTemplate.Resolve(Cluster, Endpoint);
-
-    public static IEnumerable<MemberTarget> AllOf(ClusterConfiguration cluster, ClusterCredentials credentials, Round round)
-    {
-        var duplicates = round.View.Mismatch.DuplicateMember.Concat(round.View.Mismatch.ForeignCluster).ToHashSet(StringComparer.Ordinal);
-        return round.Endpoints.Select(e => e.Probes).Select(probes => new MemberTarget(
-            cluster, credentials, probes.Address, Wording.NameOf(probes, round.View), !duplicates.Contains(probes.Address.Label)));
-    }
-}

@@ -1,7 +1,7 @@
 using EtcdProbeExporter.Findings;
 using EtcdProbeExporter.Settings;
 using EtcdProbeExporter.Tests.Web;
-using EtcdProbeExporter.Verdicts;
+using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Tests.Findings;
 

@@ -3,7 +3,7 @@ using EtcdProbeExporter.Findings;
 using EtcdProbeExporter.Probes;
 using EtcdProbeExporter.Tests.Verdicts.Consensus;
 using EtcdProbeExporter.Tests.Views;
-using EtcdProbeExporter.Verdicts.Consensus;
+using EtcdProbeExporter.Verdicts;
 
 namespace EtcdProbeExporter.Tests.Findings;
 
@@ -54,7 +54,7 @@ public sealed class StallFindingsTests
         var probes = round.Endpoints[0].Probes;
         var asked = probes with { Operations = [new(ProbeOperation.Put, null, null, TimeSpan.Zero), .. probes.Operations.Skip(1)] };
 
-        EndpointCauses.Of(new MonitoredEndpoint(asked, EndpointState.Unknown), round)!.Verb.Should().Be(Verb.Wait);
+        EndpointCauses.Of(new EndpointVerdict(asked, EndpointState.Unknown), round)!.Verb.Should().Be(Verb.Wait);
     }
 
     [Fact]

@@ -28,6 +28,9 @@ internal sealed class WatchedRounds
 
     public List<JournalLine> Lines { get; } = [];
 
+    /// <summary>The last round, as the history returned it.</summary>
+    public Round? Last { get; private set; }
+
     public Incident Newest => History.Incidents[^1];
 
     /// <summary>Each round finds what has ended just then, and not what the first one found.</summary>
@@ -46,7 +49,7 @@ internal sealed class WatchedRounds
             _at = _at.AddSeconds(every);
             var found = !AreNew ? report
                 : report with { Endpoints = [.. report.Endpoints.Select(e => e with { Probes = Ended(e.Probes) })] };
-            History.After(found with { Probes = report.Probes with { TakenAt = _at } });
+            Last = History.After(found with { Probes = report.Probes with { TakenAt = _at } });
         }
     }
 

@@ -3,7 +3,7 @@ using EtcdProbeExporter.Host;
 using EtcdProbeExporter.Probes;
 using EtcdProbeExporter.Settings;
 using EtcdProbeExporter.Tests.Common;
-using EtcdProbeExporter.Verdicts.Consensus;
+using EtcdProbeExporter.Verdicts;
 
 namespace EtcdProbeExporter.Tests.Host;
 

@@ -95,7 +95,8 @@ public sealed class StorageMetricsTests
         Asked("m3:2379").Should().BeEmpty();
         Asked("m1:2379", "m3:2379").Should().Equal(["m1:2379"], "it answered in between: this is another hang");
 
-        IEnumerable<string> Asked(params string[] hang) => witness.Due(endpoints, hang).Select(e => e.Address.Label);
+        IEnumerable<string> Asked(params string[] hang) =>
+            witness.Due([.. endpoints.Where(e => hang.Contains(e.Address.Label))]).Select(e => e.Address.Label);
     }
 
     [Fact]
@@ -195,8 +196,7 @@ public sealed class StorageMetricsTests
         }
     }
 
-    private static IReadOnlyList<EndpointSnapshot> Due(StorageMetrics witness, params EndpointSnapshot[] hanging) =>
-        witness.Due(hanging, [.. hanging.Select(e => e.Address.Label)]);
+    private static IReadOnlyList<EndpointSnapshot> Due(StorageMetrics witness, params EndpointSnapshot[] hanging) => witness.Due(hanging);
 
     private static StorageSight? Sight(StorageMetrics witness, EndpointSnapshot endpoint) =>
         witness.AddTo(Reported.Snapshot([endpoint])).Endpoints.Single().Storage;

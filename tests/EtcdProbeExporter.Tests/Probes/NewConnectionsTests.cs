@@ -8,7 +8,7 @@ using EtcdProbeExporter.Settings;
 using EtcdProbeExporter.Tests.Common;
 using EtcdProbeExporter.Tests.Etcd.Connection;
 using EtcdProbeExporter.Tests.Verdicts.Consensus;
-using EtcdProbeExporter.Verdicts.Consensus;
+using EtcdProbeExporter.Verdicts;
 using Etcdserverpb;
 using Grpc.Core;
 

@@ -59,7 +59,7 @@ public sealed class EndpointJudgeTests
     {
         double? said = null;
         Run(
-            new EndpointJudge(
+            new JudgedEndpoints(
                 StallPatience.For(
                     TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(SimulatedEndpoint.Timeout))), fault, 20.5, 50, 60, (now, observations) =>
             said ??= observations[0].State is EndpointState.WriteStalled or EndpointState.ApplyStalled ? now : null);
@@ -104,8 +104,8 @@ public sealed class EndpointJudgeTests
     [InlineData("process", EndpointState.Unresponsive, 0)]
     internal void Who_saves_takes_part(string fault, EndpointState state, int tolerance)
     {
-        var judge = new EndpointJudge();
-        IReadOnlyList<MonitoredEndpoint> observations = [];
+        var judge = new JudgedEndpoints();
+        IReadOnlyList<EndpointVerdict> observations = [];
         Run(judge, fault, 20, 60, 45, (_, o) => observations = o);
 
         observations[0].State.Should().Be(state);
@@ -115,7 +115,7 @@ public sealed class EndpointJudgeTests
     [Fact]
     public void One_member_of_which_nobody_knows_where_it_hangs_is_enough_for_another_look()
     {
-        var judge = new EndpointJudge();
+        var judge = new JudgedEndpoints();
 
         foreach (var sampled in new[] { 10, 13.2 })
         {
@@ -124,14 +124,14 @@ public sealed class EndpointJudgeTests
                 SimulatedEndpoint.Seconds(sampled + 0.1));
         }
 
-        judge.WantsAnotherLook.Should().BeTrue();
+        judge.Newest.Any(e => e.WantsLook).Should().BeTrue();
     }
 
     [Fact]
     public void How_far_members_of_another_cluster_are_says_nothing_of_this_one()
     {
-        var judge = new EndpointJudge();
-        IReadOnlyList<MonitoredEndpoint> Judge(double sent) => judge.Judge(
+        var judge = new JudgedEndpoints();
+        IReadOnlyList<EndpointVerdict> Judge(double sent) => judge.Judge(
             Reported.Snapshot(
                 [HungSince11(sent), At(2, 50, sent), At(3, 1000, sent, cluster: 0xbad)]) with
             {
@@ -169,7 +169,7 @@ public sealed class EndpointJudgeTests
     {
         var seen = new List<(double At, string State)>();
         var where = new List<string>();
-        var asked = Run(new EndpointJudge(), fault, from, to, until, (now, observations) =>
+        var asked = Run(new JudgedEndpoints(), fault, from, to, until, (now, observations) =>
         {
             var (state, stall) = (observations[0].State.Label(), observations[0].Stall?.Label());
             if (seen.Count == 0 || seen[^1].State != state)
@@ -186,7 +186,7 @@ public sealed class EndpointJudgeTests
     }
 
     private static int Run(
-        EndpointJudge judge, string fault, double from, double to, double until, Action<double, IReadOnlyList<MonitoredEndpoint>> judged)
+        JudgedEndpoints judge, string fault, double from, double to, double until, Action<double, IReadOnlyList<EndpointVerdict>> judged)
     {
         SimulatedEndpoint[] endpoints = [new(1, fault, from, to), new(2, "", 0, 0), new(3, "", 0, 0)];
         var (asked, askedAt) = (0, double.MinValue);
@@ -194,13 +194,13 @@ public sealed class EndpointJudgeTests
         {
             Array.ForEach(endpoints, e => e.Step(now));
             judged(now, Judge(now + 0.1));
-            if (judge.WantsAnotherLook)
+            if (judge.Newest.Any(e => e.WantsLook))
             {
                 Array.ForEach(endpoints, e => e.Look(now + 0.4));
                 judged(now, Judge(now + 0.5));
             }
 
-            if (judge.WantMetrics.Count > 0 && now - askedAt >= 5)
+            if (judge.Newest.Any(e => e.WantsMetrics) && now - askedAt >= 5)
             {
                 endpoints[0].AskMetrics(now + 0.5);
                 (asked, askedAt) = (asked + 1, now);
@@ -209,7 +209,7 @@ public sealed class EndpointJudgeTests
 
         return asked;
 
-        IReadOnlyList<MonitoredEndpoint> Judge(double now) =>
+        IReadOnlyList<EndpointVerdict> Judge(double now) =>
             judge.Judge(Reported.Snapshot([.. endpoints.Select(e => e.Snapshot(now))]), SimulatedEndpoint.Seconds(now));
     }
 }

@@ -5,7 +5,6 @@ using EtcdProbeExporter.Probes;
 using EtcdProbeExporter.Tests.Verdicts.Consensus;
 using EtcdProbeExporter.Tests.Views;
 using EtcdProbeExporter.Verdicts;
-using EtcdProbeExporter.Verdicts.Consensus;
 using static EtcdProbeExporter.Tests.Verdicts.ProbedEndpoint;
 
 namespace EtcdProbeExporter.Tests.Verdicts;
@@ -19,7 +18,7 @@ public sealed class EndpointVerdictTests
     private static readonly StallPatience Patience = new(TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(1));
     private static readonly MemberProgress Other = MemberProgress.After(null, SampleOf(2, 0))!;
 
-    private EndpointVerdict _past = EndpointVerdict.None;
+    private EndpointVerdict _past = new(Reported.Endpoint(1, null), EndpointState.Unknown);
 
     [Fact]
     public void A_hang_whose_place_is_not_known_yet_goes_unsaid_until_patience_ends_and_is_looked_at_meanwhile()
@@ -243,11 +242,8 @@ public sealed class EndpointVerdictTests
             Storage = storage,
         };
         var progress = MemberProgress.After(_past.Progress, endpoint.Sample);
-        _past = _past.After(
-            Patience, endpoint, EndpointEvidence.Of(endpoint, Told.ClusterId), progress,
-            [
-                .. new[] { progress, Other }.OfType<MemberProgress>(),
-            ], TimeSpan.FromSeconds(now));
+        _past = new EndpointJudge(Patience).After(
+            _past, endpoint, Told.ClusterId, progress, [.. new[] { progress, Other }.OfType<MemberProgress>()], TimeSpan.FromSeconds(now));
         return _past.State.Label() + (_past.Stall is { } site ? $" {site.Label()}" : "") + (_past.WantsLook ? ", look" : "")
             + (_past.WantsMetrics ? ", witness" : "");
     }

@@ -3,7 +3,6 @@ using EtcdProbeExporter.Probes;
 using EtcdProbeExporter.Tests.Verdicts.Consensus;
 using EtcdProbeExporter.Tests.Views;
 using EtcdProbeExporter.Verdicts;
-using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Tests.Verdicts;
 
@@ -109,10 +108,10 @@ public sealed class EvidenceTests
     [InlineData(EndpointKind.Member, 1ul)]
     [InlineData(EndpointKind.Gateway, null)] // the next answer comes from whomever it leads to then
     internal void Only_where_one_member_answers_the_last_one_is_the_one(EndpointKind? kind, ulong? member) =>
-        new MonitoredEndpoint(Reported.Endpoint(1, null) with { Kind = kind }, EndpointState.Unknown).LastMemberId.Should().Be(member);
+        new EndpointVerdict(Reported.Endpoint(1, null) with { Kind = kind }, EndpointState.Unknown).LastMemberId.Should().Be(member);
 
-    private static IReadOnlyList<MonitoredEndpoint> Judged(ClusterSnapshot probes) =>
-        new EndpointJudge().Judge(probes, TimeSpan.FromSeconds(20));
+    private static IReadOnlyList<EndpointVerdict> Judged(ClusterSnapshot probes) =>
+        new JudgedEndpoints().Judge(probes, TimeSpan.FromSeconds(20));
 
     private static ResponseFacts? Headers(FailureReason statusFailure)
     {

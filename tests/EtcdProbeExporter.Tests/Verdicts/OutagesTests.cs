@@ -1,4 +1,4 @@
-using EtcdProbeExporter.Verdicts.Consensus;
+using EtcdProbeExporter.Verdicts;
 
 namespace EtcdProbeExporter.Tests.Verdicts;
 

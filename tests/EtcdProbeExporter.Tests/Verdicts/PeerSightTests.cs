@@ -2,7 +2,6 @@ using System.Text;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Tests.Views;
 using EtcdProbeExporter.Verdicts;
-using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Tests.Verdicts;
 
@@ -45,7 +44,7 @@ public sealed class PeerSightTests
     [InlineData(2, 3, 4.0, 0, null)]
     public void A_leader_hears_all_and_the_others_hear_the_leader(ulong by, ulong leader, double seconds, double more, bool? isAlive)
     {
-        var silent = new MonitoredEndpoint(Reported.Endpoint(1, null), EndpointState.Unresponsive) { Entered = TimeSpan.FromSeconds(10) };
+        var silent = new EndpointVerdict(Reported.Endpoint(1, null), EndpointState.Unresponsive) { Entered = TimeSpan.FromSeconds(10) };
         var before = Reading(9, 50);
         var first = Reading(10, 100);
 

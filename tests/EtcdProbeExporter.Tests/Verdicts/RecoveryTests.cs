@@ -3,7 +3,6 @@ using EtcdProbeExporter.Probes;
 using EtcdProbeExporter.Tests.Verdicts.Consensus;
 using EtcdProbeExporter.Tests.Views;
 using EtcdProbeExporter.Verdicts;
-using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Tests.Verdicts;
 
@@ -12,7 +11,7 @@ namespace EtcdProbeExporter.Tests.Verdicts;
 /// </summary>
 public sealed class RecoveryTests
 {
-    private readonly EndpointJudge _judge = new();
+    private readonly JudgedEndpoints _judge = new();
 
     [Theory]
     [InlineData(50.75)] // after the last round that said silent, before the first that does not

@@ -3,7 +3,6 @@ using EtcdProbeExporter.Probes;
 using EtcdProbeExporter.Tests.Verdicts.Consensus;
 using EtcdProbeExporter.Tests.Views;
 using EtcdProbeExporter.Verdicts;
-using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Tests.Verdicts;
 
@@ -46,7 +45,7 @@ public sealed class SilenceTests
             MembersSilentSince = askedInVain is { } s ? TimeSpan.FromSeconds(s) : null,
         };
 
-        new EndpointJudge().Judge(Reported.Snapshot([endpoint]), TimeSpan.FromSeconds(20)).Single().State.Should().Be(state, because);
+        new JudgedEndpoints().Judge(Reported.Snapshot([endpoint]), TimeSpan.FromSeconds(20)).Single().State.Should().Be(state, because);
     }
 
     // Seconds: when an attempt to connect failed, and when another operation and the member list were answered.

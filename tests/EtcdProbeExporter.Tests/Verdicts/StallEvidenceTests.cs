@@ -2,7 +2,6 @@ using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Probes;
 using EtcdProbeExporter.Tests.Verdicts.Consensus;
 using EtcdProbeExporter.Verdicts;
-using EtcdProbeExporter.Verdicts.Consensus;
 using static EtcdProbeExporter.Tests.Verdicts.ProbedEndpoint;
 
 namespace EtcdProbeExporter.Tests.Verdicts;

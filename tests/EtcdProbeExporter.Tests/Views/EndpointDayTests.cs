@@ -38,8 +38,8 @@ public sealed class EndpointDayTests
         rounds.Watch(Reported.Healthy(), 5);
         rounds.Watch(WatchedRounds.Down(leader: 1, 3), 30);
         rounds.Watch(Reported.Healthy(), 60);
-        var (past, incident) = (rounds.History.Past!, rounds.Newest);
-        var at = past.KnownSince.AddHours(2);
+        var (past, incident) = (rounds.Last!, rounds.Newest);
+        var at = past.KnownSince!.Value.AddHours(2);
 
         var page = PageOf(past, [incident], at);
 
@@ -57,24 +57,17 @@ public sealed class EndpointDayTests
         rounds.Watch(Reported.Healthy(), every: 40);
 
         rounds.History.Events.Select(e => e.NothingKnownSince).Should().Equal(Now.AddHours(-1), Now.AddSeconds(1));
-        rounds.History.Past!.KnownSince.Should().Be(Now.AddHours(-1));
+        rounds.Last!.KnownSince.Should().Be(Now.AddHours(-1));
     }
 
-    private static string PageOf(ClusterPast past, IReadOnlyList<Incident> incidents, DateTimeOffset at)
-    {
-        var report = Reported.Healthy();
-        var status = Diagnosis.Of(report with { Probes = report.Probes with { TakenAt = at } });
-        return StatusPage.Of(new PageContent
-        {
-            Clusters = [new ClusterStory(status, incidents) { Past = past }],
-            Version = "1.0.0",
-            TelemetryPath = "/metrics",
-            Configuration = "",
-        })!;
-    }
+    private static string PageOf(Round round, IReadOnlyList<Incident> incidents, DateTimeOffset at) => new StatusPage("1.0.0", "/metrics")
+        .Of([round with { Probes = round.Probes with { TakenAt = at }, Incidents = incidents }], null, "")!;
 
     private static IEnumerable<string> Day(int hoursKnown, params TimelineEvent[] events) => EndpointDay
-        .Of(Reported.Healthy().Endpoints[0], new ClusterPast(events, Now.AddHours(-hoursKnown)), Now.AddHours(-24), Now)
+        .Of(
+            Reported.Healthy().Endpoints[0],
+            Reported.Healthy() with { Events = events, KnownSince = Now.AddHours(-hoursKnown) },
+            Now.AddHours(-24))
         .Select(band => FormattableString.Invariant($"{Hour(band.From)}-{Hour(band.To)} {band.State}"));
 
     private static double Hour(DateTimeOffset at) => (at - Now.AddHours(-24)).TotalHours;

@@ -3,6 +3,7 @@ using EtcdProbeExporter.Etcd.Connection;
 using EtcdProbeExporter.Findings;
 using EtcdProbeExporter.Probes;
 using EtcdProbeExporter.Settings;
+using EtcdProbeExporter.Tests.Verdicts;
 using EtcdProbeExporter.Tests.Verdicts.Consensus;
 using EtcdProbeExporter.Verdicts;
 using EtcdProbeExporter.Verdicts.Consensus;
@@ -91,10 +92,10 @@ internal static class Reported
         params (int Number, EndpointState State, StallSite? Stall)[] verdicts)
     {
         var snapshot = Snapshot(endpoints, writable, cluster);
-        var judged = new EndpointJudge().Judge(snapshot, TimeSpan.FromSeconds(10))
+        var judged = new JudgedEndpoints().Judge(snapshot, TimeSpan.FromSeconds(10))
             .Select((e, i) => Array.Find(verdicts, v => v.Number == i + 1) is { Number: > 0 } told
-                ? new MonitoredEndpoint(e.Probes, told.State) { Stall = told.Stall }
-                : new MonitoredEndpoint(e.Probes, e.State) { Stall = e.Stall })
+                ? new EndpointVerdict(e.Probes, told.State) { Stall = told.Stall }
+                : new EndpointVerdict(e.Probes, e.State) { Stall = e.Stall })
             .ToList();
         return new Round(snapshot, judged, ClusterView.Of(judged), verdict ?? SplitBrainVerdict.None);
     }

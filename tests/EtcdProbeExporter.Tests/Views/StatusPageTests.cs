@@ -85,13 +85,7 @@ public sealed class StatusPageTests
         var stories = Enumerable.Range(1, 50).Select(
             i => Named(i == 30 ? Reported.HungLeader() : healthy, $"c{i}", i == 30 ? rounds : null));
 
-        var page = StatusPage.Of(new PageContent
-        {
-            Clusters = [.. stories],
-            Version = "1.0.0",
-            TelemetryPath = "/metrics",
-            Configuration = "",
-        })!;
+        var page = new StatusPage("1.0.0", "/metrics").Of([.. stories], null, "")!;
 
         System.Text.Encoding.UTF8.GetByteCount(page).Should().BeLessThan(300_000);
         page.Should().Contain("<title>PROBLEM: c30 - ").And.Contain("49 of 50 clusters are healthy.");
@@ -104,8 +98,8 @@ public sealed class StatusPageTests
         EndpointSnapshot Remembering(EndpointSnapshot endpoint) =>
             endpoint with { Operations = [.. endpoint.Operations.Select(o => o with { Recent = past })] };
 
-        static ClusterStory Named(Round report, string name, WatchedRounds? rounds) => new(
-            Diagnosis.Of(report with { Probes = report.Probes with { Name = name } }), rounds?.History.Incidents ?? []);
+        static Round Named(Round report, string name, WatchedRounds? rounds) =>
+            Diagnosis.Of(report with { Probes = report.Probes with { Name = name }, Incidents = rounds?.History.Incidents ?? [] });
     }
 
     [Fact]
@@ -116,7 +110,7 @@ public sealed class StatusPageTests
         rounds.Watch(WatchedRounds.Down(leader: 0, 1, 2), 10);
         var status = Diagnosis.Of(WatchedRounds.Down(leader: 0, 1, 2));
 
-        var page = Page(new ClusterStory(status, rounds.History.Incidents));
+        var page = Page(status with { Incidents = rounds.History.Incidents });
 
         var list = page[page.IndexOf("<ul class=\"findings", StringComparison.Ordinal)..page.IndexOf("</ul>", StringComparison.Ordinal)];
         list.Should().NotContain("<details");
@@ -157,7 +151,7 @@ public sealed class StatusPageTests
         rounds.Write(5, FailureReason.Timeout);
         rounds.Watch(Reported.HungLeader(), 30);
 
-        var page = Page(new ClusterStory(Diagnosis.Of(Reported.HungLeader()), rounds.History.Incidents));
+        var page = Page(Diagnosis.Of(Reported.HungLeader()) with { Incidents = rounds.History.Incidents });
 
         page.Should().Contain("have lost their writes for 38 s so far");
         System.Text.RegularExpressions.Regex.Matches(page, "for ([0-9]+ s)\\b").Select(m => m.Groups[1].Value).Distinct()
@@ -208,13 +202,5 @@ public sealed class StatusPageTests
     }
 
     private static string Page(Round status, string configuration = "clusters: []") =>
-        Page(new ClusterStory(status, []), configuration);
-
-    private static string Page(ClusterStory story, string configuration = "") => StatusPage.Of(new PageContent
-    {
-        Clusters = [story],
-        Version = "1.0.0",
-        TelemetryPath = "/metrics",
-        Configuration = configuration,
-    })!;
+        new StatusPage("1.0.0", "/metrics").Of([status], null, configuration)!;
 }

@@ -1,5 +1,4 @@
 using System.Net;
-using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Settings;
 using EtcdProbeExporter.Web;
 using Microsoft.AspNetCore.Builder;
@@ -8,7 +7,6 @@ using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.AspNetCore.Hosting.Server.Features;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Logging.Abstractions;
 
 namespace EtcdProbeExporter.Tests.Web;
 
@@ -242,8 +240,7 @@ public sealed class MemberMetricsEndpointTests
         var address = new Uri(member.Services.GetRequiredService<IServer>().Features.Get<IServerAddressesFeature>()!.Addresses.First());
         var endpoint = new EndpointAddress("http", address.Host, address.Port);
         var cluster = new ClusterConfiguration { Name = "c", Endpoints = [endpoint] };
-        var sut = new MemberMetricsEndpoint(
-            () => [new MemberTarget(cluster, ClusterCredentials.Open(cluster, NullLogger.Instance).Credentials!, endpoint, "m", true)]);
+        var sut = new MemberMetricsEndpoint(ShownExporter.Probing(cluster));
         await using var exporter = await StartAsync(context =>
         {
             context.Response.Body = way?.Invoke(context.Response.Body) ?? context.Response.Body;

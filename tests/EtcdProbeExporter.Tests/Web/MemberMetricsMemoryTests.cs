@@ -1,8 +1,6 @@
 using System.Net;
-using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Settings;
 using EtcdProbeExporter.Web;
-using Microsoft.Extensions.Logging.Abstractions;
 
 namespace EtcdProbeExporter.Tests.Web;
 
@@ -28,8 +26,7 @@ public sealed class MemberMetricsMemoryTests
         });
         var endpoint = new EndpointAddress("http", member.Address.Host, member.Address.Port);
         var cluster = new ClusterConfiguration { Name = "c", Endpoints = [endpoint] };
-        var sut = new MemberMetricsEndpoint(
-            () => [new MemberTarget(cluster, ClusterCredentials.Open(cluster, NullLogger.Instance).Credentials!, endpoint, "m", true)]);
+        var sut = new MemberMetricsEndpoint(ShownExporter.Probing(cluster));
         await using var exporter = await TestServer.StartAsync(sut.HandleAsync);
         using var http = new HttpClient { BaseAddress = exporter.Address };
         var path = $"/etcd/metrics?cluster=c&endpoint={Uri.EscapeDataString(endpoint.Label)}";

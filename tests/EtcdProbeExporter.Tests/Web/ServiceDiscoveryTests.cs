@@ -1,10 +1,8 @@
 using System.Text;
-using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Settings;
 using EtcdProbeExporter.Tests.Verdicts.Consensus;
 using EtcdProbeExporter.Tests.Views;
 using EtcdProbeExporter.Web;
-using Microsoft.Extensions.Logging.Abstractions;
 
 namespace EtcdProbeExporter.Tests.Web;
 
@@ -22,14 +20,14 @@ public sealed class ServiceDiscoveryTests
     [Fact]
     public void Scheme_and_path_of_an_external_address_stand_in_the_target() =>
         Encoding.UTF8.GetString(
-            ServiceDiscovery.Write(Targets().Take(1), new ScrapeAddress("https", "mon.example", "/probe"), direct: false)).Should()
+            ServiceDiscovery.Write(Probing(Cluster, 1), new ScrapeAddress("https", "mon.example", "/probe"), direct: false)).Should()
             .Contain("\"targets\":[\"mon.example\"]").And.Contain("\"__scheme__\":\"https\"").And.Contain(
                 "\"__metrics_path__\":\"/probe/etcd/metrics\"");
 
     [Fact]
     public void A_target_is_the_exporter_with_the_member_as_parameters()
     {
-        var body = ServiceDiscovery.Write(Targets().Take(1), Exporter, direct: false);
+        var body = ServiceDiscovery.Write(Probing(Cluster, 1), Exporter, direct: false);
 
         Encoding.UTF8.GetString(body).Should().Be(
             """
@@ -39,7 +37,7 @@ public sealed class ServiceDiscoveryTests
 
     [Fact]
     public void Asked_for_direct_targets_it_names_the_members_own_address() =>
-        Encoding.UTF8.GetString(ServiceDiscovery.Write(Targets().Take(1), Exporter, direct: true)).Should()
+        Encoding.UTF8.GetString(ServiceDiscovery.Write(Probing(Cluster, 1), Exporter, direct: true)).Should()
             .Contain("\"targets\":[\"m1:2381\"]").And.Contain("\"__scheme__\":\"http\"").And.Contain(
                 "\"__metrics_path__\":\"/metrics\"").And.NotContain("__param");
 
@@ -48,9 +46,8 @@ public sealed class ServiceDiscoveryTests
     public void The_query_of_a_metrics_url_goes_along()
     {
         var cluster = Cluster with { MetricsUrl = "https://proxy/metrics?target={host}:2381&module=a%20b&collect[]=x" };
-        var target = Targets()[0] with { Cluster = cluster };
 
-        Encoding.UTF8.GetString(ServiceDiscovery.Write([target], Exporter, direct: true)).Should()
+        Encoding.UTF8.GetString(ServiceDiscovery.Write(Probing(cluster, 1), Exporter, direct: true)).Should()
             .Contain("\"targets\":[\"proxy\"]").And.Contain("\"__metrics_path__\":\"/metrics\"")
             .And.Contain("\"__param_target\":\"m1:2381\",\"__param_module\":\"a b\"").And.NotContain("collect");
     }
@@ -58,10 +55,7 @@ public sealed class ServiceDiscoveryTests
     [Fact]
     public void A_member_behind_two_endpoints_is_one_target()
     {
-        var targets = Targets();
-
-        targets.Should().HaveCount(4, "all four endpoints may be asked");
-        var body = Encoding.UTF8.GetString(ServiceDiscovery.Write(targets, Exporter, direct: false));
+        var body = Encoding.UTF8.GetString(ServiceDiscovery.Write(Probing(Cluster, 1, 2, 3, 3), Exporter, direct: false));
         body.Split("\"targets\"").Should().HaveCount(4);
         body.Should().NotContain("m4:2379");
     }
@@ -82,12 +76,10 @@ public sealed class ServiceDiscoveryTests
     public void An_IPv6_host_stays_in_its_brackets() =>
         MetricsUrlTemplate.Resolve(Cluster, new EndpointAddress("http", "::1", 2379)).Should().Be(new Uri("http://[::1]:2381/metrics"));
 
-    private static List<MemberTarget> Targets() =>
-        [.. MemberTarget.AllOf(Cluster, ClusterCredentials.Open(Cluster, NullLogger.Instance).Credentials!, Reported.Cluster(
-    [
-        Reported.Endpoint(1, Told.Status(1, 1)),
-        Reported.Endpoint(2, Told.Status(2, 1)),
-        Reported.Endpoint(3, Told.Status(3, 1)),
-        Reported.Endpoint(4, Told.Status(3, 1)),
-    ]))];
+    /// <summary>One endpoint for each number, which leads to that member.</summary>
+    private static ShownExporter Probing(ClusterConfiguration cluster, params ulong[] members) => new()
+    {
+        Cluster = cluster,
+        Round = Reported.Cluster([.. members.Select((member, i) => Reported.Endpoint(i + 1, Told.Status(member, 1)))]),
+    };
 }

@@ -1,16 +1,18 @@
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Findings;
 using EtcdProbeExporter.Settings;
+using EtcdProbeExporter.Tests.Common;
 using EtcdProbeExporter.Tests.Views;
 using EtcdProbeExporter.Web;
-using Microsoft.Extensions.Logging.Abstractions;
 
 namespace EtcdProbeExporter.Tests.Web;
 
-/// <summary>An exporter that watches the cluster prod, whose first member hangs.</summary>
+/// <summary>An exporter that watches the cluster prod, whose first member hangs, unless it is told otherwise.</summary>
 internal sealed class ShownExporter : IServedExporter
 {
-    private static readonly ClusterConfiguration Cluster = new() { Name = "c", Endpoints = [new EndpointAddress("http", "m1", 2379)] };
+    public ClusterConfiguration Cluster { get; init; } = new() { Name = "prod", Endpoints = [new EndpointAddress("http", "m1", 2379)] };
+
+    public Round Round { get; init; } = Reported.HungLeader();
 
     /// <summary>What asking for the clusters throws; null: nothing.</summary>
     public Exception? Defect { get; set; }
@@ -23,12 +25,16 @@ internal sealed class ShownExporter : IServedExporter
 
     public bool Ready => true;
 
-    public IReadOnlyList<Round> Rounds() => Defect is null ? [Diagnosis.Of(Reported.HungLeader())] : throw Defect;
+    public IReadOnlyList<Round> Rounds() => Defect is null ? [Diagnosis.Of(Round)] : throw Defect;
 
-    public IEnumerable<MemberTarget> Targets() =>
-    [
-        new MemberTarget(Cluster, ClusterCredentials.Open(Cluster, NullLogger.Instance).Credentials!, Cluster.Endpoints[0], "m1", true),
-    ];
+    /// <summary>One that probes the only endpoint of that cluster.</summary>
+    public static ShownExporter Probing(ClusterConfiguration cluster)
+    {
+        var round = Reported.Cluster([Reported.Endpoint(1, null) with { Address = cluster.Endpoints.Single() }]);
+        return new ShownExporter { Cluster = cluster, Round = round with { Probes = round.Probes with { Name = cluster.Name } } };
+    }
+
+    public ClusterContext? ContextOf(string cluster) => cluster == Cluster.Name ? TestParts.Context(Cluster) : null;
 
     public Task<IReadOnlyList<string>> ReloadAsync()
     {

@@ -1,16 +1,11 @@
 using System.Threading.RateLimiting;
-using EtcdProbeExporter.Etcd;
-using EtcdProbeExporter.Settings;
 using EtcdProbeExporter.Web;
-using Microsoft.Extensions.Logging.Abstractions;
 
 namespace EtcdProbeExporter.Tests.Web;
 
 public sealed class TurnsAtMembersTests : IDisposable
 {
-    private static readonly ClusterConfiguration Cluster = new() { Name = "c", Endpoints = [] };
-
-    private readonly PartitionedRateLimiter<MemberTarget> _turns = MemberMetricsEndpoint.TurnsAtMembers();
+    private readonly PartitionedRateLimiter<(string, string)> _turns = MemberMetricsEndpoint.TurnsAtMembers();
 
     [Fact]
     public async Task A_member_is_asked_by_one_at_a_time_and_a_few_wait()
@@ -39,10 +34,5 @@ public sealed class TurnsAtMembersTests : IDisposable
 
     public void Dispose() => _turns.Dispose();
 
-    private Task<RateLimitLease> TakeAsync(string member)
-    {
-        var credentials = ClusterCredentials.Open(Cluster, NullLogger.Instance).Credentials!;
-        return _turns.AcquireAsync(
-            new MemberTarget(Cluster, credentials, new EndpointAddress("http", member, 2379), member, true)).AsTask();
-    }
+    private Task<RateLimitLease> TakeAsync(string member) => _turns.AcquireAsync(("c", member)).AsTask();
 }

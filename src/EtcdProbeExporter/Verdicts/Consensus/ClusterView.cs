@@ -102,11 +102,11 @@ internal sealed record ClusterView
     }
 
     /// <summary>Pure: the same endpoints and context give the same view.</summary>
-    public static ClusterView Of(IReadOnlyList<MonitoredEndpoint> endpoints, ViewContext? context = null)
+    public static ClusterView Of(IReadOnlyList<EndpointVerdict> endpoints, ViewContext? context = null)
     {
         context ??= ViewContext.None;
         var answering = endpoints.Where(e => e.Facts is not null).ToList();
-        var main = context.ClusterId ?? MostShown(answering.Select(e => e.Facts!));
+        var main = context.ClusterId ?? ResponseFacts.MostShown(answering.Select(e => e.Facts!));
         var native = answering.Where(e => e.Facts!.ClusterId == main).ToList();
         var facts = native.Select(e => e.Facts!).ToList();
         var members = native.Select(e => e.Probes.Sample).OfType<MemberSample>()
@@ -150,12 +150,6 @@ internal sealed record ClusterView
         };
     }
 
-    /// <summary>The id that most members answer with; among equals the one configured first, so that a lone pair does not flip.</summary>
-    public static ulong? MostShown(IEnumerable<ResponseFacts> answers) => answers
-        .GroupBy(f => f.ClusterId)
-        .OrderByDescending(g => g.Select(f => f.MemberId).Distinct().Count())
-        .FirstOrDefault()?.Key;
-
     public static string NameOf(IReadOnlyList<ClusterMember>? list, ulong memberId) =>
         list?.FirstOrDefault(m => m.Id == memberId)?.Name ?? "";
 
@@ -164,7 +158,7 @@ internal sealed record ClusterView
         one.Count == other.Count && one.All(m => other.Any(o => o.Id == m.Id && o.IsLearner == m.IsLearner));
 
     private static (IReadOnlyList<ClusterMember>? List, int Views) CommonList(
-        IReadOnlyList<MonitoredEndpoint> native, ViewContext context)
+        IReadOnlyList<EndpointVerdict> native, ViewContext context)
     {
         var listed = native.Where(e => e.Probes.Members is { Count: > 0 }).ToList();
         if (context.Superseded.Count == 0 && listed.Count > 0 && listed[0].Probes.Members is var first
@@ -188,7 +182,7 @@ internal sealed record ClusterView
         List<MemberSample> voting,
         IReadOnlyList<ClusterMember>? list,
         IReadOnlyList<Voter>? voters,
-        IReadOnlyList<MonitoredEndpoint> endpoints,
+        IReadOnlyList<EndpointVerdict> endpoints,
         ViewContext context)
     {
         if (LeaderVotes.Count(voting, Needed(voting, voters), context.ClaimedSince) is not { } named)

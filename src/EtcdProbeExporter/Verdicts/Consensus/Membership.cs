@@ -38,7 +38,7 @@ internal sealed record MemberMismatch
 
     /// <summary>Compares the endpoints with the member list. Pure.</summary>
     public static MemberMismatch Of(
-        IReadOnlyList<MonitoredEndpoint> endpoints, ulong? main, IReadOnlyList<ClusterMember>? list, IReadOnlyList<Voter>? voters)
+        IReadOnlyList<EndpointVerdict> endpoints, ulong? main, IReadOnlyList<ClusterMember>? list, IReadOnlyList<Voter>? voters)
     {
         var answering = endpoints.Where(e => e.Facts is not null).ToList();
         var native = answering.Where(e => e.Facts!.ClusterId == main).ToList();
@@ -65,12 +65,12 @@ internal sealed record MemberMismatch
     }
 
     // etcd ends a removed member within seconds, so its endpoint is silent: the member that answered there last counts.
-    private static bool IsOutside(MonitoredEndpoint endpoint, ulong? main, IReadOnlyList<ClusterMember> list) =>
+    private static bool IsOutside(EndpointVerdict endpoint, ulong? main, IReadOnlyList<ClusterMember> list) =>
         (endpoint.Facts is not { } facts || facts.ClusterId == main)
         && (endpoint.Facts?.MemberId ?? endpoint.LastMemberId) is { } id
         && list.All(m => m.Id != id);
 
-    private static bool DisagreesOnLearner(MonitoredEndpoint endpoint, IReadOnlyList<ClusterMember>? list) =>
+    private static bool DisagreesOnLearner(EndpointVerdict endpoint, IReadOnlyList<ClusterMember>? list) =>
         endpoint.Probes.Sample is { Status: var status }
         && list?.FirstOrDefault(m => m.Id == status.MemberId) is { } member
         && member.IsLearner != status.IsLearner;
@@ -107,7 +107,7 @@ internal static class MemberNames
 /// A voting member of the list and the endpoint that leads to it. Where none does it is not known how it is; a member that was added and
 /// never started has no address that could be probed.
 /// </summary>
-internal sealed record Voter(ClusterMember Member, MonitoredEndpoint? Endpoint, bool Answers)
+internal sealed record Voter(ClusterMember Member, EndpointVerdict? Endpoint, bool Answers)
 {
     public bool IsKnown => Endpoint is not null || Member.NeverStarted;
 
@@ -131,10 +131,10 @@ internal sealed record Voter(ClusterMember Member, MonitoredEndpoint? Endpoint, 
     /// An endpoint that does not answer is matched by the member that answered there before, or by its address; one that never answered,
     /// under an address that no member advertises, may be any of the members that are left over.
     /// </summary>
-    public static IReadOnlyList<Voter> AllOf(IReadOnlyList<ClusterMember> list, IReadOnlyList<MonitoredEndpoint> endpoints, ulong? main)
+    public static IReadOnlyList<Voter> AllOf(IReadOnlyList<ClusterMember> list, IReadOnlyList<EndpointVerdict> endpoints, ulong? main)
     {
         var native = endpoints.Where(e => e.Facts is not { } f || f.ClusterId == main).ToList();
-        var strangers = new Queue<MonitoredEndpoint>(native.Where(e => IsStranger(e, list)));
+        var strangers = new Queue<EndpointVerdict>(native.Where(e => IsStranger(e, list)));
         var voters = new List<Voter>();
         foreach (var member in list.Where(m => !m.IsLearner))
         {
@@ -147,10 +147,10 @@ internal sealed record Voter(ClusterMember Member, MonitoredEndpoint? Endpoint, 
         return [.. voters.Select(v => v.IsKnown || !strangers.TryDequeue(out var stranger) ? v : From(v.Member, stranger, list))];
     }
 
-    private static Voter From(ClusterMember member, MonitoredEndpoint? endpoint, IReadOnlyList<ClusterMember> list) =>
+    private static Voter From(ClusterMember member, EndpointVerdict? endpoint, IReadOnlyList<ClusterMember> list) =>
         new(member, endpoint, endpoint?.Answers == true) { DisplayName = MemberNames.Of(member.Name, member.Id, endpoint?.Label, list) };
 
-    private static bool IsStranger(MonitoredEndpoint endpoint, IReadOnlyList<ClusterMember> list) =>
+    private static bool IsStranger(EndpointVerdict endpoint, IReadOnlyList<ClusterMember> list) =>
         endpoint is { Facts: null, LastMemberId: null, Probes.Kind: not EndpointKind.Gateway }
             && !list.Any(m => m.Advertises(endpoint.Probes.Address.Authority));
 }

@@ -71,7 +71,7 @@ internal sealed class SplitBrainJudge(TimeSpan memory)
         _secondClusterSince = null;
     }
 
-    public SplitBrainVerdict Judge(IReadOnlyList<MonitoredEndpoint> endpoints, ClusterView view, TimeSpan now)
+    public SplitBrainVerdict Judge(IReadOnlyList<EndpointVerdict> endpoints, ClusterView view, TimeSpan now)
     {
         _claims.Follow(view, now);
         var twoClusters = FollowClusterIds(endpoints, view, now);
@@ -93,7 +93,7 @@ internal sealed class SplitBrainJudge(TimeSpan memory)
     }
 
     /// <summary>True when every cluster id was seen again after the second one had first been seen.</summary>
-    private bool FollowClusterIds(IReadOnlyList<MonitoredEndpoint> endpoints, ClusterView view, TimeSpan now)
+    private bool FollowClusterIds(IReadOnlyList<EndpointVerdict> endpoints, ClusterView view, TimeSpan now)
     {
         if (view.ClusterIds.Count < 2)
         {

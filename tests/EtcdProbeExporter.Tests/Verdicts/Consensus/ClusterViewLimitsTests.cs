@@ -1,4 +1,5 @@
 using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Verdicts;
 using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Tests.Verdicts.Consensus;
@@ -92,7 +93,7 @@ public sealed class ClusterViewLimitsTests
     public void A_quorum_is_more_than_half_of_the_voters(int voters, int quorum)
     {
         var list = Told.List(voters);
-        MonitoredEndpoint[] Naming(int count) =>
+        EndpointVerdict[] Naming(int count) =>
             [.. Enumerable.Range(1, voters).Select(i => Member((ulong)i, leader: i <= count ? 1ul : 0, list: list))];
 
         View(Naming(voters)).QuorumSize.Should().Be(quorum);
@@ -125,7 +126,7 @@ public sealed class ClusterViewLimitsTests
     public void A_leader_is_where_it_answers_or_is_known_to_be()
     {
         var list = Told.List(3);
-        MonitoredEndpoint[] followers = [Member(2, leader: 1, list: list), Member(3, leader: 1, list: list)];
+        EndpointVerdict[] followers = [Member(2, leader: 1, list: list), Member(3, leader: 1, list: list)];
 
         View([Told.Endpoint("now:1", Told.Status(1, leader: 1), members: list), .. followers]).Leader!.Endpoint.Should()
             .Be("now:1");
@@ -137,7 +138,7 @@ public sealed class ClusterViewLimitsTests
     public void A_leader_that_never_answered_or_answers_only_in_part_is_at_the_endpoint_that_leads_to_it_best()
     {
         var list = Told.List(3);
-        MonitoredEndpoint[] followers = [Member(2, leader: 1, list: list), Member(3, leader: 1, list: list)];
+        EndpointVerdict[] followers = [Member(2, leader: 1, list: list), Member(3, leader: 1, list: list)];
 
         View([Told.Endpoint("m1:2379", null, state: EndpointState.Unreachable), .. followers]).Leader!.Endpoint.Should().Be("m1:2379");
         View(
@@ -187,21 +188,21 @@ public sealed class ClusterViewLimitsTests
     public void Acknowledged_writes_prove_a_quorum(bool? writable, int tolerance)
     {
         var list = Told.List(3);
-        MonitoredEndpoint[] observations = [Member(1, list: list), Silent(2), Silent(3)];
+        EndpointVerdict[] observations = [Member(1, list: list), Silent(2), Silent(3)];
 
         ClusterView.Of(observations, new ViewContext { Writable = writable }).FailureTolerance.Should().Be(tolerance);
     }
 
-    private static ClusterView View(params MonitoredEndpoint[] observations) => ClusterView.Of(observations);
+    private static ClusterView View(params EndpointVerdict[] observations) => ClusterView.Of(observations);
 
-    private static MonitoredEndpoint Member(
+    private static EndpointVerdict Member(
         ulong id, ulong leader = 1, ulong term = 2, ulong applied = 10, ulong cluster = Told.ClusterId, double at = 0,
         IReadOnlyList<ClusterMember>? list = null) =>
         Told.Endpoint($"m{id}:2379", Told.Status(id, leader, term, commit: 10, applied: applied, cluster: cluster), at, list);
 
-    private static MonitoredEndpoint Silent(ulong id) =>
+    private static EndpointVerdict Silent(ulong id) =>
         Told.Endpoint($"m{id}:2379", null, state: EndpointState.Unreachable, lastMember: id);
 
-    private static MonitoredEndpoint Withheld(ulong id) =>
+    private static EndpointVerdict Withheld(ulong id) =>
         Told.Endpoint($"m{id}:2379", null).But(headers: new ResponseFacts(Told.ClusterId, id, 10, 2));
 }

@@ -1,4 +1,5 @@
 using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Verdicts;
 using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Tests.Verdicts.Consensus;
@@ -55,7 +56,7 @@ public sealed class ClusterViewsTests
     [Fact]
     public void Where_status_is_withheld_members_are_known_by_the_headers_of_other_answers()
     {
-        MonitoredEndpoint Withheld(ulong member, ulong cluster = Told.ClusterId) =>
+        EndpointVerdict Withheld(ulong member, ulong cluster = Told.ClusterId) =>
             Told.Endpoint($"balancer{member}:2379", null, state: EndpointState.Healthy)
                 .But(headers: new ResponseFacts(cluster, member, 10 + (long)member, 7), members: Told.List(3));
 
@@ -203,5 +204,5 @@ public sealed class ClusterViewsTests
         view.Leader.Should().BeNull();
     }
 
-    private static ClusterView View(params MonitoredEndpoint[] observations) => ClusterView.Of(observations);
+    private static ClusterView View(params EndpointVerdict[] observations) => ClusterView.Of(observations);
 }

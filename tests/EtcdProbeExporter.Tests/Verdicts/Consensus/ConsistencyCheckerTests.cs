@@ -220,7 +220,7 @@ public sealed class ConsistencyCheckerTests
                 s.Member, leader: 1, term: s.Term, commit: s.Applied, revision: s.Revision), atSeconds: _now))]);
     }
 
-    private IReadOnlyList<Violation> Observe(params MonitoredEndpoint[] observations)
+    private IReadOnlyList<Violation> Observe(params EndpointVerdict[] observations)
     {
         var findings = _witness.Observe(ClusterView.Of(observations));
         _restored.AddRange(findings.Restored is { } restored ? [restored] : Array.Empty<Restoration>());

@@ -1,4 +1,5 @@
 using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Verdicts;
 using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Tests.Verdicts.Consensus;
@@ -35,7 +36,7 @@ public sealed class FailureToleranceTests
     public void Where_writes_are_acknowledged_somebody_leads_though_nobody_knows_who()
     {
         var list = Told.List(3);
-        MonitoredEndpoint[] members =
+        EndpointVerdict[] members =
         [
             Observation(1, 1, EndpointState.WriteStalled, list) with { Stall = StallSite.Log },
             Observation(2, 2, EndpointState.Healthy, list),
@@ -74,7 +75,7 @@ public sealed class FailureToleranceTests
     public void Two_voters_and_a_learner_that_is_not_probed_elect_by_two_voices_and_not_by_one()
     {
         var list = Told.List(3, 3);
-        MonitoredEndpoint[] one = [Observation(1, 1, EndpointState.Healthy, list), Observation(2, 0, EndpointState.NoLeader, list)];
+        EndpointVerdict[] one = [Observation(1, 1, EndpointState.Healthy, list), Observation(2, 0, EndpointState.NoLeader, list)];
 
         View(null, one).Leader.Should().BeNull();
         View(null, [one[0], Observation(2, 1, EndpointState.Healthy, list)]).Leader!.MemberId.Should().Be(1);
@@ -137,14 +138,14 @@ public sealed class FailureToleranceTests
             .Should().Be(new AgreedLeader(1, "m1", "m1:2379", 2));
     }
 
-    private static IEnumerable<MonitoredEndpoint> Members(
+    private static IEnumerable<EndpointVerdict> Members(
         int count, ulong leader, Func<int, EndpointState> state, IReadOnlyList<ClusterMember>? list = null) =>
         Enumerable.Range(1, count).Select(i => Observation((ulong)i, leader, state(i), list ?? Told.List(count)));
 
-    private static MonitoredEndpoint Observation(
+    private static EndpointVerdict Observation(
         ulong member, ulong leader, EndpointState state, IReadOnlyList<ClusterMember>? list = null, bool learner = false) =>
         Told.Endpoint($"m{member}:2379", Told.Status(member, leader, learner: learner), members: list ?? Told.List(3), state: state);
 
-    private static ClusterView View(bool? writable, params MonitoredEndpoint[] observations) =>
+    private static ClusterView View(bool? writable, params EndpointVerdict[] observations) =>
         ClusterView.Of(observations, new ViewContext { Writable = writable });
 }

@@ -1,4 +1,5 @@
 using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Verdicts;
 using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Tests.Verdicts.Consensus;
@@ -66,7 +67,7 @@ public sealed class HasLeaderTests
     public void Before_anybody_answered_it_is_unknown() =>
         ClusterView.Of([Observe(1, 'd', null), Observe(2, 'd', null)]).HasLeader.Should().BeNull();
 
-    private static MonitoredEndpoint Observe(int number, char told, IReadOnlyList<ClusterMember>? list)
+    private static EndpointVerdict Observe(int number, char told, IReadOnlyList<ClusterMember>? list)
     {
         var (endpoint, member) = ($"m{number}:2379", (ulong)number);
         return told switch

@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Verdicts;
 using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Tests.Verdicts.Consensus;
@@ -18,7 +19,7 @@ public abstract class JudgedRounds
             : Told.Endpoint($"m{t.Member}:2379", Told.Status((ulong)t.Member, t.Leader, t.Term, (ulong)t.Commit), now, list))]);
     }
 
-    private protected SplitBrainVerdict Look(double now, MonitoredEndpoint[] observations) => Judge.Judge(
+    private protected SplitBrainVerdict Look(double now, EndpointVerdict[] observations) => Judge.Judge(
         observations, ClusterView.Of(
             observations, new ViewContext { ClaimedSince = Judge.ClaimedSince, ClusterId = Told.ClusterId }), TimeSpan.FromSeconds(now));
 }

@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Verdicts;
 using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Tests.Verdicts.Consensus;
@@ -90,10 +91,10 @@ public sealed class LeadershipLedgerTests
         LeadershipChanges.None.Should().BeEquivalentTo(new LeadershipChanges(false, false, TimeSpan.Zero, []));
     }
 
-    private LeadershipChanges Observe(double now, params MonitoredEndpoint[] told) =>
+    private LeadershipChanges Observe(double now, params EndpointVerdict[] told) =>
         _ledger.Observe(ClusterView.Of(told), TimeSpan.FromSeconds(now));
 
-    private static MonitoredEndpoint Member(ulong member, string endpoint, ulong term) =>
+    private static EndpointVerdict Member(ulong member, string endpoint, ulong term) =>
         Told.Endpoint(endpoint, Told.Status(member, leader: 0, term: term));
 
     private LeadershipChanges Round(double now, ulong leader, ulong term) => _ledger.Observe(

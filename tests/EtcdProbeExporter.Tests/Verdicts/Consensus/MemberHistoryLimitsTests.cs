@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Verdicts;
 using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Tests.Verdicts.Consensus;
@@ -135,7 +136,7 @@ public sealed class MemberHistoryLimitsTests
             ulong Applied,
             long Revision)[] samples) => _history.Observe(ClusterView.Of([.. Endpoints(at, samples)]));
 
-    private static IEnumerable<MonitoredEndpoint> Endpoints(
+    private static IEnumerable<EndpointVerdict> Endpoints(
         double at, params (ulong Member, ulong Term, ulong Applied, long Revision)[] samples) =>
         samples.Select(s => Told.Endpoint($"m{s.Member}:2379", Told.Status(s.Member, 1, s.Term, s.Applied, revision: s.Revision), at));
 }

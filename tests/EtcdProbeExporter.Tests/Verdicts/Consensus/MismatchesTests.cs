@@ -1,4 +1,5 @@
 using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Verdicts;
 using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Tests.Verdicts.Consensus;
@@ -54,17 +55,17 @@ public sealed class MismatchesTests
         Kinds(Told.List(4, 2, 3), Answering(1), Answering(2), Answering(3, learner: true), Answering(4, learner: true))
             .Should().Equal("learner_disagrees m2:2379, m4:2379");
 
-    private static List<string> Kinds(IReadOnlyList<ClusterMember>? list, params MonitoredEndpoint[] observations)
+    private static List<string> Kinds(IReadOnlyList<ClusterMember>? list, params EndpointVerdict[] observations)
     {
         var voters = list is null ? null : Voter.AllOf(list, observations, Told.ClusterId);
         var mismatch = MemberMismatch.Of(observations, Told.ClusterId, list, voters);
         return [.. mismatch.Kinds.Where(k => k.Names.Count > 0).Select(k => $"{k.Kind} {string.Join(", ", k.Names)}")];
     }
 
-    private static MonitoredEndpoint Answering(
+    private static EndpointVerdict Answering(
         ulong member, string? endpoint = null, ulong cluster = Told.ClusterId, bool learner = false) =>
         Told.Endpoint(endpoint ?? $"m{member}:2379", Told.Status(member, leader: 1, cluster: cluster, learner: learner));
 
-    private static MonitoredEndpoint Silent(string endpoint, ulong? last) =>
+    private static EndpointVerdict Silent(string endpoint, ulong? last) =>
         Told.Endpoint(endpoint, null, state: EndpointState.Unreachable, lastMember: last);
 }

@@ -1,5 +1,5 @@
 using EtcdProbeExporter.Etcd;
-using EtcdProbeExporter.Verdicts.Consensus;
+using EtcdProbeExporter.Verdicts;
 
 namespace EtcdProbeExporter.Tests.Verdicts.Consensus;
 
@@ -18,7 +18,7 @@ internal sealed class RaftSimulation
     private readonly List<SimulatedMember> _members;
     private readonly List<ulong> _terms = [1]; // the term of each entry of the one committed log
     private readonly IReadOnlyList<ClusterMember> _list;
-    private readonly MonitoredEndpoint[] _observations;
+    private readonly EndpointVerdict[] _observations;
     private ulong _term = 1;
     private (ulong Id, TimeSpan At) _elected;
     private int _leaderless;
@@ -44,7 +44,7 @@ internal sealed class RaftSimulation
 
     public bool RogueShowsSameTerm { get; private set; }
 
-    public IReadOnlyList<MonitoredEndpoint> Observations => _observations;
+    public IReadOnlyList<EndpointVerdict> Observations => _observations;
 
     public void Advance()
     {

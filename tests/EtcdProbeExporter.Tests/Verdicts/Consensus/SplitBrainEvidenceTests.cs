@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Verdicts;
 using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Tests.Verdicts.Consensus;
@@ -52,7 +53,7 @@ public sealed class SplitBrainEvidenceTests : JudgedRounds
             Round(i, (-1, 0, 0, 0), (2, 2, 8, 11), (3, 2, 8, 11)).State.Should().Be(SplitBrainState.None);
         }
 
-        MonitoredEndpoint[] waking =
+        EndpointVerdict[] waking =
         [
             Told.Endpoint("m1:2379", Told.Status(1, leader: 1, term: 7), frozenFor + 0.9),
             Told.Endpoint("m2:2379", Told.Status(2, leader: 2, term: 8, commit: 11), frozenFor + 1),
@@ -136,7 +137,7 @@ public sealed class SplitBrainEvidenceTests : JudgedRounds
     [Fact]
     public void Members_without_a_name_are_named_by_their_id()
     {
-        MonitoredEndpoint[] At(double now) =>
+        EndpointVerdict[] At(double now) =>
         [
             Told.Endpoint(
                 "a:1", Told.Status(0xab, leader: 0xab, term: 5), now), Told.Endpoint("b:1", Told.Status(0xcd, leader: 0xcd, term: 6), now),
@@ -172,7 +173,7 @@ public sealed class SplitBrainEvidenceTests : JudgedRounds
     [Fact]
     public void Two_clusters_are_told_with_their_ids_once_both_were_seen_again()
     {
-        MonitoredEndpoint[] At(double now, double other) =>
+        EndpointVerdict[] At(double now, double other) =>
         [
             Told.Endpoint("m1:2379", Told.Status(1, leader: 1), now, Told.List(1)),
             Told.Endpoint("x:2379", Told.Status(9, leader: 9, cluster: 0xc2), other, Told.List(1)),
@@ -192,7 +193,7 @@ public sealed class SplitBrainEvidenceTests : JudgedRounds
     [Fact]
     public void Of_three_clusters_each_must_have_been_seen_again()
     {
-        MonitoredEndpoint[] At(double now, double third) =>
+        EndpointVerdict[] At(double now, double third) =>
         [
             Told.Endpoint("m1:2379", Told.Status(1, leader: 1), now), Told.Endpoint(
                 "x:2379", Told.Status(8, leader: 8, cluster: 0xc2), now),
@@ -207,7 +208,7 @@ public sealed class SplitBrainEvidenceTests : JudgedRounds
     [Fact]
     public void A_contradiction_needs_a_second_answer_of_the_claimant()
     {
-        MonitoredEndpoint[] At(double now) =>
+        EndpointVerdict[] At(double now) =>
         [
             Told.Endpoint(
                 "m1:2379", Told.Status(1, leader: 1, term: 5), now), Told.Endpoint("m2:2379", Told.Status(2, leader: 3, term: 6), now),

@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Verdicts;
 using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Tests.Verdicts.Consensus;
@@ -88,7 +89,7 @@ public sealed class SplitBrainJudgeTests
     [Fact]
     public void Two_cluster_ids_are_confirmed_by_the_second_look()
     {
-        MonitoredEndpoint[] At(double now) =>
+        EndpointVerdict[] At(double now) =>
         [
             Told.Endpoint("m1:2379", Told.Status(1, leader: 1), now, Told.List(1)),
             Told.Endpoint("x:2379", Told.Status(9, leader: 9, cluster: 0xc2), now, Told.List(1)),
@@ -141,6 +142,6 @@ public sealed class SplitBrainJudgeTests
                 $"m{t.Member}:2379", Told.Status(t.Member, t.Leader, t.Term, commit), now, Told.List(told.Length))),
         ]);
 
-    private SplitBrainVerdict Judge(double now, MonitoredEndpoint[] observations) =>
+    private SplitBrainVerdict Judge(double now, EndpointVerdict[] observations) =>
         _judge.Judge(observations, ClusterView.Of(observations), TimeSpan.FromSeconds(now));
 }

@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Verdicts;
 using EtcdProbeExporter.Verdicts.Consensus;
 using Xunit.Abstractions;
 
@@ -125,7 +126,7 @@ public sealed class SplitBrainSimulationTests(ITestOutputHelper output)
         }
     }
 
-    private static Func<TimeSpan, MonitoredEndpoint> Foreign() => now =>
+    private static Func<TimeSpan, EndpointVerdict> Foreign() => now =>
         Told.Endpoint("other:2379", Told.Status(99, leader: 99, commit: 5, revision: 5, cluster: 0xc2), now.TotalSeconds - 0.01);
 
     private static List<SplitBrainVerdict> Run(int seed, int seconds, Action<RaftSimulation> prepare)
@@ -144,7 +145,7 @@ public sealed class SplitBrainSimulationTests(ITestOutputHelper output)
         int seed,
         int seconds,
         Action<RaftSimulation> prepare,
-        Func<IReadOnlyList<MonitoredEndpoint>, TimeSpan, SplitBrainVerdict> judge,
+        Func<IReadOnlyList<EndpointVerdict>, TimeSpan, SplitBrainVerdict> judge,
         Func<bool>? anotherLook = null)
     {
         var simulation = new RaftSimulation(seed);
@@ -156,7 +157,7 @@ public sealed class SplitBrainSimulationTests(ITestOutputHelper output)
         RaftSimulation simulation,
         int seconds,
         int interval,
-        Func<IReadOnlyList<MonitoredEndpoint>, TimeSpan, SplitBrainVerdict> judge,
+        Func<IReadOnlyList<EndpointVerdict>, TimeSpan, SplitBrainVerdict> judge,
         Func<bool>? anotherLook)
     {
         var verdicts = new List<SplitBrainVerdict>();

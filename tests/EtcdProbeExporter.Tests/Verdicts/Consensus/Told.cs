@@ -1,7 +1,7 @@
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Probes;
 using EtcdProbeExporter.Settings;
-using EtcdProbeExporter.Verdicts.Consensus;
+using EtcdProbeExporter.Verdicts;
 
 namespace EtcdProbeExporter.Tests.Verdicts.Consensus;
 
@@ -36,7 +36,7 @@ internal static class Told
             new ClusterMember((ulong)i, $"m{i}", [$"http://m{i}:2379"], learners.Contains((ulong)i)))];
 
     /// <summary>An endpoint of which nothing more is known than what is said here.</summary>
-    public static MonitoredEndpoint Endpoint(
+    public static EndpointVerdict Endpoint(
         string endpoint,
         MemberStatus? status,
         double atSeconds = 0,
@@ -45,7 +45,7 @@ internal static class Told
         ulong? lastMember = null)
     {
         EndpointAddress.TryParse(endpoint, false, out var address, out _).Should().BeTrue();
-        return new MonitoredEndpoint(
+        return new EndpointVerdict(
             new EndpointSnapshot
             {
                 Address = address!,
@@ -64,8 +64,8 @@ internal static class Told
 
     /// <summary>The same endpoint with what is given here.</summary>
     /// <param name="headers">What its answers say of who gave them, while it does not show its status.</param>
-    public static MonitoredEndpoint But(
-        this MonitoredEndpoint endpoint,
+    public static EndpointVerdict But(
+        this EndpointVerdict endpoint,
         string? label = null,
         ulong? lastMember = null,
         IReadOnlyList<ClusterMember>? members = null,

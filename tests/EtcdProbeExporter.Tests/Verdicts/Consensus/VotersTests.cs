@@ -1,4 +1,5 @@
 using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Verdicts;
 using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Tests.Verdicts.Consensus;
@@ -119,9 +120,9 @@ public sealed class VotersTests
         Endpoints(1, foreign).Should().Equal([null]);
     }
 
-    private static IEnumerable<string?> Endpoints(int members, params MonitoredEndpoint[] observations) =>
+    private static IEnumerable<string?> Endpoints(int members, params EndpointVerdict[] observations) =>
         Voter.AllOf(Told.List(members), observations, Told.ClusterId).Select(v => v.Endpoint?.Label);
 
-    private static MonitoredEndpoint Observed(string endpoint, EndpointState state = EndpointState.Healthy) =>
+    private static EndpointVerdict Observed(string endpoint, EndpointState state = EndpointState.Healthy) =>
         Told.Endpoint(endpoint, null, state: state);
 }

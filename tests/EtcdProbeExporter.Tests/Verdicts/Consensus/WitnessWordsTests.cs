@@ -129,7 +129,7 @@ public sealed class WitnessWordsTests
         Observe(1, 2).Should().HaveCount(1);
     }
 
-    private static readonly MonitoredEndpoint Withheld =
+    private static readonly EndpointVerdict Withheld =
         Told.Endpoint("m1:2379", null).But(headers: new ResponseFacts(Told.ClusterId, 1, 20, 2));
 
     [Fact]

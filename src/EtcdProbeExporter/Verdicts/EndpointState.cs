@@ -1,7 +1,7 @@
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Probes;
 
-namespace EtcdProbeExporter.Verdicts.Consensus;
+namespace EtcdProbeExporter.Verdicts;
 
 /// <summary>The one word on an endpoint. Which evidence leads to which is in <see cref="EndpointStates"/>.</summary>
 internal enum EndpointState
@@ -193,9 +193,10 @@ internal sealed record StateTraits(string Word, Vote Vote)
     {
         [EndpointState.Healthy] = new("healthy", Vote.Counts) { IsWell = true, IsUsable = true },
         [EndpointState.Slow] = new("slow", Vote.Counts) { IsUsable = true },
-        [EndpointState.WriteStalled] = new("writes hang", Vote.WhileNobodyLeads) { LosesWrites = true, IsOut = true, Hangs = true },
+        [EndpointState.WriteStalled] =
+            new("writes hang", Vote.WhileNobodyLeads) { LosesWrites = true, IsOut = true, Hangs = true, MetricsTellWhy = true },
         [EndpointState.ApplyStalled] = new("applies nothing", Vote.Counts) { LosesWrites = true, IsOut = true, Hangs = true },
-        [EndpointState.ReadStalled] = new("reads hang", Vote.Counts) { IsOut = true },
+        [EndpointState.ReadStalled] = new("reads hang", Vote.Counts) { IsOut = true, MetricsTellWhy = true },
         [EndpointState.WatchStalled] = new("watch is silent", Vote.Counts) { IsUsable = true },
         [EndpointState.Defragmenting] = new("defragmenting", Vote.Counts) { LosesWrites = true, Hangs = true },
         [EndpointState.Unresponsive] = new("does not answer", Vote.None) { LosesWrites = true, IsOut = true, IsSilent = true },
@@ -235,6 +236,9 @@ internal sealed record StateTraits(string Word, Vote Vote)
 
     /// <summary>It answers something and ends no write: it has a <see cref="StallSite"/>.</summary>
     public bool Hangs { get; private init; }
+
+    /// <summary>Its causes look alike from outside, and differ in the member's own metrics.</summary>
+    public bool MetricsTellWhy { get; private init; }
 
     /// <summary>An alarm refuses all writes.</summary>
     public bool IsAlarmed { get; private init; }

@@ -2,10 +2,10 @@ using System.Text.RegularExpressions;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Probes;
-using EtcdProbeExporter.Verdicts.Consensus;
+using EtcdProbeExporter.Verdicts;
 using Etcdserverpb;
 
-namespace EtcdProbeExporter.Tests.Verdicts.Consensus;
+namespace EtcdProbeExporter.Tests.Verdicts;
 
 /// <summary>The table of the endpoint's state: one row per kind of evidence, each as real etcd gives it.</summary>
 public sealed class EndpointStatesTests

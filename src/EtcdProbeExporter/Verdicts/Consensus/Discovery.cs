@@ -1,9 +1,8 @@
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Probes;
 using EtcdProbeExporter.Settings;
-using EtcdProbeExporter.Verdicts.Consensus;
 
-namespace EtcdProbeExporter.Verdicts;
+namespace EtcdProbeExporter.Verdicts.Consensus;
 
 /// <summary>
 /// Follows the member list: which endpoints to add, and which of the discovered ones to drop. Configured endpoints always stay, whatever

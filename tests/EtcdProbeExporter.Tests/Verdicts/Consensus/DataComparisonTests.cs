@@ -4,7 +4,7 @@ using EtcdProbeExporter.Tests.Views;
 using EtcdProbeExporter.Verdicts;
 using EtcdProbeExporter.Verdicts.Consensus;
 
-namespace EtcdProbeExporter.Tests.Verdicts;
+namespace EtcdProbeExporter.Tests.Verdicts.Consensus;
 
 /// <summary>Whose data differ, by hashes, and what is to be done then.</summary>
 public sealed class DataComparisonTests

@@ -1,7 +1,7 @@
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Probes;
 
-namespace EtcdProbeExporter.Verdicts.Consensus;
+namespace EtcdProbeExporter.Verdicts;
 
 /// <summary>
 /// What an endpoint is judged by: the newest result of each operation, as far as it still says anything. One that is not probed, has not

@@ -1,11 +1,10 @@
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Probes;
 using EtcdProbeExporter.Settings;
-using EtcdProbeExporter.Tests.Verdicts.Consensus;
-using EtcdProbeExporter.Verdicts;
+
 using EtcdProbeExporter.Verdicts.Consensus;
 
-namespace EtcdProbeExporter.Tests.Verdicts;
+namespace EtcdProbeExporter.Tests.Verdicts.Consensus;
 
 public sealed class DiscoveryTests
 {

@@ -1,7 +1,6 @@
 using EtcdProbeExporter.Probes;
-using EtcdProbeExporter.Verdicts.Consensus;
 
-namespace EtcdProbeExporter.Verdicts;
+namespace EtcdProbeExporter.Verdicts.Consensus;
 
 /// <summary>
 /// Whether members hold the same data, by their hashes at one revision, and whose differ. The majority is right: what most members have was
