@@ -14,9 +14,10 @@ namespace EtcdProbeExporter.Verdicts.Consensus;
 internal sealed class ConsistencyChecker
 {
     /// <summary>
-    /// Rounds in which two members must show the same difference at equal applied indexes: revision and index are not read at one instant.
+    /// Pairs of answers in which two members must show the same difference at equal applied indexes: revision and index are not read at
+    /// one instant (etcd server/etcdserver/api/v3rpc/maintenance.go, Status).
     /// </summary>
-    private const int RoundsThatProveDivergence = 3;
+    private const int AnswersThatProveDivergence = 3;
 
     /// <summary>
     /// Rounds without any Status after which none will come: waiting longer would hide every violation from a user who may not ask for it.
@@ -25,7 +26,7 @@ internal sealed class ConsistencyChecker
 
     private readonly Dictionary<string, AcknowledgedWrites> _keys = new(StringComparer.Ordinal);
     private readonly MemberHistory _history = new();
-    private readonly Dictionary<(ulong, ulong), (long Offset, int Rounds)> _offsets = [];
+    private readonly Dictionary<(ulong, ulong), (long Offset, int Answers, TimeSpan Until)> _offsets = [];
     private readonly List<Suspicion> _suspicions = [];
     private AcknowledgedWrites _writes = new();
     private ulong? _clusterId;
@@ -131,16 +132,17 @@ internal sealed class ConsistencyChecker
             {
                 var (a, b) = (voters[i].Status, voters[j].Status);
                 var pair = (a.MemberId, b.MemberId);
-                if (a.RaftAppliedIndex != b.RaftAppliedIndex || IsApplying(a) || IsApplying(b))
+                var (known, answers, until) = _offsets.GetValueOrDefault(pair);
+                var isCounted = answers > 0 && (voters[i].Sent <= until || voters[j].Sent <= until); // in an earlier round
+                if (isCounted || a.RaftAppliedIndex != b.RaftAppliedIndex || IsApplying(a) || IsApplying(b))
                 {
                     continue; // nothing can be said; what was seen before still counts
                 }
 
                 var offset = a.Revision - b.Revision;
-                var (known, rounds) = _offsets.GetValueOrDefault(pair);
-                rounds = offset != 0 && offset == known ? rounds + 1 : 1;
-                _offsets[pair] = (offset, rounds);
-                if (rounds == RoundsThatProveDivergence)
+                answers = offset != 0 && offset == known ? answers + 1 : 1;
+                _offsets[pair] = (offset, answers, voters[i].Sent > voters[j].Sent ? voters[i].Sent : voters[j].Sent);
+                if (answers == AnswersThatProveDivergence)
                 {
                     yield return new Violation(
                         ViolationKind.RevisionDivergence,

@@ -166,6 +166,17 @@ public sealed class ConsistencyCheckerTests
         Observe(Sample(1, 112, applied: 75), Sample(2, 113, applied: 75)).Should().BeEmpty();
     }
 
+    /// <summary>With the default interval a status stays the newest one for five rounds.</summary>
+    [Fact]
+    public void One_status_that_was_given_while_an_entry_was_applied_is_no_divergence_however_often_it_is_judged()
+    {
+        var torn = Told.Endpoint("m1:2379", Told.Status(1, leader: 1, commit: 50, revision: 100));
+        for (var round = 0; round < 5; round++)
+        {
+            Observe(torn, Told.Endpoint("m2:2379", Told.Status(2, leader: 1, commit: 50, revision: 101), round)).Should().BeEmpty();
+        }
+    }
+
     /// <summary>As members of a campaign stood for eleven seconds while one entry deleted a million keys (seed 801, episode 63).</summary>
     [Theory]
     [InlineData(362, 357)]
