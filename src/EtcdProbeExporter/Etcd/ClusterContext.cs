@@ -20,8 +20,8 @@ internal sealed record ClusterContext
     /// <summary>Says when its endpoints make their first calls.</summary>
     public FirstCalls FirstCalls { get; init; } = new();
 
-    /// <summary>How names become addresses; null: by the system.</summary>
-    public NameLookup? Lookup { get; init; }
+    /// <summary>How names become addresses.</summary>
+    public NameLookup Lookup { get; init; } = NameLookups.OfTheMachine.LookUpAsync;
 
     /// <summary>Gets one line per change of state.</summary>
     public required ILogger Logger { get; init; }

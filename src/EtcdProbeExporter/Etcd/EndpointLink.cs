@@ -1,4 +1,3 @@
-using System.Net;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd.Connection;
 using EtcdProbeExporter.Settings;
@@ -11,8 +10,6 @@ namespace EtcdProbeExporter.Etcd;
 /// </summary>
 internal sealed class EndpointLink : IDisposable
 {
-    private readonly GrpcConnection _connection;
-    private readonly TlsCredentials? _tls;
     private readonly CancellationTokenSource _retired = new();
     private int _uses = 1; // the owner's own use, given back by Dispose
 
@@ -21,39 +18,31 @@ internal sealed class EndpointLink : IDisposable
         EndpointAddress address, ClusterContext cluster, Action<ConnectAttempt> onConnectAttempt, bool takesLargeAnswers = false)
     {
         CredentialsVersion = cluster.Credentials.Version; // before the credentials: if they change in between, the link counts as old
-        _tls = address.IsTls ? cluster.Credentials.Tls : null;
-        _connection = new GrpcConnection(address.Uri, _tls, cluster.Probe.ConnectTimeout, onConnectAttempt, cluster.Time)
+        var tls = address.IsTls ? cluster.Credentials.Tls : null;
+        Certificate = tls?.Certificate;
+        Connection = new GrpcConnection(address.Uri, tls, cluster.Probe.ConnectTimeout, onConnectAttempt, cluster.Time)
         {
             TakesLargeAnswers = takesLargeAnswers,
+            Lookup = cluster.Lookup,
         };
-        if (cluster.Lookup is { } lookup)
-        {
-            _connection.Lookup = lookup;
-        }
 
         var login = cluster.Configuration.Auth is { } auth ? new Login(auth.Username, cluster.Credentials.Password, cluster.Time) : null;
-        Client = new EtcdClient(_connection, login, cluster.Time);
+        Client = new EtcdClient(Connection, login, cluster.Time);
         OpenedAt = cluster.Time.Now();
         Retired = _retired.Token;
     }
+
+    public GrpcConnection Connection { get; }
 
     public EtcdClient Client { get; }
 
     public TimeSpan OpenedAt { get; }
 
-    /// <summary>See <see cref="GrpcConnection.SilentSince"/>.</summary>
-    public TimeSpan? SilentSince => _connection.SilentSince;
-
-    /// <summary>See <see cref="Silence.HeardAt"/>.</summary>
-    public TimeSpan? HeardAt => _connection.HeardAt;
-
     /// <summary>Which <see cref="ClusterCredentials.Version"/> it was opened with.</summary>
     public int CredentialsVersion { get; }
 
-    /// <summary>End of validity of our own certificate; null when none is used.</summary>
-    public DateTimeOffset? ClientCertificateNotAfter => _tls?.ClientCertificateNotAfter;
-
-    public DateTimeOffset? ClientCertificateNotBefore => _tls?.ClientCertificateNotBefore;
+    /// <summary>Our own; null when none is used.</summary>
+    public ShownCertificate? Certificate { get; }
 
     /// <summary>Cancelled when the link is replaced: what would run on it without end moves to its successor.</summary>
     public CancellationToken Retired { get; }
@@ -64,15 +53,6 @@ internal sealed class EndpointLink : IDisposable
         _retired.Cancel();
         Release();
     }
-
-    /// <summary>The addresses of a name as connections of this link would be opened to, in one line.</summary>
-    public async Task<string> LookupAsync(string host, CancellationToken cancellationToken) =>
-        IPAddress.TryParse(host, out _)
-            ? ""
-            : string.Join(' ', (await _connection.Lookup(host, cancellationToken)).Select(a => a.ToString()).Order(StringComparer.Ordinal));
-
-    /// <summary>Ends the calls that still wait on it; see <see cref="GrpcConnection.GiveUp"/>.</summary>
-    public void GiveUp(string why) => _connection.GiveUp(why);
 
     /// <summary>Keeps the link alive until <see cref="Release"/>. False: it is retired and already gone.</summary>
     public bool TryUse()
@@ -96,7 +76,7 @@ internal sealed class EndpointLink : IDisposable
     {
         if (Interlocked.Decrement(ref _uses) == 0)
         {
-            _connection.Dispose();
+            Connection.Dispose();
             _retired.Dispose();
         }
     }

@@ -20,6 +20,9 @@ internal sealed class EtcdClient(GrpcConnection connection, Login? login, TimePr
     /// <summary>See <see cref="GrpcConnection.Connections"/>.</summary>
     public int Connections => connection.Connections;
 
+    /// <inheritdoc cref="Silence.HeardAt"/>
+    public TimeSpan? HeardAt => connection.HeardAt;
+
     /// <summary>The newest connection, by a number that no other connection of the process has; 0 before the first.</summary>
     public int ConnectionNumber =>
         connection.Connections is 0 ? 0 : HashCode.Combine(RuntimeHelpers.GetHashCode(connection), connection.Connections);

@@ -1,3 +1,4 @@
+using System.Net;
 using System.Net.Sockets;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd.Connection;
@@ -29,7 +30,7 @@ internal sealed partial class RotatingLink : IDisposable
     private EndpointLink _current;
     private TimeSpan _next; // when its age and the credentials are looked at again
     private string? _loggedObjection;
-    private volatile PeerCertificate? _peerCertificate;
+    private volatile ShownCertificate? _peerCertificate;
     private (TimeSpan At, bool IsAccepted)? _newestAttempt;
 
     public RotatingLink(EndpointAddress address, ClusterContext cluster, Action<ConnectAttempt> onConnectAttempt)
@@ -43,7 +44,7 @@ internal sealed partial class RotatingLink : IDisposable
     }
 
     /// <summary>What the peer showed on the newest connection; null on plain text or before the first.</summary>
-    public PeerCertificate? PeerCertificate => _peerCertificate;
+    public ShownCertificate? PeerCertificate => _peerCertificate;
 
     /// <summary>
     /// While nothing comes on the connection: whether one that was tried since was accepted. Null: something comes, or none was tried.
@@ -54,20 +55,15 @@ internal sealed partial class RotatingLink : IDisposable
         {
             lock (_attempts)
             {
-                return Volatile.Read(ref _current).SilentSince is { } since && _newestAttempt is var (at, isAccepted) && at >= since
+                return Current.Connection.SilentSince is { } since && _newestAttempt is var (at, isAccepted) && at >= since
                     ? isAccepted
                     : null;
             }
         }
     }
 
-    /// <summary>When anything came on the connection last, on the monotonic clock; null: nothing ever did.</summary>
-    public TimeSpan? HeardAt => Volatile.Read(ref _current).HeardAt;
-
-    /// <summary>End of validity of our own certificate on the current connection; null when none is used.</summary>
-    public DateTimeOffset? ClientCertificateNotAfter => Volatile.Read(ref _current).ClientCertificateNotAfter;
-
-    public DateTimeOffset? ClientCertificateNotBefore => Volatile.Read(ref _current).ClientCertificateNotBefore;
+    /// <summary>To be looked at; calls are made by <see cref="Use"/>.</summary>
+    public EndpointLink Current => Volatile.Read(ref _current);
 
     /// <summary>
     /// The current connection, to be disposed of when the calls on it have ended: until then it stays open, even if it is replaced. Calls
@@ -75,11 +71,11 @@ internal sealed partial class RotatingLink : IDisposable
     /// </summary>
     public LinkUse Use()
     {
-        var link = Volatile.Read(ref _current);
+        var link = Current;
         while (!link.TryUse())
         {
             var replaced = link; // retired between reading and using it: its successor is already in place
-            link = Volatile.Read(ref _current);
+            link = Current;
             if (link == replaced)
             {
                 return new LinkUse(link, isHeld: false);
@@ -137,10 +133,13 @@ internal sealed partial class RotatingLink : IDisposable
             _next = _cluster.Time.Now() + ((isGood ? LookEvery : PauseAfterFailure) * _spread);
         }
 
-        return (_cluster.Probe.Interval < LookEvery ? _cluster.Probe.Interval : LookEvery) * _spread;
+        // A silence that has not begun is long enough two timeouts from now, at the earliest.
+        var (interval, timeout) = (_cluster.Probe.Interval, _cluster.Probe.Timeout);
+        var next = _current.Connection.SilentSince is null && timeout > interval ? timeout : interval;
+        return (next < LookEvery ? next : LookEvery) * _spread;
     }
 
-    public void Dispose() => Volatile.Read(ref _current).Dispose();
+    public void Dispose() => Current.Dispose();
 
     /// <summary>The old connection is probed all the while: a frozen member that thaws is healthy on it at once.</summary>
     private async Task ReplaceSilentAsync(Func<EtcdClient, CancellationToken, Task<string?>> prove, CancellationToken cancellationToken)
@@ -154,7 +153,7 @@ internal sealed partial class RotatingLink : IDisposable
         {
             if (await ReplaceAsync((fresh, token) => ProveAliveAsync(prove, fresh, token), cancellationToken))
             {
-                link.GiveUp(
+                link.Connection.GiveUp(
                     FormattableString.Invariant($"nothing came on the connection for {silence.TotalSeconds:0.#} s, a fresh one answers"));
             }
         }
@@ -174,7 +173,7 @@ internal sealed partial class RotatingLink : IDisposable
 
     private TimeSpan? SilentFor(EndpointLink link)
     {
-        if (link.SilentSince is not { } since)
+        if (link.Connection.SilentSince is not { } since)
         {
             return null;
         }
@@ -186,11 +185,17 @@ internal sealed partial class RotatingLink : IDisposable
     /// <summary>Where the name leads now; empty when it is an address, or cannot be looked up.</summary>
     private async Task<string> AddressesAsync(CancellationToken cancellationToken)
     {
+        if (IPAddress.TryParse(_address.Uri.DnsSafeHost, out _))
+        {
+            return "";
+        }
+
         using var deadline = new CancellationTokenSource(_cluster.Probe.Timeout, _cluster.Time);
         using var linked = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
         try
         {
-            return await _current.LookupAsync(_address.Uri.DnsSafeHost, linked.Token);
+            var addresses = await _cluster.Lookup(_address.Uri.DnsSafeHost, linked.Token);
+            return string.Join(' ', addresses.Select(address => address.ToString()).Order(StringComparer.Ordinal));
         }
         catch (Exception e) when (e is SocketException or ArgumentException
             || (e is OperationCanceledException && !cancellationToken.IsCancellationRequested))

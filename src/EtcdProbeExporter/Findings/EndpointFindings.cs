@@ -257,7 +257,7 @@ internal static class EndpointFindings
 internal static class CertificateFindings
 {
     public static IEnumerable<Finding> Of(EndpointSnapshot probes, Round round) =>
-        probes is { PeerCertificate: null, PeerPortCertificate: null, ClientCertificateNotAfter: null }
+        probes is { PeerCertificate: null, PeerPortCertificate: null, ClientCertificate: null }
             ? []
             : Shown(probes, Wording.Who(probes, round.View))
                 .SelectMany(shown => Expiring(shown, probes.Address.Label, round.Probes.TakenAt));
@@ -283,10 +283,9 @@ internal static class CertificateFindings
             }
         }
 
-        if (probes.ClientCertificateNotAfter is { } own)
+        if (probes.ClientCertificate is { } own)
         {
-            yield return (
-                Conditions.OwnCertificateEnds, $"the exporter's client certificate for {who}", probes.ClientCertificateNotBefore, own);
+            yield return (Conditions.OwnCertificateEnds, $"the exporter's client certificate for {who}", own.NotBefore, own.NotAfter);
         }
     }
 

@@ -1,4 +1,3 @@
-
 namespace EtcdProbeExporter.Findings;
 
 /// <summary>What a journal holds.</summary>

@@ -1,5 +1,6 @@
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Etcd.Connection;
 using EtcdProbeExporter.Findings;
 using EtcdProbeExporter.Probes;
 using EtcdProbeExporter.Verdicts.Consensus;
@@ -202,12 +203,12 @@ internal static class ClusterMetrics
         .Gauge(
             "etcd_probe_exporter_client_certificate_not_before_timestamp_seconds",
             "Unix time from which the exporter's own client certificate for this cluster is valid. Absent without one.",
-            c => Seconds(FirstToExpire(c)?.ClientCertificateNotBefore))
+            c => Seconds(FirstToExpire(c)?.NotBefore))
         .Gauge(
             "etcd_probe_exporter_client_certificate_not_after_timestamp_seconds",
             "Unix time at which the exporter's own client certificate for this cluster expires, the earliest of those in use. Absent "
                 + "without one.",
-            c => Seconds(FirstToExpire(c)?.ClientCertificateNotAfter));
+            c => Seconds(FirstToExpire(c)?.NotAfter));
 
     /// <summary>Null where no endpoint speaks for a member: there is no cluster to judge.</summary>
     private static ClusterView? View(Round round) => round.Probes.HasMembers ? round.View : null;
@@ -215,7 +216,7 @@ internal static class ClusterMetrics
     /// <summary>Null as well when no member reports its status.</summary>
     private static ClusterView? Reported(Round round) => View(round) is { Members.Count: > 0 } view ? view : null;
 
-    /// <summary>That whose certificate of ours ends first, if there is one.</summary>
-    private static EndpointSnapshot? FirstToExpire(Round round) =>
-        round.Probes.Endpoints.MinBy(e => e.ClientCertificateNotAfter ?? DateTimeOffset.MaxValue);
+    /// <summary>Of our certificates that are in use, if there is one.</summary>
+    private static ShownCertificate? FirstToExpire(Round round) =>
+        round.Probes.Endpoints.Select(e => e.ClientCertificate).OfType<ShownCertificate>().MinBy(own => own.NotAfter);
 }

@@ -223,13 +223,12 @@ internal sealed partial class EndpointProber : IDisposable
             Members = speaks || members.List is null ? members.List : [], // it answers, and what it says is not of etcd's members
             MembersAnsweredAt = members.AnsweredAt,
             MembersSilentSince = members.SilentSince,
-            ClientCertificateNotAfter = _link.ClientCertificateNotAfter,
-            ClientCertificateNotBefore = _link.ClientCertificateNotBefore,
+            ClientCertificate = _link.Current.Certificate,
             PeerCertificate = _link.PeerCertificate,
             PeerPortCertificate = _peerPort.Certificate,
             NewConnectionObjection = _newConnections.Objection,
             AcceptsConnections = _link.AcceptsConnections,
-            AnswersLate = IsAway() && _link.HeardAt is { } heard
+            AnswersLate = IsAway() && _link.Current.Connection.HeardAt is { } heard
                 && heard > _operations.Select(o => o.State.Last).OfType<ProbeResult>().Max(last => last.Sent),
             IsWaySlow = _way.IsSlow,
             AreLargeValuesLost = _largeValues.AreLost,
@@ -300,7 +299,7 @@ internal sealed partial class EndpointProber : IDisposable
         {
             using var link = _link.Use();
             var call = _calls.CallAsync(operation, link.Client, cancellationToken);
-            await ((Task)call).WaitAsync(_way.Late, _time, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await ((Task)call).WaitAsync(_way.Late, _time, CancellationToken.None).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             if (!call.IsCompleted && !cancellationToken.IsCancellationRequested)
             {
                 // Two kinds of calls tell enough: what is slow already is not asked twice as much.

@@ -63,10 +63,10 @@ internal sealed record EndpointSnapshot
     public StorageSight? Storage { get; init; }
 
     /// <summary>What the peer showed on the newest connection; null on plain text or before the first.</summary>
-    public required PeerCertificate? PeerCertificate { get; init; }
+    public ShownCertificate? PeerCertificate { get; init; }
 
     /// <summary>What the member shows the other members; null where they speak plain text, or before the first look.</summary>
-    public PeerCertificate? PeerPortCertificate { get; init; }
+    public ShownCertificate? PeerPortCertificate { get; init; }
 
     /// <summary>What is not among the operations because the server does not have it.</summary>
     public IReadOnlyList<UnsupportedOperation> Unsupported { get; init; } = [];
@@ -92,11 +92,8 @@ internal sealed record EndpointSnapshot
     /// <summary>See <see cref="WatchBesideReads.Delay"/>.</summary>
     public TimeSpan? WatchDelayBesideReads { get; init; }
 
-    /// <summary>End of validity of our own certificate on the connection in use; null when none is used.</summary>
-    public required DateTimeOffset? ClientCertificateNotAfter { get; init; }
-
-    /// <summary>When the validity of our own certificate began.</summary>
-    public DateTimeOffset? ClientCertificateNotBefore { get; init; }
+    /// <summary>Our own, on the connection in use; null when none is used.</summary>
+    public ShownCertificate? ClientCertificate { get; init; }
 
     /// <summary>
     /// Every operation that has slots here has had one at least, used or held back. Watches wait for puts of others, and learners serve

@@ -16,10 +16,10 @@ internal sealed class PeerPort(KnownMember member, ClusterContext cluster)
     private static readonly TimeSpan UntilMemberIsKnown = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
 
-    private volatile PeerCertificate? _certificate;
+    private volatile ShownCertificate? _certificate;
 
     /// <summary>What was shown last; null: nothing yet, or members speak plain text to each other.</summary>
-    public PeerCertificate? Certificate => _certificate;
+    public ShownCertificate? Certificate => _certificate;
 
     /// <summary>Returns after how long another look is due.</summary>
     public async Task<TimeSpan> LookAsync(CancellationToken cancellationToken)
@@ -53,15 +53,17 @@ internal sealed class PeerPort(KnownMember member, ClusterContext cluster)
         .FirstOrDefault(address => address?.Scheme == Uri.UriSchemeHttps);
 
     /// <summary>What is shown there; null: no certificate, or nobody answers.</summary>
-    public static async Task<PeerCertificate?> HandshakeAsync(Uri address, ClusterContext cluster, CancellationToken cancellationToken)
+    public static async Task<ShownCertificate?> HandshakeAsync(Uri address, ClusterContext cluster, CancellationToken cancellationToken)
     {
-        PeerCertificate? shown = null;
+        ShownCertificate? shown = null;
         var patience = cluster.Probe.Timeout < Patience ? cluster.Probe.Timeout : Patience;
-        var dialer = new Dialer(address, cluster.Credentials.Tls, patience, cluster.Time, attempt => shown = attempt.Certificate);
-        dialer.Lookup = cluster.Lookup ?? dialer.Lookup;
+        var dialer = new Dialer(address, cluster.Credentials.Tls, patience, cluster.Time, attempt => shown = attempt.Certificate)
+        {
+            Lookup = cluster.Lookup,
+        };
         try
         {
-            await using var connection = await dialer.DialAsync(cancellationToken);
+            await using var connection = (await dialer.DialAsync(cancellationToken)).Stream;
         }
         catch (ConnectFailedException)
         {

@@ -98,8 +98,10 @@ internal sealed class WatchProbe(ByteString key, WatchPace pace, OperationState 
         End(sent, time.Now(), result);
     }
 
-    // A failure here must not end the stream, from whose reading this is called.
-    private void End(TimeSpan sent, TimeSpan ended, ProbeResult result) => part.Run(() => state.End(result, sent, ended));
+    // A failure here must not end the stream, from whose reading this is called. An event arrives before its put only by a clock that was
+    // set meanwhile.
+    private void End(TimeSpan sent, TimeSpan ended, ProbeResult result) =>
+        part.Run(() => state.End(result, sent, ended >= sent ? ended : time.Now()));
 
     private async Task OpenAndReadAsync(EtcdClient client, CancellationToken cancellationToken)
     {
@@ -111,10 +113,10 @@ internal sealed class WatchProbe(ByteString key, WatchPace pace, OperationState 
         }
 
         using var stream = opened.Message;
-        await ReadAsync(stream, cancellationToken);
+        await ReadAsync(stream, client, cancellationToken);
     }
 
-    private async Task ReadAsync(GrpcStream<WatchResponse> stream, CancellationToken cancellationToken)
+    private async Task ReadAsync(GrpcStream<WatchResponse> stream, EtcdClient client, CancellationToken cancellationToken)
     {
         while (true)
         {
@@ -140,10 +142,10 @@ internal sealed class WatchProbe(ByteString key, WatchPace pace, OperationState 
                 return;
             }
 
-            var now = time.Now();
-            foreach (var sent in Deliver(message, now))
+            var arrived = client.HeardAt ?? time.Now();
+            foreach (var sent in Deliver(message, arrived))
             {
-                End(sent, now, new ProbeResult());
+                End(sent, arrived, new ProbeResult());
             }
         }
     }

@@ -34,7 +34,7 @@ public sealed class ClusterCredentialsTests : IDisposable
         var credentials = Open();
 
         credentials.Password().Should().Be("secret");
-        credentials.Tls.ClientCertificateNotAfter.Should().NotBeNull();
+        credentials.Tls.Certificate.Should().NotBeNull();
         credentials.Objections.Should().BeEmpty();
         credentials.Refresh();
         credentials.Version.Should().Be(0, "nothing has changed");
@@ -51,7 +51,7 @@ public sealed class ClusterCredentialsTests : IDisposable
         File.WriteAllText(_password, "next");
         credentials.Refresh();
 
-        credentials.Tls.ClientCertificateNotAfter.Should().BeAfter(DateTimeOffset.UtcNow.AddDays(15));
+        credentials.Tls.Certificate!.NotAfter.Should().BeAfter(DateTimeOffset.UtcNow.AddDays(15));
         credentials.Password().Should().Be("next");
         credentials.Version.Should().Be(2);
         credentials.Objections.Should().BeEmpty();

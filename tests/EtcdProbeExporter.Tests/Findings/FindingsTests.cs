@@ -221,7 +221,7 @@ public sealed class FindingsTests
     public void A_certificate_matters_by_what_is_left_of_its_life(int days, int hours, object? level)
     {
         var end = Reported.Now.AddHours(hours);
-        var certificate = new PeerCertificate(end.AddDays(-days), end, end);
+        var certificate = new ShownCertificate(end.AddDays(-days), end, end);
         var endpoint = Reported.Endpoint(1, Told.Status(1, 1), 1) with { PeerCertificate = certificate };
 
         Diagnosis.Of(Reported.Cluster([endpoint])).Findings.Select(f => ((object)f.Level, f.Runbook))
@@ -233,9 +233,9 @@ public sealed class FindingsTests
     {
         var endpoint = Reported.Endpoint(1, Told.Status(1, 1), 1) with
         {
-            PeerCertificate = new PeerCertificate(Reported.Now.AddDays(-60), Reported.Now.AddDays(13), Reported.Now.AddDays(2)),
-            PeerPortCertificate = new PeerCertificate(Reported.Now.AddDays(-60), Reported.Now.AddHours(5), Reported.Now.AddHours(5)),
-            ClientCertificateNotAfter = Reported.Now.AddSeconds(-1),
+            PeerCertificate = new ShownCertificate(Reported.Now.AddDays(-60), Reported.Now.AddDays(13), Reported.Now.AddDays(2)),
+            PeerPortCertificate = new ShownCertificate(Reported.Now.AddDays(-60), Reported.Now.AddHours(5), Reported.Now.AddHours(5)),
+            ClientCertificate = new(Reported.Now.AddYears(-1), Reported.Now.AddSeconds(-1), Reported.Now.AddSeconds(-1)),
         };
 
         Diagnosis.Of(Reported.Cluster([endpoint])).Findings.Select(f => f.Text).Should().Equal(

@@ -164,7 +164,7 @@ public sealed class RoundChangesTests
             Healthy.Endpoints[0].Probes with
             {
                 Kind = kind,
-                PeerCertificate = new PeerCertificate(Reported.Now.AddDays(-300), Reported.Now.AddDays(days), Reported.Now.AddDays(days)),
+                PeerCertificate = new ShownCertificate(Reported.Now.AddDays(-300), Reported.Now.AddDays(days), Reported.Now.AddDays(days)),
             },
         ]);
 

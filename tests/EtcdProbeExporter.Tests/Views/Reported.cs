@@ -32,8 +32,6 @@ internal static class Reported
             Sample = status is null ? null : new MemberSample(address!.Label, status, TimeSpan.Zero, TimeSpan.FromMilliseconds(1)),
             LastMemberId = (ulong)number,
             Members = status is null ? null : Told.List(members, status.IsLearner ? [status.MemberId] : []),
-            PeerCertificate = null,
-            ClientCertificateNotAfter = null,
         };
 
         static OperationSnapshot Operation(ProbeOperation operation, (ProbeOperation, FailureReason Failure, string Detail) failure)

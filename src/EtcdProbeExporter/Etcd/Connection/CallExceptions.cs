@@ -42,7 +42,7 @@ internal static class CallExceptions
             null => GrpcFailure.Answered(status.StatusCode, status.Detail),
             // Whatever reading an answer throws is the answer's fault: a message that does not parse, a name that no header may have.
             { } cause when answer is not null && (Find<InvalidProtocolBufferException>(cause) is not null || !IsOfTheNetwork(cause)) =>
-                GrpcFailure.Protocol(StatusCode.Internal, "the answer cannot be read: " + Innermost(cause).Message),
+                GrpcFailure.Protocol(StatusCode.Internal, "the answer cannot be read: " + cause.GetBaseException().Message),
             { } cause => FromHttp(cause, connection),
         };
     }
@@ -84,10 +84,11 @@ internal static class CallExceptions
         {
             case HttpRequestError.ConfigurationLimitExceeded:
                 return GrpcFailure.Protocol(
-                    StatusCode.ResourceExhausted, "the peer's response headers are over the limit: " + Innermost(exception).Message);
+                    StatusCode.ResourceExhausted,
+                    "the peer's response headers are over the limit: " + exception.GetBaseException().Message);
             case HttpRequestError.InvalidResponse or HttpRequestError.VersionNegotiationError:
                 return GrpcFailure.Protocol(
-                    StatusCode.Internal, "the peer's HTTP/2 answer is invalid: " + Innermost(exception).Message);
+                    StatusCode.Internal, "the peer's HTTP/2 answer is invalid: " + exception.GetBaseException().Message);
         }
 
         if (!IsOfTheNetwork(exception))
@@ -95,7 +96,7 @@ internal static class CallExceptions
             ExceptionDispatchInfo.Throw(exception); // nothing that a peer or a network does: a defect of ours, not the peer's protocol
         }
 
-        return connection?.LastWord() ?? GrpcFailure.Unreachable(GrpcFailureKind.ConnectionLost, Innermost(exception).Message);
+        return connection?.LastWord() ?? GrpcFailure.Unreachable(GrpcFailureKind.ConnectionLost, exception.GetBaseException().Message);
     }
 
     // ObjectDisposedException: the handler tore the stream down under a read, and gave another call the reason.
@@ -147,16 +148,6 @@ internal static class CallExceptions
         }
 
         return null;
-    }
-
-    private static Exception Innermost(Exception e)
-    {
-        while (e.InnerException is { } inner)
-        {
-            e = inner;
-        }
-
-        return e;
     }
 }
 

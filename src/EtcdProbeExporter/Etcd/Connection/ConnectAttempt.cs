@@ -21,10 +21,10 @@ internal sealed record ConnectAttempt(
     TimeSpan? Connect,
     TimeSpan? Tls,
     ConnectPhase? FailedPhase,
-    PeerCertificate? Certificate);
+    ShownCertificate? Certificate);
 
-/// <summary>When a certificate that a peer showed is valid, and which end comes first of those that it was verified by.</summary>
-internal sealed record PeerCertificate(DateTimeOffset NotBefore, DateTimeOffset NotAfter, DateTimeOffset ChainNotAfter)
+/// <summary>When a certificate that a peer shows, or we do, is valid, and which end comes first of those that it was verified by.</summary>
+internal sealed record ShownCertificate(DateTimeOffset NotBefore, DateTimeOffset NotAfter, DateTimeOffset ChainNotAfter)
 {
     /// <summary>Whose it is, as it says.</summary>
     public string Subject { get; init; } = "";
@@ -32,11 +32,11 @@ internal sealed record PeerCertificate(DateTimeOffset NotBefore, DateTimeOffset 
     /// <summary>Who signed it.</summary>
     public string Issuer { get; init; } = "";
 
-    public static PeerCertificate Of(X509Certificate2 certificate, X509Chain? chain)
+    public static ShownCertificate Of(X509Certificate2 certificate, X509Chain? chain)
     {
         var ends = chain?.ChainElements.Select(element => element.Certificate.NotAfter.ToUniversalTime()) ?? [];
         var end = certificate.NotAfter.ToUniversalTime();
-        return new PeerCertificate(certificate.NotBefore.ToUniversalTime(), end, ends.Append(end).Min())
+        return new ShownCertificate(certificate.NotBefore.ToUniversalTime(), end, ends.Append(end).Min())
         {
             Subject = PeerText.Clean(certificate.Subject, PeerText.LongestName),
             Issuer = PeerText.Clean(certificate.Issuer, PeerText.LongestName),

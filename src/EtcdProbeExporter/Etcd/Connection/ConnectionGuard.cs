@@ -32,6 +32,9 @@ internal sealed class ConnectionGuard(ConnectionTrace trace, TrafficAllowance al
 
     public delegate ValueTask Writing(ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken);
 
+    /// <summary>Knows when what was read arrived; null: it did just now.</summary>
+    public ArrivalStream? Socket { private get; init; }
+
     /// <summary>
     /// The handler itself closes the stream: how its pending read ends then, with an exception or with no bytes, is no fault of the peer.
     /// </summary>
@@ -57,7 +60,7 @@ internal sealed class ConnectionGuard(ConnectionTrace trace, TrafficAllowance al
                 throw new ConnectionEndedException(_closed ? trace.LastWord() : trace.Ended(null), null);
             }
 
-            silence.Broken();
+            silence.Broken(Socket?.ArrivedAt ?? time.Now());
             await YieldAsync(atOnce);
             if ((trace.Received(buffer.Span[..read]) ?? Excess()) is { } objection)
             {
@@ -194,9 +197,9 @@ internal sealed class Silence(TimeProvider time)
     /// <summary>When the last byte came; null: none has.</summary>
     public TimeSpan? HeardAt => Volatile.Read(ref _heard) is not 0 and var heard ? new TimeSpan(heard) : null;
 
-    public void Broken()
+    public void Broken(TimeSpan at)
     {
-        Volatile.Write(ref _heard, time.Now().Ticks);
+        Volatile.Write(ref _heard, at.Ticks);
         Volatile.Write(ref _since, 0);
     }
 }

@@ -37,7 +37,8 @@ internal sealed class Dialer(Uri address, TlsCredentials? tls, TimeSpan timeout,
     public NameLookup Lookup { get; set; } = NameLookups.OfTheMachine.LookUpAsync;
 
     /// <summary>Throws <see cref="ConnectFailedException"/>, or <see cref="OperationCanceledException"/> when the caller gave up.</summary>
-    public async ValueTask<Stream> DialAsync(CancellationToken cancellationToken)
+    /// <returns>What is to be read and written, and the socket below it.</returns>
+    public async ValueTask<(Stream Stream, ArrivalStream Socket)> DialAsync(CancellationToken cancellationToken)
     {
         using var deadline = new CancellationTokenSource(timeout, time);
         using var linked = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
@@ -48,7 +49,8 @@ internal sealed class Dialer(Uri address, TlsCredentials? tls, TimeSpan timeout,
         {
             var addresses = await ResolveAsync(progress, linked.Token);
             socket = await ConnectAsync(addresses, progress, linked.Token);
-            Stream stream = new NetworkStream(socket, ownsSocket: true);
+            var plain = new ArrivalStream(socket, time);
+            Stream stream = plain;
             if (tls is not null)
             {
                 progress.Transport = new OpeningStream(stream);
@@ -56,7 +58,7 @@ internal sealed class Dialer(Uri address, TlsCredentials? tls, TimeSpan timeout,
             }
 
             onAttempt(progress.Done());
-            return stream;
+            return (stream, plain);
         }
         catch (Exception e)
         {
@@ -80,7 +82,7 @@ internal sealed class Dialer(Uri address, TlsCredentials? tls, TimeSpan timeout,
         // or nothing that is connected. The same peer would else be "connect" now and "unavailable" then. A port without a listener
         // refuses instead.
         if (progress.Phase == ConnectPhase.Connect
-            && Innermost(e) is SocketException
+            && e.GetBaseException() is SocketException
             {
                 SocketErrorCode: SocketError.ConnectionReset or SocketError.Shutdown or SocketError.NotConnected
             })
@@ -94,11 +96,11 @@ internal sealed class Dialer(Uri address, TlsCredentials? tls, TimeSpan timeout,
 
         onAttempt(progress.Failed());
         var known = timedOut || progress.Phase != ConnectPhase.Tls ? null : InHandshake(progress, e);
-        var text = timedOut ? TimedOutText : Innermost(e).Message;
+        var text = timedOut ? TimedOutText : e.GetBaseException().Message;
         return new ConnectFailedException(progress.Phase, timedOut, $"{progress.Phase}: {text}", e)
         {
             Known = known,
-            Obstacle = ObstacleOf(progress.Phase, timedOut, Innermost(e) as SocketException),
+            Obstacle = ObstacleOf(progress.Phase, timedOut, e.GetBaseException() as SocketException),
         };
     }
 
@@ -106,7 +108,7 @@ internal sealed class Dialer(Uri address, TlsCredentials? tls, TimeSpan timeout,
     private static GrpcFailure? InHandshake(Progress progress, Exception e)
     {
         var first = progress.Transport!.First;
-        if (first.IsEmpty && (e is IOException || Innermost(e) is SocketException))
+        if (first.IsEmpty && (e is IOException || e.GetBaseException() is SocketException))
         {
             return ConnectionTrace.Wordless(askedInTls: true);
         }
@@ -188,7 +190,7 @@ internal sealed class Dialer(Uri address, TlsCredentials? tls, TimeSpan timeout,
         options.RemoteCertificateValidationCallback = (sender, certificate, chain, errors) =>
         {
             // Also of a handshake that fails: an expired certificate is one of the reasons. The chain is there during the handshake only.
-            progress.Certificate = certificate is X509Certificate2 peer ? PeerCertificate.Of(peer, chain) : null;
+            progress.Certificate = certificate is X509Certificate2 peer ? ShownCertificate.Of(peer, chain) : null;
             try
             {
                 return judge(sender, certificate, chain, errors);
@@ -209,16 +211,6 @@ internal sealed class Dialer(Uri address, TlsCredentials? tls, TimeSpan timeout,
         return stream;
     }
 
-    private static Exception Innermost(Exception e)
-    {
-        while (e.InnerException is { } inner)
-        {
-            e = inner;
-        }
-
-        return e;
-    }
-
     /// <summary>Which phase is running and how long the finished ones took.</summary>
     private sealed class Progress(TimeProvider time)
     {
@@ -230,7 +222,7 @@ internal sealed class Dialer(Uri address, TlsCredentials? tls, TimeSpan timeout,
 
         public ConnectPhase Phase { get; private set; }
 
-        public PeerCertificate? Certificate { get; set; }
+        public ShownCertificate? Certificate { get; set; }
 
         /// <summary>What we object to in the server's certificate.</summary>
         public Obstacle? Refused { get; set; }

@@ -170,11 +170,14 @@ internal sealed class GrpcConnection : IDisposable
             _allowance.CallEnds();
         }
 
-        // An answer was here with the last bytes that were read, at the latest. Since then it has waited for a thread and was decoded,
-        // which is our time and not the peer's.
-        var ended = result.IsOk && HeardAt is { } heard ? heard : _time.Now();
-        return sending.HandedOver is { } sent ? result with { Span = (sent, ended) } : result;
+        return sending.HandedOver is { } sent ? result with { Span = (sent, result.IsOk ? AnsweredAt(sent) : _time.Now()) } : result;
     }
+
+    /// <summary>
+    /// When an answer that has just been decoded was here: with the last bytes that arrived, at the latest. Since then it has waited for
+    /// us, which is not the peer's time.
+    /// </summary>
+    private TimeSpan AnsweredAt(TimeSpan sent) => HeardAt is { } heard && heard > sent ? heard : _time.Now();
 
     /// <summary>
     /// Sends one message, and <paramref name="more"/> as they come, and leaves the request open: a bidirectional stream. The headers must
@@ -257,10 +260,10 @@ internal sealed class GrpcConnection : IDisposable
             throw new ConnectionEndedException(refusal, null);
         }
 
-        var stream = await _dialer.DialAsync(cancellationToken);
+        var (stream, socket) = await _dialer.DialAsync(cancellationToken);
         var trace = new ConnectionTrace(_secured, _time.GetTimestamp()) { WhyRefused = _whyRefused };
         _pacing.Established(trace);
-        var guard = new ConnectionGuard(trace, _allowance, _silence, _time);
+        var guard = new ConnectionGuard(trace, _allowance, _silence, _time) { Socket = socket };
         if (stream is GuardedSslStream secured)
         {
             secured.Guard = guard;

@@ -32,12 +32,11 @@ internal sealed class TlsCredentials : IDisposable
         _clientCertificate = clientCertificate;
         _clientContext = clientContext;
         _material = material;
+        Certificate = clientCertificate is null ? null : ShownCertificate.Of(clientCertificate, chain: null);
     }
 
-    /// <summary>Null when no client certificate is used.</summary>
-    public DateTimeOffset? ClientCertificateNotAfter => _clientCertificate?.NotAfter.ToUniversalTime();
-
-    public DateTimeOffset? ClientCertificateNotBefore => _clientCertificate?.NotBefore.ToUniversalTime();
+    /// <summary>What we show; null: none is used.</summary>
+    public ShownCertificate? Certificate { get; }
 
     /// <summary>Credentials from PEM texts, or why they cannot be used: a sentence that names the file, and never shows what is in
     /// it.</summary>

@@ -211,7 +211,5 @@ public sealed class DiscoveryTests
         Sample = null,
         LastMemberId = member,
         Members = null,
-        ClientCertificateNotAfter = null,
-        PeerCertificate = null,
     };
 }

@@ -56,8 +56,6 @@ internal static class Told
                     : new MemberSample(endpoint, status, TimeSpan.FromSeconds(atSeconds), TimeSpan.FromSeconds(atSeconds + 0.01)),
                 Members = status is null ? null : members,
                 LastMemberId = status?.MemberId ?? lastMember,
-                PeerCertificate = null,
-                ClientCertificateNotAfter = null,
             },
             state);
     }
