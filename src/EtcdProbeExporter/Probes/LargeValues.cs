@@ -49,7 +49,8 @@ internal sealed class LargeValues
     public async ValueTask<ProbeResult?> PutAsync(Slot slot, CancellationToken cancellationToken)
     {
         var every = _cluster.Probe.Write == WriteMode.Put ? _cluster.Probe.LargeValueEvery : 0;
-        if (!Timetable.IsTurnOf(Place, slot, every) || _cluster.Time.Now() < _next || !_running.IsCompleted)
+        var perMinute = (int)(AtMostEvery / _cluster.Probe.Interval);
+        if (!Timetable.IsTurnOf(Place, slot, every, perMinute) || _cluster.Time.Now() < _next || !_running.IsCompleted)
         {
             return null;
         }

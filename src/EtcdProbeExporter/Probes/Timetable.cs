@@ -44,7 +44,9 @@ internal sealed class Timetable(string cluster, int endpoints, TimeSpan interval
     /// Of what an endpoint does once in so many slots, and not before the last of them: hundreds would else do it in the same interval.
     /// </summary>
     /// <param name="every">0: never.</param>
-    public static bool IsTurnOf(int place, Slot slot, int every) => every > 0 && (slot.Number - ((place - 1) % every)) % every == every - 1;
+    /// <param name="spread">Over so many slots the first turns lie, if that is more: those after them keep their distance.</param>
+    public static bool IsTurnOf(int place, Slot slot, int every, int spread) =>
+        every > 0 && slot.Number - ((place - 1) % Math.Max(every, spread)) is >= 0 and var own && own % every == every - 1;
 
     private double Phase(int place, int eighths, double inShare)
     {

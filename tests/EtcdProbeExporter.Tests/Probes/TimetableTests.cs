@@ -60,7 +60,14 @@ public sealed class TimetableTests
     [InlineData(300, 1, 0, 1)]
     [InlineData(1, 0)]
     public void Endpoints_take_turns_with_large_values(int place, int every, params int[] first) =>
-        Enumerable.Range(0, 30).Where(slot => Timetable.IsTurnOf(place, new Slot(slot, default), every)).Take(2).Should().Equal(first);
+        Enumerable.Range(0, 30).Where(slot => Timetable.IsTurnOf(place, new Slot(slot, default), every, spread: 0)).Take(2)
+            .Should().Equal(first);
+
+    /// <summary>Each takes a new connection, and the next one is due a minute later.</summary>
+    [Fact]
+    public void The_first_large_values_of_many_endpoints_lie_all_over_the_minute() => Enumerable.Range(1, 300)
+        .CountBy(place => Enumerable.Range(0, 100).First(slot => Timetable.IsTurnOf(place, new Slot(slot, default), 10, spread: 60)))
+        .Should().HaveCount(60).And.OnlyContain(second => second.Value == 5);
 
     [Fact]
     public void Clusters_of_the_same_size_do_not_begin_together() =>
