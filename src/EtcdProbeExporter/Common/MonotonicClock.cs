@@ -1,4 +1,3 @@
-
 namespace EtcdProbeExporter.Common;
 
 /// <summary>

@@ -1,4 +1,3 @@
-using System.Formats.Tar;
 using System.Text;
 
 namespace EtcdProbeExporter.Common;
@@ -24,9 +23,7 @@ internal static class RegularFile
             throw Directory.Exists(path) ? new IOException("a directory, not a regular file") : new FileNotFoundException("no such file");
         }
 
-        // Pipes, devices and sockets have no size (stat(2)); the files of some FUSE file systems have none either, so this alone decides
-        // nothing.
-        if (file.Length == 0 && !IsRegular(file.FullName))
+        if (FileStatus.Of(file.FullName) is { IsRegular: false })
         {
             throw new IOException("not a regular file");
         }
@@ -70,27 +67,6 @@ internal static class RegularFile
         {
             throw new FileNotFoundException("no such file", e);
         }
-    }
-
-    // .NET tells directories and links from the rest and no more; the one part of it that looks at the type is the writer of archives.
-    private static bool IsRegular(string path)
-    {
-        using var archive = new MemoryStream();
-        using (var writer = new TarWriter(archive, TarEntryFormat.Ustar, leaveOpen: true))
-        {
-            try
-            {
-                writer.WriteEntry(path, "file");
-            }
-            catch (IOException)
-            {
-                return false; // a socket, which an archive cannot hold
-            }
-        }
-
-        archive.Position = 0;
-        using var reader = new TarReader(archive);
-        return reader.GetNextEntry() is { EntryType: TarEntryType.RegularFile };
     }
 }
 

@@ -1,4 +1,5 @@
 using System.Globalization;
+using EtcdProbeExporter.Common;
 
 namespace EtcdProbeExporter.Metrics;
 
@@ -50,8 +51,10 @@ internal static class ProcessMetrics
 /// What the system says of this process. Read from <c>/proc</c>, never through <c>System.Diagnostics.Process</c>, which opens a file per
 /// thread. What cannot be read (another system, a sandbox) is null.
 /// </summary>
-internal sealed class ProcessState(string procPath = "/proc")
+internal sealed class ProcessState(string procPath = ProcessState.Proc)
 {
+    private const string Proc = "/proc";
+
     // Once: btime follows every step of the wall clock, and a start time that moves looks like a restart.
     public double? StartTime { get; } =
         Read(procPath, "self/stat") is { } text && ProcStat.Parse(text) is { } stat
@@ -88,6 +91,12 @@ internal sealed class ProcessState(string procPath = "/proc")
 
     private int? CountOpenFiles()
     {
+        // Since Linux 6.2 their number is the size of that folder (Documentation/filesystems/proc.rst); listing it asks for each.
+        if (procPath == Proc && FileStatus.Of($"{Proc}/self/fd") is { Size: > 0 and var open })
+        {
+            return (int)open;
+        }
+
         try
         {
             // One of them is the descriptor by which the directory itself is being read.

@@ -1,6 +1,5 @@
-using System.Buffers;
 using System.IO.Compression;
-using System.IO.Pipelines;
+
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Metrics;
 using Microsoft.AspNetCore.ResponseCompression;
@@ -19,7 +18,10 @@ namespace EtcdProbeExporter.Web;
 /// <param name="nativeOnly">Whether a scraper that takes native histograms gets no classic buckets beside them.</param>
 internal sealed class MetricsEndpoint(MetricRegistry registry, Action refresh, InternalErrors errors, bool nativeOnly = false)
 {
-    private ScrapeMemory? _idle; // of the last scrape, for the next one
+    private const int BlockSize = 1 << 14;
+
+    private readonly ProtobufWriter _protobuf = new(registry, classic: !nativeOnly); // scrapes are written one at a time
+    private MemoryStream? _idle; // of the last scrape, for the next one: of a large fleet it would be the most garbage of all
 
     public void Map(IEndpointRouteBuilder routes, string path) => routes
         .MapMetrics(settings => settings.Registry = registry.Library, path)
@@ -33,8 +35,7 @@ internal sealed class MetricsEndpoint(MetricRegistry registry, Action refresh, I
     private async Task AnswerAsync(HttpContext context, RequestDelegate write)
     {
         var format = FormatNegotiation.Select(context.Request.GetTypedHeaders().Accept);
-        var memory = Interlocked.Exchange(ref _idle, null) ?? new ScrapeMemory(new ProtobufWriter(registry, classic: !nativeOnly));
-        var body = memory.NewPipe();
+        var body = Interlocked.Exchange(ref _idle, null) ?? new MemoryStream();
         try
         {
             await registry.Changes.ReadAsync(
@@ -42,14 +43,14 @@ internal sealed class MetricsEndpoint(MetricRegistry registry, Action refresh, I
                 {
                     refresh();
                     await using var packed = Pack(body);
-                    await WriteAsync(context, write, format, memory.Protobuf, packed);
+                    await WriteAsync(context, write, format, packed);
                 },
                 context.RequestAborted);
             context.Response.Headers.Vary = "Accept, Accept-Encoding";
             context.Response.ContentType = format.ContentType;
             if (HttpMethods.IsGet(context.Request.Method))
             {
-                await SendAsync(context, body.Reader);
+                await SendAsync(context, body);
             }
         }
         catch (Exception e) when (!context.Response.HasStarted && !context.RequestAborted.IsCancellationRequested)
@@ -60,22 +61,21 @@ internal sealed class MetricsEndpoint(MetricRegistry registry, Action refresh, I
         }
         finally
         {
-            await body.Writer.CompleteAsync();
-            await body.Reader.CompleteAsync();
-            _idle = memory;
+            body.SetLength(0);
+            _idle = body;
         }
     }
 
     /// <summary>A tenth of what it would take otherwise, and what Prometheus asks for.</summary>
-    private static BufferedStream Pack(Pipe body) => new(new GZipStream(body.Writer.AsStream(), CompressionLevel.Fastest), 1 << 14);
+    private static BufferedStream Pack(MemoryStream body) =>
+        new(new GZipStream(body, CompressionLevel.Fastest, leaveOpen: true), BlockSize);
 
     /// <summary>Into memory and not to the client: protobuf is our own, text the library's.</summary>
-    private static async Task WriteAsync(
-        HttpContext context, RequestDelegate write, ExpositionFormat format, ProtobufWriter protobuf, Stream memory)
+    private async Task WriteAsync(HttpContext context, RequestDelegate write, ExpositionFormat format, Stream memory)
     {
         if (format.IsNative)
         {
-            protobuf.Write(memory);
+            _protobuf.Write(memory);
             return;
         }
 
@@ -98,28 +98,26 @@ internal sealed class MetricsEndpoint(MetricRegistry registry, Action refresh, I
     }
 
     /// <summary>Block by block: the server copies what it is given before it waits for a slow reader.</summary>
-    private static async Task SendAsync(HttpContext context, PipeReader packed)
+    private static async Task SendAsync(HttpContext context, MemoryStream packed)
     {
         var encodings = context.RequestServices.GetRequiredService<IResponseCompressionProvider>();
         if (encodings.GetCompressionProvider(context) is GzipCompressionProvider)
         {
             context.Response.Headers.ContentEncoding = "gzip";
-            await packed.CopyToAsync(context.Response.Body, context.RequestAborted);
+            var left = packed.GetBuffer().AsMemory(0, (int)packed.Length);
+            while (Math.Min(left.Length, BlockSize) is > 0 and var length)
+            {
+                await context.Response.Body.WriteAsync(left[..length], context.RequestAborted);
+                left = left[length..];
+            }
+
             return;
         }
 
-        await using var plain = new GZipStream(packed.AsStream(), CompressionMode.Decompress);
+        packed.Position = 0;
+        await using var plain = new GZipStream(packed, CompressionMode.Decompress, leaveOpen: true);
         await plain.CopyToAsync(context.Response.Body, context.RequestAborted);
     }
-}
-
-/// <summary>What one scrape needs after the other: of a large fleet it is megabytes, which would be the most garbage of all.</summary>
-internal sealed record ScrapeMemory(ProtobufWriter Protobuf)
-{
-    private readonly PipeOptions _options = new(new KeptBlocks(), pauseWriterThreshold: 0, useSynchronizationContext: false); // 0: never
-
-    /// <summary>In pieces: one piece would be copied into one of twice the size again and again.</summary>
-    public Pipe NewPipe() => new(_options);
 }
 
 /// <summary>
@@ -188,30 +186,4 @@ internal sealed record ExpositionFormat(string ContentType)
 
     public static ExpositionFormat OpenMetrics(string escaping) =>
         new($"application/openmetrics-text; version=1.0.0; charset=utf-8; escaping={escaping}") { IsOpenMetrics = true };
-}
-
-/// <summary>
-/// Memory that each scrape takes from the one before: of a large fleet it is hundreds of blocks. As garbage they would be old by then, and
-/// stay until the next full collection. For one scrape at a time.
-/// </summary>
-internal sealed class KeptBlocks : MemoryPool<byte>
-{
-    private readonly Stack<Block> _free = [];
-
-    /// <summary>From 85 000 bytes on objects are collected rarely (.NET's large object heap).</summary>
-    public override int MaxBufferSize => 1 << 16;
-
-    /// <inheritdoc/>
-    public override IMemoryOwner<byte> Rent(int minBufferSize = -1) => _free.TryPop(out var block) ? block : new Block(this);
-
-    protected override void Dispose(bool disposing) => _free.Clear();
-
-    private sealed class Block(KeptBlocks kept) : IMemoryOwner<byte>
-    {
-        private readonly byte[] _bytes = new byte[kept.MaxBufferSize];
-
-        public Memory<byte> Memory => _bytes;
-
-        public void Dispose() => kept._free.Push(this);
-    }
 }
