@@ -1,6 +1,8 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Globalization;
+using System.Threading.Channels;
+using EtcdProbeExporter.Common;
 
 namespace EtcdProbeExporter.Floor;
 
@@ -24,7 +26,8 @@ internal static class Rounds
     {
         using var ended = new CancellationTokenSource();
         var made = new ConcurrentBag<(int Call, double Lag, double Took)>();
-        var clients = endpoints.Select((endpoint, i) => AskAsync(open(endpoint), interval, i / (double)endpoints.Count, made, ended.Token))
+        var step = interval / IEndpointCaller.Calls;
+        var clients = endpoints.Select((endpoint, i) => AskAsync(open(endpoint), i, step, i / (double)endpoints.Count, made, ended.Token))
             .ToList();
         await Task.Delay(span);
         using var process = Process.GetCurrentProcess();
@@ -49,22 +52,23 @@ internal static class Rounds
         await Task.WhenAll(clients);
     }
 
+    /// <summary>Each call has a moment of its own, as in the exporter: those that begin together wait for each other.</summary>
     private static async Task AskAsync(
-        IEndpointCaller caller, TimeSpan interval, double phase, ConcurrentBag<(int Call, double Lag, double Took)> made,
+        IEndpointCaller caller, int place, TimeSpan step, double phase, ConcurrentBag<(int Call, double Lag, double Took)> made,
         CancellationToken ended)
     {
         using var client = caller;
         var watch = caller.WatchAsync(ended);
         try
         {
-            await Task.Delay(interval * phase, ended);
-            var began = Stopwatch.GetTimestamp();
-            var step = TimeSpan.FromMilliseconds(Math.Floor((interval / IEndpointCaller.Calls).TotalMilliseconds)); // as a timer counts
-            using var timer = new PeriodicTimer(step);
-            for (var number = 0; await timer.WaitForNextTickAsync(ended); number++)
+            var time = PreciseTimeProvider.Instance;
+            var slots = SlotSchedule.Create(time, step, phase);
+            var due = Channel.CreateUnbounded<bool>(new() { AllowSynchronousContinuations = true });
+            await using var timer = time.CreateTimer(_ => due.Writer.TryWrite(true), null, slots.First - time.Now(), step);
+            for (var number = 0; await due.Reader.ReadAsync(ended); number++)
             {
-                var call = number % IEndpointCaller.Calls;
-                var lag = Stopwatch.GetElapsedTime(began) - (step * (number + 1));
+                var call = (place + number) % IEndpointCaller.Calls;
+                var lag = TimeSpan.FromTicks((time.Now() - slots.First).Ticks % step.Ticks); // what is missed is not made up for
                 var sent = Stopwatch.GetTimestamp();
                 await caller.CallAsync(call);
                 made.Add((call, lag.TotalMilliseconds, Stopwatch.GetElapsedTime(sent).TotalMilliseconds));
