@@ -1,7 +1,7 @@
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Probes;
-using EtcdProbeExporter.Verdicts.Consensus;
 using EtcdProbeExporter.Verdicts;
+using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Findings;
 

@@ -3,8 +3,8 @@ using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Findings;
 using EtcdProbeExporter.Probes;
 using EtcdProbeExporter.Settings;
-using EtcdProbeExporter.Verdicts.Consensus;
 using EtcdProbeExporter.Verdicts;
+using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Host;
 

@@ -13,7 +13,6 @@ namespace EtcdProbeExporter.Web;
 /// in blocks; when the member breaks off or says too much the connection is broken too, so that half an exposition is not taken for a whole
 /// one.
 /// </summary>
-
 [SuppressMessage("Design", "CA1001", Justification = "There is one, for as long as the process serves.")]
 internal sealed class MemberMetricsEndpoint(IServedExporter exporter)
 {
