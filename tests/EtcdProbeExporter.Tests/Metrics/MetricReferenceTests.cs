@@ -152,7 +152,7 @@ public sealed class MetricReferenceTests
 
             - `put`, `get` (linearizable), `get_local` (serializable) and `status` run at fixed times ("slots") per endpoint, each on that endpoint's own
               connection, without retries or load balancing. `put` and `get` of the cluster may use any endpoint, on the same connections.
-            - Latency counts from the moment the request is handed to its connection. How late a slot started is
+            - Latency counts from the moment the request is handed to its connection until the answer arrives, on Linux in the kernel. How late a slot started is
               `etcd_probe_exporter_scheduler_lag_seconds`; slots that could not start are counted in `etcd_probe_skipped_total`.
             - What is not known is absent: a member that does not answer has no term, no leader and no size until it does. Counters exist at 0 from the start.
             - Every series of a cluster has the label `etcd_cluster`. Ids are lower-case hexadecimal labels, never values.
