@@ -18,6 +18,7 @@ internal enum Victim
 internal sealed class Scene(Cluster cluster, IndependentClient client, Ledger ledger, EpisodeClock clock, TimeSpan bound) : IAsyncDisposable
 {
     private readonly HashSet<EtcdMember> _ill = [];
+    private readonly Dictionary<EtcdMember, TimeSpan> _letGo = [];
     private readonly List<IAsyncDisposable> _extras = [];
     private readonly List<Ailment> _ailments = [];
 
@@ -106,6 +107,7 @@ internal sealed class Scene(Cluster cluster, IndependentClient client, Ledger le
     public EtcdMember Take()
     {
         var well = cluster.Members.Where(IsWell).ToList();
+        well = well.Exists(IsBack) ? well.FindAll(IsBack) : well;
         var leader = client.LeaderEndpoint();
         var wanted = Preferred switch
         {
@@ -134,7 +136,18 @@ internal sealed class Scene(Cluster cluster, IndependentClient client, Ledger le
         return relayed;
     }
 
-    public void LetGo(EtcdMember member) => _ill.Remove(member);
+    public void LetGo(EtcdMember member)
+    {
+        _ill.Remove(member);
+        _letGo[member] = clock.Now;
+    }
+
+    /// <summary>
+    /// It has answered since its last fault. One that starts serves no client before it has joined: if its log hangs then, it is silent,
+    /// and that is another fault than a log that hangs.
+    /// </summary>
+    private bool IsBack(EtcdMember member) => !_letGo.TryGetValue(member, out var at)
+        || client.SamplesOf(EndpointOf(member)).Any(sample => sample.Start > at && sample.Ending == Ending.Done);
 
     /// <summary>Another member that is well, or the same where there is no other.</summary>
     public EtcdMember Helper(EtcdMember not) => cluster.Members.FirstOrDefault(m => m != not && IsWell(m)) ?? not;
