@@ -31,8 +31,8 @@ internal sealed class MemberListProbe(RotatingLink link, KnownMember member, Tim
     private IReadOnlyList<ClusterMember> _list = [];
 
     /// <summary>
-    /// How often it is asked while all is well: with each round, and of quick rounds with every fifth or every five seconds. The list
-    /// changes a few times a year, and who is silent is asked at once, see <see cref="LookForAsync"/>.
+    /// How often it is asked at least: with each round, and of quick rounds with every fifth or every five seconds. The list changes a few
+    /// times a year, and who is silent is asked at once, see <see cref="LookForAsync"/>.
     /// </summary>
     public static TimeSpan Every(TimeSpan interval) =>
         interval >= OftenEnough ? interval : TimeSpan.FromTicks(Math.Min(5 * interval.Ticks, OftenEnough.Ticks));

@@ -6,7 +6,8 @@ namespace EtcdProbeExporter.Probes;
 internal sealed record SharedByProbes(
     ClusterContext Context, ProbeObserver Tell, ProbeKeys Keys, ClusterIdentity Identity, StartBarrier Start)
 {
-    public Timetable Timetable { get; } = new(Context.Name, Context.Configuration.Endpoints.Count, Context.Probe.Interval);
+    public Timetable Timetable { get; } =
+        new(Context.Name, Context.Configuration.Endpoints.Count, Context.Probe.Interval, Context.Configuration.Discover);
 }
 
 /// <summary>

@@ -8,7 +8,8 @@ namespace EtcdProbeExporter.Probes;
 /// after the other, each for another place. Pure.
 /// </summary>
 /// <param name="endpoints">How many are configured: they have the places from 1 on, and those that are discovered the next ones.</param>
-internal sealed class Timetable(string cluster, int endpoints, TimeSpan interval)
+/// <param name="discovers">The member list says whom to probe: a new member is then seen as soon as any other change.</param>
+internal sealed class Timetable(string cluster, int endpoints, TimeSpan interval, bool discovers = false)
 {
     /// <summary>The place of the probes that go through any endpoint.</summary>
     public const int ClusterPlace = 0;
@@ -36,7 +37,7 @@ internal sealed class Timetable(string cluster, int endpoints, TimeSpan interval
     /// <summary>Where that is not asked for in every interval, the places take turns.</summary>
     public SlotPace OfMemberList(int place)
     {
-        var every = MemberListProbe.Every(interval);
+        var every = discovers ? interval : MemberListProbe.Every(interval);
         return new(every, (place + Phase(place, eighths: 7, inShare: 0.9)) * (interval / every) % 1);
     }
 

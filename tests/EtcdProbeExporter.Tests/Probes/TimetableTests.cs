@@ -53,6 +53,10 @@ public sealed class TimetableTests
             .Select(second => second.Value).Should().Equal(60, 60, 60, 60, 60);
     }
 
+    [Fact]
+    public void A_member_list_that_says_whom_to_probe_is_asked_for_with_every_round() =>
+        new Timetable("prod", 3, TimeSpan.FromSeconds(1), discovers: true).OfMemberList(1).Interval.Should().Be(TimeSpan.FromSeconds(1));
+
     [Theory]
     [InlineData(1, 10, 9, 19)]
     [InlineData(2, 10, 10, 20)]
