@@ -31,10 +31,11 @@ internal sealed class ExporterProcess : IAsyncDisposable
     /// <param name="arguments">All but the address it listens on.</param>
     /// <param name="environment">Further variables.</param>
     /// <param name="hosts">Stands in for /etc/hosts: names that lead elsewhere when it is rewritten. Needs root.</param>
+    /// <param name="listen">The port; null: a free one.</param>
     public static async Task<ExporterProcess> StartAsync(
-        IReadOnlyList<string> arguments, IReadOnlyDictionary<string, string>? environment = null, string? hosts = null)
+        IReadOnlyList<string> arguments, IReadOnlyDictionary<string, string>? environment = null, string? hosts = null, int? listen = null)
     {
-        var port = Ports.Next();
+        var port = listen ?? Ports.Next();
         string[] command = [.. Command, .. arguments, "--web.listen-address", $"127.0.0.1:{port}"];
         string[] started = hosts is null
             ? command

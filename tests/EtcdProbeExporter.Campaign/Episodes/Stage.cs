@@ -147,8 +147,12 @@ internal sealed partial class Stage : IAsyncDisposable
             _configuration.Write(Yaml());
             return Scene.Exporter.Process.SignalAsync("HUP");
         };
-        Scene.StartExporterAsync = () => WatchedExporter.StartAsync(
-            () => ExporterProcess.StartAsync(["--config.file", _configuration.Path], Scene.Environment, Scene.Hosts), Clock);
+        Scene.StartExporterAsync = () =>
+        {
+            var port = Ports.Next(); // also after a restart: Prometheus scrapes it there
+            return WatchedExporter.StartAsync(
+                () => ExporterProcess.StartAsync(["--config.file", _configuration.Path], Scene.Environment, Scene.Hosts, port), Clock);
+        };
         Scene.Exporter = await Scene.StartExporterAsync();
     }
 
