@@ -185,6 +185,7 @@ internal static class DataFaults
     {
         var member = scene.Take();
         scene.Differing.Add(member);
+        scene.Ledger.Corrupted.Add((scene.Clock.Now, scene.EndpointOf(member)));
         scene.Ledger.Allow("hash_mismatch");
         scene.Ledger.Expect("hash_mismatch");
         var value = $"value-{scene.Random.Next()}-to-be-corrupted";

@@ -49,7 +49,8 @@ internal static class IncidentJudge
     {
         var (from, to) = (incident.Since - episode.Bound, incident.Since + episode.Bound);
         return episode.Ledger.Injuries.Where(i => i.Touches(from, to)).Select(i => i.Endpoint)
-            .Concat(episode.Ledger.Taken.Where(t => t.At >= from && t.At <= to).Select(t => t.Endpoint));
+            .Concat(episode.Ledger.Taken.Where(t => t.At >= from && t.At <= to).Select(t => t.Endpoint))
+            .Concat(episode.Ledger.Corrupted.Where(c => c.At <= to).Select(c => c.Endpoint));
     }
 
     private static bool IsNearOneThatShows(Judged episode, ReportedIncident incident) => episode.Ledger.Injuries.Any(i =>

@@ -35,6 +35,9 @@ internal sealed class Ledger(EpisodeClock clock)
     /// <summary>Endpoints that something was done to, however short: from that moment on.</summary>
     public List<(TimeSpan At, string Endpoint)> Taken { get; } = [];
 
+    /// <summary>Endpoints whose data were changed: they stay so, however late a comparison shows it.</summary>
+    public List<(TimeSpan At, string Endpoint)> Corrupted { get; } = [];
+
     public void Take(string endpoint) => Taken.Add((clock.Now, endpoint));
 
     public void Note(string what)

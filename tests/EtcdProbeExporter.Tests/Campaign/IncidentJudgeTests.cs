@@ -36,6 +36,19 @@ public sealed class IncidentJudgeTests
             .Should().Be(!isRight);
     }
 
+    [Theory]
+    [InlineData(One, 45, true)]
+    [InlineData(One, 10, false)]
+    [InlineData(Other, 45, false)]
+    public void Whose_data_were_changed_may_be_named_from_then_on(string endpoint, double since, bool isRight)
+    {
+        _ledger.Corrupted.Add((Seconds(20), One));
+        var judged = Judged(_ledger, [], Writes(Ending.Done, 0.01));
+
+        IncidentJudge.Judge(judged, [new ReportedIncident(endpoint, "healthy", Seconds(since), "it has other data")]).Any()
+            .Should().Be(!isRight);
+    }
+
     /// <summary>The other was restarted within a second; what a write through this one cost is all that there was to see.</summary>
     [Theory]
     [InlineData(1.5, true)]
