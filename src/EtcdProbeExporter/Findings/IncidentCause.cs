@@ -35,9 +35,9 @@ internal static class IncidentCause
         var first = all.Min(f => f.Since);
         var faults = all.ToLookup(f => f.Row.Explains);
         var vague = faults[Specificity.Vague].MaxBy(f => f.Seconds); // all miss a leader that is cut off; it alone goes on without one
-        var early = faults[Specificity.Specific].Where(f => f.Since - first <= ShowsWithin).ToList();
-        var specific = early.Count > 0 ? early
-            : faults[Specificity.Specific].Where(f => vague is null || Outweighs(f, vague, all)).ToList();
+        var possible = faults[Specificity.Specific].Where(f => vague is null || !IsOutlasted(f, vague)).ToList();
+        var early = possible.FindAll(f => f.Since - first <= ShowsWithin);
+        var specific = early.Count > 0 ? early : possible.FindAll(f => vague is null || Outweighs(f, vague, all));
         var earliest = specific.MinBy(f => f.Since)
             ?? vague
             ?? faults[Specificity.Follows].MinBy(f => Following.IndexOf(f.Alert))
@@ -46,6 +46,10 @@ internal static class IncidentCause
         // A member that is going down passes through several states: the one that lasted says what was wrong with it.
         return specific.Where(f => f.Endpoint == earliest.Endpoint).MaxBy(f => f.Seconds) ?? earliest;
     }
+
+    /// <summary>A member that sees no leader for long, while the others have one, does not do so because another was away.</summary>
+    private static bool IsOutlasted(Fault specific, Fault vague) => vague.Row.Name == EndpointCauses.CutFromPeers.Name
+        && specific.Until is not null && specific.Endpoint != vague.Endpoint && vague.Seconds - specific.Seconds > ShowsWithin.TotalSeconds;
 
     /// <summary>
     /// Whether something specific matters more than the vague fault that was there long before it. A member that was slow for an hour and

@@ -26,6 +26,9 @@ public sealed class IncidentCauseTests
     [InlineData("b write_stalled", "a slow 0 600", "b write_stalled 120 60 critical", "it matters more")]
     [InlineData("a unreachable", "a unreachable 0 2", "b unreachable 1 9", "the first of two alike")]
     [InlineData("b no_leader", "a no_leader 0 2", "b no_leader 1 9", "who goes on without a leader was cut off")]
+    [InlineData("b no_leader", "a unreachable 0 1", "b no_leader 2 32", "the other was back, and the cluster had a leader")]
+    [InlineData("a unreachable", "a unreachable 0 1", "b no_leader 2 10", "that may be the election")]
+    [InlineData("a unreachable", "a unreachable 0 1", "a no_leader 2 60", "it is still coming back")]
     [InlineData("a slow", "- EtcdNoLeader 0 9", "a slow 3 1", "what can only follow is no cause")]
     public void The_cause_is_what_explains_the_rest(string cause, string first, string second, string because)
     {
