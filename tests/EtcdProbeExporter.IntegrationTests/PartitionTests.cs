@@ -49,4 +49,39 @@ public sealed class PartitionTests
         after.Cluster("failure_tolerance").Should().Be(1);
         witnessed.Verdicts.Should().BeSubsetOf(["none", "stale_leader"]);
     }
+
+    /// <summary>Without pre-vote a member that misses its peers saves a new term, and hangs in that before it hears of a leader.</summary>
+    [EtcdFact("strace")]
+    public async Task A_member_whose_disk_hangs_in_an_election_is_not_called_cut_off()
+    {
+        await using var etcd = await EtcdCluster.StartAsync(arguments: ["--pre-vote=false"]);
+        await using var exporter = await ExporterProcess.StartAsync(
+            ["--endpoints", etcd.Endpoints, "--probe.interval", "1s", "--probe.timeout", "2s"]);
+        var member = await etcd.FollowerAsync();
+        var others = etcd.Members.Where(other => other != member).ToList();
+        bool Has(Scrape scrape, string metric, string label, string value) =>
+            scrape.Text.Samples(metric).Any(s => s.Has(("etcd_endpoint", member.Endpoint), (label, value)) && s.Value == 1);
+        await exporter.EventuallyAsync(s => Has(s, "etcd_probe_endpoint_state", "state", "healthy"), "it is healthy");
+
+        await Task.WhenAll(others.Select(other => other.KillAsync()));
+        await exporter.EventuallyAsync(s => Has(s, "etcd_probe_endpoint_state", "state", "no_leader"), "it sees no leader");
+        await using (await member.DelayLogSyncAsync(TimeSpan.FromMinutes(5)))
+        {
+            var elections = Elections();
+            await Condition.EventuallyAsync(
+                () => Task.FromResult(Elections()), now => now > elections, TimeSpan.FromSeconds(20), "it stands for election once more");
+            others.ForEach(other => other.Start());
+
+            var during = await exporter.EventuallyAsync(
+                s => Has(s, "etcd_probe_endpoint_cause_info", "cause", "disk_hangs"), "its disk is named", 40);
+            Has(during, "etcd_probe_endpoint_state", "state", "write_stalled").Should().BeTrue();
+            during.Text.Samples("etcd_probe_member_has_leader").Single(s => s.Has(("etcd_endpoint", member.Endpoint))).Value.Should().Be(0);
+            var check = await ExporterProcess.RunAsync(["check", "--endpoints", etcd.Endpoints, "--probe.timeout", "2s"]);
+            check.Output.Should().Contain($"{member.Name} cannot write to its disk");
+        }
+
+        await exporter.EventuallyAsync(s => Has(s, "etcd_probe_endpoint_state", "state", "healthy"), "it is well again", 60);
+
+        int Elections() => Regex.Count(member.Log, "became candidate");
+    }
 }

@@ -49,6 +49,11 @@ internal sealed record MemberReading(TimeSpan At, bool? IsDefragmenting, double 
         return sent.Max() - sent.Min() > MoreThanIdle * (At - other.At).TotalSeconds;
     }
 
+    /// <summary>Whether the heartbeats of that member have arrived since the other reading, taken in or not.</summary>
+    public bool HasHeardSince(MemberReading other, ulong leader) =>
+        ReceivedFromPeers.GetValueOrDefault(leader) - other.ReceivedFromPeers.GetValueOrDefault(leader)
+        > MoreThanIdle * (At - other.At).TotalSeconds;
+
     /// <summary>Whether its log went on since the other reading.</summary>
     public bool HasWrittenSince(MemberReading other) => LogSyncs > other.LogSyncs || Committed > other.Committed;
 

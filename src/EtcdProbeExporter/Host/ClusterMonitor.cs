@@ -103,11 +103,16 @@ internal sealed class ClusterMonitor : IDisposable
 
         for (var due = DueForMetrics(); due.Count > 0; due = DueForMetrics())
         {
-            await Task.WhenAll(due.Select(e => PartOf(e).RunAsync(token => _storage.AskAsync(e.Address, token), cancellationToken)));
+            await Task.WhenAll(due.Select(e => PartOf(e).RunAsync(token => _storage.AskAsync(e, token), cancellationToken)));
             if (Judge().Probes.Endpoints.Any(e => e.Storage?.IsOpen == true))
             {
                 await Task.Delay(StorageMetrics.AgainAfter, _time, cancellationToken);
             }
+        }
+
+        if (_seen.Endpoints.Any(e => e is { WantsLook: true, WantsMetrics: true })) // the metrics have raised a question
+        {
+            await LookAgainAsync(cancellationToken);
         }
 
         return Newest;
@@ -153,7 +158,7 @@ internal sealed class ClusterMonitor : IDisposable
         var due = DueForMetrics();
         foreach (var endpoint in due)
         {
-            _loops.AddOnce(PartOf(endpoint), token => _storage.AskAsync(endpoint.Address, token));
+            _loops.AddOnce(PartOf(endpoint), token => _storage.AskAsync(endpoint, token));
         }
 
         if (_peers.Due(round) is { } asked)

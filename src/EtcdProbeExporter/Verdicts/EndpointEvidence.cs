@@ -26,6 +26,9 @@ internal readonly record struct EndpointEvidence
     /// <summary>Where it hangs, judged over several rounds; null: it does not.</summary>
     public StallSite? Stall { get; init; }
 
+    /// <summary>That is why it sees no leader.</summary>
+    public bool HangsWithoutLeader { get; init; }
+
     /// <summary>None of the last linearizable reads ended, while puts, local reads and Status did.</summary>
     public bool AreReadsStalled { get; init; }
 

@@ -43,7 +43,8 @@ internal sealed class EndpointJudge(StallPatience patience)
         var stall = hang is null ? null : StallEvidence.Of(endpoint, hang, progress, OthersThan(progress, known), now);
         var suspected = stall is { IsUndecided: true } && !before.IsStallKnown ? Suspicion(before, endpoint, hang!, now) : null;
         var lasts = hang is not null && before.State != EndpointState.Slow && hang.HasLasted(endpoint, patience.Indexes, now);
-        var site = SiteOf(before, endpoint, evidence, stall, lasts);
+        var unled = StallEvidence.WithoutLeader(endpoint, known, wasFound: before.Stall == StallSite.Log);
+        var site = unled?.Site ?? SiteOf(before, endpoint, evidence, stall, lasts);
         if (site is null && suspected is var (first, noticed) && patience.Ends(Hang.InStatus(endpoint), noticed, first, now))
         {
             site = Hang.InStatus(endpoint) ? StallSite.Backend : StallSite.Unclear;
@@ -62,6 +63,7 @@ internal sealed class EndpointJudge(StallPatience patience)
         var judged = evidence with
         {
             Stall = site ?? (open ? StallSite.Unclear : null),
+            HangsWithoutLeader = unled?.Site is not null,
             AreReadsStalled = areReadsStalled,
             IsSlow = before.State == EndpointState.Slow
                 ? LostSlots.Any(endpoint, count)
@@ -83,8 +85,8 @@ internal sealed class EndpointJudge(StallPatience patience)
         {
             Stall = traits.Hangs ? site ?? StallSite.Unclear : null,
             IsStallKnown = stalled && site is not null,
-            WantsLook = stalled && stall is { IsUndecided: true, WantsMetrics: false },
-            WantsMetrics = stalled && stall is { WantsMetrics: true },
+            WantsLook = (stalled && stall is { IsUndecided: true, WantsMetrics: false }) || unled is { IsUndecided: true },
+            WantsMetrics = (stalled && stall is { WantsMetrics: true }) || unled is not null,
             Progress = progress,
             Suspected = state == EndpointState.NoLeader ? null : suspected,
             Hang = hang,

@@ -35,7 +35,7 @@ internal enum EndpointState
 /// <item><c>corrupt</c>, <c>no_space</c>: an alarm names this condition, or a write was refused because of it.</item>
 /// <item><c>learner</c>: it has no vote, and refuses what only voters do.</item>
 /// <item><c>unauthorized</c>: we may not do what we want to probe with.</item>
-/// <item><c>no_leader</c>: it says that it sees no leader.</item>
+/// <item><c>no_leader</c>: it says that it sees no leader, and not because its log hangs.</item>
 /// <item><c>write_stalled</c>, <c>apply_stalled</c>, <c>defragmenting</c>: something of it answers, and writes do not end, by where they
 /// hang; also <c>apply_stalled</c>: it refuses writes because applying is thousands of entries behind.</item>
 /// <item><c>unknown</c>: a probe fails for a reason that is not in this list.</item>
@@ -94,7 +94,7 @@ internal static class EndpointStates
         if (evidence.Member is { HasLeader: false } || evidence.Status?.Failure == FailureReason.NoLeader
             || AnyConsensus(FailureReason.NoLeader, FailureReason.LeaderChanged))
         {
-            return EndpointState.NoLeader;
+            return evidence.HangsWithoutLeader ? EndpointState.WriteStalled : EndpointState.NoLeader;
         }
 
         if (evidence.Stall is { } stall)

@@ -41,7 +41,8 @@ internal sealed record MemberProgress
     /// </summary>
     public bool WasLeaderless { get; init; }
 
-    private bool HasLeader { get; init; }
+    /// <summary>Whom it names; 0: nobody.</summary>
+    public ulong Leader { get; init; }
 
     /// <summary>For how long its log has stood still.</summary>
     public TimeSpan LogStands => Seen - RaftSince;
@@ -73,9 +74,9 @@ internal sealed record MemberProgress
             AppliedSince = applies ? sent : past!.AppliedSince,
             BehindSince = status.RaftAppliedIndex >= status.RaftIndex ? null : applies ? sent : past!.BehindSince ?? sent,
             Seen = sent,
-            HasLeader = status.HasLeader,
+            Leader = status.Leader,
             // The first heartbeat may move the index: it commits what had arrived before the cut (etcd-io/raft raft.go, sendHeartbeat).
-            WasLeaderless = !status.HasLeader || past is { HasLeader: false } || (!goesOn && past!.WasLeaderless),
+            WasLeaderless = !status.HasLeader || past is { Leader: 0 } || (!goesOn && past!.WasLeaderless),
             Known = goesOn ? KnownIndex.After(past?.Known, sample.Received, status.RaftIndex) : past!.Known,
         };
     }

@@ -26,6 +26,9 @@ internal sealed record StallEvidence(StallSite? Site, bool IsUndecided = false, 
     /// <summary>The others' index must have been known that long before: a healthy follower learns it with the next heartbeat.</summary>
     private static readonly TimeSpan Lag = TimeSpan.FromSeconds(1.5);
 
+    /// <summary>A member that can has taken a heartbeat in by then; less than the time until a second look.</summary>
+    private static readonly TimeSpan TakenIn = TimeSpan.FromMilliseconds(200);
+
     private static readonly StallEvidence Undecided = new(null, IsUndecided: true);
     private static readonly StallEvidence Moves = new((StallSite?)null);
 
@@ -64,6 +67,29 @@ internal sealed record StallEvidence(StallSite? Site, bool IsUndecided = false, 
             : own.Seen - hang.NoticedAt < Still ? Undecided
             : own.BehindSince is null && standsThroughout && hang.HoldsPut ? new StallEvidence(StallSite.Unclear)
             : Moves;
+    }
+
+    /// <summary>
+    /// Of a member that sees no leader while others have one: it is cut off, or its log hangs. The loop that saves term and vote is the one
+    /// that takes note of a leader (etcd server/etcdserver/raft.go), so one that hangs in an election names none for as long as it hangs.
+    /// It hangs where the leader's heartbeats arrive, nothing is written, and it still names nobody afterwards. Null: it is not so.
+    /// </summary>
+    /// <param name="wasFound">By the round before.</param>
+    public static StallEvidence? WithoutLeader(EndpointSnapshot endpoint, IReadOnlyList<MemberProgress> members, bool wasFound)
+    {
+        if (endpoint is not { Kind: EndpointKind.Member, Sample: { Status.HasLeader: false } sample } || members.All(m => m.Leader == 0))
+        {
+            return null;
+        }
+
+        if (endpoint.Storage?.Readings is not [var before, var now] || now.HasWrittenSince(before)
+            || members.Where(m => m.Leader != 0 && now.HasHeardSince(before, m.Leader)).MaxBy(m => m.Seen) is not { } led)
+        {
+            return new StallEvidence(null, WantsMetrics: true);
+        }
+
+        var isCertain = wasFound || (sample.Sent > now.At + TakenIn && led.Seen > now.At);
+        return new StallEvidence(isCertain ? StallSite.Log : null, IsUndecided: !isCertain, WantsMetrics: true);
     }
 
     /// <summary>

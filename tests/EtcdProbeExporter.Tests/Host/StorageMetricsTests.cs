@@ -34,7 +34,7 @@ public sealed class StorageMetricsTests
         foreach (var seconds in new[] { 1.5, 5, 5 }) // what has changed since the first time is known sooner
         {
             Due(witness, endpoint).Should().ContainSingle();
-            await witness.AskAsync(endpoint.Address, CancellationToken.None);
+            await witness.AskAsync(endpoint, CancellationToken.None);
             _time.Advance(TimeSpan.FromSeconds(seconds - 0.25));
             Due(witness, endpoint).Should().BeEmpty();
             _time.Advance(TimeSpan.FromSeconds(0.251));
@@ -66,7 +66,7 @@ public sealed class StorageMetricsTests
         var (witness, endpoint) = Witness(member);
 
         Due(witness, endpoint);
-        await witness.AskAsync(endpoint.Address, CancellationToken.None);
+        await witness.AskAsync(endpoint, CancellationToken.None);
 
         Sight(witness, endpoint)!.Should().Match<StorageSight>(s => s.Objection == objection && s.Readings.Count == 0);
     }
@@ -79,7 +79,7 @@ public sealed class StorageMetricsTests
         await member.DisposeAsync();
 
         Due(witness, endpoint);
-        await witness.AskAsync(endpoint.Address, CancellationToken.None);
+        await witness.AskAsync(endpoint, CancellationToken.None);
 
         Sight(witness, endpoint)!.Objection.Should().Be("Connection refused");
     }
@@ -107,7 +107,7 @@ public sealed class StorageMetricsTests
         var (witness, endpoint) = Witness(member);
         Due(witness, endpoint);
 
-        var asking = witness.AskAsync(endpoint.Address, CancellationToken.None);
+        var asking = witness.AskAsync(endpoint, CancellationToken.None);
         _time.Advance(TimeSpan.FromSeconds(1.9));
         asking.IsCompleted.Should().BeFalse();
         _time.Advance(TimeSpan.FromSeconds(0.1));
@@ -126,7 +126,7 @@ public sealed class StorageMetricsTests
         using var stop = new CancellationTokenSource();
         Due(witness, endpoint);
 
-        var asking = witness.AskAsync(endpoint.Address, stop.Token);
+        var asking = witness.AskAsync(endpoint, stop.Token);
         await stop.CancelAsync();
 
         await FluentActions.Awaiting(() => asking).Should().ThrowAsync<OperationCanceledException>();
@@ -150,7 +150,7 @@ public sealed class StorageMetricsTests
             status = answer;
             _time.Advance(TimeSpan.FromSeconds(5));
             Due(witness, endpoint);
-            await witness.AskAsync(endpoint.Address, CancellationToken.None);
+            await witness.AskAsync(endpoint, CancellationToken.None);
             var sight = Sight(witness, endpoint)!;
             return (sight.Readings.Count, sight.Objection);
         }
@@ -166,7 +166,7 @@ public sealed class StorageMetricsTests
         await using var member = await TestServer.StartAsync(context => context.Response.WriteAsync(Metrics));
         var (witness, endpoint) = Witness(member);
 
-        await witness.AskAsync(endpoint.Address, CancellationToken.None);
+        await witness.AskAsync(endpoint, CancellationToken.None);
 
         Sight(witness, endpoint).Should().BeNull();
     }
@@ -182,7 +182,7 @@ public sealed class StorageMetricsTests
         var endpoint = Reported.Endpoint(1, null) with { Address = address! };
         Due(witness, endpoint);
 
-        await witness.AskAsync(address!, CancellationToken.None);
+        await witness.AskAsync(endpoint, CancellationToken.None);
         await answering;
 
         Sight(witness, endpoint)!.Objection.Should().HaveLength(200).And.Contain("xxx");
