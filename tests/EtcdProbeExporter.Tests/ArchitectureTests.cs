@@ -115,7 +115,7 @@ public sealed partial class ArchitectureTests
             "Etcd/Connection/NameLookups.cs", "Metrics/ProcessMetrics.cs");
         byPragma.Should().BeEquivalentTo(
             "Etcd/Connection/Dialer.cs", "Etcd/Connection/GrpcConnection.cs", "Etcd/MemberFetch.cs", "Commands/ExporterCall.cs",
-            "Host/ExporterHost.cs", "Metrics/MetricChanges.cs");
+            "Host/ExporterHost.cs");
     }
 
     /// <summary>Before a row of a table, an item of a list, and after an empty line.</summary>

@@ -40,7 +40,7 @@ internal sealed record CliEnvironment(
     /// Whether systemd has opened sockets for this process (sd_listen_fds(3)). Kestrel asks the same, and would serve nowhere without them.
     /// </summary>
     public bool HasSystemdSockets =>
-        Variable("LISTEN_PID") == Environment.ProcessId.ToString(CultureInfo.InvariantCulture)
+        Variable("LISTEN_PID") == Environment.ProcessId.ToString()
         && int.TryParse(Variable("LISTEN_FDS"), CultureInfo.InvariantCulture, out var sockets) && sockets > 0;
 
     /// <summary>RLIMIT_NOFILE; null: none, or unknown.</summary>
@@ -69,7 +69,7 @@ internal sealed record CliEnvironment(
             OutputWidth = WidthOf(
                 Environment.GetEnvironmentVariable("COLUMNS"), output && !Console.IsOutputRedirected ? WidthOfTerminal() : null),
             ErrorIsTerminal = error && !Console.IsErrorRedirected,
-            OpenFileLimit = Proc("/proc/self/limits") is { } limits ? ProcText.ParseMaxOpenFiles(limits) : null,
+            OpenFileLimit = RegularFile.TextOrNull("/proc/self/limits") is { } limits ? ProcText.ParseMaxOpenFiles(limits) : null,
         };
     }
 
@@ -120,23 +120,11 @@ internal sealed record CliEnvironment(
 
     private static bool IsOurs(int descriptor) =>
         !Directory.Exists("/proc/self/fdinfo")
-            || (Proc($"/proc/self/fdinfo/{descriptor}") is { } info && InheritedDescriptor.IsWritable(info));
+        || (RegularFile.TextOrNull($"/proc/self/fdinfo/{descriptor}") is { } info && InheritedDescriptor.IsWritable(info));
 
     private static IEnumerable<IReadOnlyList<string>> OfAllProcesses() =>
         (Directory.Exists("/proc") ? Directory.EnumerateDirectories("/proc").Select(Path.GetFileName) : [])
             .Select(ValueForms.WholeNumber).Where(id => id > 0).Order()
-            .Select(id => Proc($"/proc/{id}/cmdline")).OfType<string>()
+            .Select(id => RegularFile.TextOrNull($"/proc/{id}/cmdline")).OfType<string>()
             .Select(line => line.TrimEnd('\0').Split('\0'));
-
-    private static string? Proc(string path)
-    {
-        try
-        {
-            return File.ReadAllText(path);
-        }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
-        {
-            return null;
-        }
-    }
 }

@@ -21,9 +21,8 @@ internal static class DiskText
         HelpText.Width);
 
     /// <summary>A line about what goes on.</summary>
-    public static string Progress(double share, int writes, TimeSpan waiting) => string.Create(
-        CultureInfo.InvariantCulture,
-        $"{share:0%}, {writes} writes{(waiting > TimeSpan.FromSeconds(1) ? $", the last one for {Wording.OfSpan(waiting)}" : "")}");
+    public static string Progress(double share, int writes, TimeSpan waiting) =>
+        $"{share:0%}, {writes} writes{(waiting > TimeSpan.FromSeconds(1) ? $", the last one for {Wording.OfSpan(waiting)}" : "")}";
 
     /// <summary>Fit or not in a sentence, and the figures.</summary>
     public static string Of(string folder, DiskVerdict verdict, DiskMeasurement measured, int width)
@@ -36,7 +35,7 @@ internal static class DiskText
                 ? $"The disk of {name} is fast enough for etcd: 99 of 100 writes take {p99} at most, and {limit}."
                 : $"The disk of {name} is too slow for etcd: one write in a hundred takes {p99} or longer, and {limit}. If something else "
                     + "writes to it (iostat -x 1), stop that and try again; if not, etcd needs another disk: a local SSD.",
-            width) + string.Create(CultureInfo.InvariantCulture, $"""
+            width) + $"""
 
             p50     {Wording.Of(verdict.Median)}
             p99     {p99}
@@ -44,7 +43,7 @@ internal static class DiskText
             writes  {measured.Syncs.Count / measured.Took.TotalSeconds:0} per second, one after the other
             space   {Wording.OfBytes(space.FreeBytes)} of {Wording.OfBytes(space.Bytes)} left
 
-            """) + (space.Inodes is var (free, all) ? string.Create(CultureInfo.InvariantCulture, $"inodes  {free} of {all} left\n") : "");
+            """ + (space.Inodes is var (free, all) ? $"inodes  {free} of {all} left\n" : "");
     }
 
     /// <summary>Instead of all that.</summary>

@@ -63,11 +63,7 @@ internal sealed class DiskTrial(string folder, TimeProvider time)
     }
 
     /// <summary>Takes the file away while a write hangs, which may hang as well.</summary>
-    public Task<bool> RemoveAsync() => BlockingCall.Start(() =>
-    {
-        _file?.Dispose();
-        return true;
-    });
+    public Task RemoveAsync() => BlockingCall.Start(() => _file?.Dispose());
 }
 
 /// <param name="Syncs">How long each fdatasync took.</param>

@@ -1,3 +1,5 @@
+using System.Globalization;
+
 namespace EtcdProbeExporter.Commands;
 
 /// <summary>What the runtime reads from its environment, where nobody has said otherwise. To be set before anything else.</summary>
@@ -20,6 +22,8 @@ internal static class RuntimeVariables
 
     public static void Set()
     {
+        // The project has no other culture, but DOTNET_SYSTEM_GLOBALIZATION_INVARIANT=false beats that where it runs as a .NET tool.
+        CultureInfo.DefaultThreadCurrentCulture = CultureInfo.InvariantCulture;
         if (Environment.GetEnvironmentVariable(Buffers) is null)
         {
             Environment.SetEnvironmentVariable(Buffers, "1024");

@@ -1,15 +1,101 @@
 using System.Buffers.Text;
+using System.Text;
 using Microsoft.Win32.SafeHandles;
 
 namespace EtcdProbeExporter.Common;
 
 /// <summary>
-/// For how long the kernel has kept the threads of a control group from running because its CPU limit was used up, as its file
-/// <c>cpu.stat</c> says (Linux Documentation/admin-guide/cgroup-v2.rst and scheduler/sched-bwc.rst). Pure.
+/// When the kernel kept this process from running because its CPU limit was used up: between which looks at the counter it rose. What a
+/// probe took then is our latency and not etcd's. Such a pause is shorter than a period of the limit, 100 ms as a rule, and threads on
+/// other processors may still run. Any thread.
 /// </summary>
-internal static class CpuThrottling
+internal sealed class CpuThrottling(TimeProvider time)
+{
+    private const int Kept = 64;
+
+    /// <summary>The share is that of so much time; of less than a fifth of it nothing is said.</summary>
+    private static readonly TimeSpan Window = TimeSpan.FromMinutes(5);
+
+    private readonly Lock _lock = new();
+    private readonly Queue<(TimeSpan From, TimeSpan To)> _past = new();
+    private readonly Queue<(TimeSpan At, TimeSpan Total)> _marks = new();
+    private (TimeSpan At, TimeSpan Total)? _last;
+    private TimeSpan _marked;
+
+    /// <summary>The counter; null: nothing is limited, or the system does not say.</summary>
+    public Func<TimeSpan?> Read { private get; set; } = static () => null;
+
+    /// <summary>Looks at the counter, and returns it. To know of a span of time, look at its beginning.</summary>
+    public TimeSpan? Look()
+    {
+        lock (_lock)
+        {
+            if (Read() is { } total)
+            {
+                Note(time.Now(), total);
+            }
+
+            return _last?.Total;
+        }
+    }
+
+    /// <summary>Whether it was throttled at some time of a call that has just ended.</summary>
+    public bool Touched(TimeSpan sent, TimeSpan ended)
+    {
+        lock (_lock)
+        {
+            return Look() > TimeSpan.Zero && _past.Any(pause => pause.From < ended && pause.To > sent);
+        }
+    }
+
+    /// <summary>For how much of the last minutes, 0 to 1.</summary>
+    public double Share()
+    {
+        lock (_lock)
+        {
+            return _last is { } last && _marks.TryPeek(out var first) && last.At - first.At is var passed && passed >= Window / 5
+                ? Math.Min(1, (last.Total - first.Total) / passed)
+                : 0;
+        }
+    }
+
+    private void Note(TimeSpan now, TimeSpan total)
+    {
+        if (_last is { } last && total > last.Total)
+        {
+            _past.Add((last.At, now), Kept);
+        }
+
+        _last = (now, total);
+        if (_marks.Count == 0 || now - _marked >= Window / 30)
+        {
+            _marked = now;
+            _marks.Enqueue((now, total));
+            while (now - _marks.Peek().At > Window)
+            {
+                _marks.Dequeue();
+            }
+        }
+    }
+}
+
+/// <summary>
+/// The counter of this process, in the file <c>cpu.stat</c> of its control group (Linux Documentation/admin-guide/cgroup-v2.rst and
+/// scheduler/sched-bwc.rst). One thread at a time.
+/// </summary>
+internal sealed class CpuStat(TimeProvider time)
 {
     private const string Root = "/sys/fs/cgroup";
+
+    /// <summary>Where nothing was ever limited the file is left alone for so long: reading it costs the kernel more than us.</summary>
+    private static readonly TimeSpan Rest = TimeSpan.FromSeconds(1);
+
+    private readonly SafeFileHandle? _file = Files(RegularFile.TextOrNull("/proc/self/cgroup") ?? "")
+        .Where(path => Parse(Encoding.ASCII.GetBytes(RegularFile.TextOrNull(path) ?? "")) is not null)
+        .Select(path => File.OpenHandle(path)).FirstOrDefault();
+
+    private TimeSpan? _throttled;
+    private TimeSpan _next;
 
     /// <summary>Where the file of this process may be, by what <c>/proc/self/cgroup</c> says; the likeliest first.</summary>
     /// <param name="groups">
@@ -30,141 +116,30 @@ internal static class CpuThrottling
         : Number(stat, "throttled_time "u8) is { } nanoseconds ? TimeSpan.FromMicroseconds(nanoseconds / 1000)
         : null;
 
+    /// <summary>Null: nothing can be limited here, or the system does not say so.</summary>
+    public TimeSpan? Throttled()
+    {
+        if (_file is null || time.Now() < _next)
+        {
+            return _throttled;
+        }
+
+        try
+        {
+            Span<byte> text = stackalloc byte[1024];
+            _throttled = Parse(text[..RandomAccess.Read(_file, text, 0)]);
+        }
+        catch (IOException)
+        {
+            _throttled = null; // the process was moved, and its old group is gone
+        }
+
+        _next = _throttled > TimeSpan.Zero ? TimeSpan.Zero : time.Now() + Rest;
+        return _throttled;
+    }
+
     private static long? Number(ReadOnlySpan<byte> stat, ReadOnlySpan<byte> name) =>
         stat.IndexOf(name) is >= 0 and var at && Utf8Parser.TryParse(stat[(at + name.Length)..], out long number, out _) && number >= 0
             ? number
             : null;
-}
-
-/// <summary>
-/// When the process was throttled: between which looks at the counter it rose. What a probe took then is our latency and not etcd's. Used
-/// under the lock of <see cref="Pauses"/>.
-/// </summary>
-internal sealed class ThrottledTimes(TimeProvider time)
-{
-    /// <summary>The share is that of so much time; of less than a fifth of it nothing is said.</summary>
-    private static readonly TimeSpan Window = TimeSpan.FromMinutes(5);
-
-    private const int Kept = 64;
-
-    private readonly Queue<(TimeSpan From, TimeSpan To)> _past = new();
-    private readonly Queue<(TimeSpan At, TimeSpan Total)> _marks = new();
-    private (TimeSpan At, TimeSpan Total)? _last;
-    private TimeSpan _marked;
-
-    /// <summary>The counter at the last look.</summary>
-    public TimeSpan? Total => _last?.Total;
-
-    /// <summary>The counter; null: nothing is limited, or the system does not say.</summary>
-    public Func<TimeSpan?> Read { get; set; } = static () => null;
-
-    /// <summary>Looks at the counter. To know of a span of time, look at its beginning and at its end.</summary>
-    public void Look()
-    {
-        if (Read() is not { } total)
-        {
-            return;
-        }
-
-        var now = time.Now();
-        if (_last is { } last && total > last.Total)
-        {
-            _past.Enqueue((last.At, now));
-            if (_past.Count > Kept)
-            {
-                _past.Dequeue();
-            }
-        }
-
-        _last = (now, total);
-        if (_marks.Count == 0 || now - _marked >= Window / 30)
-        {
-            _marked = now;
-            _marks.Enqueue((now, total));
-            while (now - _marks.Peek().At > Window)
-            {
-                _marks.Dequeue();
-            }
-        }
-    }
-
-    /// <summary>Whether it was throttled between two moments.</summary>
-    public bool Touch(TimeSpan from, TimeSpan to)
-    {
-        foreach (var (began, ended) in _past)
-        {
-            if (began < to && ended > from)
-            {
-                return true;
-            }
-        }
-
-        return false;
-    }
-
-    /// <summary>For how much of the last minutes, 0 to 1.</summary>
-    public double Share() =>
-        _last is { } last && _marks.TryPeek(out var first) && last.At - first.At is var passed && passed >= Window / 5
-            ? Math.Min(1, (last.Total - first.Total) / passed)
-            : 0;
-}
-
-/// <summary>Reads the counter of <see cref="CpuThrottling"/> for this process. One thread at a time.</summary>
-internal sealed class OwnCpuLimit(TimeProvider time)
-{
-    /// <summary>Where nothing was ever limited the file is left alone for so long: reading it costs the kernel more than us.</summary>
-    private static readonly TimeSpan Rest = TimeSpan.FromSeconds(1);
-
-    private readonly byte[] _text = new byte[1024];
-    private readonly SafeFileHandle? _file = Find();
-    private TimeSpan? _throttled;
-    private long _next;
-
-    /// <summary>Null: nothing can be limited here, or the system does not say so.</summary>
-    public TimeSpan? Throttled()
-    {
-        var now = time.GetTimestamp();
-        if (_file is not null && now >= _next)
-        {
-            _throttled = Read(_file, _text);
-            _next = _throttled > TimeSpan.Zero ? 0 : now + (long)(Rest.TotalSeconds * time.TimestampFrequency);
-        }
-
-        return _throttled;
-    }
-
-    private static SafeFileHandle? Find()
-    {
-        try
-        {
-            foreach (var path in CpuThrottling.Files(File.ReadAllText("/proc/self/cgroup")).Where(File.Exists))
-            {
-                var file = File.OpenHandle(path);
-                if (Read(file, new byte[1024]) is not null)
-                {
-                    return file;
-                }
-
-                file.Dispose();
-            }
-        }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
-        {
-            // another system, or a sandbox
-        }
-
-        return null;
-    }
-
-    private static TimeSpan? Read(SafeFileHandle file, byte[] text)
-    {
-        try
-        {
-            return CpuThrottling.Parse(text.AsSpan(0, RandomAccess.Read(file, text, 0)));
-        }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
-        {
-            return null;
-        }
-    }
 }

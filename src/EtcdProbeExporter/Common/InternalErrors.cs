@@ -23,7 +23,7 @@ internal sealed partial class InternalErrors(TimeProvider time, ILogger logger)
     private static readonly TimeSpan Silence = TimeSpan.FromMinutes(1);
 
     private readonly Lock _lock = new();
-    private readonly Dictionary<(ExporterPart, string), Repetition> _known = [];
+    private readonly Dictionary<(ExporterPart, string), (long LoggedAt, long Times)> _known = [];
     private readonly long[] _counts = new long[EnumLabels.All<ExporterPart>().Count];
 
     /// <summary>How many were reported for this part since the start.</summary>
@@ -37,20 +37,14 @@ internal sealed partial class InternalErrors(TimeProvider time, ILogger logger)
         lock (_lock)
         {
             var key = (where, _known.Count < MostKinds ? KindOf(exception) : "");
-            if (_known.TryGetValue(key, out var last))
+            repeated = _known.TryGetValue(key, out var last) ? last.Times + 1 : 0;
+            if (repeated > 0 && time.GetElapsedTime(last.LoggedAt) < Silence)
             {
-                last.Times++;
-                if (time.GetElapsedTime(last.LoggedAt) < Silence)
-                {
-                    return;
-                }
-            }
-            else
-            {
-                _known[key] = last = new Repetition();
+                _known[key] = last with { Times = repeated };
+                return;
             }
 
-            (repeated, last.Times, last.LoggedAt) = (last.Times, 0, time.GetTimestamp());
+            _known[key] = (time.GetTimestamp(), 0);
         }
 
         if (repeated == 0)
@@ -69,13 +63,6 @@ internal sealed partial class InternalErrors(TimeProvider time, ILogger logger)
         var stack = exception.StackTrace ?? "";
         var end = stack.IndexOf('\n', StringComparison.Ordinal);
         return $"{exception.GetType().FullName} {(end < 0 ? stack : stack[..end])}";
-    }
-
-    private sealed class Repetition
-    {
-        public long LoggedAt { get; set; }
-
-        public long Times { get; set; }
     }
 
     private static partial class Log

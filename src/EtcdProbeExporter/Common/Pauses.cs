@@ -22,7 +22,6 @@ internal sealed class Pauses(TimeProvider time)
 
     private readonly Lock _lock = new();
     private readonly Queue<(TimeSpan From, TimeSpan To)> _past = new();
-    private readonly ThrottledTimes _throttled = new(time);
     private TimeSpan _total;
     private TimeSpan? _lastBeat;
 
@@ -32,59 +31,8 @@ internal sealed class Pauses(TimeProvider time)
     /// <summary>How many tasks wait for a thread of the process; 0 by a clock that is not the system's.</summary>
     public Func<long> WaitingTasks { get; set; } = static () => 0;
 
-    /// <summary>See <see cref="ThrottledTimes.Read"/>.</summary>
-    public Func<TimeSpan?> ThrottledSoFar
-    {
-        get => _throttled.Read;
-        set => _throttled.Read = value;
-    }
-
-    /// <summary>For how long its own CPU limit has kept the exporter from running; null where the system does not say.</summary>
-    public TimeSpan? Throttled
-    {
-        get
-        {
-            lock (_lock)
-            {
-                _throttled.Look();
-                return _throttled.Total;
-            }
-        }
-    }
-
-    /// <summary>For how much of the last minutes the exporter was kept from running by its own CPU limit, 0 to 1.</summary>
-    public double ThrottledShare
-    {
-        get
-        {
-            lock (_lock)
-            {
-                return _throttled.Share();
-            }
-        }
-    }
-
-    /// <summary>Something begins of which <see cref="WasThrottled"/> will be asked.</summary>
-    public void Begin()
-    {
-        lock (_lock)
-        {
-            _throttled.Look();
-        }
-    }
-
-    /// <summary>
-    /// Whether the process had used up its CPU limit at some time of a call that has just ended. Such a pause is shorter than a period of
-    /// the limit, 100 ms as a rule, and no beat need be late for it: threads on other processors may still run.
-    /// </summary>
-    public bool WasThrottled(TimeSpan sent, TimeSpan ended)
-    {
-        lock (_lock)
-        {
-            _throttled.Look();
-            return _throttled.Touch(sent, ended);
-        }
-    }
+    /// <summary>The pauses that its own CPU limit makes, which are too short for a beat to be late.</summary>
+    public CpuThrottling Throttling { get; } = new(time);
 
     /// <summary>So many tasks wait for a thread that answers wait here. If that lasts it is a pause: no beat counts meanwhile.</summary>
     public bool IsBacklogged => WaitingTasks() > ManyTasks;
@@ -101,12 +49,8 @@ internal sealed class Pauses(TimeProvider time)
             var now = time.Now();
             if (Gap(now) is { } gap)
             {
-                _past.Enqueue((gap, now));
+                _past.Add((gap, now), Kept);
                 _total += now - gap;
-                if (_past.Count > Kept)
-                {
-                    _past.Dequeue();
-                }
             }
 
             _lastBeat = now;
@@ -135,11 +79,7 @@ internal sealed class Pauses(TimeProvider time)
 
         void Overlap(TimeSpan began, TimeSpan ended)
         {
-            var (first, last) = (began > from ? began : from, ended < to ? ended : to);
-            if (last > first)
-            {
-                paused += last - first;
-            }
+            paused += (ended.AtMost(to) - began.AtLeast(from)).AtLeast(TimeSpan.Zero);
         }
     }
 

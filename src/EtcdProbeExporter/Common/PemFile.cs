@@ -62,7 +62,7 @@ internal static class PemText
             return (null, $"{file.Path}: a certificate in it cannot be read: {e.Message}");
         }
 
-        var announced = Count(file.Text, Begin);
+        var announced = file.Text.AsSpan().Count(Begin);
         return announced switch
         {
             0 => (null, $"{file.Path}: holds no certificate in PEM form"),
@@ -132,18 +132,6 @@ internal static class PemText
                 return false;
             }
         }
-    }
-
-    private static int Count(string text, string part)
-    {
-        var count = 0;
-        for (var at = text.IndexOf(part, StringComparison.Ordinal); at >= 0; at = text.IndexOf(
-            part, at + part.Length, StringComparison.Ordinal))
-        {
-            count++;
-        }
-
-        return count;
     }
 }
 

@@ -53,7 +53,7 @@ internal sealed class PreciseTimeProvider : TimeProvider
         }
 
         var pauses = Pauses.Of(this);
-        pauses.ThrottledSoFar = new OwnCpuLimit(this).Throttled;
+        pauses.Throttling.Read = new CpuStat(this).Throttled;
         pauses.WaitingTasks = static () => ThreadPool.PendingWorkItemCount;
         new Thread(Run) { IsBackground = true, Name = "slots" }.Start();
     }

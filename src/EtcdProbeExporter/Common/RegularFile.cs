@@ -49,6 +49,19 @@ internal static class RegularFile
         return EncodedText.Decode(bytes.AsSpan(0, length));
     }
 
+    /// <summary>Of what the system may or may not have, such as a file in /proc. Null: it cannot be read.</summary>
+    public static string? TextOrNull(string path)
+    {
+        try
+        {
+            return File.ReadAllText(path);
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            return null;
+        }
+    }
+
     /// <summary>Why it could not be read, for people.</summary>
     public static string Objection(Exception exception) => exception switch
     {

@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd.Connection;
 using Etcdserverpb;
 
@@ -62,7 +63,7 @@ internal sealed class Login(string user, Func<string> password, TimeProvider tim
 
         return (null, GrpcFailure.DeadlineExceeded(timeout <= TimeSpan.Zero
             ? "no time was left for a login"
-            : FormattableString.Invariant($"the login did not end within {timeout.TotalSeconds:0.###} s")));
+            : $"the login did not end within {timeout.TotalSeconds:0.###} s"));
     }
 
     /// <summary>
@@ -92,8 +93,7 @@ internal sealed class Login(string user, Func<string> password, TimeProvider tim
                 return Task.FromResult<(string?, GrpcFailure?)>((fresh, null));
             }
 
-            var patience = timeout > ShortestPatience ? timeout : ShortestPatience;
-            if (_awaited is not null && time.GetElapsedTime(_begunAt) < patience)
+            if (_awaited is not null && time.GetElapsedTime(_begunAt) < timeout.AtLeast(ShortestPatience))
             {
                 return _awaited.Task;
             }

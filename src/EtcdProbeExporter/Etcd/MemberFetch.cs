@@ -175,7 +175,7 @@ internal static class MetricLines
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            return (null, FormattableString.Invariant($"did not answer within {Patience.TotalSeconds:0} s"));
+            return (null, $"did not answer within {Patience.TotalSeconds:0} s");
         }
         catch (Exception e) when (e is HttpRequestException or IOException)
         {

@@ -210,7 +210,7 @@ internal sealed record ClusterMember(ulong Id, string Name, IReadOnlyList<string
 [JsonConverter(typeof(EtcdIdConverter))]
 internal readonly record struct EtcdId(ulong Value)
 {
-    public static string Format(ulong id) => id.ToString("x", CultureInfo.InvariantCulture);
+    public static string Format(ulong id) => id.ToString("x");
 
     public override string ToString() => Format(Value);
 }

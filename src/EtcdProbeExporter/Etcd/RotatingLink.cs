@@ -136,7 +136,7 @@ internal sealed partial class RotatingLink : IDisposable
         // A silence that has not begun is long enough two timeouts from now, at the earliest.
         var (interval, timeout) = (_cluster.Probe.Interval, _cluster.Probe.Timeout);
         var next = _current.Connection.SilentSince is null && timeout > interval ? timeout : interval;
-        return (next < LookEvery ? next : LookEvery) * _spread;
+        return next.AtMost(LookEvery) * _spread;
     }
 
     public void Dispose() => Current.Dispose();
@@ -153,8 +153,7 @@ internal sealed partial class RotatingLink : IDisposable
         {
             if (await ReplaceAsync((fresh, token) => ProveAliveAsync(prove, fresh, token), cancellationToken))
             {
-                link.Connection.GiveUp(
-                    FormattableString.Invariant($"nothing came on the connection for {silence.TotalSeconds:0.#} s, a fresh one answers"));
+                link.Connection.GiveUp($"nothing came on the connection for {silence.TotalSeconds:0.#} s, a fresh one answers");
             }
         }
     }
@@ -284,7 +283,7 @@ internal sealed class SilenceBackoff
             return false;
         }
 
-        _pause = _pause == TimeSpan.Zero ? First : _pause * 2 < Longest ? _pause * 2 : Longest;
+        _pause = (_pause * 2).AtLeast(First).AtMost(Longest);
         _notBefore = now + _pause;
         return true;
     }

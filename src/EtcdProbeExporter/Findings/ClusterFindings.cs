@@ -40,7 +40,7 @@ internal static class ClusterFindings
     [
         Note(
             ExporterAlerts.ProbeStale,
-            FormattableString.Invariant($"the exporter's CPU limit is too low: for {round.ThrottledShare:0%} of the last minutes it kept ")
+            $"the exporter's CPU limit is too low: for {round.ThrottledShare:0%} of the last minutes it kept "
                 + "the exporter from running. What probes took meanwhile is left out of the latencies. Take the limit away, or at least "
                 + "double it (on Kubernetes resources.limits.cpu; a LimitRange gives one to pods that name none)"),
     ];

@@ -184,7 +184,7 @@ internal sealed class ClusterHistory(string cluster, TimeProvider time, Action<J
         var since = new SinceLastRound(events, elapsed, _fold.IsOpen ? _writes : _earlier.Sum.With(_writes))
         {
             Earlier = _events,
-            Passed = passed > TimeSpan.Zero ? passed : TimeSpan.Zero,
+            Passed = passed.AtLeast(TimeSpan.Zero),
         };
         var before = _fold.Incident;
         _fold = _awaySince is null ? _fold.After(round, since) : _fold.AfterAbsence(round, since);
@@ -235,8 +235,7 @@ internal sealed class ClusterHistory(string cluster, TimeProvider time, Action<J
         }
     }
 
-    private static TimeSpan Every(TimeSpan age) =>
-        TimeSpan.FromTicks(Math.Clamp(age.Ticks / 10, WriteEvery.Least.Ticks, WriteEvery.Most.Ticks));
+    private static TimeSpan Every(TimeSpan age) => (age / 10).AtLeast(WriteEvery.Least).AtMost(WriteEvery.Most);
 
     private static TimelineEvent Exporter(Round round, string text) => new()
     {

@@ -215,8 +215,7 @@ internal sealed record IncidentFold(TimeSpan Calm)
         };
     }
 
-    private static string IdOf(string cluster, DateTimeOffset began) =>
-        string.Create(CultureInfo.InvariantCulture, $"{cluster}-{began.UtcDateTime:yyyyMMdd'T'HHmmss'Z'}");
+    private static string IdOf(string cluster, DateTimeOffset began) => $"{cluster}-{began.UtcDateTime:yyyyMMdd'T'HHmmss'Z'}";
 
     private static Incident Grown(
         Incident incident,

@@ -123,9 +123,7 @@ internal static class StallWords
         : "Writes of clients that use only this endpoint fail";
 
     private static string Behind(EndpointSnapshot probes) => probes.Status is { } s && s.RaftIndex > s.RaftAppliedIndex
-        ? string.Create(
-            CultureInfo.InvariantCulture,
-            $" ({s.RaftIndex - s.RaftAppliedIndex} {(s.RaftIndex - s.RaftAppliedIndex == 1 ? "entry" : "entries")} behind)")
+        ? $" ({s.RaftIndex - s.RaftAppliedIndex} {(s.RaftIndex - s.RaftAppliedIndex == 1 ? "entry" : "entries")} behind)"
         : "";
 
     private static string Unasked(EndpointSnapshot probes) =>

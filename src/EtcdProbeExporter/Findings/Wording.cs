@@ -14,10 +14,10 @@ internal static class Wording
     /// <summary>Milliseconds below one second, with the precision that can be trusted: 0.42 ms, 4.2 ms, 42 ms, 4.20 s.</summary>
     public static string Of(TimeSpan duration) => duration.TotalMilliseconds switch
     {
-        < 1 => Invariant($"{duration.TotalMilliseconds:0.00} ms"),
-        < 10 => Invariant($"{duration.TotalMilliseconds:0.0} ms"),
-        < 1000 => Invariant($"{duration.TotalMilliseconds:0} ms"),
-        _ => Invariant($"{duration.TotalSeconds:0.00} s"),
+        < 1 => $"{duration.TotalMilliseconds:0.00} ms",
+        < 10 => $"{duration.TotalMilliseconds:0.0} ms",
+        < 1000 => $"{duration.TotalMilliseconds:0} ms",
+        _ => $"{duration.TotalSeconds:0.00} s",
     };
 
     /// <summary>How long something lasted, in its two largest units: 42 s, 3 min 5 s, 2 h 10 min, 3 d 4 h.</summary>
@@ -27,22 +27,22 @@ internal static class Wording
         return seconds switch
         {
             0 when span > TimeSpan.Zero => "less than a second",
-            < 60 => Invariant($"{seconds} s"),
+            < 60 => $"{seconds} s",
             < 3600 => Two(seconds, 60, "min", "s"),
             < 86400 => Two(seconds / 60, 60, "h", "min"),
             _ => Two(seconds / 3600, 24, "d", "h"),
         };
 
         static string Two(long small, long perLarge, string large, string unit) => small % perLarge == 0
-            ? Invariant($"{small / perLarge} {large}")
-            : Invariant($"{small / perLarge} {large} {small % perLarge} {unit}");
+            ? $"{small / perLarge} {large}"
+            : $"{small / perLarge} {large} {small % perLarge} {unit}";
     }
 
     /// <summary>A moment to the second: 2026-03-01 03:00:05 UTC.</summary>
-    public static string OfMoment(DateTimeOffset at) => at.UtcDateTime.ToString("yyyy-MM-dd HH:mm:ss 'UTC'", CultureInfo.InvariantCulture);
+    public static string OfMoment(DateTimeOffset at) => at.UtcDateTime.ToString("yyyy-MM-dd HH:mm:ss 'UTC'");
 
     /// <summary>A moment to the minute: 2026-03-01 03:00 UTC.</summary>
-    public static string OfMinute(DateTimeOffset at) => at.UtcDateTime.ToString("yyyy-MM-dd HH:mm 'UTC'", CultureInfo.InvariantCulture);
+    public static string OfMinute(DateTimeOffset at) => at.UtcDateTime.ToString("yyyy-MM-dd HH:mm 'UTC'");
 
     /// <summary>Bytes as etcdctl writes them: 20 kB, 2.1 GB; powers of 1000.</summary>
     public static string OfBytes(long bytes)
@@ -178,6 +178,4 @@ internal static class Wording
     private static string MajorMinor(string version) => string.Join('.', version.Split('.').Take(2));
 
     private static string Plural(EndpointKind? kind) => kind == EndpointKind.Proxy ? "gRPC proxies" : "servers that are no members";
-
-    private static string Invariant(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);
 }

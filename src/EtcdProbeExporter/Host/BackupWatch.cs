@@ -48,7 +48,7 @@ internal sealed class BackupWatch(ClusterContext cluster, Func<string, IReadOnly
         }
         catch (TimeoutException)
         {
-            return Unknown(FormattableString.Invariant($"the file system does not answer within {Patience.TotalSeconds:0} s"));
+            return Unknown($"the file system does not answer within {Patience.TotalSeconds:0} s");
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {

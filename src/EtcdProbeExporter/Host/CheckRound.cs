@@ -86,7 +86,7 @@ internal static class CheckRound
     private static string Waiting(ICollection<string> endpoints, TimeSpan elapsed)
     {
         var whom = endpoints.Count switch { 0 => "the cluster", <= 2 => string.Join(" and ", endpoints), var n => $"{n} endpoints" };
-        return string.Create(CultureInfo.InvariantCulture, $"waiting for {whom}, {elapsed.TotalSeconds:0.0} s");
+        return $"waiting for {whom}, {elapsed.TotalSeconds:0.0} s";
     }
 
     // The name in a client certificate may be a user's, and where auth is off nothing shows it.

@@ -209,7 +209,7 @@ internal sealed class ClusterMonitor : IDisposable
         {
             LeftUndiscovered = _discovery?.Left ?? 0,
             CredentialObjections = _cluster.Credentials.Objections,
-            ThrottledShare = Pauses.Of(_time).ThrottledShare,
+            ThrottledShare = Pauses.Of(_time).Throttling.Share(),
             Backups = _backups.States,
             Data = _hashes.Newest,
             Peers = _peers.Newest,

@@ -26,7 +26,7 @@ internal static partial class ExporterHost
     {
         var time = environment.Time;
         var configuration = loaded.Configuration;
-        using var loggers = LoggerFactory.Create(logging => logging.UseLineLogging(configuration.Log, environment.Error, time));
+        using var loggers = LoggerFactory.Create(new LineLoggerProvider(environment.Error, configuration.Log, time).AddTo);
         var logger = loggers.CreateLogger("EtcdProbeExporter");
         var build = BuildInformation.Current;
         var errors = new InternalErrors(time, logger);

@@ -28,13 +28,13 @@ internal static class ProbeLoad
 
     /// <summary>Null: it is not too much.</summary>
     public static string? Objection(IReadOnlyList<ClusterConfiguration> clusters, int processors) => Of(clusters, processors) <= 1 ? null
-        : FormattableString.Invariant($"{Endpoints(clusters)} endpoints with {Rounds(clusters):0} rounds of probes a second; one exporter ")
-            + FormattableString.Invariant($"manages {MostEndpoints} endpoints and, on {processors} processors, ")
-            + FormattableString.Invariant($"{RoundsPerProcessor * processors} rounds a second: ")
+        : $"{Endpoints(clusters)} endpoints with {Rounds(clusters):0} rounds of probes a second; one exporter "
+            + $"manages {MostEndpoints} endpoints and, on {processors} processors, "
+            + $"{RoundsPerProcessor * processors} rounds a second: "
             + "let a second one probe some of the clusters, or probe less often (--probe.interval)"
             + (clusters.Any(cluster => cluster.Probe.Interval < ShortestInterval(clusters))
                 ? "; until then none is probed more often than every "
-                    + FormattableString.Invariant($"{ShortestInterval(clusters).TotalSeconds} s")
+                    + $"{ShortestInterval(clusters).TotalSeconds} s"
                 : "");
 
     /// <summary>The same probes, less often where the exporter could not make them.</summary>

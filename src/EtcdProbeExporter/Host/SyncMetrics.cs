@@ -23,7 +23,7 @@ internal sealed class SyncMetrics(ClusterContext cluster)
     /// <param name="round">With its findings.</param>
     public IReadOnlyList<EndpointAddress>? Due(Round round)
     {
-        var (now, every) = (cluster.Time.Now(), cluster.Probe.Interval > MostOften ? cluster.Probe.Interval : MostOften);
+        var (now, every) = (cluster.Time.Now(), cluster.Probe.Interval.AtLeast(MostOften));
         _slowAt = round.Findings.Any(finding => MayBeDisk(finding, round)) ? now : _slowAt;
         if (now - _slowAt > every * 10 || VotersOf(round) is not { } voters)
         {

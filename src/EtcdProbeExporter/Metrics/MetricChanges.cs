@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using EtcdProbeExporter.Common;
 
 namespace EtcdProbeExporter.Metrics;
 
@@ -32,9 +33,7 @@ internal sealed class MetricChanges
             TakeInAll();
 
             // Not in the thread pool, which has one thread for each processor: answers would wait there for the scrape, as etcd's latency.
-#pragma warning disable RS0030 // awaited: what it throws is the reader's
-            await Task.Factory.StartNew(read, cancellationToken, TaskCreationOptions.LongRunning, TaskScheduler.Default).Unwrap();
-#pragma warning restore RS0030
+            await BlockingCall.Start(read).Unwrap();
         }
         finally
         {

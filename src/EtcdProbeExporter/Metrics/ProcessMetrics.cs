@@ -10,7 +10,7 @@ namespace EtcdProbeExporter.Metrics;
 internal static class ProcessMetrics
 {
     private static readonly string[] Generations =
-        [.. Enumerable.Range(0, GC.MaxGeneration + 1).Select(generation => generation.ToString(CultureInfo.InvariantCulture))];
+        [.. Enumerable.Range(0, GC.MaxGeneration + 1).Select(generation => generation.ToString())];
 
     /// <summary>Read at a scrape.</summary>
     public static readonly MetricTable<ProcessState> State = new MetricTable<ProcessState>()
@@ -57,8 +57,8 @@ internal sealed class ProcessState(string procPath = ProcessState.Proc)
 
     // Once: btime follows every step of the wall clock, and a start time that moves looks like a restart.
     public double? StartTime { get; } =
-        Read(procPath, "self/stat") is { } text && ProcStat.Parse(text) is { } stat
-        && Read(procPath, "stat") is { } system && ProcText.ParseBootTime(system) is { } boot
+        RegularFile.TextOrNull($"{procPath}/self/stat") is { } text && ProcStat.Parse(text) is { } stat
+        && RegularFile.TextOrNull($"{procPath}/stat") is { } system && ProcText.ParseBootTime(system) is { } boot
             ? boot + (stat.StartTicks / ProcStat.TicksPerSecond)
             : null;
 
@@ -71,22 +71,10 @@ internal sealed class ProcessState(string procPath = ProcessState.Proc)
     /// <summary>Looks again.</summary>
     public ProcessState Now()
     {
-        Stat = Read(procPath, "self/stat") is { } text ? ProcStat.Parse(text) : null;
+        Stat = RegularFile.TextOrNull($"{procPath}/self/stat") is { } text ? ProcStat.Parse(text) : null;
         OpenFiles = CountOpenFiles();
-        MaxFiles = Read(procPath, "self/limits") is { } limits ? ProcText.ParseMaxOpenFiles(limits) : null;
+        MaxFiles = RegularFile.TextOrNull($"{procPath}/self/limits") is { } limits ? ProcText.ParseMaxOpenFiles(limits) : null;
         return this;
-    }
-
-    private static string? Read(string procPath, string file)
-    {
-        try
-        {
-            return File.ReadAllText(Path.Combine(procPath, file));
-        }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
-        {
-            return null;
-        }
     }
 
     private int? CountOpenFiles()

@@ -105,7 +105,7 @@ internal sealed class ProductMetrics
     /// is.</exception>
     public void Refresh()
     {
-        _exporter.Show(_state with { Throttled = Pauses.Of(_time).Throttled, PendingLines = PendingLines(), Load = Load() });
+        _exporter.Show(_state with { Throttled = Pauses.Of(_time).Throttling.Look(), PendingLines = PendingLines(), Load = Load() });
         _process.Show(_processState.Now());
         if (Disk() is { } disk)
         {

@@ -59,12 +59,7 @@ internal sealed partial class DiskProbe(
         await _stopping.CancelAsync();
         await _running.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing); // it ends by cancellation only
         await Task.WhenAny(_write, Task.Delay(PatienceAtStop, time));
-        var removing = BlockingCall.Start(() =>
-        {
-            _file?.Dispose();
-            return true;
-        });
-        await Task.WhenAny(removing, Task.Delay(PatienceAtStop, time));
+        await Task.WhenAny(BlockingCall.Start(() => _file?.Dispose()), Task.Delay(PatienceAtStop, time));
         _stopping.Dispose();
     }
 

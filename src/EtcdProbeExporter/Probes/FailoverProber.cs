@@ -84,8 +84,7 @@ internal sealed partial class FailoverProber
     /// How long a silent endpoint is waited for before another is asked as well: several can be asked in time, and a cluster that is slow
     /// as a whole is not asked twice for everything.
     /// </summary>
-    internal static TimeSpan PatienceOf(TimeSpan timeout) =>
-        TimeSpan.FromTicks(Math.Clamp((timeout / 4).Ticks, ShortestPatience.Ticks, LongestPatience.Ticks));
+    internal static TimeSpan PatienceOf(TimeSpan timeout) => (timeout / 4).AtLeast(ShortestPatience).AtMost(LongestPatience);
 
     /// <summary>The failure that says most: one that etcd itself gave, before silence, before not getting there at all.</summary>
     internal static ProbeResult MostTelling(IReadOnlyList<ProbeResult> failures) => failures.MinBy(f => f.Failure switch

@@ -100,9 +100,8 @@ internal sealed class LeaseProbe(GuardedPut writes, LeasePace pace, TimeProvider
                 return result with
                 {
                     Failure = FailureReason.Other,
-                    Detail = FormattableString.Invariant(
-                        $"the lease was gone {(now - held.RenewedAt).TotalSeconds:0} s after it had been renewed for ")
-                        + FormattableString.Invariant($"{held.Life.TotalSeconds:0} s"),
+                    Detail = $"the lease was gone {(now - held.RenewedAt).TotalSeconds:0} s after it had been renewed for "
+                        + $"{held.Life.TotalSeconds:0} s",
                 };
             }
 

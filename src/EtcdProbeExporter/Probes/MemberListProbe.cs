@@ -34,8 +34,7 @@ internal sealed class MemberListProbe(RotatingLink link, KnownMember member, Tim
     /// How often it is asked at least: with each round, and of quick rounds with every fifth or every five seconds. The list changes a few
     /// times a year, and who is silent is asked at once, see <see cref="LookForAsync"/>.
     /// </summary>
-    public static TimeSpan Every(TimeSpan interval) =>
-        interval >= OftenEnough ? interval : TimeSpan.FromTicks(Math.Min(5 * interval.Ticks, OftenEnough.Ticks));
+    public static TimeSpan Every(TimeSpan interval) => (5 * interval).AtMost(OftenEnough).AtLeast(interval);
 
     /// <summary>On the connection in use.</summary>
     public Task<bool> AskAsync(CancellationToken cancellationToken) =>

@@ -62,7 +62,7 @@ internal sealed class OperationState(ProbeOperation operation, Action<ProbeEvent
     /// <param name="lag">How long after its slot was due; null: it belongs to no slot.</param>
     public void Begin(TimeSpan began, TimeSpan? lag = null)
     {
-        _pauses.Begin();
+        _pauses.Throttling.Look();
         lock (_lock)
         {
             _runningSince = began;
@@ -101,7 +101,7 @@ internal sealed class OperationState(ProbeOperation operation, Action<ProbeEvent
         {
             Operation = operation,
             EndedAt = time.GetUtcNow(),
-            IsThrottled = _pauses.WasThrottled(result.Sent, result.Ended),
+            IsThrottled = _pauses.Throttling.Touched(result.Sent, result.Ended),
         };
         tell(new ProbeEvent.Finished(result) { IsNews = Keep(result) });
     }
@@ -171,12 +171,7 @@ internal sealed class OperationState(ProbeOperation operation, Action<ProbeEvent
             _runningSince = null;
             var changed = _last is { } last ? last.Failure != result.Failure : !result.Succeeded;
             _last = result;
-            if (_recent.Count == Remembered)
-            {
-                _recent.Dequeue();
-            }
-
-            _recent.Enqueue(result with { Answer = null }); // only the newest is asked for it, and sixty would weigh as much again
+            _recent.Add(result with { Answer = null }, Remembered); // only the newest is asked for it: sixty would weigh as much again
             if (result.Failure != FailureReason.Internal)
             {
                 Add(new PastSlot(EndOf(result.Failure), result.Sent)); // a defect of ours says nothing of etcd

@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Etcd.Connection;
 
@@ -46,7 +47,7 @@ internal sealed class PeerPort(KnownMember member, ClusterContext cluster)
 
     /// <summary>One that lives for an hour is renewed within minutes: its successor must be seen before its own end is an alert.</summary>
     internal static TimeSpan NextLook(TimeSpan left) =>
-        TimeSpan.FromTicks(Math.Clamp(left.Ticks / 10, Shortest.Ticks, Longest.Ticks));
+        (left / 10).AtLeast(Shortest).AtMost(Longest);
 
     private static Uri? Secured(IEnumerable<string> urls) => urls
         .Select(url => Uri.TryCreate(url, UriKind.Absolute, out var address) ? address : null)
@@ -56,7 +57,7 @@ internal sealed class PeerPort(KnownMember member, ClusterContext cluster)
     public static async Task<ShownCertificate?> HandshakeAsync(Uri address, ClusterContext cluster, CancellationToken cancellationToken)
     {
         ShownCertificate? shown = null;
-        var patience = cluster.Probe.Timeout < Patience ? cluster.Probe.Timeout : Patience;
+        var patience = cluster.Probe.Timeout.AtMost(Patience);
         var dialer = new Dialer(address, cluster.Credentials.Tls, patience, cluster.Time, attempt => shown = attempt.Certificate)
         {
             Lookup = cluster.Lookup,

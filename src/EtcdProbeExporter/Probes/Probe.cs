@@ -47,7 +47,7 @@ internal sealed class Probe(OperationState state, SlotPace pace, SupervisedPart 
         }
 
         var began = time.Now();
-        state.Begin(began, lag: slot.Due < began ? began - slot.Due : TimeSpan.Zero);
+        state.Begin(began, lag: (began - slot.Due).AtLeast(TimeSpan.Zero));
         ProbeResult result;
         try
         {

@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Etcd.Connection;
 using Etcdserverpb;
@@ -51,7 +52,7 @@ internal readonly record struct ProbeResult
     public TimeSpan Way { get; init; }
 
     /// <summary>What is left of the duration: by this a put is slow, wherever members and exporter are.</summary>
-    public TimeSpan Excess => Duration > Way ? Duration - Way : TimeSpan.Zero;
+    public TimeSpan Excess => (Duration - Way).AtLeast(TimeSpan.Zero);
 
     /// <summary>A sentence for people on why it failed; empty on success. Never a label value: it is not from a closed set.</summary>
     public string Detail { get => field ?? ""; init; }

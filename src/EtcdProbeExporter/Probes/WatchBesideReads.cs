@@ -105,7 +105,7 @@ internal sealed partial class WatchBesideReads(RotatingLink link, string endpoin
                 break;
             }
 
-            longest = _cluster.Time.Now() - asked is var waited && waited <= longest ? longest : waited;
+            longest = (_cluster.Time.Now() - asked).AtLeast(longest ?? TimeSpan.Zero);
             await Task.Delay(Pause, _cluster.Time, cancellationToken);
         }
 
@@ -161,7 +161,7 @@ internal sealed partial class WatchBesideReads(RotatingLink link, string endpoin
         {
             var asked = _cluster.Time.Now();
             await link.UseAsync(c => c.GetAsync(shared.Keys.Cluster, serializable: true, _cluster.Probe.Timeout, cancellationToken));
-            longest = _cluster.Time.Now() - asked is var waited && waited > longest ? waited : longest;
+            longest = (_cluster.Time.Now() - asked).AtLeast(longest);
             await Task.Delay(Pause, _cluster.Time, cancellationToken);
         }
 

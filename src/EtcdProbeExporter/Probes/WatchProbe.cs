@@ -92,7 +92,7 @@ internal sealed class WatchProbe(ByteString key, WatchPace pace, OperationState 
             }
 
             result = _down ?? ProbeResult.Failed(
-                FailureReason.Timeout, FormattableString.Invariant($"no event within {pace.Timeout.TotalSeconds:0.###} s"));
+                FailureReason.Timeout, $"no event within {pace.Timeout.TotalSeconds:0.###} s");
         }
 
         End(sent, time.Now(), result);
@@ -164,7 +164,7 @@ internal sealed class WatchProbe(ByteString key, WatchPace pace, OperationState 
             _arrivals.Clear(); // of the history that was given up
             _down = ProbeResult.Failed(
                 FailureReason.Unavailable,
-                FormattableString.Invariant($"the member is at revision {revision}, before the last event: watching again from there"));
+                $"the member is at revision {revision}, before the last event: watching again from there");
         }
     }
 
@@ -195,11 +195,7 @@ internal sealed class WatchProbe(ByteString key, WatchPace pace, OperationState 
                     continue;
                 }
 
-                _arrivals.Enqueue((revision, now));
-                if (_arrivals.Count > KeptArrivals)
-                {
-                    _arrivals.Dequeue();
-                }
+                _arrivals.Add((revision, now), KeptArrivals);
             }
         }
 

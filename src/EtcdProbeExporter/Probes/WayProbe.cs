@@ -22,7 +22,7 @@ internal sealed class WayProbe(TimeSpan timeout, TimeProvider time)
     private volatile (TimeSpan At, bool WasOvertaken)[] _races = []; // oldest first; replaced as a whole
 
     /// <summary>From this age on a call is late.</summary>
-    public TimeSpan Late { get; } = timeout / 4 < Latest ? timeout / 4 : Latest;
+    public TimeSpan Late { get; } = (timeout / 4).AtMost(Latest);
 
     /// <summary>By most of the last calls that were late, or by the newer of two; null: none was in the last minute.</summary>
     public bool? IsSlow => _races switch

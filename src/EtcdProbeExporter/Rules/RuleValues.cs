@@ -32,7 +32,7 @@ internal sealed class RuleValues(IReadOnlyDictionary<string, string> given)
         setting.Kind is "duration" or "edge" ? PrometheusDuration.Format(TimeSpan.FromSeconds(Of(setting))) : Text(setting);
 
     /// <summary>As PromQL writes it.</summary>
-    public string Number(RuleSetting setting) => Of(setting).ToString("0.#########", CultureInfo.InvariantCulture);
+    public string Number(RuleSetting setting) => Of(setting).ToString("0.#########");
 
     /// <summary>
     /// A range for rate() and the like: no shorter than four scrapes, so that one that is late or lost leaves enough to judge by (as the
@@ -53,7 +53,7 @@ internal sealed class RuleValues(IReadOnlyDictionary<string, string> given)
     public string Words(RuleSetting setting) => setting.Kind switch
     {
         "duration" or "edge" => Words(Print(setting)),
-        "share" => string.Create(CultureInfo.InvariantCulture, $"{Of(setting) * 100:0.###} %"),
+        "share" => $"{Of(setting) * 100:0.###} %",
         _ => Number(setting),
     };
 
@@ -72,6 +72,5 @@ internal sealed class RuleValues(IReadOnlyDictionary<string, string> given)
     private static TimeSpan Span(string duration) =>
         PrometheusDuration.TryParse(duration, out var span, out var error) ? span : throw new FormatException(error);
 
-    private static string Plural(double count, string one, string many) =>
-        string.Create(CultureInfo.InvariantCulture, $"{count:0.##} {(count == 1 ? one : many)}");
+    private static string Plural(double count, string one, string many) => $"{count:0.##} {(count == 1 ? one : many)}";
 }

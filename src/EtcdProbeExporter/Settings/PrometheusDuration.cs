@@ -48,7 +48,7 @@ internal static partial class PrometheusDuration
                 continue;
             }
 
-            text.Append(CultureInfo.InvariantCulture, $"{rest / milliseconds}{unit}");
+            text.Append($"{rest / milliseconds}{unit}");
             rest %= milliseconds;
         }
 

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Probes;
 
@@ -114,10 +115,11 @@ internal sealed record Outages(ImmutableArray<(TimeSpan Began, TimeSpan? Ended)>
     /// <summary>Whether it was away again and again, for a good part of the time since it first was.</summary>
     public bool ComeAndGo => Spans.Length >= Several && Share >= GoodPart;
 
-    private double Share => Spans.Sum(s => ((s.Ended ?? Now) - Start(s.Began)).TotalSeconds) / Math.Max(1, Watched.TotalSeconds);
+    private double Share =>
+        Spans.Sum(s => ((s.Ended ?? Now) - s.Began.AtLeast(Now - Window)).TotalSeconds) / Math.Max(1, Watched.TotalSeconds);
 
     /// <summary>Since the first of them, or for the whole time that counts.</summary>
-    private TimeSpan Watched => Now - Start(Spans[0].Began);
+    private TimeSpan Watched => (Now - Spans[0].Began).AtMost(Window);
 
     public Outages After(EndpointState state, TimeSpan now)
     {
@@ -135,8 +137,6 @@ internal sealed record Outages(ImmutableArray<(TimeSpan Began, TimeSpan? Ended)>
         return new Outages(spans, now) { LastState = isOut ? state : LastState };
     }
 
-    public override string ToString() => FormattableString.Invariant(
-        $"{Spans.Length} outages in the last {Math.Ceiling(Watched.TotalMinutes):0} minutes, {Share * 100:0} % of the time");
-
-    private TimeSpan Start(TimeSpan began) => began > Now - Window ? began : Now - Window;
+    public override string ToString() =>
+        $"{Spans.Length} outages in the last {Math.Ceiling(Watched.TotalMinutes):0} minutes, {Share * 100:0} % of the time";
 }

@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Probes;
 
@@ -158,8 +159,8 @@ internal sealed record Hang(TimeSpan Since, TimeSpan NoticedAt, bool HoldsPut)
     {
         (null, var database) => database,
         (var writes, null) => writes,
-        var (writes, database) => new Hang(
-            Earlier(writes.Since, database.Since), Earlier(writes.NoticedAt, database.NoticedAt), writes.HoldsPut),
+        var (writes, database) =>
+            new Hang(writes.Since.AtMost(database.Since), writes.NoticedAt.AtMost(database.NoticedAt), writes.HoldsPut),
     };
 
     /// <summary>The newest put ran out of time; or the newest linearizable read did, and no put has ended well since it was sent.</summary>
@@ -214,16 +215,14 @@ internal sealed record Hang(TimeSpan Since, TimeSpan NoticedAt, bool HoldsPut)
             return null;
         }
 
-        var since = Earlier(status.Sent, read.Sent);
+        var since = status.Sent.AtMost(read.Sent);
         return ServesSince(ProbeOperation.Put) || ServesSince(ProbeOperation.Get)
             ? null
-            : new Hang(since, status.Ended > read.Ended ? status.Ended : read.Ended, HoldsPut: false);
+            : new Hang(since, status.Ended.AtLeast(read.Ended), HoldsPut: false);
 
         bool ServesSince(ProbeOperation operation) =>
             endpoint.Operation(operation)?.Last is { Succeeded: true } last && last.Ended >= since;
     }
-
-    private static TimeSpan Earlier(TimeSpan a, TimeSpan b) => a < b ? a : b;
 
     private static Hang From(ProbeResult result) => new(result.Sent, result.Ended, result.Operation == ProbeOperation.Put);
 }

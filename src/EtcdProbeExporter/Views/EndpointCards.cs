@@ -171,7 +171,7 @@ internal static class HistoryStrip
             html.Add($"<path d=\"M{x} {Height}v4\"/>");
             if (x + (TimeWidth / 2) <= free && x >= TimeWidth / 2)
             {
-                html.Add($"<text x=\"{x}\" y=\"{Height + 13}\">{at.ToString("HH:mm", CultureInfo.InvariantCulture)}</text>");
+                html.Add($"<text x=\"{x}\" y=\"{Height + 13}\">{at.ToString("HH:mm")}</text>");
                 free = x - (TimeWidth / 2);
             }
         }
@@ -185,8 +185,7 @@ internal static class HistoryStrip
     private static string Class(ProbeResult probe) =>
         probe.Failure is not null ? "failed" : probe.Duration >= EndpointFindings.Slow ? "slow" : "ok";
 
-    private static string Title(ProbeOperation operation, ProbeResult probe) => string.Create(
-        CultureInfo.InvariantCulture,
+    private static string Title(ProbeOperation operation, ProbeResult probe) =>
         $"{probe.EndedAt.UtcDateTime:HH:mm:ss} {Wording.Of(operation)} "
-            + $"{(probe.Failure is { } reason ? $"{Wording.Of(reason)} after " : "")}{Wording.Of(probe.Duration)}");
+            + $"{(probe.Failure is { } reason ? $"{Wording.Of(reason)} after " : "")}{Wording.Of(probe.Duration)}";
 }

@@ -72,7 +72,7 @@ internal sealed record FactTable(IReadOnlyList<string> Columns, IReadOnlyList<IR
 
     private static string Bool(bool value) => value ? "true" : "false";
 
-    private static string Number(ulong value) => value.ToString(CultureInfo.InvariantCulture);
+    private static string Number(ulong value) => value.ToString();
 }
 
 /// <summary>A cell. Level: how bad that is; null: nothing to be coloured.</summary>

@@ -72,9 +72,8 @@ internal static class Listeners
         SocketError.AddressAlreadyInUse => "address already in use: another program listens there",
         SocketError.AddressNotAvailable => "this machine does not have that address, or not yet",
         SocketError.AddressFamilyNotSupported => "this machine has no IPv6, or the service may not use it",
-        SocketError.AccessDenied when port < 1024 => string.Create(
-            CultureInfo.InvariantCulture,
-            $"permission denied: port {port} is for root, or for a service with AmbientCapabilities=CAP_NET_BIND_SERVICE"),
+        SocketError.AccessDenied when port < 1024 =>
+            $"permission denied: port {port} is for root, or for a service with AmbientCapabilities=CAP_NET_BIND_SERVICE",
         _ => e.Message,
     };
 }

@@ -2,6 +2,7 @@ using System.Buffers;
 using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
 using System.Threading.RateLimiting;
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Settings;
 
@@ -57,7 +58,7 @@ internal sealed class MemberMetricsEndpoint(IServedExporter exporter)
             await EndAsync(
                 context,
                 StatusCodes.Status504GatewayTimeout,
-                FormattableString.Invariant($"{endpoint} did not send its metrics within {timeout.TotalSeconds:0.##} s"));
+                $"{endpoint} did not send its metrics within {timeout.TotalSeconds:0.##} s");
         }
         catch (OperationCanceledException)
         {
@@ -96,8 +97,7 @@ internal sealed class MemberMetricsEndpoint(IServedExporter exporter)
             return DefaultTimeout;
         }
 
-        var left = TimeSpan.FromSeconds(seconds) - Margin;
-        return left > LongestTimeout ? LongestTimeout : left > ShortestTimeout ? left : ShortestTimeout;
+        return (TimeSpan.FromSeconds(seconds) - Margin).AtLeast(ShortestTimeout).AtMost(LongestTimeout);
     }
 
     private async Task InTurnAsync(

@@ -31,7 +31,7 @@ public sealed class LineLoggerTests : IDisposable
     [InlineData("c:\\x", "c:\\x")]
     [InlineData("é", "é")]
     public void Values_are_quoted_when_logfmt_needs_it_and_never_break_the_line(string value, string written) =>
-        LogfmtLine.Format("t", [new("key", value)]).Should().Be($"ts=t key={written}");
+        LogLine.Logfmt("t", [new("key", value)]).Should().Be($"ts=t key={written}");
 
     [Fact]
     public void Reserved_keys_and_repetitions_are_not_written_twice()
@@ -76,7 +76,7 @@ public sealed class LineLoggerTests : IDisposable
     public void Levels_below_the_configured_one_and_framework_chatter_are_silent()
     {
         using var services = new ServiceCollection()
-            .AddLogging(logging => logging.UseLineLogging(new LogConfiguration(), _output, new FixedTime()))
+            .AddLogging(new LineLoggerProvider(_output, new LogConfiguration(), new FixedTime()).AddTo)
             .BuildServiceProvider();
         var factory = services.GetRequiredService<ILoggerFactory>();
 
@@ -138,7 +138,7 @@ public sealed class LineLoggerTests : IDisposable
             new("detail", new string('x', 60_000)), new("list", new List<string> { new('y', 700), new('z', 700) }), new("n", 5),
         ];
 
-        var line = format == "json" ? JsonLine.Format("t", fields) : LogfmtLine.Format("t", fields);
+        var line = format == "json" ? LogLine.Json("t", fields) : LogLine.Logfmt("t", fields);
 
         line.Should().Contain("xxx…(59000 more)").And.Contain("zzz…(401 more)").And.Contain("5");
         line.Length.Should().BeLessThan(2100);
@@ -146,5 +146,5 @@ public sealed class LineLoggerTests : IDisposable
 
     [Fact]
     public void A_cut_goes_through_no_character() =>
-        LogfmtLine.Format("t", [new("k", new string('x', 999) + "\U0001F600" + new string('x', 10))]).Should().EndWith("x…(12 more)\"");
+        LogLine.Logfmt("t", [new("k", new string('x', 999) + "\U0001F600" + new string('x', 10))]).Should().EndWith("x…(12 more)\"");
 }

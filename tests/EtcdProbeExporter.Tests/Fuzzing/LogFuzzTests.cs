@@ -14,7 +14,7 @@ public sealed class LogFuzzTests
     {
         var value = random.Text(30, Special);
 
-        var line = LogfmtLine.Format("t", [new("a", value), new("b", "end")]);
+        var line = LogLine.Logfmt("t", [new("a", value), new("b", "end")]);
 
         if (line.AsSpan().IndexOfAny("\n\r\u2028\u2029") >= 0 || !line.StartsWith("ts=t a=", StringComparison.Ordinal)
             || !line.EndsWith(" b=end", StringComparison.Ordinal))
@@ -34,7 +34,7 @@ public sealed class LogFuzzTests
     {
         var value = random.Text(30, Special) + (random.Next(20) == 0 ? "\ud800" : "");
 
-        var line = JsonLine.Format("t", [new("a", value), new("b", "end")]);
+        var line = LogLine.Json("t", [new("a", value), new("b", "end")]);
 
         using var json = JsonDocument.Parse(line);
         var found = json.RootElement.GetProperty("a").GetString();

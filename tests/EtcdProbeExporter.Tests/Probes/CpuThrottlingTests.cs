@@ -14,7 +14,7 @@ public sealed class CpuThrottlingTests
     private readonly ManualTime _time = new();
     private TimeSpan? _counter = TimeSpan.Zero;
 
-    public CpuThrottlingTests() => Pauses.Of(_time).ThrottledSoFar = () => _counter;
+    public CpuThrottlingTests() => Pauses.Of(_time).Throttling.Read = () => _counter;
 
     [Theory]
     [InlineData("usage_usec 910\nuser_usec 700\nnr_periods 20\nnr_throttled 3\nthrottled_usec 270500\nnr_bursts 0\n", 270.5)]
@@ -26,7 +26,7 @@ public sealed class CpuThrottlingTests
     [InlineData("throttled_usec many\n", null)]
     [InlineData("", null)]
     public void The_counter_is_read_in_both_versions_of_control_groups(string stat, double? milliseconds) =>
-        (CpuThrottling.Parse(Encoding.ASCII.GetBytes(stat))?.TotalMilliseconds).Should().Be(milliseconds);
+        (CpuStat.Parse(Encoding.ASCII.GetBytes(stat))?.TotalMilliseconds).Should().Be(milliseconds);
 
     [Theory]
     [InlineData("0::/\n", "/sys/fs/cgroup/cpu.stat")]
@@ -38,7 +38,7 @@ public sealed class CpuThrottlingTests
     [InlineData("nonsense\n::\n", "/sys/fs/cgroup/cpu.stat")]
     [InlineData("", "")]
     public void The_file_is_that_of_the_own_group(string groups, string files) =>
-        string.Join(' ', CpuThrottling.Files(groups)).Should().Be(files);
+        string.Join(' ', CpuStat.Files(groups)).Should().Be(files);
 
     [Fact]
     public async Task A_success_that_was_held_up_by_the_limit_counts_and_its_duration_does_not()
@@ -78,14 +78,14 @@ public sealed class CpuThrottlingTests
         var pauses = Pauses.Of(_time);
         for (var second = 0; second < 600; second++)
         {
-            pauses.Begin();
-            (pauses.ThrottledShare > 0).Should().Be(second is >= 60 and < 500, $"at second {second}");
+            pauses.Throttling.Look();
+            (pauses.Throttling.Share() > 0).Should().Be(second is >= 60 and < 500, $"at second {second}");
             _time.Advance(TimeSpan.FromSeconds(1));
             _counter += TimeSpan.FromSeconds(second < 200 ? 0.25 : 0);
         }
 
-        pauses.Throttled.Should().Be(TimeSpan.FromSeconds(50));
-        pauses.WasThrottled(_time.Now() - TimeSpan.FromTicks(1), _time.Now()).Should().BeFalse("that is long ago");
+        pauses.Throttling.Look().Should().Be(TimeSpan.FromSeconds(50));
+        pauses.Throttling.Touched(_time.Now() - TimeSpan.FromTicks(1), _time.Now()).Should().BeFalse("that is long ago");
     }
 
     [Fact]

@@ -125,7 +125,7 @@ internal sealed class ConnectionGuard(ConnectionTrace trace, TrafficAllowance al
         _calls = Math.Max(_calls, allowance.CallsSince(_begunBefore));
         if (allowance.IsExceeded(trace.Meter, _calls))
         {
-            var sent = FormattableString.Invariant($"{trace.Meter.Bytes} bytes in {elapsed.TotalSeconds:0.00} s, calls: {_calls}");
+            var sent = $"{trace.Meter.Bytes} bytes in {elapsed.TotalSeconds:0.00} s, calls: {_calls}";
             return trace.CutOff(GrpcFailure.Protocol(
                 StatusCode.Internal, $"the peer sends what was not asked for: frames {trace.Meter.Describe()}; {sent}"));
         }

@@ -247,7 +247,7 @@ internal sealed class GrpcConnection : IDisposable
             || (e is RpcException { StatusCode: StatusCode.Cancelled } && sending.HandedOver is { } sent
                 && _time.Now() - sent >= timeout);
         return isLate && sending.Connection is null && _dialer.Awaited is { } awaited ? awaited
-            : isLate ? GrpcFailure.DeadlineExceeded(FormattableString.Invariant($"no answer within {timeout.TotalSeconds:0.###} s"))
+            : isLate ? GrpcFailure.DeadlineExceeded($"no answer within {timeout.TotalSeconds:0.###} s")
             : _whyGivenUp is { } why ? GrpcFailure.DeadlineExceeded(why)
             // A request that waited for a connection which then broke was never written to one.
             : CallExceptions.ToFailure(e, sending.Answer, sending.Connection ?? _pacing.Last);

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Net;
+using EtcdProbeExporter.Common;
 
 namespace EtcdProbeExporter.Etcd.Connection;
 
@@ -32,8 +33,7 @@ internal sealed class NameLookups(Func<string, IPAddress[]> ask) : IDisposable
         await _free.WaitAsync();
         try
         {
-            return await Task.Factory.StartNew(
-                () => ask(host), CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+            return await BlockingCall.Start(() => ask(host));
         }
         finally
         {

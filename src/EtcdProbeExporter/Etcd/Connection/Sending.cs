@@ -72,7 +72,7 @@ internal sealed class Sending(HttpMessageInvoker connections, DialPacing pacing,
         if (Timeout is { } timeout)
         {
             var milliseconds = Math.Min((long)Math.Ceiling((timeout + Slack).TotalMilliseconds), MostMilliseconds);
-            request.Headers.TryAddWithoutValidation("grpc-timeout", string.Create(CultureInfo.InvariantCulture, $"{milliseconds}m"));
+            request.Headers.TryAddWithoutValidation("grpc-timeout", $"{milliseconds}m");
         }
 
         HandedOver = time.Now();

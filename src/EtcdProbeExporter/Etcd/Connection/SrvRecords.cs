@@ -122,7 +122,8 @@ internal sealed record ResolverSettings
     public int Attempts { get; init; } = 2;
 
     /// <summary>As the files say it now.</summary>
-    public static ResolverSettings OfTheMachine() => Parse(Read("/etc/resolv.conf"), Read("/proc/sys/kernel/hostname").Trim());
+    public static ResolverSettings OfTheMachine() =>
+        Parse(RegularFile.TextOrNull("/etc/resolv.conf") ?? "", RegularFile.TextOrNull("/proc/sys/kernel/hostname")?.Trim() ?? "");
 
     /// <param name="text">Of resolv.conf; empty: there is none.</param>
     /// <param name="hostName">Its domain is searched where the file names none.</param>
@@ -174,16 +175,4 @@ internal sealed record ResolverSettings
     /// <summary>resolv.conf(5) has no limit above 30 for any of them.</summary>
     private static int Number(string text, int least) =>
         int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? Math.Clamp(number, least, 30) : least;
-
-    private static string Read(string path)
-    {
-        try
-        {
-            return RegularFile.ReadAllText(path);
-        }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
-        {
-            return "";
-        }
-    }
 }

@@ -1,4 +1,5 @@
 using System.Globalization;
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
 
 namespace EtcdProbeExporter.Verdicts.Consensus;
@@ -141,7 +142,7 @@ internal sealed class ConsistencyChecker
 
                 var offset = a.Revision - b.Revision;
                 answers = offset != 0 && offset == known ? answers + 1 : 1;
-                _offsets[pair] = (offset, answers, voters[i].Sent > voters[j].Sent ? voters[i].Sent : voters[j].Sent);
+                _offsets[pair] = (offset, answers, voters[i].Sent.AtLeast(voters[j].Sent));
                 if (answers == AnswersThatProveDivergence)
                 {
                     yield return new Violation(
@@ -222,8 +223,6 @@ internal sealed record Restoration(ulong TermBefore, ulong TermAfter, long Revis
     public long? Lost => RevisionAfter < RevisionBefore ? RevisionBefore - RevisionAfter : null;
 
     /// <summary>For people: <c>term 7 → 2, revision 270 → 36, at least 234 revisions lost</c>.</summary>
-    public override string ToString() => string.Create(
-        CultureInfo.InvariantCulture,
-        $"term {TermBefore} → {TermAfter}, revision {RevisionBefore} → "
-            + $"{RevisionAfter}{(Lost is { } lost ? $", at least {lost} revisions lost" : "")}");
+    public override string ToString() => $"term {TermBefore} → {TermAfter}, revision {RevisionBefore} → "
+            + $"{RevisionAfter}{(Lost is { } lost ? $", at least {lost} revisions lost" : "")}";
 }

@@ -1,0 +1,131 @@
+using System.Collections;
+using System.Text.Encodings.Web;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+
+namespace EtcdProbeExporter.Common;
+
+/// <summary>One line of the log, in either format. Values may come from peers: none is longer than a log can bear. Pure.</summary>
+internal static class LogLine
+{
+    private const string Stack = "stack";
+    private const int Longest = 1000;
+
+    /// <summary>A stack is our own and says where to look, at its far end, too.</summary>
+    private const int LongestStack = 16_000;
+
+    // Relaxed: the line goes to a log, never into HTML, and has to stay readable.
+    private static readonly JsonSerializerOptions Readable = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
+
+    /// <summary>
+    /// Keys and values in the order in which they are written. Template holes become snake_case keys; one that would repeat an earlier key
+    /// is left out. An exception is its types and messages; its stack fills screens and says little to operators.
+    /// </summary>
+    public static OrderedDictionary<string, object?> FieldsOf(
+        LogLevel level, string category, string message, object? state, Exception? exception, bool hasStack)
+    {
+        var fields = new OrderedDictionary<string, object?>
+        {
+            ["level"] = Name(level),
+            ["msg"] = message,
+            ["logger"] = category[(category.LastIndexOf('.') + 1)..],
+        };
+        foreach (var (hole, value) in state as IEnumerable<KeyValuePair<string, object?>> ?? [])
+        {
+            if (hole != "{OriginalFormat}" && Key(hole) is not ("ts" or "err" or Stack) and var key)
+            {
+                fields.TryAdd(key, value);
+            }
+        }
+
+        if (exception is not null)
+        {
+            fields["err"] = Describe(exception);
+        }
+
+        if (hasStack && exception?.StackTrace is { } stack)
+        {
+            fields[Stack] = stack;
+        }
+
+        return fields;
+    }
+
+    /// <summary>Quoted as go-logfmt/logfmt does it, which Loki and promtail read.</summary>
+    public static string Logfmt(string timestamp, IEnumerable<KeyValuePair<string, object?>> fields) =>
+        $"ts={timestamp}" + string.Concat(fields.Select(field => $" {field.Key}={Quoted(Bounded(field))}"));
+
+    /// <summary>The same keys as one object; numbers and truth values keep their type.</summary>
+    public static string Json(string timestamp, IEnumerable<KeyValuePair<string, object?>> fields)
+    {
+        var line = new JsonObject { ["ts"] = timestamp };
+        foreach (var field in fields)
+        {
+            line[field.Key] = field.Value switch
+            {
+                null => null,
+                bool flag => flag,
+                int or long or short or byte => Convert.ToInt64(field.Value),
+                double number when double.IsFinite(number) => number, // JSON has no number for NaN and the infinities
+                _ => Bounded(field),
+            };
+        }
+
+        return line.ToJsonString(Readable);
+    }
+
+    public static string Text(object? value) => value switch
+    {
+        null => "null",
+        string text => text,
+        bool flag => flag ? "true" : "false",
+        TimeSpan duration => $"{duration.TotalSeconds:0.######}s",
+        DateTimeOffset time => time.UtcDateTime.ToString("yyyy-MM-dd'T'HH:mm:ss.fff'Z'"),
+        IEnumerable items => string.Join(',', items.Cast<object?>().Select(Text)),
+        _ => value.ToString() ?? "null",
+    };
+
+    private static string Bounded(KeyValuePair<string, object?> field)
+    {
+        var (text, longest) = (Text(field.Value), field.Key == Stack ? LongestStack : Longest);
+        var end = text.Length <= longest ? text.Length : char.IsHighSurrogate(text[longest - 1]) ? longest - 1 : longest;
+        return end == text.Length ? text : $"{text[..end]}…({text.Length - end} more)";
+    }
+
+    private static string Quoted(string value) =>
+        value.Length > 0 && !value.Any(c => c is ' ' or '=' or '"' || IsLineNoise(c))
+            ? value
+            : $"\"{string.Concat(value.Select(Escaped))}\"";
+
+    private static string Escaped(char c) => c switch
+    {
+        '"' or '\\' => $"\\{c}",
+        '\n' => "\\n",
+        '\r' => "\\r",
+        '\t' => "\\t",
+        _ => IsLineNoise(c) ? $"\\u{(int)c:x4}" : $"{c}",
+    };
+
+    // The two separators break lines in some viewers, which would let a value forge a line of its own.
+    private static bool IsLineNoise(char c) => char.IsControl(c) || c is '\u2028' or '\u2029';
+
+    private static string Describe(Exception exception) =>
+        $"{exception.GetType().Name}: {exception.Message}{(exception.InnerException is { } inner ? $": {Describe(inner)}" : "")}";
+
+    // A key of logfmt ends at a space, "=" or a quote.
+    private static string Key(string hole)
+    {
+        var name = JsonNamingPolicy.SnakeCaseLower.ConvertName(hole);
+        return name.Length > 0 && name.All(c => char.IsAsciiLetterOrDigit(c) || c is '_' or '.' or '-')
+            ? name
+            : string.Concat(name.Select(c => char.IsAsciiLetterOrDigit(c) ? c : '_')) is { Length: > 0 } cleaned ? cleaned : "_";
+    }
+
+    private static string Name(LogLevel level) => level switch
+    {
+        LogLevel.Trace or LogLevel.Debug => "debug",
+        LogLevel.Information => "info",
+        LogLevel.Warning => "warn",
+        _ => "error",
+    };
+}
