@@ -114,8 +114,7 @@ public sealed partial class ArchitectureTests
             "Commands/CliEnvironment.cs", "Commands/RuntimeVariables.cs", "Commands/StopSignals.cs",
             "Etcd/Connection/NameLookups.cs", "Metrics/ProcessMetrics.cs");
         byPragma.Should().BeEquivalentTo(
-            "Etcd/Connection/Dialer.cs", "Etcd/Connection/GrpcConnection.cs", "Etcd/MemberFetch.cs", "Commands/ExporterCall.cs",
-            "Host/ExporterHost.cs");
+            "Etcd/Connection/Dialer.cs", "Etcd/Connection/GrpcConnection.cs", "Etcd/Connection/PlainHttp.cs", "Host/ExporterHost.cs");
     }
 
     /// <summary>Before a row of a table, an item of a list, and after an empty line.</summary>

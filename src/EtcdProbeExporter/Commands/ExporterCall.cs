@@ -37,11 +37,7 @@ internal static class ExporterCall
         CancellationToken cancellationToken,
         SslClientAuthenticationOptions? tls = null)
     {
-#pragma warning disable RS0030 // the one place that asks exporters
-        using var handler = new SocketsHttpHandler { UseProxy = false, AllowAutoRedirect = false, ActivityHeadersPropagator = null };
-        handler.SslOptions = tls ?? TlsOptions(url, client);
-        using var http = new HttpClient(handler) { Timeout = timeout };
-#pragma warning restore RS0030
+        using var http = PlainHttp.Client(tls ?? TlsOptions(url, client), timeout);
         try
         {
             using var request = new HttpRequestMessage(HttpMethod.Get, url);

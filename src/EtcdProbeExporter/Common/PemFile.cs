@@ -1,3 +1,4 @@
+using System.Net.Security;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 
@@ -12,7 +13,12 @@ internal sealed record PemFile(string Path, string Text)
 /// <param name="Roots">Null: those of the system.</param>
 /// <param name="Certificate">With its key; null: none is shown.</param>
 /// <param name="Chain">What leads from it to a root.</param>
-internal sealed record PemIdentity(X509Certificate2Collection? Roots, X509Certificate2? Certificate, X509Certificate2Collection? Chain);
+internal sealed record PemIdentity(X509Certificate2Collection? Roots, X509Certificate2? Certificate, X509Certificate2Collection? Chain)
+{
+    /// <summary>What is shown in a handshake; null: nothing.</summary>
+    public SslStreamCertificateContext? Context() =>
+        Certificate is null ? null : SslStreamCertificateContext.Create(Certificate, Chain, offline: true);
+}
 
 /// <summary>
 /// Reads PEM as strictly as a renewal needs it: .NET's own reader skips a block that is cut off, so that half a bundle would be taken for a

@@ -33,6 +33,10 @@ internal sealed record ClusterContext
     /// <summary>As configured, unless the exporter has to probe less often.</summary>
     public ProbeConfiguration Probe { get => field ?? Configuration.Probe; init; }
 
+    public ProbeKeys Keys => field ??= new(Probe.KeyPrefix);
+
+    public ClusterIdentity Identity { get; } = new();
+
     /// <summary>A part of the probing of this cluster whose unforeseen exceptions are reported as such.</summary>
     public SupervisedPart Part(ExporterPart where, string what) => new(Errors, where, $"{what} of {Name}");
 }

@@ -1,6 +1,7 @@
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd.Connection;
 using EtcdProbeExporter.Settings;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace EtcdProbeExporter.Etcd;
 
@@ -11,73 +12,35 @@ namespace EtcdProbeExporter.Etcd;
 /// </summary>
 internal sealed partial class ClusterCredentials
 {
-    private readonly TlsConfiguration _tls;
-    private readonly AuthConfiguration? _auth;
-    private readonly string _cluster;
-    private readonly ILogger _logger;
+    private readonly ClusterConfiguration _cluster;
     private readonly Lock _lock = new();
-    private TlsMaterial _material;
-    private TlsCredentials _current;
-    private string _password;
-    private string? _tlsObjection;
-    private string? _passwordObjection;
-    private int _version;
+    private ILogger _logger = NullLogger.Instance; // the first reading is no change
+    private volatile TlsCredentials? _tls;
+    private volatile string? _tlsObjection;
+    private volatile string? _passwordObjection;
+    private volatile int _version;
+    private string? _password;
 
-    private ClusterCredentials(ClusterConfiguration cluster, ILogger logger, TlsMaterial material, TlsCredentials current, string password)
-    {
-        (_tls, _auth, _cluster, _logger) = (cluster.Tls, cluster.Auth, cluster.Name, logger);
-        (_material, _current, _password) = (material, current, password);
-    }
+    private ClusterCredentials(ClusterConfiguration cluster) => _cluster = cluster;
 
     /// <summary>Counts the changes of what is in force: a connection that was opened with an older version is worth replacing.</summary>
-    public int Version
-    {
-        get
-        {
-            lock (_lock)
-            {
-                return _version;
-            }
-        }
-    }
+    public int Version => _version;
 
     /// <summary>What new connections use. Replaced ones are left to the garbage collector: connections may go on using them.</summary>
-    public TlsCredentials Tls
-    {
-        get
-        {
-            lock (_lock)
-            {
-                return _current;
-            }
-        }
-    }
+    public TlsCredentials Tls => _tls!;
 
     /// <summary>
     /// Why files cannot be used at present; empty: what is in force is what the files say. Sentences for people, without secrets.
     /// </summary>
-    public IReadOnlyList<string> Objections
-    {
-        get
-        {
-            lock (_lock)
-            {
-                return [.. new[] { _tlsObjection, _passwordObjection }.OfType<string>()];
-            }
-        }
-    }
+    public IReadOnlyList<string> Objections => [.. new[] { _tlsObjection, _passwordObjection }.OfType<string>()];
 
     /// <summary>Reads the files for the first time. They must all be usable then: there is nothing older to go on with.</summary>
     public static (ClusterCredentials? Credentials, string? Objection) Open(ClusterConfiguration cluster, ILogger logger)
     {
-        var (material, tls, objection) = CredentialFiles.Tls(cluster.Tls, null);
-        if (tls is null)
-        {
-            return (null, objection);
-        }
-
-        var (password, passwordObjection) = CredentialFiles.Password(cluster.Auth);
-        return password is null ? (null, passwordObjection) : (new ClusterCredentials(cluster, logger, material!, tls, password), null);
+        var credentials = new ClusterCredentials(cluster);
+        credentials.Refresh();
+        (credentials._logger, credentials._version) = (logger, 0);
+        return credentials.Objections is [var objection, ..] ? (null, objection) : (credentials, null);
     }
 
     /// <summary>Reads the files again, and takes over what can be used.</summary>
@@ -85,16 +48,8 @@ internal sealed partial class ClusterCredentials
     {
         lock (_lock)
         {
-            var (material, tls, objection) = CredentialFiles.Tls(_tls, _material);
-            if (tls is not null)
-            {
-                (_material, _current) = (material!, tls);
-                _version++;
-                Log.Renewed(_logger, _cluster);
-            }
-
-            Note(ref _tlsObjection, objection);
-            RefreshPassword();
+            _tlsObjection = Noted(_tlsObjection, RenewTls(_cluster.Tls));
+            Password();
         }
     }
 
@@ -103,40 +58,77 @@ internal sealed partial class ClusterCredentials
     {
         lock (_lock)
         {
-            RefreshPassword();
-            return _password;
+            _passwordObjection = Noted(_passwordObjection, _cluster.Auth?.PasswordFile is { } path ? RenewPassword(path) : null);
+            return _password ?? _cluster.Auth?.Password ?? "";
         }
     }
 
-    private void RefreshPassword()
+    /// <summary>This and the next return why the files are no good; null: what they say is in force.</summary>
+    private string? RenewTls(TlsConfiguration tls)
     {
-        var (password, objection) = CredentialFiles.Password(_auth);
+        string? objection = null;
+        var material = new TlsMaterial
+        {
+            Ca = Read("ca_file", tls.CaFile, ref objection),
+            Certificate = Read("cert_file", tls.CertFile, ref objection),
+            Key = Read("key_file", tls.KeyFile, ref objection),
+            ServerName = tls.ServerName,
+            InsecureSkipVerify = tls.InsecureSkipVerify,
+        };
+        if (objection is not null || material == _tls?.Material)
+        {
+            return objection;
+        }
+
+        (var renewed, objection) = TlsCredentials.Create(material);
+        if (renewed is not null)
+        {
+            (_tls, _version) = (renewed, _version + 1);
+            Log.Renewed(_logger, _cluster.Name);
+        }
+
+        return objection;
+    }
+
+    private string? RenewPassword(string path)
+    {
+        string? unreadable = null;
+        var (password, wrong) = Read("password_file", path, ref unreadable) is { } file ? AuthConfiguration.PasswordIn(file.Text) : default;
         if (password is not null && password != _password)
         {
-            _password = password;
-            _version++;
-            Log.PasswordRenewed(_logger, _cluster);
+            (_password, _version) = (password, _version + 1);
+            Log.PasswordRenewed(_logger, _cluster.Name);
         }
 
-        Note(ref _passwordObjection, objection);
+        return wrong is null ? unreadable : $"password_file {path}: {wrong}";
     }
 
-    private void Note(ref string? known, string? objection)
+    /// <param name="objection">Of the first file that cannot be read.</param>
+    private static PemFile? Read(string setting, string? path, ref string? objection)
     {
-        if (known == objection)
+        try
         {
-            return;
+            return path is null ? null : new PemFile(path, RegularFile.ReadAllText(path));
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            objection ??= $"{setting} {path}: {RegularFile.Objection(e)}";
+            return null;
+        }
+    }
+
+    private string? Noted(string? known, string? objection)
+    {
+        if (objection is null && known is not null)
+        {
+            Log.Mended(_logger, _cluster.Name);
+        }
+        else if (objection is not null && objection != known)
+        {
+            Log.Unusable(_logger, _cluster.Name, objection);
         }
 
-        known = objection;
-        if (objection is null)
-        {
-            Log.Mended(_logger, _cluster);
-        }
-        else
-        {
-            Log.Unusable(_logger, _cluster, objection);
-        }
+        return objection;
     }
 
     private static partial class Log
@@ -152,82 +144,5 @@ internal sealed partial class ClusterCredentials
 
         [LoggerMessage(133, LogLevel.Information, "the password file of {Cluster} has changed, the next login uses it")]
         public static partial void PasswordRenewed(ILogger logger, string cluster);
-    }
-}
-
-/// <summary>
-/// Reads the files that a cluster's TLS identity and password come from. Nothing here throws: why a file is no good is a sentence.
-/// </summary>
-internal static class CredentialFiles
-{
-    /// <summary>
-    /// Credentials are null where the files cannot be used (then with an objection), or say what <paramref name="known"/> says.
-    /// </summary>
-    public static (TlsMaterial? Material, TlsCredentials? Credentials, string? Objection) Tls(TlsConfiguration tls, TlsMaterial? known)
-    {
-        var (ca, caObjection) = Pem("ca_file", tls.CaFile);
-        var (certificate, certificateObjection) = Pem("cert_file", tls.CertFile);
-        var (key, keyObjection) = Pem("key_file", tls.KeyFile);
-        if ((caObjection ?? certificateObjection ?? keyObjection) is { } unreadable)
-        {
-            return (null, null, unreadable);
-        }
-
-        var material = new TlsMaterial
-        {
-            Ca = ca,
-            Certificate = certificate,
-            Key = key,
-            ServerName = tls.ServerName,
-            InsecureSkipVerify = tls.InsecureSkipVerify,
-        };
-        if (material == known)
-        {
-            return (material, null, null);
-        }
-
-        var (credentials, objection) = TlsCredentials.Create(material);
-        return (material, credentials, objection);
-    }
-
-    private static (PemFile? File, string? Objection) Pem(string setting, string? path)
-    {
-        if (path is null)
-        {
-            return (null, null);
-        }
-
-        var (text, objection) = Read(setting, path);
-        return (text is null ? null : new PemFile(path, text), objection);
-    }
-
-    /// <summary>The password (empty where none is used), or why there is none.</summary>
-    public static (string? Password, string? Objection) Password(AuthConfiguration? auth)
-    {
-        if (auth?.PasswordFile is not { } path)
-        {
-            return (auth?.Password ?? "", null);
-        }
-
-        var (text, objection) = Read("password_file", path);
-        if (text is null)
-        {
-            return (null, objection);
-        }
-
-        var (password, wrong) = AuthConfiguration.PasswordIn(text);
-        return (password, wrong is null ? null : $"password_file {path}: {wrong}");
-    }
-
-    private static (string? Text, string? Objection) Read(string setting, string path)
-    {
-        try
-        {
-            return (RegularFile.ReadAllText(path), null);
-        }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
-        {
-            return (null, $"{setting} {path}: {RegularFile.Objection(e)}");
-        }
     }
 }

@@ -3,6 +3,7 @@ using EtcdProbeExporter.Etcd.Connection;
 using Etcdserverpb;
 using Google.Protobuf;
 using Grpc.Core;
+using Empty = Google.Protobuf.WellKnownTypes.Empty;
 using dotnet_etcd.interfaces;
 
 namespace EtcdProbeExporter.Etcd;
@@ -13,6 +14,18 @@ namespace EtcdProbeExporter.Etcd;
 internal sealed class EtcdClient(GrpcConnection connection, Login? login, TimeProvider time)
 {
     private static readonly Metadata RequiresLeader = new() { { "hasleader", "true" } };
+
+    /// <summary>etcd's Range (etcdserver/etcdserverpb/rpc.proto), whose answer is received to its end and not looked at.</summary>
+    private static readonly Method<RangeRequest, Empty> DiscardedRange = new(
+        MethodType.Unary, "etcdserverpb.KV", "Range", Whole(RangeRequest.Parser), new(static (_, _) => { }, static _ => new Empty()));
+
+    /// <summary>
+    /// etcd has a stream for renewals of a lease, and the library a client of it. A stream that ends with its first message is the same on
+    /// the wire as a call with one request, and that leaves in one packet and not in three.
+    /// </summary>
+    private static readonly Method<LeaseKeepAliveRequest, LeaseKeepAliveResponse> OneRenewal = new(
+        MethodType.Unary, "etcdserverpb.Lease", "LeaseKeepAlive",
+        Whole(LeaseKeepAliveRequest.Parser), Whole(LeaseKeepAliveResponse.Parser));
 
     private readonly IConnection _etcd = new dotnet_etcd.EtcdClient(connection.Invoker).GetConnection();
     private Metadata? _headers; // of the newest token
@@ -77,10 +90,10 @@ internal sealed class EtcdClient(GrpcConnection connection, Login? login, TimePr
     /// Reads keys from one to before another, with their values, out of this member's own data, and keeps nothing of them: dotnet-etcd
     /// would make an object of each.
     /// </summary>
-    public Task<GrpcCallResult<Discarded>> ReadRangeAsync(
+    public Task<GrpcCallResult<Empty>> ReadRangeAsync(
         ByteString from, ByteString end, int atMost, TimeSpan timeout, CancellationToken cancellationToken) =>
         CallAsync(
-            (request, options) => connection.Invoker.AsyncUnaryCall(Discarded.Range, null, options, request),
+            (request, options) => connection.Invoker.AsyncUnaryCall(DiscardedRange, null, options, request),
             new RangeRequest { Key = from, RangeEnd = end, Limit = atMost, Serializable = true },
             timeout,
             cancellationToken);
@@ -153,7 +166,7 @@ internal sealed class EtcdClient(GrpcConnection connection, Login? login, TimePr
     public Task<GrpcCallResult<LeaseKeepAliveResponse>> KeepLeaseAliveAsync(
         long id, TimeSpan timeout, CancellationToken cancellationToken) =>
         CallAsync(
-            (request, options) => connection.Invoker.AsyncUnaryCall(LeaseRenewal.Once, null, options, request),
+            (request, options) => connection.Invoker.AsyncUnaryCall(OneRenewal, null, options, request),
             new LeaseKeepAliveRequest { ID = id },
             timeout,
             cancellationToken);
@@ -164,6 +177,9 @@ internal sealed class EtcdClient(GrpcConnection connection, Login? login, TimePr
 
     public Task<GrpcCallResult<LeaseRevokeResponse>> RevokeLeaseAsync(long id, TimeSpan timeout, CancellationToken cancellationToken) =>
         CallAsync(_etcd.LeaseClient.LeaseRevokeAsync, new LeaseRevokeRequest { ID = id }, timeout, cancellationToken);
+
+    private static Marshaller<T> Whole<T>(MessageParser<T> parser)
+        where T : IMessage<T> => new(message => message.ToByteArray(), parser.ParseFrom);
 
     private static TxnRequest PutIf(Compare condition, ByteString key, ByteString value)
     {
@@ -241,33 +257,4 @@ internal sealed class EtcdClient(GrpcConnection connection, Login? login, TimePr
         var headers = _headers;
         return (ReferenceEquals(headers?[0].Value, token) ? headers : _headers = new Metadata { { "token", token } }, null);
     }
-}
-
-/// <summary>An answer that was received to its end and not looked at.</summary>
-internal sealed class Discarded
-{
-    private static readonly Discarded Instance = new();
-
-    /// <summary>etcd's Range, as etcdserver/etcdserverpb/rpc.proto has it.</summary>
-    public static readonly Method<RangeRequest, Discarded> Range = new(
-        MethodType.Unary,
-        "etcdserverpb.KV",
-        "Range",
-        new Marshaller<RangeRequest>(request => request.ToByteArray(), RangeRequest.Parser.ParseFrom),
-        new Marshaller<Discarded>(static (_, _) => throw new NotSupportedException(), static _ => Instance));
-}
-
-/// <summary>
-/// One renewal of a lease. etcd has a stream for that, and the library a client of it. A stream that ends with its first message is the
-/// same on the wire as a call with one request, and that leaves in one packet and not in three.
-/// </summary>
-internal static class LeaseRenewal
-{
-    /// <summary>etcd's LeaseKeepAlive, as etcdserver/etcdserverpb/rpc.proto has it, for one message.</summary>
-    public static readonly Method<LeaseKeepAliveRequest, LeaseKeepAliveResponse> Once = new(
-        MethodType.Unary,
-        "etcdserverpb.Lease",
-        "LeaseKeepAlive",
-        new Marshaller<LeaseKeepAliveRequest>(request => request.ToByteArray(), LeaseKeepAliveRequest.Parser.ParseFrom),
-        new Marshaller<LeaseKeepAliveResponse>(answer => answer.ToByteArray(), LeaseKeepAliveResponse.Parser.ParseFrom));
 }

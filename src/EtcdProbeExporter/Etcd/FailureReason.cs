@@ -33,28 +33,28 @@ internal enum FailureReason : byte
 /// <summary>gRPC failure to reason, as a pure table, and the label value of each reason.</summary>
 internal static class FailureReasons
 {
-    // Matched by the start of the text, because releases append details. First match wins.
+    // See EtcdErrors. Matched by the start of the text, because releases append details. First match wins.
     private static readonly (string Text, FailureReason Reason)[] Texts =
     [
         (EtcdErrors.NoLeader, FailureReason.NoLeader),
-        (EtcdErrors.LeaderChanged, FailureReason.LeaderChanged),
-        (EtcdErrors.ProposalDropped, FailureReason.LeaderChanged),
-        (EtcdErrors.RequestTimedOut, FailureReason.Timeout),
-        (EtcdErrors.Stopped, FailureReason.Unavailable),
-        (EtcdErrors.UnhealthyCluster, FailureReason.Unavailable),
-        (EtcdErrors.NotCapable, FailureReason.Unavailable),
-        (EtcdErrors.NotSupportedForLearner, FailureReason.Learner),
-        (EtcdErrors.NoSpace, FailureReason.NoSpace),
-        (EtcdErrors.TooManyRequests, FailureReason.TooManyRequests), // UNKNOWN on the wire: only the text says so
-        (EtcdErrors.Corrupt, FailureReason.Corrupt),
+        ("etcdserver: leader changed", FailureReason.LeaderChanged),
+        ("raft proposal dropped", FailureReason.LeaderChanged), // raft's own text, sent as UNKNOWN during a leader transfer
+        ("etcdserver: request timed out", FailureReason.Timeout), // also the start of its "possibly due to" variants
+        ("etcdserver: server stopped", FailureReason.Unavailable),
+        ("etcdserver: unhealthy cluster", FailureReason.Unavailable),
+        ("etcdserver: not capable", FailureReason.Unavailable),
+        ("etcdserver: rpc not supported for learner", FailureReason.Learner),
+        ("etcdserver: mvcc: database space exceeded", FailureReason.NoSpace),
+        ("etcdserver: too many requests", FailureReason.TooManyRequests), // UNKNOWN on the wire: only the text says so
+        ("etcdserver: corrupt cluster", FailureReason.Corrupt),
         (EtcdErrors.PermissionDenied, FailureReason.PermissionDenied),
         (EtcdErrors.AuthFailed, FailureReason.Unauthenticated),
         (EtcdErrors.UserEmpty, FailureReason.Unauthenticated),
-        (EtcdErrors.UserNotFound, FailureReason.Unauthenticated),
+        ("etcdserver: user name not found", FailureReason.Unauthenticated),
         (EtcdErrors.InvalidAuthToken, FailureReason.Unauthenticated),
         (EtcdErrors.AuthOldRevision, FailureReason.Unauthenticated),
         (EtcdErrors.AuthNotEnabled, FailureReason.Unauthenticated),
-        (EtcdErrors.ClusterIdMismatch, FailureReason.ClusterMismatch),
+        ("etcdserver: cluster ID mismatch", FailureReason.ClusterMismatch),
     ];
 
     public static FailureReason Classify(GrpcFailure failure) => failure.Kind switch
@@ -118,24 +118,12 @@ internal static class FailureReasons
 internal static class EtcdErrors
 {
     public const string NoLeader = "etcdserver: no leader";
-    public const string LeaderChanged = "etcdserver: leader changed";
-    public const string RequestTimedOut = "etcdserver: request timed out"; // also the start of its "possibly due to" variants
-    public const string Stopped = "etcdserver: server stopped";
-    public const string UnhealthyCluster = "etcdserver: unhealthy cluster";
-    public const string NotCapable = "etcdserver: not capable";
-    public const string NotSupportedForLearner = "etcdserver: rpc not supported for learner";
-    public const string NoSpace = "etcdserver: mvcc: database space exceeded";
-    public const string TooManyRequests = "etcdserver: too many requests";
-    public const string Corrupt = "etcdserver: corrupt cluster";
     public const string PermissionDenied = "etcdserver: permission denied";
     public const string AuthFailed = "etcdserver: authentication failed, invalid user ID or password";
     public const string UserEmpty = "etcdserver: user name is empty";
-    public const string UserNotFound = "etcdserver: user name not found";
     public const string InvalidAuthToken = "etcdserver: invalid auth token";
     public const string AuthOldRevision = "etcdserver: revision of auth store is old";
     public const string AuthNotEnabled = "etcdserver: authentication is not enabled";
-    public const string ClusterIdMismatch = "etcdserver: cluster ID mismatch";
-    public const string ProposalDropped = "raft proposal dropped"; // raft's own text, sent as UNKNOWN during a leader transfer
     public const string Compacted = "etcdserver: mvcc: required revision has been compacted";
 
     // kine's, which has neither a code nor a prefix in common (k3s-io/kine pkg/server/kv.go and limited.go); the details behind them

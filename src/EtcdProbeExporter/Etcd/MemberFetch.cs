@@ -18,13 +18,16 @@ internal sealed class MemberFetch : IDisposable
     /// <summary>etcd's exposition is some 200 kB; what is a hundred times that is not etcd's.</summary>
     public const int LargestBody = 16 * 1024 * 1024;
 
-    private readonly IDisposable?[] _owned;
+    private const int LongestType = 256;
 
-    private MemberFetch(HttpResponseMessage answer, Stream body, params IDisposable?[] owned)
+    private readonly HttpClient _http;
+    private readonly HttpResponseMessage _answer;
+
+    private MemberFetch(HttpResponseMessage answer, Stream body, HttpClient http)
     {
-        (Body, _owned) = (body, owned);
+        (_answer, Body, _http) = (answer, body, http);
         var headers = answer.Content.Headers;
-        (ContentType, Length) = (MetricsContentType.Of(headers.ContentType), headers.ContentLength);
+        (ContentType, Length) = (TypeOf(headers.ContentType), headers.ContentLength);
         var encoding = string.Join(',', headers.ContentEncoding);
         ContentEncoding = encoding.Length > 0 ? "gzip" : null;
         Objection = (int)answer.StatusCode != StatusCodes.Status200OK ? $"answered {(int)answer.StatusCode} for its metrics"
@@ -52,14 +55,12 @@ internal sealed class MemberFetch : IDisposable
         ClusterContext cluster, EndpointAddress endpoint, string accept, CancellationToken cancellationToken)
     {
         var url = MetricsUrlTemplate.Resolve(cluster.Configuration, endpoint);
-        var credentials = url.Scheme == Uri.UriSchemeHttps ? cluster.Credentials.Tls : null;
-        HttpClient? http = null;
+        var tls = url.Scheme == Uri.UriSchemeHttps ? cluster.Credentials.Tls.ToOptions(url.Host) : null;
+        tls?.ApplicationProtocols = [SslApplicationProtocol.Http11]; // a plain GET, also where metrics have a listener of their own
+        var http = PlainHttp.Client(tls, Timeout.InfiniteTimeSpan);
         HttpResponseMessage? answer = null;
         try
         {
-#pragma warning disable RS0030 // a plain GET of a member's metrics, with every default that matters set here and below
-            http = new HttpClient(Handler(credentials, url.Host)) { Timeout = Timeout.InfiniteTimeSpan };
-#pragma warning restore RS0030
             using var request = new HttpRequestMessage(HttpMethod.Get, url);
             if (accept.Length > 0)
             {
@@ -67,83 +68,28 @@ internal sealed class MemberFetch : IDisposable
             }
 
             answer = await http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, cancellationToken);
-            return new MemberFetch(answer, await answer.Content.ReadAsStreamAsync(cancellationToken), answer, http);
+            return new MemberFetch(answer, await answer.Content.ReadAsStreamAsync(cancellationToken), http);
         }
         catch
         {
             answer?.Dispose();
-            http?.Dispose();
+            http.Dispose();
             throw;
         }
     }
 
     public void Dispose()
     {
-        foreach (var one in _owned)
-        {
-            one?.Dispose();
-        }
+        _answer.Dispose();
+        _http.Dispose();
     }
 
-#pragma warning disable RS0030
-    private static SocketsHttpHandler Handler(TlsCredentials? credentials, string host) => new()
-#pragma warning restore RS0030
-    {
-        UseProxy = false,
-        UseCookies = false,
-        AllowAutoRedirect = false, // a redirect could lead anywhere, with our certificate
-        ActivityHeadersPropagator = null, // no traceparent: the member has no part in a trace
-        MaxResponseDrainSize = 0, // what is not wanted is not waited for
-        SslOptions = Options(credentials, host),
-        ConnectCallback = ConnectAsync,
-    };
-
-    /// <summary>As the handler would by itself, but for the name, which it would look up on a thread of the pool.</summary>
-    private static async ValueTask<Stream> ConnectAsync(SocketsHttpConnectionContext context, CancellationToken cancellationToken)
-    {
-        var (host, port) = (context.DnsEndPoint.Host, context.DnsEndPoint.Port);
-        var addresses = IPAddress.TryParse(host, out var literal)
-            ? [literal]
-            : await NameLookups.OfTheMachine.LookUpAsync(host, cancellationToken);
-#pragma warning disable RS0030
-        var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
-#pragma warning restore RS0030
-        try
-        {
-            await socket.ConnectAsync(addresses, port, cancellationToken);
-            return new NetworkStream(socket, ownsSocket: true);
-        }
-        catch
-        {
-            socket.Dispose();
-            throw;
-        }
-    }
-
-    private static SslClientAuthenticationOptions Options(TlsCredentials? credentials, string host)
-    {
-        if (credentials is null)
-        {
-            return new SslClientAuthenticationOptions();
-        }
-
-        var options = credentials.ToOptions(host);
-        options.ApplicationProtocols = [SslApplicationProtocol.Http11]; // a plain GET, also where metrics have a listener of their own
-        return options;
-    }
-}
-
-/// <summary>What a member may call its metrics. Anything else could make a browser take them for a page of ours.</summary>
-internal static class MetricsContentType
-{
-    private const string Otherwise = "text/plain; charset=utf-8";
-    private const int Longest = 256;
-
-    public static string Of(MediaTypeHeaderValue? said) =>
+    /// <summary>What a member may call its metrics. Anything else could make a browser take them for a page of ours.</summary>
+    private static string TypeOf(MediaTypeHeaderValue? said) =>
         said?.MediaType?.ToLowerInvariant() is "text/plain" or "application/openmetrics-text" or "application/vnd.google.protobuf"
-        && said.ToString() is { Length: <= Longest } text
+        && said.ToString() is { Length: <= LongestType } text
             ? text
-            : Otherwise;
+            : "text/plain; charset=utf-8";
 }
 
 /// <summary>The lines of a member's own metrics, one after the other, in a block of fixed size whatever the member sends.</summary>

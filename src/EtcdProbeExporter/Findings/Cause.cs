@@ -40,7 +40,7 @@ internal sealed record Cause(string Name, Alert Alert, Verb Verb, Thing Object =
     /// <summary>There is no connection: also of a member that somebody restarts for another reason.</summary>
     public bool IsAbsence => State is { } state && StateTraits.Of(state).IsGone;
 
-    public FindingLevel Level => Finding.LevelOf(Alert.Severity);
+    public Severity Level => Alert.Severity;
 
     public bool Fits(EndpointState state, StallSite? site) =>
         State == state && (Sites.Count == 0 || (site is { } where && Sites.Contains(where)));

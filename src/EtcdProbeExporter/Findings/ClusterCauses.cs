@@ -1,11 +1,11 @@
-using EtcdProbeExporter.Rules.Table;
+using EtcdProbeExporter.Rules;
 
 namespace EtcdProbeExporter.Findings;
 
 /// <summary>What can be wrong with a cluster as a whole. Most of it follows from what is wrong with its members.</summary>
 internal static class ClusterCauses
 {
-    public static readonly Cause QuorumLost = new("quorum_lost", ServiceAlerts.QuorumLost, Verb.Look)
+    public static readonly Cause QuorumLost = new("quorum_lost", Alerts.QuorumLost, Verb.Look)
     {
         Now = "has lost its quorum",
         Past = "had lost its quorum",
@@ -13,7 +13,7 @@ internal static class ClusterCauses
         StopsWrites = true,
     };
 
-    public static readonly Cause NoLeader = new("nobody_leads", LeaderAlerts.NoLeader, Verb.Repair, Thing.Network)
+    public static readonly Cause NoLeader = new("nobody_leads", Alerts.NoLeader, Verb.Repair, Thing.Network)
     {
         Now = "has no leader",
         Past = "had no leader",
@@ -21,7 +21,7 @@ internal static class ClusterCauses
         StopsWrites = true,
     };
 
-    public static readonly Cause WritesFail = new("writes_fail", ServiceAlerts.ClusterWritesFailing, Verb.Look)
+    public static readonly Cause WritesFail = new("writes_fail", Alerts.ClusterWritesFailing, Verb.Look)
     {
         Now = "accepts no writes",
         Past = "accepted no writes",
@@ -29,21 +29,21 @@ internal static class ClusterCauses
         StopsWrites = true,
     };
 
-    public static readonly Cause ReadsFail = new("reads_fail", ServiceAlerts.ClusterReadsFailing, Verb.Look)
+    public static readonly Cause ReadsFail = new("reads_fail", Alerts.ClusterReadsFailing, Verb.Look)
     {
         Now = "answers no reads",
         Past = "answered no reads",
         Explains = Specificity.Follows,
     };
 
-    public static readonly Cause NoReserve = new("no_reserve", ServiceAlerts.FaultToleranceExhausted, Verb.Look)
+    public static readonly Cause NoReserve = new("no_reserve", Alerts.FaultToleranceExhausted, Verb.Look)
     {
         Now = "cannot lose another member",
         Past = "could not lose another member",
         Explains = Specificity.Follows,
     };
 
-    public static readonly Cause NothingApplied = new("nothing_applied", EndpointAlerts.EndpointWriteStalled, Verb.Wait)
+    public static readonly Cause NothingApplied = new("nothing_applied", Alerts.EndpointWriteStalled, Verb.Wait)
     {
         Now = "applies no changes",
         Past = "applied no changes",
@@ -51,26 +51,26 @@ internal static class ClusterCauses
 
     // What hangs in one member's disk costs it the leadership: where all answer and the leader stays, their messages do not arrive.
     public static readonly Cause NothingCommitted =
-        new("nothing_committed", EndpointAlerts.EndpointWriteStalled, Verb.Repair, Thing.Network)
+        new("nothing_committed", Alerts.EndpointWriteStalled, Verb.Repair, Thing.Network)
         {
             Now = "answers and completes no writes",
             Past = "answered and completed no writes",
             StopsWrites = true,
         };
 
-    public static readonly Cause SplitBrain = new("split_brain", LeaderAlerts.SplitBrainPage, Verb.Look)
+    public static readonly Cause SplitBrain = new("split_brain", Alerts.SplitBrainPage, Verb.Look)
     {
         Now = "has split into two histories",
         Past = "had split into two histories",
     };
 
-    public static readonly Cause SplitSuspected = new("suspected", LeaderAlerts.SplitBrainTicket, Verb.Wait)
+    public static readonly Cause SplitSuspected = new("suspected", Alerts.SplitBrainTicket, Verb.Wait)
     {
         Now = "shows signs of a split brain",
         Past = "showed signs of a split brain",
     };
 
-    public static readonly Cause Inconsistent = new("inconsistent", LeaderAlerts.ConsistencyViolation, Verb.Look)
+    public static readonly Cause Inconsistent = new("inconsistent", Alerts.ConsistencyViolation, Verb.Look)
     {
         Now = "violated a consistency guarantee",
         Past = "violated a consistency guarantee",
@@ -88,44 +88,44 @@ internal static class ClusterCauses
 /// </summary>
 internal static class Conditions
 {
-    public static readonly Cause CertificateEnds = new("client", CertificateAlerts.ExpiringTicket, Verb.Renew, Thing.Certificate);
+    public static readonly Cause CertificateEnds = new("client", Alerts.CertificateExpiringTicket, Verb.Renew, Thing.Certificate);
 
     public static readonly Cause PeerCertificateEnds =
-        new("peer", CertificateAlerts.ExpiringTicket, Verb.Renew, Thing.PeerCertificate);
+        new("peer", Alerts.CertificateExpiringTicket, Verb.Renew, Thing.PeerCertificate);
 
     public static readonly Cause OwnCertificateEnds =
-        new("exporter", CertificateAlerts.ExpiringTicket, Verb.Renew, Thing.ClientCertificate);
+        new("exporter", Alerts.CertificateExpiringTicket, Verb.Renew, Thing.ClientCertificate);
 
     public static readonly Cause CredentialsUnusable =
-        new("credentials", CertificateAlerts.ExpiringTicket, Verb.Correct, Thing.Credentials);
+        new("credentials", Alerts.CertificateExpiringTicket, Verb.Correct, Thing.Credentials);
 
     public static readonly Cause NotInMemberList =
-        new("not_in_member_list", MemberAlerts.MemberListMismatch, Verb.Correct, Thing.Configuration);
+        new("not_in_member_list", Alerts.MemberListMismatch, Verb.Correct, Thing.Configuration);
 
-    public static readonly Cause NeverStarted = new("never_started", MemberAlerts.MemberListMismatch, Verb.Look);
+    public static readonly Cause NeverStarted = new("never_started", Alerts.MemberListMismatch, Verb.Look);
 
-    public static readonly Cause LearnerDisagrees = new("learner_disagrees", MemberAlerts.MemberListMismatch, Verb.Wait);
+    public static readonly Cause LearnerDisagrees = new("learner_disagrees", Alerts.MemberListMismatch, Verb.Wait);
 
     public static readonly Cause DuplicateMember =
-        new("duplicate_member", MemberAlerts.MemberListMismatch, Verb.Correct, Thing.Configuration);
+        new("duplicate_member", Alerts.MemberListMismatch, Verb.Correct, Thing.Configuration);
 
-    public static readonly Cause ListsDiffer = new("lists_differ", MemberAlerts.MemberListMismatch, Verb.Look);
+    public static readonly Cause ListsDiffer = new("lists_differ", Alerts.MemberListMismatch, Verb.Look);
 
-    public static readonly Cause MayLoseData = new("loses_data", MemberAlerts.VersionsDiffer, Verb.Look);
+    public static readonly Cause MayLoseData = new("loses_data", Alerts.VersionsDiffer, Verb.Look);
 
-    public static readonly Cause FillingUp = new("filling_up", DatabaseAlerts.FillingUpPage, Verb.Look);
+    public static readonly Cause FillingUp = new("filling_up", Alerts.DatabaseFillingUp, Verb.Look);
 
-    public static readonly Cause QuotaLow = new("quota_low", DatabaseAlerts.QuotaLow, Verb.Look);
+    public static readonly Cause QuotaLow = new("quota_low", Alerts.DatabaseQuotaLow, Verb.Look);
 
-    public static readonly Cause SlowWrites = new("slow_writes", EndpointAlerts.ProbeSlowWrites, Verb.Relieve, Thing.Disk);
+    public static readonly Cause SlowWrites = new("slow_writes", Alerts.ProbeSlowWrites, Verb.Relieve, Thing.Disk);
 
-    public static readonly Cause SlowWritesOnTheWay = new("slow_way", EndpointAlerts.ProbeSlowWrites, Verb.Open, Thing.Way);
+    public static readonly Cause SlowWritesOnTheWay = new("slow_way", Alerts.ProbeSlowWrites, Verb.Open, Thing.Way);
 
-    public static readonly Cause SlowWritesBetweenPeers = new("slow_peers", EndpointAlerts.ProbeSlowWrites, Verb.Repair, Thing.Network);
+    public static readonly Cause SlowWritesBetweenPeers = new("slow_peers", Alerts.ProbeSlowWrites, Verb.Repair, Thing.Network);
 
-    public static readonly Cause BackupsNotListed = new("not_listed", BackupAlerts.Old, Verb.Look);
+    public static readonly Cause BackupsNotListed = new("not_listed", Alerts.BackupOld, Verb.Look);
 
-    public static readonly Cause BackupOld = new("backup_old", BackupAlerts.Old, Verb.Look);
+    public static readonly Cause BackupOld = new("backup_old", Alerts.BackupOld, Verb.Look);
 
-    public static readonly Cause BackupSmall = new("backup_small", BackupAlerts.Small, Verb.Look);
+    public static readonly Cause BackupSmall = new("backup_small", Alerts.BackupSmall, Verb.Look);
 }

@@ -1,7 +1,6 @@
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Probes;
 using EtcdProbeExporter.Rules;
-using EtcdProbeExporter.Rules.Table;
 using EtcdProbeExporter.Verdicts;
 using EtcdProbeExporter.Verdicts.Consensus;
 
@@ -20,9 +19,9 @@ internal static class ClusterFindings
 
     private const int MostNames = 12;
 
-    private static readonly TimeSpan OldestBackup = TimeSpan.FromSeconds(RuleValues.Default.Of(BackupAlerts.Age));
+    private static readonly TimeSpan OldestBackup = TimeSpan.FromSeconds(RuleValues.Default.Of("EtcdBackupOld.older_than"));
 
-    private static readonly double SmallestBackup = RuleValues.Default.Of(BackupAlerts.SmallestShare);
+    private static readonly double SmallestBackup = RuleValues.Default.Of("EtcdBackupSmall.less_than");
 
     public static IEnumerable<Finding> Of(Round round)
     {
@@ -39,7 +38,7 @@ internal static class ClusterFindings
     private static IEnumerable<Finding> Throttling(Round round) => round.ThrottledShare < ThrottledEnough ? [] :
     [
         Note(
-            ExporterAlerts.ProbeStale,
+            Alerts.ProbeStale,
             $"the exporter's CPU limit is too low: for {round.ThrottledShare:0%} of the last minutes it kept "
                 + "the exporter from running. What probes took meanwhile is left out of the latencies. Take the limit away, or at least "
                 + "double it (on Kubernetes resources.limits.cpu; a LimitRange gives one to pods that name none)"),
@@ -159,7 +158,7 @@ internal static class ClusterFindings
     // What was restored is not wrong: it explains why terms and revisions are lower than before.
     private static IEnumerable<Finding> Restorations(Round round) =>
         round.Restorations.Where(r => round.At - r.At < Memory).Select(r => Note(
-            LeaderAlerts.ConsistencyViolation, $"restored at {r.At.UtcDateTime:yyyy-MM-dd HH:mm:ss} UTC: {r.Restoration}"));
+            Alerts.ConsistencyViolation, $"restored at {r.At.UtcDateTime:yyyy-MM-dd HH:mm:ss} UTC: {r.Restoration}"));
 
     private static IEnumerable<Finding> Mismatches(ClusterView view)
     {
@@ -195,13 +194,13 @@ internal static class ClusterFindings
 
         if (mismatch.NotProbed.Count > 0)
         {
-            yield return Note(MemberAlerts.MemberListMismatch,
+            yield return Note(Alerts.MemberListMismatch,
                 $"not probed, though the member list names {Them(mismatch.NotProbed)}: {Few(mismatch.NotProbed)}");
         }
 
         if (mismatch.LearnerNotProbed.Count > 0)
         {
-            yield return Note(MemberAlerts.MemberListMismatch, $"learners that are not probed: {Few(mismatch.LearnerNotProbed)}");
+            yield return Note(Alerts.MemberListMismatch, $"learners that are not probed: {Few(mismatch.LearnerNotProbed)}");
         }
     }
 
@@ -227,18 +226,18 @@ internal static class ClusterFindings
         if (view.MaxTerm != view.MinTerm && round.SplitBrain.State == SplitBrainState.None)
         {
             var behind = view.Members.Where(m => m.Status.Term < view.MaxTerm).Select(m => $"{m.Endpoint} shows term {m.Status.Term}");
-            yield return Note(LeaderAlerts.TermDivergence, $"terms differ: {string.Join(", ", behind)}, the highest is {view.MaxTerm}");
+            yield return Note(Alerts.TermDivergence, $"terms differ: {string.Join(", ", behind)}, the highest is {view.MaxTerm}");
         }
 
         foreach (var target in view.Members.Select(m => m.Status.DowngradeTarget).OfType<string>().Distinct())
         {
-            yield return Note(MemberAlerts.MemberListMismatch, $"a downgrade to etcd {target} is under way");
+            yield return Note(Alerts.MemberListMismatch, $"a downgrade to etcd {target} is under way");
         }
 
         var versions = view.Members.Select(m => m.Status.Version).Distinct().Order(StringComparer.Ordinal).ToList();
         if (versions.Count > 1)
         {
-            yield return Note(MemberAlerts.VersionsDiffer, $"members run different versions: {string.Join(", ", versions)}");
+            yield return Note(Alerts.VersionsDiffer, $"members run different versions: {string.Join(", ", versions)}");
         }
     }
 
@@ -251,7 +250,7 @@ internal static class ClusterFindings
         let text = $"{RunningReleases.Say(release)}, which can lose data or let members differ: "
             + $"{string.Join("; ", notes.Select(note => note.What))}. It is mended in {notes.Max(note => note.FixedIn)}"
         select notes.TrueForAll(note => note.IsRare)
-            ? Note(MemberAlerts.VersionsDiffer, text)
+            ? Note(Alerts.VersionsDiffer, text)
             : Of(Conditions.MayLoseData, text);
 
     private static string Them(IReadOnlyList<string> names) => names.Count == 1 ? "it" : "them";

@@ -1,7 +1,6 @@
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Probes;
 using EtcdProbeExporter.Rules;
-using EtcdProbeExporter.Rules.Table;
 
 namespace EtcdProbeExporter.Findings;
 
@@ -20,18 +19,18 @@ internal static class DiskFinding
         var slow = disk.Recent.Where(took => took >= SyncedFile.Recommended).ToList();
         if (disk.InFlight >= DiskProbe.Deadline)
         {
-            return Note(ServerAlerts.DiskStalled, $"hangs: a write has not returned for {Wording.OfSpan(disk.InFlight)}");
+            return Note(Alerts.DiskStalled, $"hangs: a write has not returned for {Wording.OfSpan(disk.InFlight)}");
         }
 
         if (disk.Trouble is { } trouble)
         {
-            return Note(ServerAlerts.DiskStalled, $"cannot be measured: {trouble}");
+            return Note(Alerts.DiskStalled, $"cannot be measured: {trouble}");
         }
 
         var limit = Wording.Of(SyncedFile.Recommended);
         return slow.Count > 1 && slow.Count * SlowOf >= disk.Recent.Count
             ? Note(
-                ServerAlerts.WalFsyncSlowTicket,
+                Alerts.WalFsyncSlowTicket,
                 $"is slow: {slow.Count} of the last {disk.Recent.Count} writes took {limit} or longer, up to {Wording.Of(slow.Max())}")
             : null;
 

@@ -1,7 +1,7 @@
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Etcd.Connection;
 using EtcdProbeExporter.Probes;
-using EtcdProbeExporter.Rules.Table;
+using EtcdProbeExporter.Rules;
 using EtcdProbeExporter.Verdicts;
 
 namespace EtcdProbeExporter.Findings;
@@ -15,7 +15,7 @@ internal static class EndpointCauses
     private static readonly List<Cause> Rows = [];
 
     // Behind a proxy or a balancer are several members. What one of them does is not true of the address.
-    public static readonly Cause PartHangs = Add(new("part_hangs", EndpointAlerts.EndpointDown, Verb.Look)
+    public static readonly Cause PartHangs = Add(new("part_hangs", Alerts.EndpointDown, Verb.Look)
     {
         Now = "lets a part of its calls hang, so one of the members behind it does not answer",
         Past = "let a part of its calls hang, so one of the members behind it did not answer",
@@ -25,17 +25,17 @@ internal static class EndpointCauses
 
     public static readonly Cause PartOfWritesHangs = Add(PartHangs with
     {
-        Alert = EndpointAlerts.EndpointWriteStalled,
+        Alert = Alerts.EndpointWriteStalled,
         State = EndpointState.WriteStalled,
     });
 
     public static readonly Cause PartOfReadsHangs = Add(PartHangs with
     {
-        Alert = EndpointAlerts.ReadStalled,
+        Alert = Alerts.EndpointReadStalled,
         State = EndpointState.ReadStalled,
     });
 
-    public static readonly Cause NameServerSilent = Add(new("name_server_silent", EndpointAlerts.EndpointDown, Verb.Repair, Thing.Names)
+    public static readonly Cause NameServerSilent = Add(new("name_server_silent", Alerts.EndpointDown, Verb.Repair, Thing.Names)
     {
         Now = "cannot be looked up, no name server answers the exporter",
         Past = "could not be looked up, no name server answered the exporter",
@@ -44,7 +44,7 @@ internal static class EndpointCauses
         IsProven = Meets(Obstacle.NameServerSilent),
     });
 
-    public static readonly Cause NameUnknown = Add(new("name_unknown", EndpointAlerts.EndpointDown, Verb.Correct, Thing.Configuration)
+    public static readonly Cause NameUnknown = Add(new("name_unknown", Alerts.EndpointDown, Verb.Correct, Thing.Configuration)
     {
         Now = "has a name without an address",
         Past = "had a name without an address",
@@ -54,7 +54,7 @@ internal static class EndpointCauses
     });
 
     // Its process answers its peers, and no client: whoever restarted it would change nothing.
-    public static readonly Cause CutFromClients = Add(new("cut_from_clients", EndpointAlerts.EndpointDown, Verb.Open, Thing.Way)
+    public static readonly Cause CutFromClients = Add(new("cut_from_clients", Alerts.EndpointDown, Verb.Open, Thing.Way)
     {
         Now = "cannot be reached by clients",
         Past = "could not be reached by clients",
@@ -62,7 +62,7 @@ internal static class EndpointCauses
         IsProven = LivesForPeers,
     });
 
-    public static readonly Cause Removed = Add(new("removed", EndpointAlerts.EndpointDown, Verb.Correct, Thing.Configuration)
+    public static readonly Cause Removed = Add(new("removed", Alerts.EndpointDown, Verb.Correct, Thing.Configuration)
     {
         Now = "was removed from the cluster and is still probed",
         Past = "was removed from the cluster and was still probed",
@@ -72,7 +72,7 @@ internal static class EndpointCauses
             && round.View is { MemberList: { Count: > 0 } list } && list.All(member => member.Id != id),
     });
 
-    public static readonly Cause WrongScheme = Add(new("wrong_scheme", EndpointAlerts.EndpointDown, Verb.Correct, Thing.Configuration)
+    public static readonly Cause WrongScheme = Add(new("wrong_scheme", Alerts.EndpointDown, Verb.Correct, Thing.Configuration)
     {
         Now = "is asked with http where it wants https, or the other way round",
         Past = "was asked with http where it wanted https, or the other way round",
@@ -81,7 +81,7 @@ internal static class EndpointCauses
         IsProven = static (endpoint, _) => Meets(endpoint, Obstacle.Wordless) && endpoint.Probes.Kind is null, // it has never answered
     });
 
-    public static readonly Cause NoBackend = Add(new("no_backend", EndpointAlerts.EndpointDown, Verb.Open, Thing.Way)
+    public static readonly Cause NoBackend = Add(new("no_backend", Alerts.EndpointDown, Verb.Open, Thing.Way)
     {
         Now = "is a proxy or balancer with no member behind it",
         Past = "was a proxy or balancer with no member behind it",
@@ -90,7 +90,7 @@ internal static class EndpointCauses
             Meets(endpoint, Obstacle.NoBackend) || (Meets(endpoint, Obstacle.Wordless) && endpoint.Probes.Kind != EndpointKind.Member),
     });
 
-    public static readonly Cause Down = Add(new("down", EndpointAlerts.EndpointDown, Verb.Start, Thing.Member)
+    public static readonly Cause Down = Add(new("down", Alerts.EndpointDown, Verb.Start, Thing.Member)
     {
         Now = "is down",
         Past = "was down",
@@ -98,7 +98,7 @@ internal static class EndpointCauses
         IsProven = Meets(Obstacle.Refused),
     });
 
-    public static readonly Cause ClosedToNewClients = Add(new("closed_to_new_clients", EndpointAlerts.EndpointDown, Verb.Open, Thing.Way)
+    public static readonly Cause ClosedToNewClients = Add(new("closed_to_new_clients", Alerts.EndpointDown, Verb.Open, Thing.Way)
     {
         Now = "lets no new client in",
         Past = "let no new client in",
@@ -108,7 +108,7 @@ internal static class EndpointCauses
 
     public static readonly Cause Unanswered = Add(CutFromClients with { IsProven = Meets(Obstacle.Unanswered) });
 
-    public static readonly Cause Unreachable = Add(new("unreachable", EndpointAlerts.EndpointDown, Verb.Start, Thing.Member)
+    public static readonly Cause Unreachable = Add(new("unreachable", Alerts.EndpointDown, Verb.Start, Thing.Member)
     {
         Now = "is down or cannot be reached",
         Past = "was down or could not be reached",
@@ -116,7 +116,7 @@ internal static class EndpointCauses
     });
 
     // It serves no client before it has caught up with the others (etcd server/embed/serve.go waits for ReadyNotify).
-    public static readonly Cause CannotJoin = Add(new("cannot_join", EndpointAlerts.EndpointDown, Verb.Repair, Thing.Network)
+    public static readonly Cause CannotJoin = Add(new("cannot_join", Alerts.EndpointDown, Verb.Repair, Thing.Network)
     {
         Now = "runs and cannot join the other members",
         Past = "ran and could not join the other members",
@@ -135,7 +135,7 @@ internal static class EndpointCauses
     });
 
     // Whether its process hangs or the way to it is gone shows when another connection was tried, and the other members miss it or do not.
-    public static readonly Cause Silent = Add(new("silent", EndpointAlerts.EndpointDown, Verb.Wait)
+    public static readonly Cause Silent = Add(new("silent", Alerts.EndpointDown, Verb.Wait)
     {
         Now = "does not answer",
         Past = "did not answer",
@@ -145,7 +145,7 @@ internal static class EndpointCauses
     });
 
     // No other member could miss it: only on its own node it shows whether it answers.
-    public static readonly Cause SilentAlone = Add(new("silent_alone", EndpointAlerts.EndpointDown, Verb.Restart, Thing.Member)
+    public static readonly Cause SilentAlone = Add(new("silent_alone", Alerts.EndpointDown, Verb.Restart, Thing.Member)
     {
         Now = "does not answer",
         Past = "did not answer",
@@ -153,7 +153,7 @@ internal static class EndpointCauses
         IsProven = static (_, round) => round.View.Voters?.Count == 1,
     });
 
-    public static readonly Cause Frozen = Add(new("frozen", EndpointAlerts.EndpointDown, Verb.Restart, Thing.Member)
+    public static readonly Cause Frozen = Add(new("frozen", Alerts.EndpointDown, Verb.Restart, Thing.Member)
     {
         Now = "does not answer, its process is stopped or hangs",
         Past = "did not answer, its process was stopped or hung",
@@ -166,7 +166,7 @@ internal static class EndpointCauses
         IsProven = Meets(Obstacle.NeedsTls, Obstacle.NeedsPlainText),
     });
 
-    public static readonly Cause NoTlsThere = Add(new("not_etcd", EndpointAlerts.EndpointDown, Verb.Correct, Thing.Configuration)
+    public static readonly Cause NoTlsThere = Add(new("not_etcd", Alerts.EndpointDown, Verb.Correct, Thing.Configuration)
     {
         Now = "is no client port of etcd",
         Past = "was no client port of etcd",
@@ -175,8 +175,7 @@ internal static class EndpointCauses
         IsProven = Meets(Obstacle.NotEtcd),
     });
 
-    public static readonly Cause NoCertificate = Add(new(
-        "no_client_certificate", EndpointAlerts.EndpointDown, Verb.Correct, Thing.Credentials)
+    public static readonly Cause NoCertificate = Add(new("no_client_certificate", Alerts.EndpointDown, Verb.Correct, Thing.Credentials)
     {
         Now = "asks for a client certificate, and the exporter has none",
         Past = "asked for a client certificate, and the exporter had none",
@@ -186,7 +185,7 @@ internal static class EndpointCauses
     });
 
     public static readonly Cause OwnCertificateExpired = Add(new(
-        "client_certificate_expired", EndpointAlerts.EndpointDown, Verb.Renew, Thing.ClientCertificate)
+        "client_certificate_expired", Alerts.EndpointDown, Verb.Renew, Thing.ClientCertificate)
     {
         Now = "refuses the exporter, whose client certificate has expired",
         Past = "refused the exporter, whose client certificate had expired",
@@ -196,7 +195,7 @@ internal static class EndpointCauses
     });
 
     public static readonly Cause OwnCertificateRefused = Add(new(
-        "client_certificate_refused", EndpointAlerts.EndpointDown, Verb.Correct, Thing.Credentials)
+        "client_certificate_refused", Alerts.EndpointDown, Verb.Correct, Thing.Credentials)
     {
         Now = "refuses the exporter's client certificate",
         Past = "refused the exporter's client certificate",
@@ -205,8 +204,7 @@ internal static class EndpointCauses
         IsProven = Meets(Obstacle.ClientCertificateRefused),
     });
 
-    public static readonly Cause CertificateExpired = Add(new(
-        "certificate_expired", EndpointAlerts.EndpointDown, Verb.Renew, Thing.Certificate)
+    public static readonly Cause CertificateExpired = Add(new("certificate_expired", Alerts.EndpointDown, Verb.Renew, Thing.Certificate)
     {
         Now = "shows a certificate that has expired",
         Past = "showed a certificate that had expired",
@@ -215,7 +213,7 @@ internal static class EndpointCauses
     });
 
     public static readonly Cause CertificateOfAnotherName = Add(new(
-        "certificate_of_another_name", EndpointAlerts.EndpointDown, Verb.Correct, Thing.Configuration)
+        "certificate_of_another_name", Alerts.EndpointDown, Verb.Correct, Thing.Configuration)
     {
         Now = "shows a certificate for another name",
         Past = "showed a certificate for another name",
@@ -225,7 +223,7 @@ internal static class EndpointCauses
     });
 
     public static readonly Cause CertificateUntrusted = Add(new(
-        "certificate_untrusted", EndpointAlerts.EndpointDown, Verb.Correct, Thing.Credentials)
+        "certificate_untrusted", Alerts.EndpointDown, Verb.Correct, Thing.Credentials)
     {
         Now = "shows a certificate of a CA that the exporter does not know",
         Past = "showed a certificate of a CA that the exporter did not know",
@@ -234,14 +232,14 @@ internal static class EndpointCauses
         IsProven = Meets(Obstacle.CertificateUntrusted),
     });
 
-    public static readonly Cause TlsFails = Add(new("tls_error", EndpointAlerts.EndpointDown, Verb.Look)
+    public static readonly Cause TlsFails = Add(new("tls_error", Alerts.EndpointDown, Verb.Look)
     {
         Now = "cannot be probed, the TLS handshake fails",
         Past = "could not be probed, the TLS handshake failed",
         State = EndpointState.TlsError,
     });
 
-    public static readonly Cause NoUser = Add(new("no_user", EndpointAlerts.EndpointDown, Verb.Correct, Thing.Credentials)
+    public static readonly Cause NoUser = Add(new("no_user", Alerts.EndpointDown, Verb.Correct, Thing.Credentials)
     {
         Now = "asks for a user, and the exporter has none",
         Past = "asked for a user, and the exporter had none",
@@ -251,7 +249,7 @@ internal static class EndpointCauses
             Last(endpoint).Any(last => last.Detail.StartsWith(EtcdErrors.UserEmpty, StringComparison.Ordinal)),
     });
 
-    public static readonly Cause UserRefused = Add(new("unauthorized", EndpointAlerts.EndpointDown, Verb.Correct, Thing.Credentials)
+    public static readonly Cause UserRefused = Add(new("unauthorized", Alerts.EndpointDown, Verb.Correct, Thing.Credentials)
     {
         Now = "rejects the exporter's user",
         Past = "rejected the exporter's user",
@@ -260,7 +258,7 @@ internal static class EndpointCauses
     });
 
     // What the others have decided since has not reached it.
-    public static readonly Cause FullNoMore = Add(new("alarm_is_over", MemberAlerts.AlarmNoSpace, Verb.Stop, Thing.Member)
+    public static readonly Cause FullNoMore = Add(new("alarm_is_over", Alerts.AlarmNoSpace, Verb.Stop, Thing.Member)
     {
         Now = "has not heard that an alarm is over, so its disk hangs or it is cut off from the other members",
         Past = "had not heard that an alarm was over, so its disk hung or it was cut off from the other members",
@@ -268,9 +266,9 @@ internal static class EndpointCauses
         IsProven = HasOldAlarm,
     });
 
-    public static readonly Cause CorruptNoMore = Add(FullNoMore with { Alert = MemberAlerts.AlarmCorrupt, State = EndpointState.Corrupt });
+    public static readonly Cause CorruptNoMore = Add(FullNoMore with { Alert = Alerts.AlarmCorrupt, State = EndpointState.Corrupt });
 
-    public static readonly Cause OutOfSpace = Add(new("no_space", MemberAlerts.AlarmNoSpace, Verb.Free, Thing.Space)
+    public static readonly Cause OutOfSpace = Add(new("no_space", Alerts.AlarmNoSpace, Verb.Free, Thing.Space)
     {
         Now = "is out of database space",
         Past = "was out of database space",
@@ -278,7 +276,7 @@ internal static class EndpointCauses
         StopsWrites = true,
     });
 
-    public static readonly Cause OwnDataDiffer = Add(new("data_differ", MemberAlerts.AlarmCorrupt, Verb.Replace, Thing.Member)
+    public static readonly Cause OwnDataDiffer = Add(new("data_differ", Alerts.AlarmCorrupt, Verb.Replace, Thing.Member)
     {
         Now = "has other data than the other members",
         Past = "had other data than the other members",
@@ -287,7 +285,7 @@ internal static class EndpointCauses
         IsProven = HasOtherData,
     });
 
-    public static readonly Cause AlarmOnly = Add(new("data_agree", MemberAlerts.AlarmCorrupt, Verb.Disarm, Thing.Alarm)
+    public static readonly Cause AlarmOnly = Add(new("data_agree", Alerts.AlarmCorrupt, Verb.Disarm, Thing.Alarm)
     {
         Now = "is under an alarm for different data, and the data of all members agree",
         Past = "was under an alarm for different data, and the data of all members agreed",
@@ -304,7 +302,7 @@ internal static class EndpointCauses
         IsProven = static (_, round) => round.View.Voters?.Count == 1,
     });
 
-    public static readonly Cause DataDiffer = Add(new("corrupt", MemberAlerts.AlarmCorrupt, Verb.Look)
+    public static readonly Cause DataDiffer = Add(new("corrupt", Alerts.AlarmCorrupt, Verb.Look)
     {
         Now = "is under an alarm because its data differ",
         Past = "was under an alarm because its data differed",
@@ -312,7 +310,7 @@ internal static class EndpointCauses
         StopsWrites = true,
     });
 
-    public static readonly Cause Foreign = Add(new("foreign", MemberAlerts.MemberListMismatch, Verb.Correct, Thing.Configuration)
+    public static readonly Cause Foreign = Add(new("foreign", Alerts.MemberListMismatch, Verb.Correct, Thing.Configuration)
     {
         Now = "belongs to another cluster",
         Past = "belonged to another cluster",
@@ -320,7 +318,7 @@ internal static class EndpointCauses
     });
 
     // Heartbeats are small. What a tunnel takes of each packet, and nobody told the network card, is missing for entries.
-    public static readonly Cause EntriesLost = Add(new("entries_lost", EndpointAlerts.EndpointWriteStalled, Verb.Repair, Thing.Network)
+    public static readonly Cause EntriesLost = Add(new("entries_lost", Alerts.EndpointWriteStalled, Verb.Repair, Thing.Network)
     {
         Now = "hears the leader and gets no entries from it",
         Past = "heard the leader and got no entries from it",
@@ -330,7 +328,7 @@ internal static class EndpointCauses
     });
 
     // What takes entries in may wait for a line of the log to get out, while heartbeats go their own way.
-    public static readonly Cause LogUnread = Add(new("log_unread", EndpointAlerts.EndpointWriteStalled, Verb.Start, Thing.LogReader)
+    public static readonly Cause LogUnread = Add(new("log_unread", Alerts.EndpointWriteStalled, Verb.Start, Thing.LogReader)
     {
         Now = "hears the leader and takes no entries in",
         Past = "heard the leader and took no entries in",
@@ -340,7 +338,7 @@ internal static class EndpointCauses
     });
 
     // A log to which nothing is written looks the same whether its disk hangs or nothing arrives.
-    public static readonly Cause LogStands = Add(new("log_stands", EndpointAlerts.EndpointWriteStalled, Verb.Wait)
+    public static readonly Cause LogStands = Add(new("log_stands", Alerts.EndpointWriteStalled, Verb.Wait)
     {
         Now = "writes nothing to its log",
         Past = "wrote nothing to its log",
@@ -350,7 +348,7 @@ internal static class EndpointCauses
             && (sight.AnswersLeader || (sight.IsOpen && endpoint.Stall == StallSite.Log)),
     });
 
-    public static readonly Cause DiskHangs = Add(new("disk_hangs", EndpointAlerts.EndpointWriteStalled, Verb.Stop, Thing.Member)
+    public static readonly Cause DiskHangs = Add(new("disk_hangs", Alerts.EndpointWriteStalled, Verb.Stop, Thing.Member)
     {
         Now = "cannot write to its disk",
         Past = "could not write to its disk",
@@ -358,7 +356,7 @@ internal static class EndpointCauses
         Sites = [StallSite.Log, StallSite.Disk],
     });
 
-    public static readonly Cause DatabaseHangs = Add(new("database_hangs", EndpointAlerts.EndpointWriteStalled, Verb.Stop, Thing.Member)
+    public static readonly Cause DatabaseHangs = Add(new("database_hangs", Alerts.EndpointWriteStalled, Verb.Stop, Thing.Member)
     {
         Now = "cannot write its database",
         Past = "could not write its database",
@@ -375,7 +373,7 @@ internal static class EndpointCauses
         IsProven = static (endpoint, _) => endpoint.Lasted >= LongWork,
     });
 
-    public static readonly Cause BackendHangs = Add(new("backend_hangs", EndpointAlerts.EndpointWriteStalled, Verb.Wait)
+    public static readonly Cause BackendHangs = Add(new("backend_hangs", Alerts.EndpointWriteStalled, Verb.Wait)
     {
         Now = "hangs in its database or disk",
         Past = "hung in its database or disk",
@@ -383,7 +381,7 @@ internal static class EndpointCauses
         Sites = [StallSite.Backend],
     });
 
-    public static readonly Cause Rejoins = Add(new("rejoins", EndpointAlerts.EndpointWriteStalled, Verb.Wait)
+    public static readonly Cause Rejoins = Add(new("rejoins", Alerts.EndpointWriteStalled, Verb.Wait)
     {
         Now = "has a leader again and completes no writes yet",
         Past = "had a leader again and completed no writes yet",
@@ -394,7 +392,7 @@ internal static class EndpointCauses
             endpoint.CameFrom == EndpointState.NoLeader && endpoint.Lasted < PeersReconnect && round.Probes.Writable == true,
     });
 
-    public static readonly Cause PeersCrawl = Add(new("slow_peers", EndpointAlerts.EndpointWriteStalled, Verb.Repair, Thing.Network)
+    public static readonly Cause PeersCrawl = Add(new("slow_peers", Alerts.EndpointWriteStalled, Verb.Repair, Thing.Network)
     {
         Now = "completes no writes in time though no disk is slow",
         Past = "completed no writes in time though no disk was slow",
@@ -405,7 +403,7 @@ internal static class EndpointCauses
     });
 
     // It follows the leader and completes nothing in time: what is left is a disk that crawls.
-    public static readonly Cause Crawls = Add(new("crawls", EndpointAlerts.EndpointWriteStalled, Verb.Relieve, Thing.Disk)
+    public static readonly Cause Crawls = Add(new("crawls", Alerts.EndpointWriteStalled, Verb.Relieve, Thing.Disk)
     {
         Now = "completes no writes in time",
         Past = "completed no writes in time",
@@ -416,7 +414,7 @@ internal static class EndpointCauses
             && round.View.HasLeader == true && round.Probes.Writable == true,
     });
 
-    public static readonly Cause WritesHang = Add(new("writes_hang", EndpointAlerts.EndpointWriteStalled, Verb.Look)
+    public static readonly Cause WritesHang = Add(new("writes_hang", Alerts.EndpointWriteStalled, Verb.Look)
     {
         Now = "completes no writes",
         Past = "completed no writes",
@@ -426,7 +424,7 @@ internal static class EndpointCauses
     });
 
     // All members apply the same entries, so it is no large request. Applying a change of members logs a line, and waits for that.
-    public static readonly Cause ApplyHangs = Add(new("apply_hangs", EndpointAlerts.EndpointWriteStalled, Verb.Start, Thing.LogReader)
+    public static readonly Cause ApplyHangs = Add(new("apply_hangs", Alerts.EndpointWriteStalled, Verb.Start, Thing.LogReader)
     {
         Now = "has not applied for minutes what other members have",
         Past = "did not apply for minutes what other members had",
@@ -436,14 +434,14 @@ internal static class EndpointCauses
             && !StallWords.AllApplyNothing(round),
     });
 
-    public static readonly Cause AppliesNothing = Add(new("applies_nothing", EndpointAlerts.EndpointWriteStalled, Verb.Wait)
+    public static readonly Cause AppliesNothing = Add(new("applies_nothing", Alerts.EndpointWriteStalled, Verb.Wait)
     {
         Now = "persists changes but does not apply them",
         Past = "persisted changes but did not apply them",
         State = EndpointState.ApplyStalled,
     });
 
-    public static readonly Cause Defragments = Add(new("defragmenting", EndpointAlerts.EndpointDown, Verb.Wait)
+    public static readonly Cause Defragments = Add(new("defragmenting", Alerts.EndpointDown, Verb.Wait)
     {
         Now = "is defragmenting its database",
         Past = "was defragmenting its database",
@@ -451,7 +449,7 @@ internal static class EndpointCauses
     });
 
     // The state stays until each call that failed was made again, which is an interval later.
-    public static readonly Cause LeaderChanged = Add(new("leader_changed", EndpointAlerts.EndpointDown, Verb.Wait)
+    public static readonly Cause LeaderChanged = Add(new("leader_changed", Alerts.EndpointDown, Verb.Wait)
     {
         Now = "lost calls while it waited for a leader, and has one now",
         Past = "lost calls while it waited for a leader",
@@ -460,7 +458,7 @@ internal static class EndpointCauses
         IsProven = static (endpoint, round) => round.View.HasLeader == true && IsLedAgain(endpoint),
     });
 
-    public static readonly Cause CutFromPeers = Add(new("cut_from_peers", EndpointAlerts.EndpointDown, Verb.Repair, Thing.Network)
+    public static readonly Cause CutFromPeers = Add(new("cut_from_peers", Alerts.EndpointDown, Verb.Repair, Thing.Network)
     {
         Now = "sees no leader",
         Past = "saw no leader",
@@ -469,7 +467,7 @@ internal static class EndpointCauses
         IsProven = static (_, round) => round.View.HasLeader == true,
     });
 
-    public static readonly Cause Leaderless = Add(new("no_leader", LeaderAlerts.NoLeader, Verb.Repair, Thing.Network)
+    public static readonly Cause Leaderless = Add(new("no_leader", Alerts.NoLeader, Verb.Repair, Thing.Network)
     {
         Now = "sees no leader",
         Past = "saw no leader",
@@ -478,7 +476,7 @@ internal static class EndpointCauses
         StopsWrites = true,
     });
 
-    public static readonly Cause ReadsWait = Add(new("reads_wait", EndpointAlerts.ReadStalled, Verb.Repair, Thing.Network)
+    public static readonly Cause ReadsWait = Add(new("reads_wait", Alerts.EndpointReadStalled, Verb.Repair, Thing.Network)
     {
         Now = "gets no answer from the leader to its reads",
         Past = "got no answer from the leader to its reads",
@@ -487,7 +485,7 @@ internal static class EndpointCauses
     });
 
     // etcd counts a read that the leader does not answer after five seconds and more.
-    public static readonly Cause ReadsStand = Add(new("reads_stand", EndpointAlerts.ReadStalled, Verb.Wait)
+    public static readonly Cause ReadsStand = Add(new("reads_stand", Alerts.EndpointReadStalled, Verb.Wait)
     {
         Now = "answers no linearizable reads",
         Past = "answered no linearizable reads",
@@ -495,7 +493,7 @@ internal static class EndpointCauses
         IsProven = static (endpoint, _) => endpoint.Probes.Storage is { Objection: null } sight && sight.Lasted < ReadsAreCounted,
     });
 
-    public static readonly Cause ReadsHang = Add(new("reads_hang", EndpointAlerts.ReadStalled, Verb.Start, Thing.LogReader)
+    public static readonly Cause ReadsHang = Add(new("reads_hang", Alerts.EndpointReadStalled, Verb.Start, Thing.LogReader)
     {
         Now = "answers no linearizable reads",
         Past = "answered no linearizable reads",
@@ -503,7 +501,7 @@ internal static class EndpointCauses
     });
 
     // It is called slow until ten slots were good again.
-    public static readonly Cause SlowNoMore = Add(new("slow_no_more", EndpointAlerts.ProbeSlowWrites, Verb.Wait)
+    public static readonly Cause SlowNoMore = Add(new("slow_no_more", Alerts.ProbeSlowWrites, Verb.Wait)
     {
         Now = "was slow and is served in time again",
         Past = "was slow",
@@ -513,7 +511,7 @@ internal static class EndpointCauses
             operation => operation.InFlight < Soon && operation.Slots.TakeLast(GoodAgain).All(slot => slot.End == SlotEnd.Succeeded)),
     });
 
-    public static readonly Cause PartIsSlow = Add(new("part_slow", EndpointAlerts.ProbeSlowWrites, Verb.Look)
+    public static readonly Cause PartIsSlow = Add(new("part_slow", Alerts.ProbeSlowWrites, Verb.Look)
     {
         Now = "is slow, or one of the members behind it is",
         Past = "was slow, or one of the members behind it was",
@@ -523,7 +521,7 @@ internal static class EndpointCauses
     });
 
     // Where slots are so short that they are lost before a call is late: a local read and the status wait for no log and no other member.
-    public static readonly Cause SlowWay = Add(new("slow_way", EndpointAlerts.ProbeSlowWrites, Verb.Open, Thing.Way)
+    public static readonly Cause SlowWay = Add(new("slow_way", Alerts.ProbeSlowWrites, Verb.Open, Thing.Way)
     {
         Now = "is slow, also where no disk is needed",
         Past = "was slow, also where no disk was needed",
@@ -534,7 +532,7 @@ internal static class EndpointCauses
     });
 
     // Whoever takes a write, it waits for the disk of a leader that is slow.
-    public static readonly Cause SlowWithLeader = Add(new("slow_with_leader", EndpointAlerts.ProbeSlowWrites, Verb.Look)
+    public static readonly Cause SlowWithLeader = Add(new("slow_with_leader", Alerts.ProbeSlowWrites, Verb.Look)
     {
         Now = "is slow, and so is the leader",
         Past = "was slow, and so was the leader",
@@ -544,7 +542,7 @@ internal static class EndpointCauses
             && round.Endpoint(leader)?.State is EndpointState.Slow or EndpointState.WriteStalled,
     });
 
-    public static readonly Cause SlowPeers = Add(new("slow_peers", EndpointAlerts.ProbeSlowWrites, Verb.Repair, Thing.Network)
+    public static readonly Cause SlowPeers = Add(new("slow_peers", Alerts.ProbeSlowWrites, Verb.Repair, Thing.Network)
     {
         Now = "is slow though no disk is",
         Past = "was slow though no disk was",
@@ -553,7 +551,7 @@ internal static class EndpointCauses
         IsProven = WaitsForNoDisk,
     });
 
-    public static readonly Cause Slow = Add(new("slow", EndpointAlerts.ProbeSlowWrites, Verb.Relieve, Thing.Disk)
+    public static readonly Cause Slow = Add(new("slow", Alerts.ProbeSlowWrites, Verb.Relieve, Thing.Disk)
     {
         Now = "is slow",
         Past = "was slow",
@@ -561,7 +559,7 @@ internal static class EndpointCauses
         Explains = Specificity.Vague,
     });
 
-    public static readonly Cause WatchSilent = Add(new("watch_silent", EndpointAlerts.WatchStalled, Verb.Restart, Thing.Member)
+    public static readonly Cause WatchSilent = Add(new("watch_silent", Alerts.WatchStalled, Verb.Restart, Thing.Member)
     {
         Now = "delivers no watch events",
         Past = "delivered no watch events",
@@ -575,7 +573,7 @@ internal static class EndpointCauses
         IsProven = Meets(Obstacle.NotEtcd),
     });
 
-    public static readonly Cause NotJudged = Add(new("not_judged", EndpointAlerts.EndpointDown, Verb.Wait)
+    public static readonly Cause NotJudged = Add(new("not_judged", Alerts.EndpointDown, Verb.Wait)
     {
         Now = "is not judged yet",
         Past = "was not judged yet",
@@ -584,7 +582,7 @@ internal static class EndpointCauses
         IsProven = static (endpoint, _) => !endpoint.Probes.RoundDone,
     });
 
-    public static readonly Cause Unclear = Add(new("unknown", EndpointAlerts.EndpointDown, Verb.Look)
+    public static readonly Cause Unclear = Add(new("unknown", Alerts.EndpointDown, Verb.Look)
     {
         Now = "cannot be judged",
         Past = "could not be judged",
@@ -593,7 +591,7 @@ internal static class EndpointCauses
     });
 
     // What follows has no state of its own: the endpoint is in that of one that is well.
-    public static readonly Cause ComesAndGoes = Add(new("comes_and_goes", EndpointAlerts.EndpointDown, Verb.Look)
+    public static readonly Cause ComesAndGoes = Add(new("comes_and_goes", Alerts.EndpointDown, Verb.Look)
     {
         Now = "comes and goes",
         Past = "came and went",
@@ -601,50 +599,50 @@ internal static class EndpointCauses
 
     public static readonly Cause DataDifferSilently = Add(OwnDataDiffer with
     {
-        Alert = LeaderAlerts.ConsistencyViolation,
+        Alert = Alerts.ConsistencyViolation,
         State = null,
         StopsWrites = false,
     });
 
-    public static readonly Cause LeasesNotRenewed = Add(new("not_renewed", EndpointAlerts.LeaseNotRenewed, Verb.Repair, Thing.Network)
+    public static readonly Cause LeasesNotRenewed = Add(new("not_renewed", Alerts.LeaseNotRenewed, Verb.Repair, Thing.Network)
     {
         Now = "renews no leases",
         Past = "renewed no leases",
     });
 
     // The leader renews the leases of all members (etcd server/lease/lessor.go: only the primary lessor does).
-    public static readonly Cause LeasesWaitForLeader = Add(new("leader_hangs", EndpointAlerts.LeaseNotRenewed, Verb.Wait)
+    public static readonly Cause LeasesWaitForLeader = Add(new("leader_hangs", Alerts.LeaseNotRenewed, Verb.Wait)
     {
         Now = "renews no leases while the leader hangs",
         Past = "renewed no leases while the leader hung",
         Explains = Specificity.Follows,
     });
 
-    public static readonly Cause LeaseEndedEarly = Add(new("ended_early", EndpointAlerts.LeaseEndsWrongly, Verb.Look)
+    public static readonly Cause LeaseEndedEarly = Add(new("ended_early", Alerts.LeaseEndsWrongly, Verb.Look)
     {
         Now = "let a lease end before its time",
         Past = "let a lease end before its time",
     });
 
-    public static readonly Cause LeaseNeverEnds = Add(new("never_ends", EndpointAlerts.LeaseEndsWrongly, Verb.Look)
+    public static readonly Cause LeaseNeverEnds = Add(new("never_ends", Alerts.LeaseEndsWrongly, Verb.Look)
     {
         Now = "does not end a lease that nobody keeps",
         Past = "did not end a lease that nobody kept",
     });
 
-    public static readonly Cause LargePacketsLost = Add(new("large_packets_lost", EndpointAlerts.LargePacketsLost, Verb.Open, Thing.Way)
+    public static readonly Cause LargePacketsLost = Add(new("large_packets_lost", Alerts.LargePacketsLost, Verb.Open, Thing.Way)
     {
         Now = "is out of reach of large packets",
         Past = "was out of reach of large packets",
     });
 
-    public static readonly Cause WatchStarved = Add(new("watch_starved", EndpointAlerts.WatchStarved, Verb.Look)
+    public static readonly Cause WatchStarved = Add(new("watch_starved", Alerts.WatchStarved, Verb.Look)
     {
         Now = "keeps watches waiting",
         Past = "kept watches waiting",
     });
 
-    public static readonly Cause StaleLeader = Add(new("stale_leader", LeaderAlerts.StaleLeader, Verb.Stop, Thing.Member)
+    public static readonly Cause StaleLeader = Add(new("stale_leader", Alerts.StaleLeader, Verb.Stop, Thing.Member)
     {
         Now = "takes itself for the leader",
         Past = "took itself for the leader",
@@ -675,9 +673,9 @@ internal static class EndpointCauses
 
     /// <summary>How bad a state is: as bad as its alert; info where there is none.</summary>
     /// <param name="isLed">A quorum of the cluster names a leader.</param>
-    public static FindingLevel LevelOf(EndpointState state, bool isLed) =>
+    public static Severity LevelOf(EndpointState state, bool isLed) =>
         state == EndpointState.NoLeader && isLed ? CutFromPeers.Level
-            : Rows.FindLast(row => row.State == state)?.Level ?? FindingLevel.Info;
+            : Rows.FindLast(row => row.State == state)?.Level ?? Severity.Info;
 
     /// <summary>By the hashes of all members; etcd itself may not have noticed.</summary>
     public static bool HasOtherData(EndpointVerdict endpoint, Round round) =>

@@ -2,7 +2,6 @@ using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Probes;
 using EtcdProbeExporter.Rules;
-using EtcdProbeExporter.Rules.Table;
 using EtcdProbeExporter.Settings;
 using EtcdProbeExporter.Verdicts;
 using EtcdProbeExporter.Verdicts.Consensus;
@@ -13,14 +12,14 @@ namespace EtcdProbeExporter.Findings;
 internal static class EndpointFindings
 {
     /// <summary>From here on a write is worth a word.</summary>
-    public static readonly TimeSpan Slow = TimeSpan.FromSeconds(RuleValues.Default.Of(EndpointAlerts.SlowFrom));
+    public static readonly TimeSpan Slow = TimeSpan.FromSeconds(RuleValues.Default.Of("EtcdProbeSlowWrites.slow"));
 
     /// <summary>As slow as this, a disk costs leaders their terms.</summary>
-    public static readonly TimeSpan TooSlow = TimeSpan.FromSeconds(RuleValues.Default.Of(ServerAlerts.FsyncPage));
+    public static readonly TimeSpan TooSlow = TimeSpan.FromSeconds(RuleValues.Default.Of("EtcdWalFsyncSlow.page"));
 
-    private static readonly double QuotaNotice = RuleValues.Default.Of(DatabaseAlerts.QuotaTicket);
+    private static readonly double QuotaNotice = RuleValues.Default.Of("EtcdDatabaseQuotaLow.ticket");
 
-    private static readonly double Full = RuleValues.Default.Of(DatabaseAlerts.Full);
+    private static readonly double Full = RuleValues.Default.Of("EtcdDatabaseFillingUp.page");
 
     public static IEnumerable<Finding> Of(EndpointVerdict endpoint, Round round) =>
     [
@@ -61,18 +60,18 @@ internal static class EndpointFindings
         if (endpoint.Probes.Kind is { } kind && kind.Explain() is { Length: > 0 } what)
         {
             yield return Finding.Note(
-                MemberAlerts.MemberListMismatch, endpoint.Label, $"{Wording.Who(endpoint.Probes, round.View)} {what}");
+                Alerts.MemberListMismatch, endpoint.Label, $"{Wording.Who(endpoint.Probes, round.View)} {what}");
         }
 
         foreach (var missing in endpoint.Probes.Unsupported)
         {
             yield return Finding.Note(
-                MemberAlerts.MemberListMismatch, endpoint.Label, $"{Wording.Who(endpoint.Probes, round.View)} {missing.Explain()}");
+                Alerts.MemberListMismatch, endpoint.Label, $"{Wording.Who(endpoint.Probes, round.View)} {missing.Explain()}");
         }
 
         if (LoopbackObjection(endpoint.Probes, round.View) is { } objection)
         {
-            yield return Finding.Note(MemberAlerts.MemberListMismatch, endpoint.Label, $"{endpoint.Label} is {objection}");
+            yield return Finding.Note(Alerts.MemberListMismatch, endpoint.Label, $"{endpoint.Label} is {objection}");
         }
     }
 
@@ -93,11 +92,11 @@ internal static class EndpointFindings
         }
         else if (endpoint.State == EndpointState.Learner)
         {
-            yield return Finding.Note(MemberAlerts.LearnerLagging, label, $"{who} is a learner{Lag(probes, round.View)}");
+            yield return Finding.Note(Alerts.LearnerLagging, label, $"{who} is a learner{Lag(probes, round.View)}");
         }
         else if (probes.Operation(ProbeOperation.Status)?.Last is { Failure: { } reason } status)
         {
-            yield return Finding.Note(EndpointAlerts.EndpointDown, label, ((FailureReason?)reason).IsWithheld()
+            yield return Finding.Note(Alerts.EndpointDown, label, ((FailureReason?)reason).IsWithheld()
                 ? $"{who} withholds its status ({Wording.Failure(status)}): this release of etcd gives it to root only, so leader, sizes "
                     + "and alarms are unknown there"
                 : $"{who} did not answer for its status ({Wording.Failure(status)})");
@@ -170,7 +169,7 @@ internal static class EndpointFindings
                 + (put.Way >= Slow / 10 ? $", {Wording.Of(put.Way)} of it for the way" : "");
             yield return (put.Excess >= TooSlow, probes.IsWaySlow) switch
             {
-                (false, _) => Finding.Note(EndpointAlerts.ProbeSlowWrites, endpoint.Label, text),
+                (false, _) => Finding.Note(Alerts.ProbeSlowWrites, endpoint.Label, text),
                 (_, true) => Finding.Of(Conditions.SlowWritesOnTheWay, endpoint.Label, $"{text}, and calls that need no disk wait as well"),
                 _ when EndpointCauses.WaitsForNoDisk(endpoint, round) =>
                     Finding.Of(Conditions.SlowWritesBetweenPeers, endpoint.Label, $"{text}, and no member's disk is slow"),
@@ -256,6 +255,9 @@ internal static class EndpointFindings
 /// <summary>What is to be said of certificates that end soon, by the shares and times of the alerts. Pure.</summary>
 internal static class CertificateFindings
 {
+    private static readonly (double Seconds, double Share) Page = Limit("EtcdCertificateExpiring.page");
+    private static readonly (double Seconds, double Share) Ticket = Limit("EtcdCertificateExpiring.ticket");
+
     public static IEnumerable<Finding> Of(EndpointSnapshot probes, Round round) =>
         probes is { PeerCertificate: null, PeerPortCertificate: null, ClientCertificate: null }
             ? []
@@ -294,16 +296,18 @@ internal static class CertificateFindings
     {
         var left = shown.End - now;
         var text = $"{shown.Which} {(left <= TimeSpan.Zero ? "has expired" : "expires")} at {Wording.OfMinute(shown.End)}";
-        if (Reached(CertificateAlerts.Page, CertificateAlerts.PageShare))
+        if (Reached(Page))
         {
-            yield return Finding.Of(shown.Cause with { Alert = CertificateAlerts.ExpiringPage }, endpoint, text);
+            yield return Finding.Of(shown.Cause with { Alert = Alerts.CertificateExpiringPage }, endpoint, text);
         }
-        else if (Reached(CertificateAlerts.Ticket, CertificateAlerts.TicketShare))
+        else if (Reached(Ticket))
         {
             yield return Finding.Of(shown.Cause, endpoint, text);
         }
 
-        bool Reached(RuleSetting time, RuleSetting share) => left.TotalSeconds < RuleValues.Default.Of(time)
-            && (shown.Begin is not { } begin || left / (shown.End - begin) < RuleValues.Default.Of(share));
+        bool Reached((double Seconds, double Share) limit) =>
+            left.TotalSeconds < limit.Seconds && (shown.Begin is not { } begin || left / (shown.End - begin) < limit.Share);
     }
+
+    private static (double, double) Limit(string key) => (RuleValues.Default.Of(key), RuleValues.Default.Of($"{key}_share"));
 }

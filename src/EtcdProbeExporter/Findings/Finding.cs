@@ -6,7 +6,7 @@ namespace EtcdProbeExporter.Findings;
 /// Something worth saying, in a sentence with its evidence. <paramref name="Endpoint"/> is null when it concerns the cluster;
 /// <paramref name="Runbook"/> names the alert of the same matter, whose page in <c>rules/runbooks</c> says what to do.
 /// </summary>
-internal sealed record Finding(FindingLevel Level, string? Endpoint, string Text, string Runbook)
+internal sealed record Finding(Severity Level, string? Endpoint, string Text, string Runbook)
 {
     public Uri RunbookUrl(Uri? exporter) => RunbookLink.Url(exporter, Runbook, Cluster, Endpoint);
 
@@ -38,25 +38,5 @@ internal sealed record Finding(FindingLevel Level, string? Endpoint, string Text
     public static Finding Fault(Cause cause, string? endpoint, string text) => Of(cause, endpoint, text) with { IsFault = true };
 
     /// <summary>Worth knowing, and no reason to act; more is in the alert's runbook.</summary>
-    public static Finding Note(Alert alert, string? endpoint, string text) => new(FindingLevel.Info, endpoint, text, alert.Name);
-
-    public static FindingLevel LevelOf(Severity severity) => severity switch
-    {
-        Severity.Critical => FindingLevel.Critical,
-        Severity.Warning => FindingLevel.Warning,
-        _ => FindingLevel.Info,
-    };
-}
-
-/// <summary>How much a finding matters. Order is that of reporting: the worst first.</summary>
-internal enum FindingLevel
-{
-    /// <summary>Users of the cluster feel it, or its data is in danger.</summary>
-    Critical,
-
-    /// <summary>It works, with less in reserve than it should have.</summary>
-    Warning,
-
-    /// <summary>Worth knowing; <c>check</c> still calls the cluster healthy.</summary>
-    Info,
+    public static Finding Note(Alert alert, string? endpoint, string text) => new(Severity.Info, endpoint, text, alert.Name);
 }

@@ -79,7 +79,7 @@ internal sealed record FirstStep(Cause Cause, string Text)
         .ThenBy(finding => finding.Cause!.Explains == Specificity.Follows)
         .ThenBy(finding => finding.Step!.IsIdle)
         .ThenBy(finding => finding.Cause!.IsOurs)
-        .ThenBy(finding => round.View.FailureTolerance < 0 || round.Probes.Writable == false ? FindingLevel.Critical : finding.Level)
+        .ThenBy(finding => round.View.FailureTolerance < 0 || round.Probes.Writable == false ? Severity.Critical : finding.Level)
         .ThenBy(finding => finding.Step!.Verb)
         .FirstOrDefault()?.Step;
 

@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 using EtcdProbeExporter.Probes;
-using EtcdProbeExporter.Rules.Table;
+using EtcdProbeExporter.Rules;
 using EtcdProbeExporter.Settings;
 
 namespace EtcdProbeExporter.Findings;
@@ -104,7 +104,7 @@ internal sealed class History(TimeProvider time, Journal? journal)
     /// <summary>It is nothing of etcd's: no more than a note on a cluster.</summary>
     private Finding? RefusedConfiguration() => ConfigurationObjections is { Count: > 0 } objections
         ? Finding.Note(
-            ExporterAlerts.ConfigRefused,
+            Alerts.ConfigRefused,
             null,
             $"the configuration file was refused, and the one before stays in force: {objections[0]}"
                 + (objections.Count > 1 ? $" (and {objections.Count - 1} more, see the log)" : ""))

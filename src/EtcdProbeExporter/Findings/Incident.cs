@@ -1,6 +1,7 @@
 using System.ComponentModel;
 using System.Text.Json.Serialization;
 using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Rules;
 using EtcdProbeExporter.Verdicts;
 
 namespace EtcdProbeExporter.Findings;
@@ -32,8 +33,8 @@ internal sealed record Incident
 
     [Description("critical or warning: the worst of its faults")]
     public string Level => Faults.Any(f => f.IsCritical)
-        ? FindingLevel.Critical.Label()
-        : FindingLevel.Warning.Label();
+        ? Severity.Critical.Label()
+        : Severity.Warning.Label();
 
     [Description("what failed and what it cost, in one sentence for people: not stable")]
     public string Sentence => IncidentWords.Sentence(this);
@@ -106,7 +107,7 @@ internal sealed record Fault
 
     /// <summary>Users of the cluster feel it.</summary>
     [JsonIgnore]
-    public bool IsCritical => EnumLabels.Find<FindingLevel>(Level) == FindingLevel.Critical;
+    public bool IsCritical => EnumLabels.Find<Severity>(Level) == Severity.Critical;
 }
 
 [Description("What an incident cost clients, measured by probes.")]

@@ -3,7 +3,7 @@ using System.Globalization;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Probes;
-using EtcdProbeExporter.Rules.Table;
+using EtcdProbeExporter.Rules;
 using EtcdProbeExporter.Verdicts;
 
 namespace EtcdProbeExporter.Findings;
@@ -312,10 +312,10 @@ internal sealed record IncidentFold(TimeSpan Calm)
         });
         var broken = round.News.Violations.Select(v => new Fault
         {
-            Alert = LeaderAlerts.ConsistencyViolation.Name,
+            Alert = Alerts.ConsistencyViolation.Name,
             Endpoint = null,
             Member = "",
-            Level = FindingLevel.Critical.Label(),
+            Level = Severity.Critical.Label(),
             State = null,
             Stall = null,
             Cause = ClusterCauses.Inconsistent.Name,

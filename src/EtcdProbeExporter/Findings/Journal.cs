@@ -1,6 +1,6 @@
 using System.Threading.Channels;
 using EtcdProbeExporter.Common;
-using EtcdProbeExporter.Rules.Table;
+using EtcdProbeExporter.Rules;
 using EtcdProbeExporter.Settings;
 
 namespace EtcdProbeExporter.Findings;
@@ -212,7 +212,7 @@ internal sealed record JournalBacklog(int Lines, DateTimeOffset Since, string Wh
 {
     /// <summary>It is nothing of etcd's, and nothing is lost as long as the exporter runs.</summary>
     public Finding ToFinding() => Finding.Note(
-        ExporterAlerts.ProbeInternalError,
+        Alerts.ProbeInternalError,
         null,
         $"the journal falls behind: {Lines} {(Lines == 1 ? "line waits" : "lines wait")} in memory since {Wording.OfMoment(Since)}, "
             + $"because the file cannot be written ({Why}). They are written once it can, and lost if the exporter ends before");

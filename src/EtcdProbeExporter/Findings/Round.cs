@@ -1,5 +1,6 @@
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Probes;
+using EtcdProbeExporter.Rules;
 using EtcdProbeExporter.Verdicts;
 using EtcdProbeExporter.Verdicts.Consensus;
 
@@ -29,7 +30,7 @@ internal sealed record Round(
     /// <summary>
     /// The leader before the present one or, while none is named, the last; null when this exporter saw none.
     /// </summary>
-    public AgreedLeader? LeaderBefore { get; init; }
+    public LeaderClaim? LeaderBefore { get; init; }
 
     /// <summary>What the newest comparison of all members' data brought; null: there was none.</summary>
     public DataComparison? Data { get; init; }
@@ -79,7 +80,7 @@ internal sealed record Round(
     public DateTimeOffset At => Probes.TakenAt;
 
     /// <summary>Nothing is wrong: there may be findings, but none that asks for action.</summary>
-    public bool IsHealthy => Findings.All(f => f.Level == FindingLevel.Info);
+    public bool IsHealthy => Findings.All(f => f.Level == Severity.Info);
 
     /// <summary>
     /// What is wrong, in one sentence, by this round alone; an incident knows more. Null: nothing fails.

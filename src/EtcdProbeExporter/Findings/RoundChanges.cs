@@ -1,7 +1,7 @@
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Probes;
-using EtcdProbeExporter.Rules.Table;
+using EtcdProbeExporter.Rules;
 using EtcdProbeExporter.Verdicts;
 using EtcdProbeExporter.Verdicts.Consensus;
 
@@ -224,7 +224,7 @@ internal static class RoundChanges
     }
 
     private static bool IsExpiry(Finding finding) =>
-        finding is { Endpoint: not null } && finding.Runbook == CertificateAlerts.ExpiringTicket.Name;
+        finding is { Endpoint: not null } && finding.Runbook == Alerts.CertificateExpiringTicket.Name;
 
     private static IEnumerable<TimelineEvent> Credentials(Round before, Round now)
     {
@@ -239,7 +239,7 @@ internal static class RoundChanges
         }
     }
 
-    private static string Name(AgreedLeader leader, Round now) => MemberNames.Of(leader, now.View.MemberList);
+    private static string Name(LeaderClaim leader, Round now) => MemberNames.Of(leader, now.View.MemberList);
 
     private static string MemberOf(ulong id, ClusterView view) => id == 0 ? "the cluster" : MemberNames.Of(id, view.MemberList);
 

@@ -29,8 +29,6 @@ internal sealed class RoundJudge(TimeSpan claimMemory, StallPatience? patience =
     private IReadOnlyList<EndpointVerdict> _verdicts = [];
     private ImmutableList<PastViolation> _violations = [];
     private ImmutableList<PastRestoration> _restorations = [];
-    private (AgreedLeader Leader, DateTimeOffset Since)? _leader;
-    private AgreedLeader? _leaderBefore;
     private IReadOnlyList<ClusterMember>? _memberList;
     private IReadOnlyList<IReadOnlyList<ClusterMember>> _superseded = [];
     private readonly HashSet<string> _knowMemberList = new(StringComparer.Ordinal);
@@ -82,21 +80,21 @@ internal sealed class RoundJudge(TimeSpan claimMemory, StallPatience? patience =
             _restorations = [.. _restorations.TakeLast(Remembered - 1), new PastRestoration(probes.TakenAt, restored)];
         }
 
-        foreach (var violation in findings.Violations.Where(v => v.Kind.BreaksLinearizability()))
+        foreach (var violation in findings.Violations.Where(v => v.BreaksLinearizability))
         {
             _splitBrain.LinearizabilityBroken(now, violation.What);
         }
 
         _violations = [.. _violations.Concat(violations.Select(v => new PastViolation(probes.TakenAt, v))).TakeLast(Remembered)];
         var verdict = _splitBrain.Judge(speaking, view, now);
-        Follow(view.Leader, probes.TakenAt);
+        var changes = _ledger.Observe(view, now, probes.TakenAt);
         return new Round(probes, endpoints, view, verdict)
         {
-            LeaderSince = view.Leader is null ? null : _leader?.Since,
-            LeaderBefore = view.Leader is null ? _leader?.Leader : _leaderBefore,
+            LeaderSince = view.Leader is null ? null : _ledger.Reign?.Since,
+            LeaderBefore = view.Leader is null ? _ledger.Reign?.Leader : _ledger.Predecessor,
             Violations = _violations,
             Restorations = _restorations,
-            News = new RoundNews(_ledger.Observe(view, now), violations) { Restored = findings.Restored, Exchanged = changed },
+            News = new RoundNews(changes, violations) { Restored = findings.Restored, Exchanged = changed },
         };
     }
 
@@ -140,16 +138,6 @@ internal sealed class RoundJudge(TimeSpan claimMemory, StallPatience? patience =
         return view.FailureTolerance >= 0 && now - _leaderlessSince >= ElectionIsOver ? view with { FailureTolerance = null } : view;
     }
 
-    /// <summary>A gap between two reigns of the same leader is no change, as in <see cref="LeadershipLedger"/>.</summary>
-    private void Follow(AgreedLeader? leader, DateTimeOffset at)
-    {
-        if (leader is not null && leader.MemberId != _leader?.Leader.MemberId)
-        {
-            _leaderBefore = _leader?.Leader;
-            _leader = (leader, at);
-        }
-    }
-
     private void Follow(IReadOnlyList<ClusterMember>? list, IEnumerable<EndpointVerdict> endpoints)
     {
         if (_memberList is { } was && list is not null && !ClusterView.AreSame(was, list))
@@ -167,7 +155,6 @@ internal sealed class RoundJudge(TimeSpan claimMemory, StallPatience? patience =
     private void Restart()
     {
         _superseded = []; // a snapshot may hold any of them
-        (_leader, _leaderBefore) = (null, null);
         _splitBrain.Restart();
         _ledger.Restart();
     }

@@ -1,7 +1,6 @@
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Rules;
-using EtcdProbeExporter.Rules.Table;
 using EtcdProbeExporter.Settings;
 using EtcdProbeExporter.Verdicts;
 using EtcdProbeExporter.Verdicts.Consensus;
@@ -14,13 +13,13 @@ namespace EtcdProbeExporter.Findings;
 /// </summary>
 internal static class UpgradeHealth
 {
-    private static readonly double Full = RuleValues.Default.Of(DatabaseAlerts.Full);
+    private static readonly double Full = RuleValues.Default.Of("EtcdDatabaseFillingUp.page");
 
-    private static readonly double NearlyFull = RuleValues.Default.Of(DatabaseAlerts.QuotaTicket);
+    private static readonly double NearlyFull = RuleValues.Default.Of("EtcdDatabaseQuotaLow.ticket");
 
-    private static readonly double InUse = RuleValues.Default.Of(DatabaseAlerts.InUse);
+    private static readonly double InUse = RuleValues.Default.Of("EtcdDatabaseFragmented.ticket");
 
-    private static readonly double WorthDefragmenting = RuleValues.Default.Of(DatabaseAlerts.Smallest);
+    private static readonly double WorthDefragmenting = RuleValues.Default.Of("EtcdDatabaseFragmented.at_least");
 
     public static IEnumerable<UpgradePoint> Of(Round round, RunningReleases running, UpgradeStep step)
     {
@@ -39,7 +38,7 @@ internal static class UpgradeHealth
             : points.Prepend(UpgradePoint.First($"the cluster is not well ({worst.Text}): repair that first"));
     }
 
-    private static bool IsInTheWay(Finding finding) => finding.IsFault || finding.Level == FindingLevel.Critical;
+    private static bool IsInTheWay(Finding finding) => finding.IsFault || finding.Level == Severity.Critical;
 
     private static IEnumerable<UpgradePoint> Alarms(Round round) =>
         from alarm in round.View.Members.SelectMany(m => m.Status.Alarms).Distinct()

@@ -6,6 +6,7 @@ using EtcdProbeExporter.Commands;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Findings;
+using EtcdProbeExporter.Rules;
 using EtcdProbeExporter.Settings;
 using EtcdProbeExporter.Views;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -101,7 +102,7 @@ internal static class CheckRound
             return rounds.Any(round => round.Upgrade is { IsReady: false }) ? ExitCode.Failure : ExitCode.Success;
         }
 
-        var worst = failOn == FailOn.Critical ? FindingLevel.Critical : FindingLevel.Warning;
+        var worst = failOn == FailOn.Critical ? Severity.Critical : Severity.Warning;
         return rounds.SelectMany(round => round.Findings).Any(f => f.Level <= worst) ? ExitCode.Failure : ExitCode.Success;
     }
 

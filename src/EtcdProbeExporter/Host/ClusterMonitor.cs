@@ -67,17 +67,13 @@ internal sealed class ClusterMonitor : IDisposable
     /// <summary>Runs until cancelled.</summary>
     public Task RunAsync(CancellationToken cancellationToken)
     {
-        var round = _cluster.Part(ExporterPart.Round, "round");
         var phase = Math.Floor(SlotSchedule.PhaseOf($"{_cluster.Name} round") * MomentsOfRounds) / MomentsOfRounds;
-        var rounds = new SlotTimer(round, RoundAsync, static (_, _) => { }, _time);
         _loops.Add(_cluster.Part(ExporterPart.Probe, "probes"), _prober.RunAsync);
-        _loops.Add(round, token => rounds.RunAsync(SlotSchedule.Create(_time, _timing.Every, phase), token));
+        SlotTimer.AddTo(_loops, _cluster.Part(ExporterPart.Round, "round"), new(_timing.Every, phase), RoundAsync, _time);
         _loops.Add(_cluster.Part(ExporterPart.Backup, "backups"), _backups.RunAsync);
         if (_cluster.Probe.HashCheckInterval is { Ticks: > 0 } every)
         {
-            var hash = _cluster.Part(ExporterPart.Hash, "hash comparison");
-            var comparisons = new SlotTimer(hash, (_, token) => CompareHashesAsync(token), static (_, _) => { }, _time);
-            _loops.Add(hash, token => comparisons.RunAsync(SlotSchedule.Create(_time, every, phase), token));
+            SlotTimer.AddTo(_loops, _cluster.Part(ExporterPart.Hash, "hash comparison"), new(every, phase), CompareHashesAsync, _time);
         }
 
         return _loops.RunAsync(cancellationToken);
@@ -147,7 +143,7 @@ internal sealed class ClusterMonitor : IDisposable
     public void Dispose() => _prober.Dispose();
 
     /// <summary>One slot. Not to be called for two at once.</summary>
-    internal async Task RoundAsync(Slot slot, CancellationToken cancellationToken)
+    internal async Task RoundAsync(CancellationToken cancellationToken)
     {
         if (_pause.WaitsForTheNext())
         {

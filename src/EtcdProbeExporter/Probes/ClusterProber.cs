@@ -17,7 +17,9 @@ internal sealed class ClusterProber : IDisposable
 
     private readonly ClusterContext _cluster;
     private readonly TimeProvider _time;
-    private readonly SharedByProbes _shared;
+    private readonly ProbeObserver _tell;
+    private readonly Timetable _timetable;
+    private readonly StartBarrier _start;
     private readonly FailoverProber _failover;
     private readonly LoopGroup _loops;
     private readonly Dictionary<EndpointProber, LoopGroup.Loop> _running = [];
@@ -26,18 +28,18 @@ internal sealed class ClusterProber : IDisposable
 
     public ClusterProber(ClusterContext cluster, ProbeObserver observers)
     {
-        _cluster = cluster;
-        _time = cluster.Time;
-        var start = new StartBarrier(cluster.Configuration.Endpoints.Count, _time);
-        _shared = new SharedByProbes(cluster, observers, new ProbeKeys(cluster.Probe.KeyPrefix), new ClusterIdentity(), start);
+        (_cluster, _tell, _time) = (cluster, observers, cluster.Time);
+        var configured = cluster.Configuration.Endpoints.Count;
+        _timetable = new Timetable(cluster.Name, configured, cluster.Probe.Interval, cluster.Configuration.Discover);
+        _start = new StartBarrier(configured, _time);
         _loops = new LoopGroup(_time);
-        _failover = new FailoverProber(_shared, () => _endpoints);
+        _failover = new FailoverProber(cluster, _timetable, _tell, () => _endpoints);
         foreach (var address in cluster.Configuration.Endpoints)
         {
             Start(address, EndpointSource.Configured);
         }
 
-        _loops.Add(cluster.Part(ExporterPart.Probe, "cluster probe"), _failover.RunAsync);
+        _loops.Add(cluster.Part(ExporterPart.Probe, "cluster probe"), token => _failover.RunAsync(_start, token));
         _loops.Repeat(
             cluster.Part(ExporterPart.Link, "credentials"),
             RefreshCredentialsAsync,
@@ -87,8 +89,8 @@ internal sealed class ClusterProber : IDisposable
             _endpoints = [.. _endpoints.Where(e => e != gone)];
             _running.Remove(gone, out var loop);
             await loop!.StopAsync();
-            _shared.Identity.Remove(address.Label);
-            _shared.Tell(address, new ProbeEvent.Closed());
+            _cluster.Identity.Remove(address.Label);
+            _tell(address, new ProbeEvent.Closed());
             gone.Dispose();
         }
     }
@@ -105,7 +107,7 @@ internal sealed class ClusterProber : IDisposable
             Taken = _time.Now(),
             Endpoints = endpoints,
             Operations = operations,
-            ClusterId = endpoints.Any(e => e.Kind.SpeaksForAMember()) ? _shared.Identity.Id : null,
+            ClusterId = endpoints.Any(e => e.Kind.SpeaksForAMember()) ? _cluster.Identity.Id : null,
             Writable = Writable(
                 [.. puts],
                 Pauses.Of(_time).AwakeNow() - _cluster.Probe.Interval - _cluster.Probe.Timeout,
@@ -167,10 +169,10 @@ internal sealed class ClusterProber : IDisposable
 
     private void Start(EndpointAddress address, EndpointSource source)
     {
-        _shared.Tell(address, new ProbeEvent.Opened(EndpointProber.OperationsOf(_cluster.Probe), address));
-        _shared.Identity.Add(address.Label);
-        var prober = new EndpointProber(address, source, ++_place, _shared);
-        _running.Add(prober, _loops.Add(_cluster.Part(ExporterPart.Probe, address.Label), prober.RunAsync));
+        _tell(address, new ProbeEvent.Opened(EndpointProber.OperationsOf(_cluster.Probe), address));
+        _cluster.Identity.Add(address.Label);
+        var prober = new EndpointProber(address, ++_place, _timetable, _cluster, _tell) { Source = source };
+        _running.Add(prober, _loops.Add(_cluster.Part(ExporterPart.Probe, address.Label), token => prober.RunAsync(_start, token)));
         _endpoints = [.. _endpoints, prober];
     }
 

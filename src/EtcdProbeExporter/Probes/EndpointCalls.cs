@@ -12,30 +12,24 @@ internal sealed class EndpointCalls
     private readonly ProbeConfiguration _probe;
     private readonly KnownMember _member;
     private readonly MemberListProbe _memberList;
-    private readonly KeyProbe _key;
-    private readonly GuardedPut _put;
-    private readonly LeaseProbe _lease;
     private readonly UnsupportedOperations _unsupported;
     private readonly TimeProvider _time;
+    private readonly KeyProbe _key;
+    private readonly GuardedPut _put;
 
-    public EndpointCalls(SharedByProbes shared, KnownMember member, MemberListProbe memberList, UnsupportedOperations unsupported)
+    public EndpointCalls(ClusterContext cluster, KnownMember member, MemberListProbe memberList, UnsupportedOperations unsupported)
     {
-        _unsupported = unsupported;
-        var cluster = shared.Context;
-        _probe = cluster.Probe;
-        _member = member;
-        _memberList = memberList;
-        _time = cluster.Time;
-        _key = new KeyProbe(shared.Keys, shared.Keys.ForEndpoint(member.Endpoint), _probe, cluster.Exporter, _time);
-        _put = new GuardedPut(_key, shared.Identity, member.Endpoint, _probe.Timeout);
-        _lease = new LeaseProbe(_put, new LeasePace(_probe.Interval, _probe.Timeout), _time);
+        (_probe, _time, _member, _memberList, _unsupported) = (cluster.Probe, cluster.Time, member, memberList, unsupported);
+        _key = new KeyProbe(cluster, cluster.Keys.ForEndpoint(member.Endpoint));
+        _put = new GuardedPut(cluster, _key, member.Endpoint);
+        Lease = new LeaseProbe(_put, _probe, _time);
     }
+
+    public LeaseProbe Lease { get; }
 
     /// <summary>Puts outside the slots are as many as restarts and connections: they are held back like any other, and under an alarm all
     /// of them.</summary>
     private bool MayPut => _probe.Write != WriteMode.None && WriteGuard.Refusal(_member.Sample?.Status, slot: 1) is null;
-
-    public LeaseProbe Lease => _lease;
 
     /// <summary>By what every endpoint of a cluster that is configured so is judged.</summary>
     public static IReadOnlyList<ProbeOperation> OperationsOf(ProbeConfiguration probe) => probe.Write == WriteMode.None
@@ -53,7 +47,7 @@ internal sealed class EndpointCalls
             ProbeOperation.Put => _put.PutAsync(client, cancellationToken),
             ProbeOperation.Get => _key.GetLinearizableAsync(client, cancellationToken),
             ProbeOperation.GetLocal => _key.GetLocalAsync(client, cancellationToken),
-            ProbeOperation.Lease => _lease.KeepAliveAsync(client, cancellationToken),
+            ProbeOperation.Lease => Lease.KeepAliveAsync(client, cancellationToken),
             _ => StatusAsync(client, isTrial, cancellationToken),
         });
 
@@ -96,13 +90,8 @@ internal sealed class EndpointCalls
     }
 
     /// <summary>One unrecorded put; none where nothing is to be written, or not now.</summary>
-    public async Task FirstPutAsync(EtcdClient client, CancellationToken cancellationToken)
-    {
-        if (MayPut)
-        {
-            await CallAsync(ProbeOperation.Put, client, cancellationToken);
-        }
-    }
+    public async Task<ProbeResult?> FirstPutAsync(EtcdClient client, CancellationToken cancellationToken) =>
+        MayPut ? await CallAsync(ProbeOperation.Put, client, cancellationToken) : null;
 
     private async Task<ProbeResult> StatusAsync(EtcdClient client, bool isTrial, CancellationToken cancellationToken)
     {

@@ -11,11 +11,10 @@ namespace EtcdProbeExporter.Probes;
 /// </summary>
 internal sealed partial class EndpointProber : IDisposable
 {
-    private static readonly TimeSpan LongestPause = TimeSpan.FromSeconds(1);
-
     private readonly WatchProbe? _watch;
     private readonly Probe? _lease;
-    private readonly SharedByProbes _shared;
+    private readonly ProbeObserver _tell;
+    private readonly Timetable _timetable;
     private readonly ClusterContext _cluster;
     private readonly EndpointCalls _calls;
     private readonly TimeProvider _time;
@@ -34,47 +33,34 @@ internal sealed partial class EndpointProber : IDisposable
     private readonly WatchBesideReads? _watchBesideReads;
 
     /// <param name="place">In the cluster's <see cref="Timetable"/>.</param>
-    public EndpointProber(EndpointAddress address, EndpointSource source, int place, SharedByProbes shared)
+    public EndpointProber(EndpointAddress address, int place, Timetable timetable, ClusterContext cluster, ProbeObserver tell)
     {
-        var cluster = shared.Context;
-        Address = address;
-        Source = source;
-        _shared = shared;
+        (Address, _place, _timetable, _cluster, _tell, _time) = (address, place, timetable, cluster, tell, cluster.Time);
         _server = new ServerRecognition(OnRecognised);
-        _member = new KnownMember(address.Label, shared.Identity, _server);
-        _cluster = cluster;
-        _time = cluster.Time;
+        _member = new KnownMember(address.Label, cluster.Identity, _server);
         _link = new RotatingLink(address, cluster, OnConnectAttempt);
         _memberList = new MemberListProbe(_link, _member, cluster.Probe.Timeout, _time);
         _way = new WayProbe(cluster.Probe.Timeout, _time);
         _peerPort = new PeerPort(_member, cluster);
         _newConnections = new NewConnections(_link, _member, cluster);
-        _largeValues = new LargeValues(_link, address.Label, shared, () => LastPut) { Place = place };
+        _largeValues = new LargeValues(_link, address.Label, place, cluster, () => LastPut);
         _watchBesideReads = cluster.Probe.ReadBesideWatch is { Length: > 0 }
-            ? new WatchBesideReads(
-                _link, address.Label, shared, () => _server.Kind == EndpointKind.Member && IsDue(ProbeOperation.Watch))
+            ? new(_link, address.Label, cluster, () => _server.Kind == EndpointKind.Member && IsDue(ProbeOperation.Watch))
             : null;
         Unsupported = new UnsupportedOperations(address.Label, cluster, _server);
-        _calls = new EndpointCalls(shared, _member, _memberList, Unsupported);
-        _place = place;
+        _calls = new EndpointCalls(cluster, _member, _memberList, Unsupported);
         _operations = [.. EndpointCalls.OperationsOf(cluster.Probe).Select(ProbeOf)];
         _get = _operations.Select(o => o.State).First(o => o.Operation == ProbeOperation.Get);
         _put = _operations.Select(o => o.State).FirstOrDefault(o => o.Operation == ProbeOperation.Put);
-        var pause = cluster.Probe.Interval < LongestPause ? cluster.Probe.Interval : LongestPause;
         _watch = Watches(cluster.Probe)
-            ? new WatchProbe(
-                shared.Keys.Cluster,
-                new WatchPace(cluster.Probe.Timeout, pause),
-                new OperationState(ProbeOperation.Watch, Tell, _time),
-                Part(ExporterPart.Watch, "watch"),
-                _time)
+            ? new(cluster.Keys.Cluster, cluster.Probe, new(ProbeOperation.Watch, Tell, _time), Part(ExporterPart.Watch, "watch"), _time)
             : null;
         _lease = HoldsLease(cluster.Probe) ? ProbeOf(ProbeOperation.Lease) : null;
     }
 
     public EndpointAddress Address { get; }
 
-    public EndpointSource Source { get; }
+    public EndpointSource Source { get; init; }
 
     public UnsupportedOperations Unsupported { get; }
 
@@ -106,18 +92,14 @@ internal sealed partial class EndpointProber : IDisposable
     private static bool HoldsLease(ProbeConfiguration probe) => probe is { Lease: true, Write: WriteMode.Put };
 
     /// <summary>Runs until cancelled.</summary>
-    public async Task RunAsync(CancellationToken cancellationToken)
+    public async Task RunAsync(StartBarrier start, CancellationToken cancellationToken)
     {
         // The first call of a process compiles code for some 50 ms and opens the connection: that is our latency, not etcd's.
         await InTurnAsync(() => Task.WhenAll(
             _link.UseAsync(client => _calls.ReadAsync(client, cancellationToken)), RecogniseGatewayAsync(cancellationToken)));
-        _shared.Start.Arrive();
-        await _shared.Start.WaitAsync(cancellationToken);
-        await InTurnAsync(() => _link.UseAsync(async client =>
-        {
-            await _calls.FirstPutAsync(client, cancellationToken);
-            return true;
-        }));
+        start.Arrive();
+        await start.WaitAsync(cancellationToken);
+        await InTurnAsync(() => _link.UseAsync(client => _calls.FirstPutAsync(client, cancellationToken)));
 
         var loops = new LoopGroup(_time);
         foreach (var operation in _lease is null ? _operations : _operations.Append(_lease))
@@ -125,10 +107,7 @@ internal sealed partial class EndpointProber : IDisposable
             loops.Add(Part(ExporterPart.Probe, "slots"), operation.RunAsync);
         }
 
-        var memberList = Part(ExporterPart.Probe, "member list");
-        var members = new SlotTimer(memberList, (_, token) => _memberList.AskAsync(token), static (_, _) => { }, _time);
-        var asked = _shared.Timetable.OfMemberList(_place);
-        loops.Add(memberList, token => members.RunAsync(SlotSchedule.Create(_time, asked.Interval, asked.Phase), token));
+        SlotTimer.AddTo(loops, Part(ExporterPart.Probe, "member list"), _timetable.OfMemberList(_place), _memberList.AskAsync, _time);
         if (_watch is { } watch)
         {
             loops.Add(Part(ExporterPart.Watch, "watch"), token => _link.StreamAsync(watch.WatchAsync, token));
@@ -271,7 +250,7 @@ internal sealed partial class EndpointProber : IDisposable
 
     private Probe ProbeOf(ProbeOperation operation) => new(
         new OperationState(operation, Tell, _time),
-        _shared.Timetable.Of(_place, operation),
+        _timetable.Of(_place, operation),
         Part(ExporterPart.Probe, operation.Label()),
         _time)
     {
@@ -318,7 +297,7 @@ internal sealed partial class EndpointProber : IDisposable
 
     private void Tell(ProbeEvent happened)
     {
-        _shared.Tell(Address, happened);
+        _tell(Address, happened);
         if (happened is not ProbeEvent.Finished { IsNews: true, Result: var result })
         {
             return;

@@ -17,8 +17,8 @@ internal sealed partial class FailoverProber
 
     private static readonly TimeSpan LongestPatience = TimeSpan.FromMilliseconds(500);
 
-    private readonly SharedByProbes _shared;
     private readonly ClusterContext _cluster;
+    private readonly ProbeObserver _tell;
     private readonly KeyProbe _key;
     private readonly TimeProvider _time;
     private volatile LoopGroup? _loops; // null: a single round is made, and nobody waits for events
@@ -26,14 +26,11 @@ internal sealed partial class FailoverProber
     private readonly IReadOnlyList<Probe> _operations;
 
     /// <param name="endpoints">The probes of each endpoint alone, as of now: they show whether it serves, and may be asked.</param>
-    public FailoverProber(SharedByProbes shared, Func<List<EndpointProber>> endpoints)
+    public FailoverProber(ClusterContext cluster, Timetable timetable, ProbeObserver tell, Func<List<EndpointProber>> endpoints)
     {
-        _endpoints = endpoints;
-        _shared = shared;
-        _cluster = shared.Context;
-        _time = _cluster.Time;
-        _key = new KeyProbe(shared.Keys, shared.Keys.Cluster, _cluster.Probe, _cluster.Exporter, _time);
-        _operations = [.. OperationsOf(_cluster.Probe).Select(ProbeOf)];
+        (_cluster, _tell, _endpoints, _time) = (cluster, tell, endpoints, cluster.Time);
+        _key = new KeyProbe(cluster, cluster.Keys.Cluster);
+        _operations = [.. OperationsOf(cluster.Probe).Select(operation => ProbeOf(operation, timetable))];
     }
 
     /// <summary>What is probed of a cluster that is configured so.</summary>
@@ -44,9 +41,9 @@ internal sealed partial class FailoverProber
         [.. _operations.Select(o => o.State).Where(o => IsDue(o.Operation)).Select(o => o.Snapshot())];
 
     /// <summary>Runs until cancelled.</summary>
-    public async Task RunAsync(CancellationToken cancellationToken)
+    public async Task RunAsync(StartBarrier start, CancellationToken cancellationToken)
     {
-        await _shared.Start.WaitAsync(cancellationToken);
+        await start.WaitAsync(cancellationToken);
         var loops = new LoopGroup(_time);
         foreach (var operation in _operations)
         {
@@ -100,7 +97,7 @@ internal sealed partial class FailoverProber
     /// member reports them; those of another cluster are not ours.
     /// </summary>
     public IEnumerable<SkipReason?> WriteRefusals(long slot) =>
-        _endpoints().Select(e => e.Status).Where(s => _shared.Identity.Means(s?.ClusterId)).Select(s => WriteGuard.Refusal(s, slot));
+        _endpoints().Select(e => e.Status).Where(s => _cluster.Identity.Means(s?.ClusterId)).Select(s => WriteGuard.Refusal(s, slot));
 
     /// <summary>
     /// An acknowledged cluster put makes one event due on every endpoint. What is not there when the time is over has failed.
@@ -115,7 +112,7 @@ internal sealed partial class FailoverProber
 
     private void Tell(ProbeEvent happened)
     {
-        _shared.Tell(null, happened);
+        _tell(null, happened);
         if (happened is not ProbeEvent.Finished { Result: var result } finished)
         {
             return;
@@ -147,9 +144,9 @@ internal sealed partial class FailoverProber
 
     private List<EndpointProber> WhoHave(ProbeOperation operation) => _endpoints().FindAll(e => e.Unsupported.Has(operation));
 
-    private Probe ProbeOf(ProbeOperation operation) => new(
+    private Probe ProbeOf(ProbeOperation operation, Timetable timetable) => new(
         new OperationState(operation, Tell, _time),
-        _shared.Timetable.Of(Timetable.ClusterPlace, operation),
+        timetable.Of(Timetable.ClusterPlace, operation),
         Part(ExporterPart.Probe, operation.Label()),
         _time)
     {
@@ -190,7 +187,7 @@ internal sealed partial class FailoverProber
     private async Task<ProbeResult> AskAsync(ProbeOperation operation, EndpointProber endpoint, CancellationToken cancellationToken)
     {
         var result = await endpoint.AskAsync(operation, client => operation == ProbeOperation.Put
-            ? new GuardedPut(_key, _shared.Identity, endpoint.Address.Label, _cluster.Probe.Timeout).PutAsync(client, cancellationToken)
+            ? new GuardedPut(_cluster, _key, endpoint.Address.Label).PutAsync(client, cancellationToken)
             : _key.GetLinearizableAsync(client, cancellationToken));
         return result.Succeeded ? result : result with { Detail = $"{endpoint.Address.Label}: {result.Detail}" };
     }

@@ -8,7 +8,7 @@ namespace EtcdProbeExporter.Probes;
 /// balancer or an address that was given to another machine may lead to another cluster. A server that says nothing of its cluster (kine,
 /// proxies) is taken for ours.
 /// </summary>
-internal sealed class GuardedPut(KeyProbe key, ClusterIdentity identity, string endpoint, TimeSpan timeout)
+internal sealed class GuardedPut(ClusterContext cluster, KeyProbe key, string endpoint)
 {
     public async Task<ProbeResult> PutAsync(EtcdClient client, CancellationToken cancellationToken)
     {
@@ -40,10 +40,10 @@ internal sealed class GuardedPut(KeyProbe key, ClusterIdentity identity, string 
             }
 
             client.Found = found;
-            identity.Shows(endpoint, found.ClusterId);
+            cluster.Identity.Shows(endpoint, found.ClusterId);
         }
 
-        return found.ClusterId != 0 && identity.Id is { } meant && meant != found.ClusterId
+        return found.ClusterId != 0 && cluster.Identity.Id is { } meant && meant != found.ClusterId
             ? (ProbeResult.Failed(
                 FailureReason.ClusterMismatch,
                 $"belongs to another cluster ({EtcdId.Format(found.ClusterId)}), nothing is written to it"), 0, true)
@@ -51,8 +51,8 @@ internal sealed class GuardedPut(KeyProbe key, ClusterIdentity identity, string 
     }
 
     /// <summary>Why there was no answer, or which cluster was found where.</summary>
-    private async Task<(
-        ProbeResult? Failure, (int Connection, ulong ClusterId) Found)> AskAsync(EtcdClient client, CancellationToken cancellationToken)
+    private async Task<(ProbeResult? Failure, (int Connection, ulong ClusterId) Found)> AskAsync(
+        EtcdClient client, CancellationToken cancellationToken)
     {
         while (true)
         {
@@ -68,7 +68,7 @@ internal sealed class GuardedPut(KeyProbe key, ClusterIdentity identity, string 
 
     private async Task<(ProbeResult? Failure, ulong ClusterId)> AskOnceAsync(EtcdClient client, CancellationToken cancellationToken)
     {
-        var status = await client.StatusAsync(timeout, cancellationToken);
+        var status = await client.StatusAsync(cluster.Probe.Timeout, cancellationToken);
         if (status.IsOk)
         {
             return (null, status.Message.Header?.ClusterId ?? 0);

@@ -10,7 +10,9 @@ namespace EtcdProbeExporter.Probes;
 /// one again and again, and nothing behind it. So now and then a put carries 4 KiB and is read back, on a connection of its own, which may
 /// hang. What is not there soon is put again the usual way, so that this costs no put where all is well.
 /// </summary>
-internal sealed class LargeValues
+/// <param name="place">Of the endpoint, in the cluster's <see cref="Timetable"/>.</param>
+/// <param name="lastPut">The newest put on the usual connection.</param>
+internal sealed class LargeValues(RotatingLink link, string endpoint, int place, ClusterContext cluster, Func<ProbeResult?> lastPut)
 {
     public const int Size = 4096;
 
@@ -20,27 +22,12 @@ internal sealed class LargeValues
     /// <summary>One may be lost to a busy moment.</summary>
     private const int LossesThatTell = 2;
 
-    private readonly RotatingLink _link;
-    private readonly ClusterContext _cluster;
-    private readonly KeyProbe _key;
-    private readonly GuardedPut _put;
-    private readonly Func<ProbeResult?> _lastPut;
+    private readonly KeyProbe _key = new(cluster, cluster.Keys.Large) { ValueSize = Size };
     private Task<ProbeResult?> _running = Task.FromResult<ProbeResult?>(null);
     private TimeSpan _next;
     private int _losses;
     private volatile bool _isLost;
     private volatile bool _isKnown; // set after the other: rounds read both on other threads
-
-    /// <param name="lastPut">The newest put on the usual connection.</param>
-    public LargeValues(RotatingLink link, string endpoint, SharedByProbes shared, Func<ProbeResult?> lastPut)
-    {
-        (_link, _cluster, _lastPut) = (link, shared.Context, lastPut);
-        _key = new KeyProbe(shared.Keys, shared.Keys.Large, _cluster.Probe, _cluster.Exporter, _cluster.Time) { ValueSize = Size };
-        _put = new GuardedPut(_key, shared.Identity, endpoint, _cluster.Probe.Timeout);
-    }
-
-    /// <summary>Of the endpoint, in the cluster's <see cref="Timetable"/>.</summary>
-    public required int Place { private get; init; }
 
     /// <summary>Whether large values are lost and small ones are not; null: none was tried.</summary>
     public bool? AreLost => _isKnown ? _isLost : null;
@@ -48,15 +35,15 @@ internal sealed class LargeValues
     /// <summary>The put of this slot, where it is to carry a large value and that gets through soon; null: put as usual.</summary>
     public async ValueTask<ProbeResult?> PutAsync(Slot slot, CancellationToken cancellationToken)
     {
-        var every = _cluster.Probe.Write == WriteMode.Put ? _cluster.Probe.LargeValueEvery : 0;
-        var perMinute = (int)(AtMostEvery / _cluster.Probe.Interval);
-        if (!Timetable.IsTurnOf(Place, slot, every, perMinute) || _cluster.Time.Now() < _next || !_running.IsCompleted)
+        var every = cluster.Probe.Write == WriteMode.Put ? cluster.Probe.LargeValueEvery : 0;
+        var perMinute = (int)(AtMostEvery / cluster.Probe.Interval);
+        if (!Timetable.IsTurnOf(place, slot, every, perMinute) || cluster.Time.Now() < _next || !_running.IsCompleted)
         {
             return null;
         }
 
         _running = RunAsync(cancellationToken);
-        var patience = Task.Delay(_cluster.Probe.Timeout / 4, _cluster.Time, cancellationToken);
+        var patience = Task.Delay(cluster.Probe.Timeout / 4, cluster.Time, cancellationToken);
         return await Task.WhenAny(_running, patience) == patience ? null : await _running;
     }
 
@@ -65,25 +52,25 @@ internal sealed class LargeValues
     {
         try
         {
-            return await _link.UseAnotherAsync(client => TryAsync(client, cancellationToken));
+            return await link.UseAnotherAsync(client => TryAsync(client, cancellationToken));
         }
         catch (Exception e) when (!cancellationToken.IsCancellationRequested)
         {
-            _cluster.Part(ExporterPart.Probe, "large values").Failed(e);
+            cluster.Part(ExporterPart.Probe, "large values").Failed(e);
             return null;
         }
     }
 
     private async Task<ProbeResult?> TryAsync(EtcdClient client, CancellationToken cancellationToken)
     {
-        var began = _cluster.Time.Now();
-        var written = await _put.PutAsync(client, cancellationToken);
+        var began = cluster.Time.Now();
+        var written = await new GuardedPut(cluster, _key, endpoint).PutAsync(client, cancellationToken);
         var isWritten = written.Succeeded;
         var last = isWritten ? await _key.GetLocalAsync(client, cancellationToken) : written;
 
         // A small question was answered on this very connection, and a small put was made on the usual one: it is the size.
         var isLost = last.Failure == FailureReason.Timeout && client.Found is not null
-            && _lastPut() is { Succeeded: true } small && (isWritten || small.Ended > began);
+            && lastPut() is { Succeeded: true } small && (isWritten || small.Ended > began);
         _losses = isLost ? _losses + 1 : 0;
         if (_losses >= LossesThatTell || last.Succeeded)
         {
@@ -91,7 +78,7 @@ internal sealed class LargeValues
             _isKnown = true;
         }
 
-        _next = isLost ? TimeSpan.Zero : _cluster.Time.Now() + AtMostEvery;
+        _next = isLost ? TimeSpan.Zero : cluster.Time.Now() + AtMostEvery;
         return isWritten ? written : null;
     }
 }

@@ -1,5 +1,6 @@
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Settings;
 
 namespace EtcdProbeExporter.Probes;
 
@@ -10,7 +11,7 @@ namespace EtcdProbeExporter.Probes;
 /// to see that it ends, and another one is taken. Not to be called for two slots at once.
 /// </summary>
 /// <param name="writes">A lease is granted only by the cluster that is meant.</param>
-internal sealed class LeaseProbe(GuardedPut writes, LeasePace pace, TimeProvider time)
+internal sealed class LeaseProbe(GuardedPut writes, ProbeConfiguration probe, TimeProvider time)
 {
     public static readonly TimeSpan LeftAloneEvery = TimeSpan.FromHours(1);
 
@@ -36,6 +37,12 @@ internal sealed class LeaseProbe(GuardedPut writes, LeasePace pace, TimeProvider
     /// <summary>For how long one that was left alone should have been gone; null: it is, or may still be there.</summary>
     public TimeSpan? Overdue => time.Now() - _irregular.OverdueSince;
 
+    /// <summary>
+    /// For how long a lease is taken: three keep-alives may be lost. Below five minutes etcd writes nothing about a lease into its log
+    /// while it is kept (etcd server/lease/lessor.go: defaultLeaseCheckpointInterval).
+    /// </summary>
+    public static TimeSpan LifeFor(ProbeConfiguration probe) => ((probe.Interval + probe.Timeout) * 3).AtLeast(TimeSpan.FromMinutes(1));
+
     /// <summary>One keep-alive, after a grant where there is no lease.</summary>
     public async Task<ProbeResult> KeepAliveAsync(EtcdClient client, CancellationToken cancellationToken)
     {
@@ -45,7 +52,7 @@ internal sealed class LeaseProbe(GuardedPut writes, LeasePace pace, TimeProvider
         }
 
         var result = await RenewAsync(client, cancellationToken);
-        if (result.Succeeded && _leftAlone is { } left && time.Now() >= left.RenewedAt + left.Life + Grace)
+        if (result.Succeeded && _leftAlone is { } left && time.Now() >= left.Renewed.At + left.Life + Grace)
         {
             await LookAtAsync(left, client, cancellationToken);
         }
@@ -58,7 +65,7 @@ internal sealed class LeaseProbe(GuardedPut writes, LeasePace pace, TimeProvider
     {
         var leases = new[] { _held, _leftAlone }.OfType<HeldLease>().ToList();
         (_held, _leftAlone) = (null, null);
-        var patience = pace.Timeout < LongestGoodbye ? pace.Timeout : LongestGoodbye;
+        var patience = probe.Timeout.AtMost(LongestGoodbye);
         return Task.WhenAll(leases.Select(l => client.RevokeLeaseAsync(l.Id, patience, default)));
     }
 
@@ -71,9 +78,9 @@ internal sealed class LeaseProbe(GuardedPut writes, LeasePace pace, TimeProvider
                 return refusal;
             }
 
-            var held = _held!.Value;
-            var (asked, askedAtWall) = (time.Now(), time.GetUtcNow());
-            var answer = await client.KeepLeaseAliveAsync(held.Id, pace.Timeout, cancellationToken);
+            var held = _held!;
+            var asked = (time.Now(), time.GetUtcNow());
+            var answer = await client.KeepLeaseAliveAsync(held.Id, probe.Timeout, cancellationToken);
             var result = ProbeResult.From(answer, r => r.Header);
             if (!answer.IsOk || result.Answer is not { } facts)
             {
@@ -82,25 +89,19 @@ internal sealed class LeaseProbe(GuardedPut writes, LeasePace pace, TimeProvider
 
             if (answer.Message.TTL > 0)
             {
-                _held = held with
-                {
-                    Term = facts.Term,
-                    RenewedAt = asked,
-                    RenewedAtWall = askedAtWall,
-                    Life = TimeSpan.FromSeconds(answer.Message.TTL),
-                };
+                _held = held with { Term = facts.Term, Renewed = asked, Life = TimeSpan.FromSeconds(answer.Message.TTL) };
                 return result;
             }
 
             _held = null;
-            var (now, wall) = (time.Now(), time.GetUtcNow());
-            if (facts.ClusterId == held.ClusterId && held.Lives(now, wall))
+            var now = time.Now();
+            if (facts.ClusterId == held.ClusterId && now - held.Renewed.At < held.Life && time.GetUtcNow() - held.Renewed.Wall < held.Life)
             {
                 _irregular = _irregular with { EndedEarly = now };
                 return result with
                 {
                     Failure = FailureReason.Other,
-                    Detail = $"the lease was gone {(now - held.RenewedAt).TotalSeconds:0} s after it had been renewed for "
+                    Detail = $"the lease was gone {(now - held.Renewed.At).TotalSeconds:0} s after it had been renewed for "
                         + $"{held.Life.TotalSeconds:0} s",
                 };
             }
@@ -121,21 +122,15 @@ internal sealed class LeaseProbe(GuardedPut writes, LeasePace pace, TimeProvider
             return refusal;
         }
 
-        var (asked, askedAtWall) = (time.Now(), time.GetUtcNow());
-        var answer = await client.GrantLeaseAsync(pace.Life, connection, pace.Timeout, cancellationToken);
+        var asked = (time.Now(), time.GetUtcNow());
+        var answer = await client.GrantLeaseAsync(LifeFor(probe), connection, probe.Timeout, cancellationToken);
         var result = ProbeResult.From(answer, r => r.Header);
         if (!answer.IsOk || result.Answer is not { } facts)
         {
             return result;
         }
 
-        _held = new HeldLease(answer.Message.ID, facts.ClusterId)
-        {
-            Term = facts.Term,
-            RenewedAt = asked,
-            RenewedAtWall = askedAtWall,
-            Life = TimeSpan.FromSeconds(answer.Message.TTL),
-        };
+        _held = new HeldLease(answer.Message.ID, facts.ClusterId, facts.Term, asked, TimeSpan.FromSeconds(answer.Message.TTL));
         return null;
     }
 
@@ -145,7 +140,7 @@ internal sealed class LeaseProbe(GuardedPut writes, LeasePace pace, TimeProvider
     /// </summary>
     private async Task LookAtAsync(HeldLease left, EtcdClient client, CancellationToken cancellationToken)
     {
-        var answer = await client.LeaseTimeToLiveAsync(left.Id, pace.Timeout, cancellationToken);
+        var answer = await client.LeaseTimeToLiveAsync(left.Id, probe.Timeout, cancellationToken);
         if (!answer.IsOk || ResponseFacts.From(answer.Message.Header) is not { } facts)
         {
             return; // the next slot asks again
@@ -159,7 +154,7 @@ internal sealed class LeaseProbe(GuardedPut writes, LeasePace pace, TimeProvider
         else if (facts.Term > left.Term)
         {
             // A new leader gives every lease its whole time again (etcd server/lease/lessor.go: Promote).
-            _leftAlone = left with { Term = facts.Term, RenewedAt = time.Now() };
+            _leftAlone = left with { Term = facts.Term, Renewed = (time.Now(), time.GetUtcNow()) };
             _irregular = _irregular with { OverdueSince = null };
         }
         else
@@ -168,42 +163,15 @@ internal sealed class LeaseProbe(GuardedPut writes, LeasePace pace, TimeProvider
         }
     }
 
+    /// <summary>A lease as etcd answered of it when it was last renewed.</summary>
+    /// <param name="Renewed">
+    /// When that was asked for, so that it was not earlier. By both clocks: on a machine that was suspended the monotonic one stands still.
+    /// </param>
+    private sealed record HeldLease(long Id, ulong ClusterId, ulong Term, (TimeSpan At, DateTimeOffset Wall) Renewed, TimeSpan Life);
+
     /// <param name="EndedEarly">When a lease was found gone before its time.</param>
     /// <param name="OverdueSince">Since when one is known to go on after its end.</param>
     private sealed record Irregular(TimeSpan? EndedEarly, TimeSpan? OverdueSince);
-}
-
-/// <summary>When a lease is kept alive, and for how long it is taken.</summary>
-internal readonly record struct LeasePace(TimeSpan Interval, TimeSpan Timeout)
-{
-    private static readonly TimeSpan Shortest = TimeSpan.FromMinutes(1);
-
-    /// <summary>
-    /// Three keep-alives may be lost. Below five minutes etcd writes nothing about a lease into its log while it is kept (etcd
-    /// server/lease/lessor.go: defaultLeaseCheckpointInterval).
-    /// </summary>
-    public TimeSpan Life => (Interval + Timeout) * 3 is var three && three > Shortest ? three : Shortest;
-}
-
-/// <summary>A lease as it was when it was last renewed.</summary>
-/// <param name="Id">Chosen by etcd.</param>
-/// <param name="ClusterId">Who granted it.</param>
-internal readonly record struct HeldLease(long Id, ulong ClusterId)
-{
-    /// <summary>Of raft, as the answer said.</summary>
-    public required ulong Term { get; init; }
-
-    /// <summary>When the renewal was asked for, so that it was not renewed earlier.</summary>
-    public required TimeSpan RenewedAt { get; init; }
-
-    /// <summary>The same by the wall clock: on a machine that was suspended, the monotonic one stands still.</summary>
-    public required DateTimeOffset RenewedAtWall { get; init; }
-
-    /// <summary>For how long, by etcd's answer.</summary>
-    public required TimeSpan Life { get; init; }
-
-    /// <summary>Whether it may not have ended yet, by both clocks.</summary>
-    public bool Lives(TimeSpan now, DateTimeOffset wall) => now - RenewedAt < Life && wall - RenewedAtWall < Life;
 }
 
 /// <summary>What is known of leases through one endpoint.</summary>

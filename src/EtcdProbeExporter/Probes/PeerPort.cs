@@ -66,7 +66,7 @@ internal sealed class PeerPort(KnownMember member, ClusterContext cluster)
         {
             await using var connection = (await dialer.DialAsync(cancellationToken)).Stream;
         }
-        catch (ConnectFailedException)
+        catch (ConnectionEndedException)
         {
             // Members may trust another CA than clients do: what was shown counts, whether it convinced us or not.
         }

@@ -28,6 +28,11 @@ internal sealed class SlotTimer(
     private volatile CancellationTokenSource? _stop; // of the probe that runs; null: none does
     private volatile Task? _running;
 
+    /// <summary>A loop of what is no probe: slots that are not used are not counted.</summary>
+    public static void AddTo(LoopGroup loops, SupervisedPart part, SlotPace pace, Func<CancellationToken, Task> body, TimeProvider time) =>
+        loops.Add(part, stopping => new SlotTimer(part, (_, token) => body(token), static (_, _) => { }, time)
+            .RunAsync(SlotSchedule.Create(time, pace.Interval, pace.Phase), stopping));
+
     /// <summary>Runs until cancelled; ends when the last probe has ended. To be called once.</summary>
     public async Task RunAsync(SlotSchedule schedule, CancellationToken cancellationToken)
     {

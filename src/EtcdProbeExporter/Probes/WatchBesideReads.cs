@@ -15,7 +15,7 @@ namespace EtcdProbeExporter.Probes;
 /// What is read is not looked at.
 /// </summary>
 /// <param name="isDue">Whether the endpoint is one that watches can be had through.</param>
-internal sealed partial class WatchBesideReads(RotatingLink link, string endpoint, SharedByProbes shared, Func<bool> isDue)
+internal sealed partial class WatchBesideReads(RotatingLink link, string endpoint, ClusterContext cluster, Func<bool> isDue)
 {
     /// <summary>Events take milliseconds. From here on they wait for something, and the more is read at once the longer.</summary>
     public static readonly TimeSpan Late = TimeSpan.FromSeconds(0.5);
@@ -29,8 +29,7 @@ internal sealed partial class WatchBesideReads(RotatingLink link, string endpoin
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
     private static readonly WatchRequest HowFar = new() { ProgressRequest = new WatchProgressRequest() };
 
-    private readonly ClusterContext _cluster = shared.Context;
-    private readonly ByteString _first = ByteString.CopyFromUtf8(shared.Context.Probe.ReadBesideWatch!);
+    private readonly ByteString _first = ByteString.CopyFromUtf8(cluster.Probe.ReadBesideWatch!);
     private int _keys = 500; // as kubectl's pages; fewer where that is more than a message may carry
     private bool _isLate;
     private string? _objection;
@@ -82,7 +81,7 @@ internal sealed partial class WatchBesideReads(RotatingLink link, string endpoin
         var questions = Channel.CreateUnbounded<WatchRequest>();
         using var over = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         var opened = await client.WatchAsync(
-            shared.Keys.Cluster, 0, _cluster.Probe.Timeout, cancellationToken, questions.Reader.ReadAllAsync(over.Token));
+            cluster.Keys.Cluster, 0, cluster.Probe.Timeout, cancellationToken, questions.Reader.ReadAllAsync(over.Token));
         if (!opened.IsOk)
         {
             return null;
@@ -91,22 +90,22 @@ internal sealed partial class WatchBesideReads(RotatingLink link, string endpoin
         using var stream = opened.Message;
         var reading = ReadByAllAsync(client, cancellationToken);
         var elsewhere = WaitElsewhereAsync(reading, cancellationToken);
-        var (longest, limit) = ((TimeSpan?)null, _cluster.Probe.Timeout * 2);
+        var (longest, limit) = ((TimeSpan?)null, cluster.Probe.Timeout * 2);
         while (!reading.IsCompleted && !(longest >= limit))
         {
-            var asked = _cluster.Time.Now();
+            var asked = cluster.Time.Now();
             questions.Writer.TryWrite(HowFar);
 
             // Whatever comes was let through: an event as well as the answer.
             var next = stream.ReadAsync(over.Token).AsTask();
-            if (await Task.WhenAny(next, Task.Delay(limit, _cluster.Time, over.Token)) == next && !(await next).IsOk)
+            if (await Task.WhenAny(next, Task.Delay(limit, cluster.Time, over.Token)) == next && !(await next).IsOk)
             {
                 longest = null; // the watch has ended
                 break;
             }
 
-            longest = (_cluster.Time.Now() - asked).AtLeast(longest ?? TimeSpan.Zero);
-            await Task.Delay(Pause, _cluster.Time, cancellationToken);
+            longest = (cluster.Time.Now() - asked).AtLeast(longest ?? TimeSpan.Zero);
+            await Task.Delay(Pause, cluster.Time, cancellationToken);
         }
 
         Told(await reading);
@@ -121,7 +120,7 @@ internal sealed partial class WatchBesideReads(RotatingLink link, string endpoin
     {
         if (objection is not null && _objection is null)
         {
-            Log.NotRead(_cluster.Logger, _cluster.Probe.ReadBesideWatch!, endpoint, _cluster.Name, objection);
+            Log.NotRead(cluster.Logger, cluster.Probe.ReadBesideWatch!, endpoint, cluster.Name, objection);
         }
 
         _objection = objection;
@@ -136,11 +135,11 @@ internal sealed partial class WatchBesideReads(RotatingLink link, string endpoin
     /// <summary>Returns why the member refuses it.</summary>
     private async Task<string?> ReadAsync(EtcdClient client, CancellationToken cancellationToken)
     {
-        var (began, end) = (_cluster.Time.Now(), EndOf(_first));
-        for (var i = 0; i < MostReads && _cluster.Time.Now() - began < Reading; i++)
+        var (began, end) = (cluster.Time.Now(), EndOf(_first));
+        for (var i = 0; i < MostReads && cluster.Time.Now() - began < Reading; i++)
         {
             var keys = Volatile.Read(ref _keys);
-            var page = await client.ReadRangeAsync(_first, end, keys, _cluster.Probe.Timeout, cancellationToken);
+            var page = await client.ReadRangeAsync(_first, end, keys, cluster.Probe.Timeout, cancellationToken);
             if (page.Failure is { Kind: GrpcFailureKind.Protocol, Code: StatusCode.ResourceExhausted } && keys > 1)
             {
                 Interlocked.CompareExchange(ref _keys, keys / 2, keys); // larger than a message may be
@@ -159,10 +158,10 @@ internal sealed partial class WatchBesideReads(RotatingLink link, string endpoin
         var longest = TimeSpan.Zero;
         while (!reading.IsCompleted)
         {
-            var asked = _cluster.Time.Now();
-            await link.UseAsync(c => c.GetAsync(shared.Keys.Cluster, serializable: true, _cluster.Probe.Timeout, cancellationToken));
-            longest = (_cluster.Time.Now() - asked).AtLeast(longest);
-            await Task.Delay(Pause, _cluster.Time, cancellationToken);
+            var asked = cluster.Time.Now();
+            await link.UseAsync(c => c.GetAsync(cluster.Keys.Cluster, serializable: true, cluster.Probe.Timeout, cancellationToken));
+            longest = (cluster.Time.Now() - asked).AtLeast(longest);
+            await Task.Delay(Pause, cluster.Time, cancellationToken);
         }
 
         return longest;

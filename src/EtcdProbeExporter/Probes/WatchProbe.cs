@@ -1,14 +1,11 @@
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Etcd.Connection;
+using EtcdProbeExporter.Settings;
 using Etcdserverpb;
 using Google.Protobuf;
 
 namespace EtcdProbeExporter.Probes;
-
-/// <param name="Timeout">Until when an event counts as delivered, from its put on; and for opening the stream.</param>
-/// <param name="Pause">Between the end of a stream and the next try.</param>
-internal readonly record struct WatchPace(TimeSpan Timeout, TimeSpan Pause);
 
 /// <summary>
 /// Watches the cluster's probe key through one endpoint, and measures from a cluster put being sent to its event being here, on one clock.
@@ -17,12 +14,15 @@ internal readonly record struct WatchPace(TimeSpan Timeout, TimeSpan Pause);
 /// the last one seen, so a reconnect loses nothing; after a compaction from where the history still goes on. A put from before the first
 /// revision that is watched makes no event here, and none is due.
 /// </summary>
-internal sealed class WatchProbe(ByteString key, WatchPace pace, OperationState state, SupervisedPart part, TimeProvider time)
+internal sealed class WatchProbe(ByteString key, ProbeConfiguration probe, OperationState state, SupervisedPart part, TimeProvider time)
 {
     /// <summary>
     /// Events that came before the put was acknowledged are kept until it is; no put is under way for longer than this many.
     /// </summary>
     private const int KeptArrivals = 64;
+
+    /// <summary>Between the end of a stream and the next try.</summary>
+    private static readonly TimeSpan LongestPause = TimeSpan.FromSeconds(1);
 
     private readonly Lock _lock = new();
     private readonly Dictionary<long, TimeSpan> _expected = []; // by revision: when the put was sent
@@ -50,7 +50,7 @@ internal sealed class WatchProbe(ByteString key, WatchPace pace, OperationState 
             Down(ProbeResult.Defect(e));
         }
 
-        await Task.Delay(pace.Pause, time, cancellationToken);
+        await Task.Delay(probe.Interval.AtMost(LongestPause), time, cancellationToken);
     }
 
     /// <summary>A cluster put was acknowledged at <paramref name="revision"/>: its event is due here.</summary>
@@ -92,7 +92,7 @@ internal sealed class WatchProbe(ByteString key, WatchPace pace, OperationState 
             }
 
             result = _down ?? ProbeResult.Failed(
-                FailureReason.Timeout, $"no event within {pace.Timeout.TotalSeconds:0.###} s");
+                FailureReason.Timeout, $"no event within {probe.Timeout.TotalSeconds:0.###} s");
         }
 
         End(sent, time.Now(), result);
@@ -105,7 +105,7 @@ internal sealed class WatchProbe(ByteString key, WatchPace pace, OperationState 
 
     private async Task OpenAndReadAsync(EtcdClient client, CancellationToken cancellationToken)
     {
-        var opened = await client.WatchAsync(key, _nextRevision, pace.Timeout, cancellationToken);
+        var opened = await client.WatchAsync(key, _nextRevision, probe.Timeout, cancellationToken);
         if (!opened.IsOk)
         {
             Down(opened.Failure);
@@ -113,11 +113,6 @@ internal sealed class WatchProbe(ByteString key, WatchPace pace, OperationState 
         }
 
         using var stream = opened.Message;
-        await ReadAsync(stream, client, cancellationToken);
-    }
-
-    private async Task ReadAsync(GrpcStream<WatchResponse> stream, EtcdClient client, CancellationToken cancellationToken)
-    {
         while (true)
         {
             var read = await stream.ReadAsync(cancellationToken);

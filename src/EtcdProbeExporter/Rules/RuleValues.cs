@@ -25,7 +25,9 @@ internal sealed class RuleValues(IReadOnlyDictionary<string, string> given)
 
     /// <summary>Durations in seconds, shares of one.</summary>
     public double Of(RuleSetting setting) => setting.Form.Read(Text(setting)).Number
-        * (setting.GrowsWith is { } other && !given.ContainsKey(setting.Key) ? Of(RuleSettings.Of(other)) : 1);
+        * (setting.GrowsWith is { } other && !given.ContainsKey(setting.Key) ? Of(other) : 1);
+
+    public double Of(string key) => Of(RuleSettings.Of(key));
 
     /// <summary>As a site writes it.</summary>
     public string Print(RuleSetting setting) =>
@@ -67,7 +69,7 @@ internal sealed class RuleValues(IReadOnlyDictionary<string, string> given)
         var span => Plural(span.TotalDays, "day", "days"),
     };
 
-    private TimeSpan Scrape => TimeSpan.FromSeconds(Of(RuleSettings.Of("scrape_interval")));
+    private TimeSpan Scrape => TimeSpan.FromSeconds(Of("scrape_interval"));
 
     private static TimeSpan Span(string duration) =>
         PrometheusDuration.TryParse(duration, out var span, out var error) ? span : throw new FormatException(error);

@@ -47,12 +47,12 @@ internal sealed record HttpClientConfiguration
             pem.RequirePair();
         }
 
-        var (ca, certificate) = pem.Open();
+        var identity = pem.Read();
         return new HttpClientConfiguration
         {
             User = values.Has("basic_auth") ? (values["basic_auth.username"]?.Text ?? "", password ?? "") : null,
-            Ca = ca,
-            Certificate = certificate,
+            Ca = identity.Roots,
+            Certificate = identity.Context(),
             ServerName = values["tls_config.server_name"]?.Text,
             InsecureSkipVerify = ValueForms.GoYamlSwitch.Read(values["tls_config.insecure_skip_verify"], preset: false, files.Errors),
         };
@@ -106,7 +106,8 @@ internal sealed record HttpClientConfiguration
 
     private HttpClientConfiguration WithCertificates(WrittenValues paths, NamedFiles files)
     {
-        var (ca, certificate) = new PemSettings(paths, files).Open();
-        return this with { Ca = ca ?? Ca, CaName = ca is null ? CaName : paths["ca_file"]!.Text, Certificate = certificate ?? Certificate };
+        var identity = new PemSettings(paths, files).Read();
+        var name = identity.Roots is null ? CaName : paths["ca_file"]!.Text;
+        return this with { Ca = identity.Roots ?? Ca, CaName = name, Certificate = identity.Context() ?? Certificate };
     }
 }

@@ -37,13 +37,6 @@ internal sealed class PemSettings(WrittenValues values, NamedFiles files)
         return identity;
     }
 
-    /// <summary>The same for a handshake: whom to trust, and the certificate with its key and what leads from it to a root.</summary>
-    public (X509Certificate2Collection? Ca, SslStreamCertificateContext? Certificate) Open(string authority = "ca")
-    {
-        var (roots, pair, chain) = Read(authority);
-        return (roots, pair is null ? null : SslStreamCertificateContext.Create(pair, chain, offline: true));
-    }
-
     private (Written? Place, PemFile? File) Pem(string name)
     {
         if (values.Has(name) && values.Has($"{name}_file"))

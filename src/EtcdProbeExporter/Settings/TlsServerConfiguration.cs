@@ -76,7 +76,7 @@ internal sealed record TlsServerConfiguration
         }
 
         pem.RequirePair();
-        var (ca, pair) = pem.Open("client_ca");
+        var identity = pem.Read("client_ca");
         var authentication = ClientAuthTypes.Read(values["client_auth_type"], ClientAuthentication.None, errors);
         var least = Versions.Read(values["min_version"], SslProtocols.Tls12, errors);
         var most = Versions.Read(values["max_version"], SslProtocols.Tls13, errors);
@@ -106,11 +106,11 @@ internal sealed record TlsServerConfiguration
 
         ValueForms.GoYamlSwitch.Read(values["prefer_server_cipher_suites"], true, errors); // Go ignores it since 1.17, and so does this
         var suites = Values("cipher_suites", Suites);
-        return pair is null ? null : new TlsServerConfiguration
+        return identity.Context() is not { } pair ? null : new TlsServerConfiguration
         {
             Certificate = pair,
             ClientAuthentication = authentication,
-            ClientCa = ca,
+            ClientCa = identity.Roots,
             ClientAllowedNames = names,
             Protocols = least | most,
             CipherSuites = suites,

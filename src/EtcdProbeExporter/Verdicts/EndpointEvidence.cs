@@ -74,26 +74,13 @@ internal readonly record struct EndpointEvidence
     /// </summary>
     private static TimeSpan? SilentSince(EndpointSnapshot endpoint)
     {
-        if (endpoint.Operation(ProbeOperation.Put)?.Last?.Failure != FailureReason.Timeout
-            && endpoint.Operation(ProbeOperation.Get)?.Last?.Failure != FailureReason.Timeout
-            && endpoint.Operation(ProbeOperation.GetLocal)?.Last?.Failure != FailureReason.Timeout
-            && endpoint.Operation(ProbeOperation.Status)?.Last?.Failure != FailureReason.Timeout)
-        {
-            return null; // nearly always
-        }
-
-        return SilentSinceTimeout(endpoint);
-    }
-
-    private static TimeSpan? SilentSinceTimeout(EndpointSnapshot endpoint)
-    {
-        var ended = endpoint.Operations.Where(o => o.Operation != ProbeOperation.Watch).Select(o => o.Last).OfType<ProbeResult>().ToList();
-        var timeouts = ended.Where(r => r.Failure == FailureReason.Timeout).ToList();
-        if (timeouts.Count == 0)
+        if (!endpoint.Operations.Any(o => o is { Operation: not ProbeOperation.Watch, Last.Failure: FailureReason.Timeout }))
         {
             return null;
         }
 
+        var ended = endpoint.Operations.Where(o => o.Operation != ProbeOperation.Watch).Select(o => o.Last).OfType<ProbeResult>().ToList();
+        var timeouts = ended.FindAll(r => r.Failure == FailureReason.Timeout);
         var since = timeouts.Min(r => r.Sent);
 
         // That question has half of a timeout: a member that took longer for its last answers may still answer this one.

@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Settings;
 
 namespace EtcdProbeExporter.Verdicts;
@@ -8,7 +9,7 @@ internal sealed class RoundTiming(ProbeConfiguration probe)
     private static readonly TimeSpan Longest = TimeSpan.FromSeconds(1);
 
     /// <summary>From one round to the next.</summary>
-    public TimeSpan Every => TimeSpan.FromTicks(Math.Min(probe.Interval.Ticks, Longest.Ticks));
+    public TimeSpan Every => probe.Interval.AtMost(Longest);
 
     /// <summary>For how long a claim to lead counts that is not seen again; see <see cref="Consensus.SplitBrainJudge"/>.</summary>
     public TimeSpan ClaimMemory => probe.Interval + probe.Timeout;
@@ -32,14 +33,12 @@ internal readonly record struct StallPatience(TimeSpan Indexes, TimeSpan Silence
     public static StallPatience For(TimeSpan interval, TimeSpan timeout)
     {
         var needed = StallEvidence.Still + TimeSpan.FromSeconds(0.5) - timeout;
-        var silence = Min(Longest.Silence, interval);
-        return new StallPatience(Min(Longest.Indexes, needed > silence ? needed : silence), silence);
+        var silence = interval.AtMost(Longest.Silence);
+        return new StallPatience(needed.AtLeast(silence).AtMost(Longest.Indexes), silence);
     }
 
     /// <param name="noticed">When the first operation ran out of time.</param>
     /// <param name="first">The first round that did not know where it hangs.</param>
     public bool Ends(bool inStatus, TimeSpan noticed, TimeSpan first, TimeSpan now) =>
         inStatus ? now > first && now - noticed >= Silence : now - first >= Indexes;
-
-    private static TimeSpan Min(TimeSpan a, TimeSpan b) => a < b ? a : b;
 }

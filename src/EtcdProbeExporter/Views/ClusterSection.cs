@@ -1,6 +1,7 @@
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Findings;
 using EtcdProbeExporter.Probes;
+using EtcdProbeExporter.Rules;
 using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Views;
@@ -49,7 +50,7 @@ internal static class ClusterSection
     }
 
     public static string Class(Round round) => round.IsHealthy ? "ok"
-        : round.Findings[0].Level == FindingLevel.Critical ? "critical" : "warning";
+        : round.Findings[0].Level == Severity.Critical ? "critical" : "warning";
 
     public static string Word(Round round) => round.IsHealthy ? "healthy" : round.Findings[0].Level.Label();
 

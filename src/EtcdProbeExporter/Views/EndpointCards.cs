@@ -3,6 +3,7 @@ using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Findings;
 using EtcdProbeExporter.Probes;
+using EtcdProbeExporter.Rules;
 using EtcdProbeExporter.Verdicts;
 
 namespace EtcdProbeExporter.Views;
@@ -37,12 +38,12 @@ internal static class EndpointCards
     /// <summary>As bad as the alert on it.</summary>
     public static string Class(EndpointState state, bool isLed) => Class(EndpointCauses.LevelOf(state, isLed));
 
-    private static string Class(FindingLevel level) => level == FindingLevel.Info ? "ok" : level.Label();
+    private static string Class(Severity level) => level == Severity.Info ? "ok" : level.Label();
 
     private static void WriteCard(HtmlText html, EndpointVerdict endpoint, Round round)
     {
         var (columns, row, level) = (FactTable.ProbeColumns, FactTable.ProbeRow(endpoint, round), FactTable.LevelOf(endpoint, round));
-        var (address, name, isSick) = (row[0].Text, row[1].Text, level != FindingLevel.Info);
+        var (address, name, isSick) = (row[0].Text, row[1].Text, level != Severity.Info);
 
         // The key has the level in it, so that one that falls sick unfolds on a page that is open.
         var (word, label) = (endpoint.Traits.Word, endpoint.State.Label());

@@ -3,6 +3,7 @@ using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Findings;
 using EtcdProbeExporter.Probes;
+using EtcdProbeExporter.Rules;
 using EtcdProbeExporter.Verdicts;
 using EtcdProbeExporter.Verdicts.Consensus;
 
@@ -48,7 +49,7 @@ internal sealed record FactTable(IReadOnlyList<string> Columns, IReadOnlyList<IR
             new(EtcdId.Format(status.MemberId)),
             new(Wording.OfVersion(status)),
             new(Wording.OfSize(status)),
-            new(Bool(status.ClaimsLeadership), status.ClaimsLeadership && view.Claims.Count > 1 ? FindingLevel.Critical : null),
+            new(Bool(status.ClaimsLeadership), status.ClaimsLeadership && view.Claims.Count > 1 ? Severity.Critical : null),
             new(Bool(status.IsLearner)),
             new(Number(status.Term)),
             new(Number(status.RaftIndex)),
@@ -59,15 +60,15 @@ internal sealed record FactTable(IReadOnlyList<string> Columns, IReadOnlyList<IR
     public static IEnumerable<EndpointVerdict> WorstFirst(Round round) => round.Endpoints.OrderBy(e => LevelOf(e, round));
 
     /// <summary>As bad as the alert on its state.</summary>
-    public static FindingLevel LevelOf(EndpointVerdict endpoint, Round round) =>
+    public static Severity LevelOf(EndpointVerdict endpoint, Round round) =>
         EndpointCauses.LevelOf(endpoint.State, round.View.HasLeader == true);
 
     // Under an alarm hardly a put is tried, and the last one may have been a good one.
     private static Fact OfOperation(EndpointVerdict endpoint, ProbeOperation operation) =>
         operation == ProbeOperation.Put && endpoint.Traits.IsAlarmed
-            ? new("refused", FindingLevel.Critical)
+            ? new("refused", Severity.Critical)
             : endpoint.Probes.Operation(operation) is var probed && probed?.Last is { Succeeded: false }
-                ? new(Wording.OfRunning(probed), FindingLevel.Critical)
+                ? new(Wording.OfRunning(probed), Severity.Critical)
                 : new(Wording.OfRunning(probed));
 
     private static string Bool(bool value) => value ? "true" : "false";
@@ -76,4 +77,4 @@ internal sealed record FactTable(IReadOnlyList<string> Columns, IReadOnlyList<IR
 }
 
 /// <summary>A cell. Level: how bad that is; null: nothing to be coloured.</summary>
-internal readonly record struct Fact(string Text, FindingLevel? Level = null);
+internal readonly record struct Fact(string Text, Severity? Level = null);

@@ -1,6 +1,7 @@
 using System.Text.Json.Serialization;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Findings;
+using EtcdProbeExporter.Rules;
 using EtcdProbeExporter.Settings;
 using EtcdProbeExporter.Verdicts;
 using EtcdProbeExporter.Verdicts.Consensus;
@@ -167,7 +168,7 @@ internal sealed record RunbookFacts
 
     private static bool IsCalm(Round round, EndpointVerdict? concerned) => concerned is null ? round.IsHealthy
         : concerned.IsHealthy
-            && round.Findings.All(f => f.Level == FindingLevel.Info || f.Endpoint != concerned.Label);
+            && round.Findings.All(f => f.Level == Severity.Info || f.Endpoint != concerned.Label);
 
     // Without a scheme etcdctl takes TLS only where it is given a certificate.
     private static string Address(EndpointAddress address) => address.IsTls ? address.ToString() : address.Authority;

@@ -1,5 +1,6 @@
 using System.Text;
 using EtcdProbeExporter.Findings;
+using EtcdProbeExporter.Rules;
 using EtcdProbeExporter.Settings;
 
 namespace EtcdProbeExporter.Views;
@@ -88,8 +89,8 @@ internal static class StatusText
         {
             var word = finding.Level switch
             {
-                FindingLevel.Critical => "CRITICAL",
-                FindingLevel.Warning => "WARNING ",
+                Severity.Critical => "CRITICAL",
+                Severity.Warning => "WARNING ",
                 _ => "info    ",
             };
             text.Append(Paint(ColourOf(finding.Level), word, colour)).Append("  ");
@@ -124,10 +125,10 @@ internal static class StatusText
         }
     }
 
-    private static string ColourOf(FindingLevel level) => level switch
+    private static string ColourOf(Severity level) => level switch
     {
-        FindingLevel.Critical => Red,
-        FindingLevel.Warning => Yellow,
+        Severity.Critical => Red,
+        Severity.Warning => Yellow,
         _ => Green,
     };
 
@@ -144,7 +145,7 @@ internal static class TextTable
 
     /// <param name="paint">Decorates a padded cell by how bad it is, or a heading, where <c>isHeading</c>; must not change the visible
     /// width.</param>
-    public static void Write(StringBuilder to, FactTable table, int width, Func<string, FindingLevel?, bool, string> paint)
+    public static void Write(StringBuilder to, FactTable table, int width, Func<string, Severity?, bool, string> paint)
     {
         var headings = table.Columns.Select(c => new Fact(c.ToUpperInvariant())).ToList();
         var widths = table.Columns.Select((_, i) => Width(i)).ToList();

@@ -2,7 +2,6 @@ using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Findings;
 using EtcdProbeExporter.Host;
 using EtcdProbeExporter.Rules;
-using EtcdProbeExporter.Rules.Table;
 using EtcdProbeExporter.Settings;
 using EtcdProbeExporter.Tests.Views;
 
@@ -21,8 +20,8 @@ public sealed class CheckExitCodeTests
         Finding[] findings = worst switch
         {
             "page" => [Finding.Of(ClusterCauses.QuorumLost, null, "x"), Finding.Of(EndpointCauses.Down, null, "x")],
-            "ticket" => [Finding.Of(Conditions.CertificateEnds, null, "x"), Finding.Note(ServiceAlerts.QuorumLost, null, "x")],
-            "note" => [Finding.Note(ServiceAlerts.QuorumLost, null, "x")],
+            "ticket" => [Finding.Of(Conditions.CertificateEnds, null, "x"), Finding.Note(Alerts.QuorumLost, null, "x")],
+            "note" => [Finding.Note(Alerts.QuorumLost, null, "x")],
             _ => [],
         };
         Round[] rounds = [Reported.Healthy(), Reported.Healthy() with { Findings = findings }];

@@ -45,7 +45,7 @@ public sealed class EnumLabelsTests
 
     [Fact]
     public void Severities() =>
-        (Labels<Severity>(), Labels<FindingLevel>()).Should().Be(("critical warning info none", "critical warning info"));
+        Labels<Severity>().Should().Be("critical warning info none");
 
     [Fact]
     public void Parts_of_the_exporter() => Labels<ExporterPart>().Should().Be(

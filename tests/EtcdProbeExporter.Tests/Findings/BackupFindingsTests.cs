@@ -1,5 +1,6 @@
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Findings;
+using EtcdProbeExporter.Rules;
 using EtcdProbeExporter.Tests.Views;
 using EtcdProbeExporter.Verdicts;
 
@@ -11,7 +12,7 @@ public sealed class BackupFindingsTests
     public void A_daily_backup_may_be_two_hours_late()
     {
         Of(Newest(25.9, 100)).Should().BeEmpty();
-        Of(Newest(26.1, 100)).Should().Equal((FindingLevel.Warning, "EtcdBackupOld", "the newest backup is 1 d 2 h old: /b/1.db"));
+        Of(Newest(26.1, 100)).Should().Equal((Severity.Warning, "EtcdBackupOld", "the newest backup is 1 d 2 h old: /b/1.db"));
     }
 
     [Fact]
@@ -19,14 +20,14 @@ public sealed class BackupFindingsTests
     {
         Of(Newest(1, 50_000_000) with { UsualSize = 100_000_000 }).Should().BeEmpty();
         Of(Newest(1, 49_000_000) with { UsualSize = 100_000_000 }).Should().Equal(
-            (FindingLevel.Warning, "EtcdBackupSmall", "the newest backup has 49 MB, those before it 100 MB: /b/1.db"));
+            (Severity.Warning, "EtcdBackupSmall", "the newest backup has 49 MB, those before it 100 MB: /b/1.db"));
     }
 
     [Fact]
     public void None_and_unknown_are_two_things()
     {
         Of(new BackupState("/b/*.db", 0)).Should().Equal(
-            (FindingLevel.Warning, "EtcdBackupOld", "there is no backup: no complete file matches /b/*.db"));
+            (Severity.Warning, "EtcdBackupOld", "there is no backup: no complete file matches /b/*.db"));
 
         var unknown = Diagnosis.Of(
             Reported.Healthy() with { Backups = [new BackupState("/b/*.db", null) { Objection = "no such folder" }] }).Findings.Single();
@@ -36,7 +37,7 @@ public sealed class BackupFindingsTests
         unknown.IsFault.Should().BeFalse("no client feels it");
     }
 
-    private static IEnumerable<(FindingLevel Level, string Runbook, string Text)> Of(BackupState backup) =>
+    private static IEnumerable<(Severity Level, string Runbook, string Text)> Of(BackupState backup) =>
         Diagnosis.Of(Reported.Healthy() with { Backups = [backup] }).Findings.Select(f => (f.Level, f.Runbook, f.Text));
 
     private static BackupState Newest(double hoursOld, long size) =>

@@ -1,5 +1,6 @@
 using EtcdProbeExporter.Findings;
 using EtcdProbeExporter.Probes;
+using EtcdProbeExporter.Rules;
 
 namespace EtcdProbeExporter.Tests.Findings;
 
@@ -28,7 +29,7 @@ public sealed class DiskFindingTests
 
     [Fact]
     public void It_is_evidence_and_changes_no_exit_code() =>
-        DiskFinding.Of(Disk(30, 30))!.Level.Should().Be(FindingLevel.Info);
+        DiskFinding.Of(Disk(30, 30))!.Level.Should().Be(Severity.Info);
 
     private static string? About(DiskSnapshot disk) => DiskFinding.Of(disk) is { } finding ? $"{finding.Runbook} {finding.Text}" : null;
 

@@ -2,6 +2,7 @@ using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Etcd.Connection;
 using EtcdProbeExporter.Findings;
 using EtcdProbeExporter.Probes;
+using EtcdProbeExporter.Rules;
 using EtcdProbeExporter.Tests.Verdicts.Consensus;
 using EtcdProbeExporter.Tests.Views;
 using EtcdProbeExporter.Verdicts.Consensus;
@@ -21,8 +22,8 @@ public sealed class FindingsTests
 
     /// <summary>As a ticket; or as a note, where it takes a crash at one moment of many.</summary>
     [Theory]
-    [InlineData("3.5.2", FindingLevel.Warning)]
-    [InlineData("3.5.13", FindingLevel.Info)]
+    [InlineData("3.5.2", Severity.Warning)]
+    [InlineData("3.5.13", Severity.Info)]
     public void Members_on_a_release_that_loses_data_are_told_once(string release, object level)
     {
         var report = Reported.Cluster(
@@ -30,10 +31,10 @@ public sealed class FindingsTests
 
         var finding = Diagnosis.Of(report).Findings.Should().ContainSingle().Subject;
 
-        finding.Should().BeEquivalentTo(new { Level = (FindingLevel)level, Endpoint = (string?)null, IsFault = false });
+        finding.Should().BeEquivalentTo(new { Level = (Severity)level, Endpoint = (string?)null, IsFault = false });
         finding.Text.Should().StartWith($"m1, m2 and m3 run etcd {release}, which can lose data or let members differ: ")
             .And.EndWith("a crash during a compaction can take a member back to an earlier revision. It is mended in 3.5.14");
-        finding.DoNow.Should().StartWith(level is FindingLevel.Warning ? "Compare the members' data" : "");
+        finding.DoNow.Should().StartWith(level is Severity.Warning ? "Compare the members' data" : "");
     }
 
     /// <summary>Members 150 ms apart, or an exporter that is so far away.</summary>
@@ -63,15 +64,15 @@ public sealed class FindingsTests
 
         status.IsHealthy.Should().BeFalse();
         status.Findings.Select(f => (f.Level, f.Runbook, f.Text)).Should().Equal(
-            (FindingLevel.Critical,
+            (Severity.Critical,
                 "EtcdEndpointWriteStalled",
                 "m1:2379 (m1) completes no writes (write_stalled). Writes of clients that use only this endpoint fail, while writes "
                     + "through other endpoints succeed. Why: its raft index stands still behind the others': a write to its log does "
                     + "not return; put, get: timeout after 5.00 s; local read and status still answer"),
-            (FindingLevel.Warning,
+            (Severity.Warning,
                 "EtcdFaultToleranceExhausted",
                 "one more failure stops all writes: 2 of 3 voting members take part, 2 are needed; missing: m1 (cannot write to its disk)"),
-            (FindingLevel.Warning,
+            (Severity.Warning,
                 "EtcdStaleLeader",
                 "m1:2379 (m1) claims leadership at term 12082; the cluster follows m2:2379 (m2) at term 12083: stale leader, most "
                     + "likely a stalled disk"));
@@ -190,8 +191,8 @@ public sealed class FindingsTests
 
     [Theory]
     [InlineData(99, null)]
-    [InlineData(100, FindingLevel.Info)]
-    [InlineData(500, FindingLevel.Warning)]
+    [InlineData(100, Severity.Info)]
+    [InlineData(500, Severity.Warning)]
     public void A_slow_put_is_worth_a_word_from_a_tenth_of_a_second_and_a_warning_from_half(int milliseconds, object? level)
     {
         var endpoint = Reported.Endpoint(1, Told.Status(1, 1), 1);
@@ -209,15 +210,15 @@ public sealed class FindingsTests
     /// <summary>Days that a certificate lives, hours that are left of it, and which alert it is a matter of.</summary>
     [Theory]
     [InlineData(365, 31 * 24, null)]
-    [InlineData(365, 29 * 24, FindingLevel.Warning)]
-    [InlineData(365, 25, FindingLevel.Warning)]
-    [InlineData(365, 23, FindingLevel.Critical)]
-    [InlineData(90, 29 * 24, FindingLevel.Warning)]
+    [InlineData(365, 29 * 24, Severity.Warning)]
+    [InlineData(365, 25, Severity.Warning)]
+    [InlineData(365, 23, Severity.Critical)]
+    [InlineData(90, 29 * 24, Severity.Warning)]
     [InlineData(60, 21 * 24, null)]
     [InlineData(1, 9, null)]
-    [InlineData(1, 7, FindingLevel.Warning)]
-    [InlineData(1, 2, FindingLevel.Critical)]
-    [InlineData(1, -1, FindingLevel.Critical)]
+    [InlineData(1, 7, Severity.Warning)]
+    [InlineData(1, 2, Severity.Critical)]
+    [InlineData(1, -1, Severity.Critical)]
     public void A_certificate_matters_by_what_is_left_of_its_life(int days, int hours, object? level)
     {
         var end = Reported.Now.AddHours(hours);
@@ -264,7 +265,7 @@ public sealed class FindingsTests
         var finding = Diagnosis.Of(Reported.Healthy() with { LeftUndiscovered = 1968 }).Findings.Should().ContainSingle().Subject;
 
         (finding.Level, finding.Text).Should().Be(
-            (FindingLevel.Warning, "the member list is too long to follow: 32 discovered members are probed, 1968 are not"));
+            (Severity.Warning, "the member list is too long to follow: 32 discovered members are probed, 1968 are not"));
     }
 
     private static EndpointSnapshot Refusing(int n, int members)

@@ -1,5 +1,6 @@
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Findings;
+using EtcdProbeExporter.Rules;
 using EtcdProbeExporter.Tests.Views;
 
 namespace EtcdProbeExporter.Tests.Findings;
@@ -45,7 +46,7 @@ public sealed class FirstStepTests
         var findings = Diagnosis.Of(Reported.HungLeader()).Findings.ToList();
 
         findings.Should().HaveCountGreaterThan(2);
-        findings.Should().OnlyContain(f => (f.Level == FindingLevel.Info) == (f.DoNow.Length == 0));
+        findings.Should().OnlyContain(f => (f.Level == Severity.Info) == (f.DoNow.Length == 0));
         findings.Should().OnlyContain(f => !f.DoNow.Contains('{'));
     }
 

@@ -68,7 +68,7 @@ public sealed class RoundChangesTests
     {
         var (first, second) = (WatchedRounds.Down(leader: 1), WatchedRounds.Down(leader: 2));
         var nobody = first with { View = first.View with { Leader = null, HasLeader = false } };
-        var nameless = second with { View = second.View with { Leader = new AgreedLeader(0xab, "", "", 7) } };
+        var nameless = second with { View = second.View with { Leader = new LeaderClaim(0xab, "", "", 7) } };
 
         Events(first, second).Should().Equal("Leader m2:2379 m1>m2: m2 leads at term 2; the leader before was m1");
         Events(first, nobody).Should().Equal("Leader m1>: no quorum names a leader; the last leader was m1");

@@ -2,6 +2,7 @@ using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Findings;
 using EtcdProbeExporter.Host;
 using EtcdProbeExporter.Probes;
+using EtcdProbeExporter.Rules;
 using EtcdProbeExporter.Settings;
 using EtcdProbeExporter.Tests.Verdicts.Consensus;
 using EtcdProbeExporter.Tests.Views;
@@ -162,7 +163,7 @@ public sealed class UpgradeCheckTests
         var hung = Diagnosis.Of(Reported.HungLeader());
         var other = Cluster("3.6.16") with
         {
-            Findings = [new Finding(FindingLevel.Critical, null, "a promise was broken", "EtcdConsistencyViolation")],
+            Findings = [new Finding(Severity.Critical, null, "a promise was broken", "EtcdConsistencyViolation")],
         };
 
         Plan(hung, "3.5.30").First.Select(p => p.Text).Should().ContainMatch("m1:2379 (m1) is not well (write_stalled), *");
@@ -196,7 +197,7 @@ public sealed class UpgradeCheckTests
     [Fact]
     public void The_exit_code_says_whether_something_must_be_done_first()
     {
-        var ready = Cluster("3.6.16") with { Findings = [new Finding(FindingLevel.Warning, null, "ends soon", "EtcdCertificateExpiring")] };
+        var ready = Cluster("3.6.16") with { Findings = [new Finding(Severity.Warning, null, "ends soon", "EtcdCertificateExpiring")] };
 
         CheckRound.ExitCodeOf([With(ready, "3.7")], FailOn.Warning).Should().Be(0);
         CheckRound.ExitCodeOf([With(ready, "3.7"), With(Cluster("3.6.2"), "3.7")], FailOn.Critical).Should().Be(1);

@@ -29,12 +29,9 @@ public sealed class PemFuzzTests
                 Certificate = new PemFile("cert", Near(certificate)),
                 Key = new PemFile("key", Near(key)),
             });
-            using (credentials)
+            if (credentials is null == objection is null)
             {
-                if (credentials is null == objection is null)
-                {
-                    throw new InvalidOperationException("neither credentials nor an objection, or both");
-                }
+                throw new InvalidOperationException("neither credentials nor an objection, or both");
             }
 
             if (objection is not null

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using EtcdProbeExporter.Findings;
 using EtcdProbeExporter.Host;
 using EtcdProbeExporter.Probes;
+using EtcdProbeExporter.Rules;
 using EtcdProbeExporter.Settings;
 using EtcdProbeExporter.Tests.Common;
 using EtcdProbeExporter.Tests.Web;
@@ -114,7 +115,7 @@ public sealed class ClusterCheckTests : IAsyncLifetime
         monitor.RoundDone.Should().BeTrue();
         _observer.Events.Select(e => e.Happened).OfType<ProbeEvent.Finished>().Should().OnlyContain(f => f.Result.Succeeded);
         Lines("has no put").Should().ContainSingle();
-        Diagnosis.Of(report).Findings.Where(f => f.Level != FindingLevel.Info).Should().BeEmpty();
+        Diagnosis.Of(report).Findings.Where(f => f.Level != Severity.Info).Should().BeEmpty();
         Diagnosis.Of(report).Findings.Select(f => f.Text).Should().ContainMatch("* has no put (\"put is not supported\"): *");
     }
 

@@ -1,6 +1,7 @@
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Probes;
 using EtcdProbeExporter.Settings;
+using EtcdProbeExporter.Tests.Common;
 using EtcdProbeExporter.Tests.Etcd;
 using Etcdserverpb;
 using Mvccpb;
@@ -31,8 +32,8 @@ public sealed class KeyProbeTests
                 Responses = { new ResponseOp { ResponseRange = kept } },
             };
         };
-        var keys = new ProbeKeys("/etcd-probe/");
-        var probe = new KeyProbe(keys, keys.Cluster, new ProbeConfiguration(), 1, time);
+        var cluster = TestParts.Context(ClusterConfiguration.Default, time);
+        var probe = new KeyProbe(cluster, cluster.Keys.Cluster);
 
         async Task<long?> PutAsync() => (await probe.PutAsKubernetesAsync(peer.Client, 1, default)).Answer?.Revision;
 
@@ -50,8 +51,8 @@ public sealed class KeyProbeTests
         var time = new ManualTime();
         await using var peer = await RecordingPeer.StartAsync(time);
         peer.Answers["Txn"] = _ => new TxnResponse { Header = new ResponseHeader { Revision = 1 } };
-        var keys = new ProbeKeys("/etcd-probe/");
-        var probe = new KeyProbe(keys, keys.Cluster, new ProbeConfiguration(), 1, time);
+        var cluster = TestParts.Context(ClusterConfiguration.Default, time);
+        var probe = new KeyProbe(cluster, cluster.Keys.Cluster);
         await peer.Client.StatusAsync(TimeSpan.FromSeconds(5), default);
 
         (await probe.PutAsKubernetesAsync(peer.Client, 1, default)).Failure.Should().Be(FailureReason.Other);

@@ -1,6 +1,7 @@
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Probes;
 using EtcdProbeExporter.Settings;
+using EtcdProbeExporter.Tests.Common;
 using EtcdProbeExporter.Tests.Etcd;
 using Etcdserverpb;
 
@@ -38,10 +39,9 @@ public sealed class LeaseProbeTests : IAsyncLifetime
             var id = LeaseTimeToLiveRequest.Parser.ParseFrom(request.Message).ID;
             return new LeaseTimeToLiveResponse { Header = Header, ID = id, TTL = -1, GrantedTTL = _leases.Contains(id) ? 60 : 0 };
         };
-        var keys = new ProbeKeys("/etcd-probe/");
-        var put = new GuardedPut(
-            new KeyProbe(keys, keys.Cluster, new ProbeConfiguration(), 1, _time), new ClusterIdentity(), "e:2379", Second);
-        _probe = new LeaseProbe(put, new LeasePace(Second, Second), _time);
+        var probe = new ProbeConfiguration { Interval = Second, Timeout = Second };
+        var cluster = TestParts.Context(ClusterConfiguration.Default with { Probe = probe }, _time);
+        _probe = new LeaseProbe(new GuardedPut(cluster, new KeyProbe(cluster, cluster.Keys.Cluster), "e:2379"), probe, _time);
     }
 
     public async Task DisposeAsync() => await _peer.DisposeAsync();

@@ -72,12 +72,10 @@ public sealed class TriedConnectionTests
         {
             Lookup = (host, _) => Task.FromResult<IPAddress[]>([IPAddress.Parse(host)]),
         };
-        var shared = new SharedByProbes(
-            context, static (_, _) => { }, new ProbeKeys("/probe/"), new ClusterIdentity(), new StartBarrier(1, TimeProvider.System));
         var link = new RotatingLink(cluster.Endpoints[0], context, static _ => { });
-        var member = new KnownMember("a", shared.Identity, new ServerRecognition(static (_, _) => { }));
+        var member = new KnownMember("a", context.Identity, new ServerRecognition(static (_, _) => { }));
         var life = new MemberListProbe(link, member, cluster.Probe.Timeout, context.Time);
-        return (new EndpointCalls(shared, member, life, new UnsupportedOperations("a", context, member.Server)), member, link);
+        return (new EndpointCalls(context, member, life, new UnsupportedOperations("a", context, member.Server)), member, link);
     }
 
     private Task AnswerAsync(HttpContext context)

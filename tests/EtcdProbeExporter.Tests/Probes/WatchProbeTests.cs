@@ -2,6 +2,7 @@ using System.Threading.Channels;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Probes;
+using EtcdProbeExporter.Settings;
 using EtcdProbeExporter.Tests.Common;
 using EtcdProbeExporter.Tests.Etcd;
 using Etcdserverpb;
@@ -27,7 +28,7 @@ public sealed class WatchProbeTests : IAsyncLifetime, IDisposable
         _peer = await RecordingPeer.StartAsync(_time);
         _peer.Answers["Watch"] = _ => _said.Reader.ReadAllAsync();
         var state = new OperationState(ProbeOperation.Watch, e => _results.Add(((ProbeEvent.Finished)e).Result), _time);
-        var pace = new WatchPace(Timeout, Pause: TimeSpan.FromSeconds(1));
+        var pace = new ProbeConfiguration { Timeout = Timeout };
         _probe = new WatchProbe(ByteString.CopyFromUtf8("key"), pace, state, TestParts.Part(TestParts.Errors()), _time);
         _ = _probe.WatchAsync(_peer.Client, _stop.Token);
     }

@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using EtcdProbeExporter.Findings;
 using EtcdProbeExporter.Metrics;
+using EtcdProbeExporter.Rules;
 using EtcdProbeExporter.Tests.Findings;
 
 namespace EtcdProbeExporter.Tests.Rules;
@@ -40,7 +41,7 @@ public sealed class RulesTests
         alert.Annotations["summary"].Should().EndWith(".").And.NotContain("{{", "a summary is the same for all clusters");
         alert.Annotations["description"].Should().NotBeEmpty();
         alert.Annotations["runbook_url"].Should().Contain($"http://{{{{ .Labels.instance }}}}/runbooks/{alert.Alert}").And
-            .Contain(new Finding(FindingLevel.Info, null, "", alert.Alert).RunbookUrl(null).ToString());
+            .Contain(new Finding(Severity.Info, null, "", alert.Alert).RunbookUrl(null).ToString());
         if (alert.File != "etcd-probe-exporter.rules.yml")
         {
             alert.Labels.Keys.Should().Contain(alert.File == "etcd-server.rules.yml" ? ["severity", "node"] : ["severity"]);
@@ -75,7 +76,7 @@ public sealed class RulesTests
             var finding = Finding.Of(cause, null, "what");
 
             (finding.Level.ToString(), finding.Runbook).Should().Be((cause.Alert.Severity.ToString(), cause.Alert.Name));
-            Finding.Note(cause.Alert, null, "what").Level.Should().Be(FindingLevel.Info);
+            Finding.Note(cause.Alert, null, "what").Level.Should().Be(Severity.Info);
         });
 
     [Fact]

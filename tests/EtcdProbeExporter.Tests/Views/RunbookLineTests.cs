@@ -1,4 +1,5 @@
 using EtcdProbeExporter.Findings;
+using EtcdProbeExporter.Rules;
 using EtcdProbeExporter.Settings;
 using EtcdProbeExporter.Views;
 
@@ -29,5 +30,5 @@ public sealed class RunbookLineTests
     }
 
     private static string Line(string? endpoint, ClusterConfiguration cluster) =>
-        RunbookLine.Of(new Finding(FindingLevel.Critical, endpoint, "", "EtcdDiskStalled"), Reported.HungLeader(), cluster);
+        RunbookLine.Of(new Finding(Severity.Critical, endpoint, "", "EtcdDiskStalled"), Reported.HungLeader(), cluster);
 }

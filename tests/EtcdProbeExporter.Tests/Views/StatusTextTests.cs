@@ -1,5 +1,6 @@
 using EtcdProbeExporter.Findings;
 using EtcdProbeExporter.Probes;
+using EtcdProbeExporter.Rules;
 using EtcdProbeExporter.Settings;
 using EtcdProbeExporter.Tests.Findings;
 using EtcdProbeExporter.Tests.Verdicts.Consensus;
@@ -61,7 +62,7 @@ public sealed class StatusTextTests
     [Fact]
     public void Under_an_alarm_no_latency_stands_where_writes_are_refused() =>
         FactTable.OfProbes(Reported.Cluster([Reported.Endpoint(1, Told.Status(1, 1))], verdicts: (1, EndpointState.NoSpace, null)))
-            .Rows[0][3].Should().Be(new Fact("refused", FindingLevel.Critical));
+            .Rows[0][3].Should().Be(new Fact("refused", Severity.Critical));
 
     [Fact]
     public void Colour_adds_nothing_but_escape_sequences()

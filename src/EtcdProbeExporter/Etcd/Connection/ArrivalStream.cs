@@ -9,7 +9,7 @@ namespace EtcdProbeExporter.Etcd.Connection;
 /// collector, and that is not etcd's latency. .NET has no way to ask for it: Linux tells it beside the bytes, of the last packet among them
 /// (socket(7), SO_TIMESTAMPNS; net/ipv4/tcp.c, tcp_recvmsg_locked).
 /// </summary>
-internal sealed partial class ArrivalStream : NetworkStream
+internal partial class ArrivalStream : NetworkStream
 {
     // The same on x86-64 and arm64 (include/uapi/asm-generic/socket.h).
     private const int SocketLevel = 1;

@@ -1,5 +1,6 @@
 using System.Net.Sockets;
 using System.Runtime.ExceptionServices;
+using System.Security.Authentication;
 using Google.Protobuf;
 using Grpc.Core;
 
@@ -55,11 +56,6 @@ internal static class CallExceptions
 
     private static GrpcFailure FromHttp(Exception exception, ConnectionTrace? connection)
     {
-        if (Find<ConnectFailedException>(exception) is { } connect)
-        {
-            return FromConnect(connect);
-        }
-
         if (Find<ConnectionEndedException>(exception) is { } ended)
         {
             return ended.Failure;
@@ -125,54 +121,40 @@ internal static class CallExceptions
             : GrpcFailure.Reset(e.ErrorCode, e.Message);
     }
 
-    private static GrpcFailure FromConnect(ConnectFailedException e) => e.Phase switch
-    {
-        _ when e.Known is { } known => known,
-        ConnectPhase.Dns => GrpcFailure.Unreachable(GrpcFailureKind.Dns, e.Message) with { Obstacle = e.Obstacle },
-        ConnectPhase.Connect => GrpcFailure.Unreachable(GrpcFailureKind.Connect, e.Message) with { Obstacle = e.Obstacle },
-        // TCP was accepted and then nothing came: a frozen process looks like this (its kernel accepts for it). That is silence, not a
-        // certificate to look at.
-        _ when e.TimedOut => GrpcFailure.DeadlineExceeded(e.Message),
-        _ => GrpcFailure.Unreachable(GrpcFailureKind.Tls, e.Message),
-    };
-
-    private static TException? Find<TException>(Exception exception)
-        where TException : Exception
-    {
-        for (var e = exception; e is not null; e = e.InnerException)
-        {
-            if (e is TException found)
-            {
-                return found;
-            }
-        }
-
-        return null;
-    }
+    private static TException? Find<TException>(Exception? exception)
+        where TException : Exception => exception is null ? null : exception as TException ?? Find<TException>(exception.InnerException);
 }
 
 /// <summary>The HTTP handler wanted to send a request a second time: the first connection refused or abandoned it.</summary>
 internal sealed class HiddenRetryException() : IOException("the server abandoned the request and the HTTP handler tried to repeat it");
 
-/// <summary>Thrown into the HTTP handler by the stream under it, so that every call on the connection carries the same reason.</summary>
+/// <summary>
+/// Thrown into the HTTP handler by what dials for it and by the stream under it, so that every call on the connection carries the same
+/// reason. That is surer than <see cref="HttpRequestError"/>, which calls a failed handshake with a plain-text port "ConnectionError".
+/// </summary>
 internal sealed class ConnectionEndedException(GrpcFailure failure, Exception? inner) : IOException(failure.Detail, inner)
 {
     public GrpcFailure Failure { get; } = failure;
 }
 
-/// <summary>
-/// Thrown from the connect callback only. HttpClient wraps what a callback throws; finding our own type in the chain is surer than
-/// <see cref="HttpRequestError"/>, which calls a failed handshake with a plain-text port "ConnectionError".
-/// </summary>
-internal sealed class ConnectFailedException(ConnectPhase phase, bool timedOut, string message, Exception inner)
-    : IOException(message, inner)
+/// <summary>Finds TLS's own refusal in a chain of exceptions and says it in words. Pure.</summary>
+internal static class TlsAlert
 {
-    public ConnectPhase Phase { get; } = phase;
+    public const string NoHttp2 = "TLS works, but the peer does not offer HTTP/2 (ALPN h2): not an etcd client port?";
 
-    public bool TimedOut { get; } = timedOut;
+    /// <summary>Null when the chain holds no refusal.</summary>
+    public static string? TextOf(Exception exception)
+    {
+        string? text = null;
+        for (var e = exception; e is not null; e = e.InnerException)
+        {
+            // .NET's OpenSSL binding has no public exception type; its messages carry OpenSSL's "SSL routines" prefix.
+            if (e is AuthenticationException || e.Message.Contains("SSL routines", StringComparison.Ordinal))
+            {
+                text = e.Message; // the innermost says most
+            }
+        }
 
-    /// <summary>What the failure is, where the phase would mislead.</summary>
-    public GrpcFailure? Known { get; init; }
-
-    public Obstacle? Obstacle { get; init; }
+        return text is null ? null : "Tls: " + (text.Contains("no application protocol", StringComparison.Ordinal) ? NoHttp2 : text);
+    }
 }

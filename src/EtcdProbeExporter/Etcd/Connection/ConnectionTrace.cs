@@ -13,10 +13,9 @@ internal sealed class ConnectionTrace(bool secured, long dialedAt)
     private static readonly GrpcFailure RulesBroken =
         GrpcFailure.Protocol(StatusCode.Internal, "the peer breaks the rules of HTTP/2");
 
-    private readonly byte[] _first = new byte[PeerOpening.Length];
     private GrpcFailure? _verdict;
     private readonly TaskCompletionSource _goingAway = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private volatile int _received;
+    private volatile byte[] _first = [];
     private volatile bool _answered;
     private volatile bool _cutOff;
 
@@ -45,8 +44,6 @@ internal sealed class ConnectionTrace(bool secured, long dialedAt)
     /// <summary>Asked when another one is wanted: the peer has ended nothing, so the handler has, because of what the peer sent.</summary>
     public bool IsGivenUp => Verdict is null && Meter.GoAwayCode is null;
 
-    private ReadOnlySpan<byte> First => _first.AsSpan(0, Math.Min(_received, _first.Length));
-
     public void MarkAnswered() => _answered = true;
 
     /// <summary>What to say of it when it is gone and nothing else has said why.</summary>
@@ -65,20 +62,15 @@ internal sealed class ConnectionTrace(bool secured, long dialedAt)
     /// <summary>Takes note of what was read. Not null: the peer is not one to go on with.</summary>
     public GrpcFailure? Received(ReadOnlySpan<byte> bytes)
     {
-        if (_received < _first.Length)
-        {
-            bytes[..Math.Min(bytes.Length, _first.Length - _received)].CopyTo(_first.AsSpan(_received));
-        }
-
-        var opened = _received >= _first.Length;
-        _received = (int)Math.Min((long)_received + bytes.Length, int.MaxValue);
+        var opened = _first.Length == PeerOpening.Length;
+        _first = opened ? _first : PeerOpening.With(_first, bytes);
         Meter.Feed(bytes);
         if (Meter.GoAwayCode is not null)
         {
             _goingAway.TrySetResult();
         }
 
-        if (!opened && PeerOpening.NotHttp2(First, ended: false) is { } objection)
+        if (!opened && PeerOpening.NotHttp2(_first, ended: false) is { } objection)
         {
             return CutOff(objection);
         }
@@ -100,28 +92,20 @@ internal sealed class ConnectionTrace(bool secured, long dialedAt)
         if (cause is not null && TlsAlert.TextOf(cause) is { } alert)
         {
             var refused = alert.Contains("certificate", StringComparison.Ordinal) ? WhyRefused?.Invoke() : null;
-            return Decide(GrpcFailure.Unreachable(GrpcFailureKind.Tls, refused is var (why, _) ? $"{alert} ({why})" : alert) with
-            {
-                Obstacle = refused?.Obstacle,
-            });
+            var detail = refused is var (why, _) ? $"{alert} ({why})" : alert;
+            return Decide(GrpcFailure.Unreachable(GrpcFailureKind.Tls, detail, refused?.Obstacle));
         }
 
-        if (_received == 0)
+        if (_first.Length == 0)
         {
             // TLS 1.3 lets a client finish its handshake before the server has looked at the client's certificate (RFC 8446 section
             // 4.4.2.4), and its alert is lost when our own first frames meet the closed socket.
             var refused = WhyRefused?.Invoke();
-            return Decide(secured
-                ? GrpcFailure.Unreachable(
-                    GrpcFailureKind.Tls,
-                    $"Tls: the peer closed the connection after the handshake, before any answer ({refused?.Why})") with
-                {
-                    Obstacle = refused?.Obstacle,
-                }
-                : Wordless(secured));
+            var detail = $"Tls: the peer closed the connection after the handshake, before any answer ({refused?.Why})";
+            return Decide(secured ? GrpcFailure.Unreachable(GrpcFailureKind.Tls, detail, refused?.Obstacle) : Wordless(secured));
         }
 
-        return Decide(PeerOpening.NotHttp2(First, ended: true)
+        return Decide(PeerOpening.NotHttp2(_first, ended: true)
             ?? GoAwayFailure()
             ?? GrpcFailure.Unreachable(GrpcFailureKind.ConnectionLost, "the peer closed the connection before its answer was complete"));
     }
@@ -132,10 +116,8 @@ internal sealed class ConnectionTrace(bool secured, long dialedAt)
     public static GrpcFailure Wordless(bool askedInTls) => GrpcFailure.Unreachable(
         GrpcFailureKind.ConnectionLost,
         "the port accepts connections and closes them without a word (a load balancer without a backend, or "
-            + (askedInTls ? "a port without TLS?)" : "a TLS port that needs https?)")) with
-    {
-        Obstacle = Obstacle.Wordless,
-    };
+            + (askedInTls ? "a port without TLS?)" : "a TLS port that needs https?)"),
+        Obstacle.Wordless);
 
     private GrpcFailure Decide(GrpcFailure verdict) => Interlocked.CompareExchange(ref _verdict, verdict, null) ?? verdict;
 }
@@ -152,6 +134,9 @@ internal static class PeerOpening
     /// <summary>With fewer bytes than this nothing is named yet, unless no more are coming.</summary>
     private const int Nameable = 4;
 
+    /// <summary>The first bytes, when more have come.</summary>
+    public static byte[] With(byte[] first, ReadOnlySpan<byte> more) => [.. first, .. more[..Math.Min(more.Length, Length - first.Length)]];
+
     /// <summary>
     /// Why <paramref name="first"/> cannot open HTTP/2, or null while it can. A server's first frame is SETTINGS on stream 0
     /// (RFC 9113 section 3.4), at most 2^14 bytes long (section 4.2): 00 xx xx 04 ff 00 00 00 00.
@@ -163,15 +148,9 @@ internal static class PeerOpening
             return null;
         }
 
-        if (IsTls(first))
-        {
-            return GrpcFailure.Unreachable(GrpcFailureKind.Tls, "Tls: this is a TLS port, asked in plain text: use https") with
-            {
-                Obstacle = Obstacle.NeedsTls,
-            };
-        }
-
-        return GrpcFailure.Protocol(StatusCode.Internal, $"the peer does not speak HTTP/2 on this port: {Describe(first)}");
+        return IsTls(first)
+            ? GrpcFailure.Unreachable(GrpcFailureKind.Tls, "Tls: this is a TLS port, asked in plain text: use https", Obstacle.NeedsTls)
+            : GrpcFailure.Protocol(StatusCode.Internal, $"the peer does not speak HTTP/2 on this port: {Describe(first)}");
     }
 
     /// <summary>Why <paramref name="first"/> cannot answer a TLS handshake, or null when it can.</summary>

@@ -3,6 +3,7 @@ using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Authentication;
 using System.Security.Cryptography.X509Certificates;
+using EtcdProbeExporter.Common;
 
 namespace EtcdProbeExporter.Etcd.Connection;
 
@@ -18,46 +19,31 @@ internal sealed class Dialer(Uri address, TlsCredentials? tls, TimeSpan timeout,
     private const int TcpUserTimeout = 18;
     private const double UserTimeoutShare = 2.5; // of the connect timeout, which is four fifths of a call's: two timeouts
 
-    private const string TimedOutText = "not established within the connect timeout";
-
     private volatile Progress? _underWay;
 
     /// <summary>
     /// What a call has waited for that ran out of time before there was a connection: a name, or the answer of the machine. Null: something
     /// else. Of calls that wait together only one is told how the connection failed.
     /// </summary>
-    public GrpcFailure? Awaited => _underWay is not { IsRunning: true, Phase: var phase } ? null : phase switch
-    {
-        ConnectPhase.Dns => Late(GrpcFailureKind.Dns, phase),
-        ConnectPhase.Connect => Late(GrpcFailureKind.Connect, phase),
-        _ => null,
-    };
+    public GrpcFailure? Awaited => _underWay?.Running is { } phase and not ConnectPhase.Tls ? FailureIn(phase, null) : null;
 
     /// <summary>How names become addresses.</summary>
     public NameLookup Lookup { get; set; } = NameLookups.OfTheMachine.LookUpAsync;
 
-    /// <summary>Throws <see cref="ConnectFailedException"/>, or <see cref="OperationCanceledException"/> when the caller gave up.</summary>
+    /// <summary>Throws <see cref="ConnectionEndedException"/>; <see cref="OperationCanceledException"/> if the caller gave up.</summary>
     /// <returns>What is to be read and written, and the socket below it.</returns>
-    public async ValueTask<(Stream Stream, ArrivalStream Socket)> DialAsync(CancellationToken cancellationToken)
+    public async ValueTask<(Stream Stream, GuardedSocketStream Socket)> DialAsync(CancellationToken cancellationToken)
     {
         using var deadline = new CancellationTokenSource(timeout, time);
         using var linked = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
-        var progress = new Progress(time);
-        _underWay = progress;
+        var progress = _underWay = new Progress(time);
         Socket? socket = null;
         try
         {
-            var addresses = await ResolveAsync(progress, linked.Token);
-            socket = await ConnectAsync(addresses, progress, linked.Token);
-            var plain = new ArrivalStream(socket, time);
-            Stream stream = plain;
-            if (tls is not null)
-            {
-                progress.Transport = new OpeningStream(stream);
-                stream = await AuthenticateAsync(progress.Transport, tls, progress, linked.Token);
-            }
-
-            onAttempt(progress.Done());
+            socket = await ConnectAsync(await ResolveAsync(progress, linked.Token), progress, linked.Token);
+            var plain = progress.Transport = new GuardedSocketStream(socket, time);
+            Stream stream = tls is null ? plain : await AuthenticateAsync(plain, tls, progress, linked.Token);
+            onAttempt(progress.End(isFailed: false));
             return (stream, plain);
         }
         catch (Exception e)
@@ -69,38 +55,43 @@ internal sealed class Dialer(Uri address, TlsCredentials? tls, TimeSpan timeout,
                 throw; // the caller gave up: nothing is known about the peer
             }
 
-            throw Failed(e, progress, deadline.IsCancellationRequested);
+            throw new ConnectionEndedException(Failed(e, progress, deadline.IsCancellationRequested), e);
         }
     }
 
-    private static GrpcFailure Late(GrpcFailureKind kind, ConnectPhase phase) =>
-        GrpcFailure.Unreachable(kind, $"{phase}: {TimedOutText}") with { Obstacle = ObstacleOf(phase, timedOut: true, null) };
-
-    private ConnectFailedException Failed(Exception e, Progress progress, bool timedOut)
+    private GrpcFailure Failed(Exception e, Progress progress, bool timedOut)
     {
         // A peer that accepts and resets at once can be faster than our look at whether the connect succeeded, which then finds a reset,
         // or nothing that is connected. The same peer would else be "connect" now and "unavailable" then. A port without a listener
         // refuses instead.
-        if (progress.Phase == ConnectPhase.Connect
-            && e.GetBaseException() is SocketException
-            {
-                SocketErrorCode: SocketError.ConnectionReset or SocketError.Shutdown or SocketError.NotConnected
-            })
-        {
-            onAttempt(progress.Done());
-            return new ConnectFailedException(ConnectPhase.Connect, false, e.Message, e)
-            {
-                Known = ConnectionTrace.Wordless(tls is not null),
-            };
-        }
+        var (phase, cause) = (progress.Phase, e.GetBaseException());
+        var error = (cause as SocketException)?.SocketErrorCode;
+        var wasAccepted = phase == ConnectPhase.Connect
+            && error is SocketError.ConnectionReset or SocketError.Shutdown or SocketError.NotConnected;
+        onAttempt(progress.End(isFailed: !wasAccepted));
+        return wasAccepted ? ConnectionTrace.Wordless(tls is not null)
+            : timedOut ? FailureIn(phase, null)
+            : (phase == ConnectPhase.Tls ? InHandshake(progress, e) : null) ?? FailureIn(phase, cause);
+    }
 
-        onAttempt(progress.Failed());
-        var known = timedOut || progress.Phase != ConnectPhase.Tls ? null : InHandshake(progress, e);
-        var text = timedOut ? TimedOutText : e.GetBaseException().Message;
-        return new ConnectFailedException(progress.Phase, timedOut, $"{progress.Phase}: {text}", e)
+    /// <param name="cause">Null: the time is over.</param>
+    private static GrpcFailure FailureIn(ConnectPhase phase, Exception? cause)
+    {
+        var text = $"{phase}: {cause?.Message ?? "not established within the connect timeout"}";
+        var error = (cause as SocketException)?.SocketErrorCode;
+        return phase switch
         {
-            Known = known,
-            Obstacle = ObstacleOf(progress.Phase, timedOut, e.GetBaseException() as SocketException),
+            // getaddrinfo(3) says EAI_AGAIN where no name server answered, and EAI_NONAME where one said that there is no such name.
+            ConnectPhase.Dns => GrpcFailure.Unreachable(
+                GrpcFailureKind.Dns,
+                text,
+                cause is null || error == SocketError.TryAgain ? Obstacle.NameServerSilent : Obstacle.NameUnknown),
+            ConnectPhase.Connect => GrpcFailure.Unreachable(
+                GrpcFailureKind.Connect, text, error == SocketError.ConnectionRefused ? Obstacle.Refused : Obstacle.Unanswered),
+
+            // TCP was accepted and then nothing came: a frozen process looks like this (its kernel accepts for it). That is silence, not a
+            // certificate to look at.
+            _ => cause is null ? GrpcFailure.DeadlineExceeded(text) : GrpcFailure.Unreachable(GrpcFailureKind.Tls, text),
         };
     }
 
@@ -115,21 +106,8 @@ internal sealed class Dialer(Uri address, TlsCredentials? tls, TimeSpan timeout,
 
         var notTls = PeerOpening.NotTls(first);
         var text = notTls is var (objection, _) ? "Tls: " + objection : TlsAlert.TextOf(e);
-        return text is null ? null : GrpcFailure.Unreachable(GrpcFailureKind.Tls, text) with
-        {
-            Obstacle = notTls?.Obstacle ?? progress.Refused,
-        };
+        return text is null ? null : GrpcFailure.Unreachable(GrpcFailureKind.Tls, text, notTls?.Obstacle ?? progress.Refused);
     }
-
-    /// <summary>
-    /// getaddrinfo says EAI_AGAIN where no name server answered, and EAI_NONAME where one said that there is no such name (getaddrinfo(3)).
-    /// </summary>
-    private static Obstacle? ObstacleOf(ConnectPhase phase, bool timedOut, SocketException? cause) => phase switch
-    {
-        ConnectPhase.Dns => timedOut || cause?.SocketErrorCode == SocketError.TryAgain ? Obstacle.NameServerSilent : Obstacle.NameUnknown,
-        ConnectPhase.Connect => cause?.SocketErrorCode == SocketError.ConnectionRefused ? Obstacle.Refused : Obstacle.Unanswered,
-        _ => null,
-    };
 
     private async Task<IPAddress[]> ResolveAsync(Progress progress, CancellationToken cancellationToken)
     {
@@ -215,12 +193,13 @@ internal sealed class Dialer(Uri address, TlsCredentials? tls, TimeSpan timeout,
     private sealed class Progress(TimeProvider time)
     {
         private readonly TimeSpan?[] _durations = new TimeSpan?[3];
-        private long _entered;
-        private volatile bool _running;
+        private TimeSpan _entered;
+        private volatile bool _isRunning;
 
-        public bool IsRunning => _running;
-
+        /// <summary>The one that was entered last.</summary>
         public ConnectPhase Phase { get; private set; }
+
+        public ConnectPhase? Running => _isRunning ? Phase : null;
 
         public ShownCertificate? Certificate { get; set; }
 
@@ -228,39 +207,24 @@ internal sealed class Dialer(Uri address, TlsCredentials? tls, TimeSpan timeout,
         public Obstacle? Refused { get; set; }
 
         /// <summary>What TLS is agreed on over; null before it is begun.</summary>
-        public OpeningStream? Transport { get; set; }
+        public GuardedSocketStream? Transport { get; set; }
 
         public void Enter(ConnectPhase phase)
         {
-            Leave();
-            Phase = phase;
-            _entered = time.GetTimestamp();
-            _running = true;
+            End(isFailed: false);
+            (Phase, _entered, _isRunning) = (phase, time.Now(), true);
         }
 
-        public ConnectAttempt Done()
+        public ConnectAttempt End(bool isFailed)
         {
-            Leave();
-            return Attempt(null);
-        }
-
-        public ConnectAttempt Failed()
-        {
-            _running = false;
-            return Attempt(Phase); // the failed phase has no duration: it did not happen
-        }
-
-        private void Leave()
-        {
-            if (_running)
+            if (_isRunning && !isFailed) // the failed phase has no duration: it did not happen
             {
-                _durations[(int)Phase] = time.GetElapsedTime(_entered);
-                _running = false;
+                _durations[(int)Phase] = time.Now() - _entered;
             }
-        }
 
-        private ConnectAttempt Attempt(ConnectPhase? failed) =>
-            new(_durations[0], _durations[1], _durations[2], failed, Certificate);
+            _isRunning = false;
+            return new(_durations[0], _durations[1], _durations[2], isFailed ? Phase : null, Certificate);
+        }
     }
 }
 

@@ -45,7 +45,8 @@ internal sealed record GrpcFailure(GrpcFailureKind Kind, StatusCode Code, string
 
     public static GrpcFailure Protocol(StatusCode code, string detail) => new(GrpcFailureKind.Protocol, code, detail);
 
-    public static GrpcFailure Unreachable(GrpcFailureKind kind, string detail) => new(kind, StatusCode.Unavailable, detail);
+    public static GrpcFailure Unreachable(GrpcFailureKind kind, string detail, Obstacle? obstacle = null) =>
+        new(kind, StatusCode.Unavailable, detail) { Obstacle = obstacle };
 
     public static GrpcFailure DeadlineExceeded(string detail) => new(GrpcFailureKind.Deadline, StatusCode.DeadlineExceeded, detail);
 

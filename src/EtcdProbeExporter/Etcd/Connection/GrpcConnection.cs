@@ -267,9 +267,12 @@ internal sealed class GrpcConnection : IDisposable
         if (stream is GuardedSslStream secured)
         {
             secured.Guard = guard;
-            return secured;
+        }
+        else
+        {
+            socket.Guard = guard;
         }
 
-        return new GuardedStream(stream, guard);
+        return stream;
     }
 }

@@ -10,9 +10,10 @@ namespace EtcdProbeExporter.Etcd.Connection;
 internal sealed class Http2FrameMeter
 {
     private const int HeaderSize = 9;
-    private const int GoAwayBody = 8; // last stream, error code
+    private const int GoAwaySize = HeaderSize + 8; // with last stream and error code
     private const int UsefulData = 256;
     private const byte Data = 0;
+    private const byte Reset = 3;
     private const byte GoAway = 7;
 
     private static readonly string[] Names =
@@ -21,11 +22,10 @@ internal sealed class Http2FrameMeter
         "of unknown type",
     ];
 
-    private readonly byte[] _header = new byte[HeaderSize + GoAwayBody];
+    private readonly byte[] _frame = new byte[GoAwaySize]; // the beginning of the one that passes
     private readonly long[] _byType = new long[Names.Length];
     private long _goAway = -1; // read by other threads than the reader's
-    private int _collected;
-    private uint _payloadLeft;
+    private int _passed; // so many bytes of the frame
 
     /// <summary>Frames since the last <see cref="Restart"/>, without DATA frames that carry a useful amount of data.</summary>
     public long Frames { get; private set; }
@@ -44,26 +44,37 @@ internal sealed class Http2FrameMeter
     /// <summary>Whether the peer ever reset a stream.</summary>
     public bool AnyReset { get; private set; }
 
-    private byte Type => _header[3];
+    private byte Type => _frame[3];
 
-    private int Wanted => _collected >= HeaderSize && Type == GoAway ? HeaderSize + GoAwayBody : HeaderSize;
+    private int Length => BinaryPrimitives.ReadInt32BigEndian(_frame) >>> 8;
 
     public void Feed(ReadOnlySpan<byte> bytes)
     {
         while (!bytes.IsEmpty)
         {
-            if (_collected < Wanted)
+            var (before, inHeader) = (_passed, _passed < HeaderSize);
+            var taken = Math.Min(bytes.Length, HeaderSize + (inHeader ? 0 : Length) - before);
+            if (before < GoAwaySize)
             {
-                var taken = Math.Min(Wanted - _collected, bytes.Length);
-                bytes[..taken].CopyTo(_header.AsSpan(_collected));
-                bytes = bytes[taken..];
-                Collected(taken);
-                continue;
+                bytes[..Math.Min(taken, GoAwaySize - before)].CopyTo(_frame.AsSpan(before));
             }
 
-            var passed = (int)Math.Min(_payloadLeft, (uint)bytes.Length);
-            bytes = bytes[passed..];
-            Pass((uint)passed);
+            bytes = bytes[taken..];
+            _passed += taken;
+            var data = !inHeader && Type == Data ? taken : 0;
+            (DataBytes, OtherBytes) = (DataBytes + data, OtherBytes + taken - data);
+            if (_passed == HeaderSize)
+            {
+                Frames += Type != Data || Length < UsefulData ? 1 : 0;
+                AnyReset |= Type == Reset;
+                _byType[Math.Min(Type, Names.Length - 1)]++;
+            }
+            else if (Type == GoAway && before < GoAwaySize && _passed >= GoAwaySize) // of a shorter one the handler will speak
+            {
+                Volatile.Write(ref _goAway, BinaryPrimitives.ReadUInt32BigEndian(_frame.AsSpan(GoAwaySize - 4)));
+            }
+
+            _passed = _passed == HeaderSize + Length ? 0 : _passed;
         }
     }
 
@@ -75,82 +86,6 @@ internal sealed class Http2FrameMeter
     }
 
     /// <summary>The counted frames by type, most first.</summary>
-    public string Describe()
-    {
-        var text = new StringBuilder();
-        foreach (var (name, count) in Names.Zip(_byType).Where(n => n.Second > 0).OrderByDescending(n => n.Second).Take(3))
-        {
-            text.Append(text.Length == 0 ? "" : ", ").Append(count).Append(' ').Append(name);
-        }
-
-        return text.ToString();
-    }
-
-    private void Collected(int taken)
-    {
-        var before = _collected;
-        _collected += taken;
-        if (_collected < HeaderSize)
-        {
-            return;
-        }
-
-        if (before < HeaderSize)
-        {
-            Begin();
-        }
-        else
-        {
-            _payloadLeft -= (uint)taken; // of a GOAWAY's body, which is payload as well
-            OtherBytes += taken;
-        }
-
-        if (Type == GoAway && _collected == HeaderSize + GoAwayBody)
-        {
-            Volatile.Write(ref _goAway, BinaryPrimitives.ReadUInt32BigEndian(_header.AsSpan(HeaderSize + 4)));
-        }
-
-        EndWhenComplete();
-    }
-
-    private void Begin()
-    {
-        _payloadLeft = BinaryPrimitives.ReadUInt32BigEndian(_header) >> 8;
-        var type = Math.Min((int)Type, Names.Length - 1);
-        _byType[type]++;
-        AnyReset |= Type == 3;
-        OtherBytes += HeaderSize;
-        if (Type != Data || _payloadLeft < UsefulData)
-        {
-            Frames++;
-        }
-
-        if (Type == GoAway && _payloadLeft < GoAwayBody)
-        {
-            _header[3] = byte.MaxValue; // too short to be one; the handler will say so
-        }
-    }
-
-    private void Pass(uint passed)
-    {
-        _payloadLeft -= passed;
-        if (Type == Data)
-        {
-            DataBytes += passed;
-        }
-        else
-        {
-            OtherBytes += passed;
-        }
-
-        EndWhenComplete();
-    }
-
-    private void EndWhenComplete()
-    {
-        if (_payloadLeft == 0 && _collected >= Wanted)
-        {
-            _collected = 0;
-        }
-    }
+    public string Describe() => string.Join(
+        ", ", Names.Zip(_byType).Where(n => n.Second > 0).OrderByDescending(n => n.Second).Take(3).Select(n => $"{n.Second} {n.First}"));
 }

@@ -28,35 +28,17 @@ internal static class PeerText
     {
         var end = longest - 1;
         var clean = text.Length <= longest ? text : text[..(char.IsHighSurrogate(text[end - 1]) ? end - 1 : end)] + Cut;
-        for (var i = 0; i < clean.Length; i++)
-        {
-            if (IsUnfit(clean, i))
-            {
-                return string.Create(clean.Length, clean, static (target, source) =>
-                {
-                    for (var j = 0; j < target.Length; j++)
-                    {
-                        target[j] = IsUnfit(source, j) ? ' ' : source[j];
-                    }
-                });
-            }
-        }
-
-        return clean;
+        return clean.AsSpan().ContainsAnyExceptInRange(' ', '~')
+            ? string.Concat(clean.Select((c, i) => IsUnfit(clean, i) ? ' ' : c))
+            : clean;
     }
 
     /// <summary>The first line of bytes that should have been something else, as ASCII.</summary>
     public static string Quote(ReadOnlySpan<byte> bytes)
     {
         var end = bytes.IndexOfAny((byte)'\r', (byte)'\n');
-        var line = end < 0 ? bytes : bytes[..end];
-        return string.Create(line.Length, line, static (target, source) =>
-        {
-            for (var i = 0; i < target.Length; i++)
-            {
-                target[i] = source[i] is >= 0x20 and < 0x7F and not (byte)'"' ? (char)source[i] : '.';
-            }
-        });
+        return string.Concat(bytes[..(end < 0 ? bytes.Length : end)].ToArray()
+            .Select(b => b is >= 0x20 and < 0x7F and not (byte)'"' ? (char)b : '.'));
     }
 
     private static bool IsUnfit(string text, int i)

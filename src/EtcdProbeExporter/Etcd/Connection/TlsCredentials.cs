@@ -10,73 +10,55 @@ namespace EtcdProbeExporter.Etcd.Connection;
 /// What a client needs for TLS: whom to trust, who it is, and which name to expect. Immutable, and shared by all connections that were
 /// opened with it; renewed files make new credentials.
 /// </summary>
-internal sealed class TlsCredentials : IDisposable
+internal sealed class TlsCredentials(TlsMaterial material, PemIdentity identity)
 {
     private const string ClientAuthentication = "1.3.6.1.5.5.7.3.2"; // RFC 5280 section 4.2.1.12
     private const string AnyUsage = "2.5.29.37.0";
 
-    private readonly X509Certificate2Collection? _roots;
-    private readonly TrustAnchors _anchors;
-    private readonly X509Certificate2? _clientCertificate;
-    private readonly SslStreamCertificateContext? _clientContext;
-    private readonly TlsMaterial _material;
-
-    private TlsCredentials(
-        X509Certificate2Collection? roots,
-        X509Certificate2? clientCertificate,
-        SslStreamCertificateContext? clientContext,
-        TlsMaterial material)
-    {
-        _roots = roots;
-        _anchors = new TrustAnchors(roots);
-        _clientCertificate = clientCertificate;
-        _clientContext = clientContext;
-        _material = material;
-        Certificate = clientCertificate is null ? null : ShownCertificate.Of(clientCertificate, chain: null);
-    }
+    private readonly TrustAnchors _anchors = new(identity.Roots);
+    private readonly SslStreamCertificateContext? _context = identity.Context();
 
     /// <summary>What we show; null: none is used.</summary>
-    public ShownCertificate? Certificate { get; }
+    public ShownCertificate? Certificate { get; } = identity.Certificate is { } own ? ShownCertificate.Of(own, chain: null) : null;
+
+    /// <summary>What they were made of.</summary>
+    public TlsMaterial Material => material;
 
     /// <summary>Credentials from PEM texts, or why they cannot be used: a sentence that names the file, and never shows what is in
     /// it.</summary>
     public static (TlsCredentials? Credentials, string? Objection) Create(TlsMaterial material)
     {
         var (identity, objections) = PemText.Identity(material.Ca, material.Certificate, material.Key);
-        if (objections.Count > 0)
-        {
-            return (null, string.Join("; ", objections.Select(objection => objection.Text)));
-        }
-
-        var context = identity.Certificate is { } client ? SslStreamCertificateContext.Create(client, identity.Chain, offline: true) : null;
-        return (new TlsCredentials(identity.Roots, identity.Certificate, context, material), null);
+        return objections.Count > 0
+            ? (null, string.Join("; ", objections.Select(objection => objection.Text)))
+            : (new TlsCredentials(material, identity), null);
     }
 
     /// <summary>Why a server may refuse who we are, for people; it says nothing itself, or that a certificate is bad.</summary>
-    public (string Why, Obstacle Obstacle) WhyRefused(DateTimeOffset now) => _clientCertificate is not { } own
+    public (string Why, Obstacle Obstacle) WhyRefused(DateTimeOffset now) => identity.Certificate is not { } own
         ? ("no client certificate is given: set --cert and --key, or cert_file and key_file", Obstacle.NoClientCertificate)
         : own.NotBefore.ToUniversalTime() > now || own.NotAfter.ToUniversalTime() < now
-            ? ($"the client certificate {_material.Certificate} is valid from {own.NotBefore.ToUniversalTime():yyyy-MM-dd HH:mm} to "
+            ? ($"the client certificate {material.Certificate} is valid from {own.NotBefore.ToUniversalTime():yyyy-MM-dd HH:mm} to "
                 + $"{own.NotAfter.ToUniversalTime():yyyy-MM-dd HH:mm} UTC, and not now", Obstacle.ClientCertificateExpired)
         : own.Extensions.OfType<X509EnhancedKeyUsageExtension>().FirstOrDefault() is { } usage
             && !usage.EnhancedKeyUsages.Cast<Oid>().Any(use => use.Value is ClientAuthentication or AnyUsage)
-            ? ($"the client certificate {_material.Certificate} is not for clients: its extended key usage lacks clientAuth",
+            ? ($"the client certificate {material.Certificate} is not for clients: its extended key usage lacks clientAuth",
                 Obstacle.ClientCertificateRefused)
-        : ($"the client certificate {_material.Certificate} refused?", Obstacle.ClientCertificateRefused);
+        : ($"the client certificate {material.Certificate} refused?", Obstacle.ClientCertificateRefused);
 
     /// <summary>Options for one handshake. ALPN offers only h2: etcd's port must answer gRPC or be named as something else.</summary>
     public SslClientAuthenticationOptions ToOptions(string host)
     {
-        var name = _material.ServerName ?? host;
+        var name = material.ServerName ?? host;
         var options = new SslClientAuthenticationOptions
         {
             TargetHost = name,
             ApplicationProtocols = [SslApplicationProtocol.Http2],
             EnabledSslProtocols = SslProtocols.Tls12 | SslProtocols.Tls13, // etcd serves nothing older than 1.2
-            ClientCertificateContext = _clientContext,
+            ClientCertificateContext = _context,
             CertificateChainPolicy = _anchors.ChainPolicy(),
         };
-        if (_material.InsecureSkipVerify)
+        if (material.InsecureSkipVerify)
         {
 #pragma warning disable CA5359 // What --insecure-skip-tls-verify asks for, as in etcdctl.
             options.RemoteCertificateValidationCallback = static (_, _, _, _) => true;
@@ -84,19 +66,10 @@ internal sealed class TlsCredentials : IDisposable
         }
         else
         {
-            options.RemoteCertificateValidationCallback = new ServerIdentity(name, _material.Ca?.Path, _anchors).Accept;
+            options.RemoteCertificateValidationCallback = new ServerIdentity(name, material.Ca?.Path, _anchors).Accept;
         }
 
         return options;
-    }
-
-    public void Dispose()
-    {
-        _clientCertificate?.Dispose();
-        foreach (var root in _roots ?? [])
-        {
-            root.Dispose();
-        }
     }
 }
 

@@ -203,8 +203,10 @@ internal sealed class ClaimSpan(MemberSample first)
     private bool SurelyContains(MemberSample sample) => FirstReceived <= sample.Sent && sample.Received <= LastSent;
 }
 
-/// <summary>
-/// A member says that it is the leader. <paramref name="Term"/> is the term of the last entry it applied: a new leader shows its
-/// predecessor's for the moments until its first own entry is applied.
-/// </summary>
+/// <summary>A member leads, by its own word or by that of a quorum.</summary>
+/// <param name="Endpoint">Where it answers, or answered last, or what it advertises; empty when no endpoint leads to it.</param>
+/// <param name="Term">
+/// The highest of those who say so. That is the term of the last entry that they applied: a new leader shows its predecessor's for the
+/// moments until its first own entry is applied.
+/// </param>
 internal sealed record LeaderClaim(ulong MemberId, string MemberName, string Endpoint, ulong Term);

@@ -25,7 +25,7 @@ internal sealed record ClusterView
     public required int MemberListViews { get; init; }
 
     /// <summary>The leader a quorum names, or null.</summary>
-    public required AgreedLeader? Leader { get; init; }
+    public required LeaderClaim? Leader { get; init; }
 
     /// <summary>
     /// Whether a quorum names a leader; null where that is not known, because voters that answer other questions and do not report their
@@ -177,7 +177,7 @@ internal sealed record ClusterView
         return (common?.First().Probes.Members, lists.Count);
     }
 
-    private static AgreedLeader? Agreed(
+    private static LeaderClaim? Agreed(
         List<MemberSample> members,
         List<MemberSample> voting,
         IReadOnlyList<ClusterMember>? list,
@@ -194,7 +194,7 @@ internal sealed record ClusterView
         var endpoint = members.FirstOrDefault(s => s.Status.MemberId == named.Leader)?.Endpoint
             ?? voters?.FirstOrDefault(v => v.Member.Id == named.Leader)?.Endpoint?.Label
             ?? endpoints.FirstOrDefault(e => e.LastMemberId == named.Leader)?.Label;
-        return new AgreedLeader(named.Leader, NameOf(list, named.Leader), endpoint ?? "", named.Term);
+        return new LeaderClaim(named.Leader, NameOf(list, named.Leader), endpoint ?? "", named.Term);
     }
 
     // Where only some voters are probed, all of these must agree, up to a quorum: it is the most that can be asked for.

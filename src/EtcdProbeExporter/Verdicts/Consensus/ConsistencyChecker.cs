@@ -182,7 +182,11 @@ internal sealed record ConsistencyFindings(IReadOnlyList<Violation> Violations, 
 }
 
 /// <summary>One violated guarantee, and a sentence that says what was expected and what came.</summary>
-internal sealed record Violation(ViolationKind Kind, string What);
+internal sealed record Violation(ViolationKind Kind, string What)
+{
+    /// <summary>It proves that reads or writes were served by two histories at once.</summary>
+    public bool BreaksLinearizability => Kind is ViolationKind.StaleLinearizableRead or ViolationKind.LostWrite;
+}
 
 /// <summary>A consistency guarantee of etcd that was violated; the label <c>kind</c>.</summary>
 internal enum ViolationKind
@@ -204,13 +208,6 @@ internal enum ViolationKind
 
     /// <summary>Two members have different data at the same revision.</summary>
     HashMismatch,
-}
-
-internal static class ViolationKinds
-{
-    /// <summary>Whether the violation proves that reads or writes were served by two histories at once.</summary>
-    public static bool BreaksLinearizability(this ViolationKind kind) =>
-        kind is ViolationKind.StaleLinearizableRead or ViolationKind.LostWrite;
 }
 
 /// <summary>

@@ -46,15 +46,23 @@ internal static class LeaderVotes
 internal sealed class LeadershipLedger
 {
     private readonly Dictionary<string, (ulong MemberId, ulong Term)> _terms = new(StringComparer.Ordinal);
-    private ulong? _leader;
     private ulong? _maxTerm;
     private TimeSpan? _previous;
 
+    /// <summary>Who was named last, and when that began.</summary>
+    public (LeaderClaim Leader, DateTimeOffset Since)? Reign { get; private set; }
+
+    /// <summary>Who led before that one.</summary>
+    public LeaderClaim? Predecessor { get; private set; }
+
     /// <summary>Takes the next round and returns what changed since the one before.</summary>
-    public LeadershipChanges Observe(ClusterView view, TimeSpan now)
+    public LeadershipChanges Observe(ClusterView view, TimeSpan now, DateTimeOffset at = default)
     {
-        var leaderChanged = view.Leader is { } leader && _leader is { } before && leader.MemberId != before;
-        _leader = view.Leader?.MemberId ?? _leader; // a gap between two reigns of the same leader is no change
+        var leaderChanged = false;
+        if (view.Leader is { } leader && leader.MemberId != Reign?.Leader.MemberId) // a gap between two reigns of the same is no change
+        {
+            (leaderChanged, Predecessor, Reign) = (Reign is not null, Reign?.Leader, (leader, at));
+        }
         var termRose = view.MaxTerm > _maxTerm;
         _maxTerm = view.MaxTerm is { } term && (_maxTerm is not { } known || term > known) ? term : _maxTerm;
 
@@ -68,7 +76,7 @@ internal sealed class LeadershipLedger
     public void Restart()
     {
         _terms.Clear();
-        (_leader, _maxTerm) = (null, null);
+        (Reign, Predecessor, _maxTerm) = (null, null, null);
     }
 
     private bool TermRose(MemberSample sample)
@@ -87,9 +95,3 @@ internal sealed record LeadershipChanges(bool LeaderChanged, bool TermRose, Time
 {
     public static readonly LeadershipChanges None = new(false, false, TimeSpan.Zero, []);
 }
-
-/// <summary>
-/// The leader that a quorum names. <paramref name="Endpoint"/> is where it answers, or answered last, or what it advertises, whether or not
-/// it answers now; empty when no endpoint leads to it. <paramref name="Term"/> is the highest visible term of those who name it.
-/// </summary>
-internal sealed record AgreedLeader(ulong MemberId, string MemberName, string Endpoint, ulong Term);

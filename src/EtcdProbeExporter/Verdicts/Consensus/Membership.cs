@@ -87,7 +87,7 @@ internal static class MemberNames
             ? Of(member.Name, id, IsShared(member.Name, list) ? AddressOf(member, list) : null, list)
             : EtcdId.Format(id);
 
-    public static string Of(AgreedLeader leader, IReadOnlyList<ClusterMember>? list) =>
+    public static string Of(LeaderClaim leader, IReadOnlyList<ClusterMember>? list) =>
         Of(leader.MemberName, leader.MemberId, leader.Endpoint, list);
 
     public static string Of(string name, ulong id, string? endpoint, IReadOnlyList<ClusterMember>? list) =>

@@ -79,7 +79,7 @@ internal sealed class SplitBrainJudge(TimeSpan memory)
         var contradicted = FollowContradiction(claimant, view, now);
         WantsAnotherLook = _claims.Spans.Count > 1 || view.ClusterIds.Count > 1 || claimant is not null;
 
-        var found = Confirmed(view, now, twoClusters) ?? Suspected(view, now) ?? Stale(view, now, contradicted);
+        var found = Proof(view, now, twoClusters) ?? Suspicion(view, now) ?? Stale(view, now, contradicted);
         if (found is null)
         {
             Verdict = Verdict.State == SplitBrainState.None ? Verdict : SplitBrainVerdict.None with { Since = now };
@@ -131,43 +131,37 @@ internal sealed class SplitBrainJudge(TimeSpan memory)
         return now - known.Since >= ContradictionTime && claimant.Last.Sent > known.Since ? claimant : null;
     }
 
-    private SplitBrainVerdict? Confirmed(ClusterView view, TimeSpan now, bool twoClusters)
+    private SplitBrainVerdict? Proof(ClusterView view, TimeSpan now, bool twoClusters)
     {
         if (twoClusters)
         {
             var ids = string.Join(", ", view.ClusterIds.Select(EtcdId.Format));
-            return new SplitBrainVerdict(
-                SplitBrainState.Confirmed, now,
-                $"the endpoints of one configured cluster answer for {view.ClusterIds.Count} clusters: {ids}", [], null);
+            return Confirmed($"the endpoints of one configured cluster answer for {view.ClusterIds.Count} clusters: {ids}");
         }
 
         if (_violation is { } violation && now - violation.At < ViolationTime)
         {
-            return new SplitBrainVerdict(SplitBrainState.Confirmed, now, violation.What, [], null);
+            return Confirmed(violation.What);
         }
 
         var proven = _claims.Rivalries.FirstOrDefault(r => r.SameTerm && r.Term == view.MaxTerm && r.SameTermFor(now) >= ProofTime
             && r.Turns >= TurnsThatProve);
         return proven is null
             ? null
-            : new SplitBrainVerdict(
-                SplitBrainState.Confirmed, now,
-                $"{Name(proven.A, view)} and {Name(proven.B, view)} both lead and both commit at term {proven.Term}", [], null);
+            : Confirmed($"{Name(proven.A, view)} and {Name(proven.B, view)} both lead and both commit at term {proven.Term}");
+
+        SplitBrainVerdict Confirmed(string evidence) => new(SplitBrainState.Confirmed, now, evidence, [], null);
     }
 
-    private SplitBrainVerdict? Suspected(ClusterView view, TimeSpan now)
+    private SplitBrainVerdict? Suspicion(ClusterView view, TimeSpan now)
     {
         foreach (var rivalry in _claims.Rivalries)
         {
             if (rivalry.SameTerm && rivalry.SameTermFor(now) >= SuspicionTime && !QuorumTells(rivalry, view))
             {
-                return new SplitBrainVerdict(
-                    SplitBrainState.Suspected,
-                    now,
+                return Suspected(
                     $"{Name(rivalry.A, view)} and {Name(rivalry.B, view)} both claim leadership at term {rivalry.Term}, and no quorum says "
-                        + "which of them leads",
-                    [],
-                    null);
+                        + "which of them leads");
             }
 
             // Whom the quorum follows may commit; the other may not. Without a quorum's word, the lower term may not.
@@ -177,17 +171,15 @@ internal sealed class SplitBrainJudge(TimeSpan memory)
             var other = leads == rivalry.A ? rivalry.B : rivalry.A;
             if (!rivalry.SameTerm && now - rivalry.Since >= ProofTime && rivalry.CommitRisesOf(other) >= RisesThatProve)
             {
-                return new SplitBrainVerdict(
-                    SplitBrainState.Suspected,
-                    now,
+                return Suspected(
                     $"{Name(other, view)} goes on committing at term {other.Term} "
-                    + $"while the cluster follows {Name(leads, view)} at term {leads.Term}",
-                    [],
-                    null);
+                    + $"while the cluster follows {Name(leads, view)} at term {leads.Term}");
             }
         }
 
         return null;
+
+        SplitBrainVerdict Suspected(string evidence) => new(SplitBrainState.Suspected, now, evidence, [], null);
     }
 
     private SplitBrainVerdict? Stale(ClusterView view, TimeSpan now, ClaimSpan? contradicted)

@@ -164,7 +164,7 @@ public sealed class ClusterViewLimitsTests
         var list = Told.List(2);
 
         View(Member(1, leader: 7, list: list), Member(2, leader: 7, list: list), Silent(7)).Leader.Should()
-            .Be(new AgreedLeader(7, "", "m7:2379", 2));
+            .Be(new LeaderClaim(7, "", "m7:2379", 2));
     }
 
     [Fact]

@@ -14,7 +14,7 @@ public sealed class ClusterViewsTests
             Told.Endpoint("m2:2379", Told.Status(2, leader: 2, revision: 12), members: Told.List(3)),
             Told.Endpoint("m3:2379", Told.Status(3, leader: 2), members: Told.List(3)));
 
-        view.Leader.Should().Be(new AgreedLeader(2, "m2", "m2:2379", 2));
+        view.Leader.Should().Be(new LeaderClaim(2, "m2", "m2:2379", 2));
         view.Claims.Should().Equal(new LeaderClaim(2, "m2", "m2:2379", 2));
         view.ClusterIds.Should().Equal(Told.ClusterId);
         (view.Voters!.Count, view.Learners, view.QuorumSize, view.HealthyVoters, view.FailureTolerance).Should().Be((3, 0, 2, 3, 1));
@@ -86,7 +86,7 @@ public sealed class ClusterViewsTests
     {
         var view = View(Told.Endpoint("m1:2379", Told.Status(1, leader: 2), members: Told.List(3)));
 
-        view.Leader.Should().Be(new AgreedLeader(2, "m2", "", 2));
+        view.Leader.Should().Be(new LeaderClaim(2, "m2", "", 2));
         view.FailureTolerance.Should().BeNull();
         view.Mismatch.NotProbed.Should().Equal("m2", "m3");
     }

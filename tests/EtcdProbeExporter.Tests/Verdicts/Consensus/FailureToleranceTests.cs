@@ -135,7 +135,7 @@ public sealed class FailureToleranceTests
         var hung = Told.Endpoint("m1:2379", null, state: EndpointState.WriteStalled, lastMember: 1);
 
         View(true, hung, Observation(2, 1, EndpointState.Healthy), Observation(3, 1, EndpointState.Healthy)).Leader
-            .Should().Be(new AgreedLeader(1, "m1", "m1:2379", 2));
+            .Should().Be(new LeaderClaim(1, "m1", "m1:2379", 2));
     }
 
     private static IEnumerable<EndpointVerdict> Members(

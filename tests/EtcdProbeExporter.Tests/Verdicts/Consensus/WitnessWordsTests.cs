@@ -223,7 +223,7 @@ public sealed class WitnessWordsTests
     [Fact]
     public void Two_kinds_break_linearizability_and_the_others_do_not()
     {
-        EnumLabels.All<ViolationKind>().Where(k => k.BreaksLinearizability()).Should()
+        EnumLabels.All<ViolationKind>().Where(k => new Violation(k, "").BreaksLinearizability).Should()
             .Equal(ViolationKind.StaleLinearizableRead, ViolationKind.LostWrite);
     }
 

@@ -55,7 +55,7 @@ public sealed class CalmMember : IAsyncLifetime
     internal async Task<Beside> MeasureAsync(HostilePeer? hostile)
     {
         using var peer = hostile is null ? null : new RawPeer(hostile.Script, hostile.Scheme);
-        using var tls = TlsCredentials.Create(new TlsMaterial { InsecureSkipVerify = true }).Credentials;
+        var tls = TlsCredentials.Create(new TlsMaterial { InsecureSkipVerify = true }).Credentials;
         var bad = Enumerable.Range(0, peer is null ? 0 : 3)
             .Select(_ => new ProbeLoad(peer!.Address, tls, TimeSpan.FromMilliseconds(50), HostileTimeout)).ToList();
         using var load = new ProbeLoad(_server!.Address, null, TimeSpan.FromMilliseconds(20), TimeSpan.FromSeconds(5));

@@ -2,14 +2,6 @@ using EtcdProbeExporter.Etcd;
 
 namespace EtcdProbeExporter.Probes;
 
-/// <summary>What the probes of one cluster share while they run.</summary>
-internal sealed record SharedByProbes(
-    ClusterContext Context, ProbeObserver Tell, ProbeKeys Keys, ClusterIdentity Identity, StartBarrier Start)
-{
-    public Timetable Timetable { get; } =
-        new(Context.Name, Context.Configuration.Endpoints.Count, Context.Probe.Interval, Context.Configuration.Discover);
-}
-
 /// <summary>
 /// Where the endpoints of a cluster wait for each other before the first of them is written to: the one that answers first may be the one
 /// that belongs to another cluster. None waits long for a silent one.

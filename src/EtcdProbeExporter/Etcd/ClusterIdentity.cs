@@ -1,4 +1,4 @@
-namespace EtcdProbeExporter.Probes;
+namespace EtcdProbeExporter.Etcd;
 
 /// <summary>
 /// Which cluster is meant: the id that most of its endpoints have shown. Once more than half of them have, it is kept: neither silence nor

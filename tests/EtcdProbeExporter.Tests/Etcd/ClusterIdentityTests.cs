@@ -1,6 +1,6 @@
-using EtcdProbeExporter.Probes;
+using EtcdProbeExporter.Etcd;
 
-namespace EtcdProbeExporter.Tests.Probes;
+namespace EtcdProbeExporter.Tests.Etcd;
 
 public sealed class ClusterIdentityTests
 {

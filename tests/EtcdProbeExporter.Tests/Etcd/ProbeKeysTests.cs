@@ -1,8 +1,8 @@
 using System.Text;
-using EtcdProbeExporter.Probes;
+using EtcdProbeExporter.Etcd;
 using Google.Protobuf;
 
-namespace EtcdProbeExporter.Tests.Probes;
+namespace EtcdProbeExporter.Tests.Etcd;
 
 public sealed class ProbeKeysTests
 {
