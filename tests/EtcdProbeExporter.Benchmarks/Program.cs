@@ -12,7 +12,7 @@ switch (args)
         return 0;
     case ["whole", var endpoints, var interval, .. var exporters]
         when int.TryParse(endpoints, CultureInfo.InvariantCulture, out var count) && count > 0 && exporters.Length > 0
-        && PrometheusDuration.TryParse(interval, out var every, out _):
+        && PrometheusDuration.Parse(interval) is (var every, null):
         await using (var fleet = await Fleet.StartAsync(count))
         {
             await new Comparison(fleet, every).RunAsync(exporters, PathIn("ETCD_PROBE_PEER"), PathIn("BENCHMARK_FLOOR"));

@@ -111,7 +111,7 @@ public sealed partial class ArchitectureTests
         byName.Should().BeEquivalentTo(
             "Common/AppendFile.cs", "Common/CpuThrottling.cs", "Common/MatchingFiles.cs", "Common/OutputFolder.cs",
             "Common/PreciseTimeProvider.cs", "Common/RegularFile.cs", "Common/SyncedFile.cs",
-            "Commands/CliEnvironment.cs", "Commands/RuntimeVariables.cs", "Commands/StopSignals.cs",
+            "Commands/CliEnvironment.cs", "Commands/ProcessStart.cs",
             "Etcd/Connection/NameLookups.cs", "Metrics/ProcessMetrics.cs");
         byPragma.Should().BeEquivalentTo(
             "Etcd/Connection/Dialer.cs", "Etcd/Connection/GrpcConnection.cs", "Etcd/Connection/PlainHttp.cs", "Host/ExporterHost.cs");

@@ -32,7 +32,7 @@ public sealed class FixedRoundsTests
             .Where(line => !line.Contains("etcd_endpoint=\"m3", StringComparison.Ordinal))
             .Order(StringComparer.Ordinal);
         using var json = new MemoryStream();
-        await StatusJson.WriteAsync(json, [round], null, default);
+        await new StatusDocument([round], r => OpenIncidentDocument.Of(r.Incident)).WriteAsync(json, default);
 
         ReferenceFile.ShouldBe($"{Folder}/metrics.txt", string.Join('\n', series) + "\n");
         ReferenceFile.ShouldBe($"{Folder}/status.json", Encoding.UTF8.GetString(json.ToArray()) + "\n");

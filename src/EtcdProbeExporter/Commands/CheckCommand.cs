@@ -1,4 +1,5 @@
 using System.Text;
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Settings;
 using EtcdProbeExporter.Views;
 
@@ -35,16 +36,9 @@ internal sealed class CheckCommand() : Verb("check", [.. CheckSettings.Rows.All]
 
     /// <summary>A line for each way in which these clusters are written to, for people who run it against a cluster that matters; empty:
     /// they are only read.</summary>
-    public static string Notice(IEnumerable<ClusterConfiguration> clusters)
-    {
-        var text = new StringBuilder();
-        foreach (var what in clusters.Select(cluster => WritesOf(cluster.Probe)).OfType<string>().Distinct())
-        {
-            WrappedText.Append(text, $"{what}; --write none only reads", 0, "  ", HelpText.Width);
-        }
-
-        return text.ToString();
-    }
+    public static string Notice(IEnumerable<ClusterConfiguration> clusters) => string.Concat(
+        clusters.Select(cluster => WritesOf(cluster.Probe)).OfType<string>().Distinct()
+            .Select(what => WrappedText.Of($"{what}; --write none only reads", 0, "  ", HelpText.Width)));
 
     private static string? WritesOf(ProbeConfiguration probe) => probe.Write switch
     {

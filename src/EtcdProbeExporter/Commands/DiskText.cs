@@ -54,12 +54,7 @@ internal static class DiskText
             + " Until then Linux may keep this process.",
         width);
 
-    private static string Wrapped(string sentence, int width)
-    {
-        var text = new StringBuilder();
-        WrappedText.Append(text, sentence, 0, "", width);
-        return text.ToString();
-    }
+    private static string Wrapped(string sentence, int width) => WrappedText.Of(sentence, 0, "", width);
 
     /// <summary>The same for programs.</summary>
     public static string Json(string folder, DiskVerdict verdict, DiskMeasurement measured) => new JsonObject

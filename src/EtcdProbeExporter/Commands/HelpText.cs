@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Settings;
 
 namespace EtcdProbeExporter.Commands;
@@ -103,17 +104,7 @@ internal static class HelpText
     /// <summary>In two columns. Names that are too long for theirs have a line for themselves.</summary>
     public static string Entry(string names, IEnumerable<string> words)
     {
-        List<string> lines = [$"  {names}"];
-        foreach (var (index, word) in words.Index())
-        {
-            if (index == 0 ? lines[0].Length >= Column : lines[^1].Length + 1 + word.Length > Width)
-            {
-                lines.Add("");
-            }
-
-            lines[^1] = $"{lines[^1].PadRight(Column - 1)} {word}";
-        }
-
-        return string.Join('\n', lines) + "\n";
+        var (first, indent) = ($"  {names}", new string(' ', Column));
+        return (first.Length < Column ? first.PadRight(Column) : $"{first}\n{indent}") + WrappedText.Of(words, Column, indent, Width);
     }
 }

@@ -25,9 +25,10 @@ internal sealed class RunbookSubject(CommandCall call, string? clusterName, stri
     public async Task<RunbookFacts> FindAsync(string runbook, CancellationToken cancellationToken)
     {
         var clusters = await ConfiguredAsync(cancellationToken);
-        EndpointAddress? address = null;
-        if (endpoint is not null && Named(clusters) is null
-            && !EndpointAddress.TryParse(endpoint, clusters.Any(c => c.Endpoints.Any(e => e.IsTls)), out address, out var objection))
+        var (address, objection) = endpoint is not null && Named(clusters) is null
+            ? EndpointAddress.Parse(endpoint, clusters.Any(c => c.Endpoints.Any(e => e.IsTls)))
+            : default;
+        if (objection is not null)
         {
             call.Errors.Refuse(new ConfigurationError("--endpoint", endpoint, objection));
         }

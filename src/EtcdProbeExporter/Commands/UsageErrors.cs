@@ -63,7 +63,7 @@ internal static class UsageErrors
 
     // No user information, which could hold a password, and at least a port or a scheme: anything else may be a misspelt command.
     private static bool LooksLikeEndpoints(string word) =>
-        !word.Contains('@') && word.Split(',').All(part => part.Contains(':') && EndpointAddress.TryParse(part, false, out _, out _));
+        !word.Contains('@') && word.Split(',').All(part => part.Contains(':') && EndpointAddress.Parse(part, false).Objection is null);
 
     /// <summary>What to call instead of a word that people bring along from elsewhere; null: no such word is known.</summary>
     private static string? HintOfWord(string word) => word switch

@@ -14,6 +14,11 @@ internal sealed class AppendFile
 {
     private const byte LineBreak = (byte)'\n';
 
+    // errno(3), which .NET passes on.
+    private const int NoSpace = 28;
+    private const int ReadOnly = 30;
+    private const int OverQuota = 122;
+
     /// <summary>
     /// UTF-8 in which a damaged letter becomes a control character, which no JSON holds: its line is as good as torn, and none is read with
     /// other letters than were written.
@@ -33,7 +38,7 @@ internal sealed class AppendFile
         {
             Open(path).Dispose();
         }
-        catch (IOException e) when (IsFor(e, Errno.NoSpace, Errno.ReadOnly, Errno.Quota))
+        catch (IOException e) when (e.HResult is NoSpace or ReadOnly or OverQuota)
         {
             Objection = e.Message; // that passes: each line tries again
         }
@@ -167,8 +172,6 @@ internal sealed class AppendFile
         }
     }
 
-    private static bool IsFor(IOException exception, params ReadOnlySpan<int> errors) => errors.Contains(exception.HResult);
-
     /// <summary>
     /// .NET writes at an offset, even where it is asked to append; with this flag Linux takes the end of the file instead, whichever
     /// process moved it (open(2), pwrite(2)). Without it two writers overwrite each other's lines, and one does not care.
@@ -186,11 +189,4 @@ internal sealed class AppendFile
     [DllImport("libc", EntryPoint = "fcntl")]
     [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
     private static extern int FileControl(SafeFileHandle file, int command, int argument);
-
-    private static class Errno
-    {
-        public const int NoSpace = 28;
-        public const int ReadOnly = 30;
-        public const int Quota = 122;
-    }
 }

@@ -21,7 +21,6 @@ internal sealed class PreciseTimeProvider : TimeProvider
     private readonly PriorityQueue<(PreciseTimer Timer, int Setting), long> _waiting = new();
     private readonly AutoResetEvent _changed = new(false);
     private bool _isRunning;
-    private bool _hasNap = true;
 
     private PreciseTimeProvider()
     {
@@ -110,20 +109,14 @@ internal sealed class PreciseTimeProvider : TimeProvider
     /// </summary>
     private void Nap(TimeSpan left)
     {
-        try
+        if (OperatingSystem.IsLinux() && Environment.Is64BitProcess)
         {
-            if (_hasNap && OperatingSystem.IsLinux() && Environment.Is64BitProcess)
-            {
-                _ = NanoSleep(new TimeSpec(0, left.Ticks * TimeSpan.NanosecondsPerTick), 0);
-                return;
-            }
+            _ = NanoSleep(new TimeSpec(0, left.Ticks * TimeSpan.NanosecondsPerTick), 0);
         }
-        catch (Exception e) when (e is DllNotFoundException or EntryPointNotFoundException)
+        else
         {
-            _hasNap = false;
+            _changed.WaitOne(1);
         }
-
-        _changed.WaitOne(1);
     }
 
     [DllImport("libc", EntryPoint = "nanosleep")]

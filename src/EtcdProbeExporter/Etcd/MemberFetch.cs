@@ -134,27 +134,19 @@ internal static class MetricLines
     /// <exception cref="IOException">The member broke off, or says more than a member's metrics hold.</exception>
     public static async Task ReadAsync(Stream body, Action<ReadOnlySpan<byte>> take, CancellationToken cancellationToken)
     {
-        var block = ArrayPool<byte>.Shared.Rent(BlockSize);
-        try
+        using var block = MemoryPool<byte>.Shared.Rent(BlockSize);
+        var (kept, total) = (0, 0L);
+        while (await body.ReadAsync(block.Memory[kept..BlockSize], cancellationToken) is > 0 and var read)
         {
-            var (kept, total) = (0, 0L);
-            int read;
-            while ((read = await body.ReadAsync(block.AsMemory(kept, BlockSize - kept), cancellationToken)) > 0)
+            total += read;
+            kept = Split(block.Memory.Span[..(kept + read)], take);
+            if (kept == BlockSize || total > MemberFetch.LargestBody)
             {
-                total += read;
-                kept = Split(block.AsSpan(0, kept + read), take);
-                if (kept == BlockSize || total > MemberFetch.LargestBody)
-                {
-                    throw new IOException("it sends more than metrics");
-                }
+                throw new IOException("it sends more than metrics");
             }
+        }
 
-            take(block.AsSpan(0, kept));
-        }
-        finally
-        {
-            ArrayPool<byte>.Shared.Return(block);
-        }
+        take(block.Memory.Span[..kept]);
     }
 
     /// <summary>Moves what is behind the last line's end to the front. Returns how much that is.</summary>

@@ -210,6 +210,8 @@ internal sealed record ClusterMember(ulong Id, string Name, IReadOnlyList<string
 [JsonConverter(typeof(EtcdIdConverter))]
 internal readonly record struct EtcdId(ulong Value)
 {
+    public static EtcdId? Of(ulong? id) => id is { } known ? new(known) : null;
+
     public static string Format(ulong id) => id.ToString("x");
 
     public override string ToString() => Format(Value);

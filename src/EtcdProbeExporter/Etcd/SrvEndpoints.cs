@@ -124,7 +124,8 @@ internal sealed class SrvEndpoints(ServiceLookup lookUp)
         endpoints = configured;
         foreach (var url in urls)
         {
-            if (!EndpointAddress.TryParse(url, tlsByDefault: false, out var address, out var objection))
+            var (address, objection) = EndpointAddress.Parse(url, tlsByDefault: false);
+            if (address is null)
             {
                 return $"a record names {PeerText.Clean(url, PeerText.LongestUrl)}: {objection}";
             }

@@ -237,11 +237,5 @@ internal sealed class ClusterHistory(string cluster, TimeProvider time, Action<J
 
     private static TimeSpan Every(TimeSpan age) => (age / 10).AtLeast(WriteEvery.Least).AtMost(WriteEvery.Most);
 
-    private static TimelineEvent Exporter(Round round, string text) => new()
-    {
-        At = round.At,
-        Cluster = round.Name,
-        Kind = EventKind.Exporter,
-        Text = text,
-    };
+    private static TimelineEvent Exporter(Round round, string text) => RoundChanges.Of(round, EventKind.Exporter, text);
 }

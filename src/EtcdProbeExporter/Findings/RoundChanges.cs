@@ -243,6 +243,6 @@ internal static class RoundChanges
 
     private static string MemberOf(ulong id, ClusterView view) => id == 0 ? "the cluster" : MemberNames.Of(id, view.MemberList);
 
-    private static TimelineEvent Of(Round now, EventKind kind, string text) =>
+    public static TimelineEvent Of(Round now, EventKind kind, string text) =>
         new() { At = now.At, Cluster = now.Name, Kind = kind, Text = text };
 }

@@ -70,18 +70,13 @@ internal static class CheckRound
         }
 
         var watched = await WatchedAsync(loaded, environment, cancellationToken);
-        var incidents = rounds.Select(round => watched?.Of(round)?.Incident).ToList();
-        if (configuration.Check.Output == CheckOutput.Json)
-        {
-            await environment.Output.WriteLineAsync(Encoding.UTF8.GetString(StatusJson.Of(rounds, incidents)));
-        }
-        else
-        {
-            await environment.Output.WriteAsync(string.Join('\n', rounds.Select((round, i) => StatusText.Of(
-                round, environment.OutputHasColour, environment.OutputWidth, incidents[i], configuration.Clusters[i]))));
-        }
-
+        await environment.Output.WriteAsync(configuration.Check.Output == CheckOutput.Json
+            ? $"{new StatusDocument(rounds, IncidentOf)}\n"
+            : string.Join('\n', rounds.Zip(configuration.Clusters, (round, cluster) =>
+                StatusText.Of(round, environment.OutputHasColour, environment.OutputWidth, IncidentOf(round), cluster))));
         return checks.Any(check => check.Uncompared is not null) ? ExitCode.Failure : ExitCodeOf(rounds, configuration.Check.FailOn);
+
+        OpenIncidentDocument? IncidentOf(Round round) => watched?.Of(round)?.Incident;
     }
 
     private static string Waiting(ICollection<string> endpoints, TimeSpan elapsed)
@@ -107,7 +102,7 @@ internal static class CheckRound
     }
 
     /// <summary>That it is not known since when is worth a line, and changes no exit code.</summary>
-    private static async Task<StatusDocument?> WatchedAsync(
+    private static async Task<ToldStatus?> WatchedAsync(
         LoadedConfiguration loaded, CliEnvironment environment, CancellationToken cancellationToken)
     {
         var check = loaded.Configuration.Check;
@@ -120,7 +115,7 @@ internal static class CheckRound
         var errors = new ConfigurationErrors(); // none: the files were good just now
         var client = ExporterCall.ClientOf(check.HttpConfigFile, etcd, environment.ReadFile, errors) with { SpareUser = loaded.TypedUser };
         var (watched, objection) = await ExporterCall.ReadAsync(
-            exporter, client, "api/v1/status", StatusJsonContext.Default.StatusDocument, ExporterPatience, cancellationToken);
+            exporter, client, "api/v1/status", StatusJsonContext.Default.ToldStatus, ExporterPatience, cancellationToken);
         if (objection is not null)
         {
             await environment.Error.WriteLineAsync($"warning: {objection}");

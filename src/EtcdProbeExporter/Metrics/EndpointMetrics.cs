@@ -79,7 +79,7 @@ internal static class EndpointMetrics
             "1 for every endpoint that is probed, whether or not it ever answered. source says whether the configuration or the member "
                 + "list named it.",
             ["source"],
-            e => [e.Probes.Source == EndpointSource.Configured ? "configured" : "discovered"])
+            e => [e.Probes.Source.Label()])
         .Info(
             "etcd_probe_endpoint_info",
             "1, with what is behind the endpoint: member; gateway, leads to another member from one connection to the next; proxy, a gRPC "

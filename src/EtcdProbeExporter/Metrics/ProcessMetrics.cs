@@ -9,9 +9,6 @@ namespace EtcdProbeExporter.Metrics;
 /// </summary>
 internal static class ProcessMetrics
 {
-    private static readonly string[] Generations =
-        [.. Enumerable.Range(0, GC.MaxGeneration + 1).Select(generation => generation.ToString())];
-
     /// <summary>Read at a scrape.</summary>
     public static readonly MetricTable<ProcessState> State = new MetricTable<ProcessState>()
         .Total(
@@ -32,7 +29,7 @@ internal static class ProcessMetrics
             "Garbage collections that covered the generation; a collection of a generation covers all younger ones.",
             ["generation"],
             // Not made exclusive by subtraction: a collection between two reads would let the difference fall, a false counter reset.
-            _ => Generations.Select((name, generation) => new Sample(GC.CollectionCount(generation), name)))
+            _ => Enumerable.Range(0, GC.MaxGeneration + 1).Select(age => new Sample(GC.CollectionCount(age), $"{age}")))
         .Total(
             "dotnet_gc_pause_seconds_total",
             "Time in which garbage collection stopped all threads.",
@@ -136,34 +133,16 @@ internal readonly record struct ProcStat(ulong CpuTicks, long Threads, ulong Sta
 /// <summary>Single values out of the line-based files of <c>/proc</c>; null when the file has no such line.</summary>
 internal static class ProcText
 {
-    private const string MaxOpenFiles = "Max open files ";
-    private const string BootTime = "btime ";
-
     /// <summary>The soft limit in <c>/proc/self/limits</c>: the one at which opening a file fails.</summary>
-    public static double? ParseMaxOpenFiles(string limits)
-    {
-        var value = FirstWordAfter(limits, MaxOpenFiles);
-        return value is "unlimited" ? double.PositiveInfinity : Number(value);
-    }
+    public static double? ParseMaxOpenFiles(string limits) => FirstNumberAfter("Max open files ", limits);
 
     /// <summary>The boot time in <c>/proc/stat</c>, in seconds of the Unix epoch.</summary>
-    public static double? ParseBootTime(string stat) => Number(FirstWordAfter(stat, BootTime));
+    public static double? ParseBootTime(string stat) => FirstNumberAfter("btime ", stat);
 
-    private static double? Number(ReadOnlySpan<char> word) =>
-        ulong.TryParse(word, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : null;
-
-    private static ReadOnlySpan<char> FirstWordAfter(ReadOnlySpan<char> text, string start)
-    {
-        foreach (var line in text.EnumerateLines())
+    private static double? FirstNumberAfter(string start, string text) =>
+        Array.Find(text.Split('\n'), line => line.StartsWith(start, StringComparison.Ordinal))?[start.Length..].Trim().Split(' ')[0] switch
         {
-            if (line.StartsWith(start, StringComparison.Ordinal))
-            {
-                var rest = line[start.Length..].Trim();
-                var end = rest.IndexOf(' ');
-                return end < 0 ? rest : rest[..end];
-            }
-        }
-
-        return default;
-    }
+            "unlimited" => double.PositiveInfinity,
+            var word => ulong.TryParse(word, NumberStyles.None, null, out var number) ? number : null,
+        };
 }

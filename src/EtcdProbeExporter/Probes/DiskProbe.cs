@@ -25,31 +25,18 @@ internal sealed partial class DiskProbe(
     private static readonly TimeSpan PatienceAtStop = TimeSpan.FromMilliseconds(300);
 
     private readonly CancellationTokenSource _stopping = new();
-    private readonly Lock _lock = new();
-    private TimeSpan[] _recent = []; // replaced as a whole: snapshots keep it
     private readonly string _folder = configuration.Path!;
     private Task _running = Task.CompletedTask;
-    private Task<WriteResult> _write = Task.FromResult(default(WriteResult));
+    private Task _write = Task.CompletedTask;
+    private volatile DiskSnapshot _known = new(configuration.Path!, TimeSpan.Zero, 0, []); // changed by the one loop
+    private long _began; // timestamp of the write that is under way; 0: none is
     private SyncedFile? _file; // of the write that is under way; there is one at a time
-    private long? _began;
-    private long _failures;
-    private string? _trouble;
-    private DiskSpace? _space;
 
     /// <summary>Gets how long each fdatasync took.</summary>
     public required Action<TimeSpan> Synced { private get; init; }
 
-    public DiskSnapshot Now
-    {
-        get
-        {
-            lock (_lock)
-            {
-                var age = _began is { } began ? time.GetElapsedTime(began) : TimeSpan.Zero;
-                return new DiskSnapshot(_folder, age, _failures, _recent) { Trouble = _trouble, Space = _space };
-            }
-        }
-    }
+    public DiskSnapshot Now =>
+        Volatile.Read(ref _began) is not 0 and var began ? _known with { InFlight = time.GetElapsedTime(began) } : _known;
 
     public void Start() => _running = RunAsync(_stopping.Token);
 
@@ -75,61 +62,48 @@ internal sealed partial class DiskProbe(
 
     private async Task WriteAsync(CancellationToken stopping)
     {
-        lock (_lock)
+        Volatile.Write(ref _began, time.GetTimestamp());
+        var write = BlockingCall.Start(() => (Write(), SpaceLeft()));
+        _write = write;
+        await _write.WaitAsync(Deadline, time, stopping).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        var hung = !write.IsCompleted && !stopping.IsCancellationRequested;
+        if (hung)
         {
-            _began = time.GetTimestamp();
-        }
-
-        _write = BlockingCall.Start(Write);
-        var hung = false;
-        try
-        {
-            await _write.WaitAsync(Deadline, time, stopping);
-        }
-        catch (TimeoutException)
-        {
-            hung = true;
             Failed("a write does not return");
         }
 
-        var written = await _write.WaitAsync(stopping); // as long as it takes: one write that hangs is enough
-        lock (_lock)
-        {
-            (_began, _space) = (null, written.Space ?? _space);
-        }
-
-        if (written.Took is { } took)
+        var ((took, objection), space) = await write.WaitAsync(stopping); // as long as it takes: one write that hangs is enough
+        Volatile.Write(ref _began, 0);
+        _known = _known with { Space = space ?? _known.Space };
+        if (objection is null)
         {
             Succeeded(took);
         }
         else if (!hung)
         {
-            Failed(written.Objection!);
+            Failed(objection);
         }
     }
 
-    /// <summary>All that touches the disk.</summary>
-    private WriteResult Write()
+    /// <summary>How long fdatasync took, or why the record is not on the disk.</summary>
+    private (TimeSpan Took, string? Objection) Write()
     {
         try
         {
+            string? objection = null;
             if (_file is not { IsFull: false })
             {
                 _file?.Dispose();
-                (_file, var objection) = SyncedFile.Open(_folder, FileName, Size, time);
-                if (_file is null)
-                {
-                    return new WriteResult(null, objection, SpaceLeft());
-                }
+                (_file, objection) = SyncedFile.Open(_folder, FileName, Size, time);
             }
 
-            return new WriteResult(_file.Append(), null, SpaceLeft());
+            return (_file?.Append() ?? default, objection);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or ObjectDisposedException)
         {
             _file?.Dispose();
             _file = null;
-            return new WriteResult(null, e.Message, SpaceLeft());
+            return (default, e.Message);
         }
     }
 
@@ -147,38 +121,24 @@ internal sealed partial class DiskProbe(
 
     private void Succeeded(TimeSpan took)
     {
-        string? trouble;
-        lock (_lock)
-        {
-            (trouble, _trouble) = (_trouble, null);
-            _recent = [.. _recent.TakeLast(Judged - 1), took];
-        }
-
-        Synced(took);
-        if (trouble is not null)
+        if (_known.Trouble is not null)
         {
             Log.WrittenAgain(logger, _folder);
         }
+
+        _known = _known with { Trouble = null, Recent = [.. _known.Recent.TakeLast(Judged - 1), took] };
+        Synced(took);
     }
 
     private void Failed(string why)
     {
-        bool isNew;
-        lock (_lock)
-        {
-            _failures++;
-            (isNew, _trouble) = (_trouble != why, why);
-        }
-
-        if (isNew)
+        if (_known.Trouble != why)
         {
             Log.NotWritten(logger, _folder, why);
         }
-    }
 
-    /// <param name="Took">How long fdatasync took; null: it failed.</param>
-    /// <param name="Space">What is left; null: unknown.</param>
-    private readonly record struct WriteResult(TimeSpan? Took, string? Objection, DiskSpace? Space);
+        _known = _known with { Trouble = why, Failures = _known.Failures + 1 };
+    }
 
     private static partial class Log
     {

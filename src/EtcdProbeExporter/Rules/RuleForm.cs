@@ -64,8 +64,11 @@ internal sealed partial record RuleForm(Func<string, (double Number, string? Err
 
     private static RuleForm Words(Func<string, string?> objection, string? limits = null) => new(text => (0, objection(text)), limits);
 
-    private static (double Number, string? Error) Duration(string text) =>
-        PrometheusDuration.TryParse(text, out var duration, out var error) ? (duration.TotalSeconds, null) : (0, error);
+    private static (double Number, string? Error) Duration(string text)
+    {
+        var (duration, error) = PrometheusDuration.Parse(text);
+        return (duration.TotalSeconds, error);
+    }
 
     // 14.4 % is 0.144 and not 0.14400000000000002.
     private static (double Number, string? Error) Share(string text) =>

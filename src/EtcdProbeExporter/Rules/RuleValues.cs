@@ -72,7 +72,7 @@ internal sealed class RuleValues(IReadOnlyDictionary<string, string> given)
     private TimeSpan Scrape => TimeSpan.FromSeconds(Of("scrape_interval"));
 
     private static TimeSpan Span(string duration) =>
-        PrometheusDuration.TryParse(duration, out var span, out var error) ? span : throw new FormatException(error);
+        PrometheusDuration.Parse(duration) is (var span, null) ? span : throw new FormatException($"no duration: {duration}");
 
     private static string Plural(double count, string one, string many) => $"{count:0.##} {(count == 1 ? one : many)}";
 }

@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.RegularExpressions;
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Settings;
 
 namespace EtcdProbeExporter.Rules;
@@ -89,19 +90,8 @@ internal static partial class RulesText
     }
 
     /// <summary>As a folded scalar: line breaks are spaces again when it is read.</summary>
-    private static string Folded(string sentence, string indent)
-    {
-        var text = new StringBuilder(indent);
-        var width = 0;
-        foreach (var word in sentence.Split((char[])[' ', '\n'], StringSplitOptions.RemoveEmptyEntries))
-        {
-            var fits = width + 1 + word.Length <= Width;
-            text.Append(width == 0 ? "" : fits ? " " : $"\n{indent}").Append(word);
-            width = width == 0 || !fits ? word.Length : width + 1 + word.Length;
-        }
-
-        return text.Append('\n').ToString();
-    }
+    private static string Folded(string sentence, string indent) => indent + WrappedText.Of(
+        sentence.Split((char[])[' ', '\n'], StringSplitOptions.RemoveEmptyEntries), indent.Length, indent, indent.Length + Width);
 
     /// <summary>What is not for the written files: the role of an alert, and comments with two hashes.</summary>
     [GeneratedRegex(@"(?<=- alert: \w+) # \w+|^ *##.*\n", RegexOptions.Multiline)]

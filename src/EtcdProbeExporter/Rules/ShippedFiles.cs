@@ -53,7 +53,8 @@ internal static class ShippedFiles
     private static IEnumerable<string> Carried() => typeof(ShippedFiles).Assembly.GetManifestResourceNames()
         .Where(name => name.StartsWith(Root, StringComparison.Ordinal)).Order(StringComparer.Ordinal);
 
-    private static string Read(string name)
+    /// <summary>Any file that the program carries.</summary>
+    public static string Read(string name)
     {
         using var stream = typeof(ShippedFiles).Assembly.GetManifestResourceStream(name)!;
         using var reader = new StreamReader(stream, Encoding.UTF8);

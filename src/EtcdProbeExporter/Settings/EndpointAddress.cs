@@ -66,12 +66,4 @@ internal sealed record EndpointAddress(string Scheme, string Host, int Port)
             : ofAuthority;
         return (objection is null ? new EndpointAddress(scheme, host, port) : null, objection);
     }
-
-    /// <inheritdoc cref="Parse"/>
-    public static bool TryParse(
-        string text, bool tlsByDefault, [NotNullWhen(true)] out EndpointAddress? address, [NotNullWhen(false)] out string? error)
-    {
-        (address, error) = Parse(text, tlsByDefault);
-        return address is not null;
-    }
 }

@@ -83,7 +83,7 @@ internal sealed partial class EndpointsSetting(string names, string help)
         var addresses = new List<EndpointAddress>();
         foreach (var endpoint in written)
         {
-            if (!EndpointAddress.TryParse(endpoint.Address.Text, isTls, out var address, out _))
+            if (EndpointAddress.Parse(endpoint.Address.Text, isTls).Address is not { } address)
             {
                 continue;
             }

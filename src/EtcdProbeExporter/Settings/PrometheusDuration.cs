@@ -18,22 +18,18 @@ internal static partial class PrometheusDuration
         ("h", 3600 * 1000), ("m", 60 * 1000), ("s", 1000), ("ms", 1),
     ];
 
-    public static bool TryParse(string text, out TimeSpan duration, [NotNullWhen(false)] out string? error)
+    public static (TimeSpan Value, string? Objection) Parse(string text)
     {
         var match = Form().Match(text);
         var total = Units.Where(unit => match.Groups[unit.Unit].Success)
             .Sum(unit => double.Parse(match.Groups[unit.Unit].Value, CultureInfo.InvariantCulture) * unit.Milliseconds);
-        error = text == "0" ? null
+        var error = text == "0" ? null
             : text.Length > 0 && text.All(char.IsAsciiDigit) ? $"a duration needs a unit: {text}s or {text}ms"
             : text.Length == 0 || !match.Success ? "not a duration; write it as 500ms, 5s or 1m30s"
             : total > LargestMilliseconds ? "the duration is too long"
             : null;
-        duration = error is null ? TimeSpan.FromMilliseconds(total) : TimeSpan.Zero;
-        return error is null;
+        return (error is null ? TimeSpan.FromMilliseconds(total) : TimeSpan.Zero, error);
     }
-
-    public static (TimeSpan Value, string? Objection) Parse(string text) =>
-        TryParse(text, out var duration, out var error) ? (duration, null) : (default, error);
 
     /// <summary>Whole milliseconds only; what is below is cut off.</summary>
     public static string Format(TimeSpan duration)

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Runtime.CompilerServices;
+using System.Security.Cryptography;
 using System.Text;
 using System.Text.Encodings.Web;
 using EtcdProbeExporter.Findings;
@@ -13,6 +14,24 @@ namespace EtcdProbeExporter.Views;
 internal sealed class HtmlText
 {
     private readonly StringBuilder _text = new();
+
+    /// <summary>A page up to its title; the head is still open.</summary>
+    public static HtmlText Page(string title)
+    {
+        var html = new HtmlText();
+        return html.Add($"""
+            <!doctype html>
+            <html lang="en">
+            <head>
+            <meta charset="utf-8">
+            <meta name="viewport" content="width=device-width, initial-scale=1">
+            <meta name="color-scheme" content="light dark">
+            <title>{title} - etcd probe exporter</title>
+            """);
+    }
+
+    /// <summary>By which a Content-Security-Policy allows a style or a script.</summary>
+    public static string Hash(string content) => "sha256-" + Convert.ToBase64String(SHA256.HashData(Encoding.UTF8.GetBytes(content)));
 
     /// <summary>Adds markup; every hole is encoded, numbers are written invariantly.</summary>
     public HtmlText Add([InterpolatedStringHandlerArgument("")] ref Markup markup)

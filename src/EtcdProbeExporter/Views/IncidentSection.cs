@@ -93,15 +93,15 @@ internal static class IncidentDrawing
 
         html.Add($"<span></span><span class=\"axis\"><span>{clock(from)}</span><span>{clock(to)}</span></span></div>\n");
 
-        int X(DateTimeOffset at) => (int)Math.Round(Width * Math.Clamp((at - from) / Max(to - from, TimeSpan.FromSeconds(1)), 0, 1));
+        int X(DateTimeOffset at) => (int)Math.Round(Width * Math.Clamp((at - from) / (to - from).AtLeast(TimeSpan.FromSeconds(1)), 0, 1));
     }
 
-    private static IEnumerable<Row> Rows(Incident incident, DateTimeOffset from, DateTimeOffset to)
+    private static IEnumerable<(string Name, List<Band> Bands)> Rows(Incident incident, DateTimeOffset from, DateTimeOffset to)
     {
         var writable = incident.Timeline.Where(e => e.Kind == EventKind.Writable).ToList();
         if (writable.Count > 0)
         {
-            yield return new Row("writes", [.. Bands(writable, from, to, s => s == "writable" ? "ok" : "critical")]);
+            yield return ("writes", [.. Bands(writable, from, to, s => s == "writable" ? "ok" : "critical")]);
         }
 
         var names = incident.Faults.Where(f => f.Endpoint is not null).ToLookup(f => f.Endpoint!, f => f.Member);
@@ -109,7 +109,7 @@ internal static class IncidentDrawing
         foreach (var endpoint in changes.OrderBy(e => e.Key != incident.Cause.Endpoint)) // who was first stands first
         {
             var name = names[endpoint.Key].LastOrDefault(n => n.Length > 0) ?? endpoint.Key;
-            yield return new Row(name, [.. Bands([.. endpoint], from, to, ClassOf)]);
+            yield return (name, [.. Bands([.. endpoint], from, to, ClassOf)]);
         }
     }
 
@@ -136,10 +136,6 @@ internal static class IncidentDrawing
 
     private static string ClassOf(string label) =>
         EndpointCards.Class(EnumLabels.Find<EndpointState>(label) ?? EndpointState.Unknown, isLed: true);
-
-    private static TimeSpan Max(TimeSpan a, TimeSpan b) => a > b ? a : b;
-
-    private sealed record Row(string Name, IReadOnlyList<Band> Bands);
 
     private sealed record Band(DateTimeOffset From, DateTimeOffset To, string State, string Class);
 }

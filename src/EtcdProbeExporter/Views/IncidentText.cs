@@ -1,4 +1,5 @@
 using System.Text;
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Findings;
 
 namespace EtcdProbeExporter.Views;
@@ -13,19 +14,19 @@ internal static class IncidentText
         var text = new StringBuilder();
         foreach (var incident in incidents)
         {
-            text.Append(text.Length > 0 ? "\n" : "").Append(incident.Cluster).Append(": ");
-            WrappedText.Append(text, incident.Sentence, incident.Cluster.Length + 2, "  ", width);
+            text.Append(text.Length > 0 ? "\n" : "").Append(incident.Cluster).Append(": ")
+                .Append(WrappedText.Of(incident.Sentence, incident.Cluster.Length + 2, "  ", width));
             foreach (var (name, value) in Facts(incident, now, exporter))
             {
-                text.Append("  ").Append(name.PadRight(10));
-                WrappedText.Append(text, value, 12, "            ", width);
+                text.Append("  ").Append(name.PadRight(10))
+                    .Append(WrappedText.Of(value, 12, "            ", width));
             }
 
             text.Append("  timeline\n");
             foreach (var (at, what) in Timeline(incident, now))
             {
-                text.Append("    ").Append(at).Append("  ");
-                WrappedText.Append(text, what, at.Length + 6, new string(' ', at.Length + 6), width);
+                text.Append("    ").Append(at).Append("  ")
+                    .Append(WrappedText.Of(what, at.Length + 6, new string(' ', at.Length + 6), width));
             }
         }
 
@@ -143,30 +144,4 @@ internal static class IncidentText
         .Replace("\n", " ", StringComparison.Ordinal)
         .Replace("|", "\\|", StringComparison.Ordinal)
         .Replace("<", "&lt;", StringComparison.Ordinal);
-}
-
-/// <summary>Sentences broken at the width of a terminal.</summary>
-internal static class WrappedText
-{
-    /// <summary>Breaks at spaces, and ends the line.</summary>
-    /// <param name="used">So many columns of the first line are taken.</param>
-    public static void Append(StringBuilder to, string sentence, int used, string indent, int width)
-    {
-        var column = used;
-        foreach (var word in sentence.Split(' '))
-        {
-            if (column > used && column + word.Length > width)
-            {
-                to.Length--; // the space that would end the line
-                to.Append('\n').Append(indent);
-                (column, used) = (indent.Length, indent.Length);
-            }
-
-            to.Append(word).Append(' ');
-            column += word.Length + 1;
-        }
-
-        to.Length--;
-        to.Append('\n');
-    }
 }

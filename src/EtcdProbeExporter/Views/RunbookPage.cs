@@ -9,13 +9,13 @@ namespace EtcdProbeExporter.Views;
 /// </summary>
 internal static partial class RunbookPage
 {
-    private static readonly string Style = StatusPage.Resource("page.css");
-    private static readonly string OwnStyle = StatusPage.Resource("runbook.css");
-    private static readonly string Script = StatusPage.Resource("runbook.js");
+    private static readonly string Style = ShippedFiles.Read("page.css");
+    private static readonly string OwnStyle = ShippedFiles.Read("runbook.css");
+    private static readonly string Script = ShippedFiles.Read("runbook.js");
 
     /// <summary>Our own styles and script by their hashes, and nothing else.</summary>
     public static readonly string ContentSecurityPolicy =
-        $"default-src 'none'; style-src '{StatusPage.Hash(Style)}' '{StatusPage.Hash(OwnStyle)}'; script-src '{StatusPage.Hash(Script)}'; "
+        $"default-src 'none'; style-src '{HtmlText.Hash(Style)}' '{HtmlText.Hash(OwnStyle)}'; script-src '{HtmlText.Hash(Script)}'; "
             + "base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
     /// <summary>Null: there is no such runbook.</summary>
@@ -28,8 +28,7 @@ internal static partial class RunbookPage
             return null;
         }
 
-        var html = new HtmlText();
-        Begin(html, name);
+        var html = Begin(name);
         html.Add($"<p class=\"ways\"><a href=\"../{query}\">Status</a> <a href=\"./{query}\">All runbooks</a></p>\n<h1>{name}</h1>\n");
         html.Add($"<p>{values.Facts.Wrong ?? alert.Summary}</p>\n");
         var sections = RunbookSections.Of(text);
@@ -67,8 +66,7 @@ internal static partial class RunbookPage
     /// <param name="folder">How its links begin: empty where the address of the list ends with a slash.</param>
     public static string List(string query, string folder)
     {
-        var html = new HtmlText();
-        Begin(html, "Runbooks");
+        var html = Begin("Runbooks");
         html.Add($"<p class=\"ways\"><a href=\"{(folder.Length > 0 ? "./" : "../")}{query}\">Status</a></p>\n<h1>Runbooks</h1>\n");
         foreach (var severity in Alerts.All.DistinctBy(alert => alert.Name).GroupBy(alert => alert.Severity).OrderBy(group => group.Key))
         {
@@ -91,20 +89,8 @@ internal static partial class RunbookPage
         _ => "Others",
     };
 
-    private static void Begin(HtmlText html, string title)
-    {
-        html.Add($"""
-            <!doctype html>
-            <html lang="en">
-            <head>
-            <meta charset="utf-8">
-            <meta name="viewport" content="width=device-width, initial-scale=1">
-            <meta name="color-scheme" content="light dark">
-            <title>{title} - etcd probe exporter</title>
-            """);
-        html.AddLiteral("\n<style>").AddLiteral(Style).AddLiteral("</style>\n<style>").AddLiteral(OwnStyle)
-            .AddLiteral("</style>\n</head>\n<body>\n<main class=\"runbook\">\n");
-    }
+    private static HtmlText Begin(string title) => HtmlText.Page(title)
+        .AddLiteral($"\n<style>{Style}</style>\n<style>{OwnStyle}</style>\n</head>\n<body>\n<main class=\"runbook\">\n");
 
     private static string End(HtmlText html) =>
         html.AddLiteral("</main>\n<script>").AddLiteral(Script).AddLiteral("</script>\n</body>\n</html>\n").ToString();

@@ -1,4 +1,5 @@
 using System.Text;
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Findings;
 using EtcdProbeExporter.Rules;
 using EtcdProbeExporter.Settings;
@@ -84,9 +85,7 @@ internal static class RunbookText
                 SpanKind.Text => values.Text(span.Text),
                 _ => span.Text,
             }));
-            var broken = new StringBuilder();
-            WrappedText.Append(broken, words, first.Length, others, Math.Min(width, Widest));
-            to.Append(first).Append(broken.Replace(Unbroken, ' '));
+            to.Append(first).Append(WrappedText.Of(words, first.Length, others, Math.Min(width, Widest)).Replace(Unbroken, ' '));
         }
     }
 

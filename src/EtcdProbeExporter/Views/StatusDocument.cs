@@ -1,368 +1,376 @@
 using System.ComponentModel;
+using System.Text.Encodings.Web;
+using System.Text.Json;
 using System.Text.Json.Serialization;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Findings;
+using EtcdProbeExporter.Probes;
+using EtcdProbeExporter.Verdicts;
+using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Views;
 
 /// <summary>
-/// What <c>check -o json</c> and <c>/api/v1/status</c> write, in the order in which it is written. <c>docs/status.schema.json</c> is made
-/// from these records and their descriptions. Durations are seconds; what is not known is null, never missing.
+/// What <c>check -o json</c> and <c>/api/v1/status</c> write, in the order in which it is written: each field reads the round itself.
+/// <c>docs/status.schema.json</c> is made from these types and their descriptions. Durations are seconds; what is not known is null, never
+/// missing.
 /// </summary>
-internal sealed record StatusDocument
+internal sealed class StatusDocument
 {
+    // "<" and what is not ASCII stay as they are: the document is served as application/json and never put into HTML.
+    private static readonly StatusJsonContext Readable =
+        new(new JsonSerializerOptions(StatusJsonContext.Default.Options) { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping });
+
+    /// <param name="incidentOf">The incident that goes on, which an exporter elsewhere may know; null: none does, or nobody knows.</param>
+    /// <param name="exporter">The address under which the exporter serves its runbooks; null: it is not known, or there is none.</param>
+    internal StatusDocument(IEnumerable<Round> rounds, Func<Round, OpenIncidentDocument?> incidentOf, Uri? exporter = null) =>
+        Clusters = [.. rounds.Select(round => new ClusterDocument(round, incidentOf(round), exporter))];
+
     [Description("every cluster is")]
-    public required bool Healthy { get; init; }
+    public bool Healthy => Clusters.All(cluster => cluster.Healthy);
 
     [Description("in the order of the configuration")]
-    public required IReadOnlyList<ClusterDocument> Clusters { get; init; }
+    public IReadOnlyList<ClusterDocument> Clusters { get; }
 
+    public override string ToString() => JsonSerializer.Serialize(this, Readable.StatusDocument);
+
+    /// <summary>Bit by bit: of a large fleet it is a megabyte.</summary>
+    public Task WriteAsync(Stream output, CancellationToken cancellationToken) =>
+        JsonSerializer.SerializeAsync(output, this, Readable.StatusDocument, cancellationToken);
+}
+
+/// <summary>What <c>check --exporter</c> reads of such a document.</summary>
+internal sealed record ToldStatus(IReadOnlyList<ToldStatus.Cluster> Clusters)
+{
     /// <summary>
     /// The same cluster as one that was looked at from elsewhere, whatever either calls it; null: it is not among these, or that cannot be
     /// told. Two clusters that were set up by the same file have the same id, and the member of each host may be <c>localhost:2379</c>.
     /// </summary>
-    public ClusterDocument? Of(Round round)
+    public Cluster? Of(Round round)
     {
         var alike = Clusters.Where(c => c.ClusterId is { } id && round.View.MainClusterId is { } known ? id.Value == known : IsShared(c))
             .ToList();
         return alike.Count == 1 ? alike[0] : alike.Find(IsShared) ?? alike.Find(c => c.Name == round.Name);
 
-        bool IsShared(ClusterDocument cluster) =>
-            cluster.Endpoints.Any(e => round.Endpoints.Any(own => own.Label == e.Endpoint));
+        bool IsShared(Cluster cluster) => cluster.Endpoints.Any(e => round.Endpoint(e.Endpoint) is not null);
     }
+
+    internal sealed record Cluster(string Name, EtcdId? ClusterId, IReadOnlyList<Probed> Endpoints, OpenIncidentDocument? Incident = null);
+
+    internal sealed record Probed(string Endpoint);
 }
 
 [Description("One configured cluster.")]
-internal sealed record ClusterDocument
+internal sealed class ClusterDocument
 {
+    private readonly Round _round;
+    private readonly OpenIncidentDocument? _incident;
+    private readonly Uri? _exporter;
+
+    internal ClusterDocument(Round round, OpenIncidentDocument? incident, Uri? exporter) =>
+        (_round, _incident, _exporter) = (round, incident, exporter);
+
     [Description("the label etcd_cluster of the metrics")]
-    public required string Name { get; init; }
+    public string Name => _round.Name;
 
     [Description("RFC 3339")]
-    public required DateTimeOffset TakenAt { get; init; }
+    public DateTimeOffset TakenAt => _round.At;
 
     [Description("no finding is critical or warning")]
-    public required bool Healthy { get; init; }
+    public bool Healthy => _round.IsHealthy;
 
     [Description("some endpoint acknowledged a write in the last interval and timeout; null when nothing is written")]
-    public required bool? Writable { get; init; }
+    public bool? Writable => _round.Probes.Writable;
 
     [Description("hexadecimal; null when no member answers")]
-    public required EtcdId? ClusterId { get; init; }
+    public EtcdId? ClusterId => EtcdId.Of(_round.View.MainClusterId);
 
     [Description("the member that a quorum names; null when it names none")]
-    public required LeaderDocument? Leader { get; init; }
+    public LeaderDocument? Leader =>
+        _round.View.Leader is { } leader ? new(new(leader.MemberId), leader.MemberName, leader.Endpoint, _round.LeaderSince) : null;
 
     [Description("the highest term shown by a member")]
-    public required ulong? RaftTerm { get; init; }
+    public ulong? RaftTerm => _round.View.MaxTerm;
 
     [Description("members with a vote; null while no member list is known, like the next five")]
-    public required int? Voters { get; init; }
+    public int? Voters => _round.View.Voters?.Count;
 
     [Description("members without")]
-    public required int? Learners { get; init; }
+    public int? Learners => _round.View.Learners;
 
     [Description("voters with a healthy endpoint")]
-    public required int? HealthyVoters { get; init; }
+    public int? HealthyVoters => _round.View.HealthyVoters;
 
     [Description("voters whose process answers anything")]
-    public required int? AnsweringVoters { get; init; }
+    public int? AnsweringVoters => _round.View.AnsweringVoters;
 
     [Description("voters that must agree")]
-    public required int? QuorumSize { get; init; }
+    public int? QuorumSize => _round.View.QuorumSize;
 
     [Description("how many more voters may fail before writes stop; negative: they have stopped; null when a voter is not probed")]
-    public required int? FailureTolerance { get; init; }
+    public int? FailureTolerance => _round.View.FailureTolerance;
 
     [Description("the debounced verdict")]
-    public required SplitBrainDocument SplitBrain { get; init; }
+    public SplitBrainDocument SplitBrain => new(_round.SplitBrain.State.Label(), _round.SplitBrain.Evidence);
 
     [Description("By name of the operation: put, get, get_local, status, watch; those that are probed.")]
-    public required IReadOnlyDictionary<string, OperationDocument> Operations { get; init; }
+    public IReadOnlyDictionary<string, OperationDocument> Operations => OperationDocument.ByName(_round.Probes.Operations);
 
     [Description("in the order of the configuration, discovered ones last")]
-    public required IReadOnlyList<EndpointDocument> Endpoints { get; init; }
+    public IReadOnlyList<EndpointDocument> Endpoints => [.. _round.Endpoints.Select(e => new EndpointDocument(e, _round.View))];
 
     [Description("the worst first")]
-    public required IReadOnlyList<FindingDocument> Findings { get; init; }
+    public IReadOnlyList<FindingDocument> Findings => [.. _round.Findings.Select(finding => new FindingDocument(finding, _exporter))];
 
     [Description("what is wrong and since when, by an exporter that has been watching; null: nothing, or check does not know")]
-    public OpenIncidentDocument? Incident { get; init; }
+    public OpenIncidentDocument? Incident => _incident;
 
     [Description("what to do before anything else; null: nothing asks for action")]
-    public FirstStepDocument? FirstStep { get; init; }
+    public FirstStepDocument? FirstStep => _round.FirstStep is { } step ? new(step) : null;
 
     [Description("what stands in the way of upgrading etcd, by check --upgrade-to; null: that was not asked")]
-    public UpgradeDocument? Upgrade { get; init; }
+    public UpgradeDocument? Upgrade => _round.Upgrade is { } plan ? new(plan) : null;
 }
 
 [Description("What to do first: a verb with an object, for programs and people.")]
-internal sealed record FirstStepDocument
+internal sealed class FirstStepDocument
 {
+    private readonly FirstStep _step;
+
+    internal FirstStepDocument(FirstStep step) => _step = step;
+
     [Description("start, restart, open, repair, renew, correct, free, disarm, replace, stop, relieve; wait: it ends by itself; look: "
         + "somebody has to look before anything can be done")]
-    public required string Verb { get; init; }
+    public string Verb => _step.Verb.Label();
 
     [Description("member, log_reader, way (from clients to the endpoint), network (between this member and the others), names, "
         + "certificate, peer_certificate, client_certificate (the exporter's), configuration (the exporter's), credentials (the "
         + "exporter's), space, alarm, disk; empty of wait and look")]
-    public required string What { get; init; }
+    public string What => _step.Object == Thing.Nothing ? "" : _step.Object.Label();
 
     [Description("host:port; null: it is about the cluster")]
-    public required string? Endpoint { get; init; }
+    public string? Endpoint => _step.Endpoint;
 
     [Description("name of the member there; empty when not known, or when another member has it, too")]
-    public required string Member { get; init; }
+    public string Member => _step.Member;
 
     [Description("the machine of the member, as far as it is known")]
-    public required string Node { get; init; }
+    public string Node => _step.Node;
 
     [Description("endpoints to which it is done, one after the other; empty: to the one above")]
-    public required IReadOnlyList<string> Order { get; init; }
+    public IReadOnlyList<string> Order => _step.Order;
 
     [Description("the same in a sentence, for people: not stable")]
-    public required string Text { get; init; }
+    public string Text => _step.Text;
 
     [Description("name of the alert of the same matter, and of its runbook")]
-    public required string Runbook { get; init; }
+    public string Runbook => _step.Cause.Alert.Name;
 
     [Description("what is wrong there: the label cause of etcd_probe_endpoint_cause_info, or what is so of the cluster")]
-    public required string Cause { get; init; }
-
-    public static FirstStepDocument? Of(FirstStep? step) => step is null ? null : new FirstStepDocument
-    {
-        Verb = step.Verb.Label(),
-        What = step.Object == Thing.Nothing ? "" : step.Object.Label(),
-        Endpoint = step.Endpoint,
-        Member = step.Member,
-        Node = step.Node,
-        Order = step.Order,
-        Text = step.Text,
-        Runbook = step.Cause.Alert.Name,
-        Cause = step.Cause.Name,
-    };
+    public string Cause => _step.Cause.Name;
 }
 
 [Description("What stands in the way of upgrading etcd.")]
-internal sealed record UpgradeDocument
+internal sealed class UpgradeDocument
 {
+    private readonly UpgradePlan _plan;
+
+    internal UpgradeDocument(UpgradePlan plan) => _plan = plan;
+
     [Description("the release that was asked for")]
-    public required string Target { get; init; }
+    public string Target => _plan.Target.ToString();
 
     [Description("nothing must be done first")]
-    public required bool Ready { get; init; }
+    public bool Ready => _plan.IsReady;
 
     [Description("the answer in a sentence, for people: not stable")]
-    public required string Sentence { get; init; }
+    public string Sentence => _plan.Sentence;
 
     [Description("the release to install next: the one that was asked for, or the first patch release that can be recommended")]
-    public required string Install { get; init; }
+    public string Install => _plan.Install.ToString();
 
     [Description("the members that need it, by name, in the order in which to upgrade them")]
-    public required IReadOnlyList<string> Order { get; init; }
+    public IReadOnlyList<string> Order => _plan.Order;
 
     [Description("what etcd says of that step")]
-    public required string Guide { get; init; }
+    public string Guide => _plan.Guide;
 
     [Description("what must be done first")]
-    public required IReadOnlyList<UpgradePointDocument> First { get; init; }
+    public IReadOnlyList<UpgradePointDocument> First => Points(first: true);
 
     [Description("what deserves a look, and stops no upgrade")]
-    public required IReadOnlyList<UpgradePointDocument> Looks { get; init; }
+    public IReadOnlyList<UpgradePointDocument> Looks => Points(first: false);
 
-    public static UpgradeDocument? Of(UpgradePlan? plan) => plan is null ? null : new UpgradeDocument
-    {
-        Target = plan.Target.ToString(),
-        Ready = plan.IsReady,
-        Sentence = plan.Sentence,
-        Install = plan.Install.ToString(),
-        Order = plan.Order,
-        Guide = plan.Guide,
-        First = Points(plan, first: true),
-        Looks = Points(plan, first: false),
-    };
-
-    private static List<UpgradePointDocument> Points(UpgradePlan plan, bool first) =>
-        [.. plan.Points.Where(p => p.ComesFirst == first).Select(p => new UpgradePointDocument { Text = p.Text, Source = p.Source })];
+    private List<UpgradePointDocument> Points(bool first) =>
+        [.. _plan.Points.Where(point => point.ComesFirst == first).Select(point => new UpgradePointDocument(point.Text, point.Source))];
 }
 
 [Description("Something to do before an upgrade, or to look at.")]
-internal sealed record UpgradePointDocument
-{
-    [Description("what, why, and what to do, for people: not stable")]
-    public required string Text { get; init; }
-
-    [Description("where etcd says so; null where it follows from what the members say")]
-    public required string? Source { get; init; }
-}
+internal sealed record UpgradePointDocument(
+    [property: Description("what, why, and what to do, for people: not stable")] string Text,
+    [property: Description("where etcd says so; null where it follows from what the members say")] string? Source);
 
 [Description("An incident that goes on: what is wrong, and since when.")]
-internal sealed record OpenIncidentDocument
+internal sealed record OpenIncidentDocument(
+    [property: Description("as in /api/v1/incidents, which has all of it")] string Id,
+    [property: Description("RFC 3339; when the first call was sent that failed because of it")] DateTimeOffset Began,
+    [property: Description("for how long it has lasted")] double DurationSeconds,
+    [property: Description("what failed and what it cost, in one sentence for people: not stable")] string Sentence)
 {
-    [Description("as in /api/v1/incidents, which has all of it")]
-    public required string Id { get; init; }
-
-    [Description("RFC 3339; when the first call was sent that failed because of it")]
-    public required DateTimeOffset Began { get; init; }
-
-    [Description("for how long it has lasted")]
-    public required double DurationSeconds { get; init; }
-
-    [Description("what failed and what it cost, in one sentence for people: not stable")]
-    public required string Sentence { get; init; }
-
-    public static OpenIncidentDocument? Of(Incident? incident) => incident is null ? null : new OpenIncidentDocument
-    {
-        Id = incident.Id,
-        Began = incident.Began,
-        DurationSeconds = incident.DurationSeconds,
-        Sentence = incident.Sentence,
-    };
+    public static OpenIncidentDocument? Of(Incident? incident) =>
+        incident is null ? null : new(incident.Id, incident.Began, incident.DurationSeconds, incident.Sentence);
 }
 
-internal sealed record LeaderDocument
-{
-    [Description("hexadecimal")]
-    public required EtcdId MemberId { get; init; }
+internal sealed record LeaderDocument(
+    [property: Description("hexadecimal")] EtcdId MemberId,
+    [property: Description("empty when not known")] string Name,
+    [property: Description("empty when it is not probed or does not answer")] string Endpoint,
+    [property: Description("RFC 3339; when this exporter first saw it named")] DateTimeOffset? Since);
 
-    [Description("empty when not known")]
-    public required string Name { get; init; }
-
-    [Description("empty when it is not probed or does not answer")]
-    public required string Endpoint { get; init; }
-
-    [Description("RFC 3339; when this exporter first saw it named")]
-    public required DateTimeOffset? Since { get; init; }
-}
-
-internal sealed record SplitBrainDocument
-{
-    [Description("none, stale_leader, suspected or confirmed")]
-    public required string Verdict { get; init; }
-
-    [Description("a sentence; empty for none")]
-    public required string Evidence { get; init; }
-}
+internal sealed record SplitBrainDocument(
+    [property: Description("none, stale_leader, suspected or confirmed")] string Verdict,
+    [property: Description("a sentence; empty for none")] string Evidence);
 
 [Description("One endpoint. What the member does not report now is null.")]
-internal sealed record EndpointDocument
+internal sealed class EndpointDocument
 {
+    private readonly EndpointVerdict _endpoint;
+    private readonly ClusterView _view;
+
+    internal EndpointDocument(EndpointVerdict endpoint, ClusterView view) => (_endpoint, _view) = (endpoint, view);
+
     [Description("host:port, the label endpoint of the metrics")]
-    public required string Endpoint { get; init; }
+    public string Endpoint => _endpoint.Label;
 
     [Description("configured or discovered")]
-    public required string Source { get; init; }
+    public string Source => _endpoint.Probes.Source.Label();
 
     [Description("the label kind of etcd_probe_endpoint_info; null until anything was answered")]
-    public required string? Kind { get; init; }
+    public string? Kind => _endpoint.Probes.Kind?.Label();
 
     [Description("the label state of etcd_probe_endpoint_state")]
-    public required string State { get; init; }
+    public string State => _endpoint.State.Label();
 
     [Description("RFC 3339; when this exporter saw it enter that state")]
-    public required DateTimeOffset StateSince { get; init; }
+    public DateTimeOffset StateSince => _endpoint.Since;
 
     [Description("where a member hangs that is write_stalled, apply_stalled or defragmenting: log, apply, defragmentation, database, disk, "
         + "backend or unclear")]
-    public required string? Stall { get; init; }
+    public string? Stall => _endpoint.Stall?.Label();
 
     [Description("of the member; empty when not known")]
-    public required string Name { get; init; }
+    public string Name => Wording.NameOf(_endpoint.Probes, _view);
 
     [Description("hexadecimal, as etcd logs it; of the member that last answered here")]
-    public required EtcdId? MemberId { get; init; }
+    public EtcdId? MemberId => EtcdId.Of(Status?.MemberId ?? _endpoint.Probes.LastMemberId);
 
     [Description("of etcd")]
-    public required string? Version { get; init; }
+    public string? Version => Status?.Version;
 
     [Description("file size of the database")]
-    public required long? DbSizeBytes { get; init; }
+    public long? DbSizeBytes => Status?.DbSize;
 
     [Description("of it, in use")]
-    public required long? DbSizeInUseBytes { get; init; }
+    public long? DbSizeInUseBytes => Status?.DbSizeInUse;
 
     [Description("size at which the NOSPACE alarm is raised; null before etcd 3.6")]
-    public required long? DbQuotaBytes { get; init; }
+    public long? DbQuotaBytes => Status?.DbSizeQuota;
 
     [Description("layout of the database file; null before etcd 3.6")]
-    public required string? StorageVersion { get; init; }
+    public string? StorageVersion => Status?.StorageVersion;
 
     [Description("version that a downgrade under way goes to; null while there is none")]
-    public required string? DowngradeTarget { get; init; }
+    public string? DowngradeTarget => Status?.DowngradeTarget;
 
     [Description("the member's own claim")]
-    public required bool? IsLeader { get; init; }
+    public bool? IsLeader => Status?.ClaimsLeadership;
 
     [Description("it has no vote")]
-    public required bool? IsLearner { get; init; }
+    public bool? IsLearner => Status?.IsLearner;
 
     [Description("of the last entry it applied")]
-    public required ulong? RaftTerm { get; init; }
+    public ulong? RaftTerm => Status?.Term;
 
     [Description("the commit index it knows of")]
-    public required ulong? RaftIndex { get; init; }
+    public ulong? RaftIndex => Status?.RaftIndex;
 
     [Description("the last entry it applied")]
-    public required ulong? RaftAppliedIndex { get; init; }
+    public ulong? RaftAppliedIndex => Status?.RaftAppliedIndex;
 
     [Description("of its store")]
-    public required long? Revision { get; init; }
+    public long? Revision => Status?.Revision;
 
     [Description("what Status complains of")]
-    public required IReadOnlyList<string> Errors { get; init; }
+    public IReadOnlyList<string> Errors => Status?.Errors ?? [];
 
     [Description("By name of the operation: put, get, get_local, status, watch; those that are probed.")]
-    public required IReadOnlyDictionary<string, OperationDocument> Operations { get; init; }
+    public IReadOnlyDictionary<string, OperationDocument> Operations => OperationDocument.ByName(_endpoint.Probes.AllOperations);
+
+    private MemberStatus? Status => _endpoint.Probes.Status;
 }
 
 [Description("One operation: its newest result.")]
-internal sealed record OperationDocument
+internal sealed class OperationDocument
 {
+    private readonly OperationSnapshot _operation;
+
+    internal OperationDocument(OperationSnapshot operation) => _operation = operation;
+
     [Description("null before the first result")]
-    public required bool? Success { get; init; }
+    public bool? Success => _operation.Last?.Succeeded;
 
     [Description("from handing the request to the connection to the end; null before the first result")]
-    public required double? DurationSeconds { get; init; }
+    public double? DurationSeconds => _operation.Last is { } last ? Math.Round(last.Duration.TotalSeconds, 6) : null;
 
     [Description("why it failed: the label reason of the metrics; null on success")]
-    public required string? Reason { get; init; }
+    public string? Reason => _operation.Last?.Failure?.Label();
 
     [Description("a sentence on the failure; null on success")]
-    public required string? Detail { get; init; }
+    public string? Detail => _operation.Last is { Succeeded: false } failed ? failed.Detail : null;
 
     [Description("RFC 3339")]
-    public required DateTimeOffset? EndedAt { get; init; }
+    public DateTimeOffset? EndedAt => _operation.Last?.EndedAt;
 
     [Description("RFC 3339; null when it never succeeded since the start")]
-    public required DateTimeOffset? LastSuccessAt { get; init; }
+    public DateTimeOffset? LastSuccessAt => _operation.LastSuccessAt;
 
     [Description("age of the probe that is under way; 0 when none is")]
-    public required double InFlightSeconds { get; init; }
+    public double InFlightSeconds => Math.Round(_operation.InFlight.TotalSeconds, 3);
+
+    public static Dictionary<string, OperationDocument> ByName(IEnumerable<OperationSnapshot> operations) =>
+        operations.ToDictionary(operation => operation.Operation.Label(), operation => new OperationDocument(operation));
 }
 
 [Description("Something worth saying.")]
-internal sealed record FindingDocument
+internal sealed class FindingDocument
 {
+    private readonly Finding _finding;
+    private readonly Uri? _exporter;
+
+    internal FindingDocument(Finding finding, Uri? exporter) => (_finding, _exporter) = (finding, exporter);
+
     [Description("critical, warning or info; only info leaves the cluster healthy")]
-    public required string Level { get; init; }
+    public string Level => _finding.Level.Label();
 
     [Description("null when it concerns the cluster")]
-    public required string? Endpoint { get; init; }
+    public string? Endpoint => _finding.Endpoint;
 
     [Description("a sentence with its evidence, for people: not stable")]
-    public required string Text { get; init; }
+    public string Text => _finding.Text;
 
     [Description("what to do first, a sentence for people: not stable; empty where there is no reason to act")]
-    public required string DoNow { get; init; }
+    public string DoNow => _finding.DoNow;
 
     [Description("name of the alert of the same matter")]
-    public required string Runbook { get; init; }
+    public string Runbook => _finding.Runbook;
 
     [Description("its page")]
-    public required string RunbookUrl { get; init; }
+    public string RunbookUrl => _finding.RunbookUrl(_exporter).ToString();
 }
 
-[JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.SnakeCaseLower, WriteIndented = true)]
+[JsonSourceGenerationOptions(
+    PropertyNamingPolicy = JsonKnownNamingPolicy.SnakeCaseLower, WriteIndented = true, RespectRequiredConstructorParameters = true)]
+[JsonSerializable(typeof(ToldStatus))]
 [JsonSerializable(typeof(StatusDocument))]
 internal sealed partial class StatusJsonContext : JsonSerializerContext;

@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
 using EtcdProbeExporter.Findings;
+using EtcdProbeExporter.Rules;
 
 namespace EtcdProbeExporter.Views;
 
@@ -16,13 +17,13 @@ internal sealed class StatusPage(string version, string telemetryPath)
     /// <summary>Of many clusters with a problem, the worst are shown in full: a page of fifty must stay readable, and small.</summary>
     public const int MostInFull = 3;
 
-    private static readonly string Style = Resource("page.css");
-    private static readonly string Script = Resource("page.js");
+    private static readonly string Style = ShippedFiles.Read("page.css");
+    private static readonly string Script = ShippedFiles.Read("page.js");
 
     /// <summary>Nothing but our own style and script, by their hashes, and requests to ourselves.</summary>
     public static readonly string ContentSecurityPolicy =
-        $"default-src 'none'; style-src '{Hash(Style)}'; script-src '{Hash(Script)}'; connect-src 'self'; base-uri 'none'; form-action "
-            + "'none'; frame-ancestors 'none'";
+        $"default-src 'none'; style-src '{HtmlText.Hash(Style)}'; script-src '{HtmlText.Hash(Script)}'; connect-src 'self'; "
+        + "base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
     /// <summary>Null: the chosen cluster is not there.</summary>
     /// <param name="clusters">In the order of the configuration.</param>
@@ -36,16 +37,7 @@ internal sealed class StatusPage(string version, string telemetryPath)
             return null;
         }
 
-        var html = new HtmlText();
-        html.Add($"""
-            <!doctype html>
-            <html lang="en">
-            <head>
-            <meta charset="utf-8">
-            <meta name="viewport" content="width=device-width, initial-scale=1">
-            <meta name="color-scheme" content="light dark">
-            <title>{Title(shown)} - etcd probe exporter</title>
-            """);
+        var html = HtmlText.Page(Title(shown));
         html.AddLiteral("\n<noscript><meta http-equiv=\"refresh\" content=\"5\"></noscript>\n<style>").AddLiteral(Style)
             .AddLiteral("</style>\n</head>\n<body>\n");
         html.AddLiteral("<main id=\"status\">\n");
@@ -130,14 +122,4 @@ internal sealed class StatusPage(string version, string telemetryPath)
 
     private static string Clock(IReadOnlyList<Round> clusters) =>
         clusters.Count > 0 ? Wording.OfMoment(clusters.Max(c => c.At)) : "never";
-
-    public static string Hash(string content) => "sha256-" + Convert.ToBase64String(SHA256.HashData(Encoding.UTF8.GetBytes(content)));
-
-    public static string Resource(string name)
-    {
-        using var stream = typeof(StatusPage).Assembly.GetManifestResourceStream(name)
-            ?? throw new InvalidOperationException($"{name} is not embedded");
-        using var reader = new StreamReader(stream);
-        return reader.ReadToEnd();
-    }
 }

@@ -1,4 +1,5 @@
 using System.Text;
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Findings;
 using EtcdProbeExporter.Rules;
 using EtcdProbeExporter.Settings;
@@ -24,12 +25,12 @@ internal static class StatusText
         Round round, bool colour, int width = 80, OpenIncidentDocument? incident = null, ClusterConfiguration? cluster = null)
     {
         var text = new StringBuilder();
-        text.Append(Paint(Bold, round.Name, colour)).Append(": ");
-        WrappedText.Append(text, FirstSentence(round, incident), round.Name.Length + 2, "  ", width);
+        text.Append(Paint(Bold, round.Name, colour)).Append(": ")
+            .Append(WrappedText.Of(FirstSentence(round, incident), round.Name.Length + 2, "  ", width));
         if (round.FirstStep is { } step)
         {
-            text.Append("  ").Append(Paint(Bold, "do now:", colour)).Append(' ');
-            WrappedText.Append(text, step.Text, "  do now: ".Length, "  ", width);
+            text.Append("  ").Append(Paint(Bold, "do now:", colour)).Append(' ')
+                .Append(WrappedText.Of(step.Text, "  do now: ".Length, "  ", width));
         }
 
         if (round.FirstStep is not null || incident is not null || round.Sentence is not null)
@@ -37,7 +38,7 @@ internal static class StatusText
             text.Append("  ");
             var since = incident is null ? ""
                 : $"since {Wording.OfMoment(incident.Began)}, for {Wording.OfSpan(TimeSpan.FromSeconds(incident.DurationSeconds))}; now ";
-            WrappedText.Append(text, since + Wording.Summary(round), 2, "  ", width);
+            text.Append(WrappedText.Of(since + Wording.Summary(round), 2, "  ", width));
         }
 
         text.Append('\n');
@@ -93,12 +94,12 @@ internal static class StatusText
                 Severity.Warning => "WARNING ",
                 _ => "info    ",
             };
-            text.Append(Paint(ColourOf(finding.Level), word, colour)).Append("  ");
-            WrappedText.Append(text, $"{what} [{finding.Runbook}]", Indent.Length, Indent, width);
+            text.Append(Paint(ColourOf(finding.Level), word, colour)).Append("  ")
+                .Append(WrappedText.Of($"{what} [{finding.Runbook}]", Indent.Length, Indent, width));
             if (step.Length > 0)
             {
-                text.Append(Indent).Append(Paint(Bold, "then:", colour)).Append(' ');
-                WrappedText.Append(text, step, Indent.Length + "then: ".Length, Indent, width);
+                text.Append(Indent).Append(Paint(Bold, "then:", colour)).Append(' ')
+                    .Append(WrappedText.Of(step, Indent.Length + "then: ".Length, Indent, width));
             }
         }
 
@@ -114,13 +115,13 @@ internal static class StatusText
 
     private static void WriteUpgrade(StringBuilder text, UpgradePlan upgrade, bool colour, int width)
     {
-        text.Append(Paint(Bold, upgrade.IsReady ? "READY" : "NOT YET", colour)).Append("  ".PadLeft(upgrade.IsReady ? 5 : 3));
-        WrappedText.Append(text, upgrade.Sentence, Indent.Length, Indent, width);
+        text.Append(Paint(Bold, upgrade.IsReady ? "READY" : "NOT YET", colour)).Append("  ".PadLeft(upgrade.IsReady ? 5 : 3))
+            .Append(WrappedText.Of(upgrade.Sentence, Indent.Length, Indent, width));
         text.Append(Indent).Append(upgrade.Guide).Append('\n');
         foreach (var point in upgrade.Points.OrderByDescending(point => point.ComesFirst))
         {
-            text.Append(Paint(point.ComesFirst ? Red : Green, point.ComesFirst ? "FIRST   " : "look at ", colour)).Append("  ");
-            WrappedText.Append(text, point.Text, Indent.Length, Indent, width);
+            text.Append(Paint(point.ComesFirst ? Red : Green, point.ComesFirst ? "FIRST   " : "look at ", colour)).Append("  ")
+                .Append(WrappedText.Of(point.Text, Indent.Length, Indent, width));
             _ = point.Source is null || point.Source == upgrade.Guide ? text : text.Append(Indent).Append(point.Source).Append('\n');
         }
     }

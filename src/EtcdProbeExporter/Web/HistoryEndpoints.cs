@@ -42,8 +42,9 @@ internal sealed class HistoryEndpoints(History history, IServedExporter exporter
 
     private Task AnswerAsync(HttpContext context, Func<string?, DateTimeOffset?, byte[]> answer)
     {
-        DateTimeOffset? since = null;
-        if (context.Request.Asked("since") is { } text && !TryReadSince(text, history.Now, out since))
+        var text = context.Request.Asked("since");
+        var since = text is null ? null : Since(text);
+        if (text is not null && since is null)
         {
             return Answers.SendAsync(
                 context, StatusCodes.Status400BadRequest, "since: expected a duration (2h) or a time (2026-03-01T03:00:00Z)\n");
@@ -52,13 +53,10 @@ internal sealed class HistoryEndpoints(History history, IServedExporter exporter
         return Answers.SendAsync(context, StatusCodes.Status200OK, Answers.Json, answer(context.Request.Asked("cluster"), since));
     }
 
-    private static bool TryReadSince(string text, DateTimeOffset now, out DateTimeOffset? since)
-    {
-        since = PrometheusDuration.TryParse(text, out var span, out _) ? now - span
-            : DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var at) ? at
-            : null;
-        return since is not null;
-    }
+    private DateTimeOffset? Since(string text) =>
+        PrometheusDuration.Parse(text) is (var span, null) ? history.Now - span
+        : DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var at) ? at
+        : null;
 }
 
 /// <summary>

@@ -119,15 +119,8 @@ internal sealed class MemberMetricsEndpoint(IServedExporter exporter)
             return;
         }
 
-        var block = ArrayPool<byte>.Shared.Rent(BlockSize);
-        try
-        {
-            await PassOnAsync(context.Response, fetch, block.AsMemory(0, BlockSize), cancellationToken);
-        }
-        finally
-        {
-            ArrayPool<byte>.Shared.Return(block);
-        }
+        using var block = MemoryPool<byte>.Shared.Rent(BlockSize);
+        await PassOnAsync(context.Response, fetch, block.Memory[..BlockSize], cancellationToken);
     }
 
     private static async Task PassOnAsync(HttpResponse response, MemberFetch fetch, Memory<byte> block, CancellationToken cancellationToken)

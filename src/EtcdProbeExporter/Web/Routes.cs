@@ -90,7 +90,8 @@ internal sealed class Routes(
     private Task StatusAsync(HttpContext context)
     {
         context.Response.ContentType = Answers.Json;
-        return StatusJson.WriteAsync(context.Response.Body, exporter.Rounds(), web.ExternalUrl, context.RequestAborted);
+        return new StatusDocument(exporter.Rounds(), round => OpenIncidentDocument.Of(round.Incident), web.ExternalUrl)
+            .WriteAsync(context.Response.Body, context.RequestAborted);
     }
 
     private Task PageAsync(HttpContext context)

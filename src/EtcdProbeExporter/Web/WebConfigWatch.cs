@@ -15,7 +15,7 @@ internal sealed partial class WebConfigWatch
     private readonly Lock _gate = new();
 
     private WebConfigFile _current;
-    private Dictionary<string, string?> _seen;
+    private NamedFiles _seen;
 
     /// <param name="read">Throws as File.ReadAllText does.</param>
     /// <param name="logger">Gets a line for each new version.</param>
@@ -35,7 +35,7 @@ internal sealed partial class WebConfigWatch
         {
             lock (_gate)
             {
-                if (_seen.Any(file => TextOf(file.Key) != file.Value))
+                if (!_seen.AreUnchanged())
                 {
                     Follow();
                 }
@@ -64,17 +64,10 @@ internal sealed partial class WebConfigWatch
         }
     }
 
-    private (WebConfigFile Loaded, Dictionary<string, string?> Seen, IReadOnlyList<ConfigurationError> Errors) Load()
+    private (WebConfigFile Loaded, NamedFiles Seen, IReadOnlyList<ConfigurationError> Errors) Load()
     {
-        var seen = new Dictionary<string, string?>();
         var errors = new ConfigurationErrors();
-        var files = new NamedFiles(
-            file =>
-            {
-                seen[file] = null; // what cannot be read is looked for again, too
-                return seen[file] = _read(file);
-            },
-            errors);
+        var files = new NamedFiles(_read, errors);
         var path = new Written(_path, new Origin(WebSettings.ConfigFile.Flag!));
         var loaded = new WebConfigFile();
         try
@@ -87,19 +80,7 @@ internal sealed partial class WebConfigWatch
             errors.Refuse(path.Error($"internal error: {e.GetType().Name}"));
         }
 
-        return (loaded, seen, errors.Errors);
-    }
-
-    private string? TextOf(string path)
-    {
-        try
-        {
-            return _read(path);
-        }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException or NotSupportedException)
-        {
-            return null;
-        }
+        return (loaded, files, errors.Errors);
     }
 
     private static partial class Log

@@ -31,7 +31,7 @@ public sealed class HeaderFuzzTests
         request.Headers.Accept = Enumerable.Range(0, random.Next(1, 3)).Select(_ => random.Mutated(Pieces[random.Next(6)], Pieces))
             .ToArray();
 
-        var format = FormatNegotiation.Select(request.GetTypedHeaders().Accept);
+        var format = ExpositionFormat.Select(request.GetTypedHeaders().Accept);
 
         if (!KnownTypes.Contains(format.ContentType.Split(';')[0]) || format.ContentType.Length > 150
             || format.ContentType.Any(char.IsControl))

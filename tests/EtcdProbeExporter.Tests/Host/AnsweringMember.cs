@@ -18,7 +18,7 @@ internal sealed class AnsweringMember : IAsyncDisposable
     {
         (_peer, _id) = (peer, id);
         Leader = id;
-        EndpointAddress.TryParse(peer.Address.Authority, false, out var address, out _).Should().BeTrue();
+        var address = EndpointAddress.Parse(peer.Address.Authority, false).Address;
         Address = address!;
         peer.Answers["Status"] = request => !WithholdsStatus ? Status()
             : request.RequiresLeader && Leader == 0 ? EtcdErrors.NoLeader

@@ -177,7 +177,7 @@ public sealed class StorageMetricsTests
         using var peer = new TcpListener(IPAddress.Loopback, 0);
         peer.Start();
         var answering = AnswerAsync($"HTTP/1.1 200 OK\r\n{new string('x', 1000)}\r\n\r\n");
-        EndpointAddress.TryParse(peer.LocalEndpoint.ToString()!, false, out var address, out _).Should().BeTrue();
+        var address = EndpointAddress.Parse(peer.LocalEndpoint.ToString()!, false).Address;
         var witness = new StorageMetrics(Context(address!));
         var endpoint = Reported.Endpoint(1, null) with { Address = address! };
         Due(witness, endpoint);
@@ -203,7 +203,7 @@ public sealed class StorageMetricsTests
 
     private (StorageMetrics Witness, EndpointSnapshot Endpoint) Witness(TestServer member)
     {
-        EndpointAddress.TryParse(member.Address.Authority, false, out var address, out _).Should().BeTrue();
+        var address = EndpointAddress.Parse(member.Address.Authority, false).Address;
         return (new StorageMetrics(Context(address!)), Reported.Endpoint(1, null) with { Address = address! });
     }
 

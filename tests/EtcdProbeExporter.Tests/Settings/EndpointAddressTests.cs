@@ -24,12 +24,14 @@ public sealed class EndpointAddressTests
     [InlineData("https://[fe80::1%25eth0]:2379", "https://[fe80::1%eth0]:2379")]
     public void Addresses_are_brought_into_one_form(string text, string canonical)
     {
-        EndpointAddress.TryParse(text, tlsByDefault: false, out var address, out var error).Should().BeTrue(error);
+        var (address, error) = EndpointAddress.Parse(text, tlsByDefault: false);
+
+        error.Should().BeNull();
 
         address!.ToString().Should().Be(canonical);
         address.Label.Should().Be(canonical[(canonical.IndexOf("//", StringComparison.Ordinal) + 2)..]);
         address.Uri.Port.Should().Be(address.Port);
-        EndpointAddress.TryParse(address.ToString(), tlsByDefault: false, out var again, out _).Should().BeTrue();
+        var again = EndpointAddress.Parse(address.ToString(), tlsByDefault: false).Address;
         again.Should().Be(address);
     }
 
@@ -39,7 +41,7 @@ public sealed class EndpointAddressTests
     [InlineData("https://etcd:2379", true)]
     public void A_certificate_option_decides_only_about_addresses_without_a_scheme(string text, bool isTls)
     {
-        EndpointAddress.TryParse(text, tlsByDefault: true, out var address, out _).Should().BeTrue();
+        var address = EndpointAddress.Parse(text, tlsByDefault: true).Address;
 
         address!.IsTls.Should().Be(isTls);
     }
@@ -70,7 +72,7 @@ public sealed class EndpointAddressTests
     [InlineData("a b:2379", "an endpoint contains no spaces")]
     public void Everything_else_is_refused(string text, string reason)
     {
-        EndpointAddress.TryParse(text, tlsByDefault: false, out var address, out var error).Should().BeFalse();
+        var (address, error) = EndpointAddress.Parse(text, tlsByDefault: false);
 
         address.Should().BeNull();
         error.Should().Be(reason);

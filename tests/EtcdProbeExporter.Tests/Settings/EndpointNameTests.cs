@@ -60,7 +60,7 @@ public sealed class EndpointNameTests
     [InlineData("localhost.example:1", false)]
     public void A_loopback_address_is_known_as_one(string text, bool expected)
     {
-        EndpointAddress.TryParse(text, false, out var address, out _).Should().BeTrue();
+        var address = EndpointAddress.Parse(text, false).Address;
 
         address!.IsLoopback.Should().Be(expected);
     }

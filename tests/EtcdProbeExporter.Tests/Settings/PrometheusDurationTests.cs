@@ -17,7 +17,9 @@ public sealed class PrometheusDurationTests
     [InlineData("1y2w3d4h5m6s7ms", 33_019_506_007)]
     public void Prometheus_spellings_are_read(string text, long milliseconds)
     {
-        PrometheusDuration.TryParse(text, out var duration, out var error).Should().BeTrue(error);
+        var (duration, error) = PrometheusDuration.Parse(text);
+
+        error.Should().BeNull();
 
         duration.TotalMilliseconds.Should().Be(milliseconds);
     }
@@ -39,7 +41,7 @@ public sealed class PrometheusDurationTests
     [InlineData("٥s")]
     public void Anything_else_is_refused_with_a_reason(string text)
     {
-        PrometheusDuration.TryParse(text, out _, out var error).Should().BeFalse();
+        var (_, error) = PrometheusDuration.Parse(text);
 
         error.Should().NotBeNullOrEmpty();
     }

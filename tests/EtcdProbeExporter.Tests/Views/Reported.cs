@@ -22,7 +22,7 @@ internal static class Reported
         int number, MemberStatus? status, int members = 3, params (
             ProbeOperation Operation, FailureReason Failure, string Detail)[] failures)
     {
-        EndpointAddress.TryParse($"m{number}:2379", false, out var address, out _).Should().BeTrue();
+        var address = EndpointAddress.Parse($"m{number}:2379", false).Address;
         ProbeOperation[] operations = [ProbeOperation.Put, ProbeOperation.Get, ProbeOperation.GetLocal, ProbeOperation.Status];
         return new EndpointSnapshot
         {

@@ -76,7 +76,7 @@ public sealed class RunbookValuesTests
     [Fact]
     public void Without_an_exporter_metrics_are_asked_for_with_the_clusters_own_certificate()
     {
-        EndpointAddress.TryParse("https://m1:2379", false, out var address, out _).Should().BeTrue();
+        var address = EndpointAddress.Parse("https://m1:2379", false).Address;
         var values = new RunbookValues(RunbookFacts.Of(Cluster with { Endpoints = [address!] }, address));
 
         values.Commands("export METRICS=http://10.0.0.1:2379/metrics").Should().Equal("export METRICS=https://m1:2379/metrics");

@@ -10,7 +10,7 @@ public sealed class StatusJsonTests
     [Fact]
     public void It_says_what_the_table_says()
     {
-        using var json = JsonDocument.Parse(StatusJson.Of([Diagnosis.Of(Reported.HungLeader())], [null]));
+        using var json = JsonDocument.Parse(new StatusDocument([Diagnosis.Of(Reported.HungLeader())], _ => null).ToString());
         var root = json.RootElement;
         var cluster = root.GetProperty("clusters")[0];
         var stalled = cluster.GetProperty("endpoints")[0];
@@ -29,8 +29,8 @@ public sealed class StatusJsonTests
     [Fact]
     public void It_says_since_when()
     {
-        var incident = new OpenIncidentDocument { Id = "i", Began = Reported.Now, DurationSeconds = 7, Sentence = "m1 hangs" };
-        using var json = JsonDocument.Parse(StatusJson.Of([Diagnosis.Of(Reported.HungLeader())], [incident]));
+        var incident = new OpenIncidentDocument("i", Reported.Now, 7, "m1 hangs");
+        using var json = JsonDocument.Parse(new StatusDocument([Diagnosis.Of(Reported.HungLeader())], _ => incident).ToString());
 
         var told = json.RootElement.GetProperty("clusters")[0].GetProperty("incident");
 
@@ -53,18 +53,17 @@ public sealed class StatusJsonTests
     {
         var report = Reported.Healthy();
         report = report with { View = report.View with { MainClusterId = 0xc } };
-        using var json = JsonDocument.Parse(StatusJson.Of([Diagnosis.Of(report)], [null]));
-        var cluster = JsonSerializer.Deserialize(json, StatusJsonContext.Default.StatusDocument)!.Clusters[0];
-        var told = new StatusDocument
-        {
-            Healthy = true,
-            Clusters = [.. watched.Split(", ").Select(text => text.Split(' ')).Select(parts => cluster with
+        var json = new StatusDocument([Diagnosis.Of(report)], _ => null).ToString();
+        var cluster = JsonSerializer.Deserialize(json, StatusJsonContext.Default.ToldStatus)!.Clusters[0];
+        var told = new ToldStatus(
+        [
+            .. watched.Split(", ").Select(text => text.Split(' ')).Select(parts => cluster with
             {
                 Name = parts[0],
                 ClusterId = parts[1] == "-" ? null : new EtcdId(Convert.ToUInt64(parts[1], 16)),
                 Endpoints = [cluster.Endpoints[0] with { Endpoint = parts[2] }],
-            })],
-        };
+            }),
+        ]);
 
         told.Of(report)?.Name.Should().Be(found, because);
         (told.Of(report) is null).Should().Be(found is null, because);
@@ -76,8 +75,8 @@ public sealed class StatusJsonTests
         "https://mon.example/probe/", "https://mon.example/probe/runbooks/EtcdEndpointWriteStalled?cluster=prod&endpoint=m1%3A2379")]
     public void Runbooks_are_linked_where_they_can_be_had(string? exporter, string expected)
     {
-        using var json = JsonDocument
-            .Parse(StatusJson.Of([Diagnosis.Of(Reported.HungLeader())], [null], exporter is null ? null : new Uri(exporter)));
+        using var json = JsonDocument.Parse(
+            new StatusDocument([Diagnosis.Of(Reported.HungLeader())], _ => null, exporter is null ? null : new Uri(exporter)).ToString());
 
         json.RootElement.GetProperty("clusters")[0].GetProperty("findings")[0].GetProperty("runbook_url").GetString().Should().Be(expected);
     }

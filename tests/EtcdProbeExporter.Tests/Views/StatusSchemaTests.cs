@@ -100,6 +100,20 @@ public sealed class StatusSchemaTests
             node = new JsonObject { ["type"] = context.TypeInfo.Type == type ? "string" : new JsonArray("string", "null") };
         }
 
+        // Nor does it say that a property is never null, where that is what nobody can set.
+        if (context.PropertyInfo is { Set: null, IsGetNullable: false, DeclaringType.Namespace: "EtcdProbeExporter.Views" }
+            && node is JsonObject certain && certain["type"] is JsonArray types)
+        {
+            certain["type"] = types[0]!.DeepClone();
+        }
+
+        // What is only written has no setter by which it could be required. These came later, and older releases lack them.
+        if (context.TypeInfo.Properties is [_, ..] all && all.All(p => p.Set is null) && node is JsonObject written)
+        {
+            var always = all.Select(p => p.Name).Except(["incident", "first_step", "upgrade"]);
+            written["required"] = new JsonArray([.. always.Select(required => (JsonNode)required)]);
+        }
+
         if (Named.TryGetValue(type, out var name))
         {
             if (node is JsonObject whole && whole.ContainsKey("properties"))

@@ -104,7 +104,7 @@ public sealed class StatusTextTests
 
     private static EndpointSnapshot Real(EndpointSnapshot endpoint, string address)
     {
-        EndpointAddress.TryParse(address, false, out var real, out _);
+        var real = EndpointAddress.Parse(address, false).Address;
         var status = endpoint.Status! with
         {
             MemberId = ulong.MaxValue,

@@ -40,6 +40,6 @@ public sealed class FormatNegotiationTests
     {
         var parsed = MediaTypeHeaderValue.TryParseList([accept], out var list) ? list : [];
 
-        FormatNegotiation.Select(parsed).ContentType.Should().Be(contentType);
+        ExpositionFormat.Select(parsed).ContentType.Should().Be(contentType);
     }
 }

@@ -86,17 +86,10 @@ internal sealed class Discovery(ClusterConfiguration cluster)
     private EndpointAddress? AddressOf(ClusterMember member) => Addresses(member).FirstOrDefault();
 
     // A cluster that is configured with TLS is not followed to plain text: a list must not talk us into sending a token in the open.
-    private IEnumerable<EndpointAddress> Addresses(ClusterMember member)
-    {
-        foreach (var url in member.ClientUrls)
-        {
-            if (EndpointAddress.TryParse(url, _secured, out var address, out _) && address.IsTls == _secured
-                && (_onThisMachine || !EndpointAddress.LeadsBack(url)))
-            {
-                yield return address;
-            }
-        }
-    }
+    private IEnumerable<EndpointAddress> Addresses(ClusterMember member) => member.ClientUrls
+        .Where(url => _onThisMachine || !EndpointAddress.LeadsBack(url))
+        .Select(url => EndpointAddress.Parse(url, _secured).Address).OfType<EndpointAddress>()
+        .Where(address => address.IsTls == _secured);
 }
 
 /// <summary>

@@ -201,7 +201,7 @@ public sealed class DiscoveryTests
         discovery.Follow(ClusterView.Of([Told.Endpoint("m1:2379", Told.Status(1, leader: 1), members: list)]), _probed);
 
     private static EndpointAddress Address(string text) =>
-        EndpointAddress.TryParse(text, false, out var address, out var error) ? address! : throw new ArgumentException(error);
+        EndpointAddress.Parse(text, false).Address ?? throw new ArgumentException(text);
 
     private static EndpointSnapshot Probed(string address, EndpointSource source, ulong? member = null) => new()
     {

@@ -44,7 +44,7 @@ internal static class Told
         EndpointState state = EndpointState.Healthy,
         ulong? lastMember = null)
     {
-        EndpointAddress.TryParse(endpoint, false, out var address, out _).Should().BeTrue();
+        var address = EndpointAddress.Parse(endpoint, false).Address;
         return new EndpointVerdict(
             new EndpointSnapshot
             {
