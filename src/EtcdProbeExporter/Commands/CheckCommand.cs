@@ -1,7 +1,5 @@
-using System.Text;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Settings;
-using EtcdProbeExporter.Views;
 
 namespace EtcdProbeExporter.Commands;
 

@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Rules;
 using EtcdProbeExporter.Settings;
 using EtcdProbeExporter.Views;
@@ -59,4 +60,106 @@ internal sealed class RunbookCommand() : Verb("runbook", Cluster, Endpoint, Expo
     protected override bool Reads(Setting setting) =>
         setting == ConfigurationFile.Location
         || (setting is Setting<ClusterConfiguration> { IsForAllClusters: false } && setting != ClusterSettings.Name);
+}
+
+/// <summary>
+/// Finds out which cluster a runbook is printed for, and what is known of it: from flags, variables and the configuration file as for
+/// <c>check</c>, and from a running exporter where one is named. A runbook is printed whatever of this fails.
+/// </summary>
+internal sealed class RunbookSubject(CommandCall call, string? clusterName, string? endpoint, Uri? exporter, string? httpConfigFile)
+{
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
+
+    /// <summary>What says where etcd is; without any of them the addresses are not known.</summary>
+    private static readonly Setting[] Places = [ClusterSettings.Endpoints, ClusterSettings.DiscoverySrv, ConfigurationFile.Location];
+
+    /// <summary>They are those of this machine, whoever knows the addresses.</summary>
+    private static readonly Setting[] Credentials = [TlsSettings.CaFile, TlsSettings.CertFile, TlsSettings.KeyFile];
+
+    /// <summary>Not read: nothing of them is printed, and etcdctl may ask for the password.</summary>
+    private static readonly Setting[] Secrets = [AuthSettings.Username, AuthSettings.Password];
+
+    /// <summary>It means something only when nothing is wrong with the command line.</summary>
+    public async Task<RunbookFacts> FindAsync(string runbook, CancellationToken cancellationToken)
+    {
+        var clusters = await ConfiguredAsync(cancellationToken);
+        var (address, objection) = endpoint is not null && Named(clusters) is null
+            ? EndpointAddress.Parse(endpoint, clusters.Any(c => c.Endpoints.Any(e => e.IsTls)))
+            : default;
+        if (objection is not null)
+        {
+            call.Errors.Refuse(new ConfigurationError("--endpoint", endpoint, objection));
+        }
+
+        var meant = clusters.Where(c => clusterName is not null ? c.Name == clusterName : endpoint is null || Named([c]) is not null)
+            .ToList();
+        var own = meant is [var one] ? one : clusters is [var only] && (clusterName is null || exporter is not null) ? only : null;
+        if (exporter is not null && await WatchedAsync(runbook, address, own?.Tls, cancellationToken) is { } watched)
+        {
+            return own?.Tls is { } tls && (tls.CaFile ?? tls.CertFile) is not null ? watched.With(own) : watched;
+        }
+
+        if (own is null && clusters.Any(c => c.Name.Length > 0) && !call.Errors.HasErrors)
+        {
+            call.Warn($"its commands lack addresses: --cluster takes {RunbookFacts.Some([.. clusters.Select(c => c.Name)])}");
+        }
+
+        return RunbookFacts.Of(own ?? new ClusterConfiguration { Name = "", Endpoints = [] }, Named(clusters) ?? address);
+    }
+
+    private EndpointAddress? Named(IEnumerable<ClusterConfiguration> clusters) =>
+        clusters.SelectMany(c => c.Endpoints).FirstOrDefault(e => e.Label == endpoint || e.Authority == endpoint);
+
+    /// <summary>None where nothing is said here; one without endpoints where only credentials are named.</summary>
+    private async Task<IReadOnlyList<ClusterConfiguration>> ConfiguredAsync(CancellationToken cancellationToken)
+    {
+        var isPlaced = Places.Any(IsGiven);
+        if (!isPlaced && !Credentials.Any(IsGiven))
+        {
+            return [];
+        }
+
+        var given = call.Flags.Where(flag => !Secrets.Any(secret => secret.Flag == flag.Key)).ToDictionary();
+        var loader = new ConfigurationLoader(
+            given,
+            name => Secrets.Any(secret => secret.Variables.Contains(name)) ? null : call.Environment.Variable(name),
+            call.Environment.ReadFile)
+        {
+            SkipsPem = true,
+        };
+        var loaded = await new SrvEndpoints(call.Environment.Services).AddAsync(loader.LoadAgain(), cancellationToken);
+        call.Errors.Refuse(loaded.Errors.Where(error => call.Flags.ContainsKey(error.Key)));
+        call.Warn(loaded.Errors.Where(error => !call.Flags.ContainsKey(error.Key)).Select(error => error.ToString()));
+        return loaded.Configuration?.Clusters
+            .Select(cluster => WithUser(isPlaced ? cluster : cluster with { Name = "", Endpoints = [] })).ToList() ?? [];
+    }
+
+    private ClusterConfiguration WithUser(ClusterConfiguration cluster) =>
+        cluster.Auth is null && IsGiven(AuthSettings.Username) ? cluster with { Auth = new AuthConfiguration { Username = "" } } : cluster;
+
+    private bool IsGiven(Setting setting) => TypedValues.Given(setting, call.Flags, call.Environment.Variable).Any();
+
+    /// <summary>Null: it does not answer, or does not know which cluster is meant.</summary>
+    private async Task<RunbookFacts?> WatchedAsync(
+        string runbook, EndpointAddress? address, TlsConfiguration? tls, CancellationToken cancellationToken)
+    {
+        var client = ExporterCall.ClientOf(httpConfigFile, tls, call.Environment.ReadFile, call.Errors);
+        if (call.Errors.HasErrors)
+        {
+            return null;
+        }
+
+        var label = endpoint?.Contains("://", StringComparison.Ordinal) == true ? address?.Authority : endpoint; // as labels are written
+        var query = string.Join('&', new[] { ("cluster", clusterName), ("endpoint", label) }
+            .Where(asked => asked.Item2 is not null).Select(asked => $"{asked.Item1}={Uri.EscapeDataString(asked.Item2!)}"));
+        var (facts, objection) = await ExporterCall.ReadAsync(
+            exporter!, client, $"runbooks/{runbook}.json?{query}", RunbookJsonContext.Default.RunbookFacts, Patience, cancellationToken);
+        if (facts?.Cluster is not null)
+        {
+            return facts;
+        }
+
+        call.Warn(objection ?? $"{exporter} knows several clusters: --cluster takes {RunbookFacts.Some(facts!.Choices)}");
+        return null;
+    }
 }

@@ -11,7 +11,7 @@ namespace EtcdProbeExporter.Etcd;
 internal sealed class EndpointLink : IDisposable
 {
     private readonly CancellationTokenSource _retired = new();
-    private int _uses = 1; // the owner's own use, given back by Dispose
+    private int _uses = 1; // the owner's own use, given back by Retire
 
     /// <summary>Opens no connection yet.</summary>
     public EndpointLink(
@@ -48,13 +48,13 @@ internal sealed class EndpointLink : IDisposable
     public CancellationToken Retired { get; }
 
     /// <summary>The owner's last word: the link goes when the calls that use it have ended.</summary>
-    public void Dispose()
+    public void Retire()
     {
         _retired.Cancel();
-        Release();
+        Dispose();
     }
 
-    /// <summary>Keeps the link alive until <see cref="Release"/>. False: it is retired and already gone.</summary>
+    /// <summary>Keeps the link alive until <see cref="Dispose"/>. False: it is retired and already gone.</summary>
     public bool TryUse()
     {
         var uses = Volatile.Read(ref _uses);
@@ -72,29 +72,13 @@ internal sealed class EndpointLink : IDisposable
         return false;
     }
 
-    public void Release()
+    /// <summary>Ends one use. Of a link that is gone it means nothing.</summary>
+    public void Dispose()
     {
         if (Interlocked.Decrement(ref _uses) == 0)
         {
             Connection.Dispose();
             _retired.Dispose();
-        }
-    }
-}
-
-/// <summary>A connection while calls run on it.</summary>
-internal readonly struct LinkUse(EndpointLink link, bool isHeld) : IDisposable
-{
-    public EtcdClient Client => link.Client;
-
-    /// <inheritdoc cref="EndpointLink.Retired"/>
-    public CancellationToken Retired { get; } = link.Retired;
-
-    public void Dispose()
-    {
-        if (isHeld)
-        {
-            link.Release();
         }
     }
 }

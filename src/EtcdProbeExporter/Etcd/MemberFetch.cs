@@ -1,8 +1,6 @@
 using System.Buffers;
-using System.Net;
 using System.Net.Http.Headers;
 using System.Net.Security;
-using System.Net.Sockets;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd.Connection;
 using EtcdProbeExporter.Settings;

@@ -1,5 +1,3 @@
-using System.Buffers.Text;
-using System.Text;
 using EtcdProbeExporter.Settings;
 using Google.Protobuf;
 

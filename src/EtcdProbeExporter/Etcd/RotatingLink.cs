@@ -69,20 +69,15 @@ internal sealed partial class RotatingLink : IDisposable
     /// The current connection, to be disposed of when the calls on it have ended: until then it stays open, even if it is replaced. Calls
     /// on one whose endpoint is no longer probed fail as on a lost connection.
     /// </summary>
-    public LinkUse Use()
+    public EndpointLink Use()
     {
         var link = Current;
-        while (!link.TryUse())
+        while (!link.TryUse() && link != Current)
         {
-            var replaced = link; // retired between reading and using it: its successor is already in place
-            link = Current;
-            if (link == replaced)
-            {
-                return new LinkUse(link, isHeld: false);
-            }
+            link = Current; // retired between reading and using it: its successor is already in place
         }
 
-        return new LinkUse(link, isHeld: true);
+        return link;
     }
 
     /// <summary>Runs calls on the current connection.</summary>
@@ -139,7 +134,7 @@ internal sealed partial class RotatingLink : IDisposable
         return next.AtMost(LookEvery) * _spread;
     }
 
-    public void Dispose() => Current.Dispose();
+    public void Dispose() => Current.Retire();
 
     /// <summary>The old connection is probed all the while: a frozen member that thaws is healthy on it at once.</summary>
     private async Task ReplaceSilentAsync(Func<EtcdClient, CancellationToken, Task<string?>> prove, CancellationToken cancellationToken)
@@ -224,7 +219,7 @@ internal sealed partial class RotatingLink : IDisposable
         }
         finally
         {
-            retired.Dispose();
+            retired.Retire();
         }
     }
 

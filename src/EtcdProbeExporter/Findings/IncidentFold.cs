@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Globalization;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Probes;

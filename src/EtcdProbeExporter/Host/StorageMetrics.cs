@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Probes;
-using EtcdProbeExporter.Settings;
 
 namespace EtcdProbeExporter.Host;
 

@@ -1,4 +1,3 @@
-using System.Globalization;
 using EtcdProbeExporter.Settings;
 
 namespace EtcdProbeExporter.Rules;

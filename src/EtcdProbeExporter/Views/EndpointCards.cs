@@ -1,4 +1,3 @@
-using System.Globalization;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Findings;

@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-using System.Text;
 using EtcdProbeExporter.Findings;
 using EtcdProbeExporter.Rules;
 

@@ -1,5 +1,4 @@
 using System.Formats.Asn1;
-using System.Globalization;
 using System.Net;
 using System.Net.Security;
 using System.Net.Sockets;

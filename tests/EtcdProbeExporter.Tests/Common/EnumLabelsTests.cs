@@ -1,6 +1,5 @@
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
-using EtcdProbeExporter.Findings;
 using EtcdProbeExporter.Probes;
 using EtcdProbeExporter.Rules;
 using EtcdProbeExporter.Verdicts;

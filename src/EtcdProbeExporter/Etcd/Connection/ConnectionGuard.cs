@@ -1,6 +1,4 @@
-using System.Net.Security;
 using System.Runtime.CompilerServices;
-using System.Security.Authentication;
 using EtcdProbeExporter.Common;
 using Grpc.Core;
 
