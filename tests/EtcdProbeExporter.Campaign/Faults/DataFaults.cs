@@ -278,7 +278,14 @@ internal static class DataFaults
         var json = await scene.Cluster.EtcdctlAsync(["get", "/none", "-w", "json"], member);
         using var answer = System.Text.Json.JsonDocument.Parse(json);
         var revision = answer.RootElement.GetProperty("header").GetProperty("revision").GetInt64();
-        await scene.Cluster.EtcdctlAsync(["compact", revision.ToString(CultureInfo.InvariantCulture)], member);
+        try
+        {
+            await scene.Cluster.EtcdctlAsync(["compact", revision.ToString(CultureInfo.InvariantCulture)], member);
+        }
+        catch (InvalidOperationException e) when (e.Message.Contains("has been compacted", StringComparison.Ordinal))
+        {
+            // A repair is tried again, and under an alarm nothing was written since.
+        }
     }
 
     private static async Task<Repair> DefragAsync(Scene scene)
