@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Text.RegularExpressions;
 using EtcdProbeExporter.Harness;
 
@@ -65,11 +66,12 @@ public sealed class PartitionTests
 
         await Task.WhenAll(others.Select(other => other.KillAsync()));
         await exporter.EventuallyAsync(s => Has(s, "etcd_probe_endpoint_state", "state", "no_leader"), "it sees no leader");
+        var (elections, since) = (0, new Stopwatch());
         await using (await member.DelayLogSyncAsync(TimeSpan.FromMinutes(5)))
         {
-            var elections = Elections();
+            since.Start();
             await Condition.EventuallyAsync(
-                () => Task.FromResult(Elections()), now => now > elections, TimeSpan.FromSeconds(20), "it stands for election once more");
+                () => Task.FromResult(StandsStill()), stands => stands, TimeSpan.FromSeconds(30), "it stands for election no more");
             others.ForEach(other => other.Start());
 
             var during = await exporter.EventuallyAsync(
@@ -82,6 +84,15 @@ public sealed class PartitionTests
 
         await exporter.EventuallyAsync(s => Has(s, "etcd_probe_endpoint_state", "state", "healthy"), "it is well again", 60);
 
-        int Elections() => Regex.Count(member.Log, "became candidate");
+        // It does every one or two seconds, until saving one of these terms hangs.
+        bool StandsStill()
+        {
+            if (Regex.Count(member.Log, "became candidate") is var now && now != elections)
+            {
+                (elections, since) = (now, Stopwatch.StartNew());
+            }
+
+            return since.Elapsed > TimeSpan.FromSeconds(4);
+        }
     }
 }

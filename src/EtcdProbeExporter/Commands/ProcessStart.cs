@@ -31,10 +31,10 @@ internal static class ProcessStart
     /// </summary>
     public static CancellationToken Prepare()
     {
-        Held.Add(PosixSignalRegistration.Create(PosixSignal.SIGTERM, Handle));
-        Held.Add(PosixSignalRegistration.Create(PosixSignal.SIGINT, Handle));
         Environment.SetEnvironmentVariable(Buffers, Environment.GetEnvironmentVariable(Buffers) ?? "1024");
         Environment.SetEnvironmentVariable(Home, Environment.GetEnvironmentVariable(Home) is { Length: > 0 } home ? home : "/");
+        Held.Add(PosixSignalRegistration.Create(PosixSignal.SIGTERM, Handle));
+        Held.Add(PosixSignalRegistration.Create(PosixSignal.SIGINT, Handle));
 
         // The project has no other culture, but DOTNET_SYSTEM_GLOBALIZATION_INVARIANT=false beats that where it runs as a .NET tool.
         CultureInfo.DefaultThreadCurrentCulture = CultureInfo.InvariantCulture;

@@ -7,6 +7,7 @@ using EtcdProbeExporter.Host;
 using EtcdProbeExporter.Probes;
 using EtcdProbeExporter.Settings;
 using EtcdProbeExporter.Tests.Common;
+using EtcdProbeExporter.Tests.Verdicts.Consensus;
 using EtcdProbeExporter.Tests.Views;
 using EtcdProbeExporter.Tests.Web;
 using Microsoft.AspNetCore.Http;
@@ -46,6 +47,22 @@ public sealed class StorageMetricsTests
         formats.Should().Equal(["", "", ""], "the text format is what whoever names none gets");
         Due(witness).Should().BeEmpty();
         Sight(witness, endpoint).Should().BeNull();
+    }
+
+    [Fact]
+    public async Task What_it_said_without_a_leader_does_not_count_when_it_has_one_again()
+    {
+        await using var member = await TestServer.StartAsync(context => context.Response.WriteAsync(Metrics));
+        var (witness, endpoint) = Witness(member);
+        EndpointSnapshot Following(ulong leader) =>
+            endpoint with { Sample = new MemberSample(endpoint.Address.Label, Told.Status(1, leader), TimeSpan.Zero, TimeSpan.Zero) };
+
+        Due(witness, Following(0));
+        await witness.AskAsync(Following(0), CancellationToken.None);
+
+        Sight(witness, Following(0))!.Readings.Should().ContainSingle();
+        Sight(witness, Following(2)).Should().BeNull();
+        Due(witness, Following(2)).Should().ContainSingle("it is asked anew at once");
     }
 
     [Theory]
