@@ -46,8 +46,7 @@ internal sealed class PeerPort(KnownMember member, ClusterContext cluster)
     }
 
     /// <summary>One that lives for an hour is renewed within minutes: its successor must be seen before its own end is an alert.</summary>
-    internal static TimeSpan NextLook(TimeSpan left) =>
-        (left / 10).AtLeast(Shortest).AtMost(Longest);
+    internal static TimeSpan NextLook(TimeSpan left) => (left / 10).AtLeast(Shortest).AtMost(Longest);
 
     private static Uri? Secured(IEnumerable<string> urls) => urls
         .Select(url => Uri.TryCreate(url, UriKind.Absolute, out var address) ? address : null)

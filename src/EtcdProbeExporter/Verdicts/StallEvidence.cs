@@ -73,7 +73,8 @@ internal sealed record StallEvidence(StallSite? Site, bool IsUndecided = false, 
     /// <summary>
     /// Of a member that sees no leader while others have one: it is cut off, or its log hangs. The loop that saves term and vote is the one
     /// that takes note of a leader (etcd server/etcdserver/raft.go), so one that hangs in an election names none for as long as it hangs.
-    /// It hangs where the leader's heartbeats arrive, nothing is written, and it still names nobody afterwards. Null: it is not so.
+    /// It hangs where the leader's heartbeats arrive, nothing is written, and afterwards it still names nobody and the leader still itself:
+    /// one that a returning member has made step down is named by its followers for some seconds more. Null: it misses no leader.
     /// </summary>
     /// <param name="wasFound">By the round before.</param>
     public static StallEvidence? WithoutLeader(EndpointSnapshot endpoint, IReadOnlyList<MemberProgress> members, bool wasFound)
@@ -84,7 +85,7 @@ internal sealed record StallEvidence(StallSite? Site, bool IsUndecided = false, 
         }
 
         if (endpoint.Storage?.Readings is not [var before, var now] || now.HasWrittenSince(before)
-            || members.Where(m => m.Leader != 0 && now.HasHeardSince(before, m.Leader)).MaxBy(m => m.Seen) is not { } led)
+            || members.Where(m => m.Leader == m.MemberId && now.HasHeardSince(before, m.Leader)).MaxBy(m => m.Seen) is not { } led)
         {
             return new StallEvidence(null, WantsMetrics: true);
         }

@@ -34,7 +34,12 @@ public sealed class HangWithoutLeaderTests
         Judge(2000, 0, 15.3, namedAt: 9).Should().Be("undecided");
     }
 
-    private static string Judge(double received, double synced, double asked, bool wasFound = false, ulong named = 2, double namedAt = 15.3)
+    /// <summary>Without pre-vote a member that comes back makes the leader step down, which the followers notice seconds later.</summary>
+    [Fact]
+    public void A_leader_whom_only_followers_still_name_does_not_count() => Judge(2000, 0, 15.3, namedBy: 3).Should().Be("ask");
+
+    private static string Judge(
+        double received, double synced, double asked, bool wasFound = false, ulong named = 2, double namedAt = 15.3, ulong namedBy = 2)
     {
         var endpoint = Reported.Endpoint(1, null) with
         {
@@ -42,7 +47,8 @@ public sealed class HangWithoutLeaderTests
             Sample = Sample(1, leader: 0, asked),
             Storage = StorageSight.None.After(Reading(10, 0, 0)).After(Reading(15, received, synced)),
         };
-        return StallEvidence.WithoutLeader(endpoint, [MemberProgress.After(null, Sample(2, named, namedAt))!], wasFound) switch
+        var other = MemberProgress.After(null, Sample(namedBy, named, namedAt))!;
+        return StallEvidence.WithoutLeader(endpoint, [other], wasFound) switch
         {
             null => "nothing",
             { Site: StallSite.Log } => "log",

@@ -80,8 +80,7 @@ internal sealed class ServerIdentity(string host, string? caFile, TrustAnchors a
 
     private static string Name(string subject) => PeerText.Clean(subject, LongestName);
 
-    private static string Moment(DateTime at) =>
-        at.ToUniversalTime().ToString("yyyy-MM-dd HH:mm 'UTC'");
+    private static string Moment(DateTime at) => at.ToUniversalTime().ToString("yyyy-MM-dd HH:mm 'UTC'");
 }
 
 /// <summary>We refuse the server's certificate.</summary>

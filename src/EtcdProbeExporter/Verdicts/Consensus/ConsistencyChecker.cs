@@ -221,7 +221,7 @@ internal sealed record Restoration(ulong TermBefore, ulong TermAfter, long Revis
 
     /// <summary>For people: <c>term 7 → 2, revision 270 → 36, at least 234 revisions lost</c>.</summary>
     public override string ToString() => $"term {TermBefore} → {TermAfter}, revision {RevisionBefore} → "
-            + $"{RevisionAfter}{(Lost is { } lost ? $", at least {lost} revisions lost" : "")}";
+        + $"{RevisionAfter}{(Lost is { } lost ? $", at least {lost} revisions lost" : "")}";
 }
 
 /// <summary>
