@@ -113,7 +113,8 @@ internal sealed class EndpointJudge(StallPatience patience)
     {
         if (evidence.Put?.Failure == FailureReason.TooManyRequests || evidence.Get?.Failure == FailureReason.TooManyRequests)
         {
-            return StallSite.Apply; // applying is thousands of entries behind, by its own word
+            // Applying is thousands of entries behind, by its own word. In a busy cluster a defragmentation brings that about in seconds.
+            return stall?.Site == StallSite.Defragmentation ? StallSite.Defragmentation : StallSite.Apply;
         }
 
         return stall is null ? null

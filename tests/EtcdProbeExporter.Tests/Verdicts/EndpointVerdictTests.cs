@@ -104,6 +104,18 @@ public sealed class EndpointVerdictTests
         Round(20.1, put: "17-20!", status: "17-20!").Should().Be("healthy, witness");
     }
 
+    /// <summary>Campaign, seed 120, episode 8: many clients wrote while it was defragmented.</summary>
+    [Theory]
+    [InlineData(true, "defragmenting defragmentation, witness")]
+    [InlineData(false, "apply_stalled apply, witness")]
+    public void A_member_that_falls_behind_while_it_defragments_is_still_defragmenting(bool defragments, string expected)
+    {
+        var storage = StorageSight.None.After(new MemberReading(TimeSpan.FromSeconds(13.4), defragments, 1));
+        Round(10);
+        Round(14, put: "10-13!", status: "10-13!", failures: [(ProbeOperation.Get, FailureReason.TooManyRequests)], storage: storage)
+            .Should().Be(expected);
+    }
+
     [Fact]
     public void Silence_ends_what_was_known_of_where_it_hangs()
     {
