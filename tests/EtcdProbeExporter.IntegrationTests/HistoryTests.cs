@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Globalization;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Findings;
@@ -9,11 +8,14 @@ namespace EtcdProbeExporter.IntegrationTests;
 /// <summary>What happened survives the exporter, and can be read without it.</summary>
 public sealed class HistoryTests : IDisposable
 {
-    /// <summary>Lines are written off the path of whoever reports: so late at most, on a machine that is busy with other tests.</summary>
-    private static readonly TimeSpan Prompt = TimeSpan.FromMilliseconds(250);
-
     /// <summary>Size of a journal, in bytes.</summary>
     private const int Smallest = 1 << 20;
+
+    /// <summary>
+    /// Of one exporter, before its kill is sent and again while it is on its way. A count and no time: the lines of two exporters,
+    /// 220 bytes each, must fit into half of the journal on the fastest machine, or the oldest of them are rightly forgotten.
+    /// </summary>
+    private const int MostReloads = 150;
 
     private readonly string _folder = Directory.CreateTempSubdirectory("etcd-probe-history-").FullName;
 
@@ -67,6 +69,7 @@ public sealed class HistoryTests : IDisposable
     /// is almost full at first, and put aside shortly before a kill or in it.
     /// </summary>
     [Fact]
+    [Trait("NeedsEtcd", "no")]
     public async Task The_journal_is_whole_wherever_the_exporter_is_killed()
     {
         var kills = int.Parse(Environment.GetEnvironmentVariable("JOURNAL_KILLS") ?? "6", CultureInfo.InvariantCulture);
@@ -81,29 +84,39 @@ public sealed class HistoryTests : IDisposable
             }
 
             await using var configuration = new ConfigurationFile(
-                $"{{ clusters: [{{ name: c, endpoints: [\"127.0.0.1:1\"] }}], journal: {{ file: {JournalFile}, max_size: 1MiB }} }}");
+                "{ clusters: [{ name: c, endpoints: [\"127.0.0.1:1\"], probe: { interval: 1s } }], "
+                    + $"journal: {{ file: {JournalFile}, max_size: 1MiB }} }}");
             await using var exporter = await ExporterProcess.StartAsync(
                 ["--config.file", configuration.Path, "--web.enable-lifecycle", "--log.level", "error"]);
-            using var stop = new CancellationTokenSource(TimeSpan.FromMilliseconds(random.Next(10, 600)));
-            var answered = new List<long>();
-            while (!stop.IsCancellationRequested)
-            {
-                using var answer = await exporter.PostAsync("/-/reload");
-                answered.Add(Stopwatch.GetTimestamp());
-            }
+            var settled = random.Next(1, MostReloads);
+            await ReloadAsync(exporter, settled);
+            await Condition.EventuallyAsync(
+                () => Task.FromResult(Reloads(AppendFile.ReadLines(JournalFile)) == lines + settled),
+                TimeSpan.FromSeconds(20),
+                "each reload is written down");
 
-            var reloading = exporter.PostAsync("/-/reload");
-            var settled = answered.Count(at => Stopwatch.GetElapsedTime(at) > Prompt);
+            var reloading = ReloadAsync(exporter, MostReloads);
             await exporter.SignalAsync("KILL");
-            await reloading.ContinueWith(_ => { }, TaskScheduler.Default); // nobody answers any more
+            await exporter.EndAsync();
+            await reloading.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
 
             List<string> written = [.. AppendFile.ReadLines(JournalFile)];
             written.Take(written.Count - 1).Where(line => JournalLine.Parse(line) is null).Should().HaveCountLessThanOrEqualTo(starts);
-            var events = JournalContent.Of(written).Events;
-            events.Count(e => e.Text.StartsWith("the exporter started", StringComparison.Ordinal)).Should().Be(++starts);
-            var reloads = events.Count(e => e.Kind == EventKind.Configuration);
-            reloads.Should().BeGreaterThanOrEqualTo(lines + settled, "what happened shortly before was written");
-            lines = reloads;
+            JournalContent.Of(written).Events.Where(e => e.Text.StartsWith("the exporter started", StringComparison.Ordinal))
+                .Should().HaveCount(++starts);
+            Reloads(written).Should().BeInRange(lines + settled, lines + settled + MostReloads, "what was written down stays");
+            lines = Reloads(written);
+        }
+
+        static int Reloads(IEnumerable<string> lines) => JournalContent.Of(lines).Events.Count(e => e.Kind == EventKind.Configuration);
+
+        static async Task ReloadAsync(ExporterProcess exporter, int times)
+        {
+            for (var i = 0; i < times; i++)
+            {
+                using var answer = await exporter.PostAsync("/-/reload");
+                answer.EnsureSuccessStatusCode();
+            }
         }
     }
 
