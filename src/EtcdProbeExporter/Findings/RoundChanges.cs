@@ -63,7 +63,12 @@ internal static class RoundChanges
             }
 
             var state = last?.State ?? EndpointState.Unknown;
-            if (endpoint.State != state && !(IsNew(endpoint.Probes) || (state == EndpointState.Unknown && endpoint.Traits.IsWell)))
+            var changed = endpoint.State != state
+                && !(IsNew(endpoint.Probes) || (state == EndpointState.Unknown && endpoint.Traits.IsWell));
+
+            // Else the timeline's only word on a hang would be that nobody knows where it is, below a report that says where.
+            var located = last?.Stall?.IsLocated() == false && endpoint.Stall?.IsLocated() == true;
+            if (changed || located)
             {
                 yield return StateOf(endpoint, last, now);
             }

@@ -25,7 +25,7 @@ internal sealed record TimelineEvent
     [Description("of a state, the label of the one before; of a leader, the name of the one before; else null")]
     public string? Before { get; init; }
 
-    [Description("the same of what is so since")]
+    [Description("the same of what is so since; of a state, equal to before where only the place of a hang has become known")]
     public string? After { get; init; }
 
     [Description("where nothing is known of the time before, because the exporter did not run or stood still: since when; else absent")]

@@ -180,6 +180,9 @@ internal static class StallSites
         _ => EndpointState.WriteStalled,
     };
 
+    /// <summary>It names one place, and no choice of several.</summary>
+    public static bool IsLocated(this StallSite site) => site is not (StallSite.Backend or StallSite.Unclear);
+
     /// <summary>Its log is written all the same, and that is all that a quorum needs of it.</summary>
     public static bool SavesLog(this StallSite site) => site is StallSite.Apply or StallSite.Defragmentation or StallSite.Database;
 }

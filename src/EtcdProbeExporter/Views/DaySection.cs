@@ -139,11 +139,21 @@ internal static class EndpointDay
         void Add(DateTimeOffset began, EndpointState? was)
         {
             began = began < from ? from : began;
-            if (began < end)
+            if (began >= end)
+            {
+                return;
+            }
+
+            if (bands is [.., var newer] && newer.State == was)
+            {
+                bands[^1] = newer with { From = began };
+            }
+            else
             {
                 bands.Add(new StateBand(began, end, was));
-                end = began;
             }
+
+            end = began;
         }
     }
 

@@ -119,7 +119,7 @@ internal static class IncidentDrawing
         var (at, state) = (from, changes[0].Before ?? "unknown");
         foreach (var change in changes)
         {
-            if (change.At > at)
+            if (change.At > at && change.After != state)
             {
                 yield return new Band(at, change.At, state, classOf(state));
                 at = change.At;

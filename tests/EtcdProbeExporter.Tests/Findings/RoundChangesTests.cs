@@ -39,6 +39,30 @@ public sealed class RoundChangesTests
             "State m1:2379 unreachable>healthy: m1:2379 (m1) is healthy again, it was unreachable for 12 s");
     }
 
+    [Theory]
+    [InlineData(StallSite.Unclear, StallSite.Log, "a write to its log does not return")]
+    [InlineData(StallSite.Backend, StallSite.Disk, "its disk hangs as a whole")]
+    [InlineData(StallSite.Backend, StallSite.Database, "its log is written and its database is not")]
+    [InlineData(StallSite.Unclear, StallSite.Backend, null)]
+    [InlineData(StallSite.Log, StallSite.Unclear, null)]
+    [InlineData(StallSite.Log, StallSite.Log, null)]
+    internal void Where_a_member_hangs_is_told_when_it_becomes_known(StallSite before, StallSite after, string? why)
+    {
+        var events = Events(Hung(before), Hung(after));
+
+        if (why is null)
+        {
+            events.Should().BeEmpty();
+        }
+        else
+        {
+            events.Should().ContainSingle().Which.Should().StartWith("State m1:2379 write_stalled>write_stalled: ").And.Contain(why);
+        }
+
+        static Round Hung(StallSite site) =>
+            Reported.Cluster([.. Reported.HungLeader().Endpoints.Select(e => e.Probes)], verdicts: (1, EndpointState.WriteStalled, site));
+    }
+
     [Fact]
     public void An_endpoint_that_was_never_probed_has_no_state_yet()
     {

@@ -1,5 +1,6 @@
 using EtcdProbeExporter.Findings;
 using EtcdProbeExporter.Tests.Findings;
+using EtcdProbeExporter.Verdicts;
 using EtcdProbeExporter.Views;
 
 namespace EtcdProbeExporter.Tests.Views;
@@ -17,6 +18,30 @@ public sealed class EndpointDayTests
             hoursKnown: 48, State(-30, "healthy", "slow"), State(-29, "slow", "healthy"), State(-4, "healthy", "write_stalled"),
             State(-3, "write_stalled", "healthy"), State(-1, "healthy", "slow") with { Endpoint = "m2:2379" })
         .Should().Equal("21-24 Healthy", "20-21 WriteStalled", "0-20 Healthy");
+
+    [Fact]
+    public void A_hang_is_one_band_though_its_place_was_found_later() => Day(
+            hoursKnown: 24, State(-4, "healthy", "write_stalled"), State(-3, "write_stalled", "write_stalled"),
+            State(-2, "write_stalled", "healthy"))
+        .Should().Equal("22-24 Healthy", "20-22 WriteStalled", "0-20 Healthy");
+
+    [Fact]
+    public void So_it_is_in_the_drawing_of_its_incident()
+    {
+        var rounds = new WatchedRounds();
+        rounds.Watch(Reported.Healthy(), 5);
+        var probes = Reported.HungLeader().Endpoints.Select(e => e.Probes);
+        foreach (var site in new[] { StallSite.Unclear, StallSite.Log })
+        {
+            rounds.Watch(Reported.Cluster([.. probes], verdicts: (1, EndpointState.WriteStalled, site)), 10);
+        }
+
+        var html = new HtmlText();
+        IncidentDrawing.Write(html, rounds.Newest, rounds.Last!.At);
+
+        rounds.Newest.Timeline.Where(e => e.After == "write_stalled").Should().HaveCount(2);
+        html.ToString().Should().Contain("m1: write_stalled from ", Exactly.Once());
+    }
 
     /// <summary>Only what is not well is told when an exporter begins, so a fault that ended meanwhile has no event of its end.</summary>
     [Fact]
