@@ -19,7 +19,8 @@ internal sealed class RoundTiming(ProbeConfiguration probe)
 
 /// <summary>
 /// How long to delay reporting a hang whose cause is unknown. A hang is to be reported within the timeout, two intervals and a
-/// second of its beginning: one interval may pass before a probe meets it, and rounds are up to a second apart.
+/// second of its beginning: one interval may pass before a probe meets it, and rounds are up to a second apart. Where the wait runs out
+/// between two rounds, or indexes need longer, it is later than that: docs/states.md says by how much.
 /// </summary>
 /// <param name="Indexes">Of a member that reports its indexes, from the first round on that shows the hang: where the timeout is short,
 /// indexes must have stood still for long enough to mean anything.</param>

@@ -33,6 +33,27 @@ public sealed class RoundTimingTests
         StallPatience.For(TimeSpan.FromSeconds(interval), TimeSpan.FromSeconds(timeout))
             .Should().Be(new StallPatience(TimeSpan.FromSeconds(indexes), TimeSpan.FromSeconds(silence)));
 
+    /// <summary>The worst case of docs/states.md: the hang begins just after a put, and no second look comes between two rounds.</summary>
+    [Fact]
+    public void A_hang_that_nothing_explains_is_said_as_late_at_most_as_the_manual_says()
+    {
+        var tenths = Enumerable.Range(1, 60).Select(n => TimeSpan.FromMilliseconds(100 * n)).ToList();
+        foreach (var (interval, timeout) in tenths.SelectMany(interval => tenths.Select(timeout => (interval, timeout))))
+        {
+            var timing = new RoundTiming(new ProbeConfiguration { Interval = interval, Timeout = timeout });
+            var noticed = interval + timeout;
+            var first = noticed + timing.Every;
+            var said = first;
+            while (!timing.Patience.Ends(inStatus: false, noticed, first, said))
+            {
+                said += timing.Every;
+            }
+
+            var later = TimeSpan.FromSeconds(timeout.TotalSeconds < 1.5 ? 2.5 : 1);
+            said.Should().BeLessThanOrEqualTo(timeout + (2 * interval) + TimeSpan.FromSeconds(1) + later, $"of {interval} and {timeout}");
+        }
+    }
+
     /// <summary>
     /// A database that hangs under slots and a timeout of a second: met after one, noticed after two, and rounds are a second apart.
     /// </summary>
