@@ -3,7 +3,7 @@ using Microsoft.Net.Http.Headers;
 
 namespace EtcdProbeExporter.Tests.Web;
 
-public sealed class FormatNegotiationTests
+public sealed class ExpositionFormatTests
 {
     private const string Text = "text/plain; version=0.0.4; charset=utf-8";
     private const string Text1 = "text/plain; version=1.0.0; charset=utf-8; escaping=allow-utf-8";
