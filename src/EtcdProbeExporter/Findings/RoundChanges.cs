@@ -66,7 +66,7 @@ internal static class RoundChanges
             var changed = endpoint.State != state
                 && !(IsNew(endpoint.Probes) || (state == EndpointState.Unknown && endpoint.Traits.IsWell));
 
-            // Else the timeline's only word on a hang would be that nobody knows where it is, below a report that says where.
+            // A hang may be reported before its place is known. The report names the place, so its timeline must come to name it too.
             var located = last?.Stall?.IsLocated() == false && endpoint.Stall?.IsLocated() == true;
             if (changed || located)
             {

@@ -26,7 +26,7 @@ public sealed class EndpointDayTests
         .Should().Equal("22-24 Healthy", "20-22 WriteStalled", "0-20 Healthy");
 
     [Fact]
-    public void So_it_is_in_the_drawing_of_its_incident()
+    public void The_drawing_of_an_incident_has_one_band_for_a_hang_whose_place_was_found_later()
     {
         var rounds = new WatchedRounds();
         rounds.Watch(Reported.Healthy(), 5);
