@@ -182,7 +182,7 @@ internal sealed class AppendFile
         const int Append = 0x400;
         if (OperatingSystem.IsLinux() && FileControl(file, SetFlags, Append) != 0)
         {
-            throw new IOException("cannot be appended to");
+            throw new IOException("cannot open the file in append mode");
         }
     }
 

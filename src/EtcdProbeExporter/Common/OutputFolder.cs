@@ -36,7 +36,7 @@ internal static class OutputFolder
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException)
         {
             written.ForEach(file => Discard(file.Beside));
-            return $"{current} cannot be written: {e.Message}";
+            return $"cannot write {current}: {e.Message}";
         }
     }
 

@@ -65,15 +65,15 @@ internal static class PemText
         }
         catch (CryptographicException e)
         {
-            return (null, $"{file.Path}: a certificate in it cannot be read: {e.Message}");
+            return (null, $"{file.Path}: cannot parse a certificate: {e.Message}");
         }
 
         var announced = file.Text.AsSpan().Count(Begin);
         return announced switch
         {
-            0 => (null, $"{file.Path}: holds no certificate in PEM form"),
+            0 => (null, $"{file.Path}: no PEM certificate found"),
             _ when found.Count < announced =>
-                (null, $"{file.Path}: is cut off or damaged: {announced} certificates begin in it, {found.Count} can be read"),
+                (null, $"{file.Path}: the file is truncated or corrupt; parsed {found.Count} of {announced} certificates"),
             _ => (found, null),
         };
     }
@@ -86,8 +86,8 @@ internal static class PemText
             // Go's tls.LoadX509KeyPair, which etcdctl uses, takes no encrypted key either.
             return (
                 null,
-                $"{key.Path}: the key is encrypted, and nothing here asks for its passphrase; store it decrypted (openssl pkey), "
-                    + "readable for this program only");
+                $"{key.Path}: encrypted private keys are not supported; decrypt the key with openssl pkey "
+                    + "and make it readable only by the exporter");
         }
 
         try
@@ -96,7 +96,7 @@ internal static class PemText
         }
         catch (ArgumentException)
         {
-            return (null, $"{key.Path}: this key does not belong to the certificate in {certificate.Path}");
+            return (null, $"{key.Path}: the private key does not match the certificate in {certificate.Path}");
         }
         catch (CryptographicException e)
         {
@@ -108,15 +108,15 @@ internal static class PemText
     {
         if (!key.Text.Contains("PRIVATE KEY-----", StringComparison.Ordinal))
         {
-            return "holds no private key in PEM form";
+            return "no PEM private key found";
         }
 
         var (all, _) = Certificates(certificate);
         var algorithm = all is [var first, ..] ? first.PublicKey.Oid.Value : null;
         return algorithm == Ed25519
-            ? "Ed25519 keys cannot be used (.NET has none); use ECDSA P-256 or RSA"
-            : IsKey(key.Text) ? $"this key does not belong to the certificate in {certificate.Path}: it is of another kind"
-            : $"the key cannot be read, or is cut off: {e.Message}";
+            ? "Ed25519 keys are not supported by .NET; use ECDSA P-256 or RSA"
+            : IsKey(key.Text) ? $"the private key does not match the certificate in {certificate.Path} (different key type)"
+            : $"the private key is invalid or truncated: {e.Message}";
     }
 
     /// <summary>It can be read by itself.</summary>

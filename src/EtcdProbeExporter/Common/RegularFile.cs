@@ -21,7 +21,7 @@ internal static class RegularFile
         var file = new FileInfo(Target(path));
         if (!file.Exists)
         {
-            throw Directory.Exists(path) ? new IOException("a directory, not a regular file") : new FileNotFoundException("no such file");
+            throw Directory.Exists(path) ? new IOException("is a directory") : new FileNotFoundException("no such file");
         }
 
         if (FileStatus.Of(file.FullName) is { IsRegular: false })
@@ -67,7 +67,7 @@ internal static class RegularFile
     public static string Objection(Exception exception) => exception switch
     {
         FileNotFoundException or DirectoryNotFoundException => "no such file",
-        UnauthorizedAccessException => "permission denied, or it is a directory",
+        UnauthorizedAccessException => "permission denied, or the path is a directory",
         _ => exception.Message,
     };
 
@@ -90,7 +90,7 @@ internal static class RegularFile
 /// </summary>
 internal static class EncodedText
 {
-    private const string Cure = "save it as UTF-8, or convert it: iconv -f WINDOWS-1252 -t UTF-8 FILE";
+    private const string Cure = "save the file as UTF-8 or convert it with iconv -f WINDOWS-1252 -t UTF-8 FILE";
 
     // UTF-32 comes first: its mark begins with that of UTF-16.
     private static readonly Encoding[] Marked =
@@ -121,14 +121,14 @@ internal static class EncodedText
         {
             var text = encoding.GetString(bytes[mark..]);
             return !text.Contains('\0', StringComparison.Ordinal) ? text
-                : throw new IOException("it holds NUL characters: binary, or UTF-16 without a byte order mark; save it as UTF-8");
+                : throw new IOException("contains NUL characters (binary data, or UTF-16 without a byte order mark); save it as UTF-8");
         }
         catch (DecoderFallbackException e)
         {
             // What stands beside the blocks of a PEM file is for people alone, in old bundles in Latin-1; the blocks are ASCII (RFC 7468).
             return bytes.IndexOf("-----BEGIN "u8) >= 0 ? Encoding.Latin1.GetString(bytes) : throw new IOException(IsDer(bytes)
-                ? "binary, as a certificate or key in DER form is, and not PEM; openssl x509 (or pkey) -inform der -in FILE converts it"
-                : $"not {encoding.WebName.ToUpperInvariant()} {Place(bytes[..(mark + Math.Max(0, e.Index))])}; {Cure}");
+                ? "binary data, likely a DER certificate or key; convert it to PEM with openssl x509 (or pkey) -inform der -in FILE"
+                : $"invalid {encoding.WebName.ToUpperInvariant()} {Place(bytes[..(mark + Math.Max(0, e.Index))])}; {Cure}");
         }
     }
 
@@ -137,7 +137,7 @@ internal static class EncodedText
         bytes is [0x30, var length, ..] && (length is > 0x80 and < 0x85 || length == bytes.Length - 2);
 
     private static string Place(ReadOnlySpan<byte> before) =>
-        $"in line {before.Count((byte)'\n') + 1}, byte {before.Length - before.LastIndexOf((byte)'\n')}";
+        $"at line {before.Count((byte)'\n') + 1}, byte {before.Length - before.LastIndexOf((byte)'\n')}";
 }
 
 /// <summary>

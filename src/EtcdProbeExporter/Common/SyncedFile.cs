@@ -58,15 +58,15 @@ internal sealed class SyncedFile : IDisposable
     {
         try
         {
-            var objection = File.Exists(folder) ? "a file, not a folder"
-                : !Directory.Exists(folder) ? "no such folder"
-                : IsOfEtcd(folder) ? "etcd alone writes there; name the folder that holds member, or another one on the same disk"
+            var objection = File.Exists(folder) ? "not a directory"
+                : !Directory.Exists(folder) ? "no such directory"
+                : IsOfEtcd(folder) ? "the directory is reserved for etcd; use the data directory above member/ or another on the same disk"
                 : ObjectionTo(new DriveInfo(folder));
             return objection is null ? (new SyncedFile(Path.Combine(folder, name), size, time), null) : (null, objection);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            return (null, $"cannot be written to: {(e is UnauthorizedAccessException ? "permission denied" : e.Message)}");
+            return (null, $"cannot create a file: {(e is UnauthorizedAccessException ? "permission denied" : e.Message)}");
         }
     }
 
@@ -102,8 +102,8 @@ internal sealed class SyncedFile : IDisposable
     private static string? ObjectionTo(DriveInfo drive) => drive switch
     {
         { AvailableFreeSpace: < DiskSpace.Reserve and var left } =>
-            $"nearly full: {left >> 20} MiB are left, and {DiskSpace.Reserve >> 20} MiB must be, so that etcd has room for its log",
-        { DriveFormat: "tmpfs" or "ramfs" } => "in memory, not on a disk",
+            $"the disk is nearly full ({left >> 20} MiB free); {DiskSpace.Reserve >> 20} MiB must remain free for etcd's WAL",
+        { DriveFormat: "tmpfs" or "ramfs" } => "the directory is on an in-memory file system, not on a disk",
         _ => null,
     };
 

@@ -15,7 +15,7 @@ internal sealed record AuthConfiguration
     {
         var blank when string.IsNullOrWhiteSpace(blank) => (null, "the file is empty"),
         var lines when lines.AsSpan().ContainsAny('\r', '\n') =>
-            (null, "the file holds more than one line; the password must stand in it alone"),
+            (null, "the file has more than one line; it must contain only the password"),
         var password => (password, null),
     };
 
@@ -33,17 +33,17 @@ internal static class AuthSettings
 
     public static readonly Setting Username = Rows.Add(
         "auth.username --user ETCDCTL_USER", ValueForms.Text("name[:password]") with { SecretMark = ':' },
-        "user name; never prompts for a password",
+        "User name for etcd authentication. The exporter never prompts for a password.",
         auth => auth.Username.Length == 0 ? null : auth.Username, (auth, name) => auth with { Username = name ?? "" });
 
     public static readonly Setting Password = Rows.Add(
         "auth.password --password ETCDCTL_PASSWORD", ValueForms.Text("password") with { IsSecret = true },
-        "its password; then --user is the name alone",
+        "Password for etcd authentication. If set, --user is not split at the colon.",
         auth => auth.Password, (auth, text) => auth with { Password = text ?? "" });
 
     public static readonly Setting PasswordFile = Rows.Add(
         "auth.password_file", ValueForms.File with { Inspect = InspectPassword },
-        "file with the password, read again at every login",
+        "File that contains the password. It is reread at every login and used verbatim, except for leading and trailing line breaks.",
         auth => auth.PasswordFile, (auth, path) => auth with { PasswordFile = path });
 
     private static void InspectPassword(Written path, NamedFiles files)
@@ -106,7 +106,7 @@ internal static class AuthSettings
         {
             if (secret is { File: not null })
             {
-                errors.Refuse(secret, "a password needs auth.username");
+                errors.Refuse(secret, "a password requires auth.username");
             }
             else if (secret is not null)
             {
@@ -120,7 +120,8 @@ internal static class AuthSettings
         if (secret is null)
         {
             errors.Refuse(user,
-                "the user has no password: give name:password, --password, ETCDCTL_PASSWORD or auth.password_file (nothing here prompts)");
+                "no password is set for this user; use name:password, --password, ETCDCTL_PASSWORD or auth.password_file "
+                    + "(the exporter never prompts)");
         }
 
         if (password is { IsInFile: false } && TypedText.Oddity(password.Text) is { } oddity)
@@ -130,12 +131,12 @@ internal static class AuthSettings
 
         if (password is { Text: EffectiveConfiguration.Secret })
         {
-            errors.Warn(password, $"{EffectiveConfiguration.Secret} is what check-config prints in place of a password");
+            errors.Warn(password, $"{EffectiveConfiguration.Secret} is the placeholder that check-config prints; set the real password");
         }
 
         if (cluster.Endpoints.FirstOrDefault(endpoint => !endpoint.IsTls) is { } plain)
         {
-            errors.Warn(user, $"the password travels unencrypted to {plain}");
+            errors.Warn(user, $"the password is sent unencrypted to {plain}");
         }
 
         return cluster;

@@ -50,38 +50,40 @@ internal static class CheckSettings
 
     public static readonly Setting Output = Rows.Add(
         "--output -o --write-out -w", ValueForms.OneOf<CheckOutput>("format"),
-        "table or json; -w and --write-out, as in etcdctl, are the same",
+        "Output format: table or json. -w and --write-out are aliases, as in etcdctl.",
         check => check.Output, (check, output) => check with { Output = output, IsOutputChosen = true });
 
     public static readonly Setting DialTimeout = Rows.Add(
-        "--dial-timeout", ValueForms.EtcdctlDuration, "after this time connecting has failed, as in etcdctl",
+        "--dial-timeout", ValueForms.EtcdctlDuration, "Timeout for establishing a connection, as in etcdctl. Cannot exceed the default.",
         check => check.DialTimeout, (check, time) => check with { DialTimeout = time },
-        otherwise: "what the timeout leaves");
+        otherwise: "80% of the probe timeout");
 
     public static readonly Setting Hash = Rows.Add(
-        "--hash", ValueForms.Switch, "compare the data of all members by HashKV; each scans all its keys, and needs root under auth",
+        "--hash", ValueForms.Switch,
+        "Compare the data of all members with HashKV. Each member scans its entire keyspace. Requires the root role if "
+            + "authentication is enabled.",
         check => check.Hash, (check, hash) => check with { Hash = hash });
 
     public static readonly Setting FailOn = Rows.Add(
         "--fail-on", ValueForms.OneOf<FailOn>("severity"),
-        "which findings make the exit code 1: warning, tickets and pages; critical, pages alone",
+        "Lowest severity that causes exit code 1: warning (tickets and pages) or critical (pages only).",
         check => check.FailOn, (check, severity) => check with { FailOn = severity });
 
     public static readonly Setting UpgradeTo = Rows.Add(
         "--upgrade-to", UpgradeTarget.Form,
-        "say what stands in the way of upgrading etcd to that release, such as 3.7; the exit code is 1 if anything does",
+        "Report what blocks an upgrade to this etcd release, such as 3.7. Exits with code 1 if the upgrade is blocked.",
         check => check.UpgradeTo, (check, release) => check with { UpgradeTo = release },
         otherwise: "none");
 
     public static readonly Setting Exporter = Rows.Add(
         "--exporter", ValueForms.ExporterUrl,
-        "a running exporter that watches these clusters: check asks it since when something is wrong",
+        "URL of a running exporter that monitors these clusters. It is queried for the time at which each problem started.",
         check => check.Exporter, (check, url) => check with { Exporter = url },
         otherwise: "none");
 
     public static readonly Setting HttpConfigFile = Rows.Add(
         "--http.config.file", ValueForms.Text("file") with { Inspect = (path, files) => HttpClientConfiguration.Read(path, files) },
-        "password and TLS for asking that exporter, as in promtool: basic_auth, tls_config",
+        "File with basic_auth and tls_config for connecting to that exporter, in promtool's format.",
         check => check.HttpConfigFile, (check, path) => check with { HttpConfigFile = path },
         otherwise: "none");
 }
@@ -103,6 +105,6 @@ internal static class UpgradeTarget
         var number = written.Text.StartsWith('v') ? written.Text[1..] : written.Text;
         return Version.TryParse(number, out var version) && version.Revision < 0 && $"{version}" == number && Known.Contains(Minor(version))
             ? (version, null)
-            : (null, $"expected one of {string.Join(", ", Known)}, or a patch release of these, such as {Known[^1]}.4");
+            : (null, $"expected one of {string.Join(", ", Known)}, or a patch release such as {Known[^1]}.4");
     }
 }

@@ -60,13 +60,14 @@ internal static class ClusterSettings
         ClusterConfiguration.Default, cluster => cluster, (_, cluster) => cluster);
 
     public static readonly Setting Name = Rows.Add(
-        "name --cluster.name", ValueForms.Name, "value of the etcd_cluster label, which distinguishes clusters",
+        "name --cluster.name", ValueForms.Name, "Cluster name, used as the etcd_cluster label. Must be unique.",
         cluster => cluster.Name, (cluster, name) => cluster with { Name = name });
 
     public static readonly EndpointsSetting Endpoints = Rows.Add(new EndpointsSetting(
         "endpoints --endpoints ETCDCTL_ENDPOINTS ETCDCTL_ENDPOINT ETCDCTL_PEERS",
-        "host:port or URLs, comma separated, may be repeated, NAME=URL gives one a name for its label; without a scheme http, or "
-            + "https when an option for TLS is given")
+        "Endpoints to probe, as host:port or URLs. Separate them with commas or repeat the flag. The default scheme is http, or https "
+            + "if a TLS option is set. NAME=URL, as in etcd's --initial-cluster, uses NAME instead of the address as the "
+            + "etcd_endpoint label.")
     {
         IsRepeatable = true,
         DefaultText = "127.0.0.1:2379", // as for etcdctl
@@ -74,35 +75,39 @@ internal static class ClusterSettings
 
     public static readonly Setting DiscoverySrv = Rows.Add(
         "discovery_srv --discovery-srv -d ETCDCTL_DISCOVERY_SRV", HostName.Form,
-        "also probe what the SRV records _etcd-client-ssl._tcp and _etcd-client._tcp of this domain name, as etcdctl does; they are "
-            + "asked for as often as the file",
+        "Also probe the endpoints in this domain's SRV records, as etcdctl does: _etcd-client-ssl._tcp (TLS) and _etcd-client._tcp "
+            + "(no TLS). One of the two is sufficient. The lookup runs at startup and at every auto-reload interval.",
         cluster => cluster.DiscoverySrv, (cluster, domain) => cluster with { DiscoverySrv = domain }, otherwise: "none");
 
     public static readonly Setting DiscoverySrvName = Rows.Add(
         "discovery_srv_name --discovery-srv-name ETCDCTL_DISCOVERY_SRV_NAME", HostName.Form with { Name = "name" },
-        "what stands behind etcd-client in the names of those records, where a domain has several clusters",
+        "Suffix of the SRV service name, for domains with multiple clusters. For example, events selects _etcd-client-ssl-events._tcp "
+            + "and _etcd-client-events._tcp.",
         cluster => cluster.DiscoverySrvName, (cluster, name) => cluster with { DiscoverySrvName = name }, otherwise: "none");
 
     public static readonly Setting DiscoverySrvInsecure = Rows.Add(
         "discovery_srv_insecure --insecure-discovery ETCDCTL_INSECURE_DISCOVERY", ValueForms.Switch,
-        "whether those of these endpoints that have no TLS are probed, too; false keeps the password off the wire whatever DNS says",
+        "Also probe SRV endpoints that do not use TLS. Set to false so that a spoofed DNS response cannot obtain the password.",
         cluster => cluster.DiscoverySrvInsecure, (cluster, value) => cluster with { DiscoverySrvInsecure = value });
 
     public static readonly Setting Discover = Rows.Add(
         "discover --discover --cluster", ValueForms.Switch,
-        "also probe the client addresses that the member list names, so that one endpoint is enough; --cluster, as in etcdctl, is the same",
+        "Also probe the client URLs in the member list, so that one configured endpoint is sufficient. --cluster is an alias, as in "
+            + "etcdctl.",
         cluster => cluster.Discover, (cluster, discover) => cluster with { Discover = discover }, isForAllClusters: true);
 
     public static readonly Setting MetricsUrl = Rows.Add(
         "metrics_url", MetricsUrlTemplate.Form,
-        "where the members serve their own metrics, {host} standing for each one's host; only where the client port speaks gRPC "
-            + "alone (--listen-client-http-urls, as in k3s and RKE2)",
+        "URL of the members' own metrics, where {host} is replaced by each endpoint's host. Needed only if the client port serves "
+            + "only gRPC (--listen-client-http-urls, as in k3s and RKE2). An endpoint's own metrics_url takes precedence.",
         cluster => cluster.MetricsUrl, (cluster, url) => cluster with { MetricsUrl = url }, otherwise: "/metrics at the client address");
 
     public static readonly Setting Backups = Rows.Add(new Setting<ClusterConfiguration, string>(
         "backups", new("patterns", written => (written.Path, ObjectionToPattern(written.Path))),
-        "the cluster's backup files, as a pattern such as /backup/etcd-*.db or a list of them: their age and size are watched, "
-            + "their content is not read; * and ? stand for letters of a name",
+        "Pattern, or list of patterns, that matches the cluster's backup files. The wildcards * and ? match within one file or "
+            + "directory name, as in /backup/*/snapshot.db. The files are listed once a minute and never read. Hidden files, empty "
+            + "files and files modified in the last minute are ignored. So are .part, .partial and .tmp files, which an interrupted "
+            + "etcdctl snapshot save or copy leaves behind.",
         cluster => cluster.Backups, (cluster, patterns) => cluster with { Backups = patterns })
     {
         IsRepeatable = true,
@@ -129,7 +134,7 @@ internal static class ClusterSettings
 
     private static string? ObjectionToPattern(string text) =>
         string.IsNullOrWhiteSpace(text) ? "the value is empty"
-        : text.EndsWith('/') ? "expected files, such as /backup/etcd-*.db, found a folder"
-        : text.Contains("**", StringComparison.Ordinal) ? "a * stands for one folder or a part of a name; ** is not known"
+        : text.EndsWith('/') ? "expected a file pattern such as /backup/etcd-*.db, found a directory"
+        : text.Contains("**", StringComparison.Ordinal) ? "** is not supported; use one * for each directory level"
         : null;
 }

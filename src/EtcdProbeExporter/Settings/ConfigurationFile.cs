@@ -8,12 +8,12 @@ internal static class ConfigurationFile
 
     /// <summary>Read by the loader and no part of the configuration.</summary>
     public static readonly Setting Location = Rows.Add(
-        "--config.file", ValueForms.Name with { Name = "file" }, "YAML file; unknown keys are errors",
+        "--config.file", ValueForms.Name with { Name = "file" }, "Configuration file (YAML). Unknown keys are errors.",
         _ => null!, (exporter, _) => exporter, otherwise: "none");
 
     public static readonly Setting AutoReloadInterval = Rows.Add(
         "--config.auto-reload-interval", ValueForms.OffOrBetween(TimeSpan.FromSeconds(1), TimeSpan.FromDays(1)),
-        "how often to look whether the file says something else; then it is loaded again, as by a signal",
+        "How often to check the configuration file for changes. A change triggers a reload, as SIGHUP does.",
         exporter => exporter.AutoReloadInterval, (exporter, interval) => exporter with { AutoReloadInterval = interval });
 
     public const string Clusters = "clusters";
@@ -32,9 +32,9 @@ internal static class ConfigurationFile
         var values = new YamlFile(file, known, errors).Read(text);
         if (mustNameEndpoints && !values.Has(Clusters) && !errors.Errors.Any(error => error.File == file && !error.Key.Contains('.')))
         {
-            var found = values.Has("") ? "the file has no clusters" : "the file is empty or holds comments only";
+            var found = values.Has("") ? "the file defines no clusters" : "the file is empty or contains only comments";
             errors.Refuse(new Origin(Clusters, file),
-                $"{found}, so there is no endpoint to probe; name some here, with --endpoints or in ETCDCTL_ENDPOINTS");
+                $"{found}, so there are no endpoints to probe; set them in the file, with --endpoints or in ETCDCTL_ENDPOINTS");
         }
 
         return values.Checked(SettingTable.OfExporter, errors);

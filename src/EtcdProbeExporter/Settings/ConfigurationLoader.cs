@@ -69,7 +69,7 @@ internal sealed class ConfigurationLoader(
             foreach (var origin in ofOneCluster.Select(setting => typed.TextsOf(setting).First().Origin).Distinct())
             {
                 errors.Refuse(origin,
-                    $"the configuration file has {clusters.Count} clusters, and this could mean any of them; set it in the file");
+                    $"ambiguous because the configuration file defines {clusters.Count} clusters; set it per cluster in the file");
             }
 
             ofOneCluster.ForEach(typed.Refuse);
@@ -80,7 +80,7 @@ internal sealed class ConfigurationLoader(
             var merged = typed.Over(cluster.Checked(SettingTable.OfCluster, errors));
             if (!ClusterSettings.NameEndpoints(merged))
             {
-                errors.Refuse(cluster.PlaceOf(ClusterSettings.Endpoints.Name), "the cluster needs at least one endpoint");
+                errors.Refuse(cluster.PlaceOf(ClusterSettings.Endpoints.Name), "at least one endpoint is required");
             }
 
             return merged;
@@ -94,10 +94,10 @@ internal sealed class ConfigurationLoader(
             var first = clusters.FindIndex(cluster => cluster.Name == clusters[i].Name);
             if (first < i)
             {
-                var message = $"{written[first].PlaceOf("").Key} has this name already; it is the label that keeps them apart";
+                var message = $"is already used by {written[first].PlaceOf("").Key}; each cluster needs a unique etcd_cluster label";
                 var name = written[i][ClusterSettings.Name];
                 errors.Refuse(new ConfigurationError(written[i].PlaceOf(ClusterSettings.Name.Name), name?.Shown,
-                    name is null ? $"a cluster without a name is called \"{clusters[i].Name}\", and {message}" : message));
+                    name is null ? $"the default name \"{clusters[i].Name}\" {message}" : $"the name {message}"));
             }
         }
     }

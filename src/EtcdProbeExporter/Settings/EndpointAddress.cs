@@ -58,10 +58,10 @@ internal sealed record EndpointAddress(string Scheme, string Host, int Port)
         // Other programs print endpoints with a final slash, and it says nothing.
         var authority = parts[^1].EndsWith('/') ? parts[^1][..^1] : parts[^1];
         var (host, port, ofAuthority) = HostAndPort.Parse(authority);
-        var objection = scheme is not ("http" or "https") ? "only http:// and https:// endpoints can be probed"
-            : authority.Contains('@') ? "user information does not belong here; use --user or auth"
-            : authority.IndexOfAny(['/', '?', '#', '\\']) >= 0 ? "an endpoint is host:port without path or query"
-            : authority.Any(c => char.IsWhiteSpace(c) || char.IsControl(c)) ? "an endpoint contains no spaces"
+        var objection = scheme is not ("http" or "https") ? "unsupported scheme; use http:// or https://"
+            : authority.Contains('@') ? "an endpoint must not contain credentials; use --user or auth.username"
+            : authority.IndexOfAny(['/', '?', '#', '\\']) >= 0 ? "an endpoint must not contain a path or query"
+            : authority.Any(c => char.IsWhiteSpace(c) || char.IsControl(c)) ? "an endpoint must not contain whitespace"
             : ofAuthority;
         return (objection is null ? new EndpointAddress(scheme, host, port) : null, objection);
     }

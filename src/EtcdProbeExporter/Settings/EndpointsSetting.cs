@@ -39,7 +39,7 @@ internal sealed partial class EndpointsSetting(string names, string help)
     {
         foreach (var item in values.Items(Name).Where(key => values[key] is null && values[$"{key}.url"] is null))
         {
-            errors.Refuse(values.PlaceOf(item), "an endpoint that is a mapping needs url");
+            errors.Refuse(values.PlaceOf(item), "the url key is required");
         }
 
         var endpoints = Read(values).ToList();
@@ -47,12 +47,12 @@ internal sealed partial class EndpointsSetting(string names, string help)
         {
             if (name is not null && !GoodName().IsMatch(name.Text))
             {
-                Refuse(name, "the name of an endpoint has letters, digits and . - _ : only, 64 of them at most");
+                Refuse(name, "an endpoint name must be 1 to 64 characters from a-z, A-Z, 0-9 and \".-_:\"");
             }
 
             var (parsed, objection) = EndpointAddress.Parse(address.Text, tlsByDefault: false);
             Refuse(address, address.Text.Length == 0 && endpoints.Count > 1
-                ? "between two separators, or after the last one, an endpoint is missing"
+                ? "the list has an empty entry; add the missing endpoint or remove the extra separator"
                 : objection);
             if (metricsUrl is not null)
             {
@@ -119,7 +119,7 @@ internal sealed partial class EndpointsSetting(string names, string help)
     private static string? Repetition(EndpointAddress address, List<EndpointAddress> before) =>
         before.Exists(known => known.Authority == address.Authority) ? $"the endpoint {address.Authority} is listed twice"
         : before.Exists(known => known.Label == address.Label) ? $"the name {address.Label} is listed twice; "
-            + "names are labels and need not be the members' own: give each endpoint another, or none"
+            + "use a unique name or omit it (it is only a label and does not have to match the member name)"
         : null;
 
     /// <summary>Whether the first bracket is closed by the last one: not so in <c>[::1],[::2]</c>.</summary>

@@ -19,20 +19,20 @@ internal static class EtcdctlVariables
     /// </summary>
     public static string? Hint(string flag) => flag switch
     {
-        "--dial-timeout" => "here --probe.timeout bounds a probe, connecting included",
-        "--write-out" or "-w" => "it belongs to the command check",
-        InsecureTransport => "here an endpoint without TLS is written http://HOST:PORT, one with TLS https://HOST:PORT",
-        Token => "not supported; log in with --user",
-        "--debug" => "here --log.level debug",
-        "--keepalive-time" or "--keepalive-timeout" => "here --probe.timeout bounds every probe, so that a dead connection shows",
+        "--dial-timeout" => "use --probe.timeout, which includes the time to connect",
+        "--write-out" or "-w" => "use -w or --write-out with the check subcommand",
+        InsecureTransport => "select TLS with the endpoint's scheme: https://HOST:PORT or http://HOST:PORT",
+        Token => "token authentication is not supported; use --user",
+        "--debug" => "use --log.level debug",
+        "--keepalive-time" or "--keepalive-timeout" => "dead connections are detected by --probe.timeout",
         "--hex" or "--max-recv-bytes" or "--max-request-bytes" or "--watch-key" or "--watch-range-end" =>
-            "etcdctl's, without meaning here",
-        "--ca-file" => "here --cacert",
-        "--cert-file" => "here --cert",
-        "--key-file" => "here --key",
-        "--endpoint" or "--peers" or "-C" => "here --endpoints",
-        "--username" or "-u" => "here --user",
-        "--timeout" or "--total-timeout" => "here --probe.timeout",
+            "this option applies only to etcdctl",
+        "--ca-file" => "use --cacert",
+        "--cert-file" => "use --cert",
+        "--key-file" => "use --key",
+        "--endpoint" or "--peers" or "-C" => "use --endpoints",
+        "--username" or "-u" => "use --user",
+        "--timeout" or "--total-timeout" => "use --probe.timeout",
         _ => null,
     };
 
@@ -50,7 +50,7 @@ internal static class EtcdctlVariables
             foreach (var older in setting.Variables.Skip(1).Where(
                 name => isRead && variable(name) is { Length: > 0 } text && text != variable(setting.Variable!)))
             {
-                errors.Warn(new Origin(older), $"not read, because {setting.Variable} is set as well");
+                errors.Warn(new Origin(older), $"ignored because {setting.Variable} is also set");
             }
         }
     }
@@ -63,7 +63,7 @@ internal static class EtcdctlVariables
         {
             if (set.Text != "3")
             {
-                errors.Warn(set, "the v2 API is gone from etcd; here everything speaks v3");
+                errors.Warn(set, "ignored because the exporter always uses the v3 API");
             }
         }
         else if (Hint(flag) is not { } hint)
@@ -77,7 +77,7 @@ internal static class EtcdctlVariables
         }
         else if (flag != InsecureTransport)
         {
-            errors.Warn(set.Origin, $"has no effect: {hint}");
+            errors.Warn(set.Origin, $"has no effect; {hint}");
         }
     }
 

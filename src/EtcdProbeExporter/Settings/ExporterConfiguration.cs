@@ -33,11 +33,11 @@ internal static class LogSettings
         "--log.level",
         ValueForms.OneOf(
             "level", [("debug", LogLevel.Debug), ("info", LogLevel.Information), ("warn", LogLevel.Warning), ("error", LogLevel.Error)]),
-        "debug, info, warn or error",
+        "Minimum log level: debug, info, warn or error.",
         log => log.Level, (log, level) => log with { Level = level });
 
     public static readonly Setting Format = Rows.Add(
-        "--log.format", ValueForms.OneOf<LogFormat>("format"), "logfmt or json",
+        "--log.format", ValueForms.OneOf<LogFormat>("format"), "Log format: logfmt or json.",
         log => log.Format, (log, format) => log with { Format = format });
 }
 
@@ -56,13 +56,13 @@ internal static class DiskSettings
         new(), exporter => exporter.Disk, (exporter, disk) => exporter with { Disk = disk });
 
     public static readonly Setting Path = Rows.Add(
-        "disk.path --disk.path", ValueForms.File with { Name = "folder" },
-        "a folder on etcd's disk, where the exporter runs beside it: a record is written there, and synced as etcd syncs its log, "
-            + "to tell a slow disk from a slow etcd; never etcd's own folder member",
+        "disk.path --disk.path", ValueForms.File with { Name = "directory" },
+        "Directory on etcd's disk, for an exporter that runs on the same host. The disk probe writes and syncs a record there, as etcd "
+            + "does for its WAL, to distinguish a slow disk from a slow etcd. Must not be etcd's member directory.",
         disk => disk.Path, (disk, path) => disk with { Path = path }, otherwise: "none");
 
     public static readonly Setting Interval = Rows.Add(
-        "disk.interval", ValueForms.Duration.Between(TimeSpan.FromSeconds(1), TimeSpan.FromHours(1)), "how often that is done",
+        "disk.interval", ValueForms.Duration.Between(TimeSpan.FromSeconds(1), TimeSpan.FromHours(1)), "Interval between disk probes.",
         disk => disk.Interval, (disk, interval) => disk with { Interval = interval });
 }
 
@@ -85,14 +85,14 @@ internal static class JournalSettings
 
     public static readonly Setting File = Rows.Add(
         "journal.file --journal.file", ValueForms.File,
-        "also write events and incidents to this file, as JSON lines, and read them from it at the next start; when it is full it "
-            + "is renamed to FILE.1; with disk.path, that is all the running exporter writes",
+        "Persist events and incidents to this file as JSON lines, so that they survive a restart. Without it, they are kept only in "
+            + "memory. A full file is rotated to FILE.1. The running exporter writes no other files, except under disk.path.",
         journal => journal.File, (journal, file) => journal with { File = file },
         otherwise: "none");
 
     public static readonly Setting MaxSize = Rows.Add(
         "journal.max_size", new ValueForm<long>("size", Size) { Print = Format }.Between(1 << 20, 1L << 40),
-        "how large FILE and FILE.1 may be together; at least the newest half is kept",
+        "Maximum combined size of the journal file and its rotated copy. At least the newest half is retained.",
         journal => journal.MaxSize, (journal, size) => journal with { MaxSize = size });
 
     /// <summary>As Kubernetes and Prometheus write it: a number and a unit, in powers of 1024.</summary>

@@ -23,13 +23,13 @@ internal static partial class HostAndPort
         {
             return text[1..].Split(']', 2) is [var inner, var rest] && (HostName.Ipv6(inner) ?? HostName.Of(inner)) is { } address
                 ? WithPort(address, rest)
-                : Refused("in the brackets stands no IP address; write it as [::1]:2379");
+                : Refused("invalid address in brackets; expected a form such as [::1]:2379");
         }
 
         var parts = text.Split(':');
         return parts.Length > 2 ? BareIpv6(text)
             : HostName.Of(parts[0]) is { } host ? WithPort(host, text[parts[0].Length..])
-            : Refused(parts[0].Length == 0 ? "the host is missing" : "not a host name or an IP address");
+            : Refused(parts[0].Length == 0 ? "the host is missing" : "invalid host name or IP address");
     }
 
     /// <summary>Without brackets the last group of an address may be the port: only what can be read in one way is taken.</summary>
@@ -39,18 +39,18 @@ internal static partial class HostAndPort
         return (HostName.Ipv6(text), HostName.Ipv6(text[..colon]), Port(text[(colon + 1)..])) switch
         {
             (not null, not null, { } port) => Refused(
-                $"write it in brackets: [{text[..colon]}]:{port}, or [{text}]:{EndpointAddress.DefaultPort} if all of it is the address"),
+                $"ambiguous IPv6 address; use [{text[..colon]}]:{port}, or [{text}]:{EndpointAddress.DefaultPort} if it has no port"),
             (string whole, _, _) => WithPort(whole, ""),
             (_, { } host, { } port) => (host, port, null),
-            _ => Refused("an endpoint is host:port, an IPv6 address in brackets, such as [::1]:2379"),
+            _ => Refused("expected host:port, or an IPv6 address in brackets such as [::1]:2379"),
         };
     }
 
     private static (string, int, string?) WithPort(string host, string rest) =>
         rest.Length == 0 ? (host, EndpointAddress.DefaultPort, null)
-        : rest[0] != ':' ? Refused("a colon stands between the brackets and the port, such as [::1]:2379")
+        : rest[0] != ':' ? Refused("expected a colon between the closing bracket and the port, as in [::1]:2379")
         : Port(rest[1..]) is { } port ? (host, port, null)
-        : Refused("the port is a number from 1 to 65535");
+        : Refused("the port must be a number from 1 to 65535");
 
     private static int? Port(string text) => ValueForms.WholeNumber(text) is >= 1 and <= 65535 and var port ? port : null;
 
@@ -67,7 +67,7 @@ internal static partial class HostName
 {
     public static readonly ValueForm<string?> Form = new("domain", written =>
         Of(written.Text) is { } name ? (name.TrimEnd('.'), null)
-        : (null, written.IsNone ? null : "expected a name such as etcd.example.com"));
+        : (null, written.IsNone ? null : "expected a DNS name such as etcd.example.com"));
 
     private const int LongestName = 253;
 

@@ -80,13 +80,13 @@ internal sealed record HttpClientConfiguration
         var (cert, key, user) = (Given(TlsSettings.CertFile), Given(TlsSettings.KeyFile), Given(AuthSettings.Username));
         if (cert is null != key is null)
         {
-            files.Errors.Refuse((cert ?? key)!.Origin, "a certificate and its key go together: --cert and --key");
+            files.Errors.Refuse((cert ?? key)!.Origin, "--cert and --key must be set together");
         }
 
         var password = typed[AuthSettings.Password];
         if (user is not null && password is null)
         {
-            files.Errors.Refuse(user, "the user has no password: give name:password or --password");
+            files.Errors.Refuse(user, "no password is set for this user; use name:password or --password");
         }
 
         return client with

@@ -15,7 +15,7 @@ internal static class MetricsUrlTemplate
     /// <summary>The setting of the endpoint, or else of the cluster, or else <c>/metrics</c> at the client address.</summary>
     public static Uri Resolve(ClusterConfiguration cluster, EndpointAddress endpoint) =>
         endpoint.MetricsUrl ?? Fill(cluster.MetricsUrl ?? $"{endpoint}", endpoint.Host).Url
-        ?? throw new UriFormatException($"metrics_url is no URL with the host of {endpoint}");
+        ?? throw new UriFormatException($"metrics_url is not a valid URL for the endpoint {endpoint}");
 
     /// <param name="host">Null: any, to see whether it makes a URL.</param>
     public static (Uri? Url, string? Objection) Fill(string template, string? host = null) =>
@@ -23,9 +23,9 @@ internal static class MetricsUrlTemplate
         {
             null => (null, "expected an http:// or https:// URL, such as http://{host}:2381/metrics"),
             { UserInfo: "", Fragment: "" } url => (url.AbsolutePath == "/" ? new Uri(url, DefaultPath) : url, null),
-            _ => (null, "a URL without user information and fragment is expected"),
+            _ => (null, "the URL must not contain credentials or a fragment"),
         };
 
     private static string? Objection(string template) => template.Contains(Host, StringComparison.Ordinal) ? Fill(template).Objection
-        : $"the members of a cluster have different addresses: write {Host} in place of the host, or metrics_url at each endpoint";
+        : $"the URL must contain {Host} because each member has its own address; alternatively, set metrics_url on each endpoint";
 }

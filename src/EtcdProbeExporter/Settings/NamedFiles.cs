@@ -39,10 +39,10 @@ internal sealed class NamedFiles(Func<string, string> read, ConfigurationErrors 
             _seen.Add((path.Path, null));
 
             // A relative path of the file was resolved: say where it was looked for.
-            var resolved = path.Text == path.Path ? "" : $" {path.Path}";
+            var resolved = path.Text == path.Path ? "" : $" (resolved to {path.Path})";
             errors.Refuse(path, exception is FileNotFoundException or DirectoryNotFoundException
                 ? $"{RegularFile.Objection(exception)}{resolved}"
-                : $"the file cannot be read: {RegularFile.Objection(exception)}");
+                : $"cannot read the file: {RegularFile.Objection(exception)}");
             return null;
         }
     }

@@ -16,7 +16,7 @@ internal sealed class PemSettings(WrittenValues values, NamedFiles files)
     {
         foreach (var missing in Pair.Where(name => !IsGiven(name)))
         {
-            files.Errors.Refuse(values.PlaceOf($"{missing}_file"), "is missing; a certificate and its key go together");
+            files.Errors.Refuse(values.PlaceOf($"{missing}_file"), "is missing; both a certificate and its key are required");
         }
     }
 

@@ -60,7 +60,7 @@ internal static class ProbeSettings
     /// <summary>Shorter ones would be a load of their own; ten of the longest must fit a .NET timer, which ends at 49 days.</summary>
     public static readonly Setting<ClusterConfiguration, TimeSpan> Interval = Rows.Add(
         "probe.interval --probe.interval", ValueForms.Duration.Between(TimeSpan.FromMilliseconds(100), TimeSpan.FromDays(1)),
-        "time between two probes of an endpoint",
+        "Interval between probes of each endpoint.",
         probe => probe.Interval, (probe, interval) => probe with { Interval = interval },
         isForAllClusters: true);
 
@@ -69,55 +69,56 @@ internal static class ProbeSettings
         ValueForms.EtcdctlDuration with
         {
             LimitText = "at most ten intervals",
-            Limit = timeout => timeout < TimeSpan.FromMilliseconds(1) ? "must be 1ms at least" : null,
+            Limit = timeout => timeout < TimeSpan.FromMilliseconds(1) ? "must be at least 1ms" : null,
         },
-        "after this time a probe has failed, connecting included; --command-timeout, as in etcdctl, is the same",
+        "Timeout for each probe, including the time to connect. --command-timeout is an alias, as in etcdctl.",
         probe => probe.Timeout, (probe, timeout) => probe with { Timeout = timeout },
         isForAllClusters: true);
 
     public static readonly Setting KeyPrefix = Rows.Add(
         "probe.key_prefix", new ValueForm<string>("prefix", written => (written.Text, null))
         {
-            LimitText = "nothing inside or above /registry",
+            LimitText = "must not overlap /registry",
             Limit = KeyPrefixRule.Objection,
         },
-        "every key that is ever written lies under it",
+        "Prefix of every key that the exporter writes.",
         probe => probe.KeyPrefix, (probe, prefix) => probe with { KeyPrefix = prefix });
 
     public static readonly Setting Write = Rows.Add(
         "probe.write --write", ValueForms.OneOf<WriteMode>("mode") with { LimitText = "put, commit or none" },
-        "how writes are tested: by a small key, by a transaction that changes nothing, or not at all",
+        "Write probe mode: put writes a small key, commit runs a transaction that changes nothing, and none disables write probes.",
         probe => probe.Write, (probe, mode) => probe with { Write = mode },
         isForAllClusters: true);
 
     public static readonly Setting Watch = Rows.Add(
-        "probe.watch", ValueForms.Switch, "with write: put, a watch on the cluster's key through every endpoint",
+        "probe.watch", ValueForms.Switch, "Watch the cluster probe's key through every endpoint. Requires write: put.",
         probe => probe.Watch, (probe, watch) => probe with { Watch = watch });
 
     public static readonly Setting Lease = Rows.Add(
-        "probe.lease", ValueForms.Switch, "with write: put, a lease that is kept alive through every endpoint",
+        "probe.lease", ValueForms.Switch, "Keep a lease alive through every endpoint. Requires write: put.",
         probe => probe.Lease, (probe, lease) => probe with { Lease = lease });
 
     /// <summary>What a value says takes 54 bytes; more than 64 KiB every few seconds would be a load of its own.</summary>
     public static readonly Setting ValueSize = Rows.Add(
-        "probe.value_size", ValueForms.Number.Between(54, 65536), "bytes of a value that is written",
+        "probe.value_size", ValueForms.Number.Between(54, 65536), "Size of each written value, in bytes.",
         probe => probe.ValueSize, (probe, size) => probe with { ValueSize = size });
 
     public static readonly Setting LargeValueEvery = Rows.Add(
         "probe.large_value_every", ValueForms.Number.Between(0, 10000),
-        "of so many puts one carries 4 KiB, at most one a minute: shows a path that drops large packets; 0: none",
+        "Write a 4 KiB value on every Nth put, at most once a minute, to detect network paths that drop large packets. 0 disables this.",
         probe => probe.LargeValueEvery, (probe, every) => probe with { LargeValueEvery = every });
 
     public static readonly Setting ReadBesideWatch = Rows.Add(
         "probe.read_beside_watch", ValueForms.Text("text"),
-        "keys that begin like this, such as /registry/pods/, are read through every endpoint by ten readers for two seconds of "
-            + "each minute, and a watch on the same connection is timed",
+        "Key prefix, such as /registry/pods/, for measuring watch latency under read load. For two seconds every minute, ten readers "
+            + "read these keys through every endpoint while a watch on the same connection is timed. Disabled by default.",
         probe => probe.ReadBesideWatch, (probe, keys) => probe with { ReadBesideWatch = keys });
 
     /// <summary>HashKV reads the whole keyspace on every member; 28 days is what fits a .NET timer.</summary>
     public static readonly Setting HashCheckInterval = Rows.Add(
         "probe.hash_check_interval", ValueForms.OffOrBetween(TimeSpan.FromMinutes(1), TimeSpan.FromDays(28)),
-        "how often to compare HashKV of all members; each scans all its keys, and needs root under auth",
+        "How often to compare the data of all members with HashKV. Each member scans its entire keyspace. Requires the root role if "
+            + "authentication is enabled.",
         probe => probe.HashCheckInterval, (probe, time) => probe with { HashCheckInterval = time });
 
     private const int TimeoutPerInterval = 10;
@@ -136,13 +137,13 @@ internal static class ProbeSettings
         if (values[Timeout] is { } around && around.Origin.Key == Timeout.Variables[0])
         {
             // It may stand in the environment for the sake of a long etcdctl defrag.
-            errors.Warn(around, $"more than ten times the interval of {interval}; {limit} is used");
+            errors.Warn(around, $"exceeds ten times the probe interval of {interval}; using {limit} instead");
             return cluster with { Probe = probe with { Timeout = longest } };
         }
 
         errors.Refuse(values[Timeout] ?? values[Interval]!, values[Timeout] is null
-            ? $"the default timeout of {Timeout.DefaultText} is more than ten times this; set a timeout of at most {limit}, too"
-            : $"must be at most ten times the interval of {interval}, which is {limit}");
+            ? $"the default timeout of {Timeout.DefaultText} exceeds ten times this interval; set probe.timeout to {limit} or less"
+            : $"must be at most {limit} (ten times the probe interval of {interval})");
         return cluster;
     }
 }
@@ -155,12 +156,13 @@ internal static class KeyPrefixRule
     /// <summary>Null when the prefix may be written under.</summary>
     public static string? Objection(string prefix) => prefix switch
     {
-        _ when string.IsNullOrWhiteSpace(prefix) => "the prefix is empty: probes would write among all other keys",
-        "/" => "the prefix covers every key that starts with \"/\": probes need a place of their own, such as /etcd-probe/",
+        _ when string.IsNullOrWhiteSpace(prefix) => "the prefix is empty, so probe keys would mix with application keys",
+        "/" => "the prefix covers every key that starts with \"/\"; use a dedicated prefix such as /etcd-probe/",
         _ when prefix.Contains('\0') => "the prefix contains a NUL character",
         _ when prefix.StartsWith(Kubernetes, StringComparison.Ordinal) =>
-            "Kubernetes keeps its objects under /registry; probes never write inside it",
-        _ when Kubernetes.StartsWith(prefix, StringComparison.Ordinal) => "the prefix covers /registry, where Kubernetes keeps its objects",
+            "the prefix must not be inside /registry, where Kubernetes stores its objects",
+        _ when Kubernetes.StartsWith(prefix, StringComparison.Ordinal) =>
+            "the prefix must not cover /registry, where Kubernetes stores its objects",
         _ => null,
     };
 }

@@ -23,8 +23,8 @@ internal static partial class PrometheusDuration
         var total = Units.Where(unit => match.Groups[unit.Unit].Success)
             .Sum(unit => double.Parse(match.Groups[unit.Unit].Value, CultureInfo.InvariantCulture) * unit.Milliseconds);
         var error = text == "0" ? null
-            : text.Length > 0 && text.All(char.IsAsciiDigit) ? $"a duration needs a unit: {text}s or {text}ms"
-            : text.Length == 0 || !match.Success ? "not a duration; write it as 500ms, 5s or 1m30s"
+            : text.Length > 0 && text.All(char.IsAsciiDigit) ? $"the duration has no unit; use {text}s or {text}ms, for example"
+            : text.Length == 0 || !match.Success ? "expected a duration such as 500ms, 5s or 1m30s"
             : total > LargestMilliseconds ? "the duration is too long"
             : null;
         return (error is null ? TimeSpan.FromMilliseconds(total) : TimeSpan.Zero, error);

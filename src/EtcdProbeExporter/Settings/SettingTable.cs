@@ -9,18 +9,18 @@ internal static class SettingTable
     /// <summary>The rows in the order of help, docs/configuration.md and check-config, under the headings of the help.</summary>
     public static IReadOnlyList<Topic> Topics { get; } =
     [
-        new("Endpoints and credentials, as in etcdctl (flag beats variable beats file):",
+        new("Endpoints and credentials, as in etcdctl (precedence: flag, environment, file):",
             [.. ClusterSettings.Rows.All, .. TlsSettings.Rows.All, .. AuthSettings.Rows.All],
-            "These belong to one cluster and are refused beside a file with several."),
-        new("Configuration file:", ConfigurationFile.Rows.All, "--config.check is the same as the command check-config."),
-        new("Probing (for all clusters; a flag or variable beats the file):",
+            "Except for --discover, these are rejected if the file has multiple clusters."),
+        new("Configuration file:", ConfigurationFile.Rows.All, "--config.check is an alias for the check-config subcommand."),
+        new("Probing (applies to all clusters and overrides the configuration file):",
             ProbeSettings.Rows.All,
             "Durations are written as 500ms, 5s or 1m30s."),
         new("Journal:", JournalSettings.Rows.All),
         new("Disk:", DiskSettings.Rows.All),
         new("Web:", WebSettings.Rows.All),
         new("Logging (to standard error):", LogSettings.Rows.All),
-        new("Output of check:", CheckSettings.Rows.All),
+        new("Flags of the check subcommand:", CheckSettings.Rows.All),
     ];
 
     public static IReadOnlyList<Setting> All { get; } = [.. Topics.SelectMany(topic => topic.Rows)];

@@ -22,25 +22,25 @@ internal static class TlsSettings
         new(), cluster => cluster.Tls, (cluster, tls) => cluster with { Tls = tls });
 
     public static readonly Setting CaFile = Rows.Add(
-        "tls.ca_file --cacert ETCDCTL_CACERT ETCDCTL_CA_FILE", ValueForms.File, "CA bundle that signs the servers' certificates",
+        "tls.ca_file --cacert ETCDCTL_CACERT ETCDCTL_CA_FILE", ValueForms.File, "CA bundle for verifying server certificates.",
         tls => tls.CaFile, (tls, path) => tls with { CaFile = path });
 
     public static readonly Setting CertFile = Rows.Add(
-        "tls.cert_file --cert ETCDCTL_CERT ETCDCTL_CERT_FILE", ValueForms.File, "client certificate",
+        "tls.cert_file --cert ETCDCTL_CERT ETCDCTL_CERT_FILE", ValueForms.File, "Client certificate.",
         tls => tls.CertFile, (tls, path) => tls with { CertFile = path });
 
     public static readonly Setting KeyFile = Rows.Add(
-        "tls.key_file --key ETCDCTL_KEY ETCDCTL_KEY_FILE", ValueForms.File, "key of the client certificate",
+        "tls.key_file --key ETCDCTL_KEY ETCDCTL_KEY_FILE", ValueForms.File, "Private key of the client certificate.",
         tls => tls.KeyFile, (tls, path) => tls with { KeyFile = path });
 
     public static readonly Setting ServerName = Rows.Add(
-        "tls.server_name", ValueForms.Text("text"), "the name to verify the servers' certificates against",
+        "tls.server_name", ValueForms.Text("text"), "Name that server certificates are verified against.",
         tls => tls.ServerName, (tls, name) => tls with { ServerName = name },
         otherwise: "the endpoint's host");
 
     public static readonly Setting InsecureSkipVerify = Rows.Add(
         "tls.insecure_skip_verify --insecure-skip-tls-verify ETCDCTL_INSECURE_SKIP_TLS_VERIFY", ValueForms.Switch,
-        "accept any server certificate",
+        "Skip server certificate verification.",
         tls => tls.InsecureSkipVerify, (tls, value) => tls with { InsecureSkipVerify = value });
 
     /// <summary>
@@ -55,12 +55,12 @@ internal static class TlsSettings
         new PemSettings(values.Below("tls"), files).Read();
         if (values[CertFile] is { IsNone: false } cert && cluster.Tls.KeyFile is null)
         {
-            files.Errors.Refuse(cert, "a certificate needs its key (--key, ETCDCTL_KEY or tls.key_file)");
+            files.Errors.Refuse(cert, "the certificate requires a private key; set --key, ETCDCTL_KEY or tls.key_file");
         }
 
         if (values[KeyFile] is { IsNone: false } key && cluster.Tls.CertFile is null)
         {
-            files.Errors.Refuse(key, "a key needs its certificate (--cert, ETCDCTL_CERT or tls.cert_file)");
+            files.Errors.Refuse(key, "the private key requires a certificate; set --cert, ETCDCTL_CERT or tls.cert_file");
         }
 
         if (cluster.Endpoints.FirstOrDefault(endpoint => !endpoint.IsTls) is not { } plain)
@@ -73,7 +73,7 @@ internal static class TlsSettings
         {
             files.Errors.Warn(option.Origin, isMixed
                 ? $"does not apply to the endpoint {plain}, which is probed without TLS"
-                : "has no effect: no endpoint of this cluster is https");
+                : "has no effect because no endpoint of this cluster uses https");
         }
     }
 

@@ -69,7 +69,7 @@ internal sealed record TlsServerConfiguration
         {
             if (Keys.FirstOrDefault(values.Has) is { } other)
             {
-                errors.Warn(values.PlaceOf(other), "has no effect: without cert_file and key_file there is no TLS, as in other exporters");
+                errors.Warn(values.PlaceOf(other), "has no effect because TLS is disabled; set cert_file and key_file to enable it");
             }
 
             return null;
@@ -82,26 +82,26 @@ internal sealed record TlsServerConfiguration
         var most = Versions.Read(values["max_version"], SslProtocols.Tls13, errors);
         if (least > most)
         {
-            errors.Refuse(values.PlaceOf("min_version"), "is above max_version");
+            errors.Refuse(values.PlaceOf("min_version"), "must not be higher than max_version");
         }
 
         if (pem.IsGiven("client_ca") && authentication == ClientAuthentication.None)
         {
             errors.Refuse(values.PlaceOf("client_auth_type"),
-                "a client CA is given, and no client is asked for a certificate; write RequireAndVerifyClientCert");
+                "a client CA is set, but client certificates are not requested; use RequireAndVerifyClientCert");
         }
 
         var names = Values("client_allowed_sans", ValueForms.Name);
         if (names.Count > 0 && authentication is not (ClientAuthentication.RequireAny or ClientAuthentication.RequireAndVerify))
         {
             errors.Refuse(values.PlaceOf("client_allowed_sans"),
-                "needs the client_auth_type RequireAndVerifyClientCert; without a certificate there are no names");
+                "applies only if client certificates are required; set client_auth_type to RequireAndVerifyClientCert");
         }
 
         if (values.Has("curve_preferences"))
         {
             errors.Refuse(values.PlaceOf("curve_preferences"),
-                "not supported by this exporter: OpenSSL chooses the curve, by Groups in its own configuration; take it out");
+                "not supported by this exporter; remove it and set Groups in the OpenSSL configuration instead");
         }
 
         ValueForms.GoYamlSwitch.Read(values["prefer_server_cipher_suites"], true, errors); // Go ignores it since 1.17, and so does this

@@ -20,7 +20,7 @@ internal static class TypedValues
                 if (given.Text.Contains(Lost))
                 {
                     errors.Refuse(
-                        given.Origin, "some letters of it are not UTF-8; write it in UTF-8, or put it into the configuration file");
+                        given.Origin, "the value is not valid UTF-8; convert it to UTF-8 or set it in the configuration file");
                     continue;
                 }
 
@@ -48,7 +48,7 @@ internal static class TypedValues
         if (inner is not null)
         {
             errors.Warn(given.Origin,
-                "the quotes around it are taken away; a password that has them stands in auth.password_file, which is taken as it is");
+                "the surrounding quotes were removed; if they are part of the password, use auth.password_file, which is read verbatim");
         }
 
         return inner ?? given.Text.TrimEnd('\r', '\n');
@@ -72,9 +72,9 @@ internal static class TypedText
     /// <summary>What is taken as part of a password and probably is none; null: nothing.</summary>
     public static string? Oddity(string password) =>
         password.Length > 1 && Quotes.Any(pair => password[0] == pair[0] && password[^1] == pair[1])
-            ? "begins and ends with a quote, which is taken as part of it"
+            ? "begins and ends with a quote; the quotes are treated as part of the password"
         : password.Length > 0 && (char.IsWhiteSpace(password[0]) || char.IsWhiteSpace(password[^1]))
-            ? "begins or ends with a blank, which is taken as part of it"
+            ? "begins or ends with whitespace, which is treated as part of the password"
         : null;
 
     /// <summary>Null: there are no quotes around all of it, which <c>"a" "b"</c> has not.</summary>

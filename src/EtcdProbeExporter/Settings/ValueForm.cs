@@ -101,7 +101,7 @@ internal static class ValueForms
         _ when written.IsNone => (null, null),
         null => (null, "expected an http:// or https:// URL, such as https://monitoring.example.com/etcd-probe"),
         { UserInfo: "", Query: "", Fragment: "" } url => (url, null),
-        _ => (null, "a URL without user information, query and fragment is expected"),
+        _ => (null, "the URL must not contain credentials, a query or a fragment"),
     })
     {
         SecretMark = '@',

@@ -51,7 +51,7 @@ internal sealed partial record WebConfigFile
         var values = YamlFile.OfPrometheus(path, Keys, files);
         if (values.Has(RateLimit))
         {
-            files.Errors.Refuse(values.PlaceOf(RateLimit), "not supported by this exporter; take it out");
+            files.Errors.Refuse(values.PlaceOf(RateLimit), "not supported by this exporter; remove it");
         }
 
         return new WebConfigFile
@@ -69,7 +69,7 @@ internal sealed partial record WebConfigFile
         {
             var allowed = KnownHeaders[name];
             errors.Refuse(value, allowed.Length > 0 && !allowed.Contains(value.Text) ? $"expected {string.Join(" or ", allowed)}"
-                : value.Text.Any(c => c is < ' ' or > '~') ? "a header is one line of ASCII"
+                : value.Text.Any(c => c is < ' ' or > '~') ? "a header value must be a single line of printable ASCII"
                 : null);
         }
 
@@ -82,7 +82,7 @@ internal sealed partial record WebConfigFile
         {
             if (name.Contains(':', StringComparison.Ordinal))
             {
-                errors.Refuse(hash.Origin, "a user name with a colon cannot log in (RFC 7617)");
+                errors.Refuse(hash.Origin, "a user name must not contain a colon (RFC 7617)");
             }
 
             if (!Bcrypt().IsMatch(hash.Text))
@@ -90,8 +90,8 @@ internal sealed partial record WebConfigFile
                 // Not shown: this may be the password itself.
                 errors.Refuse(hash.Origin,
                     hash.Text.StartsWith("$$2", StringComparison.Ordinal)
-                        ? "no bcrypt hash: write each $ once; doubled ones are for Compose files"
-                        : "no bcrypt hash, which begins with $2y$10$ or the like; htpasswd -nBC 10 \"\" makes one from a password");
+                        ? "invalid bcrypt hash; replace each $$ with $ (only Compose files need $$)"
+                        : "expected a bcrypt hash such as $2y$10$...; generate one with htpasswd -nBC 10 \"\"");
             }
         }
 

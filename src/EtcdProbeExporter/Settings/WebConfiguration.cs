@@ -36,7 +36,8 @@ internal static class WebSettings
     private static readonly string[] OwnFolders = ["/-/", "/api/", "/sd/", "/runbooks"];
 
     public static readonly Setting ListenAddresses = Rows.Add(new Setting<ExporterConfiguration, ListenAddress>(
-        "--web.listen-address", new("address", written => ListenAddress.Parse(written.Text)!), "where to serve HTTP; may be repeated",
+        "--web.listen-address", new("address", written => ListenAddress.Parse(written.Text)!),
+        "Address on which to serve HTTP. Can be repeated.",
         exporter => exporter.Web.ListenAddresses,
         (exporter, addresses) => exporter with { Web = exporter.Web with { ListenAddresses = [.. addresses.Distinct()] } })
     {
@@ -46,39 +47,42 @@ internal static class WebSettings
 
     public static readonly Setting SystemdSocket = Rows.Add(
         "--web.systemd-socket", ValueForms.Switch,
-        "serve on the sockets that a systemd .socket unit opens, instead of --web.listen-address",
+        "Use systemd socket activation instead of --web.listen-address. Supports ports below 1024 and Unix sockets.",
         web => web.SystemdSocket, (web, use) => web with { SystemdSocket = use });
 
     public static readonly Setting TelemetryPath = Rows.Add(
-        "--web.telemetry-path", new ValueForm<string>("path", FreePath), "where to serve metrics",
+        "--web.telemetry-path", new ValueForm<string>("path", FreePath), "Path under which to expose metrics.",
         web => web.TelemetryPath, (web, path) => web with { TelemetryPath = path });
 
     public static readonly Setting NativeHistogramsOnly = Rows.Add(
         "--metrics.native-histograms-only", ValueForms.Switch,
-        "send no classic buckets where Prometheus asks for native histograms: a quarter of the series is left, "
-            + "but the shipped rules about slow probe writes need the classic buckets",
+        "Omit classic buckets when Prometheus requests native histograms. This cuts the series count to about a quarter, but the "
+            + "bundled alerting rules for slow probe writes require classic buckets.",
         web => web.NativeHistogramsOnly,
         (web, only) => web with { NativeHistogramsOnly = only });
 
     public static readonly Setting ExternalUrl = Rows.Add(
         "--web.external-url", ValueForms.ExporterUrl,
-        "the address under which others reach the exporter, with the path prefix that a proxy removes, if any; "
-            + "the targets of /sd/etcd and the links to runbooks in the JSON are made from it",
+        "URL under which the exporter is externally reachable, including any path prefix that a reverse proxy strips. Used for the "
+            + "/sd/etcd targets and for runbook links in JSON responses.",
         web => web.ExternalUrl, (web, url) => web with { ExternalUrl = url },
         otherwise: "the Host header of the request");
 
     public static readonly Setting RoutePrefix = Rows.Add(
         "--web.route-prefix", new ValueForm<string>("path", Prefix),
-        "serve everything below this path, for a proxy that does not remove its prefix; /-/healthy and /-/ready also without it",
+        "Path prefix for all routes, for a reverse proxy that does not strip it. /-/healthy and /-/ready are also served without the "
+            + "prefix.",
         web => web.RoutePrefix, (web, path) => web with { RoutePrefix = path });
 
     public static readonly Setting EnableLifecycle = Rows.Add(
-        "--web.enable-lifecycle", ValueForms.Switch, "allow POST /-/reload; SIGHUP needs no flag",
+        "--web.enable-lifecycle", ValueForms.Switch, "Enable reloads through POST /-/reload. SIGHUP works without this flag.",
         web => web.EnableLifecycle, (web, enable) => web with { EnableLifecycle = enable });
 
     public static readonly Setting ConfigFile = Rows.Add(
         "--web.config.file", ValueForms.Text("file") with { Inspect = (path, files) => WebConfigFile.Read(path, files) },
-        "TLS, passwords and headers of the web side, in the file that all exporters of Prometheus share; it is read again when it changes",
+        "Web configuration file (TLS, basic authentication and headers) in the Prometheus exporter-toolkit format. Changes and renewed "
+            + "certificates apply at the next connection or request. An invalid change is logged and ignored. Enabling or disabling "
+            + "TLS requires a restart.",
         web => web.ConfigFile, (web, path) => web with { ConfigFile = path },
         otherwise: "none");
 
@@ -87,9 +91,9 @@ internal static class WebSettings
     {
         var route = written.Text.TrimEnd('/').ToLowerInvariant();
         var isTaken = route is "/etcd/metrics" || OwnFolders.Any(folder => route.StartsWith(folder, StringComparison.Ordinal));
-        return !written.Text.StartsWith('/') ? ("", "a path starts with \"/\"")
-            : route.Length == 0 ? ("", "the status page is served there")
-            : isTaken ? ("", "already served by the exporter")
+        return !written.Text.StartsWith('/') ? ("", "the path must start with \"/\"")
+            : route.Length == 0 ? ("", "the path is reserved for the status page")
+            : isTaken ? ("", "the path is reserved for another route of the exporter")
             : Route(written.Text);
     }
 
@@ -98,8 +102,9 @@ internal static class WebSettings
 
     // Braces and stars would be placeholders of a route.
     private static (string Path, string? Objection) Route(string path) => (path,
-        !path.All(c => char.IsAsciiLetterOrDigit(c) || c is '/' or '-' or '_' or '.') ? "use letters, digits and / - _ . only"
-        : path.Contains("//", StringComparison.Ordinal) ? "use single slashes"
+        !path.All(c => char.IsAsciiLetterOrDigit(c) || c is '/' or '-' or '_' or '.')
+            ? "the path may contain only letters, digits and \"/-_.\""
+        : path.Contains("//", StringComparison.Ordinal) ? "the path must not contain consecutive slashes"
         : null);
 }
 
@@ -120,7 +125,7 @@ internal sealed record ListenAddress(IPAddress? Address, int Port)
         var colon = text.LastIndexOf(':');
         if (colon < 0 || ValueForms.WholeNumber(text[(colon + 1)..]) is not (<= 65535 and int port))
         {
-            return (null, "write it as :10379, 127.0.0.1:10379 or [::1]:10379");
+            return (null, "expected an address such as :10379, 127.0.0.1:10379 or [::1]:10379");
         }
 
         var address = text[..colon] switch
@@ -131,6 +136,6 @@ internal sealed record ListenAddress(IPAddress? Address, int Port)
         };
         return colon == 0 ? (new ListenAddress(null, port), null)
             : address is not null ? (new ListenAddress(IPAddress.Parse(address), port), null)
-            : (null, "listen on an IP address, not a name: :10379, 127.0.0.1:10379 or [::1]:10379");
+            : (null, "the host must be an IP address or empty, as in :10379, 127.0.0.1:10379 or [::1]:10379");
     }
 }

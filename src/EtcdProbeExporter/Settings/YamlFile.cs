@@ -32,7 +32,7 @@ internal sealed class YamlFile(string file, IReadOnlyCollection<string> known, C
         if (documents.Count > 1)
         {
             var second = new Origin("(file)", file, _events[documents[1]].Start.Line);
-            errors.Refuse(second, "a second YAML document starts here; the configuration is a single one");
+            errors.Refuse(second, "a second YAML document starts here; the file must contain only one");
         }
 
         if (documents.Count > 0)
@@ -62,7 +62,7 @@ internal sealed class YamlFile(string file, IReadOnlyCollection<string> known, C
                 if (current is AnchorAlias alias)
                 {
                     _aliases[_events.Count] = anchors.TryGetValue(alias.Value, out var target) ? target
-                        : throw new YamlException(alias.Start, alias.End, $"there is no anchor &{alias.Value}");
+                        : throw new YamlException(alias.Start, alias.End, $"undefined anchor &{alias.Value}");
                 }
                 else if (current is NodeEvent { Anchor.IsEmpty: false } node)
                 {
@@ -85,7 +85,7 @@ internal sealed class YamlFile(string file, IReadOnlyCollection<string> known, C
         {
             // The parser has defects of its own (fuzzing found an InvalidOperationException of its scanner), and a text that it cannot read
             // is a bad text, not a reason to crash.
-            errors.Refuse(new Origin("syntax", file, parser.Current?.End.Line), $"the text cannot be read as YAML: {exception.Message}");
+            errors.Refuse(new Origin("syntax", file, parser.Current?.End.Line), $"invalid YAML: {exception.Message}");
         }
 
         return false;
@@ -136,7 +136,7 @@ internal sealed class YamlFile(string file, IReadOnlyCollection<string> known, C
             errors.Refuse(place.Key.Length == 0 ? place with { Key = "(file)" } : place,
                 isList ? isEmptyList ? "the list is empty" : $"expected a list, found {found}"
                 : isText ? node is Scalar ? "the value is missing" : $"expected a single value, found {found}"
-                : keys is ["*"] ? $"expected keys and values, found {found}"
+                : keys is ["*"] ? $"expected a mapping, found {found}"
                 : $"expected a mapping with the keys {string.Join(", ", keys)}, found {found}");
         }
     }
@@ -150,7 +150,7 @@ internal sealed class YamlFile(string file, IReadOnlyCollection<string> known, C
             var inner = place with { Key = place.Key.Length == 0 ? name ?? "?" : $"{place.Key}.{name ?? "?"}", Line = key.Start.Line };
             if (name is not null && !written.Add(name))
             {
-                errors.Refuse(inner with { Key = name }, "the key is written twice");
+                errors.Refuse(inner with { Key = name }, "duplicate key");
             }
             else if (name is not null && (keys is ["*"] || keys.Contains(name)))
             {
@@ -159,8 +159,8 @@ internal sealed class YamlFile(string file, IReadOnlyCollection<string> known, C
             else
             {
                 var nearest = name is null ? null : NearestName.Find(name, keys);
-                var hint = keys is ["*"] ? "it is no text"
-                    : nearest is null ? $"known here: {string.Join(", ", keys)}"
+                var hint = keys is ["*"] ? "keys must be strings"
+                    : nearest is null ? $"expected one of {string.Join(", ", keys)}"
                     : $"did you mean \"{nearest}\"?";
                 errors.Refuse(inner, $"unknown key; {hint}");
             }
@@ -188,7 +188,7 @@ internal sealed class YamlFile(string file, IReadOnlyCollection<string> known, C
         var text = scalar.Style == ScalarStyle.Plain ? TypedText.Of(scalar.Value) : scalar.Value;
         if (text.Length < scalar.Value.Trim().Length)
         {
-            errors.Warn(place, "the quotes around the value are no quotes to YAML, and are taken away; write \" or '");
+            errors.Warn(place, "the typographic quotes around the value were removed; use \" or ' in YAML");
         }
 
         return new Written(text, place);
@@ -197,7 +197,7 @@ internal sealed class YamlFile(string file, IReadOnlyCollection<string> known, C
     private static bool IsNull(ParsingEvent node) => node is Scalar { Style: ScalarStyle.Plain, Value: "" or "~" or "null" };
 
     private static string Kind(ParsingEvent node) =>
-        node is MappingStart ? "a mapping" : node is SequenceStart ? "a list" : IsNull(node) ? "nothing" : "a single value";
+        node is MappingStart ? "a mapping" : node is SequenceStart ? "a list" : IsNull(node) ? "no value" : "a single value";
 }
 
 /// <summary>What people do not see in a text that is no YAML: the parser names the place where it went wrong, and not why.</summary>
@@ -218,12 +218,12 @@ internal static class YamlHints
         {
             if (line.StartsWith("```", StringComparison.Ordinal))
             {
-                return $"; line {index + 1} is the fence of a Markdown code block: take it out";
+                return $"; line {index + 1} is a Markdown code fence, which must be removed";
             }
 
             if (line.Any(c => c > '\x7f' && char.IsWhiteSpace(c)))
             {
-                return $"; line {index + 1} holds a no-break space, as text from a web page does: write a blank";
+                return $"; line {index + 1} contains a non-breaking space, likely pasted from a web page; replace it with a regular space";
             }
         }
 

@@ -7,7 +7,7 @@ namespace EtcdProbeExporter.Tests.Common;
 public sealed class EncodedTextTests
 {
     private const string Text = "name: München\r\nπ 😀\n";
-    private const string Cure = "; save it as UTF-8, or convert it: iconv -f WINDOWS-1252 -t UTF-8 FILE";
+    private const string Cure = "; save the file as UTF-8 or convert it with iconv -f WINDOWS-1252 -t UTF-8 FILE";
 
     [Theory]
     [InlineData("utf-8", false)]
@@ -24,19 +24,19 @@ public sealed class EncodedTextTests
     }
 
     [Theory]
-    [InlineData("a\nname: M\u00fcnchen\n", "not UTF-8 in line 2, byte 8" + Cure)]
-    [InlineData("\u00fc", "not UTF-8 in line 1, byte 1" + Cure)]
-    [InlineData("a\0b\0", "it holds NUL characters: binary, or UTF-16 without a byte order mark; save it as UTF-8")]
+    [InlineData("a\nname: M\u00fcnchen\n", "invalid UTF-8 at line 2, byte 8" + Cure)]
+    [InlineData("\u00fc", "invalid UTF-8 at line 1, byte 1" + Cure)]
+    [InlineData("a\0b\0", "contains NUL characters (binary data, or UTF-16 without a byte order mark); save it as UTF-8")]
     [InlineData(
         "0\u0082\u0001\u00aa",
-        "binary, as a certificate or key in DER form is, and not PEM; openssl x509 (or pkey) -inform der -in FILE converts it")]
+        "binary data, likely a DER certificate or key; convert it to PEM with openssl x509 (or pkey) -inform der -in FILE")]
     public void No_letter_is_lost_in_silence(string latin1, string objection) =>
         Assert.Throws<IOException>(() => EncodedText.Decode(Encoding.Latin1.GetBytes(latin1))).Message.Should().Be(objection);
 
     [Fact]
     public void Half_a_letter_is_refused_also_where_the_encoding_is_marked() =>
         Assert.Throws<IOException>(() => EncodedText.Decode([0xff, 0xfe, (byte)'a', 0, (byte)'b'])).Message
-            .Should().StartWith("not UTF-16 ");
+            .Should().StartWith("invalid UTF-16 ");
 
     /// <summary>Bundles of the authorities of old distributions have their names in Latin-1 above each block.</summary>
     [Fact]

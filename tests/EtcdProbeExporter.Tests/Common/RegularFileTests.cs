@@ -72,7 +72,7 @@ public sealed class RegularFileTests : IDisposable
     }
 
     [Fact]
-    public void A_directory_is_refused() => Refusal(_folder).Should().Be("a directory, not a regular file");
+    public void A_directory_is_refused() => Refusal(_folder).Should().Be("is a directory");
 
     [Fact]
     public void What_is_missing_is_missing()

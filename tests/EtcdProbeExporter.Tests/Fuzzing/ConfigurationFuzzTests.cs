@@ -37,7 +37,7 @@ public sealed class ConfigurationFuzzTests
 
         if (result.IsValid == result.Errors.Count > 0)
         {
-            throw new InvalidOperationException($"neither valid nor refused: {yaml}");
+            throw new InvalidOperationException($"expected either a configuration or errors: {yaml}");
         }
 
         if (result.Configuration is { } configuration)
@@ -47,7 +47,7 @@ public sealed class ConfigurationFuzzTests
             if (again.Configuration is null || EffectiveConfiguration.Print(again.Configuration) != printed)
             {
                 throw new InvalidOperationException(
-                    $"what is printed loads otherwise: {string.Join("; ", again.Errors)}\n{printed}\n{yaml}");
+                    $"the printed configuration does not round-trip: {string.Join("; ", again.Errors)}\n{printed}\n{yaml}");
             }
         }
     });
@@ -96,7 +96,7 @@ public sealed class ConfigurationFuzzTests
 
         if (result.IsValid == result.Errors.Count > 0)
         {
-            throw new InvalidOperationException("neither valid nor refused");
+            throw new InvalidOperationException("expected either a configuration or errors");
         }
     });
 }

@@ -31,7 +31,7 @@ public sealed class PemFuzzTests
             });
             if (credentials is null == objection is null)
             {
-                throw new InvalidOperationException("neither credentials nor an objection, or both");
+                throw new InvalidOperationException("expected either credentials or an error");
             }
 
             if (objection is not null
@@ -40,7 +40,7 @@ public sealed class PemFuzzTests
                 line.Length > 20 && !line.StartsWith("-----", StringComparison.Ordinal)
                 && objection.Contains(line, StringComparison.Ordinal)))
             {
-                throw new InvalidOperationException("the objection shows the key");
+                throw new InvalidOperationException("the error message leaks the private key");
             }
         });
     }

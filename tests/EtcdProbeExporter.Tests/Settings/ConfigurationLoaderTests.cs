@@ -42,17 +42,17 @@ public sealed class ConfigurationLoaderTests
 
     /// <summary>A template that rendered nothing: the default endpoint may be an etcd of others, and it would be written to.</summary>
     [Theory]
-    [InlineData("", "is empty or holds comments only")]
-    [InlineData("\n\n", "is empty or holds comments only")]
-    [InlineData("---\n...\n", "is empty or holds comments only")]
-    [InlineData("# written by a template\r\n", "is empty or holds comments only")]
-    [InlineData("{}", "has no clusters")]
-    [InlineData("journal: { file: /var/lib/journal }", "has no clusters")]
+    [InlineData("", "is empty or contains only comments")]
+    [InlineData("\n\n", "is empty or contains only comments")]
+    [InlineData("---\n...\n", "is empty or contains only comments")]
+    [InlineData("# written by a template\r\n", "is empty or contains only comments")]
+    [InlineData("{}", "defines no clusters")]
+    [InlineData("journal: { file: /var/lib/journal }", "defines no clusters")]
     public void A_file_without_endpoints_is_refused_where_nothing_else_names_them(string yaml, string why)
     {
         Loading.Load(yaml: yaml).Errors.Select(error => error.ToString()).Should().Equal(
-            $"/conf/etcd.yml: clusters: the file {why}, so there is no endpoint to probe; "
-                + "name some here, with --endpoints or in ETCDCTL_ENDPOINTS");
+            $"/conf/etcd.yml: clusters: the file {why}, so there are no endpoints to probe; "
+                + "set them in the file, with --endpoints or in ETCDCTL_ENDPOINTS");
 
         Loading.Load(new Flags { { "--endpoints", "a" } }, yaml).Only().Endpoints.Should().ContainSingle();
         Loading.Load(yaml: yaml, variables: new() { ["ETCDCTL_ENDPOINTS"] = "a" }).Only().Endpoints.Should().ContainSingle();
@@ -117,19 +117,19 @@ public sealed class ConfigurationLoaderTests
 
         result.Configuration.Should().BeNull();
         result.Errors.Select(error => error.ToString()).Should().BeEquivalentTo(
-            "--endpoints \"a:0\": the port is a number from 1 to 65535",
+            "--endpoints \"a:0\": the port must be a number from 1 to 65535",
             "ETCDCTL_INSECURE_SKIP_TLS_VERIFY \"yes\": expected true or false",
-            "--probe.interval \"5\": a duration needs a unit: 5s or 5ms",
+            "--probe.interval \"5\": the duration has no unit; use 5s or 5ms, for example",
             "--web.config.file \"web.yml\": no such file",
-            "--web.listen-address \"nowhere\": write it as :10379, 127.0.0.1:10379 or [::1]:10379",
-            "--web.telemetry-path \"/\": the status page is served there",
+            "--web.listen-address \"nowhere\": expected an address such as :10379, 127.0.0.1:10379 or [::1]:10379",
+            "--web.telemetry-path \"/\": the path is reserved for the status page",
             "--web.enable-lifecycle \"maybe\": expected true or false",
             "--log.level \"loud\": expected one of debug, info, warn, error",
             "--log.format \"xml\": expected one of logfmt, json",
             "ETCDCTL_CERT \"/missing\": no such file",
-            "ETCDCTL_CERT \"/missing\": a certificate needs its key (--key, ETCDCTL_KEY or tls.key_file)",
+            "ETCDCTL_CERT \"/missing\": the certificate requires a private key; set --key, ETCDCTL_KEY or tls.key_file",
             "/conf/etcd.yml:3: clusters[0].probe.write \"never\": expected one of put, commit, none",
-            "/conf/etcd.yml:3: clusters[0].probe.timeout \"0s\": must be 1ms at least");
+            "/conf/etcd.yml:3: clusters[0].probe.timeout \"0s\": must be at least 1ms");
     }
 
     [Fact]
@@ -142,8 +142,8 @@ public sealed class ConfigurationLoaderTests
         var allowed = Loading.Load(new Flags { { "--probe.interval", "1s" } }, yaml);
 
         refused.Errors.Select(error => error.ToString()).Should().Equal(
-            "--endpoints: the configuration file has 2 clusters, and this could mean any of them; set it in the file",
-            "ETCDCTL_USER: the configuration file has 2 clusters, and this could mean any of them; set it in the file");
+            "--endpoints: ambiguous because the configuration file defines 2 clusters; set it per cluster in the file",
+            "ETCDCTL_USER: ambiguous because the configuration file defines 2 clusters; set it per cluster in the file");
         allowed.Configuration!.Clusters.Should().OnlyContain(cluster => cluster.Probe.Interval == TimeSpan.FromSeconds(1));
     }
 

@@ -72,6 +72,6 @@ public sealed class EffectiveConfigurationTests
         var again = Loading.Load(yaml: printed);
 
         again.Only().Auth!.Username.Should().Be("root");
-        again.Warnings.Should().Contain(warning => warning.Contains("what check-config prints in place of a password"));
+        again.Warnings.Should().Contain(warning => warning.Contains("the placeholder that check-config prints"));
     }
 }

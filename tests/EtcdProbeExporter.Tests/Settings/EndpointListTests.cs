@@ -56,7 +56,7 @@ public sealed class EndpointListTests
     [InlineData("[\"a:1\",]")]
     public void A_separator_without_an_endpoint_is_refused(string text) =>
         Loading.Load(new Flags { { "--endpoints", text } }).Errors.Select(error => error.ToString()).Should().Equal(
-            "--endpoints \"\": between two separators, or after the last one, an endpoint is missing");
+            "--endpoints \"\": the list has an empty entry; add the missing endpoint or remove the extra separator");
 
     [Fact]
     public void The_metrics_url_of_one_endpoint_has_its_host_filled_in() =>

@@ -27,12 +27,12 @@ public sealed class EndpointNameTests
     }
 
     [Theory]
-    [InlineData("=a:1", "error: --endpoints \"=a:1\": the name of an endpoint has letters, digits and . - _ : only, 64 of them at most\n")]
-    [InlineData("a/b=a:1", "error: --endpoints \"a/b=a:1\": the name of an endpoint")]
-    [InlineData("user:secret@x=a:1", "error: --endpoints: the name of an endpoint")]
+    [InlineData("=a:1", "error: --endpoints \"=a:1\": an endpoint name must be 1 to 64 characters from a-z, A-Z, 0-9 and \".-_:\"\n")]
+    [InlineData("a/b=a:1", "error: --endpoints \"a/b=a:1\": an endpoint name must be")]
+    [InlineData("user:secret@x=a:1", "error: --endpoints: an endpoint name must be")]
     [InlineData("x=", "error: --endpoints \"x=\": the host is missing\n")]
-    [InlineData("default=a:1,default=b:1", "error: --endpoints \"default=b:1\": the name default is listed twice; names are labels and "
-        + "need not be the members' own: give each endpoint another, or none\n")]
+    [InlineData("default=a:1,default=b:1", "error: --endpoints \"default=b:1\": the name default is listed twice; use a unique name or "
+        + "omit it (it is only a label and does not have to match the member name)\n")]
     [InlineData("x=a:1,y=a:1", "error: --endpoints \"y=a:1\": the endpoint a:1 is listed twice\n")]
     public async Task A_bad_name_is_refused(string endpoints, string error)
     {

@@ -24,8 +24,8 @@ public sealed class EtcdctlVariablesTests
         (cluster.Tls.CaFile, cluster.Tls.CertFile, cluster.Tls.KeyFile).Should().Be(("/pki/ca", "/pki/cert", "/pki/key"));
         newer.Only().Endpoints.Should().ContainSingle().Which.Host.Should().Be("new");
         newer.Warnings.Should().Equal(
-            "ETCDCTL_ENDPOINT: not read, because ETCDCTL_ENDPOINTS is set as well",
-            "ETCDCTL_PEERS: not read, because ETCDCTL_ENDPOINTS is set as well");
+            "ETCDCTL_ENDPOINT: ignored because ETCDCTL_ENDPOINTS is also set",
+            "ETCDCTL_PEERS: ignored because ETCDCTL_ENDPOINTS is also set");
     }
 
     [Theory]
@@ -37,25 +37,25 @@ public sealed class EtcdctlVariablesTests
             .Probe.Timeout.TotalMilliseconds.Should().Be(milliseconds);
 
     [Theory]
-    [InlineData("ETCDCTL_AUTH_JWT_TOKEN", "secret", "ETCDCTL_AUTH_JWT_TOKEN: not supported; log in with --user")]
-    [InlineData("ETCDCTL_INSECURE_TRANSPORT", "false", "ETCDCTL_INSECURE_TRANSPORT \"false\": here an endpoint without TLS is written "
-        + "http://HOST:PORT, one with TLS https://HOST:PORT")]
+    [InlineData("ETCDCTL_AUTH_JWT_TOKEN", "secret", "ETCDCTL_AUTH_JWT_TOKEN: token authentication is not supported; use --user")]
+    [InlineData("ETCDCTL_INSECURE_TRANSPORT", "false", "ETCDCTL_INSECURE_TRANSPORT \"false\": select TLS with the endpoint's scheme: "
+        + "https://HOST:PORT or http://HOST:PORT")]
     public void What_would_probe_something_else_is_refused_by_name(string name, string value, string error)
     {
         Loading.Load(variables: new() { [name] = value }).Errors.Select(e => e.ToString()).Should().Equal(error);
 
         Loading.Load(new Flags { { "--endpoints", "https://a" }, { "--user", "u:p" } }, variables: new() { [name] = value })
-            .Errors.Should().BeEmpty("flags beat variables");
+            .Errors.Should().BeEmpty("flags override environment variables");
     }
 
     [Theory]
     [InlineData("ETCDCTL_API", "3", null)]
-    [InlineData("ETCDCTL_API", "2", "ETCDCTL_API \"2\": the v2 API is gone from etcd; here everything speaks v3")]
+    [InlineData("ETCDCTL_API", "2", "ETCDCTL_API \"2\": ignored because the exporter always uses the v3 API")]
     [InlineData("ETCDCTL_INSECURE_TRANSPORT", "true", null)]
     [InlineData("ETCDCTL_HEX", "", null)]
-    [InlineData("ETCDCTL_HEX", "true", "ETCDCTL_HEX: has no effect: etcdctl's, without meaning here")]
+    [InlineData("ETCDCTL_HEX", "true", "ETCDCTL_HEX: has no effect; this option applies only to etcdctl")]
     [InlineData("ETCDCTL_DIAL_TIMEOUT", "2s",
-        "ETCDCTL_DIAL_TIMEOUT: has no effect: here --probe.timeout bounds a probe, connecting included")]
+        "ETCDCTL_DIAL_TIMEOUT: has no effect; use --probe.timeout, which includes the time to connect")]
     [InlineData("ETCDCTL_FOO", "1", "ETCDCTL_FOO: unrecognized environment variable")]
     [InlineData("ETCDCTL_ENDPONTS", "a", "ETCDCTL_ENDPONTS: unrecognized environment variable; did you mean ETCDCTL_ENDPOINTS?")]
     [InlineData("ETCD_DATA_DIR", "x", null)]

@@ -11,7 +11,7 @@ public sealed class HandWrittenYamlTests
                 + "    probe: { write: \u2018Commit\u2019, watch: \u00a0false }\n");
 
         result.Only().Name.Should().Be("prod");
-        result.Warnings.Should().Contain(warning => warning.StartsWith("/conf/etcd.yml:2: clusters[0].name: the quotes around the value"));
+        result.Warnings.Should().Contain(warning => warning.StartsWith("/conf/etcd.yml:2: clusters[0].name: the typographic quotes"));
     }
 
     [Fact]
@@ -19,8 +19,8 @@ public sealed class HandWrittenYamlTests
         Loading.Load(yaml: "clusters: [{name: '\"a\"', endpoints: [a]}]").Only().Name.Should().Be("\"a\"");
 
     [Theory]
-    [InlineData("clusters:\n  - name:\u00a0a\n    endpoints: [a]\n", "line 2 holds a no-break space")]
-    [InlineData("```yaml\nclusters: [{endpoints: [a]}]\n```\n", "line 1 is the fence of a Markdown code block")]
+    [InlineData("clusters:\n  - name:\u00a0a\n    endpoints: [a]\n", "line 2 contains a non-breaking space")]
+    [InlineData("```yaml\nclusters: [{endpoints: [a]}]\n```\n", "line 1 is a Markdown code fence")]
     public void What_nobody_sees_is_named(string yaml, string error) =>
         Loading.Load(yaml: yaml).Errors.Should().Contain(e => e.ToString().Contains(error));
 

@@ -76,7 +76,7 @@ internal sealed record SettingSamples(string? Good, string? Other, string? Bad, 
 
     public static SettingSamples Of(Setting setting) =>
         OfRows.GetValueOrDefault(NameOf(setting)) ?? OfForms.GetValueOrDefault(setting.Form.Name)
-        ?? throw new InvalidOperationException($"a new form of values: write samples for {NameOf(setting)} here");
+        ?? throw new InvalidOperationException($"no samples are defined for {NameOf(setting)}; add them to SettingSamples");
 
     /// <summary>The background with these values instead of its own; a null takes one away.</summary>
     public static string Yaml(IEnumerable<(Setting Setting, string? Value)> changes)

@@ -68,7 +68,7 @@ public sealed class SettingsTests
         {
             var merged = Load((setting, upper, samples.Good!), (setting, lower, samples.Other!));
 
-            Flat(merged).Should().Equal(Flat(Load((setting, upper, samples.Good!))), "{0} beats {1}", upper, lower);
+            Flat(merged).Should().Equal(Flat(Load((setting, upper, samples.Good!))), "{0} overrides {1}", upper, lower);
         }
     }
 
@@ -211,7 +211,7 @@ public sealed class SettingsTests
     {
         Setting<ClusterConfiguration> ofCluster => ofCluster.Lines(configuration.Clusters[0]),
         Setting<ExporterConfiguration> ofExporter => ofExporter.Lines(configuration),
-        _ => throw new InvalidOperationException("a new kind of owner"),
+        _ => throw new InvalidOperationException("unknown setting owner type"),
     };
 
     /// <summary>Every property with its value, those of the records within included.</summary>

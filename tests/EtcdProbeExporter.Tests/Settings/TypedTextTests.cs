@@ -45,7 +45,7 @@ public sealed class TypedTextTests
     [Theory]
     [InlineData("\"a\"b\"", "begins and ends with a quote")]
     [InlineData("\"a\"\"", "begins and ends with a quote")]
-    [InlineData(" hunter2", "begins or ends with a blank")]
+    [InlineData(" hunter2", "begins or ends with whitespace")]
     public void A_password_that_may_be_meant_otherwise_is_taken_as_it_is_and_told(string password, string why)
     {
         var result = Loading.Load(new Flags { { "--user", "u" }, { "--password", password } });
@@ -56,7 +56,7 @@ public sealed class TypedTextTests
 
     [Theory]
     [InlineData("\"pw\"\r\n", "begins and ends with a quote", true)]
-    [InlineData("pw \n", "begins or ends with a blank", true)]
+    [InlineData("pw \n", "begins or ends with whitespace", true)]
     [InlineData("pw\r\n\r\n", null, true)]
     [InlineData("\r\npw\n", null, true)]
     [InlineData("\n", "the file is empty", false)]
@@ -76,7 +76,7 @@ public sealed class TypedTextTests
     [Fact]
     public void A_value_with_lost_letters_is_refused() =>
         Loading.Load(variables: new() { ["ETCDCTL_USER"] = "u:p\ufffd" }).Errors.Should().ContainSingle()
-            .Which.ToString().Should().StartWith("ETCDCTL_USER: some letters of it are not UTF-8");
+            .Which.ToString().Should().StartWith("ETCDCTL_USER: the value is not valid UTF-8");
 
     /// <summary>The file of the same name as the value, so that what names one finds it.</summary>
     private static string Print(string source, string value)

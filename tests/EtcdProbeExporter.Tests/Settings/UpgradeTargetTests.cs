@@ -33,6 +33,6 @@ public sealed class UpgradeTargetTests
     {
         var error = UpgradeTarget.Form.Objection(new Written(text, new Origin("--upgrade-to")));
 
-        error.Should().Be("expected one of 3.4, 3.5, 3.6, 3.7, or a patch release of these, such as 3.7.4");
+        error.Should().Be("expected one of 3.4, 3.5, 3.6, 3.7, or a patch release such as 3.7.4");
     }
 }

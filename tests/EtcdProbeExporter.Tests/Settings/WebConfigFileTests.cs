@@ -129,29 +129,30 @@ public sealed class WebConfigFileTests : IDisposable
             """);
 
         errors.Should().BeEquivalentTo(
-            $"{Path}:2: tls_server_config.cert_file \"missing.pem\": no such file {_certificates.Folder}/missing.pem",
+            $"{Path}:2: tls_server_config.cert_file \"missing.pem\": no such file (resolved to {_certificates.Folder}/missing.pem)",
             $"{Path}:4: tls_server_config.client_auth_type \"Always\": expected one of NoClientCert, RequestClientCert, "
                 + "RequireAnyClientCert, RequireClientCert, VerifyClientCertIfGiven, RequireAndVerifyClientCert",
             $"{Path}:5: tls_server_config.min_version \"TLS10\": expected one of TLS12, TLS13",
             errors.Single(error => error.Contains("cipher_suites[0] \"TLS_RSA_WITH_RC4_128_SHA\": expected one of TLS_AES_128_GCM")),
-            $"{Path}:7: tls_server_config.curve_preferences: not supported by this exporter: OpenSSL chooses the curve, by Groups in its "
-                + "own configuration; take it out",
+            $"{Path}:7: tls_server_config.curve_preferences: not supported by this exporter; remove it and set Groups in the "
+                + "OpenSSL configuration instead",
             $"{Path}:8: tls_server_config.certfile: unknown key; did you mean \"cert_file\"?",
             $"{Path}:10: http_server_config.headers.X-Frame-Options \"never\": expected deny or sameorigin",
-            errors.Single(error => error.Contains("headers.Server: unknown key; known here: Content-Security-Policy, ")),
-            $"{Path}:12: basic_auth_users.alice: no bcrypt hash, which begins with $2y$10$ or the like; htpasswd -nBC 10 \"\" makes one "
-                + "from a password",
-            $"{Path}:13: basic_auth_users.bob: no bcrypt hash: write each $ once; doubled ones are for Compose files",
-            $"{Path}:14: rate_limit: not supported by this exporter; take it out");
+            errors.Single(error => error.Contains("headers.Server: unknown key; expected one of Content-Security-Policy, ")),
+            $"{Path}:12: basic_auth_users.alice: expected a bcrypt hash such as $2y$10$...; generate one with "
+                + "htpasswd -nBC 10 \"\"",
+            $"{Path}:13: basic_auth_users.bob: invalid bcrypt hash; replace each $$ with $ (only Compose files need $$)",
+            $"{Path}:14: rate_limit: not supported by this exporter; remove it");
     }
 
     [Theory]
-    [InlineData("cert_file: server.pem", "tls_server_config.key_file: is missing; a certificate and its key go together")]
+    [InlineData("cert_file: server.pem", "tls_server_config.key_file: is missing; both a certificate and its key are required")]
     [InlineData("client_auth_type: RequireAnyClientCert", "tls_server_config.cert_file: is missing")]
-    [InlineData("cert_file: server.pem, key_file: other-key.pem", "this key does not belong to the certificate in ")]
-    [InlineData("cert_file: server.pem, key_file: server-key.pem, client_ca_file: ca.pem", "no client is asked for a certificate")]
-    [InlineData("cert_file: server.pem, key_file: server-key.pem, client_allowed_sans: [a]", "needs the client_auth_type Require")]
-    [InlineData("cert_file: server.pem, key_file: server-key.pem, min_version: TLS13, max_version: TLS12", "is above max_version")]
+    [InlineData("cert_file: server.pem, key_file: other-key.pem", "the private key does not match the certificate in ")]
+    [InlineData("cert_file: server.pem, key_file: server-key.pem, client_ca_file: ca.pem", "client certificates are not requested")]
+    [InlineData("cert_file: server.pem, key_file: server-key.pem, client_allowed_sans: [a]", "set client_auth_type to Require")]
+    [InlineData("cert_file: server.pem, key_file: server-key.pem, min_version: TLS13, max_version: TLS12",
+        "must not be higher than max_version")]
     [InlineData("cert_file: server.pem, cert: x, key_file: server-key.pem", "set cert or cert_file, not both")]
     public void What_would_be_less_safe_than_it_looks_is_refused(string tls, string objection)
     {
@@ -174,7 +175,7 @@ public sealed class WebConfigFileTests : IDisposable
         errors.Errors.Should().BeEmpty();
         file.Tls.Should().BeNull();
         errors.Warnings.Should().ContainSingle().Which.Should().EndWith(
-            "has no effect: without cert_file and key_file there is no TLS, as in other exporters");
+            "has no effect because TLS is disabled; set cert_file and key_file to enable it");
     }
 
     [Fact]

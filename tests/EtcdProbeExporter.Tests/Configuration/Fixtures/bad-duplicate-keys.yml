@@ -1,5 +1,5 @@
-# expect: /conf/etcd.yml:6: endpoints: the key is written twice
-# expect: /conf/etcd.yml:9: interval: the key is written twice
+# expect: /conf/etcd.yml:6: endpoints: duplicate key
+# expect: /conf/etcd.yml:9: interval: duplicate key
 clusters:
   - name: a
     endpoints: [a]

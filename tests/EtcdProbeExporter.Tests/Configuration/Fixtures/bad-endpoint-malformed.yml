@@ -1,4 +1,4 @@
-# expect: /conf/etcd.yml:5: clusters[0].endpoints[0] "unix:///x": only http:// and https:// endpoints can be probed
+# expect: /conf/etcd.yml:5: clusters[0].endpoints[0] "unix:///x": unsupported scheme; use http:// or https://
 # expect: /conf/etcd.yml:6: clusters[0].endpoints[1]: expected a single value, found a list
 clusters:
   - endpoints:

@@ -1,3 +1,3 @@
-# expect: /conf/etcd.yml:3: clusters[0].endpoints: the cluster needs at least one endpoint
+# expect: /conf/etcd.yml:3: clusters[0].endpoints: at least one endpoint is required
 clusters:
   - name: a

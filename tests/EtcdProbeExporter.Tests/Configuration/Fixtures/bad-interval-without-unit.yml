@@ -1,4 +1,4 @@
-# expect: /conf/etcd.yml:4: clusters[0].probe.interval "5": a duration needs a unit: 5s or 5ms
+# expect: /conf/etcd.yml:4: clusters[0].probe.interval "5": the duration has no unit; use 5s or 5ms, for example
 clusters:
   - endpoints: [a]
     probe: { interval: 5 }

@@ -1,4 +1,4 @@
-# expect: /conf/etcd.yml:4: clusters[0].probe.key_prefix "/reg": the prefix covers /registry, where Kubernetes keeps its objects
+# expect: /conf/etcd.yml:4: clusters[0].probe.key_prefix "/reg": the prefix must not cover /registry, where Kubernetes stores its objects
 clusters:
   - endpoints: [a]
     probe: { key_prefix: /reg }

@@ -1,4 +1,4 @@
-# expect: /conf/etcd.yml:4: clusters[0].probe.key_prefix "/registry/probe/": Kubernetes keeps its objects under /registry; probes never write inside it
+# expect: /conf/etcd.yml:4: clusters[0].probe.key_prefix "/registry/probe/": the prefix must not be inside /registry, where Kubernetes stores its objects
 clusters:
   - endpoints: [a]
     probe: { key_prefix: /registry/probe/ }
