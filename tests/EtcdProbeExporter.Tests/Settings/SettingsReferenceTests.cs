@@ -6,8 +6,9 @@ namespace EtcdProbeExporter.Tests.Settings;
 /// <summary>What docs/configuration.md says of the settings; run with UPDATE_REFERENCE=1 to write its table anew.</summary>
 public sealed class SettingsReferenceTests
 {
-    private const string Begin = "<!-- made from the table of settings: UPDATE_REFERENCE=1 dotnet test --filter SettingsReference -->\n";
-    private const string End = "<!-- end of the table of settings -->\n";
+    private const string Begin =
+        "<!-- Generated from SettingTable. Regenerate with: UPDATE_REFERENCE=1 dotnet test --filter SettingsReference -->\n";
+    private const string End = "<!-- End of generated table. -->\n";
 
     private static readonly string Page = Path.Combine(Repository.Root, "docs", "configuration.md");
 
@@ -24,7 +25,7 @@ public sealed class SettingsReferenceTests
             end = text.IndexOf(End, StringComparison.Ordinal);
         }
 
-        text[start..end].Should().Be(Reference(), "UPDATE_REFERENCE=1 writes it anew");
+        text[start..end].Should().Be(Reference(), "the table is generated (run with UPDATE_REFERENCE=1 to regenerate it)");
     }
 
     [Fact]
@@ -51,16 +52,16 @@ public sealed class SettingsReferenceTests
     private static string Reference()
     {
         var text = new StringBuilder(
-            "\n| in the file, per cluster | flag | variable | default and limits | reload | what it is |\n|---|---|---|---|---|---|\n");
+            "\n| Key | Flag | Environment variable | Default and limits | Reloadable | Description |\n|---|---|---|---|---|---|\n");
         foreach (var setting in SettingTable.All)
         {
             var path = setting is Setting<ExporterConfiguration> && setting.Path is not null
-                ? $"{setting.Path} (not per cluster)"
-                : setting.Path;
+                ? $"{Code(setting.Path)} (top level)"
+                : Code(setting.Path);
             var preset = setting.DefaultInWords ?? (setting.DefaultText is { } value ? Code(value) : null);
             string[] columns =
             [
-                Code(path),
+                path,
                 string.Join(
                     ", ",
                     setting.Flags.Select(Code))
@@ -68,7 +69,7 @@ public sealed class SettingsReferenceTests
                 string.Join(", ", setting.Variables.Select(Code)),
                 string.Join("; ", new[] { preset, setting.Form.LimitText }.OfType<string>()),
                 SettingSamples.IsReloadable(setting) ? "yes" : setting.IsOfCheck ? "" : "no",
-                setting.Help,
+                setting.Help.Replace("*", "\\*", StringComparison.Ordinal).Replace(" _", " \\_", StringComparison.Ordinal),
             ];
             text.Append("| ").AppendJoin(" | ", columns).Append(" |\n");
         }
