@@ -1,4 +1,4 @@
-# Completion for bash, made from the help: UPDATE_REFERENCE=1 dotnet test --filter Reference
+# Bash completion, generated from --help. To regenerate: UPDATE_REFERENCE=1 dotnet test --filter Reference
 # shellcheck shell=bash
 _etcd_probe_exporter() {
   local command='' word words
@@ -7,7 +7,7 @@ _etcd_probe_exporter() {
       run | check-config | healthcheck | check | check-disk | rules | report | runbook) command=$word && break ;;
     esac
   done
-  # Without an answer, bash completes the name of a file: that is what follows most flags that take a value.
+  # After a flag that takes a value, fall back to file name completion, because most values are paths.
   case ${COMP_WORDS[COMP_CWORD-1]} in
     --insecure-discovery | --discover | --insecure-skip-tls-verify | --config.check | --web.systemd-socket | --metrics.native-histograms-only | --web.enable-lifecycle | --hash | --help | --version) ;;
     = | -*) return ;;

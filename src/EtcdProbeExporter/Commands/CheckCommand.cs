@@ -9,10 +9,13 @@ internal sealed class CheckCommand() : Verb("check", [.. CheckSettings.Rows.All]
     protected override string Usage => """
         Usage: etcd-probe-exporter check [flags] [-o json]
 
-        One round of probes against every endpoint and each cluster: a table as that
-        of etcdctl endpoint status, with latencies and findings. It writes one small
-        key per endpoint, below /etcd-probe/; --write none only reads. Exit code: 0
-        healthy, 1 something is wrong, 2 wrong usage or configuration.
+        Runs one round of probes against every endpoint and each cluster. Prints a
+        table like etcdctl endpoint status, with latencies and findings.
+
+        By default, check writes one small key per endpoint under /etcd-probe/. Use
+        --write none for a read-only check.
+
+        Exit codes: 0 healthy, 1 problems found, 2 invalid usage or configuration.
 
         """;
 
@@ -36,12 +39,12 @@ internal sealed class CheckCommand() : Verb("check", [.. CheckSettings.Rows.All]
     /// they are only read.</summary>
     public static string Notice(IEnumerable<ClusterConfiguration> clusters) => string.Concat(
         clusters.Select(cluster => WritesOf(cluster.Probe)).OfType<string>().Distinct()
-            .Select(what => WrappedText.Of($"{what}; --write none only reads", 0, "  ", HelpText.Width)));
+            .Select(what => WrappedText.Of($"{what} (read-only: --write none)", 0, "  ", HelpText.Width)));
 
     private static string? WritesOf(ProbeConfiguration probe) => probe.Write switch
     {
-        WriteMode.Put => $"writes one small key under {QuotedText.WhereNeeded(probe.KeyPrefix)} per endpoint",
-        WriteMode.Commit => "sends a transaction that changes nothing through each endpoint",
+        WriteMode.Put => $"writing one small key per endpoint under {QuotedText.WhereNeeded(probe.KeyPrefix)}",
+        WriteMode.Commit => "sending a no-op transaction through each endpoint",
         _ => null,
     };
 }

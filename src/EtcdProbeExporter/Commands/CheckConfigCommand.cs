@@ -9,9 +9,11 @@ internal sealed class CheckConfigCommand() : Verb("check-config")
     protected override string Usage => """
         Usage: etcd-probe-exporter check-config [flags]
 
-        Reads flags, variables and the configuration file as the exporter would, and
-        prints what is in effect, with secrets hidden. Exit code: 0 good, 2 refused,
-        with all errors at once.
+        Validates the flags, environment variables and configuration file, and prints
+        the effective configuration with secrets redacted. All errors are reported in
+        one run.
+
+        Exit codes: 0 valid, 2 invalid usage or configuration.
 
         """;
 

@@ -17,19 +17,22 @@ internal sealed class CheckDiskCommand() : Verb("check-disk", Output)
     private static readonly TimeSpan PatienceAtStop = TimeSpan.FromSeconds(1);
 
     private static readonly VerbFlag<CheckOutput> Output = new(
-        "--output -o", ValueForms.OneOf<CheckOutput>("format"), "table or json [default table]");
+        "--output -o", ValueForms.OneOf<CheckOutput>("format"), "output format: table or json [default table]");
 
     public override bool TakesWord => true;
 
     protected override string Usage => $"""
         Usage: etcd-probe-exporter check-disk DIR [-o json]
 
-        Writes to the disk that holds the folder DIR as etcd writes its log, each
-        record followed by fdatasync, and says whether it is fast enough for etcd: 99
-        of 100 must take less than 10 ms. It writes one file of up to {DiskTrial.Size >> 20} MiB for up
-        to {DiskTrial.Longest.TotalSeconds} seconds, and removes it. An etcd on the same disk is slower
-        meanwhile. Exit code: 0 fit, 1 too slow or it hangs, 2 wrong usage, or nothing
-        can be written there.
+        Tests whether the disk that holds the directory DIR is fast enough for etcd.
+        Like etcd's WAL, the test appends records to a file and calls fdatasync after
+        each one. The disk passes if the p99 fdatasync latency is below 10 ms.
+
+        The test writes up to {DiskTrial.Size >> 20} MiB for up to {DiskTrial.Longest.TotalSeconds} seconds, then deletes the file.
+        It slows down any etcd member that uses the same disk.
+
+        Exit codes: 0 disk is fast enough, 1 disk is too slow or a write hung or failed,
+        2 invalid usage or DIR cannot be used for the test.
 
         Example:
           etcd-probe-exporter check-disk /var/lib/etcd
@@ -41,7 +44,7 @@ internal sealed class CheckDiskCommand() : Verb("check-disk", Output)
         var folder = call.Line.Word ?? "";
         if (folder.Length == 0)
         {
-            call.Errors.Refuse(new Origin("folder"), "name one on the disk: etcd-probe-exporter check-disk /var/lib/etcd");
+            call.Errors.Refuse(new Origin("DIR"), "missing argument; for example: etcd-probe-exporter check-disk /var/lib/etcd");
         }
 
         var format = call.Read(Output);
@@ -74,7 +77,7 @@ internal sealed class CheckDiskCommand() : Verb("check-disk", Output)
         }
         catch (Exception e) when (e is (IOException and not OutputFailedException) or UnauthorizedAccessException)
         {
-            return call.Fail($"{QuotedText.WhereNeeded(folder)}: a write failed: {e.Message}");
+            return call.Fail($"{QuotedText.WhereNeeded(folder)}: write failed: {e.Message}");
         }
 
         async Task<T> WaitAsync<T>(Task<T> disk) =>
@@ -93,13 +96,14 @@ internal static class DiskText
 
     /// <summary>What is about to happen to the disk.</summary>
     public static string Notice(string folder) => Wrapped(
-        $"writes up to {Wording.OfBytes(DiskTrial.Size)} to {QuotedText.WhereNeeded(Path.Combine(folder, DiskTrial.FileName))} and removes "
-            + $"it again; this loads the disk for up to {Wording.OfSpan(DiskTrial.Longest)}, and an etcd on it is slower meanwhile",
+        $"Writing up to {Wording.OfBytes(DiskTrial.Size)} to the temporary file "
+            + $"{QuotedText.WhereNeeded(Path.Combine(folder, DiskTrial.FileName))}. The test takes up to "
+            + $"{Wording.OfSpan(DiskTrial.Longest)} and slows down any etcd member on this disk.",
         HelpText.Width);
 
     /// <summary>A line about what goes on.</summary>
     public static string Progress(double share, int writes, TimeSpan waiting) =>
-        $"{share:0%}, {writes} writes{(waiting > TimeSpan.FromSeconds(1) ? $", the last one for {Wording.OfSpan(waiting)}" : "")}";
+        $"{share:0%}, {writes} writes{(waiting > TimeSpan.FromSeconds(1) ? $", current write pending for {Wording.OfSpan(waiting)}" : "")}";
 
     /// <summary>Fit or not in a sentence, and the figures.</summary>
     public static string Of(string folder, DiskVerdict verdict, DiskMeasurement measured, int width)
@@ -109,26 +113,25 @@ internal static class DiskText
         var space = measured.Space;
         return Wrapped(
             verdict.IsFit
-                ? $"The disk of {name} is fast enough for etcd: 99 of 100 writes take {p99} at most, and {limit}."
-                : $"The disk of {name} is too slow for etcd: one write in a hundred takes {p99} or longer, and {limit}. If something else "
-                    + "writes to it (iostat -x 1), stop that and try again; if not, etcd needs another disk: a local SSD.",
+                ? $"The disk that holds {name} is fast enough for etcd: p99 fdatasync latency is {p99} ({limit})."
+                : $"The disk that holds {name} is too slow for etcd: p99 fdatasync latency is {p99} ({limit}). Check for other I/O "
+                    + "with iostat -x 1. If there is any, stop it and rerun the test. Otherwise, move etcd to a local SSD.",
             width) + $"""
 
             p50     {Wording.Of(verdict.Median)}
             p99     {p99}
             max     {Wording.Of(verdict.Longest)}
-            writes  {measured.Syncs.Count / measured.Took.TotalSeconds:0} per second, one after the other
-            space   {Wording.OfBytes(space.FreeBytes)} of {Wording.OfBytes(space.Bytes)} left
+            writes  {measured.Syncs.Count / measured.Took.TotalSeconds:0} per second (sequential)
+            space   {Wording.OfBytes(space.FreeBytes)} of {Wording.OfBytes(space.Bytes)} free
 
-            """ + (space.Inodes is var (free, all) ? $"inodes  {free} of {all} left\n" : "");
+            """ + (space.Inodes is var (free, all) ? $"inodes  {free} of {all} free\n" : "");
     }
 
     /// <summary>Instead of all that.</summary>
     public static string Hangs(string folder, bool isRemoved, int width) => Wrapped(
-        $"The disk of {QuotedText.WhereNeeded(folder)} hangs: a write does not return. etcd cannot run on it. Look at dmesg, and at what "
-            + "provides the disk."
-            + (isRemoved ? "" : $" The file {DiskTrial.FileName} stays there: remove it when the disk is back.")
-            + " Until then Linux may keep this process.",
+        $"The disk that holds {QuotedText.WhereNeeded(folder)} is hung: a write did not complete. etcd cannot run on this disk. Check "
+            + "dmesg and the underlying storage. This process may be unable to exit until the disk recovers."
+            + (isRemoved ? "" : $" The test file {DiskTrial.FileName} could not be deleted. Delete it after the disk recovers."),
         width);
 
     private static string Wrapped(string sentence, int width) => WrappedText.Of(sentence, 0, "", width);

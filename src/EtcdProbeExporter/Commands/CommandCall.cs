@@ -46,7 +46,7 @@ internal sealed record CommandCall(ParsedLine Line, CliEnvironment Environment, 
     public int Refuse(int exitCode = ExitCode.Usage)
     {
         Environment.Error.Write(string.Concat(Errors.Errors.Select(error => $"error: {error}\n")));
-        Environment.Error.Write(exitCode == ExitCode.Usage ? "See etcd-probe-exporter --help.\n" : "");
+        Environment.Error.Write(exitCode == ExitCode.Usage ? "Run 'etcd-probe-exporter --help' for usage.\n" : "");
         return exitCode;
     }
 

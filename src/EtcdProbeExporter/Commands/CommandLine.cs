@@ -18,7 +18,7 @@ internal static class CommandLine
         }
         catch (OutputFailedException e)
         {
-            return call.Fail($"standard output cannot be written: {e.Message}");
+            return call.Fail($"cannot write to standard output: {e.Message}");
         }
         catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
         {

@@ -53,13 +53,13 @@ internal static class ExporterCall
 
             return answer.IsSuccessStatusCode
                 ? (await answer.Content.ReadAsByteArrayAsync(cancellationToken), null, Heard.Http)
-                : (null, $"{url} answered {(int)answer.StatusCode}"
-                    + (answer.StatusCode == HttpStatusCode.Unauthorized ? "; --http.config.file names user and password" : ""),
+                : (null, $"{url} returned HTTP {(int)answer.StatusCode}"
+                    + (answer.StatusCode == HttpStatusCode.Unauthorized ? "; set the username and password in --http.config.file" : ""),
                     answer.StatusCode == HttpStatusCode.BadRequest ? Heard.SomethingElse : Heard.Http);
         }
         catch (Exception e) when (e is HttpRequestException or TaskCanceledException && !cancellationToken.IsCancellationRequested)
         {
-            return (null, $"{url} does not answer: {(e.InnerException as AuthenticationException ?? e).Message}",
+            return (null, $"request to {url} failed: {(e.InnerException as AuthenticationException ?? e).Message}",
                 (e as HttpRequestException)?.HttpRequestError
                     is null or HttpRequestError.ConnectionError or HttpRequestError.NameResolutionError
                     ? Heard.Nothing : Heard.SomethingElse);
@@ -85,8 +85,8 @@ internal static class ExporterCall
         };
         var (_, _, heard) = await GetAsync(other, new HttpClientConfiguration(), timeout, cancellationToken, tls);
         var address = other.GetLeftPart(UriPartial.Authority);
-        return !isTls && showsCertificate ? $"{url.Authority} speaks TLS and was asked in plain text: write {address}"
-            : isTls && heard == Heard.Http ? $"{url.Authority} speaks plain text and was asked by TLS: write {address}"
+        return !isTls && showsCertificate ? $"{url.Authority} expects HTTPS, but the request used HTTP; use {address}"
+            : isTls && heard == Heard.Http ? $"{url.Authority} expects HTTP, but the request used HTTPS; use {address}"
             : null;
     }
 
@@ -111,11 +111,11 @@ internal static class ExporterCall
         {
             return body is null ? (null, objection)
                 : JsonSerializer.Deserialize(body, type) is { } document ? (document, null)
-                : (null, $"{url} answered with nothing");
+                : (null, $"{url} returned an empty JSON document");
         }
         catch (JsonException)
         {
-            return (null, $"{url} answered with another document than expected: is it an exporter of this version?");
+            return (null, $"{url} returned an unexpected response; check that the URL points to an etcd-probe-exporter of this version");
         }
     }
 

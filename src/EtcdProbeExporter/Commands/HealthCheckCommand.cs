@@ -21,9 +21,13 @@ internal sealed class HealthCheckCommand() : Verb("healthcheck")
     protected override string Usage => """
         Usage: etcd-probe-exporter healthcheck [flags]
 
-        Asks the exporter on this machine whether it lives, for containers. Without
-        --web.listen-address it asks where the running exporter was told to listen.
-        Never depends on etcd. Exit code: 0 it responds, 1 it does not.
+        Checks that the exporter on this host responds on /-/healthy. Intended for
+        container health checks. The result does not depend on the health of etcd.
+
+        Without --web.listen-address, the address is taken from the command line of the
+        running exporter process.
+
+        Exit codes: 0 healthy, 1 unhealthy or unreachable, 2 invalid usage.
 
         """;
 

@@ -15,64 +15,67 @@ internal static class HelpText
     public const int Column = 30;
 
     private const string Introduction = """
-        etcd-probe-exporter proves from outside, every few seconds, that each etcd
-        endpoint and the cluster accept writes and answer reads, and exports what it
-        sees to Prometheus.
+        etcd-probe-exporter is a Prometheus exporter for black-box monitoring of etcd.
+        Every few seconds, it writes and reads a key through each endpoint and through
+        the cluster as a whole, and exposes the results as metrics.
 
         Usage:
           etcd-probe-exporter [run] [flags]
-              probe continuously, serve metrics over HTTP (default)
+              Probe continuously and serve metrics over HTTP (default).
           etcd-probe-exporter check [flags] [-o json]
-              one round of probes; exit 0 healthy, 1 something is wrong
+              Run one round of probes and print the results.
           etcd-probe-exporter check-disk DIR [-o json]
-              whether a disk is fast enough for etcd; exit 0, 1 or 2
+              Test whether a disk is fast enough for etcd.
           etcd-probe-exporter check-config [flags]
-              validate, print the effective configuration; exit 0 or 2
+              Validate and print the effective configuration.
           etcd-probe-exporter rules [flags]
-              alert rules, runbooks, dashboards; exit 0 or 2
+              Generate alerting rules, runbooks and dashboards.
           etcd-probe-exporter report [flags]
-              incidents: cause, duration, impact; exit 0, 1 or 2
+              List incidents with their cause, duration and impact.
           etcd-probe-exporter runbook [NAME] [flags]
-              what to do about an alert; exit 0 or 2
+              Print the runbook for an alert.
           etcd-probe-exporter healthcheck [flags]
-              check that the local exporter responds; exit 0 or 1
-          etcd-probe-exporter COMMAND --help
-              about that command alone
+              Check that the local exporter responds.
+          etcd-probe-exporter SUBCOMMAND --help
+              Show the flags and exit codes of a subcommand.
 
         Examples:
           etcd-probe-exporter check --endpoints 10.0.0.1:2379,10.0.0.2:2379
-              one-off check: the table of etcdctl endpoint status, with put and get
-              latencies and findings
+              Check two endpoints once. Prints a table like etcdctl endpoint status,
+              with put and get latencies and findings.
           etcd-probe-exporter check --endpoints 10.0.0.1:2379 --discover
-              one address is enough: that member names the others
+              Discover the other members from one endpoint and check all of them.
           etcd-probe-exporter --endpoints 10.0.0.1:2379,10.0.0.2:2379
-              probe two members without TLS, metrics on http://localhost:10379/metrics
+              Probe two members without TLS and serve metrics at
+              http://localhost:10379/metrics.
           etcd-probe-exporter --endpoints 10.0.0.1:2379 \
               --cacert ca.crt --cert client.crt --key client.key
-              with mutual TLS: the flags of etcdctl, with the same meaning
+              Probe with mutual TLS. These flags work as they do in etcdctl.
           etcd-probe-exporter --config.file clusters.yml
-              several clusters, discovery, and everything else that has no flag
+              Use a configuration file, for multiple clusters or for settings that have
+              no flag.
           etcd-probe-exporter rules --output /etc/prometheus/etcd --profile slow-disk
-              what Prometheus, Alertmanager and Grafana need, made for slow disks
+              Write the files for Prometheus, Alertmanager and Grafana, with thresholds
+              for slow disks.
 
         """;
 
     private const string End = """
 
-        Other:
-          -h, --help                  this text
-          --version                   version and revision
+        Other flags:
+          -h, --help                  show this help
+          --version                   print the version and revision
 
-        Exit codes: 0 success, 1 crashed (check: something is wrong), 2 wrong usage or
-        configuration refused.
+        Exit codes: 0 success, 1 runtime error or failed check, 2 invalid usage or
+        configuration.
 
         """;
 
     public static string Page => Introduction
         + Topics(_ => true)
-        + Of(new Topic("Rules (of the command rules, whose help lists all keys):", Verb.Named("rules").Flags))
-        + Of(new Topic("Report (of the command report):", Verb.Named("report").Flags))
-        + Of(new Topic("Runbook (of the command runbook):", Verb.Named("runbook").Flags))
+        + Of(new Topic("Flags for the rules subcommand (rules --help lists all keys):", Verb.Named("rules").Flags))
+        + Of(new Topic("Flags for the report subcommand:", Verb.Named("report").Flags))
+        + Of(new Topic("Flags for the runbook subcommand:", Verb.Named("runbook").Flags))
         + End;
 
     /// <summary>Flags of the table of settings, with the headings that have any.</summary>

@@ -19,8 +19,8 @@ internal static class OpenFiles
     {
         var needed = OfTheProcess + (OfAnEndpoint * endpoints);
         return limit < needed
-            ? $"the limit of open files is {limit}; {endpoints} {(endpoints == 1 ? "endpoint needs" : "endpoints need")} about {needed}: "
-                + "raise LimitNOFILE (systemd) or ulimit -n"
+            ? $"the open file limit is {limit}, but probing {endpoints} {(endpoints == 1 ? "endpoint" : "endpoints")} needs about "
+                + $"{needed}; raise LimitNOFILE (systemd) or ulimit -n"
             : null;
     }
 }

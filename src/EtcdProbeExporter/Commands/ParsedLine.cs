@@ -132,7 +132,7 @@ internal static class UsageErrors
         foreach (var option in result.Errors.Select(error => error.SymbolResult)
             .Select(symbol => symbol is ArgumentResult ? symbol.Parent : symbol).OfType<OptionResult>())
         {
-            errors.Refuse(new Origin(option.Option.Name), option.Tokens.Count == 0 ? "the value is missing" : "given more than once");
+            errors.Refuse(new Origin(option.Option.Name), option.Tokens.Count == 0 ? "missing value" : "specified more than once");
         }
 
         return errors;
@@ -152,11 +152,11 @@ internal static class UsageErrors
     private static ConfigurationError UnknownWord(string word, string before)
     {
         var known = Verb.All.Select(verb => verb.Name).ToList();
-        var (key, message) = HintOfWord(word) is { } instead ? (QuotedText.Of(NameIn(word)), $"unknown command; {instead}")
-            : before.StartsWith('-') ? (before.Split('=')[0], "unexpected word after its value; quote a value that contains spaces")
-            : LooksLikeEndpoints(word) ? (QuotedText.Of(word), $"unexpected word; endpoints are given with --endpoints {word}")
-            : NearestName.Find(word, known) is { } nearest ? (QuotedText.Of(word), $"unknown command; did you mean {nearest}?")
-            : (QuotedText.Of(word), $"unknown command; known are {string.Join(", ", known)}");
+        var (key, message) = HintOfWord(word) is { } instead ? (QuotedText.Of(NameIn(word)), $"unknown subcommand; {instead}")
+            : before.StartsWith('-') ? (before.Split('=')[0], "unexpected argument after the value; quote values that contain spaces")
+            : LooksLikeEndpoints(word) ? (QuotedText.Of(word), $"unexpected argument; did you mean --endpoints {word}?")
+            : NearestName.Find(word, known) is { } nearest ? (QuotedText.Of(word), $"unknown subcommand; did you mean {nearest}?")
+            : (QuotedText.Of(word), $"unknown subcommand; expected one of {string.Join(", ", known)}");
         return new(key, null, message);
     }
 
@@ -168,9 +168,9 @@ internal static class UsageErrors
     private static string? HintOfWord(string word) => word switch
     {
         "endpoint" or "member" or "alarm" =>
-            "that is etcdctl's; here the command check shows health, status, members and alarms: etcd-probe-exporter check",
+            "use 'etcd-probe-exporter check' to show health, status, members and alarms, or run this command with etcdctl",
         // Text processors make one dash of two hyphens.
-        ['\u2013' or '\u2014' or '\u2212', ..] => "a flag begins with two hyphens (--), and this is a dash",
+        ['\u2013' or '\u2014' or '\u2212', ..] => "this argument starts with a Unicode dash, but flags start with two hyphens (--)",
         _ => null,
     };
 
@@ -180,7 +180,7 @@ internal static class UsageErrors
         "--config" or "--config-file" or "-c" or "-f" => "did you mean --config.file?",
         "--interval" => "did you mean --probe.interval?",
         "--port" or "--listen" or "-p" => "did you mean --web.listen-address?",
-        "--verbose" or "-v" => "here --log.level debug, or --version",
+        "--verbose" or "-v" => "did you mean --log.level debug or --version?",
         _ => EtcdctlVariables.Hint(flag),
     };
 }

@@ -14,16 +14,20 @@ internal sealed class ReportCommand() : Verb("report", Url, HttpConfigFile, Jour
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(10);
 
     private static readonly VerbFlag<Uri?> Url = new(
-        "--url", ValueForms.ExporterUrl, $"the exporter that is asked [default {DefaultExporter}]");
+        "--url", ValueForms.ExporterUrl, $"exporter to query [default {DefaultExporter}]");
 
     private static readonly VerbFlag<string?> HttpConfigFile = new(
         "--http.config.file", ValueForms.File,
-        "password and TLS for asking it, as in promtool: basic_auth, tls_config; --cacert, --cert, --key, --user and "
-            + "--password do the same and beat it");
+        "HTTP client configuration for the exporter (basic_auth, tls_config), as in promtool; --cacert, --cert, --key, --user and "
+            + "--password override it");
 
-    private static readonly VerbFlag<string?> JournalFile = new("--journal", ValueForms.File, "read this journal instead");
-    private static readonly VerbFlag<TimeSpan> Since = new("--since", ValueForms.Duration, "leave out incidents that ended earlier");
-    private static readonly VerbFlag<string?> Cluster = new("--cluster", ValueForms.Text("name"), "of this cluster only");
+    private static readonly VerbFlag<string?> JournalFile = new(
+        "--journal", ValueForms.File, "read incidents from this journal file instead of querying an exporter");
+
+    private static readonly VerbFlag<TimeSpan> Since = new(
+        "--since", ValueForms.Duration, "show only incidents that are open or ended within this duration, such as 2h");
+
+    private static readonly VerbFlag<string?> Cluster = new("--cluster", ValueForms.Text("name"), "show only incidents in this cluster");
 
     private static readonly VerbFlag<ReportFormat> Output = new(
         "--output -o", ValueForms.OneOf<ReportFormat>("format"), "text, markdown or json [default text]");
@@ -31,8 +35,11 @@ internal sealed class ReportCommand() : Verb("report", Url, HttpConfigFile, Jour
     protected override string Usage => """
         Usage: etcd-probe-exporter report [flags]
 
-        The incidents of a running exporter or of a journal: what failed first, since
-        when, what it cost. Exit code: 0, 1 nothing can be had, 2 wrong usage.
+        Lists the incidents recorded by a running exporter or in a journal file, with
+        their cause, duration and impact.
+
+        Exit codes: 0 success, 1 the exporter or journal could not be read, 2 invalid
+        usage.
 
         """;
 
@@ -78,11 +85,11 @@ internal sealed class ReportCommand() : Verb("report", Url, HttpConfigFile, Jour
         try
         {
             var content = JournalContent.Of(AppendFile.ReadLines(path));
-            return content.LastSeen is null ? (null, $"{path}: no such journal, or nothing in it") : (content, null);
+            return content.LastSeen is null ? (null, $"journal {path} does not exist or has no entries") : (content, null);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            return (null, $"{path} cannot be read: {RegularFile.Objection(e)}");
+            return (null, $"cannot read journal {path}: {RegularFile.Objection(e)}");
         }
     }
 }

@@ -8,29 +8,32 @@ namespace EtcdProbeExporter.Commands;
 internal sealed class RulesCommand() : Verb("rules", Output, Set, Profile, Values)
 {
     private static readonly VerbFlag<string?> Output = new(
-        "--output -o", ValueForms.Text("folder"), "write all files there; without it the rules are printed");
+        "--output -o", ValueForms.Text("directory"), "write all files to this directory instead of printing the rules");
 
     private static readonly VerbFlag<string?> Set =
-        new("--set", ValueForms.Text("key=value"), "a threshold, a duration, a selector; may be repeated") { IsRepeatable = true };
+        new("--set", ValueForms.Text("key=value"), "set a threshold, duration or selector; may be repeated") { IsRepeatable = true };
 
     private static readonly VerbFlag<string?> Profile = new(
         "--profile", ValueForms.Text("name"),
-        $"values that belong together: {string.Join(", ", SiteValues.Profiles.Keys.Where(name => name != "default"))}");
+        $"apply a preset group of values: {string.Join(", ", SiteValues.Profiles.Keys.Where(name => name != "default"))}");
 
-    private static readonly VerbFlag<string?> Values = new("--values", ValueForms.File, "the same keys as YAML; --set beats it");
+    private static readonly VerbFlag<string?> Values = new(
+        "--values", ValueForms.File, "YAML file with the same keys as --set; --set takes precedence");
 
     public override string Help => base.Help
-        + "\nKeys for all rules:\n"
+        + "\nKeys that apply to all rules:\n"
         + string.Concat(RuleSettings.General.Select(setting => HelpText.Entry(setting.Key, Explanation(setting))))
-        + "\nKeys of single alerts, with their defaults; each alert also has\nALERT.enabled and ALERT.severity:\n"
+        + "\nPer-alert keys and their defaults (every alert also has ALERT.enabled and\nALERT.severity):\n"
         + string.Concat(Alerts.All.SelectMany(alert => alert.Settings.Except([alert.Enabled, alert.SeverityInForce])).Distinct()
             .Select(setting => $"  {setting.Key}={setting.Default}\n"));
 
     protected override string Usage => """
         Usage: etcd-probe-exporter rules [flags]
 
-        Prints alert rules for Prometheus, or writes them with runbooks, dashboards and
-        an example for Alertmanager into a folder. Exit code: 0 or 2.
+        Prints the Prometheus rules. With --output, writes the rules, runbooks, Grafana
+        dashboards and an example Alertmanager configuration to a directory.
+
+        Exit codes: 0 success, 2 invalid usage or the files could not be written.
 
         """;
 
@@ -63,8 +66,9 @@ internal sealed class RulesCommand() : Verb("rules", Output, Set, Profile, Value
         string[] asked =
         [
             .. site.Text("dashboard_url").Length > 0 ? Array.Empty<string>() : ["--set dashboard_url=https://GRAFANA"],
-            .. site.Text("runbook_url").Length > 0 ? Array.Empty<string>() : ["--set runbook_url=https://YOURS/{name}"],
+            .. site.Text("runbook_url").Length > 0 ? Array.Empty<string>() : ["--set runbook_url=https://RUNBOOKS/{name}"],
         ];
-        return asked.Length == 0 ? "" : $"alerts link to the exporter's own pages; to others with {string.Join(" and ", asked)}\n";
+        return asked.Length == 0 ? ""
+            : $"alerts link to pages served by the exporter; to link to your own, use {string.Join(" and ", asked)}\n";
     }
 }

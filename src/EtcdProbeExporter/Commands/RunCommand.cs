@@ -8,8 +8,11 @@ internal sealed class RunCommand() : Verb("run")
     protected override string Usage => """
         Usage: etcd-probe-exporter [run] [flags]
 
-        Probes continuously and serves metrics, the status page and incidents over
-        HTTP. Exit code: 0 after SIGTERM or SIGINT, 1 crashed, 2 configuration refused.
+        Probes etcd continuously and serves metrics, the status page and incidents over
+        HTTP.
+
+        Exit codes: 0 stopped by SIGTERM or SIGINT, 1 runtime error, 2 invalid usage or
+        configuration.
 
         """;
 

@@ -9,28 +9,31 @@ namespace EtcdProbeExporter.Commands;
 internal sealed class RunbookCommand() : Verb("runbook", Cluster, Endpoint, Exporter, HttpConfigFile)
 {
     private static readonly VerbFlag<string?> Cluster = new(
-        "--cluster", ValueForms.Text("name"), "the cluster, where the configuration file or the exporter has several");
+        "--cluster", ValueForms.Text("name"), "cluster to use if the configuration file or the exporter has more than one");
 
     private static readonly VerbFlag<string?> Endpoint = new(
-        "--endpoint", ValueForms.Text("host:port"), "the endpoint that the alert names");
+        "--endpoint", ValueForms.Text("host:port"), "affected endpoint, from the alert's etcd_endpoint label");
 
     private static readonly VerbFlag<Uri?> Exporter = new(
         "--exporter", ValueForms.ExporterUrl,
-        "a running exporter that watches the cluster: it knows who leads, what members are called and where they run");
+        "URL of a running exporter that monitors the cluster; used to look up the leader and the members' names and nodes");
 
     private static readonly VerbFlag<string?> HttpConfigFile = new(
-        "--http.config.file", ValueForms.File, "password and TLS for asking that exporter, as in promtool: basic_auth, tls_config");
+        "--http.config.file", ValueForms.File, "HTTP client configuration for --exporter (basic_auth, tls_config), as in promtool");
 
     public override bool TakesWord => true;
 
     protected override string Usage => """
         Usage: etcd-probe-exporter runbook [NAME] [flags]
 
-        Prints what to do about the alert of that name: first the one thing to do now,
-        then remedy, meaning and diagnosis. Its commands have the addresses and the
-        paths of certificates that check would use, or that a running exporter knows;
-        never a password. Without a name the list of all. Exit code: 0, or 2 wrong
-        usage, or no such runbook.
+        Prints the runbook for the alert NAME: the first step, followed by mitigation,
+        meaning and diagnosis. Without NAME, lists all runbooks.
+
+        The commands in the runbook are filled in with your cluster's endpoints and
+        certificate paths. These come from the same settings that check uses, or from a
+        running exporter (--exporter). Passwords are never printed.
+
+        Exit codes: 0 success, 2 invalid usage or unknown runbook.
 
         Examples:
           etcd-probe-exporter runbook EtcdDiskStalled --endpoints 10.0.0.1,10.0.0.2
@@ -46,8 +49,8 @@ internal sealed class RunbookCommand() : Verb("runbook", Cluster, Endpoint, Expo
         if (asked is not null && name is null)
         {
             var nearest = NearestName.Find(asked, names);
-            call.Errors.Refuse(new ConfigurationError(QuotedText.Of(asked), null, "no such runbook; "
-                + (nearest is null ? "etcd-probe-exporter runbook lists them" : $"did you mean {nearest}?")));
+            call.Errors.Refuse(new ConfigurationError(QuotedText.Of(asked), null, "unknown runbook; "
+                + (nearest is null ? "run 'etcd-probe-exporter runbook' to list all runbooks" : $"did you mean {nearest}?")));
         }
 
         var subject = new RunbookSubject(call, call.Read(Cluster), call.Read(Endpoint), call.Read(Exporter), call.Read(HttpConfigFile));
@@ -101,7 +104,8 @@ internal sealed class RunbookSubject(CommandCall call, string? clusterName, stri
 
         if (own is null && clusters.Any(c => c.Name.Length > 0) && !call.Errors.HasErrors)
         {
-            call.Warn($"its commands lack addresses: --cluster takes {RunbookFacts.Some([.. clusters.Select(c => c.Name)])}");
+            call.Warn("cannot fill in the endpoints; select a cluster with --cluster "
+                + $"(available: {RunbookFacts.Some([.. clusters.Select(c => c.Name)])})");
         }
 
         return RunbookFacts.Of(own ?? new ClusterConfiguration { Name = "", Endpoints = [] }, Named(clusters) ?? address);
@@ -159,7 +163,8 @@ internal sealed class RunbookSubject(CommandCall call, string? clusterName, stri
             return facts;
         }
 
-        call.Warn(objection ?? $"{exporter} knows several clusters: --cluster takes {RunbookFacts.Some(facts!.Choices)}");
+        call.Warn(objection ?? $"the exporter at {exporter} found no unique matching cluster; select one with --cluster "
+            + $"(available: {RunbookFacts.Some(facts!.Choices)})");
         return null;
     }
 }

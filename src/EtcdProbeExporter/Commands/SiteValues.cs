@@ -40,7 +40,7 @@ internal static class SiteValues
             : written.LastOrDefault(one => one.Key == ProfileKey).Value;
         if (named is not null && !Profiles.ContainsKey(named.Text))
         {
-            errors.Refuse(named, $"unknown profile; known are {string.Join(", ", Profiles.Keys)}");
+            errors.Refuse(named, $"unknown profile; expected one of {string.Join(", ", Profiles.Keys)}");
         }
 
         var places = new Dictionary<string, Written>();
@@ -64,7 +64,7 @@ internal static class SiteValues
             if (RuleSettings.Of(setting.Below!) is var bound && site.Of(setting) >= site.Of(bound))
             {
                 var place = places.GetValueOrDefault(setting.Key) ?? new Written(site.Print(setting), new Origin(setting.Key));
-                errors.Refuse(place, $"must be below {bound.Key}, which is {site.Print(bound)}");
+                errors.Refuse(place, $"must be less than {bound.Key} ({site.Print(bound)})");
             }
         }
 
@@ -80,9 +80,9 @@ internal static class SiteValues
                 .Where(known => alert.Length > 0 && known.StartsWith(alert, StringComparison.Ordinal))];
         return own.Count > 0 && NearestName.Find(key[alert.Length..], own.Select(known => known[alert.Length..])) is { } word
             ? $"did you mean {alert}{word}?"
-            : own.Count > 0 ? $"known here: {string.Join(", ", own)}"
+            : own.Count > 0 ? $"expected one of {string.Join(", ", own)}"
             : NearestName.Find(key, Alerts.Settings.Select(setting => setting.Key)) is { } nearest ? $"did you mean {nearest}?"
-            : "etcd-probe-exporter rules --help lists all keys";
+            : "run 'etcd-probe-exporter rules --help' to list all keys";
     }
 
     /// <summary>The texts behind the keys of a small YAML file: <c>EtcdWalFsyncSlow.page: 1s</c>, or the same as nested mappings.</summary>

@@ -29,7 +29,7 @@ internal sealed class StandardWriter(Stream? stream, bool mustArrive) : TextWrit
         {
             var bytes = new byte[Encoding.GetByteCount(buffer)];
             Encoding.GetBytes(buffer, bytes);
-            (stream ?? throw new IOException("it is closed")).Write(bytes);
+            (stream ?? throw new IOException("file descriptor is closed")).Write(bytes);
             stream.Flush();
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or ObjectDisposedException)

@@ -7,8 +7,8 @@ namespace EtcdProbeExporter.Tests.Commands;
 public sealed class CheckCommandTests
 {
     [Theory]
-    [InlineData("put", "writes one small key under /etcd-probe/ per endpoint; --write none only reads\n")]
-    [InlineData("commit", "sends a transaction that changes nothing through each endpoint; --write none\n  only reads\n")]
+    [InlineData("put", "writing one small key per endpoint under /etcd-probe/ (read-only: --write none)\n")]
+    [InlineData("commit", "sending a no-op transaction through each endpoint (read-only: --write none)\n")]
     [InlineData("none", "")]
     public void Check_says_what_it_is_about_to_write(string mode, string notice)
     {

@@ -4,7 +4,7 @@ namespace EtcdProbeExporter.Tests.Commands;
 public sealed class CheckDiskCommandTests
 {
     [Theory]
-    [InlineData("check-disk", "error: folder: name one on the disk: ")]
+    [InlineData("check-disk", "error: DIR: missing argument; for example: ")]
     [InlineData("check-disk /nowhere/at/all", "error: /nowhere/at/all: no such folder\n")]
     [InlineData("check-disk /etc/passwd", "error: /etc/passwd: a file, not a folder\n")]
     [InlineData("check-disk / -o xml", "error: --output \"xml\": expected one of table, json\n")]

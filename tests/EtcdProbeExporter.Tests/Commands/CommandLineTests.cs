@@ -73,27 +73,29 @@ public sealed class CommandLineTests
     [InlineData("--config x.yml", "error: --config: unknown flag; did you mean --config.file?\n")]
     [InlineData("--endpoint=a:1", "error: --endpoint: unknown flag; here --endpoints\n")]
     [InlineData(
-        "endpoint health", "error: \"endpoint\": unknown command; that is etcdctl's; here the command check shows health, status, "
-            + "members and alarms: etcd-probe-exporter check\n")]
+        "endpoint health", "error: \"endpoint\": unknown subcommand; use 'etcd-probe-exporter check' to show health, status, "
+            + "members and alarms, or run this command with etcdctl\n")]
     [InlineData(
         "\u2013\u2013password=hunter2",
-        "error: \"\u2013\u2013password\": unknown command; a flag begins with two hyphens (--), and this is a dash\n")]
+        "error: \"\u2013\u2013password\": unknown subcommand; this argument starts with a Unicode dash, but flags start with "
+            + "two hyphens (--)\n")]
     [InlineData(
         "check 10.0.0.1:2379,[::1]:2379",
-        "error: \"10.0.0.1:2379,[::1]:2379\": unexpected word; endpoints are given with --endpoints 10.0.0.1:2379,[::1]:2379\n")]
+        "error: \"10.0.0.1:2379,[::1]:2379\": unexpected argument; did you mean --endpoints 10.0.0.1:2379,[::1]:2379?\n")]
     [InlineData("--pasword hunter2", "error: --pasword: unknown flag; did you mean --password?\n")]
     [InlineData("--zzzzzz=hunter2", "error: --zzzzzz: unknown flag\n")]
-    [InlineData("chek", "error: \"chek\": unknown command; did you mean check?\n")]
+    [InlineData("chek", "error: \"chek\": unknown subcommand; did you mean check?\n")]
     [InlineData(
         "serve",
-        "error: \"serve\": unknown command; known are run, check-config, healthcheck, check, check-disk, rules, report, runbook\n")]
+        "error: \"serve\": unknown subcommand; expected one of run, check-config, healthcheck, check, check-disk, rules, report, "
+            + "runbook\n")]
     [InlineData("run -o json", "error: -o: unknown flag\n")]
     [InlineData("check -o xml", "error: --output \"xml\": expected one of table, json\n")]
-    [InlineData("--cert", "error: --cert: the value is missing\n")]
+    [InlineData("--cert", "error: --cert: missing value\n")]
     [InlineData("--log.format= --wat", "error: --wat: unknown flag\nerror: --log.format \"\": expected one of logfmt, json\n")]
     [InlineData("--web.enable-lifecycle=", "error: --web.enable-lifecycle \"\": expected true or false\n")]
     [InlineData("--config.file=", "error: --config.file \"\": the value is empty\n")]
-    [InlineData("--log.level info --log.level debug", "error: --log.level: given more than once\n")]
+    [InlineData("--log.level info --log.level debug", "error: --log.level: specified more than once\n")]
     [InlineData("--probe.timeout 5", "error: --probe.timeout \"5\": a duration needs a unit: 5s or 5ms\n")]
     [InlineData("--log.format xml --wat x", "error: --wat: unknown flag\nerror: --log.format \"xml\": expected one of logfmt, json\n")]
     [InlineData(
@@ -104,7 +106,7 @@ public sealed class CommandLineTests
     {
         var cli = await CommandRun.OfAsync(line);
 
-        cli.Should().Be(new CommandRun(2, "", errors + "See etcd-probe-exporter --help.\n", null));
+        cli.Should().Be(new CommandRun(2, "", errors + "Run 'etcd-probe-exporter --help' for usage.\n", null));
     }
 
     /// <summary>"--web.config.file=$FILE" in a unit whose variable is empty, as exporter-toolkit and etcdctl take it.</summary>
@@ -321,7 +323,7 @@ public sealed class CommandLineTests
     /// <summary>The words of etcdctl and of many others.</summary>
     [Theory]
     [InlineData("version", "etcd-probe-exporter ")]
-    [InlineData("help", "etcd-probe-exporter proves from outside")]
+    [InlineData("help", "etcd-probe-exporter is a Prometheus exporter")]
     [InlineData("help check-disk", "Usage: etcd-probe-exporter check-disk DIR")]
     public async Task Version_and_help_answer_as_commands(string line, string begin)
     {

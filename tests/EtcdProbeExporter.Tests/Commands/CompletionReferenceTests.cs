@@ -22,7 +22,7 @@ public sealed partial class CompletionReferenceTests
         var flags = Flags(Root).ToList();
         var cases = Root.Subcommands.Select(command => $"    {command.Name}) words=\"{string.Join(' ', Words(command))}\" ;;\n");
         return $$"""
-            # Completion for bash, made from the help: UPDATE_REFERENCE=1 dotnet test --filter Reference
+            # Bash completion, generated from --help. To regenerate: UPDATE_REFERENCE=1 dotnet test --filter Reference
             # shellcheck shell=bash
             _etcd_probe_exporter() {
               local command='' word words
@@ -31,7 +31,7 @@ public sealed partial class CompletionReferenceTests
                   {{string.Join(" | ", commands)}}) command=$word && break ;;
                 esac
               done
-              # Without an answer, bash completes the name of a file: that is what follows most flags that take a value.
+              # After a flag that takes a value, fall back to file name completion, because most values are paths.
               case ${COMP_WORDS[COMP_CWORD-1]} in
                 {{string.Join(" | ", flags.Where(flag => !flag.TakesValue).Select(flag => flag.Name))}}) ;;
                 = | -*) return ;;

@@ -34,8 +34,8 @@ public sealed class DiskVerdictTests
 
         var text = DiskText.Of("/var/lib/etcd", DiskVerdict.Of(measured.Syncs), measured, 80);
 
-        text.Should().StartWith($"The disk of /var/lib/etcd is {answer}: ").And.Contain("\nwrites  50 per second")
-            .And.Contain("\nspace   75 GB of 270 GB left\ninodes  16000000 of 17000000 left\n");
+        text.Should().StartWith($"The disk that holds /var/lib/etcd is {answer}: ").And.Contain("\nwrites  50 per second")
+            .And.Contain("\nspace   75 GB of 270 GB free\ninodes  16000000 of 17000000 free\n");
         (text + DiskText.Notice("/var/lib/etcd") + DiskText.Hangs("/var/lib/etcd", false, 80)).Split('\n')
             .Should().OnlyContain(line => line.Length <= 80);
     }
@@ -45,7 +45,7 @@ public sealed class DiskVerdictTests
     {
         var measured = new DiskMeasurement([.. Syncs(1, 1, 1)], TimeSpan.FromSeconds(1), Space with { Inodes = null });
 
-        DiskText.Of("/a", DiskVerdict.Of(measured.Syncs), measured, 80).Should().EndWith(" left\n").And.NotContain("inodes");
+        DiskText.Of("/a", DiskVerdict.Of(measured.Syncs), measured, 80).Should().EndWith(" free\n").And.NotContain("inodes");
     }
 
     private static IEnumerable<TimeSpan> Syncs(int writes, int slow, double milliseconds) =>

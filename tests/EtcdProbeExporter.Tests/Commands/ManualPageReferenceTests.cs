@@ -8,10 +8,10 @@ namespace EtcdProbeExporter.Tests.Commands;
 public sealed class ManualPageReferenceTests
 {
     private const string Head = """
-        .\" Made from the help and the table of settings: UPDATE_REFERENCE=1 dotnet test --filter Reference
+        .\" Generated from --help. To regenerate: UPDATE_REFERENCE=1 dotnet test --filter Reference
         .TH ETCD\-PROBE\-EXPORTER 1 "" "" "User Commands"
         .SH NAME
-        etcd\-probe\-exporter \- Prometheus exporter that proves that etcd accepts writes and answers reads
+        etcd\-probe\-exporter \- Prometheus exporter that probes etcd with writes and reads
 
         """;
 
@@ -19,13 +19,13 @@ public sealed class ManualPageReferenceTests
         .SH FILES
         .TP
         .I /etc/etcd\-probe\-exporter/clusters.yml
-        which clusters the service of the Debian package probes
+        Configuration file of the systemd service. Lists the clusters to probe.
         .TP
         .I /etc/default/etcd\-probe\-exporter
-        its flags and variables
+        Flags and environment variables for the systemd service.
         .TP
         .I /var/lib/etcd\-probe\-exporter
-        a place for its journal
+        State directory of the systemd service, for the optional journal.
 
         """;
 
@@ -48,9 +48,9 @@ public sealed class ManualPageReferenceTests
             text.Append(topic.Note is null ? "" : $".PP\n{Escaped(topic.Note)}\n");
         }
 
-        Section("Options of rules:", Options("rules"));
-        Section("Options of report:", Options("report"));
-        Section("Options of runbook:", Options("runbook"));
+        Section("Flags for the rules subcommand:", Options("rules"));
+        Section("Flags for the report subcommand:", Options("report"));
+        Section("Flags for the runbook subcommand:", Options("runbook"));
         return text.Append(".SH EXAMPLES\n").Append(Entries(help[2]))
             .Append(Files)
             .Append(".SH EXIT STATUS\n").Append(Escaped(help[^1].Replace("Exit codes: ", "", StringComparison.Ordinal)))

@@ -20,7 +20,7 @@ public sealed class RunbookCommandTests
         cli.ExitCode.Should().Be(0);
         cli.Error.Should().BeEmpty();
         cli.Output.Should().StartWith("EtcdDiskStalled\nThe disk of one etcd member hangs.\n\nDo now\n  ")
-            .And.Contain("Stop the member that the alert names: ")
+            .And.Contain("Stop the affected member: ")
             .And.MatchRegex("(?s)\nDo now\n.*\nRemedy\n.*\nDo not\n.*\nWhat it means\n.*\nDiagnosis\n");
     }
 
@@ -55,11 +55,11 @@ public sealed class RunbookCommandTests
     [InlineData("--endpoint 10.1.0.2:2379", null, "export ENDPOINT=10.1.0.2:2379")]
     [InlineData("--endpoint 10.1.0.2:2379", null, "Restart member 10.1.0.2:2379 on node 10.1.0.2: ")]
     [InlineData("--endpoints 10.1.0.1 --cacert ca --cert c --key k", null, "export ETCDCTL_CACERT=ca ETCDCTL_CERT=c ETCDCTL_KEY=k\n")]
-    [InlineData("--endpoints 10.1.0.1 --user root:geheim", null, "this cluster asks for a user")]
-    [InlineData("--endpoints 10.1.0.1 --user root", null, "this cluster asks for a user")]
+    [InlineData("--endpoints 10.1.0.1 --user root:geheim", null, "this cluster requires authentication")]
+    [InlineData("--endpoints 10.1.0.1 --user root", null, "this cluster requires authentication")]
     [InlineData("--config.file c.yml --cluster b", null, "export ETCDCTL_ENDPOINTS=b1:2379")]
     [InlineData("--config.file c.yml --endpoint b1:2379", null, "export ETCDCTL_ENDPOINTS=b1:2379")]
-    [InlineData("--config.file c.yml --endpoint b1:2379", "", "this cluster asks for a user")]
+    [InlineData("--config.file c.yml --endpoint b1:2379", "", "this cluster requires authentication")]
     public async Task Addresses_come_from_where_check_has_them(string flags, string? variable, string expected)
     {
         var variables = new Dictionary<string, string> { ["ETCDCTL_ENDPOINTS"] = variable ?? "" };
@@ -71,7 +71,7 @@ public sealed class RunbookCommandTests
 
     /// <summary>The exporter knows the addresses, and this machine has its own certificates.</summary>
     [Theory]
-    [InlineData(null, "export ETCDCTL_CACERT=/theirs     # where the exporter has them\n")]
+    [InlineData(null, "export ETCDCTL_CACERT=/theirs     # paths on the exporter's host\n")]
     [InlineData("/mine", "export ETCDCTL_CACERT=/mine\n")]
     public async Task An_exporter_tells_the_rest(string? ca, string expected)
     {
@@ -90,9 +90,10 @@ public sealed class RunbookCommandTests
 
     /// <summary>Whoever is woken needs the page, whatever else is broken.</summary>
     [Theory]
-    [InlineData("--config.file c.yml", "warning: its commands lack addresses: --cluster takes a and b\n")]
-    [InlineData("--config.file c.yml --cluster c", "warning: its commands lack addresses: --cluster takes a and b\n")]
-    [InlineData("--exporter http://127.0.0.1:1", "warning: http://127.0.0.1:1/runbooks/EtcdEndpointDown.json? does not answer: ")]
+    [InlineData("--config.file c.yml", "warning: cannot fill in the endpoints; select a cluster with --cluster (available: a and b)\n")]
+    [InlineData(
+        "--config.file c.yml --cluster c", "warning: cannot fill in the endpoints; select a cluster with --cluster (available: a and b)\n")]
+    [InlineData("--exporter http://127.0.0.1:1", "warning: request to http://127.0.0.1:1/runbooks/EtcdEndpointDown.json? failed: ")]
     public async Task What_cannot_be_had_is_said_and_the_runbook_printed(string flags, string warning)
     {
         var cli = await CommandRun.OfAsync("runbook EtcdEndpointDown " + flags, null, File);
@@ -114,13 +115,13 @@ public sealed class RunbookCommandTests
     }
 
     [Theory]
-    [InlineData("runbook EtcdDiskStaled", "error: \"EtcdDiskStaled\": no such runbook; did you mean EtcdDiskStalled?\n")]
-    [InlineData("runbook x", "error: \"x\": no such runbook; etcd-probe-exporter runbook lists them\n")]
+    [InlineData("runbook EtcdDiskStaled", "error: \"EtcdDiskStaled\": unknown runbook; did you mean EtcdDiskStalled?\n")]
+    [InlineData("runbook x", "error: \"x\": unknown runbook; run 'etcd-probe-exporter runbook' to list all runbooks\n")]
     [InlineData("runbook EtcdNoLeader --endpoints ftp://a", "error: --endpoints \"ftp://a\": only http")]
     [InlineData("runbook EtcdNoLeader --endpoint a/b", "error: --endpoint \"a/b\": an endpoint is host:port")]
     [InlineData("runbook EtcdNoLeader --config.file none", "error: --config.file \"none\": ")]
     [InlineData("runbook EtcdNoLeader --exporter a", "error: --exporter \"a\": ")]
-    [InlineData("runbook EtcdNoLeader EtcdQuorumLost", "error: \"EtcdQuorumLost\": unknown command")]
+    [InlineData("runbook EtcdNoLeader EtcdQuorumLost", "error: \"EtcdQuorumLost\": unknown subcommand")]
     public async Task What_is_not_there_is_refused(string line, string error)
     {
         var cli = await CommandRun.OfAsync(line);
