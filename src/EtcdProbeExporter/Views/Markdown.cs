@@ -140,7 +140,7 @@ internal readonly record struct MarkdownSpan(SpanKind Kind, string Text);
 /// <summary>The sections of a runbook in the order in which they are needed: what to do, what not to do, and then the rest.</summary>
 internal static class RunbookSections
 {
-    private const string Variables = "Set first, for all commands here";
+    private const string Variables = "Set these variables first";
 
     private static readonly string[] First = [DoNow.Section, Variables, "Remedy", "Do not"];
 

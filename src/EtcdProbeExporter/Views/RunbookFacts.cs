@@ -108,8 +108,8 @@ internal sealed record RunbookFacts
             InitialCluster = named.Count == 0 ? null : string.Join(',', named.SelectMany(m => m.PeerUrls.Select(url => $"{m.Name}={url}"))),
             Exporter = exporter?.ToString().TrimEnd('/'),
             Notice = IsCalm(round, concerned)
-                ? $"The exporter finds nothing wrong with {concerned?.Label ?? $"cluster {round.Name}"} now: look "
-                    + "again before you act."
+                ? $"The exporter currently reports no problems with {concerned?.Label ?? $"cluster {round.Name}"}. "
+                    + "Confirm that the alert is still firing before you act."
                 : null,
         };
         return facts.With(configuration) with { HasForeignPaths = true };

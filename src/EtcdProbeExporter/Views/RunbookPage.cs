@@ -84,9 +84,9 @@ internal static partial class RunbookPage
 
     private static string Heading(Severity severity) => severity switch
     {
-        Severity.Critical => "Alerts that page",
-        Severity.Warning => "Tickets",
-        _ => "Others",
+        Severity.Critical => "Critical alerts (page)",
+        Severity.Warning => "Warning alerts (ticket)",
+        _ => "Other alerts",
     };
 
     private static HtmlText Begin(string title) => HtmlText.Page(title)

@@ -19,11 +19,11 @@ internal sealed partial class RunbookValues
     /// <summary>What stands for a placeholder without a value, the longest first.</summary>
     private static readonly (string Phrase, string Instead)[] Unnamed =
     [
-        ("member {member} on node {node}", "the member that the alert names"),
-        ("member {member}", "the member that the alert names"),
+        ("member {member} on node {node}", "the affected member"),
+        ("member {member}", "the affected member"),
         ("node {node}", "the member's node"),
         ("cluster {cluster}", "the cluster"),
-        ("{endpoint}", "the endpoint that the alert names"),
+        ("{endpoint}", "the affected endpoint"),
         ("{member}", "the member"),
         ("{node}", "the member's node"),
         ("{cluster}", "the cluster"),
@@ -86,7 +86,7 @@ internal sealed partial class RunbookValues
         {
             var command = loop.Groups["command"].Value;
             return Facts.Order.Select(member => command.Replace("$member", Quoted(member.Address), StringComparison.Ordinal)
-                + (Quoted(member.Name) is null ? "" : $"     # {member.Name}{(member.Leads ? ", which leads" : "")}"));
+                + (Quoted(member.Name) is null ? "" : $"     # {member.Name}{(member.Leads ? " (leader)" : "")}"));
         }
 
         if (!line.StartsWith("export ", StringComparison.Ordinal))
@@ -150,7 +150,7 @@ internal sealed partial class RunbookValues
         var paths = Files.Where(file => Quoted(file.Path) is not null).Select(file => $"{file.Variable}={Quoted(file.Path)}").ToList();
         if (paths.Count > 0)
         {
-            yield return $"export {string.Join(' ', paths)}{(Facts.HasForeignPaths ? "     # where the exporter has them" : "")}";
+            yield return $"export {string.Join(' ', paths)}{(Facts.HasForeignPaths ? "     # paths on the exporter's host" : "")}";
         }
 
         if (Facts.InsecureSkipVerify && IsTls)
@@ -160,7 +160,7 @@ internal sealed partial class RunbookValues
 
         if (Facts.HasUsers)
         {
-            yield return "# this cluster asks for a user: set ETCDCTL_USER, too";
+            yield return "# this cluster requires authentication: also set ETCDCTL_USER";
         }
     }
 

@@ -1,6 +1,6 @@
 "use strict";
-// One tap copies a command, or all of a block. Browsers have navigator.clipboard only over HTTPS
-// (https://developer.mozilla.org/en-US/docs/Web/API/Clipboard_API); elsewhere the text is selected and copied as by hand.
+// Clicking a command copies it, and the button copies the whole block. navigator.clipboard requires HTTPS
+// (https://developer.mozilla.org/en-US/docs/Web/API/Clipboard_API), so plain HTTP falls back to execCommand("copy").
 async function copy(text, from) {
   try {
     await navigator.clipboard.writeText(text);
@@ -16,7 +16,7 @@ async function copy(text, from) {
   setTimeout(() => from.classList.remove("copied"), 1200);
 }
 document.addEventListener("click", event => {
-  if (!getSelection().isCollapsed) return; // somebody selects a part by hand
+  if (!getSelection().isCollapsed) return; // the user is selecting text
   const from = event.target.closest("code, button");
   if (from?.matches("code")) copy(from.textContent, from);
   if (from?.matches("button")) copy([...from.parentNode.querySelectorAll("code")].map(line => line.textContent).join("\n") + "\n", from);

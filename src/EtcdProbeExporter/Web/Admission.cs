@@ -29,13 +29,13 @@ internal sealed class Admission(WebConfigWatch config)
         var isHealthCheck = context.Request.Path.Value is "/-/healthy" or "/-/ready";
         if (!isHealthCheck && context.Features.Get<HealthCheckOnly>() is not null)
         {
-            await RefuseAsync(context, StatusCodes.Status403Forbidden, "a client certificate is needed\n");
+            await RefuseAsync(context, StatusCodes.Status403Forbidden, "client certificate required\n");
         }
         else if (!isHealthCheck && current.Users.Count > 0
             && !await _passwords.AcceptAsync(current.Users, context.Request.Headers.Authorization.ToString(), context.RequestAborted))
         {
             context.Response.Headers.WWWAuthenticate = "Basic";
-            await RefuseAsync(context, StatusCodes.Status401Unauthorized, "a user name and its password are needed\n");
+            await RefuseAsync(context, StatusCodes.Status401Unauthorized, "valid username and password required\n");
         }
         else
         {

@@ -28,14 +28,15 @@ internal sealed class HistoryEndpoints(History history, IServedExporter exporter
         if (found.Count != 1)
         {
             return found.Count == 0
-                ? Answers.SendAsync(context, StatusCodes.Status404NotFound, "no such cluster\n")
-                : Answers.SendAsync(context, StatusCodes.Status400BadRequest, "several clusters: name one by ?cluster=\n");
+                ? Answers.SendAsync(context, StatusCodes.Status404NotFound, "cluster not found\n")
+                : Answers.SendAsync(
+                    context, StatusCodes.Status400BadRequest, "multiple clusters are configured; select one with ?cluster=NAME\n");
         }
 
         var one = found[0].Endpoints.FirstOrDefault(e => endpoint == e.Label || endpoint == e.Probes.Address.Authority);
         var health = endpoint is null ? WriteHealth.Of(found[0]) : one is not null ? WriteHealth.Of(one) : null;
         return health is null
-            ? Answers.SendAsync(context, StatusCodes.Status404NotFound, "no such endpoint\n")
+            ? Answers.SendAsync(context, StatusCodes.Status404NotFound, "endpoint not found\n")
             : Answers.SendAsync(
                 context, health.Serves ? StatusCodes.Status200OK : StatusCodes.Status503ServiceUnavailable, health.Line + "\n");
     }
@@ -47,7 +48,9 @@ internal sealed class HistoryEndpoints(History history, IServedExporter exporter
         if (text is not null && since is null)
         {
             return Answers.SendAsync(
-                context, StatusCodes.Status400BadRequest, "since: expected a duration (2h) or a time (2026-03-01T03:00:00Z)\n");
+                context,
+                StatusCodes.Status400BadRequest,
+                "invalid since parameter: expected a duration (2h) or a timestamp (2026-03-01T03:00:00Z)\n");
         }
 
         return Answers.SendAsync(context, StatusCodes.Status200OK, Answers.Json, answer(context.Request.Asked("cluster"), since));
@@ -71,7 +74,7 @@ internal sealed record WriteHealth(bool Serves, string Line)
         true => new WriteHealth(true, "writable"),
         false => new WriteHealth(false, $"not writable: {Reason(round)}"),
         null when round.Probes.Last(ProbeOperation.Get) is { Succeeded: true } => new WriteHealth(true, "readable; writes are not probed"),
-        null => new WriteHealth(false, "unknown: no probe has ended well"),
+        null => new WriteHealth(false, "unknown: no recent successful probe"),
     };
 
     public static WriteHealth Of(EndpointVerdict endpoint)
@@ -84,5 +87,5 @@ internal sealed record WriteHealth(bool Serves, string Line)
 
     private static string Reason(Round round) =>
         round.Probes.Last(ProbeOperation.Put) is { Succeeded: false } put ? Wording.LabelledFailure(put)
-            : "no endpoint acknowledged a write lately";
+            : "no endpoint has acknowledged a write recently";
 }

@@ -68,11 +68,11 @@ internal static class Listeners
 
     private static string Objection(SocketException e, int port) => e.SocketErrorCode switch
     {
-        SocketError.AddressAlreadyInUse => "address already in use: another program listens there",
-        SocketError.AddressNotAvailable => "this machine does not have that address, or not yet",
-        SocketError.AddressFamilyNotSupported => "this machine has no IPv6, or the service may not use it",
+        SocketError.AddressAlreadyInUse => "address already in use by another process",
+        SocketError.AddressNotAvailable => "address is not assigned to any interface on this host",
+        SocketError.AddressFamilyNotSupported => "IPv6 is disabled on this host or not permitted for this service",
         SocketError.AccessDenied when port < 1024 =>
-            $"permission denied: port {port} is for root, or for a service with AmbientCapabilities=CAP_NET_BIND_SERVICE",
+            $"permission denied: binding to port {port} requires root or AmbientCapabilities=CAP_NET_BIND_SERVICE",
         _ => e.Message,
     };
 }

@@ -42,7 +42,7 @@ internal sealed class MemberMetricsEndpoint(IServedExporter exporter)
             || exporter.Rounds().FirstOrDefault(round => round.Name == cluster)?.Endpoint(endpoint) is not { } probed)
         {
             await RefuseAsync(
-                context, StatusCodes.Status404NotFound, "no member is probed under this cluster and endpoint; /sd/etcd lists them");
+                context, StatusCodes.Status404NotFound, "cluster or endpoint not found; see /sd/etcd for the available targets");
             return;
         }
 
@@ -58,7 +58,7 @@ internal sealed class MemberMetricsEndpoint(IServedExporter exporter)
             await EndAsync(
                 context,
                 StatusCodes.Status504GatewayTimeout,
-                $"{endpoint} did not send its metrics within {timeout.TotalSeconds:0.##} s");
+                $"failed to fetch metrics from {endpoint}: timed out after {timeout.TotalSeconds:0.##} s");
         }
         catch (OperationCanceledException)
         {
@@ -70,7 +70,7 @@ internal sealed class MemberMetricsEndpoint(IServedExporter exporter)
             await EndAsync(
                 context,
                 StatusCodes.Status502BadGateway,
-                $"{endpoint} cannot be asked for its metrics: {(why.Length > LongestReason ? why[..LongestReason] : why)}");
+                $"failed to fetch metrics from {endpoint}: {(why.Length > LongestReason ? why[..LongestReason] : why)}");
         }
     }
 
@@ -108,14 +108,14 @@ internal sealed class MemberMetricsEndpoint(IServedExporter exporter)
         {
             context.Response.Headers.RetryAfter = "1";
             await RefuseAsync(
-                context, StatusCodes.Status503ServiceUnavailable, $"too many ask for the metrics of {endpoint.Label} at once");
+                context, StatusCodes.Status503ServiceUnavailable, $"too many concurrent requests for the metrics of {endpoint.Label}");
             return;
         }
 
         using var fetch = await MemberFetch.StartAsync(cluster, endpoint, context.Request.Headers.Accept.ToString(), cancellationToken);
         if (fetch.Objection is { } objection)
         {
-            await RefuseAsync(context, StatusCodes.Status502BadGateway, $"{endpoint.Label} {objection}");
+            await RefuseAsync(context, StatusCodes.Status502BadGateway, $"failed to fetch metrics from {endpoint.Label}: {objection}");
             return;
         }
 
@@ -134,7 +134,7 @@ internal sealed class MemberMetricsEndpoint(IServedExporter exporter)
             total += length;
             if (total > MemberFetch.LargestBody)
             {
-                throw new IOException($"it sends more than {MemberFetch.LargestBody / 1024 / 1024} MiB");
+                throw new IOException($"response exceeds {MemberFetch.LargestBody / 1024 / 1024} MiB");
             }
 
             if (total == length)

@@ -55,9 +55,9 @@ internal sealed class MetricsEndpoint(MetricRegistry registry, Action refresh, I
         }
         catch (Exception e) when (!context.Response.HasStarted && !context.RequestAborted.IsCancellationRequested)
         {
-            errors.Report(ExporterPart.Scrape, "collecting the metrics", e);
+            errors.Report(ExporterPart.Scrape, "collecting metrics", e);
             await Answers.SendAsync(
-                context, StatusCodes.Status500InternalServerError, "Collecting the metrics failed; the exporter's log says why.\n");
+                context, StatusCodes.Status500InternalServerError, "failed to collect metrics; see the exporter's log output\n");
         }
         finally
         {

@@ -26,7 +26,7 @@ internal sealed class RoutePrefix(PathString prefix)
         else if (request.Path != "/")
         {
             Answers.SetCommonHeaders(context.Response);
-            return Answers.SendAsync(context, StatusCodes.Status404NotFound, $"not found; everything is below {prefix}/\n");
+            return Answers.SendAsync(context, StatusCodes.Status404NotFound, $"not found; all routes are served under {prefix}/\n");
         }
 
         // The links of the page are relative: without the slash at its end they would lead beside it.

@@ -55,8 +55,8 @@ internal sealed class Routes(
         Read("/runbooks/{name?}", new Runbooks(exporter, ScrapedAt).AnswerAsync);
         Read("/-/healthy", context => Answers.SendAsync(context, StatusCodes.Status200OK, "the exporter is running\n"));
         Read("/-/ready", context => exporter.Ready
-            ? Answers.SendAsync(context, StatusCodes.Status200OK, "ready: one round of every cluster is done\n")
-            : Answers.SendAsync(context, StatusCodes.Status503ServiceUnavailable, "not ready: the first round is not done\n"));
+            ? Answers.SendAsync(context, StatusCodes.Status200OK, "ready: every cluster has been probed\n")
+            : Answers.SendAsync(context, StatusCodes.Status503ServiceUnavailable, "not ready: waiting for the first probe results\n"));
         app.MapMethods("/etcd/metrics", [HttpMethods.Get], _memberMetrics.HandleAsync); // no HEAD: the member would be asked for everything
         app.MapMethods("/-/reload", [HttpMethods.Post], ReloadAsync);
         void Read(string path, RequestDelegate answer) => app.MapMethods(path, Reading, answer);
@@ -81,7 +81,7 @@ internal sealed class Routes(
         catch (Exception e) when (e is not BadHttpRequestException) // that one is the client's, and the server answers it
         {
             // Never the path that was asked for: what the client wrote has no place in the log.
-            var path = (context.GetEndpoint() as RouteEndpoint)?.RoutePattern.RawText ?? "another path";
+            var path = (context.GetEndpoint() as RouteEndpoint)?.RoutePattern.RawText ?? "unmatched route";
             errors.Report(path == web.TelemetryPath ? ExporterPart.Scrape : ExporterPart.Page, path, e);
             await FailAsync(context);
         }
@@ -99,7 +99,7 @@ internal sealed class Routes(
         var page = _page.Of(exporter.Rounds(), context.Request.Asked("cluster"), exporter.Configuration);
         if (page is null)
         {
-            return Answers.SendAsync(context, StatusCodes.Status404NotFound, "no such cluster\n");
+            return Answers.SendAsync(context, StatusCodes.Status404NotFound, "cluster not found\n");
         }
 
         context.Response.Headers.ContentSecurityPolicy = StatusPage.ContentSecurityPolicy;
@@ -116,7 +116,7 @@ internal sealed class Routes(
                 return Answers.SendAsync(
                     context,
                     StatusCodes.Status400BadRequest,
-                    "there is no Host header, and targets are made from it; ask under a proper address or set --web.external-url\n");
+                    "cannot build target addresses: missing or invalid Host header; send a valid one or set --web.external-url\n");
             }
 
             address = new ScrapeAddress("http", "", "");
@@ -140,13 +140,13 @@ internal sealed class Routes(
     {
         if (!web.EnableLifecycle)
         {
-            await Answers.SendAsync(context, StatusCodes.Status403Forbidden, "reloading over HTTP needs --web.enable-lifecycle\n");
+            await Answers.SendAsync(context, StatusCodes.Status403Forbidden, "reloading over HTTP requires --web.enable-lifecycle\n");
             return;
         }
 
         if (Requests.IsForeign(context.Request, web.ExternalUrl))
         {
-            await Answers.SendAsync(context, StatusCodes.Status403Forbidden, "a page of another origin may not reload the configuration\n");
+            await Answers.SendAsync(context, StatusCodes.Status403Forbidden, "cross-origin reload requests are not allowed\n");
             return;
         }
 
@@ -155,7 +155,7 @@ internal sealed class Routes(
             ? Answers.SendAsync(context, StatusCodes.Status200OK, "configuration reloaded\n")
             : Answers.SendAsync(
                 context, StatusCodes.Status500InternalServerError,
-                $"the old configuration stays in force:\n{string.Join('\n', errors)}\n"));
+                $"config reload failed; keeping the previous config:\n{string.Join('\n', errors)}\n"));
     }
 
     private static async Task FailAsync(HttpContext context)
@@ -168,7 +168,7 @@ internal sealed class Routes(
 
         context.Response.Clear();
         Answers.SetCommonHeaders(context.Response);
-        await Answers.SendAsync(context, StatusCodes.Status500InternalServerError, "internal error; see the log of the exporter\n");
+        await Answers.SendAsync(context, StatusCodes.Status500InternalServerError, "internal error; see the exporter's log output\n");
     }
 }
 

@@ -27,7 +27,7 @@ internal sealed class Runbooks(IServedExporter exporter, Func<HttpRequest, Scrap
         var name = asked.Length == 0 ? List : asked;
         if (ShippedFiles.Runbook(name) is not { } markdown || (name == List && form == ".json"))
         {
-            return Answers.SendAsync(context, StatusCodes.Status404NotFound, "no such runbook; /runbooks/ lists them\n");
+            return Answers.SendAsync(context, StatusCodes.Status404NotFound, "runbook not found; see /runbooks/ for the list\n");
         }
 
         switch (form)
@@ -86,7 +86,7 @@ internal sealed class Runbooks(IServedExporter exporter, Func<HttpRequest, Scrap
             {
                 Choices = choices,
                 Notice = choices.Count == 0 ? null
-                    : $"For the addresses of one cluster add ?cluster=NAME to this address: {RunbookFacts.Some(choices)}.",
+                    : $"Add ?cluster=NAME to the URL to fill in the endpoints (available: {RunbookFacts.Some(choices)}).",
             };
         }
 

@@ -38,7 +38,7 @@ public sealed class MarkdownTests
         // The variables that commands need have a section of their own, before the first command.
         var setsSome = runbook.Contains("```\nexport ", StringComparison.Ordinal);
         page.Split("<h2>").Length.Should().Be(runbook.Split("\n## ").Length + (setsSome ? 1 : 0));
-        page.Split("<h2>Remedy")[0].Contains("<h2>Set first, ", StringComparison.Ordinal).Should().Be(setsSome);
+        page.Split("<h2>Remedy")[0].Contains("<h2>Set these variables first", StringComparison.Ordinal).Should().Be(setsSome);
 
         // Every word of it is there.
         var words = System.Net.WebUtility.HtmlDecode(WellFormed.Text(page));

@@ -29,13 +29,13 @@ public sealed class RunbookValuesTests
     public void Addresses_and_paths_take_the_place_of_examples()
     {
         Values.Commands(Every).Should().Equal(
-            "export ETCDCTL_ENDPOINTS=m1:2379,m2:2379,m3:2379", "# this cluster asks for a user: set ETCDCTL_USER, too");
+            "export ETCDCTL_ENDPOINTS=m1:2379,m2:2379,m3:2379", "# this cluster requires authentication: also set ETCDCTL_USER");
         new RunbookValues(Facts with { Endpoints = ["https://m1:2379", "https://m2:2379"] }).Commands(Every).Should().Equal(
             "export ETCDCTL_ENDPOINTS=https://m1:2379,https://m2:2379",
             "export ETCDCTL_CACERT=/pki/ca.crt ETCDCTL_CERT='/pki/it'\\''s mine.crt' ETCDCTL_KEY=/pki/key     "
-                + "# where the exporter has them",
-            "# this cluster asks for a user: set ETCDCTL_USER, too");
-        Values.Commands("export ENDPOINT=10.0.0.1:2379     # the one that the alert names").Should().Equal("export ENDPOINT=m1:2379");
+                + "# paths on the exporter's host",
+            "# this cluster requires authentication: also set ETCDCTL_USER");
+        Values.Commands("export ENDPOINT=10.0.0.1:2379     # the affected endpoint").Should().Equal("export ENDPOINT=m1:2379");
         Values.Commands("export METRICS=http://10.0.0.1:2379/metrics").Should().Equal(
             "export METRICS='http://exporter:10379/etcd/metrics?cluster=prod&endpoint=m1%3A2379'");
         Values.Commands("export NODE=node-1").Should().Equal("export NODE=m1");
@@ -55,8 +55,8 @@ public sealed class RunbookValuesTests
     public void A_sentence_has_names_or_says_who_is_meant()
     {
         Values.Text("Stop {member} on {node} of {cluster}, {where}").Should().Be("Stop m1 on m1 of prod, {where}");
-        Unknown.Text("Stop member {member} on node {node}: {node} is ill").Should()
-            .Be("Stop the member that the alert names: the member's node is ill");
+        Unknown.Text("Stop member {member} on node {node}: {node} is unhealthy").Should()
+            .Be("Stop the affected member: the member's node is unhealthy");
     }
 
     /// <summary>Who defragments the leader before the others moves the leadership to one whose turn is next.</summary>
@@ -68,7 +68,7 @@ public sealed class RunbookValuesTests
         Values.Commands(Loop).Should().Equal(
             "ETCDCTL_ENDPOINTS=m1:2379 etcdctl defrag     # m1",
             "ETCDCTL_ENDPOINTS=m3:2379 etcdctl defrag     # m3",
-            "ETCDCTL_ENDPOINTS=m2:2379 etcdctl defrag     # m2, which leads");
+            "ETCDCTL_ENDPOINTS=m2:2379 etcdctl defrag     # m2 (leader)");
         Unknown.Commands(Loop).Should().Equal(Loop);
     }
 
@@ -90,8 +90,8 @@ public sealed class RunbookValuesTests
     {
         Values.Facts.Notice.Should().BeNull();
         RunbookFacts.Of(Diagnosis.Of(Reported.Healthy()), null, "m1:2379", null).Notice.Should()
-            .Be("The exporter finds nothing wrong with m1:2379 now: look again before you act.");
-        RunbookFacts.Of(Diagnosis.Of(Reported.Healthy()), null, null, null).Notice.Should().Contain(" with cluster prod now");
+            .Be("The exporter currently reports no problems with m1:2379. Confirm that the alert is still firing before you act.");
+        RunbookFacts.Of(Diagnosis.Of(Reported.Healthy()), null, null, null).Notice.Should().Contain(" with cluster prod. ");
     }
 
     [Theory]

@@ -13,9 +13,9 @@ public sealed class ListenersTests
         other.Start();
 
         Objection(new IPEndPoint(IPAddress.Parse("192.0.2.1"), 10379)).Should() // RFC 5737: no machine has it
-            .Be("192.0.2.1:10379: this machine does not have that address, or not yet");
+            .Be("192.0.2.1:10379: address is not assigned to any interface on this host");
         Objection((IPEndPoint)other.LocalEndpoint).Should()
-            .Be($"{other.LocalEndpoint}: address already in use: another program listens there");
+            .Be($"{other.LocalEndpoint}: address already in use by another process");
     }
 
     private static string Objection(IPEndPoint address)

@@ -217,7 +217,7 @@ public sealed class MemberMetricsEndpointTests
 
         hang.SetResult();
         answer.StatusCode.Should().Be(HttpStatusCode.GatewayTimeout);
-        (await answer.Content.ReadAsStringAsync()).Should().Contain("within 0.75 s");
+        (await answer.Content.ReadAsStringAsync()).Should().Contain("timed out after 0.75 s");
     }
 
     [Theory]

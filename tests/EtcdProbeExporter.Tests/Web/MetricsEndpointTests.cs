@@ -157,7 +157,7 @@ public sealed class MetricsEndpointTests : IAsyncLifetime, IDisposable
 
         response.StatusCode.Should().Be(HttpStatusCode.InternalServerError);
         Header(response, "Content-Type").Should().Be("text/plain; charset=utf-8");
-        (await response.Content.ReadAsStringAsync()).Should().Be("Collecting the metrics failed; the exporter's log says why.\n");
+        (await response.Content.ReadAsStringAsync()).Should().Be("failed to collect metrics; see the exporter's log output\n");
         var entry = _log.Entries.Should().ContainSingle().Subject;
         entry.Level.Should().Be(LogLevel.Error);
         entry.Exception!.Message.Should().Be("the secret reason");

@@ -135,7 +135,7 @@ public sealed class RoutesTests : IAsyncDisposable
     [Theory]
     [InlineData("/runbooks/EtcdEndpointWriteStalled?cluster=prod&endpoint=m1:2379", "Stop member m1 on node m1")]
     [InlineData("/runbooks/EtcdEndpointWriteStalled", "Stop member m1 on node m1")]
-    [InlineData("/runbooks/EtcdEndpointWriteStalled?cluster=nobody", "Stop the member that the alert names")]
+    [InlineData("/runbooks/EtcdEndpointWriteStalled?cluster=nobody", "Stop the affected member")]
     [InlineData("/runbooks/EtcdEndpointWriteStalled?cluster=prod&endpoint=m2:2379", "export ENDPOINT=m2:2379</code>")]
     [InlineData("/runbooks/", "<a href=\"EtcdDiskStalled\">")]
     [InlineData("/runbooks", "<a href=\"runbooks/EtcdDiskStalled\">")]
@@ -171,7 +171,7 @@ public sealed class RoutesTests : IAsyncDisposable
     {
         using var answer = await SendAsync("GET", "/runbooks/EtcdDiskStalled?cluster=nobody");
 
-        (await answer.Content.ReadAsStringAsync()).Should().Contain("add ?cluster=NAME to this address: prod.")
+        (await answer.Content.ReadAsStringAsync()).Should().Contain("?cluster=NAME to the URL to fill in the endpoints (available: prod).")
             .And.Contain("    # export ETCDCTL_ENDPOINTS=10.0.0.1:2379,").And.NotContain("\n    export ETCDCTL_ENDPOINTS=");
     }
 
@@ -251,7 +251,7 @@ public sealed class RoutesTests : IAsyncDisposable
         answer.StatusCode.Should().Be(HttpStatusCode.InternalServerError);
         answer.Content.Headers.ContentType!.ToString().Should().Be("text/plain; charset=utf-8");
         answer.Headers.GetValues("X-Content-Type-Options").Should().Equal("nosniff");
-        (await answer.Content.ReadAsStringAsync()).Should().Be("internal error; see the log of the exporter\n");
+        (await answer.Content.ReadAsStringAsync()).Should().Be("internal error; see the exporter's log output\n");
         status.StatusCode.Should().Be(HttpStatusCode.InternalServerError);
         healthy.StatusCode.Should().Be(HttpStatusCode.OK);
         _errors.Count(ExporterPart.Page).Should().Be(2);

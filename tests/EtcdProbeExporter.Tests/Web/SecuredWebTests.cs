@@ -265,7 +265,7 @@ public sealed class SecuredWebTests : IAsyncDisposable
         (await ReportAsync("")).Code.Should().Be(1);
         await File.WriteAllTextAsync(client, "tls_config: { ca_file: ca.pem }");
         (await ReportAsync($"--http.config.file {client}")).Should().Be(
-            (1, $"error: {_server!.Address}api/v1/incidents answered 401; --http.config.file names user and password\n"));
+            (1, $"error: {_server!.Address}api/v1/incidents returned HTTP 401; set the username and password in --http.config.file\n"));
     }
 
     /// <summary>As for etcd: the flags that its objections name.</summary>
@@ -293,13 +293,13 @@ public sealed class SecuredWebTests : IAsyncDisposable
         await StartAsync($"{Tls} }}");
         var port = _server!.Address.Port;
         (await ReportAsync("", new Uri($"http://127.0.0.1:{port}"))).Should().Be(
-            (1, $"error: 127.0.0.1:{port} speaks TLS and was asked in plain text: write https://127.0.0.1:{port}\n"));
+            (1, $"error: 127.0.0.1:{port} expects HTTPS, but the request used HTTP; use https://127.0.0.1:{port}\n"));
         await _server.DisposeAsync();
 
         await StartAsync("");
         port = _server.Address.Port;
         (await ReportAsync("", new Uri($"https://127.0.0.1:{port}"))).Should().Be(
-            (1, $"error: 127.0.0.1:{port} speaks plain text and was asked by TLS: write http://127.0.0.1:{port}\n"));
+            (1, $"error: 127.0.0.1:{port} expects HTTP, but the request used HTTPS; use http://127.0.0.1:{port}\n"));
     }
 
     /// <summary>Asked beside etcd, an exporter is trusted by the authority of etcd, which one company often has for both.</summary>
@@ -316,7 +316,7 @@ public sealed class SecuredWebTests : IAsyncDisposable
         var environment = new CliEnvironment(TextWriter.Null, error, _ => null, RegularFile.ReadAllText);
 
         (await CommandLine.RunAsync(line, ExporterHost.RunAsync, CheckRound.RunAsync, environment)).Should().Be(ExitCode.Success);
-        error.ToString().Should().EndWith(" answered 401; --http.config.file names user and password\n");
+        error.ToString().Should().EndWith(" returned HTTP 401; set the username and password in --http.config.file\n");
     }
 
     public async ValueTask DisposeAsync()
