@@ -1,7 +1,7 @@
-# Three etcd members, the exporter, Prometheus, Alertmanager and Grafana, all with this repository's own files.
+# Demo stack: three etcd members, the exporter, Prometheus, Alertmanager and Grafana, using this repository's rules and dashboards.
 #   docker compose -f deploy/compose/compose.yaml up --build
 # Status page http://localhost:10379/, Prometheus http://localhost:9090/, Alertmanager http://localhost:9093/, Grafana http://localhost:3000/
-# Freeze a member, as a machine that starves or hangs does:  docker pause compose-etcd0-1   (and unpause)
+# To simulate a hung member:  docker pause compose-etcd0-1   (resume with docker unpause)
 x-etcd: &etcd
   image: gcr.io/etcd-development/etcd:v3.5.17
   environment: &etcd-environment
@@ -10,7 +10,7 @@ x-etcd: &etcd
     ETCD_INITIAL_CLUSTER: etcd0=http://etcd0:2380,etcd1=http://etcd1:2380,etcd2=http://etcd2:2380
     ETCD_INITIAL_CLUSTER_STATE: new
     ETCD_DATA_DIR: /etcd-data
-  tmpfs: [/etcd-data] # throw-away
+  tmpfs: [/etcd-data] # data is discarded when the container stops
 
 services:
   etcd0:
@@ -36,7 +36,7 @@ services:
     image: quay.io/prometheus/prometheus:v3.5.0
     volumes:
       - ../prometheus:/etc/prometheus:ro
-      - ../../rules:/rules:ro # prometheus.yml names them as ../../rules
+      - ../../rules:/rules:ro # prometheus.yml refers to this directory as ../../rules
     ports: ["9090:9090"]
 
   alertmanager:

@@ -1,15 +1,15 @@
-# Which clusters of etcd are probed. Remove the leading "#" of what you need, then:
+# The etcd clusters to probe. Uncomment and edit the settings you need, then run:
 #
 #   etcd-probe-exporter check-config --config.file /etc/etcd-probe-exporter/clusters.yml
 #   systemctl enable --now etcd-probe-exporter
 #
-# A changed file is loaded within half a minute. Certificates and keys must be readable by the group etcd-probe-exporter.
-# All settings: man etcd-probe-exporter
+# Changes are reloaded automatically within 30 seconds. Certificates and keys must be readable by the etcd-probe-exporter group.
+# See also: man etcd-probe-exporter
 ---
 #clusters:
-#  - name: default                # label etcd_cluster
+#  - name: default                # value of the etcd_cluster label
 #    endpoints: [https://10.90.4.97:2379, https://10.90.4.98:2379, https://10.90.4.99:2379]
-#    discover: false              # true: one endpoint is enough, its member names the others
+#    discover: false              # true: also probe the endpoints in the member list
 #    tls:
 #      ca_file: ca.crt            # relative to this file
 #      cert_file: client.crt
@@ -20,8 +20,8 @@
 #    probe:
 #      interval: 5s
 #      timeout: 5s
-#      write: put                 # commit changes no data, none only reads
+#      write: put                 # put, commit (no-op transaction) or none (read-only)
 
-# Incidents survive a restart:
+# Keep incident history across restarts:
 #journal:
 #  file: /var/lib/etcd-probe-exporter/journal

@@ -1,6 +1,6 @@
 apiVersion: v2
 name: etcd-probe-exporter
-description: Prometheus exporter that proves that etcd accepts writes and answers reads, with alert rules and dashboards
+description: Prometheus exporter that probes etcd with writes and reads, including alerting rules and Grafana dashboards
 type: application
 version: 0.1.0
 appVersion: 0.1.0

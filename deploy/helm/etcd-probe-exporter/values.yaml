@@ -1,30 +1,33 @@
-# Three values are enough: where etcd is, the secret with a client certificate for it, and the release of kube-prometheus-stack.
+# Most installations set only etcd.distribution (or etcd.endpoints and etcd.existingSecret) and kubePrometheusStack.release.
 
 etcd:
-  # Whose etcd: kubeadm, k3s or rke2 is that of this Kubernetes. The exporter then runs on each of its nodes, with their certificates, and the
-  # release belongs into the namespace kube-system. kubeadm-sidecar: it runs in etcd's own pods, which kubeadm makes (docs/kubernetes.md).
-  # Empty: any other, at the endpoints below.
+  # Selects which etcd to probe and how the exporter is deployed:
+  #   kubeadm, k3s, rke2  This Kubernetes cluster's own etcd. Runs a DaemonSet on the etcd nodes and uses their certificates.
+  #                       Install the release in the kube-system namespace.
+  #   kubeadm-sidecar     The exporter runs as a sidecar in kubeadm's etcd static pods (see docs/kubernetes.md).
+  #   ""                  Any other etcd cluster. Runs a Deployment that probes etcd.endpoints.
   distribution: ""
-  # https://10.90.4.97:2379 and so on
+  # etcd client URLs, such as https://10.90.4.97:2379.
   endpoints: []
-  # A secret in the namespace of the release, with ca.crt, tls.crt and tls.key. Empty: etcd is spoken to without a client certificate.
+  # Name of a Secret in the release namespace that contains ca.crt, tls.crt and tls.key. If empty, no client certificate is used.
   existingSecret: ""
-  # The label etcd_cluster: another one for each cluster.
+  # Value of the etcd_cluster label. Must be unique for each etcd cluster.
   name: prod
-  # interval, timeout, write and the others of docs/configuration.md
+  # Probe settings, such as interval, timeout and write. See docs/configuration.md.
   probe: {}
 
 kubePrometheusStack:
-  # The name of its release (helm list -A), whose operator ignores objects without it. Empty: no such label.
+  # Helm release name of kube-prometheus-stack (helm list -A). Sets the "release" label, without which the stack's Prometheus ignores the
+  # ServiceMonitor, ScrapeConfig and PrometheusRule. If empty, the label is omitted.
   release: kube-prometheus-stack
 
-# The exporter's whole configuration file, where the values above do not say enough: several clusters, users, backups.
+# Complete exporter configuration, which replaces the generated one. Use it for multiple clusters, authentication or backup monitoring.
 config: {}
 
 image:
   registry: ""
   repository: etcd-probe-exporter
-  # The chart's appVersion, unless set.
+  # Defaults to the chart's appVersion.
   tag: ""
   digest: ""
   pullPolicy: IfNotPresent
@@ -33,17 +36,17 @@ imagePullSecrets: []
 nameOverride: ""
 fullnameOverride: ""
 
-# Of the Deployment; a second one is a second, independent witness.
+# Number of replicas (Deployment only). Each replica probes etcd independently.
 replicas: 1
 
 extraArgs: []
 extraEnv: []
-# Secrets beside the one above: {name: volume, secretName: secret, mountPath: /folder}
+# Additional Secrets to mount. Each item has the form {name: volume, secretName: secret, mountPath: /path}.
 extraSecretMounts: []
 
 podAnnotations: {}
 podLabels: {}
-# Each of these replaces what the way of running needs by itself.
+# If set, each of these six values replaces the chart's default for the selected etcd.distribution.
 podSecurityContext: {}
 securityContext: {}
 nodeSelector: {}
@@ -53,9 +56,9 @@ priorityClassName: ""
 
 resources:
   requests: { cpu: 50m, memory: 96Mi }
-  limits: { memory: 1Gi } # no CPU limit: throttling would be measured as latency of etcd
+  limits: { memory: 1Gi } # no CPU limit, because throttling would be measured as etcd latency
 
-# Both speak of the exporter alone: a sick etcd must never restart the one who reports it.
+# These probes check only the exporter. An etcd outage must not restart the exporter that reports it.
 livenessProbe:
   httpGet: { path: /-/healthy, port: metrics }
 readinessProbe:
@@ -65,26 +68,27 @@ service:
   annotations: {}
   labels: {}
 
-# The Prometheus operator's objects. The exporter itself:
+# Prometheus Operator ServiceMonitor for the exporter's metrics.
 serviceMonitor:
   enabled: true
   interval: 15s
   additionalLabels: {}
-  # Where Prometheus stores native histograms, it would drop the classic buckets, which two alerts need. An old operator does not know the field.
+  # Keeps the classic buckets, which two alerts need, when Prometheus ingests native histograms. Set to false for older Prometheus Operator
+  # versions that do not support this field.
   scrapeClassicHistograms: true
 
-# Etcd's own metrics, which come through the exporter:
+# Prometheus Operator ScrapeConfig for etcd's own metrics, proxied through the exporter.
 scrapeConfig:
   enabled: true
   interval: 15s
   additionalLabels: {}
 
-# The alert rules. They are for all clusters: one release is enough to bring them.
+# PrometheusRule with the alerting rules. The rules cover all etcd clusters, so enable them in only one release.
 prometheusRule:
   enabled: true
   additionalLabels: {}
 
-# The dashboards, as ConfigMaps that Grafana's sidecar loads. One release is enough here, too.
+# Dashboard ConfigMaps for the Grafana sidecar. Enable them in only one release.
 dashboards:
   enabled: true
   label: grafana_dashboard

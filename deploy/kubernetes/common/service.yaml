@@ -1,4 +1,4 @@
-# The address under which Prometheus asks for the members of etcd, and gets their metrics. Any pod may answer: all know the same members.
+# Prometheus uses this Service to discover the etcd members and scrape their metrics. Any pod can respond, because all probe the same members.
 apiVersion: v1
 kind: Service
 metadata:

@@ -1,4 +1,4 @@
-# The endpoint of each node's own member comes from the DaemonSet, and the other members are discovered.
+# The DaemonSet passes the local member's endpoint as a flag. The other members are discovered.
 clusters:
   - name: prod
     discover: true

@@ -1,5 +1,5 @@
-# It probes its node's member under the node's address and discovers the others; three witnesses of one cluster make one alert. Under
-# 127.0.0.1 every node's member would be called the same.
+# Each pod probes the local member at the node's IP address and discovers the other members. With 127.0.0.1, every member would get the
+# same etcd_endpoint label. The alerting rules aggregate across pods, so one problem fires one alert.
 apiVersion: apps/v1
 kind: DaemonSet
 metadata:
@@ -24,7 +24,7 @@ spec:
       containers:
         - name: etcd-probe-exporter
           image: etcd-probe-exporter
-          # In brackets, since the address may be one of IPv6.
+          # The brackets allow an IPv6 address.
           args: [--config.file, /config/clusters.yml, "--endpoints=https://[$(HOST_IP)]:2379"]
           env:
             - name: HOST_IP
@@ -36,9 +36,9 @@ spec:
             httpGet: { path: /-/ready, port: metrics }
           resources:
             requests: { cpu: 50m, memory: 96Mi }
-            limits: { memory: 1Gi } # no CPU limit: throttling would be measured as latency of etcd
+            limits: { memory: 1Gi } # no CPU limit, because throttling would be measured as etcd latency
           securityContext:
-            runAsUser: 0 # the keys belong to root, and nobody else may read them
+            runAsUser: 0 # the private keys are readable only by root
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities: { drop: [ALL] }

@@ -1,15 +1,15 @@
-# One exporter on every control-plane node of kubeadm, beside etcd's pod, which stays as it is.
+# Runs one exporter on every kubeadm control plane node. The etcd pods are not modified.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
-# It uses the node's network and files: elsewhere the namespace needs the label pod-security.kubernetes.io/enforce: privileged.
+# The pods use hostNetwork and a hostPath volume. Any other namespace needs the label pod-security.kubernetes.io/enforce: privileged.
 namespace: kube-system
 resources: [daemonset.yaml]
 components: [../common, ../operator, ../dashboards]
 configMapGenerator:
   - name: etcd-probe-exporter
     files: [clusters.yml]
-    options: { disableNameSuffixHash: true } # the exporter follows a changed file by itself
-replacements: # the namespace above, in the address that Prometheus asks
+    options: { disableNameSuffixHash: true } # the exporter reloads changes automatically
+replacements: # insert the namespace into the ScrapeConfig's service discovery URL
   - source: { kind: Service, name: etcd-probe-exporter, fieldPath: metadata.namespace }
     targets:
       - select: { kind: ScrapeConfig, name: etcd }

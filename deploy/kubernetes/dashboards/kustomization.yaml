@@ -1,9 +1,9 @@
-# The dashboards, as ConfigMaps that Grafana's sidecar loads wherever they are, as kube-prometheus-stack has it. Without such a Grafana, take this
-# component out of the overlay.
+# Dashboard ConfigMaps for the Grafana sidecar, which loads them from any namespace in kube-prometheus-stack. If you do not use the
+# sidecar, remove this component from the overlay.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 generatorOptions:
-  disableNameSuffixHash: true # another name would be another dashboard, beside the old one
+  disableNameSuffixHash: true # a new ConfigMap name would duplicate the dashboard
   labels: { grafana_dashboard: "1" }
 configMapGenerator:
   - name: etcd-probe-exporter-etcd-overview

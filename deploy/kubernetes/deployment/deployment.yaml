@@ -1,5 +1,5 @@
-# It probes from one place in the network; a second replica is a second, independent witness (both write the same keys and do not accuse
-# each other).
+# Each replica probes etcd independently from its own location in the network. Replicas write the same keys, and do not report each
+# other's writes as consistency violations.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -14,12 +14,12 @@ spec:
       labels: { app.kubernetes.io/name: etcd-probe-exporter }
     spec:
       automountServiceAccountToken: false
-      # What the Pod Security Standard "restricted" asks for, here and in the container. The user is the image's, or one of the range that
-      # OpenShift gives each namespace: it refuses pods that name another.
+      # This and the container's securityContext meet the "restricted" Pod Security Standard. runAsUser is unset because OpenShift
+      # rejects UIDs outside the range it assigns to the namespace. Elsewhere, the image's user applies.
       securityContext:
         runAsNonRoot: true
         seccompProfile: { type: RuntimeDefault }
-      # When its node is lost it starts elsewhere after half a minute, not after the five that Kubernetes gives a pod by default.
+      # Reschedule 30 seconds after a node failure instead of the default 5 minutes.
       tolerations:
         - { key: node.kubernetes.io/not-ready, operator: Exists, effect: NoExecute, tolerationSeconds: 30 }
         - { key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 30 }
@@ -28,14 +28,14 @@ spec:
           image: etcd-probe-exporter
           args: [--config.file, /config/clusters.yml]
           ports: [{ name: metrics, containerPort: 10379 }]
-          # Both speak of the exporter alone: a sick etcd must never restart the one who reports it.
+          # These probes check only the exporter. An etcd outage must not restart the exporter that reports it.
           livenessProbe:
             httpGet: { path: /-/healthy, port: metrics }
           readinessProbe:
             httpGet: { path: /-/ready, port: metrics }
           resources:
             requests: { cpu: 50m, memory: 96Mi }
-            limits: { memory: 1Gi } # no CPU limit: throttling would be measured as latency of etcd
+            limits: { memory: 1Gi } # no CPU limit, because throttling would be measured as etcd latency
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true

@@ -1,4 +1,4 @@
-# One exporter for one or more clusters of etcd, inside or outside this Kubernetes.
+# Runs one exporter for one or more etcd clusters, inside or outside this Kubernetes cluster.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: monitoring
@@ -7,8 +7,8 @@ components: [../common, ../operator, ../dashboards]
 configMapGenerator:
   - name: etcd-probe-exporter
     files: [clusters.yml]
-    options: { disableNameSuffixHash: true } # the exporter follows a changed file by itself
-replacements: # the namespace above, in the address that Prometheus asks
+    options: { disableNameSuffixHash: true } # the exporter reloads changes automatically
+replacements: # insert the namespace into the ScrapeConfig's service discovery URL
   - source: { kind: Service, name: etcd-probe-exporter, fieldPath: metadata.namespace }
     targets:
       - select: { kind: ScrapeConfig, name: etcd }

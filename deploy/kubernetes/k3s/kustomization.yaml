@@ -1,4 +1,4 @@
-# One exporter on every server of k3s that runs etcd.
+# Runs one exporter on every k3s server that runs etcd.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources: [../daemonset]
@@ -11,7 +11,7 @@ configMapGenerator:
 patches:
   - target: { kind: DaemonSet, name: etcd-probe-exporter }
     patch: |-
-      # Servers may be without etcd, and etcd without an API server (--disable-apiserver).
+      # Select by the etcd role: a k3s server can run without etcd, or run etcd without an API server (--disable-apiserver).
       - op: replace
         path: /spec/template/spec/nodeSelector
         value: { node-role.kubernetes.io/etcd: "true" }

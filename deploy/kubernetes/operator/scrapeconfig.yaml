@@ -1,4 +1,4 @@
-# Etcd's own metrics, which come through the exporter, with its certificate. A ServiceMonitor cannot discover over HTTP.
+# Scrapes etcd's own metrics through the exporter, which holds the client certificate. A ServiceMonitor cannot use HTTP service discovery.
 apiVersion: monitoring.coreos.com/v1alpha1
 kind: ScrapeConfig
 metadata:
@@ -7,6 +7,6 @@ metadata:
 spec:
   scrapeInterval: 15s
   httpSDConfigs:
-    # With the namespace, since Prometheus runs in another one; each overlay puts its own in.
+    # Prometheus may run in a different namespace. Each overlay replaces NAMESPACE with its own.
     - url: http://etcd-probe-exporter.NAMESPACE.svc:10379/sd/etcd
   relabelings: [{ targetLabel: job, replacement: kv-members }]

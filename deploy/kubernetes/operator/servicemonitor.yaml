@@ -1,4 +1,4 @@
-# The exporter itself: every pod of it.
+# Scrapes every exporter pod.
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
 metadata:
@@ -7,10 +7,10 @@ metadata:
 spec:
   selector:
     matchLabels: { app.kubernetes.io/name: etcd-probe-exporter }
-  # Where Prometheus stores native histograms, it would drop the classic buckets, which two alerts need.
+  # Keeps the classic buckets, which two alerts need, when Prometheus ingests native histograms.
   scrapeClassicHistograms: true
   endpoints:
     - port: metrics
       interval: 15s
-      # The job would be the Service's name, and etcd's mixin takes every job=~".*etcd.*" for etcd itself.
+      # The job label defaults to the Service name, which would match the etcd mixin's job=~".*etcd.*" selector.
       relabelings: [{ targetLabel: job, replacement: kv-probe }]

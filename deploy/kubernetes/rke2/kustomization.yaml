@@ -1,4 +1,4 @@
-# As for k3s, with the files elsewhere.
+# Same as the k3s overlay, with the RKE2 certificate directory.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources: [../k3s]

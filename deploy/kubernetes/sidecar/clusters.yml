@@ -1,5 +1,5 @@
-# /etc/etcd-probe-exporter/clusters.yml on every control-plane node: a static pod has no ConfigMap. The endpoint of the pod's own member comes
-# from the patch, and the other members are discovered.
+# Copy this file to /etc/etcd-probe-exporter/clusters.yml on every control plane node, because static pods cannot mount ConfigMaps.
+# The patch passes the local member's endpoint as a flag. The other members are discovered.
 clusters:
   - name: prod
     discover: true

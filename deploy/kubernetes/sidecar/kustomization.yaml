@@ -1,17 +1,17 @@
-# What Kubernetes must know of exporters that run inside etcd's own pods. Those pods are not made here: kubeadm makes them, with the patch in
-# the folder patches.
+# The Service, monitoring resources and dashboards for exporters that run as sidecars in the etcd pods. This overlay creates no pods.
+# kubeadm adds the sidecar by applying the patch in the patches directory.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
-namespace: kube-system # where etcd's pods are
+namespace: kube-system # the namespace of the etcd pods
 components: [../common, ../operator, ../dashboards]
 patches:
   - target: { kind: Service, name: etcd-probe-exporter }
     patch: |-
-      # kubeadm's labels of etcd's pods
+      # Labels that kubeadm sets on the etcd pods.
       - op: replace
         path: /spec/selector
         value: { component: etcd, tier: control-plane }
-replacements: # the namespace above, in the address that Prometheus asks
+replacements: # insert the namespace into the ScrapeConfig's service discovery URL
   - source: { kind: Service, name: etcd-probe-exporter, fieldPath: metadata.namespace }
     targets:
       - select: { kind: ScrapeConfig, name: etcd }

@@ -44,6 +44,6 @@ public sealed class CopiesReferenceTests
 
         Directory.GetFiles(folder, pattern).Should().BeEquivalentTo(copies.Keys);
         copies.Should().AllSatisfy(copy =>
-            (File.ReadAllText(copy.Key) == copy.Value).Should().BeTrue("{0} is a copy: UPDATE_REFERENCE=1 writes it anew", copy.Key));
+            (File.ReadAllText(copy.Key) == copy.Value).Should().BeTrue("{0} is generated (UPDATE_REFERENCE=1 regenerates it)", copy.Key));
     }
 }

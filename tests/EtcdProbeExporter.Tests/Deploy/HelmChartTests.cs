@@ -95,7 +95,7 @@ public sealed class HelmChartTests
     [HelmFact]
     public void What_is_forgotten_or_misspelt_is_told()
     {
-        Helm.Try("template", "x", Helm.Chart).Errors.Should().Contain("where is etcd? Set etcd.endpoints");
+        Helm.Try("template", "x", Helm.Chart).Errors.Should().Contain("no etcd endpoints are configured. Set etcd.endpoints");
         Helm.Try("template", "x", Helm.Chart, "--set", "etcd.endpoint=a").Errors.Should().Contain("'endpoint' not allowed");
         Helm.Try("lint", "--strict", Helm.Chart).Should().Match<(int ExitCode, string, string)>(lint => lint.ExitCode == 0);
     }

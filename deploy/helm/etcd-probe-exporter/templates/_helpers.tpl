@@ -25,7 +25,7 @@ app.kubernetes.io/managed-by: {{ .Release.Service }}
 helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
 {{- end }}
 
-{{- /* Of the operator's objects. Takes the chart and the additionalLabels of the object. */}}
+{{- /* Labels for Prometheus Operator resources. Takes a list of the root context and the resource's additionalLabels. */}}
 {{- define "exporter.operatorLabels" -}}
 {{- $chart := index . 0 }}
 {{- $labels := include "exporter.labels" $chart | fromYaml }}
@@ -42,7 +42,7 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
 {{- end }}
 {{- end }}
 
-{{- /* The folder on the nodes with etcd's certificates; empty where the exporter does not run there. */}}
+{{- /* The host directory that holds the etcd certificates. Empty unless the exporter runs as a DaemonSet. */}}
 {{- define "exporter.pki" -}}
 {{- get (dict
   "kubeadm" "/etc/kubernetes/pki/etcd"
@@ -55,18 +55,18 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
 {{- $etcd := .Values.etcd }}
 {{- $cluster := dict "name" $etcd.name }}
 {{- if include "exporter.pki" . }}
-  {{- /* The endpoint of each node's own member comes from the DaemonSet, and the other members are discovered. */}}
+  {{- /* The DaemonSet passes the local member's endpoint as a flag. The other members are discovered. */}}
   {{- $_ := set $cluster "discover" true }}
   {{- if eq $etcd.distribution "kubeadm" }}
     {{- $_ := set $cluster "tls" (dict "ca_file" "/pki/ca.crt" "cert_file" "/pki/healthcheck-client.crt" "key_file" "/pki/healthcheck-client.key") }}
   {{- else }}
-    {{- /* Their etcd speaks gRPC alone on its client port. */}}
+    {{- /* In k3s and RKE2, the etcd client port serves only gRPC, so metrics come from port 2381. */}}
     {{- $_ := set $cluster "metrics_url" "http://{host}:2381/metrics" }}
     {{- $_ := set $cluster "tls" (dict "ca_file" "/pki/server-ca.crt" "cert_file" "/pki/client.crt" "key_file" "/pki/client.key") }}
   {{- end }}
 {{- else if not .Values.config }}
   {{- if not $etcd.endpoints }}
-    {{- fail "where is etcd? Set etcd.endpoints to its client addresses, such as {https://10.90.4.97:2379}, or etcd.distribution to kubeadm, k3s or rke2" }}
+    {{- fail "no etcd endpoints are configured. Set etcd.endpoints to the client URLs, such as {https://10.90.4.97:2379}, or set etcd.distribution to kubeadm, k3s or rke2" }}
   {{- end }}
   {{- $_ := set $cluster "endpoints" $etcd.endpoints }}
   {{- if $etcd.existingSecret }}

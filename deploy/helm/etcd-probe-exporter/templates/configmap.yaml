@@ -5,7 +5,7 @@ metadata:
   name: {{ include "exporter.fullname" . }}
   namespace: {{ .Release.Namespace }}
   labels: {{- include "exporter.labels" . | nindent 4 }}
-data: # the exporter follows a change by itself
+data: # the exporter reloads changes automatically
   clusters.yml: |
     {{- include "exporter.config" . | nindent 4 }}
 {{- end }}

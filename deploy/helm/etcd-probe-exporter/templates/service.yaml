@@ -11,7 +11,7 @@ metadata:
   {{- end }}
 spec:
   {{- if eq .Values.etcd.distribution "kubeadm-sidecar" }}
-  selector: { component: etcd, tier: control-plane } # kubeadm's labels of etcd's pods
+  selector: { component: etcd, tier: control-plane } # labels that kubeadm sets on the etcd pods
   {{- else }}
   selector: {{- include "exporter.selector" . | nindent 4 }}
   {{- end }}

@@ -15,7 +15,7 @@ spec:
   endpoints:
     - port: metrics
       interval: {{ .interval }}
-      # The job would be the Service's name, and etcd's mixin takes every job=~".*etcd.*" for etcd itself.
+      # The job label defaults to the Service name, which would match the etcd mixin's job=~".*etcd.*" selector.
       relabelings: [{ targetLabel: job, replacement: kv-probe }]
 {{- end }}
 {{- end }}

@@ -51,7 +51,7 @@ spec:
         {{- else if $onNodes }}
         - { operator: Exists }
         {{- else }}
-        # When its node is lost it starts elsewhere after half a minute, not after the five that Kubernetes gives a pod by default.
+        # Reschedule 30 seconds after a node failure instead of the default 5 minutes.
         - { key: node.kubernetes.io/not-ready, operator: Exists, effect: NoExecute, tolerationSeconds: 30 }
         - { key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 30 }
         {{- end }}
@@ -71,7 +71,7 @@ spec:
             - --config.file
             - /config/clusters.yml
             {{- if $onNodes }}
-            - --endpoints=https://[$(HOST_IP)]:2379 # in brackets, since the address may be one of IPv6
+            - --endpoints=https://[$(HOST_IP)]:2379 # the brackets allow an IPv6 address
             {{- end }}
             {{- with .Values.extraArgs }}{{ toYaml . | nindent 12 }}{{ end }}
           {{- if or $onNodes .Values.extraEnv }}
@@ -91,7 +91,7 @@ spec:
             {{- toYaml .Values.securityContext | nindent 12 }}
             {{- else }}
             {{- if $onNodes }}
-            runAsUser: 0 # the keys belong to root, and nobody else may read them
+            runAsUser: 0 # the private keys are readable only by root
             {{- end }}
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
