@@ -67,13 +67,10 @@ internal sealed partial class InternalErrors(TimeProvider time, ILogger logger)
 
     private static partial class Log
     {
-        [LoggerMessage(
-            301, LogLevel.Error, "internal error in {Where} ({What}); only this operation failed")]
+        [LoggerMessage(301, LogLevel.Error, "internal error")]
         public static partial void First(ILogger logger, string where, string what, Exception exception);
 
-        [LoggerMessage(
-            302, LogLevel.Error,
-            "internal error in {Where} ({What}), {Times} more times since it was last logged: {Type}: {Error}")]
+        [LoggerMessage(302, LogLevel.Error, "internal error repeated")]
         public static partial void Repeated(ILogger logger, string where, string what, long times, string type, string error);
     }
 }

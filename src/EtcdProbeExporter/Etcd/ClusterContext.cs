@@ -23,8 +23,8 @@ internal sealed record ClusterContext
     /// <summary>How names become addresses.</summary>
     public NameLookup Lookup { get; init; } = NameLookups.OfTheMachine.LookUpAsync;
 
-    /// <summary>Gets one line per change of state.</summary>
-    public required ILogger Logger { get; init; }
+    /// <summary>Creates the logger of each component; see <see cref="LogCategories"/>.</summary>
+    public required ILoggerFactory LoggerFactory { get; init; }
 
     public required InternalErrors Errors { get; init; }
 
@@ -38,7 +38,7 @@ internal sealed record ClusterContext
     public ClusterIdentity Identity { get; } = new();
 
     /// <summary>A part of the probing of this cluster whose unforeseen exceptions are reported as such.</summary>
-    public SupervisedPart Part(ExporterPart where, string what) => new(Errors, where, $"{what} of {Name}");
+    public SupervisedPart Part(ExporterPart where, string what) => new(Errors, where, $"{what}, cluster {Name}");
 }
 
 /// <summary>

@@ -133,16 +133,16 @@ internal sealed partial class ClusterCredentials
 
     private static partial class Log
     {
-        [LoggerMessage(130, LogLevel.Warning, "credentials of {Cluster} cannot be used, the old ones stay in force: {Objection}")]
+        [LoggerMessage(130, LogLevel.Warning, "credential reload failed; keeping the previous credentials")]
         public static partial void Unusable(ILogger logger, string cluster, string objection);
 
-        [LoggerMessage(131, LogLevel.Information, "the credential files of {Cluster} can be used again")]
+        [LoggerMessage(131, LogLevel.Information, "credential files are valid again")]
         public static partial void Mended(ILogger logger, string cluster);
 
-        [LoggerMessage(132, LogLevel.Information, "certificate files of {Cluster} have changed, connections are replaced by fresh ones")]
+        [LoggerMessage(132, LogLevel.Information, "TLS files changed; replacing connections")]
         public static partial void Renewed(ILogger logger, string cluster);
 
-        [LoggerMessage(133, LogLevel.Information, "the password file of {Cluster} has changed, the next login uses it")]
+        [LoggerMessage(133, LogLevel.Information, "password file changed; using it for the next authentication")]
         public static partial void PasswordRenewed(ILogger logger, string cluster);
     }
 }

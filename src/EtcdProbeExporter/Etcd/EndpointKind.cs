@@ -28,14 +28,14 @@ internal static class EndpointKinds
     public static string Explain(this EndpointKind kind) => kind switch
     {
         EndpointKind.Gateway =>
-            "is a TCP gateway or load balancer, it leads to another member from one connection to the next: what it says counts for the "
-                + "member it leads to now",
+            "is a TCP gateway or load balancer. Each connection may reach a different member, so responses are attributed to the "
+                + "currently connected member",
         EndpointKind.Proxy =>
-            "is no member but a gRPC proxy: its success and latency are measured; of leaders, quorum, membership and consistency only the "
-                + "members' own addresses can tell",
+            "is a gRPC proxy, not an etcd member. Only probe success and latency are measured. To monitor leadership, quorum, "
+                + "membership and consistency, probe the members directly",
         EndpointKind.Compatible =>
-            "is no member of etcd but a server that speaks its API, such as kine: its success and latency are measured; it has no leader, "
-                + "quorum or consistency to judge",
+            "is an etcd-compatible server such as kine, not an etcd member. Only probe success and latency are measured. Leadership, "
+                + "quorum and consistency checks do not apply",
         _ => "",
     };
 }

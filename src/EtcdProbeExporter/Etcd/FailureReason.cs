@@ -160,8 +160,8 @@ internal static class WatchEnd
         }
 
         var text = said.Length > 0 ? said
-            : canceled.CompactRevision > 0 ? $"{EtcdErrors.Compacted}; the history begins at {canceled.CompactRevision}"
-            : "the server ended the watch and did not say why";
+            : canceled.CompactRevision > 0 ? $"{EtcdErrors.Compacted} (compact revision {canceled.CompactRevision})"
+            : "the server canceled the watch without a reason";
         return GrpcFailure.Answered(StatusCode.Unknown, text);
     }
 }

@@ -62,8 +62,8 @@ internal sealed class Login(string user, Func<string> password, TimeProvider tim
         }
 
         return (null, GrpcFailure.DeadlineExceeded(timeout <= TimeSpan.Zero
-            ? "no time was left for a login"
-            : $"the login did not end within {timeout.TotalSeconds:0.###} s"));
+            ? "the timeout expired before authentication started"
+            : $"authentication timed out after {timeout.TotalSeconds:0.###}s"));
     }
 
     /// <summary>

@@ -28,9 +28,9 @@ internal sealed class MemberFetch : IDisposable
         (ContentType, Length) = (TypeOf(headers.ContentType), headers.ContentLength);
         var encoding = string.Join(',', headers.ContentEncoding);
         ContentEncoding = encoding.Length > 0 ? "gzip" : null;
-        Objection = (int)answer.StatusCode != StatusCodes.Status200OK ? $"answered {(int)answer.StatusCode} for its metrics"
-            : encoding is not ("" or "gzip") ? "answered in an encoding that was not asked for"
-            : Length > LargestBody ? $"would send {Length} bytes of metrics"
+        Objection = (int)answer.StatusCode != StatusCodes.Status200OK ? $"returned HTTP {(int)answer.StatusCode} for the metrics request"
+            : encoding is not ("" or "gzip") ? "returned an unexpected Content-Encoding"
+            : Length > LargestBody ? $"returned a metrics response of {Length} bytes (the limit is {LargestBody})"
             : null;
     }
 
@@ -109,17 +109,17 @@ internal static class MetricLines
         try
         {
             using var fetch = await MemberFetch.StartAsync(cluster, endpoint, "", deadline.Token);
-            if ((fetch.Objection ?? (fetch.ContentEncoding is null ? null : "answered in an encoding that was not asked for")) is { } why)
+            if ((fetch.Objection ?? (fetch.ContentEncoding is null ? null : "returned an unexpected Content-Encoding")) is { } why)
             {
                 return (null, why);
             }
 
             await ReadAsync(fetch.Body, reader.Add, deadline.Token);
-            return reader.Read(at) is { } reading ? (reading, "") : (null, "answered with something else than the metrics of etcd");
+            return reader.Read(at) is { } reading ? (reading, "") : (null, "returned a response without etcd metrics");
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            return (null, $"did not answer within {Patience.TotalSeconds:0} s");
+            return (null, $"did not respond within {Patience.TotalSeconds:0}s");
         }
         catch (Exception e) when (e is HttpRequestException or IOException)
         {
@@ -140,7 +140,7 @@ internal static class MetricLines
             kept = Split(block.Memory.Span[..(kept + read)], take);
             if (kept == BlockSize || total > MemberFetch.LargestBody)
             {
-                throw new IOException("it sends more than metrics");
+                throw new IOException("the metrics response or one of its lines exceeds the size limit");
             }
         }
 

@@ -149,7 +149,7 @@ internal sealed record ResponseFacts(ulong ClusterId, ulong MemberId, long Revis
     /// Said of an answer to a put, a transaction, a range or a status call that has no header: every etcd fills it in (server/etcdserver/
     /// api/v3rpc/header.go, fill, and apply.go before it), and what only resembles etcd (kine) sends an empty one.
     /// </summary>
-    public const string Missing = "answer without a response header: not etcd?";
+    public const string Missing = "the response has no etcd response header; the server may not be etcd";
 
     /// <summary>Of a put or a linearizable get that was answered by a member; null: it proves nothing.</summary>
     public KeyEvidence? Evidence { get; init; }
@@ -222,7 +222,7 @@ internal sealed class EtcdIdConverter : JsonConverter<EtcdId>
     public override EtcdId Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
         ulong.TryParse(reader.GetString(), NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture, out var id)
             ? new EtcdId(id)
-            : throw new JsonException("an id is written in hexadecimal digits");
+            : throw new JsonException("an etcd ID must be a hexadecimal string");
 
     public override void Write(Utf8JsonWriter writer, EtcdId value, JsonSerializerOptions options) =>
         writer.WriteStringValue(value.ToString());

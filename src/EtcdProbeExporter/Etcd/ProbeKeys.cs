@@ -34,7 +34,7 @@ internal sealed class ProbeKeys
     public ByteString Checked(ByteString key) =>
         key.Length > _prefix.Length && key.Span.StartsWith(_prefix.Span)
             ? key
-            : throw new InvalidOperationException($"refused to write '{key.ToStringUtf8()}': not under the probe prefix");
+            : throw new InvalidOperationException($"refusing to write key '{key.ToStringUtf8()}' outside the probe key prefix");
 
     /// <summary>
     /// A value of constant size: which exporter wrote, its write number and when (Unix milliseconds). For people who look at the key;

@@ -21,6 +21,7 @@ internal sealed partial class RotatingLink : IDisposable
     /// <summary>After a fresh connection that did not prove itself.</summary>
     private static readonly TimeSpan PauseAfterFailure = TimeSpan.FromMinutes(1);
 
+    private readonly ILogger _logger;
     private readonly EndpointAddress _address;
     private readonly ClusterContext _cluster;
     private readonly Action<ConnectAttempt> _onConnectAttempt;
@@ -37,6 +38,7 @@ internal sealed partial class RotatingLink : IDisposable
     {
         _address = address;
         _cluster = cluster;
+        _logger = cluster.LoggerFactory.CreateLogger(LogCategories.Etcd);
         _onConnectAttempt = onConnectAttempt;
         _current = Open();
         _spread = 1 + (SlotSchedule.PhaseOf(address.Label) * 0.1);
@@ -148,7 +150,7 @@ internal sealed partial class RotatingLink : IDisposable
         {
             if (await ReplaceAsync((fresh, token) => ProveAliveAsync(prove, fresh, token), cancellationToken))
             {
-                link.Connection.GiveUp($"nothing came on the connection for {silence.TotalSeconds:0.#} s, a fresh one answers");
+                link.Connection.GiveUp($"the connection received no data for {silence.TotalSeconds:0.#}s and was replaced");
             }
         }
     }
@@ -211,7 +213,7 @@ internal sealed partial class RotatingLink : IDisposable
             }
             else if (objection != _loggedObjection)
             {
-                Log.NotReplaced(_cluster.Logger, _address.Label, _cluster.Name, objection);
+                Log.NotReplaced(_logger, _address.Label, _cluster.Name, objection);
             }
 
             _loggedObjection = objection;
@@ -241,8 +243,7 @@ internal sealed partial class RotatingLink : IDisposable
 
     private static partial class Log
     {
-        [LoggerMessage(
-            101, LogLevel.Warning, "a fresh connection to {Endpoint} of {Cluster} serves nothing, the old one stays in use: {Why}")]
+        [LoggerMessage(101, LogLevel.Warning, "new connection failed validation; keeping the current connection")]
         public static partial void NotReplaced(ILogger logger, string endpoint, string cluster, string why);
     }
 }

@@ -52,11 +52,11 @@ internal sealed class SrvEndpoints(ServiceLookup lookUp)
         }
         else if (!cluster.DiscoverySrvInsecure && plain.Urls.Count > 0)
         {
-            errors.Warn(Finding($"left out, because they have no TLS: {string.Join(", ", plain.Urls)}"));
+            errors.Warn(Finding($"ignoring endpoints without TLS: {string.Join(", ", plain.Urls)}"));
         }
         else if (cluster.Auth is not null && plain.Urls.Count > 0)
         {
-            errors.Warn(Finding($"the password travels unencrypted to {plain.Urls[0]}"));
+            errors.Warn(Finding($"the password is sent unencrypted to {plain.Urls[0]}"));
         }
 
         return cluster with { Endpoints = endpoints };
@@ -74,14 +74,15 @@ internal sealed class SrvEndpoints(ServiceLookup lookUp)
         // One of the two is enough, as in etcdctl. But an endpoint that was there is not given up because a server fails to name it.
         if (new[] { secure, plain }.FirstOrDefault(a => a.Trouble is not null && (isNothing || a.NamedSome)) is { } unknown)
         {
-            return $"its SRV records cannot be looked up: {unknown.Trouble}";
+            return $"SRV lookup failed: {unknown.Trouble}";
         }
 
         List<string> urls = [.. secure.Urls, .. cluster.DiscoverySrvInsecure ? plain.Urls : []];
-        return isNothing ? $"neither {secure.Record} nor {plain.Record} names an endpoint"
+        return isNothing ? $"no endpoints found in SRV records {secure.Record} and {plain.Record}"
             : urls.Count == 0 && endpoints.Count == 0
-                ? $"{plain.Record} names endpoints without TLS alone, and discovery_srv_insecure (--insecure-discovery) leaves them out"
-            : urls.Count > Most ? $"{secure.Record} and {plain.Record} name {urls.Count} endpoints; {Most} are the most"
+                ? $"{plain.Record} lists only endpoints without TLS, "
+                    + "which are ignored because discovery_srv_insecure (--insecure-discovery) is false"
+            : urls.Count > Most ? $"{secure.Record} and {plain.Record} list {urls.Count} endpoints; the maximum is {Most}"
             : With(cluster.Endpoints, urls, out endpoints);
     }
 
@@ -127,7 +128,7 @@ internal sealed class SrvEndpoints(ServiceLookup lookUp)
             var (address, objection) = EndpointAddress.Parse(url, tlsByDefault: false);
             if (address is null)
             {
-                return $"a record names {PeerText.Clean(url, PeerText.LongestUrl)}: {objection}";
+                return $"invalid SRV target {PeerText.Clean(url, PeerText.LongestUrl)}: {objection}";
             }
 
             found.Add(address);

@@ -114,7 +114,7 @@ internal sealed partial class Journal : IAsyncDisposable
     }
 
     private static string Objection(string path, Exception e) =>
-        $"journal.file {QuotedText.Of(path)}: cannot be written: {RegularFile.Objection(e)}";
+        $"journal.file {QuotedText.Of(path)}: cannot write to the file: {RegularFile.Objection(e)}";
 
     private async Task WriteAsync()
     {
@@ -164,7 +164,7 @@ internal sealed partial class Journal : IAsyncDisposable
             catch (Exception e)
             {
                 Interlocked.Increment(ref _lost);
-                _errors.Report(ExporterPart.History, "writing the journal", e);
+                _errors.Report(ExporterPart.History, "journal write", e);
             }
 
             _waiting = _unwritten.Count;
@@ -197,10 +197,10 @@ internal sealed partial class Journal : IAsyncDisposable
 
     private static partial class Log
     {
-        [LoggerMessage(401, LogLevel.Error, "the journal cannot be written, what happens waits in memory until it can: {Error}")]
+        [LoggerMessage(401, LogLevel.Error, "journal write failed; buffering entries in memory")]
         public static partial void NotWritten(ILogger logger, string error);
 
-        [LoggerMessage(402, LogLevel.Warning, "the journal is written again; {Lost} lines were lost")]
+        [LoggerMessage(402, LogLevel.Warning, "journal writes resumed")]
         public static partial void Written(ILogger logger, long lost);
     }
 }
@@ -214,6 +214,7 @@ internal sealed record JournalBacklog(int Lines, DateTimeOffset Since, string Wh
     public Finding ToFinding() => Finding.Note(
         Alerts.ProbeInternalError,
         null,
-        $"the journal falls behind: {Lines} {(Lines == 1 ? "line waits" : "lines wait")} in memory since {Wording.OfMoment(Since)}, "
-            + $"because the file cannot be written ({Why}). They are written once it can, and lost if the exporter ends before");
+        $"journal writes are failing: the file has not been writable since {Wording.OfMoment(Since)} ({Why}). "
+            + $"{Lines} {(Lines == 1 ? "entry is" : "entries are")} buffered in memory "
+            + "and will be lost if the exporter exits before the file is writable again");
 }

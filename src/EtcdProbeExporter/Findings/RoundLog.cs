@@ -7,8 +7,10 @@ namespace EtcdProbeExporter.Findings;
 /// <summary>
 /// One log line for each change between rounds: the leader, the verdict with the members it names, violations, restores, what is probed.
 /// </summary>
-internal sealed partial class RoundLog(string cluster, ILogger logger)
+internal sealed partial class RoundLog(string cluster, ILoggerFactory loggerFactory)
 {
+    private readonly ILogger _healthLogger = loggerFactory.CreateLogger(LogCategories.Health);
+    private readonly ILogger _discoveryLogger = loggerFactory.CreateLogger(LogCategories.Discovery);
     private string _verdict = "";
     private readonly HashSet<string> _loopback = [];
     private ulong? _leader;
@@ -18,17 +20,17 @@ internal sealed partial class RoundLog(string cluster, ILogger logger)
     {
         if (round.News.Exchanged is { } exchange)
         {
-            Log.Exchanged(logger, cluster, EtcdId.Format(exchange.Before), EtcdId.Format(exchange.After));
+            Log.Exchanged(_healthLogger, cluster, EtcdId.Format(exchange.Before), EtcdId.Format(exchange.After));
         }
 
         if (round.News.Restored is { } restored)
         {
-            Log.Restored(logger, cluster, restored);
+            Log.Restored(_healthLogger, cluster, restored);
         }
 
         foreach (var violation in round.News.Violations)
         {
-            Log.Violated(logger, cluster, violation.Kind.Label(), violation.What);
+            Log.Violated(_healthLogger, cluster, violation.Kind.Label(), violation.What);
         }
 
         Verdict(round.SplitBrain);
@@ -38,7 +40,7 @@ internal sealed partial class RoundLog(string cluster, ILogger logger)
             if (!_loopback.Contains(endpoint.Address.Label) && EndpointFindings.LoopbackObjection(endpoint, round.View) is { } objection)
             {
                 _loopback.Add(endpoint.Address.Label);
-                Log.Loopback(logger, endpoint.Address.Label, cluster, objection);
+                Log.Loopback(_healthLogger, endpoint.Address.Label, cluster, objection);
             }
         }
     }
@@ -48,7 +50,7 @@ internal sealed partial class RoundLog(string cluster, ILogger logger)
     {
         if (changes.Left > 0 && !_tooMany)
         {
-            Log.TooMany(logger, cluster, Discovery.MostDiscovered, changes.Left);
+            Log.TooMany(_discoveryLogger, cluster, Discovery.MostDiscovered, changes.Left);
         }
 
         _tooMany = changes.Left > 0;
@@ -56,17 +58,17 @@ internal sealed partial class RoundLog(string cluster, ILogger logger)
         {
             if (changes.Doubled.Contains(address))
             {
-                Log.Doubled(logger, address.Label, cluster);
+                Log.Doubled(_discoveryLogger, address.Label, cluster);
             }
             else
             {
-                Log.Gone(logger, address.Label, cluster);
+                Log.Gone(_discoveryLogger, address.Label, cluster);
             }
         }
 
         foreach (var address in changes.Found)
         {
-            Log.Found(logger, address.Label, cluster);
+            Log.Found(_discoveryLogger, address.Label, cluster);
         }
     }
 
@@ -83,11 +85,11 @@ internal sealed partial class RoundLog(string cluster, ILogger logger)
         _verdict = now;
         if (now.Length == 0)
         {
-            Log.SplitBrainOver(logger, cluster);
+            Log.SplitBrainOver(_healthLogger, cluster);
         }
         else
         {
-            Log.SplitBrain(logger, cluster, verdict.State.Label(), verdict.Evidence);
+            Log.SplitBrain(_healthLogger, cluster, verdict.State.Label(), verdict.Evidence);
         }
     }
 
@@ -101,54 +103,50 @@ internal sealed partial class RoundLog(string cluster, ILogger logger)
         _leader = view.Leader?.MemberId;
         if (view.Leader is { } leader)
         {
-            Log.Leads(logger, leader.MemberName, EtcdId.Format(leader.MemberId), cluster, leader.Term);
+            Log.Leads(_healthLogger, leader.MemberName, EtcdId.Format(leader.MemberId), cluster, leader.Term);
         }
         else
         {
-            Log.NobodyLeads(logger, cluster);
+            Log.NobodyLeads(_healthLogger, cluster);
         }
     }
 
     private static partial class Log
     {
-        [LoggerMessage(106, LogLevel.Warning, "split-brain verdict on {Cluster} is now {State}: {Evidence}")]
+        [LoggerMessage(106, LogLevel.Warning, "split-brain state changed")]
         public static partial void SplitBrain(ILogger logger, string cluster, string state, string evidence);
 
-        [LoggerMessage(107, LogLevel.Information, "split-brain verdict on {Cluster} is cleared")]
+        [LoggerMessage(107, LogLevel.Information, "split-brain state cleared")]
         public static partial void SplitBrainOver(ILogger logger, string cluster);
 
-        [LoggerMessage(108, LogLevel.Information, "{Leader} ({MemberId}) leads {Cluster} at term {Term}")]
+        [LoggerMessage(108, LogLevel.Information, "leader changed")]
         public static partial void Leads(ILogger logger, string leader, string memberId, string cluster, ulong term);
 
-        [LoggerMessage(109, LogLevel.Warning, "no quorum of {Cluster} names a leader")]
+        [LoggerMessage(109, LogLevel.Warning, "cluster has no leader")]
         public static partial void NobodyLeads(ILogger logger, string cluster);
 
-        [LoggerMessage(110, LogLevel.Error, "{Cluster} violated a consistency guarantee, {Kind}: {What}")]
+        [LoggerMessage(110, LogLevel.Error, "consistency violation detected")]
         public static partial void Violated(ILogger logger, string cluster, string kind, string what);
 
-        [LoggerMessage(
-            113, LogLevel.Warning, "{Cluster} was restored from a snapshot: {What}; earlier writes are no longer checked")]
+        [LoggerMessage(113, LogLevel.Warning, "cluster restored from a snapshot; earlier writes are no longer verified")]
         public static partial void Restored(ILogger logger, string cluster, Restoration what);
 
-        [LoggerMessage(118, LogLevel.Warning, "{Endpoint} of {Cluster} is {What}")]
+        [LoggerMessage(118, LogLevel.Warning, "endpoint is a loopback address")]
         public static partial void Loopback(ILogger logger, string endpoint, string cluster, string what);
 
-        [LoggerMessage(114, LogLevel.Warning,
-            "{Cluster} is another cluster now: most of its endpoints showed id {Before} and show {After}")]
+        [LoggerMessage(114, LogLevel.Warning, "cluster ID changed")]
         public static partial void Exchanged(ILogger logger, string cluster, string before, string after);
 
-        [LoggerMessage(111, LogLevel.Information, "the member list of {Cluster} names {Endpoint}, it is probed from now on")]
+        [LoggerMessage(111, LogLevel.Information, "endpoint discovered")]
         public static partial void Found(ILogger logger, string endpoint, string cluster);
 
-        [LoggerMessage(112, LogLevel.Information, "the member list of {Cluster} no longer names {Endpoint}, it is no longer probed")]
+        [LoggerMessage(112, LogLevel.Information, "endpoint removed; no longer in the member list")]
         public static partial void Gone(ILogger logger, string endpoint, string cluster);
 
-        [LoggerMessage(
-            120, LogLevel.Information, "{Endpoint} of {Cluster} is no longer probed: a configured endpoint leads to the same member")]
+        [LoggerMessage(120, LogLevel.Information, "endpoint removed; a configured endpoint points to the same member")]
         public static partial void Doubled(ILogger logger, string endpoint, string cluster);
 
-        [LoggerMessage(
-            117, LogLevel.Warning, "the member list of {Cluster} is too long: {Most} discovered members are probed, {Left} are not")]
+        [LoggerMessage(121, LogLevel.Warning, "discovery limit reached; some members are not probed")]
         public static partial void TooMany(ILogger logger, string cluster, int most, int left);
     }
 }

@@ -48,13 +48,13 @@ internal sealed class BackupWatch(ClusterContext cluster, Func<string, IReadOnly
         }
         catch (TimeoutException)
         {
-            return Unknown($"the file system does not answer within {Patience.TotalSeconds:0} s");
+            return Unknown($"the file system did not respond within {Patience.TotalSeconds:0}s");
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
             return Unknown(e switch
             {
-                DirectoryNotFoundException => "no such folder",
+                DirectoryNotFoundException => "no such directory",
                 UnauthorizedAccessException => "permission denied",
                 _ => e.Message,
             });

@@ -80,7 +80,7 @@ internal static class CheckRound
     private static string Waiting(ICollection<string> endpoints, TimeSpan elapsed)
     {
         var whom = endpoints.Count switch { 0 => "the cluster", <= 2 => string.Join(" and ", endpoints), var n => $"{n} endpoints" };
-        return $"waiting for {whom}, {elapsed.TotalSeconds:0.0} s";
+        return $"waiting for {whom}, {elapsed.TotalSeconds:0.0}s";
     }
 
     // The name in a client certificate may be a user's, and where auth is off nothing shows it.
@@ -128,7 +128,7 @@ internal static class CheckRound
         Credentials = credentials,
         Exporter = BitConverter.ToUInt32(RandomNumberGenerator.GetBytes(sizeof(uint))),
         Time = time,
-        Logger = NullLogger.Instance, // findings say what a log would
+        LoggerFactory = NullLoggerFactory.Instance, // the findings report the same events
         Errors = new InternalErrors(time, NullLogger.Instance),
     };
 
@@ -146,7 +146,7 @@ internal static class CheckRound
         (round, var compared) = await monitor.CheckHashesAsync(cancellationToken);
         var members = round.View.Voters?.Count(voter => voter.Answers) ?? 0; // learners answer no such question
         return (round, compared >= members && members > 0 ? null
-            : $"{CheckSettings.Hash.Flag}: cluster {cluster.Name}: only {compared} of {members} members gave a hash of their data; "
-                + "under auth that needs root");
+            : $"{CheckSettings.Hash.Flag}: cluster {cluster.Name}: only {compared} of {members} members returned a data hash. "
+                + "When authentication is enabled, HashKV requires the root role");
     }
 }

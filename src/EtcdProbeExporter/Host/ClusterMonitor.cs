@@ -52,7 +52,7 @@ internal sealed class ClusterMonitor : IDisposable
         _timing = new RoundTiming(cluster.Probe);
         _pause = new OwnPause(_time);
         _judge = new RoundJudge(_timing.ClaimMemory, _timing.Patience);
-        _log = new RoundLog(cluster.Name, cluster.Logger);
+        _log = new RoundLog(cluster.Name, cluster.LoggerFactory);
         _prober = new ClusterProber(cluster, observers + _judge.Happened);
         _storage = new StorageMetrics(cluster);
         _peers = new PeerMetrics(cluster);
@@ -69,8 +69,8 @@ internal sealed class ClusterMonitor : IDisposable
     {
         var phase = Math.Floor(SlotSchedule.PhaseOf($"{_cluster.Name} round") * MomentsOfRounds) / MomentsOfRounds;
         _loops.Add(_cluster.Part(ExporterPart.Probe, "probes"), _prober.RunAsync);
-        SlotTimer.AddTo(_loops, _cluster.Part(ExporterPart.Round, "round"), new(_timing.Every, phase), RoundAsync, _time);
-        _loops.Add(_cluster.Part(ExporterPart.Backup, "backups"), _backups.RunAsync);
+        SlotTimer.AddTo(_loops, _cluster.Part(ExporterPart.Round, "evaluation"), new(_timing.Every, phase), RoundAsync, _time);
+        _loops.Add(_cluster.Part(ExporterPart.Backup, "backup check"), _backups.RunAsync);
         if (_cluster.Probe.HashCheckInterval is { Ticks: > 0 } every)
         {
             SlotTimer.AddTo(_loops, _cluster.Part(ExporterPart.Hash, "hash comparison"), new(every, phase), CompareHashesAsync, _time);
@@ -85,7 +85,7 @@ internal sealed class ClusterMonitor : IDisposable
     /// </summary>
     public async Task<Round> CheckAsync(Action<EndpointAddress> ended, CancellationToken cancellationToken)
     {
-        var backups = _cluster.Part(ExporterPart.Backup, "backups").RunAsync(_backups.LookAsync, cancellationToken);
+        var backups = _cluster.Part(ExporterPart.Backup, "backup check").RunAsync(_backups.LookAsync, cancellationToken);
         await JudgeDuringAsync(_prober.CheckAsync(ended, cancellationToken), cancellationToken);
         var found = await DiscoverAsync(Judge());
         await JudgeDuringAsync(
@@ -138,7 +138,7 @@ internal sealed class ClusterMonitor : IDisposable
     public bool RoundDone => _roundDone;
 
     /// <summary>The newest round. Where it could not be completed, whoever asks fails as well, instead of getting an old one.</summary>
-    public Round Newest => _newest ?? throw new InvalidOperationException($"the newest round of {_cluster.Name} could not be completed");
+    public Round Newest => _newest ?? throw new InvalidOperationException($"the latest evaluation of cluster {_cluster.Name} failed");
 
     public void Dispose() => _prober.Dispose();
 
@@ -160,12 +160,12 @@ internal sealed class ClusterMonitor : IDisposable
         if (_peers.Due(round) is { } asked)
         {
             _loops.AddOnce(
-                _cluster.Part(ExporterPart.Witness, "what members hear of each other"), token => _peers.AskAsync(asked, token));
+                _cluster.Part(ExporterPart.Witness, "peer traffic sampling"), token => _peers.AskAsync(asked, token));
         }
 
         if (_syncs.Due(_newest ?? round) is { } voters)
         {
-            _loops.AddOnce(_cluster.Part(ExporterPart.Witness, "what members say of their syncs"), token => _syncs.AskAsync(voters, token));
+            _loops.AddOnce(_cluster.Part(ExporterPart.Witness, "WAL fsync sampling"), token => _syncs.AskAsync(voters, token));
         }
 
         if ((round.Data?.AreSame == false || round.Endpoints.Any(e => e.WantsHashes))
@@ -197,7 +197,7 @@ internal sealed class ClusterMonitor : IDisposable
         _storage.Due([.. _seen.Endpoints.Where(e => e.WantsMetrics || e.Traits.MetricsTellWhy).Select(e => e.Probes)]);
 
     private SupervisedPart PartOf(EndpointSnapshot endpoint) =>
-        _cluster.Part(ExporterPart.Witness, $"metrics of the member at {endpoint.Address.Label}");
+        _cluster.Part(ExporterPart.Witness, $"member metrics fetch, endpoint {endpoint.Address.Label}");
 
     private Round Judge()
     {
@@ -213,7 +213,7 @@ internal sealed class ClusterMonitor : IDisposable
         };
         _log.Write(round);
         Round? complete = null;
-        _cluster.Part(ExporterPart.History, "history").Run(() => complete = _complete(round)); // the next one may succeed
+        _cluster.Part(ExporterPart.History, "history update").Run(() => complete = _complete(round)); // the next one may succeed
         (_seen, _newest) = (round, complete);
         _roundDone |= round.Probes.RoundDone;
         return round;

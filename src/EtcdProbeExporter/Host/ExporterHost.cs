@@ -27,27 +27,30 @@ internal static partial class ExporterHost
         var time = environment.Time;
         var configuration = loaded.Configuration;
         using var loggers = LoggerFactory.Create(new LineLoggerProvider(environment.Error, configuration.Log, time).AddTo);
-        var logger = loggers.CreateLogger("EtcdProbeExporter");
+        var logger = loggers.CreateLogger(LogCategories.Hosting);
+        var configLogger = loggers.CreateLogger(LogCategories.Configuration);
         var build = BuildInformation.Current;
-        var errors = new InternalErrors(time, logger);
+        var errors = new InternalErrors(time, loggers.CreateLogger(LogCategories.InternalErrors));
         var metrics = new ProductMetrics(time, (build.Version, build.Revision), errors);
         foreach (var warning in loaded.Warnings)
         {
-            Log.ConfigurationWarning(logger, warning);
+            Log.ConfigurationWarning(configLogger, warning);
         }
 
-        var (journal, unwritable) = Journal.Open(configuration.Journal, errors, time, logger);
+        var (journal, unwritable) = Journal.Open(configuration.Journal, errors, time, loggers.CreateLogger(LogCategories.Journal));
         await using var written = journal;
         if (unwritable is not null)
         {
-            Log.ConfigurationRefused(logger, unwritable);
+            Log.ConfigurationRefused(configLogger, unwritable);
             return ExitCode.Usage;
         }
 
         var history = new History(time, journal);
         metrics.PendingLines = () => history.PendingLines;
         await using var disk = configuration.Disk.Path is null ? null
-            : new DiskProbe(configuration.Disk, new SupervisedPart(errors, ExporterPart.Probe, "write to disk.path"), time, logger)
+            : new DiskProbe(
+                configuration.Disk, new SupervisedPart(errors, ExporterPart.Probe, "disk probe"), time,
+                loggers.CreateLogger(LogCategories.Probing))
             {
                 Synced = took => metrics.CountSync(took),
             };
@@ -59,23 +62,25 @@ internal static partial class ExporterHost
         }
 
         history.Add(EventKind.Exporter, $"the exporter started, version {build.Version}");
-        using var probing = new ProbingService(loaded, metrics, history, errors, logger) { Environment = environment };
+        using var probing = new ProbingService(loaded, metrics, history, errors, loggers) { Environment = environment };
         if (probing.Accept(configuration.Clusters) is { } objection)
         {
-            Log.ConfigurationRefused(logger, objection);
+            Log.ConfigurationRefused(configLogger, objection);
             return ExitCode.Usage;
         }
 
         if (configuration.Web.SystemdSocket && !environment.HasSystemdSockets)
         {
-            Log.ConfigurationRefused(logger, "--web.systemd-socket: systemd has opened no socket for this process; start its .socket unit");
+            Log.ConfigurationRefused(configLogger, "--web.systemd-socket: systemd did not pass a socket; start the .socket unit");
             return ExitCode.Usage;
         }
 
-        var webConfig = configuration.Web.ConfigFile is { } file ? new WebConfigWatch(file, environment.ReadFile, logger) : null;
+        var webConfig = configuration.Web.ConfigFile is { } file
+            ? new WebConfigWatch(file, environment.ReadFile, loggers.CreateLogger(LogCategories.Web))
+            : null;
         if (webConfig is { AtStart: [_, ..] changed }) // it was good a moment ago
         {
-            Log.ConfigurationRefused(logger, string.Join("; ", changed));
+            Log.ConfigurationRefused(configLogger, string.Join("; ", changed));
             return ExitCode.Usage;
         }
 
@@ -101,14 +106,14 @@ internal static partial class ExporterHost
             _ = probing.ReloadAsync();
         });
 #pragma warning restore RS0030
-        var addresses = configuration.Web.SystemdSocket ? "the sockets of systemd" : string.Join(", ", configuration.Web.ListenAddresses);
+        var addresses = configuration.Web.SystemdSocket ? "systemd sockets" : string.Join(", ", configuration.Web.ListenAddresses);
         try
         {
             await app.StartAsync(cancellationToken);
         }
         catch (Exception e) when (e is IOException or SocketException)
         {
-            Log.CannotListen(logger, e is IOException ? $"--web.listen-address {e.Message}" : $"{addresses}: {e.Message}");
+            Log.CannotListen(logger, e is IOException ? $"--web.listen-address: {e.Message}" : $"{addresses}: {e.Message}");
             await app.StopAsync(CancellationToken.None);
             return ExitCode.Failure;
         }
@@ -141,16 +146,16 @@ internal static partial class ExporterHost
 
     private static partial class Log
     {
-        [LoggerMessage(200, LogLevel.Warning, "{Warning}")]
+        [LoggerMessage(200, LogLevel.Warning, "config warning")]
         public static partial void ConfigurationWarning(ILogger logger, string warning);
 
-        [LoggerMessage(202, LogLevel.Information, "listening on {Address}, probing {Endpoints} endpoints of {Clusters} clusters")]
+        [LoggerMessage(202, LogLevel.Information, "listening")]
         public static partial void Listening(ILogger logger, string address, int endpoints, int clusters);
 
-        [LoggerMessage(203, LogLevel.Critical, "cannot listen on {Error}")]
+        [LoggerMessage(203, LogLevel.Critical, "failed to listen")]
         public static partial void CannotListen(ILogger logger, string error);
 
-        [LoggerMessage(204, LogLevel.Critical, "configuration refused: {Objection}")]
+        [LoggerMessage(204, LogLevel.Critical, "invalid config")]
         public static partial void ConfigurationRefused(ILogger logger, string objection);
     }
 }

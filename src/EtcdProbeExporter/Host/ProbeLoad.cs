@@ -28,13 +28,13 @@ internal static class ProbeLoad
 
     /// <summary>Null: it is not too much.</summary>
     public static string? Objection(IReadOnlyList<ClusterConfiguration> clusters, int processors) => Of(clusters, processors) <= 1 ? null
-        : $"{Endpoints(clusters)} endpoints with {Rounds(clusters):0} rounds of probes a second; one exporter "
-            + $"manages {MostEndpoints} endpoints and, on {processors} processors, "
-            + $"{RoundsPerProcessor * processors} rounds a second: "
-            + "let a second one probe some of the clusters, or probe less often (--probe.interval)"
+        : $"{Endpoints(clusters)} endpoints require {Rounds(clusters):0} probe rounds per second. One exporter "
+            + $"supports up to {MostEndpoints} endpoints and, with {processors} {(processors == 1 ? "CPU" : "CPUs")}, "
+            + $"{RoundsPerProcessor * processors} probe rounds per second. "
+            + "Move some clusters to another exporter or increase --probe.interval"
             + (clusters.Any(cluster => cluster.Probe.Interval < ShortestInterval(clusters))
-                ? "; until then none is probed more often than every "
-                    + $"{ShortestInterval(clusters).TotalSeconds} s"
+                ? ". Until then, the probe interval is raised to at least "
+                    + $"{ShortestInterval(clusters).TotalSeconds}s"
                 : "");
 
     /// <summary>The same probes, less often where the exporter could not make them.</summary>

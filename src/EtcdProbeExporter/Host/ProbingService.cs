@@ -14,12 +14,13 @@ namespace EtcdProbeExporter.Host;
 /// is different in it: a cluster that is configured as before goes on with its connections, its counters and its history.
 /// </summary>
 internal sealed partial class ProbingService(
-    LoadedConfiguration loaded, ProductMetrics metrics, History history, InternalErrors errors, ILogger logger)
+    LoadedConfiguration loaded, ProductMetrics metrics, History history, InternalErrors errors, ILoggerFactory loggerFactory)
     : IHostedService, IServedExporter, IDisposable
 {
     // Part of every value written; only for people who look at a probe key and wonder who writes it. Not from RandomNumberGenerator, which
     // is OpenSSL's: loading that takes 4 MB, and where there is no TLS nothing else needs it.
     private readonly uint _exporter = BitConverter.ToUInt32(Guid.NewGuid().ToByteArray());
+    private readonly ILogger _logger = loggerFactory.CreateLogger(LogCategories.Configuration);
     private readonly FirstCalls _firstCalls = new();
     private volatile List<WatchedCluster> _watched = []; // replaced as a whole, never changed
     private IReadOnlyList<ClusterContext> _accepted = [];
@@ -65,7 +66,7 @@ internal sealed partial class ProbingService(
                 continue;
             }
 
-            var (credentials, objection) = ClusterCredentials.Open(cluster, logger);
+            var (credentials, objection) = ClusterCredentials.Open(cluster, loggerFactory.CreateLogger(LogCategories.Etcd));
             if (credentials is null)
             {
                 return $"cluster {cluster.Name}: {objection}";
@@ -79,7 +80,7 @@ internal sealed partial class ProbingService(
                 Exporter = _exporter,
                 Time = Environment.Time,
                 FirstCalls = _firstCalls,
-                Logger = logger,
+                LoggerFactory = loggerFactory,
                 Errors = errors,
             });
         }
@@ -115,14 +116,14 @@ internal sealed partial class ProbingService(
             history.ConfigurationObjections = objections;
             foreach (var objection in objections)
             {
-                Log.Refused(logger, objection);
-                history.Add(EventKind.Configuration, $"the configuration was refused, the old one stays in force: {objection}");
+                Log.Refused(_logger, objection);
+                history.Add(EventKind.Configuration, $"config reload failed; keeping the previous config: {objection}");
             }
 
             if (objections.Count == 0)
             {
-                Log.Reloaded(logger, Configurations.Count);
-                history.Add(EventKind.Configuration, "the configuration was loaded again");
+                Log.Reloaded(_logger, Configurations.Count);
+                history.Add(EventKind.Configuration, "config reloaded");
             }
 
             return objections;
@@ -152,7 +153,7 @@ internal sealed partial class ProbingService(
         }
         catch (Exception e)
         {
-            errors.Report(ExporterPart.Reload, "look at the configuration", e);
+            errors.Report(ExporterPart.Reload, "config change detection", e);
             return null;
         }
     }
@@ -180,8 +181,8 @@ internal sealed partial class ProbingService(
         }
         catch (Exception e)
         {
-            errors.Report(ExporterPart.Reload, "reload of the configuration", e);
-            return [$"internal error, see the exporter's log: {e.GetType().Name}"];
+            errors.Report(ExporterPart.Reload, "config reload", e);
+            return [$"internal error ({e.GetType().Name}); see the exporter's log output"];
         }
     }
 
@@ -208,7 +209,7 @@ internal sealed partial class ProbingService(
         history.Keep([.. after.Select(w => w.Context.Name)]);
         if (ProbeLoad.Objection(Configurations, Environment.Processors) is { } objection)
         {
-            Log.TooMuch(logger, objection);
+            Log.TooMuch(_logger, objection);
         }
     }
 
@@ -221,15 +222,13 @@ internal sealed partial class ProbingService(
 
     private static partial class Log
     {
-        [LoggerMessage(
-            205, LogLevel.Information,
-            "configuration reloaded, {Clusters} clusters; journal, disk and the flags of web and log take effect at the next start")]
+        [LoggerMessage(205, LogLevel.Information, "config reloaded; journal, disk, web and log settings require a restart")]
         public static partial void Reloaded(ILogger logger, int clusters);
 
-        [LoggerMessage(206, LogLevel.Error, "configuration not reloaded, the old one stays in force: {Error}")]
+        [LoggerMessage(206, LogLevel.Error, "config reload failed; keeping the previous config")]
         public static partial void Refused(ILogger logger, string error);
 
-        [LoggerMessage(207, LogLevel.Warning, "too much for this machine: {Objection}")]
+        [LoggerMessage(207, LogLevel.Warning, "probe load exceeds exporter capacity")]
         public static partial void TooMuch(ILogger logger, string objection);
     }
 }

@@ -41,7 +41,7 @@ internal sealed class ClusterProber : IDisposable
 
         _loops.Add(cluster.Part(ExporterPart.Probe, "cluster probe"), token => _failover.RunAsync(_start, token));
         _loops.Repeat(
-            cluster.Part(ExporterPart.Link, "credentials"),
+            cluster.Part(ExporterPart.Link, "credential reload"),
             RefreshCredentialsAsync,
             CredentialsEvery * SlotSchedule.PhaseOf($"{cluster.Name} credentials"));
     }

@@ -69,7 +69,7 @@ internal sealed partial class DiskProbe(
         var hung = !write.IsCompleted && !stopping.IsCancellationRequested;
         if (hung)
         {
-            Failed("a write does not return");
+            Failed("a write timed out");
         }
 
         var ((took, objection), space) = await write.WaitAsync(stopping); // as long as it takes: one write that hangs is enough
@@ -142,10 +142,10 @@ internal sealed partial class DiskProbe(
 
     private static partial class Log
     {
-        [LoggerMessage(411, LogLevel.Warning, "the disk of disk.path {Folder} cannot be measured: {Error}")]
+        [LoggerMessage(411, LogLevel.Warning, "disk probe failed")]
         public static partial void NotWritten(ILogger logger, string folder, string error);
 
-        [LoggerMessage(412, LogLevel.Information, "the disk of disk.path {Folder} takes writes again")]
+        [LoggerMessage(412, LogLevel.Information, "disk probe recovered")]
         public static partial void WrittenAgain(ILogger logger, string folder);
     }
 }

@@ -11,6 +11,7 @@ namespace EtcdProbeExporter.Probes;
 /// </summary>
 internal sealed partial class EndpointProber : IDisposable
 {
+    private readonly ILogger _logger;
     private readonly WatchProbe? _watch;
     private readonly Probe? _lease;
     private readonly ProbeObserver _tell;
@@ -36,6 +37,7 @@ internal sealed partial class EndpointProber : IDisposable
     public EndpointProber(EndpointAddress address, int place, Timetable timetable, ClusterContext cluster, ProbeObserver tell)
     {
         (Address, _place, _timetable, _cluster, _tell, _time) = (address, place, timetable, cluster, tell, cluster.Time);
+        _logger = cluster.LoggerFactory.CreateLogger(LogCategories.Probing);
         _server = new ServerRecognition(OnRecognised);
         _member = new KnownMember(address.Label, cluster.Identity, _server);
         _link = new RotatingLink(address, cluster, OnConnectAttempt);
@@ -104,10 +106,10 @@ internal sealed partial class EndpointProber : IDisposable
         var loops = new LoopGroup(_time);
         foreach (var operation in _lease is null ? _operations : _operations.Append(_lease))
         {
-            loops.Add(Part(ExporterPart.Probe, "slots"), operation.RunAsync);
+            loops.Add(Part(ExporterPart.Probe, "probe scheduler"), operation.RunAsync);
         }
 
-        SlotTimer.AddTo(loops, Part(ExporterPart.Probe, "member list"), _timetable.OfMemberList(_place), _memberList.AskAsync, _time);
+        SlotTimer.AddTo(loops, Part(ExporterPart.Probe, "member list poll"), _timetable.OfMemberList(_place), _memberList.AskAsync, _time);
         if (_watch is { } watch)
         {
             loops.Add(Part(ExporterPart.Watch, "watch"), token => _link.StreamAsync(watch.WatchAsync, token));
@@ -115,12 +117,12 @@ internal sealed partial class EndpointProber : IDisposable
 
         if (_watchBesideReads is { } beside)
         {
-            loops.Repeat(Part(ExporterPart.Watch, "watch beside reads"), beside.LookAsync, beside.First);
+            loops.Repeat(Part(ExporterPart.Watch, "watch probe under read load"), beside.LookAsync, beside.First);
         }
 
-        loops.Repeat(Part(ExporterPart.Link, "connection"), token => _link.LookAsync(_calls.ProveAsync, token));
-        loops.Repeat(Part(ExporterPart.Link, "peer port"), _peerPort.LookAsync);
-        loops.Repeat(Part(ExporterPart.Link, "new connections"), _newConnections.LookAsync);
+        loops.Repeat(Part(ExporterPart.Link, "connection rotation"), token => _link.LookAsync(_calls.ProveAsync, token));
+        loops.Repeat(Part(ExporterPart.Link, "peer port check"), _peerPort.LookAsync);
+        loops.Repeat(Part(ExporterPart.Link, "new connection check"), _newConnections.LookAsync);
         try
         {
             await loops.RunAsync(cancellationToken);
@@ -305,15 +307,15 @@ internal sealed partial class EndpointProber : IDisposable
 
         if (result.Failure is { } reason)
         {
-            Log.Failing(_cluster.Logger, result.Operation.Label(), Address.Label, _cluster.Name, reason.Label(), result.Detail);
+            Log.Failing(_logger, result.Operation.Label(), Address.Label, _cluster.Name, reason.Label(), result.Detail);
         }
         else
         {
-            Log.Succeeding(_cluster.Logger, result.Operation.Label(), Address.Label, _cluster.Name);
+            Log.Succeeding(_logger, result.Operation.Label(), Address.Label, _cluster.Name);
         }
     }
 
-    private SupervisedPart Part(ExporterPart where, string what) => _cluster.Part(where, $"{what} through {Address.Label}");
+    private SupervisedPart Part(ExporterPart where, string what) => _cluster.Part(where, $"{what}, endpoint {Address.Label}");
 
     /// <summary>
     /// A gateway that leads to another member with every connection shows it on the second one, and not ten minutes later.
@@ -325,11 +327,11 @@ internal sealed partial class EndpointProber : IDisposable
     {
         if (kind != EndpointKind.Member)
         {
-            Log.NoMember(_cluster.Logger, Address.Label, _cluster.Name, kind.Explain());
+            Log.NoMember(_logger, Address.Label, _cluster.Name, $"the endpoint {kind.Explain()}");
         }
         else if (before is not null)
         {
-            Log.Member(_cluster.Logger, Address.Label, _cluster.Name);
+            Log.Member(_logger, Address.Label, _cluster.Name);
         }
     }
 
@@ -342,22 +344,22 @@ internal sealed partial class EndpointProber : IDisposable
         Unsupported.Connected(attempt);
 
         // Called from within the HTTP handler, which would take an exception for a connection that failed.
-        Part(ExporterPart.Link, "connection").Run(() => Tell(new ProbeEvent.Connected(attempt)));
+        Part(ExporterPart.Link, "connection event").Run(() => Tell(new ProbeEvent.Connected(attempt)));
     }
 
     private static partial class Log
     {
-        [LoggerMessage(115, LogLevel.Information, "{Endpoint} of {Cluster} {Explanation}")]
+        [LoggerMessage(115, LogLevel.Information, "endpoint is not a single etcd member")]
         public static partial void NoMember(ILogger logger, string endpoint, string cluster, string explanation);
 
-        [LoggerMessage(116, LogLevel.Information, "{Endpoint} of {Cluster} leads to one member of etcd now")]
+        [LoggerMessage(116, LogLevel.Information, "endpoint now points to a single etcd member")]
         public static partial void Member(ILogger logger, string endpoint, string cluster);
 
-        [LoggerMessage(102, LogLevel.Warning, "{Operation} through {Endpoint} of {Cluster} fails: {Reason} ({Detail})")]
+        [LoggerMessage(102, LogLevel.Warning, "probe failed")]
         public static partial void Failing(
             ILogger logger, string operation, string endpoint, string cluster, string reason, string detail);
 
-        [LoggerMessage(103, LogLevel.Information, "{Operation} through {Endpoint} of {Cluster} succeeds again")]
+        [LoggerMessage(103, LogLevel.Information, "probe recovered")]
         public static partial void Succeeding(ILogger logger, string operation, string endpoint, string cluster);
     }
 }

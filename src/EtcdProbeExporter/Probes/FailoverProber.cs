@@ -17,6 +17,7 @@ internal sealed partial class FailoverProber
 
     private static readonly TimeSpan LongestPatience = TimeSpan.FromMilliseconds(500);
 
+    private readonly ILogger _logger;
     private readonly ClusterContext _cluster;
     private readonly ProbeObserver _tell;
     private readonly KeyProbe _key;
@@ -29,6 +30,7 @@ internal sealed partial class FailoverProber
     public FailoverProber(ClusterContext cluster, Timetable timetable, ProbeObserver tell, Func<List<EndpointProber>> endpoints)
     {
         (_cluster, _tell, _endpoints, _time) = (cluster, tell, endpoints, cluster.Time);
+        _logger = cluster.LoggerFactory.CreateLogger(LogCategories.Probing);
         _key = new KeyProbe(cluster, cluster.Keys.Cluster);
         _operations = [.. OperationsOf(cluster.Probe).Select(operation => ProbeOf(operation, timetable))];
     }
@@ -47,7 +49,7 @@ internal sealed partial class FailoverProber
         var loops = new LoopGroup(_time);
         foreach (var operation in _operations)
         {
-            loops.Add(Part(ExporterPart.Probe, "slots"), operation.RunAsync);
+            loops.Add(Part(ExporterPart.Probe, "scheduler"), operation.RunAsync);
         }
 
         _loops = loops;
@@ -121,7 +123,7 @@ internal sealed partial class FailoverProber
         if (result is { Operation: ProbeOperation.Put, Answer: { } answer } && _cluster.Probe.Write == WriteMode.Put)
         {
             _loops?.AddOnce(
-                _cluster.Part(ExporterPart.Watch, "events"), token => AwaitEventsAsync(answer.Revision, result.Sent, token));
+                _cluster.Part(ExporterPart.Watch, "watch event delivery"), token => AwaitEventsAsync(answer.Revision, result.Sent, token));
         }
 
         if (!finished.IsNews)
@@ -131,11 +133,11 @@ internal sealed partial class FailoverProber
 
         if (result.Failure is { } reason)
         {
-            Log.Failing(_cluster.Logger, result.Operation.Label(), _cluster.Name, reason.Label(), result.Detail);
+            Log.Failing(_logger, result.Operation.Label(), _cluster.Name, reason.Label(), result.Detail);
         }
         else
         {
-            Log.Succeeding(_cluster.Logger, result.Operation.Label(), _cluster.Name);
+            Log.Succeeding(_logger, result.Operation.Label(), _cluster.Name);
         }
     }
 
@@ -155,7 +157,7 @@ internal sealed partial class FailoverProber
         Call = (slot, cancellationToken) => CallAsync(operation, slot, cancellationToken),
     };
 
-    private SupervisedPart Part(ExporterPart where, string what) => _cluster.Part(where, $"cluster probe, {what}");
+    private SupervisedPart Part(ExporterPart where, string what) => _cluster.Part(where, $"cluster probe {what}");
 
     private async Task<ProbeResult> CallAsync(ProbeOperation operation, Slot slot, CancellationToken cancellationToken)
     {
@@ -177,7 +179,7 @@ internal sealed partial class FailoverProber
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            return ProbeResult.Failed(FailureReason.Timeout, "no endpoint served within the timeout");
+            return ProbeResult.Failed(FailureReason.Timeout, "no endpoint completed the request within the timeout");
         }
     }
 
@@ -194,10 +196,10 @@ internal sealed partial class FailoverProber
 
     private static partial class Log
     {
-        [LoggerMessage(104, LogLevel.Error, "{Operation} through any endpoint of {Cluster} fails: {Reason} ({Detail})")]
+        [LoggerMessage(104, LogLevel.Error, "cluster probe failed")]
         public static partial void Failing(ILogger logger, string operation, string cluster, string reason, string detail);
 
-        [LoggerMessage(105, LogLevel.Information, "{Operation} through some endpoint of {Cluster} succeeds again")]
+        [LoggerMessage(105, LogLevel.Information, "cluster probe recovered")]
         public static partial void Succeeding(ILogger logger, string operation, string cluster);
     }
 }

@@ -46,7 +46,7 @@ internal sealed class GuardedPut(ClusterContext cluster, KeyProbe key, string en
         return found.ClusterId != 0 && cluster.Identity.Id is { } meant && meant != found.ClusterId
             ? (ProbeResult.Failed(
                 FailureReason.ClusterMismatch,
-                $"belongs to another cluster ({EtcdId.Format(found.ClusterId)}), nothing is written to it"), 0, true)
+                $"write skipped because the endpoint belongs to another cluster ({EtcdId.Format(found.ClusterId)})"), 0, true)
             : (null, found.Connection, found.ClusterId != 0);
     }
 

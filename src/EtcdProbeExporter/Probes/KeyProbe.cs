@@ -35,7 +35,7 @@ internal sealed class KeyProbe(ClusterContext cluster, ByteString key)
                 await client.CommitNothingAsync(target, value, onlyOn, _probe.Timeout, cancellationToken),
                 r => r.Header,
                 new KeyEvidence(null, null)),
-            _ => throw new InvalidOperationException("write probes are switched off"),
+            _ => throw new InvalidOperationException("write probes are disabled"),
         };
     }
 
@@ -71,7 +71,7 @@ internal sealed class KeyProbe(ClusterContext cluster, ByteString key)
 
             if (tries == MostWriters)
             {
-                return ProbeResult.Failed(FailureReason.Other, $"the key had changed before each of {tries} writes");
+                return ProbeResult.Failed(FailureReason.Other, $"all {tries} write attempts conflicted with another writer");
             }
         }
     }

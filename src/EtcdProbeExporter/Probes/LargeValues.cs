@@ -56,7 +56,7 @@ internal sealed class LargeValues(RotatingLink link, string endpoint, int place,
         }
         catch (Exception e) when (!cancellationToken.IsCancellationRequested)
         {
-            cluster.Part(ExporterPart.Probe, "large values").Failed(e);
+            cluster.Part(ExporterPart.Probe, "large value probe").Failed(e);
             return null;
         }
     }

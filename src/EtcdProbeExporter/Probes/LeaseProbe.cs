@@ -101,14 +101,14 @@ internal sealed class LeaseProbe(GuardedPut writes, ProbeConfiguration probe, Ti
                 return result with
                 {
                     Failure = FailureReason.Other,
-                    Detail = $"the lease was gone {(now - held.Renewed.At).TotalSeconds:0} s after it had been renewed for "
-                        + $"{held.Life.TotalSeconds:0} s",
+                    Detail = $"the lease was not found {(now - held.Renewed.At).TotalSeconds:0}s after it was renewed with a TTL of "
+                        + $"{held.Life.TotalSeconds:0}s",
                 };
             }
 
             if (isSecond)
             {
-                return result with { Failure = FailureReason.Other, Detail = "the lease was gone as soon as it had been granted" };
+                return result with { Failure = FailureReason.Other, Detail = "the lease was not found right after it was granted" };
             }
         }
     }

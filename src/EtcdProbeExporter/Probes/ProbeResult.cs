@@ -73,7 +73,7 @@ internal readonly record struct ProbeResult
 
     /// <summary>The probe failed by a defect of ours: nothing is known of etcd.</summary>
     public static ProbeResult Defect(Exception e) =>
-        Failed(FailureReason.Internal, $"a defect of the exporter, see its log: {e.GetType().Name}");
+        Failed(FailureReason.Internal, $"exporter bug ({e.GetType().Name}); see the exporter's log output");
 
     /// <param name="evidence">What the answer proves, if there is one.</param>
     public static ProbeResult From<TResponse>(

@@ -31,7 +31,7 @@ internal sealed class Timetable(string cluster, int endpoints, TimeSpan interval
         ProbeOperation.Lease => Phase(place, eighths: 3, inShare: 0.55),
         ProbeOperation.GetLocal => Phase(place, eighths: 4, inShare: 0.72),
         ProbeOperation.Status => Phase(place, eighths: 6, inShare: 0.81),
-        _ => throw new ArgumentOutOfRangeException(nameof(operation), operation, "it has no slots"),
+        _ => throw new ArgumentOutOfRangeException(nameof(operation), operation, "the operation has no schedule"),
     });
 
     /// <summary>Where that is not asked for in every interval, the places take turns.</summary>

@@ -12,6 +12,7 @@ namespace EtcdProbeExporter.Probes;
 /// </summary>
 internal sealed partial class UnsupportedOperations(string endpoint, ClusterContext cluster, ServerRecognition server)
 {
+    private readonly ILogger _logger = cluster.LoggerFactory.CreateLogger(LogCategories.Probing);
     private readonly Lock _lock = new();
     private readonly HashSet<ProbeOperation> _told = [];
     private volatile IReadOnlyList<UnsupportedOperation> _all = []; // replaced as a whole, never changed
@@ -70,7 +71,7 @@ internal sealed partial class UnsupportedOperations(string endpoint, ClusterCont
 
         if (isNews)
         {
-            Log.Unsupported(cluster.Logger, endpoint, cluster.Name, missing.Explain());
+            Log.Unsupported(_logger, endpoint, cluster.Name, $"the endpoint {missing.Explain()}");
         }
     }
 
@@ -94,7 +95,7 @@ internal sealed partial class UnsupportedOperations(string endpoint, ClusterCont
 
     private static partial class Log
     {
-        [LoggerMessage(117, LogLevel.Information, "{Endpoint} of {Cluster} {Explanation}")]
+        [LoggerMessage(117, LogLevel.Information, "operation not supported by the server")]
         public static partial void Unsupported(ILogger logger, string endpoint, string cluster, string explanation);
     }
 }
@@ -109,7 +110,8 @@ internal sealed record UnsupportedOperation(ProbeOperation Operation, string Why
 
     /// <summary>What follows, for people; goes on after the name of the server.</summary>
     public string Explain() => IsTransaction
-        ? $"does not know the transaction of write mode commit (\"{Why}\"): its writes are not probed, and it is judged by the rest; "
-            + "write mode put may do"
-        : $"has no {Operation.Label()} (\"{Why}\"): that is not probed there, and it is judged by the rest";
+        ? $"does not support the transaction used by write mode commit (\"{Why}\"). Writes are not probed on this endpoint, "
+            + "so its health is based on the other probes. Try write mode put"
+        : $"does not support {Operation.Label()} (\"{Why}\"). The operation is not probed on this endpoint, "
+            + "so its health is based on the other probes";
 }

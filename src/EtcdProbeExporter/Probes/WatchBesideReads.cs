@@ -32,6 +32,7 @@ internal sealed partial class WatchBesideReads(RotatingLink link, string endpoin
     private readonly ByteString _first = ByteString.CopyFromUtf8(cluster.Probe.ReadBesideWatch!);
     private int _keys = 500; // as kubectl's pages; fewer where that is more than a message may carry
     private bool _isLate;
+    private readonly ILogger _logger = cluster.LoggerFactory.CreateLogger(LogCategories.Probing);
     private string? _objection;
     private long _delay = -1; // ticks: rounds read it on other threads
 
@@ -120,7 +121,7 @@ internal sealed partial class WatchBesideReads(RotatingLink link, string endpoin
     {
         if (objection is not null && _objection is null)
         {
-            Log.NotRead(cluster.Logger, cluster.Probe.ReadBesideWatch!, endpoint, cluster.Name, objection);
+            Log.NotRead(_logger, cluster.Probe.ReadBesideWatch!, endpoint, cluster.Name, objection);
         }
 
         _objection = objection;
@@ -169,8 +170,7 @@ internal sealed partial class WatchBesideReads(RotatingLink link, string endpoin
 
     private static partial class Log
     {
-        [LoggerMessage(
-            119, LogLevel.Warning, "no watch is measured beside reads of {Prefix} through {Endpoint} of {Cluster}, they fail: {Why}")]
+        [LoggerMessage(119, LogLevel.Warning, "range reads failed; watch delay under read load is not measured")]
         public static partial void NotRead(ILogger logger, string prefix, string endpoint, string cluster, string why);
     }
 }

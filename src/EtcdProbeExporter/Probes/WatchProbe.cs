@@ -92,7 +92,7 @@ internal sealed class WatchProbe(ByteString key, ProbeConfiguration probe, Opera
             }
 
             result = _down ?? ProbeResult.Failed(
-                FailureReason.Timeout, $"no event within {probe.Timeout.TotalSeconds:0.###} s");
+                FailureReason.Timeout, $"no watch event within {probe.Timeout.TotalSeconds:0.###}s");
         }
 
         End(sent, time.Now(), result);
@@ -159,7 +159,7 @@ internal sealed class WatchProbe(ByteString key, ProbeConfiguration probe, Opera
             _arrivals.Clear(); // of the history that was given up
             _down = ProbeResult.Failed(
                 FailureReason.Unavailable,
-                $"the member is at revision {revision}, before the last event: watching again from there");
+                $"the member's revision ({revision}) is lower than that of the last event; restarting the watch from that revision");
         }
     }
 

@@ -55,7 +55,7 @@ internal sealed partial class WebConfigWatch
         else if (loaded.Tls is null != _current.Tls is null)
         {
             // Clients are set up for the one or the other, and a slip in the file must not make them send passwords in the clear.
-            Log.Refused(_logger, $"{_path}: TLS is turned on and off by a restart only");
+            Log.Refused(_logger, $"{_path}: enabling or disabling TLS requires a restart");
         }
         else
         {
@@ -85,10 +85,10 @@ internal sealed partial class WebConfigWatch
 
     private static partial class Log
     {
-        [LoggerMessage(210, LogLevel.Information, "web configuration loaded again")]
+        [LoggerMessage(210, LogLevel.Information, "web config reloaded")]
         public static partial void Loaded(ILogger logger);
 
-        [LoggerMessage(211, LogLevel.Error, "web configuration not loaded, the old one stays in force: {Error}")]
+        [LoggerMessage(211, LogLevel.Error, "web config reload failed; keeping the previous config")]
         public static partial void Refused(ILogger logger, string error);
     }
 }

@@ -14,13 +14,13 @@ internal static class TestParts
     public static SupervisedPart Part(InternalErrors errors) => new(errors, ExporterPart.Probe, "test");
 
     /// <summary>Of a cluster that is probed without certificates.</summary>
-    public static ClusterContext Context(ClusterConfiguration cluster, TimeProvider? time = null, ILogger? logger = null) => new()
+    public static ClusterContext Context(ClusterConfiguration cluster, TimeProvider? time = null, ILoggerFactory? loggers = null) => new()
     {
         Configuration = cluster,
-        Credentials = ClusterCredentials.Open(cluster, logger ?? NullLogger.Instance).Credentials!,
+        Credentials = ClusterCredentials.Open(cluster, loggers?.CreateLogger(LogCategories.Etcd) ?? NullLogger.Instance).Credentials!,
         Exporter = 1,
         Time = time ?? TimeProvider.System,
-        Logger = logger ?? NullLogger.Instance,
+        LoggerFactory = loggers ?? NullLoggerFactory.Instance,
         Errors = Errors(),
     };
 }

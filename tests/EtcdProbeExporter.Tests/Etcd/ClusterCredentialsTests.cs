@@ -94,7 +94,7 @@ public sealed class ClusterCredentialsTests : IDisposable
         credentials.Tls.Should().BeSameAs(tls);
         credentials.Version.Should().Be(0);
         credentials.Objections.Should().ContainSingle().Which.Should().Contain(objection).And.Contain(path).And.NotContain("secret");
-        Lines.Should().ContainSingle().Which.Should().Contain("level=warn").And.Contain("the old ones stay in force");
+        Lines.Should().ContainSingle().Which.Should().Contain("level=warn").And.Contain("keeping the previous credentials");
 
         if (Directory.Exists(path))
         {
@@ -105,7 +105,7 @@ public sealed class ClusterCredentialsTests : IDisposable
         credentials.Refresh();
         credentials.Objections.Should().BeEmpty();
         credentials.Tls.Should().BeSameAs(tls);
-        Lines.Should().HaveCount(2).And.Subject.Last().Should().Contain("can be used again");
+        Lines.Should().HaveCount(2).And.Subject.Last().Should().Contain("credential files are valid again");
     }
 
     /// <summary>And whoever asks before the start, by check-config, hears the same, with the setting that it is about.</summary>

@@ -10,8 +10,8 @@ public sealed class EndpointKindTests
     [Theory]
     [InlineData(EndpointKind.Member, "member", true, "")]
     [InlineData(EndpointKind.Gateway, "gateway", true, "is a TCP gateway or load balancer")]
-    [InlineData(EndpointKind.Proxy, "proxy", false, "is no member but a gRPC proxy")]
-    [InlineData(EndpointKind.Compatible, "compatible", false, "is no member of etcd but a server that speaks its API")]
+    [InlineData(EndpointKind.Proxy, "proxy", false, "is a gRPC proxy, not an etcd member")]
+    [InlineData(EndpointKind.Compatible, "compatible", false, "is an etcd-compatible server such as kine, not an etcd member")]
     internal void Each_kind_has_a_label_and_an_explanation_and_says_whether_it_speaks_for_a_member(
         EndpointKind kind, string label, bool speaks, string explanation)
     {

@@ -216,7 +216,7 @@ public sealed class EtcdClientTests
         await Condition.EventuallyAsync(() => peer.Methods.Count() == 3, "it logs in again");
         _time.Advance(Timeout / 2);
 
-        (await put).Failure!.Detail.Should().Be("the login did not end within 10 s", "a write waits for its token");
+        (await put).Failure!.Detail.Should().Be("authentication timed out after 10s", "a write waits for its token");
         peer.Requests.Select(r => (r.Method, r.Token, r.Timeout)).Should().Equal(
             ("Authenticate", null, "11000m"), ("Status", null, "6000m"), ("Authenticate", null, "11000m"));
     }
@@ -247,7 +247,7 @@ public sealed class EtcdClientTests
         await Condition.EventuallyAsync(() => peer.Methods.Contains("Watch") && _time.Waiting > 0, "the watch is waited for");
         _time.Advance(TimeSpan.FromSeconds(7));
 
-        (await opening).Failure!.Detail.Should().Be("no answer within 7 s");
+        (await opening).Failure!.Detail.Should().Be("no response within 7s");
         peer.Requests[1].Token.Should().Be("first");
     }
 

@@ -162,7 +162,7 @@ public sealed class LoginTests
 
         _time.Advance(TimeSpan.FromSeconds(4));
         var (token, failure) = await call;
-        (token, failure!.Kind, failure.Detail).Should().Be((null, GrpcFailureKind.Deadline, "the login did not end within 4 s"));
+        (token, failure!.Kind, failure.Detail).Should().Be((null, GrpcFailureKind.Deadline, "authentication timed out after 4s"));
 
         var next = TokenAsync(peer);
         ready.Release();

@@ -54,12 +54,12 @@ public sealed class SrvEndpointsTests
             .Endpoints.Should().ContainSingle().Which.ToString().Should().Be("http://e1.example.com:2379");
 
     [Theory]
-    [InlineData("nowhere.example", "names an endpoint")]
-    [InlineData("gone.example", "names an endpoint")]
-    [InlineData("many.example", "name 300 endpoints; 256 are the most")]
-    [InlineData("bad.example", "a record names http://m1:0: ")]
-    [InlineData("silent.example", "its SRV records cannot be looked up: Connection Timeout")]
-    [InlineData("half-silent.example", "its SRV records cannot be looked up: Connection Timeout")]
+    [InlineData("nowhere.example", "no endpoints found in SRV records")]
+    [InlineData("gone.example", "no endpoints found in SRV records")]
+    [InlineData("many.example", "list 300 endpoints; the maximum is 256")]
+    [InlineData("bad.example", "invalid SRV target http://m1:0: ")]
+    [InlineData("silent.example", "SRV lookup failed: Connection Timeout")]
+    [InlineData("half-silent.example", "SRV lookup failed: Connection Timeout")]
     public async Task What_names_nothing_is_an_error_and_not_an_empty_cluster(string domain, string error)
     {
         _records["_etcd-client._tcp.gone.example"] = [new("", 0)]; // RFC 2782: there is decidedly no such service
@@ -91,7 +91,7 @@ public sealed class SrvEndpointsTests
         _failing.Add("_etcd-client-ssl._tcp.example.com");
 
         (await AddAsync("{discovery_srv: example.com}")).Errors.Should().ContainSingle()
-            .Which.ToString().Should().Contain("cannot be looked up");
+            .Which.ToString().Should().Contain("SRV lookup failed");
 
         _failing.Clear();
         (await AddAsync("{discovery_srv: example.com}")).Only().Endpoints.Should().HaveCount(3);
@@ -108,10 +108,10 @@ public sealed class SrvEndpointsTests
         var none = await AddAsync($"{{{Events}, {Secure}}}");
         var others = await AddAsync($"{{endpoints: [a], {Events}, {Secure}}}");
 
-        taken.Warnings.Should().ContainMatch("*the password travels unencrypted to http://m1.example.com:2379");
+        taken.Warnings.Should().ContainMatch("*the password is sent unencrypted to http://m1.example.com:2379");
         left.Only().Endpoints.Should().HaveCount(2).And.OnlyContain(endpoint => endpoint.IsTls);
-        left.Warnings.Should().ContainMatch("*left out, because they have no TLS: http://m1.example.com:2379, http://plain.example*");
-        none.Errors.Should().ContainSingle().Which.ToString().Should().Contain("names endpoints without TLS alone");
+        left.Warnings.Should().ContainMatch("*ignoring endpoints without TLS: http://m1.example.com:2379, http://plain.example*");
+        none.Errors.Should().ContainSingle().Which.ToString().Should().Contain("lists only endpoints without TLS");
         others.Only().Endpoints.Should().ContainSingle().Which.Host.Should().Be("a");
         Loading.Load(new Flags { { "--discovery-srv", "a" } }, variables: new() { ["ETCDCTL_INSECURE_DISCOVERY"] = "false" }).Only()
             .DiscoverySrvInsecure.Should().BeFalse();

@@ -1,42 +1,46 @@
 using EtcdProbeExporter.Findings;
 using EtcdProbeExporter.Settings;
-using EtcdProbeExporter.Tests.Web;
+using EtcdProbeExporter.Tests.Common;
 using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Tests.Findings;
 
 /// <summary>Every line of discovery, word by word, and that a list that stays too long is told once.</summary>
-public sealed class DiscoveryLogTests
+public sealed class DiscoveryLogTests : IDisposable
 {
-    private readonly RecordingLogger<RoundLog> _logger = new();
+    private readonly RecordingLoggerFactory _logger = new();
     private readonly RoundLog _log;
 
     public DiscoveryLogTests() => _log = new RoundLog("prod", _logger);
+
+    public void Dispose() => _logger.Dispose();
 
     [Fact]
     public void Each_endpoint_that_goes_or_comes_has_its_line()
     {
         Lines(found: ["m2", "m3"], gone: ["m1"]).Should().Equal(
-            "Information the member list of prod no longer names m1:2379, it is no longer probed",
-            "Information the member list of prod names m2:2379, it is probed from now on",
-            "Information the member list of prod names m3:2379, it is probed from now on");
+            "level=info msg=\"endpoint removed; no longer in the member list\" logger=Discovery endpoint=m1:2379 cluster=prod",
+            "level=info msg=\"endpoint discovered\" logger=Discovery endpoint=m2:2379 cluster=prod",
+            "level=info msg=\"endpoint discovered\" logger=Discovery endpoint=m3:2379 cluster=prod");
         Lines([], []).Should().BeEmpty();
     }
 
     [Fact]
     public void A_list_that_is_too_long_is_told_when_it_becomes_so()
     {
-        Lines([], [], left: 5).Should().Equal("Warning the member list of prod is too long: 32 discovered members are probed, 5 are not");
+        Lines([], [], left: 5).Should().Equal(
+            "level=warn msg=\"discovery limit reached; some members are not probed\" logger=Discovery cluster=prod most=32 left=5");
         Lines([], [], left: 6).Should().BeEmpty();
         Lines([], []).Should().BeEmpty();
-        Lines([], [], left: 1).Should().Equal("Warning the member list of prod is too long: 32 discovered members are probed, 1 are not");
+        Lines([], [], left: 1).Should().Equal(
+            "level=warn msg=\"discovery limit reached; some members are not probed\" logger=Discovery cluster=prod most=32 left=1");
     }
 
     private List<string> Lines(string[] found, string[] gone, int left = 0)
     {
         _logger.Entries.Clear();
         _log.Write(new DiscoveryChanges([.. found.Select(Address)], [.. gone.Select(Address)], left));
-        return [.. _logger.Entries.Select(e => $"{e.Level} {e.Message}")];
+        return [.. _logger.Lines];
     }
 
     private static EndpointAddress Address(string host) => new("http", host, 2379);

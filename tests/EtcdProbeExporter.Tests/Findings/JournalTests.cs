@@ -295,7 +295,7 @@ public sealed class JournalTests : IDisposable
 
         journal.Pending.Should().Be(2);
         var finding = journal.Backlog!.ToFinding();
-        finding.Text.Should().StartWith("the journal falls behind: 2 lines wait in memory since 2").And.Contain("because");
+        finding.Text.Should().Match("journal writes are failing: the file has not been writable since 2* (?*). 2 entries are buffered*");
         var status = Diagnosis.Of(Reported.Healthy(), finding);
         status.Findings.Should().Equal(finding with { Cluster = status.Probes.Name });
         status.IsHealthy.Should().BeTrue("etcd has nothing to do with it");
@@ -312,7 +312,7 @@ public sealed class JournalTests : IDisposable
         var (journal, objection) = Open(Path.Combine(_folder, "missing/journal"));
 
         journal.Should().BeNull();
-        objection.Should().StartWith($"journal.file \"{_folder}/missing/journal\": cannot be written: ");
+        objection.Should().StartWith($"journal.file \"{_folder}/missing/journal\": cannot write to the file: ");
     }
 
     public void Dispose() => Directory.Delete(_folder, recursive: true);

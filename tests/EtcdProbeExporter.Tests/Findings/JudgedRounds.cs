@@ -4,6 +4,7 @@ using EtcdProbeExporter.Findings;
 using EtcdProbeExporter.Probes;
 using EtcdProbeExporter.Tests.Verdicts.Consensus;
 using EtcdProbeExporter.Tests.Views;
+using Microsoft.Extensions.Logging;
 
 namespace EtcdProbeExporter.Tests.Findings;
 
@@ -18,7 +19,7 @@ internal sealed class JudgedRounds : IDisposable
     public JudgedRounds()
     {
         _provider = new LineLoggerProvider(_text, new LogConfiguration(), TimeProvider.System);
-        _log = new RoundLog("prod", _provider.CreateLogger("x"));
+        _log = new RoundLog("prod", new LoggerFactory([_provider]));
     }
 
     public RoundJudge Judge { get; } = new(TimeSpan.FromSeconds(3));

@@ -1,32 +1,34 @@
 using EtcdProbeExporter.Findings;
+using EtcdProbeExporter.Tests.Common;
 using EtcdProbeExporter.Tests.Verdicts.Consensus;
 using EtcdProbeExporter.Tests.Views;
-using EtcdProbeExporter.Tests.Web;
 using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Tests.Findings;
 
 /// <summary>Every line that rounds write, word by word, and that nothing is written twice.</summary>
-public sealed class RoundLogTests
+public sealed class RoundLogTests : IDisposable
 {
     private static readonly LeaderClaim M1 = new(1, "m1", "m1:2379", 7);
     private static readonly LeaderClaim M2 = new(2, "m2", "m2:2379", 8);
     private static readonly LeaderClaim M3 = new(3, "m3", "m3:2379", 7);
 
-    private readonly RecordingLogger<RoundLog> _logger = new();
+    private readonly RecordingLoggerFactory _logger = new();
     private readonly RoundLog _log;
 
     public RoundLogTests() => _log = new RoundLog("prod", _logger);
 
+    public void Dispose() => _logger.Dispose();
+
     [Fact]
     public void A_new_leader_is_told_once_and_so_is_its_loss()
     {
-        Round(leader: 1).Should().Equal("Information m1 (1) leads prod at term 7");
+        Round(leader: 1).Should().Equal("level=info msg=\"leader changed\" logger=Health leader=m1 member_id=1 cluster=prod term=7");
         Round(leader: 1).Should().BeEmpty();
-        Round(leader: 0).Should().Equal("Warning no quorum of prod names a leader");
+        Round(leader: 0).Should().Equal("level=warn msg=\"cluster has no leader\" logger=Health cluster=prod");
         Round(leader: 0).Should().BeEmpty();
         Silence().Should().BeEmpty("nobody answers: that says nothing of a leader");
-        Round(leader: 2).Should().Equal("Information m2 (2) leads prod at term 7");
+        Round(leader: 2).Should().Equal("level=info msg=\"leader changed\" logger=Health leader=m2 member_id=2 cluster=prod term=7");
         Silence().Should().BeEmpty();
         Round(leader: 2).Should().BeEmpty();
     }
@@ -43,14 +45,15 @@ public sealed class RoundLogTests
     {
         Round(leader: 1);
 
-        Round(1, Stale([M1], M2)).Should().Equal("Warning split-brain verdict on prod is now stale_leader: why");
+        Round(1, Stale([M1], M2)).Should()
+            .Equal("level=warn msg=\"split-brain state changed\" logger=Health cluster=prod state=stale_leader evidence=why");
         Round(1, Stale([M1 with { Term = 8 }], M2) with { Evidence = "the same in other words" }).Should().BeEmpty();
         Round(1, Stale([M1, M3], M2)).Should().HaveCount(1, "another one is stale too");
         Round(1, Stale([M3, M1], M2)).Should().BeEmpty("in whatever order");
         Round(1, Stale([M1, M3], null)).Should().HaveCount(1, "nobody knows who leads any more");
         Round(1, Stale([M1, M3], null) with { State = SplitBrainState.Confirmed }).Should()
-            .Equal("Warning split-brain verdict on prod is now confirmed: why");
-        Round(1).Should().Equal("Information split-brain verdict on prod is cleared");
+            .Equal("level=warn msg=\"split-brain state changed\" logger=Health cluster=prod state=confirmed evidence=why");
+        Round(1).Should().Equal("level=info msg=\"split-brain state cleared\" logger=Health cluster=prod");
         Round(1).Should().BeEmpty();
     }
 
@@ -67,11 +70,11 @@ public sealed class RoundLogTests
         };
 
         Round(1, news: news).Should().Equal(
-            "Warning prod is another cluster now: most of its endpoints showed id ab and show cd",
-            "Warning prod was restored from a snapshot: term 7 → 2, revision 270 → 36, at least 234 revisions lost; earlier "
-                + "writes are no longer checked",
-            "Error prod violated a consistency guarantee, lost_write: this is gone",
-            "Error prod violated a consistency guarantee, term_regression: and that");
+            "level=warn msg=\"cluster ID changed\" logger=Health cluster=prod before=ab after=cd",
+            "level=warn msg=\"cluster restored from a snapshot; earlier writes are no longer verified\" logger=Health "
+                + "cluster=prod what=\"term 7 → 2, revision 270 → 36, at least 234 revisions lost\"",
+            "level=error msg=\"consistency violation detected\" logger=Health cluster=prod kind=lost_write what=\"this is gone\"",
+            "level=error msg=\"consistency violation detected\" logger=Health cluster=prod kind=term_regression what=\"and that\"");
     }
 
     private static SplitBrainVerdict Stale(IReadOnlyList<LeaderClaim> stale, LeaderClaim? leader) =>
@@ -88,6 +91,6 @@ public sealed class RoundLogTests
     {
         _logger.Entries.Clear();
         _log.Write(round with { News = news ?? RoundNews.None });
-        return [.. _logger.Entries.Select(e => $"{e.Level} {e.Message}")];
+        return [.. _logger.Lines];
     }
 }

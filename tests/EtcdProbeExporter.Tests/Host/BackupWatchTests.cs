@@ -37,7 +37,7 @@ public sealed class BackupWatchTests : IDisposable
         }
 
         watch.States.Select(state => (state.Pattern, state.Files, state.Objection)).Should().Equal(
-            ("/hangs/*", null, "the file system does not answer within 5 s"), ("/backup/*", 1, null));
+            ("/hangs/*", null, "the file system did not respond within 5s"), ("/backup/*", 1, null));
         _looks.Should().Be(1);
 
         _mounted.Set();
@@ -60,7 +60,7 @@ public sealed class BackupWatchTests : IDisposable
 
         await watch.LookAsync(CancellationToken.None);
 
-        watch.States.Select(state => state.Objection).Should().Equal("no such folder", "permission denied", "Stale file handle");
+        watch.States.Select(state => state.Objection).Should().Equal("no such directory", "permission denied", "Stale file handle");
     }
 
     [Fact]

@@ -5,17 +5,16 @@ using EtcdProbeExporter.Probes;
 using EtcdProbeExporter.Rules;
 using EtcdProbeExporter.Settings;
 using EtcdProbeExporter.Tests.Common;
-using EtcdProbeExporter.Tests.Web;
 using EtcdProbeExporter.Verdicts;
 using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Tests.Host;
 
 /// <summary>Whom a single check asks, and whom it asks again.</summary>
-public sealed class ClusterCheckTests : IAsyncLifetime
+public sealed class ClusterCheckTests : IAsyncLifetime, IDisposable
 {
     private readonly ManualTime _time = new();
-    private readonly RecordingLogger<ClusterMonitor> _logger = new();
+    private readonly RecordingLoggerFactory _logger = new();
     private readonly RecordingObserver _observer = new();
     private AnsweringMember _first = null!;
     private AnsweringMember _second = null!;
@@ -26,6 +25,8 @@ public sealed class ClusterCheckTests : IAsyncLifetime
         _second.Leader = 1;
         _first.Names = _second.Names = [_first, _second];
     }
+
+    public void Dispose() => _logger.Dispose();
 
     [Fact]
     public async Task A_member_that_the_list_names_is_checked_as_well_if_that_is_configured()
@@ -39,8 +40,21 @@ public sealed class ClusterCheckTests : IAsyncLifetime
             (_first.Address, EndpointSource.Configured, EndpointState.Healthy), (
                 _second.Address, EndpointSource.Discovered, EndpointState.Healthy));
         _second.Asked("Put").Should().BePositive();
-        Lines("names").Should().Equal($"the member list of c names {_second.Address.Label}, it is probed from now on");
-        Lines("leads").Should().Equal("m1 (1) leads c at term 7");
+        Lines("endpoint=").Should()
+            .Equal($"level=info msg=\"endpoint discovered\" logger=Discovery endpoint={_second.Address.Label} cluster=c");
+        Lines("leader=").Should().Equal("level=info msg=\"leader changed\" logger=Health leader=m1 member_id=1 cluster=c term=7");
+    }
+
+    [Fact]
+    public async Task Probing_health_and_discovery_log_under_their_own_categories()
+    {
+        _first.PutRefusal = "put is not supported";
+        using var monitor = Monitor(discover: true, _first);
+
+        await CheckAsync(monitor);
+
+        _logger.Entries.Select(fields => $"{fields["logger"]}: {fields["msg"]}").Should().Contain(
+            ["Probing: operation not supported by the server", "Health: leader changed", "Discovery: endpoint discovered"]);
     }
 
     [Fact]
@@ -82,7 +96,7 @@ public sealed class ClusterCheckTests : IAsyncLifetime
 
         monitor.Newest.Endpoints.Select(e => e.Probes.Address).Should().Equal(_first.Address);
         _observer.EndpointsClosed.Should().Equal(_second.Address);
-        Lines("no longer names").Should().ContainSingle();
+        Lines("no longer in the member list").Should().ContainSingle();
     }
 
     [Fact]
@@ -114,9 +128,10 @@ public sealed class ClusterCheckTests : IAsyncLifetime
             .NotContain(ProbeOperation.Put);
         monitor.RoundDone.Should().BeTrue();
         _observer.Events.Select(e => e.Happened).OfType<ProbeEvent.Finished>().Should().OnlyContain(f => f.Result.Succeeded);
-        Lines("has no put").Should().ContainSingle();
+        Lines("does not support put").Should().ContainSingle();
         Diagnosis.Of(report).Findings.Where(f => f.Level != Severity.Info).Should().BeEmpty();
-        Diagnosis.Of(report).Findings.Select(f => f.Text).Should().ContainMatch("* has no put (\"put is not supported\"): *");
+        Diagnosis.Of(report).Findings.Select(f => f.Text).Should()
+            .ContainMatch("* does not support put (\"put is not supported\"). *");
     }
 
     [Fact]
@@ -262,6 +277,5 @@ public sealed class ClusterCheckTests : IAsyncLifetime
 
     private int Events<T>() => _observer.Events.Count(e => e.Happened is T);
 
-    private IEnumerable<string> Lines(string with) =>
-        _logger.Entries.Select(e => e.Message).Where(m => m.Contains(with, StringComparison.Ordinal));
+    private IEnumerable<string> Lines(string with) => _logger.Lines.Where(m => m.Contains(with, StringComparison.Ordinal));
 }

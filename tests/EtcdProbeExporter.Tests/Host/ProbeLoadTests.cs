@@ -22,9 +22,9 @@ public sealed class ProbeLoadTests
 
     [Fact]
     public void Too_much_is_said_with_what_to_do() => ProbeLoad.Objection(Clusters(3000, TimeSpan.FromSeconds(5)), 2).Should().Be(
-        "3000 endpoints with 600 rounds of probes a second; one exporter manages 1000 endpoints and, on 2 processors, 300 rounds a second: "
-        + "let a second one probe some of the clusters, or probe less often (--probe.interval); until then none is probed more often than "
-        + "every 15 s");
+        "3000 endpoints require 600 probe rounds per second. One exporter supports up to 1000 endpoints and, with 2 CPUs, "
+        + "300 probe rounds per second. Move some clusters to another exporter or increase --probe.interval. "
+        + "Until then, the probe interval is raised to at least 15s");
 
     [Theory]
     [InlineData(2000, 1, 1)]

@@ -66,12 +66,12 @@ public sealed class StorageMetricsTests
     }
 
     [Theory]
-    [InlineData(404, Metrics, "answered 404 for its metrics")]
-    [InlineData(302, Metrics, "answered 302 for its metrics")]
-    [InlineData(200, "<html>", "answered with something else than the metrics of etcd")]
-    [InlineData(200, Metrics, "answered in an encoding that was not asked for", "gzip")]
-    [InlineData(200, Metrics, "answered in an encoding that was not asked for", "br")]
-    [InlineData(404, Metrics, "answered 404 for its metrics", "gzip")]
+    [InlineData(404, Metrics, "returned HTTP 404 for the metrics request")]
+    [InlineData(302, Metrics, "returned HTTP 302 for the metrics request")]
+    [InlineData(200, "<html>", "returned a response without etcd metrics")]
+    [InlineData(200, Metrics, "returned an unexpected Content-Encoding", "gzip")]
+    [InlineData(200, Metrics, "returned an unexpected Content-Encoding", "br")]
+    [InlineData(404, Metrics, "returned HTTP 404 for the metrics request", "gzip")]
     public async Task What_is_no_answer_is_an_objection(int status, string body, string objection, string? encoding = null)
     {
         await using var member = await TestServer.StartAsync(context =>
@@ -130,7 +130,7 @@ public sealed class StorageMetricsTests
         _time.Advance(TimeSpan.FromSeconds(0.1));
         await asking;
 
-        Sight(witness, endpoint)!.Objection.Should().Be("did not answer within 2 s");
+        Sight(witness, endpoint)!.Objection.Should().Be("did not respond within 2s");
         hangs.SetResult();
     }
 
@@ -173,7 +173,7 @@ public sealed class StorageMetricsTests
         }
 
         (await AskAsync(200)).Should().Be((1, null));
-        (await AskAsync(503)).Should().Be((1, "answered 503 for its metrics"));
+        (await AskAsync(503)).Should().Be((1, "returned HTTP 503 for the metrics request"));
         (await AskAsync(200)).Should().Be((2, null));
     }
 

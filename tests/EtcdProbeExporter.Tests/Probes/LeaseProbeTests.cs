@@ -69,7 +69,7 @@ public sealed class LeaseProbeTests : IAsyncLifetime
         _time.Advance(59 * Second);
 
         (await KeepAliveAsync()).Should().Match<ProbeResult>(o => o.Failure == FailureReason.Other
-            && o.Detail == "the lease was gone 59 s after it had been renewed for 60 s");
+            && o.Detail == "the lease was not found 59s after it was renewed with a TTL of 60s");
 
         _time.Advance(5 * Second);
         _probe.SinceEndedEarly.Should().Be(5 * Second);

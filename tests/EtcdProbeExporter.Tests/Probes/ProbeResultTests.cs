@@ -18,7 +18,7 @@ public sealed class ProbeResultTests
         var result = ProbeResult.From(put, r => r.Header);
 
         result.Failure.Should().Be(FailureReason.Protocol);
-        result.Detail.Should().Be("answer without a response header: not etcd?");
+        result.Detail.Should().Be("the response has no etcd response header; the server may not be etcd");
         result.Answer.Should().BeNull();
     }
 

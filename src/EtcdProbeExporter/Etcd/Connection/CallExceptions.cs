@@ -17,7 +17,7 @@ internal static class CallExceptions
     private const string StatusHeader = "grpc-status";
 
     private static readonly GrpcFailure Closed =
-        GrpcFailure.Unreachable(GrpcFailureKind.ConnectionLost, "the exporter has closed the connection");
+        GrpcFailure.Unreachable(GrpcFailureKind.ConnectionLost, "the exporter closed the connection");
 
     /// <param name="exception">What a call threw, other than because its caller gave up.</param>
     /// <param name="answer">What came of an answer; null when not even its headers did.</param>
@@ -33,7 +33,7 @@ internal static class CallExceptions
         var said = StatusSaidIn(answer);
         if (said is not null && !int.TryParse(said, out _))
         {
-            return GrpcFailure.Answered(StatusCode.Unknown, $"the status is no number: {said}");
+            return GrpcFailure.Answered(StatusCode.Unknown, $"grpc-status is not a number: {said}");
         }
 
         return status.DebugException switch
@@ -43,7 +43,7 @@ internal static class CallExceptions
             null => GrpcFailure.Answered(status.StatusCode, status.Detail),
             // Whatever reading an answer throws is the answer's fault: a message that does not parse, a name that no header may have.
             { } cause when answer is not null && (Find<InvalidProtocolBufferException>(cause) is not null || !IsOfTheNetwork(cause)) =>
-                GrpcFailure.Protocol(StatusCode.Internal, "the answer cannot be read: " + cause.GetBaseException().Message),
+                GrpcFailure.Protocol(StatusCode.Internal, "failed to read the response: " + cause.GetBaseException().Message),
             { } cause => FromHttp(cause, connection),
         };
     }
@@ -81,10 +81,10 @@ internal static class CallExceptions
             case HttpRequestError.ConfigurationLimitExceeded:
                 return GrpcFailure.Protocol(
                     StatusCode.ResourceExhausted,
-                    "the peer's response headers are over the limit: " + exception.GetBaseException().Message);
+                    "the response headers exceed the size limit: " + exception.GetBaseException().Message);
             case HttpRequestError.InvalidResponse or HttpRequestError.VersionNegotiationError:
                 return GrpcFailure.Protocol(
-                    StatusCode.Internal, "the peer's HTTP/2 answer is invalid: " + exception.GetBaseException().Message);
+                    StatusCode.Internal, "invalid HTTP/2 response: " + exception.GetBaseException().Message);
         }
 
         if (!IsOfTheNetwork(exception))
@@ -117,7 +117,7 @@ internal static class CallExceptions
 
         // The handler says "the server closed the connection" of what it found broken itself.
         return connection is { Meter.AnyReset: false }
-            ? GrpcFailure.Protocol(StatusCode.Internal, $"the peer breaks the rules of HTTP/2 (error {e.ErrorCode})")
+            ? GrpcFailure.Protocol(StatusCode.Internal, $"the server violated the HTTP/2 protocol (error {e.ErrorCode})")
             : GrpcFailure.Reset(e.ErrorCode, e.Message);
     }
 
@@ -126,7 +126,7 @@ internal static class CallExceptions
 }
 
 /// <summary>The HTTP handler wanted to send a request a second time: the first connection refused or abandoned it.</summary>
-internal sealed class HiddenRetryException() : IOException("the server abandoned the request and the HTTP handler tried to repeat it");
+internal sealed class HiddenRetryException() : IOException("the server dropped the request, and the exporter does not retry");
 
 /// <summary>
 /// Thrown into the HTTP handler by what dials for it and by the stream under it, so that every call on the connection carries the same
@@ -140,7 +140,7 @@ internal sealed class ConnectionEndedException(GrpcFailure failure, Exception? i
 /// <summary>Finds TLS's own refusal in a chain of exceptions and says it in words. Pure.</summary>
 internal static class TlsAlert
 {
-    public const string NoHttp2 = "TLS works, but the peer does not offer HTTP/2 (ALPN h2): not an etcd client port?";
+    public const string NoHttp2 = "the server does not offer HTTP/2 (ALPN h2); this may not be an etcd client port";
 
     /// <summary>Null when the chain holds no refusal.</summary>
     public static string? TextOf(Exception exception)
@@ -155,6 +155,6 @@ internal static class TlsAlert
             }
         }
 
-        return text is null ? null : "Tls: " + (text.Contains("no application protocol", StringComparison.Ordinal) ? NoHttp2 : text);
+        return text is null ? null : "TLS: " + (text.Contains("no application protocol", StringComparison.Ordinal) ? NoHttp2 : text);
     }
 }

@@ -123,13 +123,13 @@ internal sealed class ConnectionGuard(ConnectionTrace trace, TrafficAllowance al
         _calls = Math.Max(_calls, allowance.CallsSince(_begunBefore));
         if (allowance.IsExceeded(trace.Meter, _calls))
         {
-            var sent = $"{trace.Meter.Bytes} bytes in {elapsed.TotalSeconds:0.00} s, calls: {_calls}";
+            var sent = $"{trace.Meter.Bytes} bytes in {elapsed.TotalSeconds:0.00}s; calls: {_calls}";
             return trace.CutOff(GrpcFailure.Protocol(
-                StatusCode.Internal, $"the peer sends what was not asked for: frames {trace.Meter.Describe()}; {sent}"));
+                StatusCode.Internal, $"the server sent too much unsolicited data (frames: {trace.Meter.Describe()}; {sent})"));
         }
 
         return Volatile.Read(ref _writingSince) is > 0 and var since && time.GetElapsedTime(since, now) > UnreadFor
-            ? trace.CutOff(GrpcFailure.Protocol(StatusCode.Internal, "the peer sends and does not read"))
+            ? trace.CutOff(GrpcFailure.Protocol(StatusCode.Internal, "the server keeps sending data but has stopped reading"))
             : null;
     }
 }

@@ -11,7 +11,7 @@ namespace EtcdProbeExporter.Etcd.Connection;
 internal sealed class ConnectionTrace(bool secured, long dialedAt)
 {
     private static readonly GrpcFailure RulesBroken =
-        GrpcFailure.Protocol(StatusCode.Internal, "the peer breaks the rules of HTTP/2");
+        GrpcFailure.Protocol(StatusCode.Internal, "the server violated the HTTP/2 protocol");
 
     private GrpcFailure? _verdict;
     private readonly TaskCompletionSource _goingAway = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -55,8 +55,8 @@ internal sealed class ConnectionTrace(bool secured, long dialedAt)
         null => null,
         0 =>
             GrpcFailure.Unreachable(
-                GrpcFailureKind.ConnectionLost, "the peer refuses further requests on its connections (GOAWAY, no error)"),
-        { } code => GrpcFailure.Reset(code, $"the peer ended the connection (GOAWAY, HTTP/2 error {code})"),
+                GrpcFailureKind.ConnectionLost, "the server is not accepting new requests (GOAWAY, no error)"),
+        { } code => GrpcFailure.Reset(code, $"the server closed the connection (GOAWAY, HTTP/2 error {code})"),
     };
 
     /// <summary>Takes note of what was read. Not null: the peer is not one to go on with.</summary>
@@ -101,13 +101,14 @@ internal sealed class ConnectionTrace(bool secured, long dialedAt)
             // TLS 1.3 lets a client finish its handshake before the server has looked at the client's certificate (RFC 8446 section
             // 4.4.2.4), and its alert is lost when our own first frames meet the closed socket.
             var refused = WhyRefused?.Invoke();
-            var detail = $"Tls: the peer closed the connection after the handshake, before any answer ({refused?.Why})";
+            var detail = $"TLS: the server closed the connection after the handshake without responding ({refused?.Why})";
             return Decide(secured ? GrpcFailure.Unreachable(GrpcFailureKind.Tls, detail, refused?.Obstacle) : Wordless(secured));
         }
 
         return Decide(PeerOpening.NotHttp2(_first, ended: true)
             ?? GoAwayFailure()
-            ?? GrpcFailure.Unreachable(GrpcFailureKind.ConnectionLost, "the peer closed the connection before its answer was complete"));
+            ?? GrpcFailure.Unreachable(
+                GrpcFailureKind.ConnectionLost, "the server closed the connection before the response was complete"));
     }
 
     /// <summary>
@@ -115,8 +116,8 @@ internal sealed class ConnectionTrace(bool secured, long dialedAt)
     /// </summary>
     public static GrpcFailure Wordless(bool askedInTls) => GrpcFailure.Unreachable(
         GrpcFailureKind.ConnectionLost,
-        "the port accepts connections and closes them without a word (a load balancer without a backend, or "
-            + (askedInTls ? "a port without TLS?)" : "a TLS port that needs https?)"),
+        "the connection was accepted and closed without a response (likely a load balancer with no backend, or "
+            + (askedInTls ? "a port without TLS)" : "a TLS port that requires https)"),
         Obstacle.Wordless);
 
     private GrpcFailure Decide(GrpcFailure verdict) => Interlocked.CompareExchange(ref _verdict, verdict, null) ?? verdict;
@@ -149,8 +150,8 @@ internal static class PeerOpening
         }
 
         return IsTls(first)
-            ? GrpcFailure.Unreachable(GrpcFailureKind.Tls, "Tls: this is a TLS port, asked in plain text: use https", Obstacle.NeedsTls)
-            : GrpcFailure.Protocol(StatusCode.Internal, $"the peer does not speak HTTP/2 on this port: {Describe(first)}");
+            ? GrpcFailure.Unreachable(GrpcFailureKind.Tls, "TLS: this port requires TLS; use https", Obstacle.NeedsTls)
+            : GrpcFailure.Protocol(StatusCode.Internal, $"the server does not support HTTP/2 on this port: {Describe(first)}");
     }
 
     /// <summary>Why <paramref name="first"/> cannot answer a TLS handshake, or null when it can.</summary>
@@ -162,8 +163,8 @@ internal static class PeerOpening
         }
 
         return first.Length >= 9 && CouldBeSettings(first)
-            ? ("this port speaks HTTP/2 in plain text: use http", Obstacle.NeedsPlainText)
-            : ($"the peer does not speak TLS on this port: {Describe(first)}", Obstacle.NotEtcd);
+            ? ("this port serves plaintext HTTP/2; use http", Obstacle.NeedsPlainText)
+            : ($"the server does not support TLS on this port: {Describe(first)}", Obstacle.NotEtcd);
     }
 
     private static bool CouldBeSettings(ReadOnlySpan<byte> first)
@@ -183,10 +184,10 @@ internal static class PeerOpening
         var quoted = PeerText.Quote(first);
         return first switch
         {
-            _ when first.StartsWith("SSH-"u8) => $"it is an SSH server (\"{quoted}\")",
-            _ when first.StartsWith("HTTP"u8) => $"it answers in HTTP/1 (\"{quoted}\")",
-            _ when first.StartsWith("220"u8) => $"it greets like a mail or file server (\"{quoted}\")",
-            _ => $"it begins with \"{quoted}\"",
+            _ when first.StartsWith("SSH-"u8) => $"received an SSH banner (\"{quoted}\")",
+            _ when first.StartsWith("HTTP"u8) => $"received an HTTP/1 response (\"{quoted}\")",
+            _ when first.StartsWith("220"u8) => $"received an SMTP or FTP banner (\"{quoted}\")",
+            _ => $"the response starts with \"{quoted}\"",
         };
     }
 }

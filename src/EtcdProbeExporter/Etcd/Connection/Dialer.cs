@@ -77,7 +77,13 @@ internal sealed class Dialer(Uri address, TlsCredentials? tls, TimeSpan timeout,
     /// <param name="cause">Null: the time is over.</param>
     private static GrpcFailure FailureIn(ConnectPhase phase, Exception? cause)
     {
-        var text = $"{phase}: {cause?.Message ?? "not established within the connect timeout"}";
+        var (prefix, timedOut) = phase switch
+        {
+            ConnectPhase.Dns => ("DNS", "lookup timed out"),
+            ConnectPhase.Connect => ("Connect", "TCP connection timed out"),
+            _ => ("TLS", "handshake timed out"),
+        };
+        var text = $"{prefix}: {cause?.Message ?? timedOut}";
         var error = (cause as SocketException)?.SocketErrorCode;
         return phase switch
         {
@@ -105,7 +111,7 @@ internal sealed class Dialer(Uri address, TlsCredentials? tls, TimeSpan timeout,
         }
 
         var notTls = PeerOpening.NotTls(first);
-        var text = notTls is var (objection, _) ? "Tls: " + objection : TlsAlert.TextOf(e);
+        var text = notTls is var (objection, _) ? "TLS: " + objection : TlsAlert.TextOf(e);
         return text is null ? null : GrpcFailure.Unreachable(GrpcFailureKind.Tls, text, notTls?.Obstacle ?? progress.Refused);
     }
 

@@ -14,7 +14,7 @@ internal sealed class GrpcConnection : IDisposable
     /// <summary>The failure of a call that was for one connection only, which was gone: nothing of it was sent.</summary>
     public static readonly GrpcFailure NotSent = GrpcFailure.Unreachable(
         GrpcFailureKind.ConnectionLost,
-        "the connection was lost before the request was sent, and nothing is sent on a new one before it is known who is there");
+        "the connection was lost before the request was sent; a new connection is not used until its cluster ID is verified");
 
     /// <summary>gRPC's usual limit for a received message. Checked before anything is allocated for it.</summary>
     public const int LongestMessage = 4 * 1024 * 1024;
@@ -58,7 +58,7 @@ internal sealed class GrpcConnection : IDisposable
         _whyRefused = _secured && tls is not null ? () => tls.WhyRefused(time.GetUtcNow()) : null;
         if (_secured && tls is null)
         {
-            throw new ArgumentException("an https address needs TLS credentials", nameof(tls));
+            throw new ArgumentException("an https address requires TLS credentials", nameof(tls));
         }
 
         _dialer = new Dialer(address, _secured ? tls : null, connectTimeout, time, onConnectAttempt);
@@ -142,7 +142,7 @@ internal sealed class GrpcConnection : IDisposable
     {
         if (timeout <= TimeSpan.Zero)
         {
-            return GrpcFailure.DeadlineExceeded("no time was left to send the request");
+            return GrpcFailure.DeadlineExceeded("the timeout expired before the request was sent");
         }
 
         var sending = new Sending(_connections, _pacing, _time) { OnlyOn = onlyOn, Timeout = timeout };
@@ -162,7 +162,7 @@ internal sealed class GrpcConnection : IDisposable
         }
         catch (Exception e) when (e is not OperationCanceledException)
         {
-            throw new OperationCanceledException("the call was given up", e, cancellationToken);
+            throw new OperationCanceledException("the call was canceled", e, cancellationToken);
         }
         finally
         {
@@ -194,7 +194,7 @@ internal sealed class GrpcConnection : IDisposable
     {
         if (openTimeout <= TimeSpan.Zero)
         {
-            return GrpcFailure.DeadlineExceeded("no time was left to send the request");
+            return GrpcFailure.DeadlineExceeded("the timeout expired before the request was sent");
         }
 
         var sending = new Sending(_connections, _pacing, _time);
@@ -214,7 +214,7 @@ internal sealed class GrpcConnection : IDisposable
             stream?.Dispose();
             return !cancellationToken.IsCancellationRequested
                 ? FailureOf(e, sending, openTimeout)
-                : throw new OperationCanceledException("the stream was given up", e, cancellationToken);
+                : throw new OperationCanceledException("the stream was canceled", e, cancellationToken);
         }
     }
 
@@ -247,7 +247,7 @@ internal sealed class GrpcConnection : IDisposable
             || (e is RpcException { StatusCode: StatusCode.Cancelled } && sending.HandedOver is { } sent
                 && _time.Now() - sent >= timeout);
         return isLate && sending.Connection is null && _dialer.Awaited is { } awaited ? awaited
-            : isLate ? GrpcFailure.DeadlineExceeded($"no answer within {timeout.TotalSeconds:0.###} s")
+            : isLate ? GrpcFailure.DeadlineExceeded($"no response within {timeout.TotalSeconds:0.###}s")
             : _whyGivenUp is { } why ? GrpcFailure.DeadlineExceeded(why)
             // A request that waited for a connection which then broke was never written to one.
             : CallExceptions.ToFailure(e, sending.Answer, sending.Connection ?? _pacing.Last);

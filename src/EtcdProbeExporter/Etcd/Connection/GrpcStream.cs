@@ -10,7 +10,7 @@ internal sealed class GrpcStream<TResponse> : IDisposable
     where TResponse : class
 {
     private static readonly GrpcFailure Left =
-        GrpcFailure.Unreachable(GrpcFailureKind.ConnectionLost, "the peer closes its connections, and the stream was ended for it");
+        GrpcFailure.Unreachable(GrpcFailureKind.ConnectionLost, "the stream was closed because the server sent GOAWAY");
 
     private readonly IAsyncStreamReader<TResponse> _answers;
     private readonly IDisposable _call;
@@ -57,7 +57,7 @@ internal sealed class GrpcStream<TResponse> : IDisposable
         }
         catch (Exception e) when (e is not OperationCanceledException)
         {
-            throw new OperationCanceledException("the stream was given up", e, cancellationToken);
+            throw new OperationCanceledException("the stream was canceled", e, cancellationToken);
         }
     }
 

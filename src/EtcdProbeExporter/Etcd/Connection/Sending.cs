@@ -105,7 +105,7 @@ internal sealed class Sending(HttpMessageInvoker connections, DialPacing pacing,
     {
         protected override Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
         {
-            var sending = _beginning ?? throw new InvalidOperationException("a request that belongs to no call");
+            var sending = _beginning ?? throw new InvalidOperationException("the HTTP request is not associated with a gRPC call");
             _beginning = null;
             return sending.SendAsync(request, cancellationToken);
         }

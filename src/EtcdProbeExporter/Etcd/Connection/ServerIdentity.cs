@@ -13,7 +13,7 @@ namespace EtcdProbeExporter.Etcd.Connection;
 /// <param name="caFile">Whose certificates are trusted; null: those of the system.</param>
 internal sealed class ServerIdentity(string host, string? caFile, TrustAnchors anchors)
 {
-    public const string NoAlternativeName = "the certificate has no subject alternative name; Go clients (etcdctl) refuse it as well";
+    public const string NoAlternativeName = "the certificate has no subject alternative name; Go clients such as etcdctl also reject it";
 
     private const string SubjectAlternativeName = "2.5.29.17";
 
@@ -36,7 +36,7 @@ internal sealed class ServerIdentity(string host, string? caFile, TrustAnchors a
         return errors == SslPolicyErrors.None
             ? true
             : throw (shown is null
-                ? new CertificateRefusedException("the server shows no certificate", null)
+                ? new CertificateRefusedException("the server did not present a certificate", null)
                 : Objection(shown, chain, errors));
     }
 
@@ -48,8 +48,8 @@ internal sealed class ServerIdentity(string host, string? caFile, TrustAnchors a
             {
                 var certificate = element.Certificate;
                 return new CertificateRefusedException(
-                    $"certificate {Name(certificate.Subject)} (issuer {Name(certificate.Issuer)}) is valid from "
-                        + $"{Moment(certificate.NotBefore)} to {Moment(certificate.NotAfter)}, and not now",
+                    $"certificate {Name(certificate.Subject)} (issuer {Name(certificate.Issuer)}) has expired or is not yet valid "
+                        + $"(valid from {Moment(certificate.NotBefore)} to {Moment(certificate.NotAfter)})",
                     Obstacle.CertificateExpired);
             }
         }
@@ -59,15 +59,15 @@ internal sealed class ServerIdentity(string host, string? caFile, TrustAnchors a
             var statuses = chain?.ChainStatus.Select(s => s.Status).Distinct().ToList() ?? [];
             return new CertificateRefusedException(
                 statuses.TrueForAll(s => s is X509ChainStatusFlags.PartialChain or X509ChainStatusFlags.UntrustedRoot)
-                ? $"{(caFile is null ? "no authority that the system trusts" : $"no certificate in {caFile}")} vouches for the server's "
-                    + $"certificate {Name(shown.Subject)} (issuer {Name(shown.Issuer)}, valid until {Moment(shown.NotAfter)}): "
-                    + "name its CA with --cacert or ca_file"
-                : $"the server's certificate {Name(shown.Subject)} (issuer {Name(shown.Issuer)}) is refused: {string.Join(", ", statuses)}",
+                ? $"server certificate signed by unknown authority: {Name(shown.Subject)} (issuer {Name(shown.Issuer)}, "
+                    + $"valid until {Moment(shown.NotAfter)}) does not chain to a CA in {caFile ?? "the system trust store"}. "
+                    + "Set the CA with --cacert or ca_file"
+                : $"server certificate {Name(shown.Subject)} (issuer {Name(shown.Issuer)}) is invalid: {string.Join(", ", statuses)}",
                 Obstacle.CertificateUntrusted);
         }
 
         return new CertificateRefusedException(
-            $"the server's certificate {Name(shown.Subject)} is for {Names(shown)}, and not for {host}", Obstacle.CertificateOfAnotherName);
+            $"server certificate {Name(shown.Subject)} is valid for {Names(shown)}, not {host}", Obstacle.CertificateOfAnotherName);
     }
 
     private static string Names(X509Certificate2 shown)
@@ -75,7 +75,7 @@ internal sealed class ServerIdentity(string host, string? caFile, TrustAnchors a
         var names = shown.Extensions.OfType<X509SubjectAlternativeNameExtension>()
             .SelectMany(e => e.EnumerateDnsNames().Concat(e.EnumerateIPAddresses().Select(ip => ip.ToString()))).ToList();
         var some = string.Join(", ", names.Take(MostNames).Select(n => PeerText.Clean(n, LongestName)));
-        return names.Count == 0 ? "no name" : names.Count > MostNames ? $"{some} and {names.Count - MostNames} more" : some;
+        return names.Count == 0 ? "no host names" : names.Count > MostNames ? $"{some} and {names.Count - MostNames} more" : some;
     }
 
     private static string Name(string subject) => PeerText.Clean(subject, LongestName);

@@ -55,7 +55,7 @@ internal static class SrvRecords
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            trouble = $"no answer within {Patience.TotalSeconds} s; {trouble}";
+            trouble = $"no response within {Patience.TotalSeconds}s; {trouble}";
         }
 
         return trouble.Length == 0 ? [] : throw new ServiceLookupException(trouble);
@@ -74,7 +74,7 @@ internal static class SrvRecords
             {
                 DnsHeaderResponseCode.NotExistentDomain => ([], null),
                 DnsHeaderResponseCode.NoError when answer.Answers.Count == 0 && !answer.Header.HasAuthorityAnswer
-                    && !answer.Header.RecursionAvailable => ([], "does not look names up for others"),
+                    && !answer.Header.RecursionAvailable => ([], "recursion not available"),
                 DnsHeaderResponseCode.NoError => ([.. records], null),
                 _ => ([], answer.ErrorMessage),
             };
@@ -83,7 +83,7 @@ internal static class SrvRecords
         {
             // Silence, an answer that cannot be read, a network that is unreachable: the library has an exception of another kind for each.
             cancellationToken.ThrowIfCancellationRequested();
-            return ([], e is DnsResponseException { InnerException: OperationCanceledException } ? "no answer" : e.Message);
+            return ([], e is DnsResponseException { InnerException: OperationCanceledException } ? "no response" : e.Message);
         }
     }
 }

@@ -36,15 +36,16 @@ internal sealed class TlsCredentials(TlsMaterial material, PemIdentity identity)
 
     /// <summary>Why a server may refuse who we are, for people; it says nothing itself, or that a certificate is bad.</summary>
     public (string Why, Obstacle Obstacle) WhyRefused(DateTimeOffset now) => identity.Certificate is not { } own
-        ? ("no client certificate is given: set --cert and --key, or cert_file and key_file", Obstacle.NoClientCertificate)
+        ? ("no client certificate is configured; set --cert and --key, or cert_file and key_file", Obstacle.NoClientCertificate)
         : own.NotBefore.ToUniversalTime() > now || own.NotAfter.ToUniversalTime() < now
-            ? ($"the client certificate {material.Certificate} is valid from {own.NotBefore.ToUniversalTime():yyyy-MM-dd HH:mm} to "
-                + $"{own.NotAfter.ToUniversalTime():yyyy-MM-dd HH:mm} UTC, and not now", Obstacle.ClientCertificateExpired)
+            ? ($"the client certificate {material.Certificate} has expired or is not yet valid; its validity period is "
+                + $"{own.NotBefore.ToUniversalTime():yyyy-MM-dd HH:mm} to "
+                + $"{own.NotAfter.ToUniversalTime():yyyy-MM-dd HH:mm} UTC", Obstacle.ClientCertificateExpired)
         : own.Extensions.OfType<X509EnhancedKeyUsageExtension>().FirstOrDefault() is { } usage
             && !usage.EnhancedKeyUsages.Cast<Oid>().Any(use => use.Value is ClientAuthentication or AnyUsage)
-            ? ($"the client certificate {material.Certificate} is not for clients: its extended key usage lacks clientAuth",
+            ? ($"the client certificate {material.Certificate} lacks the clientAuth extended key usage",
                 Obstacle.ClientCertificateRefused)
-        : ($"the client certificate {material.Certificate} refused?", Obstacle.ClientCertificateRefused);
+        : ($"the server likely rejected the client certificate {material.Certificate}", Obstacle.ClientCertificateRefused);
 
     /// <summary>Options for one handshake. ALPN offers only h2: etcd's port must answer gRPC or be named as something else.</summary>
     public SslClientAuthenticationOptions ToOptions(string host)

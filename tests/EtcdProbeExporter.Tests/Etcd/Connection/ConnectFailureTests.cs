@@ -103,7 +103,7 @@ public sealed class ConnectFailureTests : IDisposable
         var address = new Uri($"https://localhost:{peer.Address.Port}");
 
         (await ReasonAsync(address, Load(_authority.CaFile))).Should().Be("tls");
-        _detail.Should().Be("Tls: the certificate has no subject alternative name; Go clients (etcdctl) refuse it as well");
+        _detail.Should().Be("TLS: the certificate has no subject alternative name; Go clients such as etcdctl also reject it");
         (await ReasonAsync(peer.Address, Load(_authority.CaFile))).Should().Be("tls");
         _detail.Should().Contain("subject alternative name");
         (await ReasonAsync(address, TlsCredentials.Create(new TlsMaterial { InsecureSkipVerify = true }).Credentials)).Should().BeNull();
@@ -123,7 +123,7 @@ public sealed class ConnectFailureTests : IDisposable
 
         (await ReasonAsync(new Uri($"https://127.0.0.1:{port}"), Load(_authority.CaFile))).Should().Be("tls");
 
-        _detail.Should().Be("Tls: TLS works, but the peer does not offer HTTP/2 (ALPN h2): not an etcd client port?");
+        _detail.Should().Be("TLS: the server does not offer HTTP/2 (ALPN h2); this may not be an etcd client port");
         await serving;
 
         async Task HandshakeAsync()

@@ -12,10 +12,10 @@ public sealed class ConnectionGuardTests
 
     /// <summary>A socket that is shut down and then closed gives its pending read no bytes, or an exception: a race of the two.</summary>
     [Theory]
-    [InlineData(true, true, "the peer breaks the rules of HTTP/2")]
-    [InlineData(true, false, "the peer breaks the rules of HTTP/2")]
-    [InlineData(false, true, "the peer closed the connection before its answer was complete")]
-    [InlineData(false, false, "the peer closed the connection before its answer was complete")]
+    [InlineData(true, true, "the server violated the HTTP/2 protocol")]
+    [InlineData(true, false, "the server violated the HTTP/2 protocol")]
+    [InlineData(false, true, "the server closed the connection before the response was complete")]
+    [InlineData(false, false, "the server closed the connection before the response was complete")]
     public async Task What_the_handler_closed_the_peer_did_not(bool byUs, bool withoutBytes, string why)
     {
         await _guard.ReadAsync(

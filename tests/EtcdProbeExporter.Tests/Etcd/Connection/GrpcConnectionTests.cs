@@ -90,7 +90,7 @@ public sealed class GrpcConnectionTests
         var after = await connection.StatusAsync(Long);
 
         silent.Failure!.Kind.Should().Be(GrpcFailureKind.Deadline);
-        silent.Failure.Detail.Should().Be("no answer within 0.3 s");
+        silent.Failure.Detail.Should().Be("no response within 0.3s");
         after.IsOk.Should().BeTrue();
         dials.Should().Be(1);
     }
@@ -138,10 +138,10 @@ public sealed class GrpcConnectionTests
         var call = connection.StatusAsync(Long);
         (await asked.WaitAsync(Long)).Should().BeTrue();
 
-        connection.GiveUp("a fresh one answers");
+        connection.GiveUp("the connection was replaced");
 
-        (await call).Failure.Should().Be(GrpcFailure.DeadlineExceeded("a fresh one answers"));
-        (await connection.StatusAsync(Long)).Failure.Should().Be(GrpcFailure.DeadlineExceeded("a fresh one answers"));
+        (await call).Failure.Should().Be(GrpcFailure.DeadlineExceeded("the connection was replaced"));
+        (await connection.StatusAsync(Long)).Failure.Should().Be(GrpcFailure.DeadlineExceeded("the connection was replaced"));
     }
 
     [Fact]

@@ -81,7 +81,7 @@ public sealed class GrpcStreamTests
 
         var opened = await connection.WatchAsync(TimeSpan.FromMilliseconds(milliseconds));
 
-        opened.Failure!.Detail.Should().Be("no time was left to send the request");
+        opened.Failure!.Detail.Should().Be("the timeout expired before the request was sent");
     }
 
     [Fact]

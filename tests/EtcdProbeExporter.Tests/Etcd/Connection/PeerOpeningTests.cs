@@ -25,10 +25,10 @@ public sealed class PeerOpeningTests
     }
 
     [Theory]
-    [InlineData("SSH-2.0-x\r\nmore", "it is an SSH server (\"SSH-2.0-x\")")]
-    [InlineData("HTTP/1.1 400 Bad Request\r\n", "it answers in HTTP/1 (\"HTTP/1.1 400 Bad Request\")")]
-    [InlineData("220 mail\r\n", "it greets like a mail or file server (\"220 mail\")")]
-    [InlineData("\u0001\u001b[31m\"", "it begins with \"..[31m.\"")]
+    [InlineData("SSH-2.0-x\r\nmore", "received an SSH banner (\"SSH-2.0-x\")")]
+    [InlineData("HTTP/1.1 400 Bad Request\r\n", "received an HTTP/1 response (\"HTTP/1.1 400 Bad Request\")")]
+    [InlineData("220 mail\r\n", "received an SMTP or FTP banner (\"220 mail\")")]
+    [InlineData("\u0001\u001b[31m\"", "the response starts with \"..[31m.\"")]
     public void What_it_looks_like_is_said(string banner, string text)
     {
         PeerOpening.NotHttp2(Encoding.ASCII.GetBytes(banner), ended: false)!.Detail.Should().EndWith(text);

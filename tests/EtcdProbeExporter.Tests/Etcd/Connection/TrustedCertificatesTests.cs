@@ -19,7 +19,7 @@ public sealed class TrustedCertificatesTests
     [InlineData("root", null)]
     [InlineData("issuing", null)]
     [InlineData("server", null)]
-    [InlineData("other", "no certificate in ca.crt vouches for the server's certificate CN=server (issuer CN=issuing")]
+    [InlineData("other", "server certificate signed by unknown authority: CN=server (issuer CN=issuing* does not chain to a CA in ca.crt*")]
     public async Task Any_certificate_of_the_chain_can_be_trusted(string trusted, string? objection)
     {
         using var root = Sign("root", null);
@@ -33,7 +33,7 @@ public sealed class TrustedCertificatesTests
         var why = await HandshakeAsync(credentials!, SslStreamCertificateContext.Create(server, [issuing], offline: true));
 
         (why is null).Should().Be(objection is null, why);
-        why?.Should().StartWith(objection);
+        why?.Should().Match(objection);
     }
 
     [Fact]

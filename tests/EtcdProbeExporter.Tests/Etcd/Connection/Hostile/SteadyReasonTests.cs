@@ -16,16 +16,16 @@ public sealed class SteadyReasonTests
 
     private static readonly Dictionary<string, (Action<RawConnection> Script, string Reason, string Text)> Peers = new()
     {
-        ["resets at once"] = (peer => peer.Reset(), "unavailable", "without a word"),
-        ["closes at once"] = (_ => { }, "unavailable", "without a word"),
-        ["closes after the preface"] = (peer => peer.ReadPreface(), "unavailable", "without a word"),
+        ["resets at once"] = (peer => peer.Reset(), "unavailable", "closed without a response"),
+        ["closes at once"] = (_ => { }, "unavailable", "closed without a response"),
+        ["closes after the preface"] = (peer => peer.ReadPreface(), "unavailable", "closed without a response"),
         ["resets after the preface"] = (peer =>
             {
                 peer.ReadPreface();
                 peer.Reset();
             },
             "unavailable",
-            "without a word"),
+            "closed without a response"),
         ["closes after its SETTINGS"] = (peer => peer.Send(EmptySettings), "unavailable", "closed the connection"),
         ["closes after a request"] = (peer => peer.Open(), "unavailable", "closed the connection"),
         ["sends GOAWAY and closes"] = (peer => peer.Send(EmptySettings, Leave(0, 0)), "unavailable", "GOAWAY"),
@@ -36,14 +36,14 @@ public sealed class SteadyReasonTests
             },
             "unavailable",
             "GOAWAY"),
-        ["SSH, closed"] = (peer => peer.Send(Encoding.ASCII.GetBytes("SSH-2.0-OpenSSH_9.6\r\n")), "protocol", "SSH server"),
+        ["SSH, closed"] = (peer => peer.Send(Encoding.ASCII.GetBytes("SSH-2.0-OpenSSH_9.6\r\n")), "protocol", "SSH banner"),
         ["SSH, open"] = (peer =>
             {
                 peer.Send(Encoding.ASCII.GetBytes("SSH-2.0-OpenSSH_9.6\r\n"));
                 peer.Hang();
             },
             "protocol",
-            "SSH server"),
+            "SSH banner"),
         ["HTTP/1.1"] = (peer =>
             {
                 peer.ReadPreface();
@@ -58,7 +58,7 @@ public sealed class SteadyReasonTests
                 peer.Send(Frame(RawFrames.Settings, payload: [1, 2, 3]));
             },
             "protocol",
-            "rules of HTTP/2"),
+            "violated the HTTP/2 protocol"),
     };
 
     public static TheoryData<string> Names => [.. Peers.Keys];
