@@ -76,7 +76,7 @@ internal sealed class ClusterInstruments : IDisposable
         if (_defect is { } defect)
         {
             _defect = null; // where no round can be shown, the next one says so again
-            throw new InvalidOperationException($"what happened in cluster {_cluster.Name} could not be shown", defect);
+            throw new InvalidOperationException($"failed to update the metrics of cluster {_cluster.Name}", defect);
         }
 
         foreach (var endpoint in _endpoints.Values)

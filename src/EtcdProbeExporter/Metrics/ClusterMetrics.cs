@@ -15,32 +15,36 @@ internal static class ClusterMetrics
     public static readonly MetricTable<ProbeEvent> Probes = new MetricTable<ProbeEvent>(Label.Cluster)
         .Counter(
             "etcd_probe_cluster_attempts_total",
-            "Cluster probes, successful or not, counted when they end. One probe may ask several endpoints. Probes that a pause of the "
-                + "exporter itself made meaningless count as skipped.",
+            "Total number of completed cluster probes, successful or failed. A cluster probe that fails over between endpoints "
+                + "counts once. Probes invalidated by an exporter pause are counted as skipped instead.",
             [Label.Operation],
             ProbeCounts.Attempts)
         .Counter(
             "etcd_probe_cluster_failures_total",
-            "Cluster probes that no endpoint served within the probe timeout, by the most specific reason that an endpoint gave.",
+            "Total number of cluster probes that did not succeed on any endpoint within the probe timeout, by the most specific "
+                + "failure reason among the endpoints.",
             [Label.Operation, Label.Reason],
             ProbeCounts.Failures)
         .Counter(
             "etcd_probe_cluster_skipped_total",
-            "Cluster probe slots that were due and not started: in_flight, the previous probe still ran; alarm or quota_guard, a write was "
-                + "held back; paused, the exporter had too much to do or stood still when it was due, or while its probe was running.",
+            "Total number of scheduled cluster probes that were skipped and not counted as attempts, by reason. in_flight: the "
+                + "previous probe was still running. alarm: the write was suppressed because a NOSPACE or CORRUPT alarm is active. "
+                + "quota_guard: the write was suppressed because the database is close to its quota. paused: the exporter was overloaded "
+                + "or paused, so the probe was not started or its result was discarded.",
             [Label.Operation, Label.Reason],
             ProbeCounts.Skipped)
         .Histogram(
             "etcd_probe_cluster_duration_seconds",
-            "Time from handing the request to the connection to the complete answer, of successful cluster probes only, of the call that "
-                + "succeeded: time spent waiting for other endpoints before it is not included.",
+            "Latency of the request that succeeded in each successful cluster probe, from handing it to the connection until the "
+                + "full response arrives. Excludes time spent on other endpoints before failover, and probes delayed by CPU throttling of "
+                + "the exporter.",
             EndpointMetrics.DurationBounds,
             [Label.Operation],
             ProbeCounts.Durations)
         .Histogram(
             "etcd_probe_cluster_put_excess_seconds",
-            "By how much successful cluster puts took longer than the fastest of the last sixty linearizable reads through the endpoint "
-                + "that served them: what is left is not distance.",
+            "Latency of successful cluster puts in excess of the network baseline. The baseline is the fastest of the last 60 "
+                + "linearizable reads through the endpoint that served the put. Absent if writes are disabled.",
             EndpointMetrics.ExcessBounds,
             [],
             ProbeCounts.Excesses);
@@ -49,165 +53,189 @@ internal static class ClusterMetrics
     public static readonly MetricTable<Round> Round = new MetricTable<Round>(Label.Cluster)
         .Gauge(
             "etcd_probe_cluster_success",
-            "Whether the newest ended cluster probe succeeded through some endpoint: 1 or 0.",
+            "Whether the last completed cluster probe succeeded on any endpoint (1) or failed (0). Absent until the first probe completes.",
             [Label.Operation],
             c => c.Probes.Operations.Select(o => new Sample(Bit(o.Last?.Succeeded), o.Operation.Label())))
         .Gauge(
             "etcd_probe_cluster_last_success_timestamp_seconds",
-            "Unix time at which the newest successful cluster probe ended. Absent before the first success.",
+            "Unix time when the last successful cluster probe completed. Absent until the first success.",
             [Label.Operation],
             c => c.Probes.Operations.Select(o => new Sample(Seconds(o.LastSuccessAt), o.Operation.Label())))
         .Gauge(
             "etcd_probe_cluster_writable",
-            "Whether some endpoint, or the cluster probe, acknowledged a write within the last interval and timeout: 1 or 0. Absent when "
-                + "writes are switched off or held back, so that no endpoint was asked, and when all that is refused is this exporter.",
+            "Whether any endpoint probe or cluster probe had a write acknowledged within the last probe interval plus timeout (1) "
+                + "or not (0). Absent before the first result, while probe writes are disabled or suppressed, and if writes fail only "
+                + "because the exporter is denied access.",
             c => Bit(c.Probes.Writable))
         .Info(
             "etcd_probe_cluster_leader_info",
-            "1 for the leader that a quorum names; leader_endpoint is empty when it is not probed or does not answer. Absent when there is "
-                + "none.",
+            "Always 1, labeled with the leader that a quorum of members agrees on. The leader_endpoint label is empty if the leader "
+                + "is not probed or does not respond. Absent if there is no such leader.",
             ["leader_id", "leader_name", "leader_endpoint"],
             c => View(c)?.Leader is { } leader ? [EtcdId.Format(leader.MemberId), leader.MemberName, leader.Endpoint] : null)
         .Gauge(
             "etcd_probe_cluster_leader_since_timestamp_seconds",
-            "Unix time at which this exporter first saw a quorum name the current leader; losing a leader and getting the same back is no "
-                + "change. Absent when there is none.",
+            "Unix time when this exporter first saw a quorum agree on the current leader. Reelection of the same leader does not "
+                + "reset it. Absent if there is no leader.",
             c => View(c) is null ? null : Seconds(c.LeaderSince))
         .Gauge(
             "etcd_probe_cluster_incident_open",
-            "Whether an incident is open: 1 from the first fault until there has been none for ten intervals (10 s to 1 min), else 0.",
+            "Whether an incident is open (1) or not (0). An incident opens at the first fault and closes after ten probe intervals "
+                + "(at least 10s, at most 1m) without a fault.",
             c => Bit(c.Incident is not null))
         .Info(
             "etcd_probe_cluster_incident_info",
-            "1 while an incident is open, with its first cause: the state of an endpoint with the name of its member, or the name of an "
-                + "alert where it concerns the cluster as a whole.",
+            "1 while an incident is open, and absent otherwise. The labels describe its initial cause. The cause label is the state "
+                + "of the affected endpoint, or an alert name if the incident affects the whole cluster.",
             ["cause", Label.Endpoint, "member_name"],
             c => c.Incident?.Cause is { } cause ? [cause.State ?? cause.Alert, cause.Endpoint ?? "", cause.Member] : null)
         .Info(
             "etcd_probe_cluster_cause_info",
-            "1 while something has to be done about the cluster: first_step is what to do before anything else, as the page and check say "
-                + "it, and cause what is wrong there. Absent while nothing is.",
+            "1 while the cluster needs operator action, and absent otherwise. The first_step label is the most urgent action, as "
+                + "shown by the status page and the check subcommand. The cause label is the problem that this action addresses.",
             ["cause", "first_step"],
             c => c.FirstStep is { } step ? [step.Cause.Name, step.Text] : null)
         .Gauge(
             "etcd_probe_cluster_has_leader",
-            "Whether a quorum names one leader: 1 or 0; 0 too when no member of a known cluster answers. Absent where the voters that "
-                + "answer but do not report their status could complete a quorum.",
+            "Whether a quorum of members agrees on a leader (1) or not (0). Also 0 if no member of a known cluster responds. Absent "
+                + "if the result depends on voting members that respond but do not report their status.",
             c => Bit(View(c)?.HasLeader))
-        .Gauge("etcd_probe_cluster_raft_term", "Highest raft term that any member shows.", c => View(c)?.MaxTerm)
+        .Gauge(
+            "etcd_probe_cluster_raft_term",
+            "Highest raft term reported by any member. Absent if no member responds.",
+            c => View(c)?.MaxTerm)
         .Counter(
             "etcd_probe_cluster_leader_changes_total",
-            "How often a quorum was seen to name another leader than before; losing a leader and getting the same back is no change.",
+            "Total number of observed changes of the leader that a quorum agrees on. Reelection of the same leader is not counted.",
             c => c.Probes.HasMembers ? Bit(c.News.Leadership.LeaderChanged) : null)
         .Counter(
             "etcd_probe_cluster_term_changes_total",
-            "How often the highest term of the cluster was seen to rise; several elections between two observations count once.",
+            "Total number of observed increases of the cluster's highest raft term. Multiple elections between two observations "
+                + "count as one.",
             c => c.Probes.HasMembers ? Bit(c.News.Leadership.TermRose) : null)
         .Counter(
             "etcd_probe_cluster_leaderless_seconds_total",
-            "Time for which members answered and no quorum of them named a leader.",
+            "Total time during which members responded but no quorum agreed on a leader.",
             c => c.Probes.HasMembers ? c.News.Leadership.Leaderless.TotalSeconds : null)
         .Gauge(
             "etcd_probe_cluster_leaders_claimed",
-            "Members that claim to be the leader, each by its newest status.",
+            "Number of members that report themselves as the leader in their latest status. Absent if no member reports its status.",
             c => Reported(c)?.Claims.Count)
         .Gauge(
             "etcd_probe_cluster_leaders_claimed_in_max_term",
-            "Members that claim to be the leader and show the highest term of all.",
+            "Number of members that report themselves as the leader in the cluster's highest raft term. Absent if no member reports "
+                + "its status.",
             c => Reported(c)?.ClaimsInMaxTerm)
         .Gauge(
             "etcd_probe_cluster_leader_views",
-            "Different leaders that members name; those that see none do not count.",
+            "Number of distinct leaders reported by members. Members without a leader are ignored. Absent if no member reports its status.",
             c => Reported(c)?.LeaderViews)
         .Gauge(
             "etcd_probe_cluster_cluster_ids",
-            "Different cluster ids that the endpoints answer with.",
+            "Number of distinct cluster IDs reported by the endpoints. Absent if no member responds.",
             c => View(c)?.ClusterIds is { Count: > 0 and var ids } ? ids : null)
         .Gauge(
             "etcd_probe_cluster_member_list_views",
-            "Different member lists that the members have.",
+            "Number of distinct member lists reported by members, compared by member ID, role and client URL. Absent if no member "
+                + "reports a member list.",
             c => View(c) is { MemberListViews: > 0 and var views } ? views : null)
         .Gauge(
             "etcd_probe_cluster_term_spread",
-            "Difference between the highest and the lowest term that members show.",
+            "Difference between the highest and lowest raft term reported by members. Absent if no member responds.",
             c => View(c)?.MaxTerm - View(c)?.MinTerm)
         .Gauge(
             "etcd_probe_cluster_revision_spread",
-            "Difference between the highest and the lowest revision of members; they are not asked at one instant.",
+            "Difference between the highest and lowest revision reported by members. Members are queried at different times, so a "
+                + "nonzero value is normal during writes. Absent if no member responds.",
             c => View(c)?.MaxRevision - View(c)?.MinRevision)
         .States(
             "etcd_probe_cluster_split_brain",
-            "1 for the debounced verdict on who leads, 0 for the others: none, stale_leader, suspected, confirmed.",
+            "Debounced result of split-brain detection: 1 for the current state and 0 for the others. none: at most one leader. "
+                + "stale_leader: a former leader still claims leadership. suspected: conflicting leaders without proof of a split brain. "
+                + "confirmed: there is conclusive evidence of a split brain.",
             "state",
             EnumLabels.All<SplitBrainState>().Select(state => state.Label()),
             c => View(c) is null ? null : c.SplitBrain.State.Label())
         .Gauge(
             "etcd_probe_cluster_members",
-            "Members in the member list, by role: voter or learner. The last known list stays in force; absent until one was seen.",
+            "Number of members in the last known member list, by role (voter or learner). Absent until a member list has been retrieved.",
             ["role"],
             c => [new(View(c)?.Voters?.Count, "voter"), new(View(c)?.Learners, "learner")])
         .Gauge(
             "etcd_probe_cluster_members_healthy",
-            "Voting members whose endpoint is in state healthy.",
+            "Number of voting members whose endpoint is in the healthy state. Absent until a member list has been retrieved.",
             c => View(c)?.HealthyVoters)
         .Gauge(
             "etcd_probe_cluster_members_answering",
-            "Voting members whose process answers anything, be it an error. Not all of them may be able to take part in a quorum: see "
-                + "etcd_probe_cluster_failure_tolerance.",
+            "Number of voting members that respond to requests, even if only with an error. A responding member may still be unable "
+                + "to participate in quorum (see etcd_probe_cluster_failure_tolerance). Absent until a member list has been retrieved.",
             c => View(c)?.AnsweringVoters)
-        .Gauge("etcd_probe_cluster_quorum_size", "Voting members that must agree for a write.", c => View(c)?.QuorumSize)
+        .Gauge(
+            "etcd_probe_cluster_quorum_size",
+            "Number of voting members required to commit a write. Absent until a member list has been retrieved.",
+            c => View(c)?.QuorumSize)
         .Gauge(
             "etcd_probe_cluster_failure_tolerance",
-            "Voters that can take part in a quorum less the quorum: how many more may fail; negative: so many are missing. Absent while "
-                + "some voter is not probed.",
+            "Number of additional voting members that can fail without loss of quorum: the voting members able to participate in "
+                + "quorum, minus the quorum size. A negative value is the number of members missing for quorum. Absent if a voting member "
+                + "is not probed, or if the cluster remains leaderless although enough members appear able to participate.",
             c => View(c)?.FailureTolerance)
         .Gauge(
             "etcd_probe_cluster_member_mismatch",
-            "How many endpoints or members do not match the member list: not_in_member_list, not_probed (voters), learner_not_probed, "
-                + "never_started, learner_disagrees, duplicate_member, foreign_cluster.",
+            "Number of discrepancies between the probed endpoints and the member list, by kind. not_in_member_list: an endpoint's "
+                + "member is not listed. not_probed, learner_not_probed: no endpoint points to a listed voting member or learner. "
+                + "never_started: a member was added but has not started. learner_disagrees: a member reports a different role than the "
+                + "list. duplicate_member: an additional endpoint points to the same member. foreign_cluster: an endpoint belongs to "
+                + "another cluster.",
             ["kind"],
             c => View(c)?.Mismatch.Kinds.Select(mismatch => new Sample(mismatch.Names.Count, mismatch.Kind)) ?? [])
         .Counter(
             "etcd_probe_consistency_violations_total",
-            "Violations of etcd's consistency guarantees that were seen, by kind. The result of a timed-out write is unknown and never "
-                + "counts as lost.",
+            "Total number of observed violations of etcd's consistency guarantees, by kind. stale_linearizable_read: a read missed "
+                + "an earlier acknowledged write. lost_write: an acknowledged write is gone (a write that timed out never counts). "
+                + "revision_regression, term_regression: a member's revision or term decreased. revision_divergence: members have "
+                + "different revisions at the same applied index. hash_mismatch: members have different data at the same revision.",
             ["kind"],
             c => c.Probes.HasMembers
                 ? EnumLabels.All<ViolationKind>().Select(kind => new Sample(c.News.Violations.Count(v => v.Kind == kind), kind.Label()))
                 : [])
         .Gauge(
             "etcd_probe_backup_listed",
-            "Whether the files that match a pattern of backups could be listed at the newest look, once a minute: 1 or 0.",
+            "Whether the last attempt to list the files that match the backup pattern succeeded (1) or failed (0). Files are listed "
+                + "once a minute. Absent unless the backups setting is set.",
             ["pattern"],
             c => c.Backups.Select(backup => new Sample(Bit(backup.Files is not null), backup.Pattern)))
         .Gauge(
             "etcd_probe_backup_files",
-            "Backup files that match the pattern; none that is empty, or changed within the last minute and may not be complete.",
+            "Number of backup files that match the pattern. Excludes empty files, and files modified within the last minute because "
+                + "they may be incomplete. Absent if the files could not be listed.",
             ["pattern"],
             c => c.Backups.Select(backup => new Sample(backup.Files, backup.Pattern)))
         .Gauge(
             "etcd_probe_backup_newest_timestamp_seconds",
-            "Unix time at which the newest of these files was last changed. Absent without one.",
+            "Modification time of the newest backup file that matches the pattern, in Unix time. Absent if there is no backup file.",
             ["pattern"],
             c => c.Backups.Select(backup => new Sample(Seconds(backup.Newest?.ModifiedAt), backup.Pattern)))
         .Gauge(
             "etcd_probe_backup_newest_size_bytes",
-            "Size of the newest of these files.",
+            "Size of the newest backup file that matches the pattern, in bytes. Absent if there is no backup file.",
             ["pattern"],
             c => c.Backups.Select(backup => new Sample(backup.Newest?.Size, backup.Pattern)))
         .Gauge(
             "etcd_probe_backup_usual_size_bytes",
-            "Median size of up to seven files before the newest. Absent where there is only one.",
+            "Median size in bytes of up to seven backup files that precede the newest one. Absent if there are fewer than two "
+                + "backup files.",
             ["pattern"],
             c => c.Backups.Select(backup => new Sample(backup.UsualSize, backup.Pattern)))
         .Gauge(
             "etcd_probe_exporter_client_certificate_not_before_timestamp_seconds",
-            "Unix time from which the exporter's own client certificate for this cluster is valid. Absent without one.",
+            "Start of validity (NotBefore) of the exporter's client certificate for the cluster, in Unix time. If several are in "
+                + "use, refers to the one that expires first. Absent if no client certificate is in use.",
             c => Seconds(FirstToExpire(c)?.NotBefore))
         .Gauge(
             "etcd_probe_exporter_client_certificate_not_after_timestamp_seconds",
-            "Unix time at which the exporter's own client certificate for this cluster expires, the earliest of those in use. Absent "
-                + "without one.",
+            "Expiry time (NotAfter) of the exporter's client certificate for the cluster, in Unix time. If several are in use, "
+                + "refers to the one that expires first. Absent if no client certificate is in use.",
             c => Seconds(FirstToExpire(c)?.NotAfter));
 
     /// <summary>Null where no endpoint speaks for a member: there is no cluster to judge.</summary>

@@ -9,8 +9,8 @@ internal static class DiskMetrics
     public static readonly MetricTable<TimeSpan?> Syncs = new MetricTable<TimeSpan?>()
         .Histogram(
             "etcd_probe_disk_sync_duration_seconds",
-            "How long fdatasync took for each record written to disk.path, the disk beside the exporter: what etcd measures of its log as "
-                + "etcd_disk_wal_fsync_duration_seconds. This and all of etcd_probe_disk_ exist only where disk.path is set.",
+            "Latency of fdatasync for each record that the exporter writes to disk.path. Comparable to etcd's own "
+                + "etcd_disk_wal_fsync_duration_seconds. Absent unless disk.path is set.",
             EndpointMetrics.DurationBounds,
             [],
             took => [new Sample(took?.TotalSeconds)]);
@@ -19,20 +19,29 @@ internal static class DiskMetrics
     public static readonly MetricTable<DiskSnapshot> State = new MetricTable<DiskSnapshot>()
         .Gauge(
             "etcd_probe_disk_in_flight_seconds",
-            "Age of the write to disk.path that is under way; 0 when none is. It rises while the disk hangs.",
+            "Age of the running write to disk.path, or 0 if no write is running. The value rises while the disk is hung. Absent "
+                + "unless disk.path is set.",
             d => d.InFlight.TotalSeconds)
         .Total(
             "etcd_probe_disk_failures_total",
-            "Writes to disk.path that failed, or did not return within five seconds.",
+            "Total number of writes to disk.path that failed or did not complete within five seconds. Absent unless disk.path is set.",
             d => d.Failures)
-        .Gauge("etcd_probe_disk_free_bytes", "Space that is left on the disk of disk.path.", d => d.Space?.FreeBytes)
-        .Gauge("etcd_probe_disk_size_bytes", "Size of the disk of disk.path.", d => d.Space?.Bytes)
+        .Gauge(
+            "etcd_probe_disk_free_bytes",
+            "Free space in bytes on the file system that contains disk.path. Absent unless disk.path is set.",
+            d => d.Space?.FreeBytes)
+        .Gauge(
+            "etcd_probe_disk_size_bytes",
+            "Total size in bytes of the file system that contains disk.path. Absent unless disk.path is set.",
+            d => d.Space?.Bytes)
         .Gauge(
             "etcd_probe_disk_free_inodes",
-            "Files that can still be made on the disk of disk.path. Absent where the file system has no limit.",
+            "Number of free inodes on the file system that contains disk.path. Absent if disk.path is not set or the file system "
+                + "has no inode limit.",
             d => d.Space?.Inodes?.Free)
         .Gauge(
             "etcd_probe_disk_inodes",
-            "Files that there can be on the disk of disk.path. Absent where the file system has no limit.",
+            "Total number of inodes on the file system that contains disk.path. Absent if disk.path is not set or the file system "
+                + "has no inode limit.",
             d => d.Space?.Inodes?.All);
 }

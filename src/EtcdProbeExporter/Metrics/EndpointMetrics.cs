@@ -26,48 +26,50 @@ internal static class EndpointMetrics
     public static readonly MetricTable<ProbeEvent> Probes = new MetricTable<ProbeEvent>(Label.Cluster, Label.Endpoint)
         .Counter(
             "etcd_probe_attempts_total",
-            "Probes of this endpoint, successful or not, counted when they end: a running one is not included yet; for watch: events due, "
-                + "one per acknowledged cluster put. Probes that a pause of the exporter itself made meaningless count as skipped.",
+            "Total number of completed probes of the endpoint, successful or failed. For the watch operation, each acknowledged "
+                + "cluster put counts as one expected event. Probes invalidated by an exporter pause are counted as skipped instead.",
             [Label.Operation],
             ProbeCounts.Attempts)
         .Counter(
             "etcd_probe_failures_total",
-            "Probes of this endpoint that did not succeed within the probe timeout, and watch events that were not delivered within it, by "
-                + "reason.",
+            "Total number of probes of the endpoint that failed or timed out, by reason. For the watch operation, counts events "
+                + "that were not delivered within the probe timeout.",
             [Label.Operation, Label.Reason],
             ProbeCounts.Failures)
         .Counter(
             "etcd_probe_skipped_total",
-            "Probe slots that were due on this endpoint and not started: in_flight, the previous probe still ran; alarm or quota_guard, a "
-                + "write was held back; paused, the exporter had too much to do or stood still when it was due, or while its probe was "
-                + "running, which then does not count as an attempt.",
+            "Total number of scheduled probes of the endpoint that were skipped and not counted as attempts, by reason. in_flight: "
+                + "the previous probe was still running. alarm: the write was suppressed because a NOSPACE or CORRUPT alarm is active. "
+                + "quota_guard: the write was suppressed because the database is close to its quota. paused: the exporter was overloaded "
+                + "or paused, so the probe was not started or its result was discarded.",
             [Label.Operation, Label.Reason],
             ProbeCounts.Skipped)
         .Histogram(
             "etcd_probe_duration_seconds",
-            "Time from handing the request to the connection to the complete answer, of successful probes of this endpoint only, without "
-                + "those that the exporter's own CPU limit held up.",
+            "Latency of successful probes of the endpoint, from handing the request to the connection until the full response "
+                + "arrives. Excludes probes delayed by CPU throttling of the exporter.",
             DurationBounds,
             [Label.Operation],
             ProbeCounts.Durations)
         .Histogram(
             "etcd_probe_put_excess_seconds",
-            "By how much successful puts through this endpoint took longer than the fastest of the last sixty linearizable reads through "
-                + "it, which go the same way and wait for no disk: what is left is not distance.",
+            "Latency of successful puts through the endpoint in excess of the network baseline. The baseline is the fastest of the "
+                + "last 60 linearizable reads through the endpoint, which take the same network path but do not wait for a disk. Absent "
+                + "if writes are disabled.",
             ExcessBounds,
             [],
             ProbeCounts.Excesses)
         .Histogram(
             "etcd_probe_watch_delivery_seconds",
-            "Time from a cluster put being sent to its event being received through a watch on this endpoint, of events that came within "
-                + "the timeout.",
+            "Time from sending a cluster put until a watch on the endpoint receives its event. Includes only events delivered "
+                + "within the probe timeout. Absent if watches are not probed.",
             DurationBounds,
             [],
             ProbeCounts.Deliveries)
         .Histogram(
             "etcd_probe_connect_duration_seconds",
-            "Time of each completed phase of opening a connection to this endpoint: dns, connect, tls. Phases that did not happen or "
-                + "failed are not counted.",
+            "Duration of each phase of connecting to the endpoint: dns, connect (TCP) or tls. Only phases that completed "
+                + "successfully are observed.",
             ConnectBounds,
             ["phase"],
             ProbeCounts.Connects);
@@ -76,77 +78,86 @@ internal static class EndpointMetrics
     public static readonly MetricTable<RoundEndpoint> Round = new MetricTable<RoundEndpoint>(Label.Cluster, Label.Endpoint)
         .Info(
             "etcd_probe_endpoint_configured",
-            "1 for every endpoint that is probed, whether or not it ever answered. source says whether the configuration or the member "
-                + "list named it.",
+            "Always 1 for each probed endpoint, even if it has never responded. The source label is configured, or discovered for "
+                + "an endpoint taken from the member list.",
             ["source"],
             e => [e.Probes.Source.Label()])
         .Info(
             "etcd_probe_endpoint_info",
-            "1, with what is behind the endpoint: member; gateway, leads to another member from one connection to the next; proxy, a gRPC "
-                + "proxy; compatible, speaks etcd's API but has neither ids nor terms. Absent until the first answer.",
+            "Always 1. The kind label is the type of server at the endpoint. member: a single etcd member. gateway: a TCP gateway "
+                + "or load balancer, where each connection can reach a different member. proxy: a gRPC proxy. compatible: a server such "
+                + "as kine that implements the etcd API without member IDs or raft terms. Absent until the endpoint first responds.",
             ["kind"],
             e => e.Probes.Kind is { } kind ? [kind.Label()] : null)
         .Info(
             "etcd_probe_endpoint_member_info",
-            "1 for the member that answers on this endpoint, or answered last, or has this address in the member list, with its id (hex) "
-                + "and its name: kept while it is silent, so that alerts can name it. Absent while it is unknown, and where no single "
-                + "member is behind the endpoint.",
+            "Always 1, labeled with the ID (hex) and name of the member that last responded at the endpoint or has its address in "
+                + "the member list. The series remains while the member is down, so that alerts can name the member. Absent if the member "
+                + "is unknown or the endpoint does not point to a single member.",
             ["member_id", "member_name"],
             e => e.Probes.Kind != EndpointKind.Gateway && e.Round.View.MemberAt(e.Probes) is var (id, name)
                 ? [EtcdId.Format(id), name]
                 : null)
         .States(
             "etcd_probe_endpoint_state",
-            "1 for the state of this endpoint by its newest probes, 0 for all others.",
+            "State of the endpoint, based on its most recent probes: 1 for the current state and 0 for all other states.",
             "state",
             EnumLabels.All<EndpointState>().Select(state => state.Label()),
             e => e.Endpoint.State.Label())
         .Gauge(
             "etcd_probe_endpoint_state_since_timestamp_seconds",
-            "Unix time at which this exporter saw the endpoint enter its current state.",
+            "Unix time when this exporter saw the endpoint enter its current state.",
             e => Seconds(e.Endpoint.Since))
         .Info(
             "etcd_probe_endpoint_stall_info",
-            "1 for the place where a member hangs that is write_stalled, apply_stalled or defragmenting, as far as evidence shows: log, "
-                + "apply, defragmentation, database, disk (log and database), backend (defragmentation, snapshot or disk: its own metrics "
-                + "cannot be had), unclear. Absent while it does not hang.",
+            "1 while the member is write_stalled, apply_stalled or defragmenting, and absent otherwise. The where label is the "
+                + "likely stall location. log: WAL writes are blocked. apply: committed entries are not being applied. defragmentation: "
+                + "the member is defragmenting. database: only the backend database is blocked. disk: both the WAL and the backend are "
+                + "blocked. backend: defragmentation, a snapshot or the disk (the member's own metrics are needed to distinguish them and "
+                + "are not available). unclear: the location could not be determined.",
             ["where"],
             e => e.Endpoint.Stall is { } stall ? [stall.Label()] : null)
         .Info(
             "etcd_probe_endpoint_cause_info",
-            "1 for what is wrong with the endpoint, more exactly than its state has it, with what to do first as the page and check say "
-                + "it. Absent while nothing is.",
+            "1 while the endpoint has a problem, and absent otherwise. The cause label is the diagnosis, which is more specific "
+                + "than the endpoint state. The first_step label is the recommended action, as shown by the status page and the check "
+                + "subcommand.",
             ["cause", "first_step"],
             e => e.Round.FaultAt(e.Endpoint) is { Cause: { } cause } fault ? [cause.Name, fault.DoNow] : null)
         .Gauge(
             "etcd_probe_endpoint_large_values_lost",
-            "1 while values of 4 KiB do not get through to the endpoint or back and small ones do, else 0. Absent before the first one.",
+            "1 if requests or responses with a 4 KiB value fail to get through while small ones succeed, otherwise 0. This "
+                + "indicates dropped packets, typically an MTU problem, and not data loss in etcd. Absent until a large value has been "
+                + "probed.",
             e => Bit(e.Probes.AreLargeValuesLost))
         .Gauge(
             "etcd_probe_endpoint_watch_delay_beside_reads_seconds",
-            "How long a watch waited, at most, while ten readers read keys of probe.read_beside_watch on its connection. Measured once "
-                + "a minute; absent without that setting.",
+            "Longest delay of a watch response while ten concurrent readers ran range reads on the same connection. The readers "
+                + "read the key prefix set in probe.read_beside_watch for two seconds once a minute. Absent if that setting is not set, "
+                + "and before the first measurement.",
             e => e.Probes.WatchDelayBesideReads?.TotalSeconds)
         .Info(
             "etcd_probe_endpoint_lease_info",
-            "1 for what is wrong with leases through an endpoint that takes writes: not_renewed, ended_early (for ten minutes from then) "
-                + "or never_ends. Absent while nothing is.",
+            "1 while the endpoint accepts writes but has a lease problem, and absent otherwise. The trouble label is the problem. "
+                + "not_renewed: at least three consecutive keep-alives failed. ended_early: a lease expired before its TTL elapsed "
+                + "(reported for ten minutes). never_ends: a lease that is no longer renewed has not expired after its TTL.",
             ["trouble"],
             e => LeaseTroubles.Of(e.Probes) is { } trouble ? [trouble.Label()] : null)
         .Gauge(
             "etcd_probe_success",
-            "Whether the newest ended probe of this endpoint succeeded: 1 or 0.",
+            "Whether the last completed probe of the endpoint succeeded (1) or failed (0). Absent until the first probe completes.",
             [Label.Operation],
             e => e.Probes.AllOperations.Select(o => new Sample(Bit(o.Last?.Succeeded), o.Operation.Label())))
         .Gauge(
             "etcd_probe_last_success_timestamp_seconds",
-            "Unix time at which the newest successful probe of this endpoint ended. Absent before the first success.",
+            "Unix time when the last successful probe of the endpoint completed. Absent until the first success.",
             [Label.Operation],
             e => e.Probes.AllOperations.Select(o => new Sample(Seconds(o.LastSuccessAt), o.Operation.Label())))
         .Gauge(
             "etcd_probe_tls_peer_certificate_not_after_timestamp_seconds",
-            "Unix time at which the newest certificate expires that was presented by this endpoint (side client), or by its member on the "
-                + "peer port (side peer), which is checked by a handshake once an hour.",
+            "Expiry time (NotAfter) of the last server certificate seen, in Unix time. The side label is client for the endpoint "
+                + "itself, or peer for the member's peer port, which is checked with a TLS handshake once an hour. Absent if no "
+                + "certificate has been seen.",
             ["side"],
             e =>
             [
@@ -155,7 +166,8 @@ internal static class EndpointMetrics
             ])
         .Gauge(
             "etcd_probe_tls_peer_certificate_not_before_timestamp_seconds",
-            "Unix time from which the certificate is valid whose end etcd_probe_tls_peer_certificate_not_after_timestamp_seconds shows.",
+            "Start of validity (NotBefore) of the last server certificate seen, in Unix time. The side label is client for the "
+                + "endpoint itself, or peer for the member's peer port. Absent if no certificate has been seen.",
             ["side"],
             e =>
             [
@@ -164,7 +176,8 @@ internal static class EndpointMetrics
             ])
         .Gauge(
             "etcd_probe_tls_peer_chain_not_after_timestamp_seconds",
-            "Unix time at which the first certificate expires of the chain by which that certificate was verified, the CA included.",
+            "Earliest expiry time in the verified chain of the server certificate, including the CA, in Unix time. The side label "
+                + "is client for the endpoint itself, or peer for the member's peer port. Absent if no chain is known.",
             ["side"],
             e =>
             [
@@ -176,7 +189,7 @@ internal static class EndpointMetrics
     public static readonly MetricTable<RoundEndpoint> Running = new MetricTable<RoundEndpoint>(Label.Cluster, Label.Endpoint)
         .Gauge(
             "etcd_probe_in_flight_seconds",
-            "Age of the oldest probe of this endpoint that is running at the time of the scrape, from its own start; 0 when none runs.",
+            "Age of the oldest running probe of the endpoint at scrape time, or 0 if no probe is running.",
             [Label.Operation],
             e => e.Probes.AllOperations.Select(o => new Sample(o.InFlightNow.TotalSeconds, o.Operation.Label())));
 }

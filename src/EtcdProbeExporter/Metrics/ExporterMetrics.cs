@@ -33,43 +33,47 @@ internal static class ExporterMetrics
     public static readonly MetricTable<ExporterState> State = new MetricTable<ExporterState>()
         .Info(
             "etcd_probe_exporter_build_info",
-            "1, with the exporter's version and the revision it was built from.",
+            "A metric with a constant value of 1, labeled with the version and source revision of the exporter.",
             ["version", "revision"],
             e => [e.Build.Version, e.Build.Revision])
         .Gauge(
             "etcd_probe_exporter_config_last_reload_successful",
-            "Whether the newest attempt to load the configuration succeeded: 1 or 0.",
+            "Whether the last attempt to load the configuration succeeded (1) or failed (0).",
             e => Bit(e.Loaded))
         .Gauge(
             "etcd_probe_exporter_config_last_reload_success_timestamp_seconds",
-            "Unix time at which the current configuration was loaded.",
+            "Unix time of the last successful configuration load.",
             e => Seconds(e.LoadedAt))
         .Total(
             "etcd_probe_exporter_internal_errors_total",
-            "Internal errors of the exporter, by the part that failed. Only the probe, round or request concerned failed.",
+            "Total number of internal exporter errors. Each error fails only the affected probe, evaluation or request. The where "
+                + "label is the component: probe, watch, round (cluster state evaluation), link (connection rotation), discovery, hash "
+                + "(hash comparison), witness (fetching a member's own metrics), backup, scrape, page (other HTTP requests), reload or "
+                + "history (incident tracking).",
             ["where"],
             e => EnumLabels.All<ExporterPart>().Select(part => new Sample(e.Errors.Count(part), part.Label())))
         .Total(
             "etcd_probe_exporter_cpu_throttled_seconds_total",
-            "Time for which the exporter's own CPU limit kept its threads from running, summed over processors. What a probe took "
-                + "meanwhile is in no histogram. Absent where the system does not tell.",
+            "Total time the exporter was throttled by its CPU limit, summed over all CPUs. Throttled probes are excluded from the "
+                + "latency histograms. Absent if the system does not report throttling.",
             e => e.Throttled?.TotalSeconds)
         .Gauge(
             "etcd_probe_exporter_journal_pending_lines",
-            "Lines of the journal that wait in memory to be written: many for long when its disk is full or hangs. Absent "
-                + "without a journal.",
+            "Number of journal lines buffered in memory and not yet written. The value stays high if the journal's disk is full or "
+                + "hung. Absent if no journal is configured.",
             e => e.PendingLines)
         .Gauge(
             "etcd_probe_exporter_load_ratio",
-            "What the configured endpoints and intervals ask of the exporter, as a share of what it manages on its processors. Above 1 "
-                + "slots are late, and calls run out of time that etcd would have answered.",
+            "Probe load implied by the configured endpoints and intervals, as a fraction of the exporter's estimated capacity on "
+                + "the available CPUs. Above 1, probes start late and can time out even though etcd is healthy.",
             e => e.Load);
 
     /// <summary>Fed by what happens in probes, of whatever cluster.</summary>
     public static readonly MetricTable<ProbeEvent> Probes = new MetricTable<ProbeEvent>()
         .Histogram(
             "etcd_probe_exporter_scheduler_lag_seconds",
-            "How late probe slots were started, over all clusters: the exporter's own delay, which is not part of any measured latency.",
+            "Delay between the scheduled and the actual start of probes, across all clusters. This delay arises in the exporter and "
+                + "is not included in probe latency.",
             LagBounds,
             [],
             ProbeCounts.Lags);

@@ -26,21 +26,21 @@ internal static class ProcessMetrics
         .Gauge("process_threads", "Number of OS threads in the process.", p => p.Stat?.Threads)
         .Total(
             "dotnet_gc_collections_total",
-            "Garbage collections that covered the generation; a collection of a generation covers all younger ones.",
+            "Total number of garbage collections of the generation. A collection also counts for all younger generations.",
             ["generation"],
             // Not made exclusive by subtraction: a collection between two reads would let the difference fall, a false counter reset.
             _ => Enumerable.Range(0, GC.MaxGeneration + 1).Select(age => new Sample(GC.CollectionCount(age), $"{age}")))
         .Total(
             "dotnet_gc_pause_seconds_total",
-            "Time in which garbage collection stopped all threads.",
+            "Total time that garbage collection paused all managed threads.",
             _ => GC.GetTotalPauseDuration().TotalSeconds)
         .Gauge(
             "dotnet_gc_heap_size_bytes",
-            "Managed memory in use, garbage that is not yet collected included.",
+            "Bytes allocated on the managed heap, including garbage that has not been collected yet.",
             _ => GC.GetTotalMemory(forceFullCollection: false))
         .Total(
             "dotnet_gc_allocated_bytes_total",
-            "Managed memory allocated since the start of the process.",
+            "Total bytes allocated on the managed heap since the process started.",
             _ => GC.GetTotalAllocatedBytes(precise: false));
 }
 

@@ -14,76 +14,82 @@ internal static class StatusMetrics
     public static readonly MetricTable<RoundEndpoint> Round = new MetricTable<RoundEndpoint>(Label.Cluster, Label.Endpoint)
         .Info(
             "etcd_probe_member_info",
-            "1 for the member that answers on this endpoint, with its ids (hex), its name in the member list and its version.",
+            "Always 1, labeled with the member ID (hex), name, etcd version and cluster ID (hex) of the member that responds at the "
+                + "endpoint. The version is empty if the exporter is denied permission to call Status. Absent while the member does not "
+                + "respond.",
             ["member_id", "member_name", "version", "cluster_id"],
             e => e.Probes.Status is { } status ? Member(e, status.MemberId, status.Version, status.ClusterId)
                 : e.Probes.Headers is { } headers ? Member(e, headers.MemberId, "", headers.ClusterId)
                 : null)
         .Info(
             "etcd_probe_member_leader_info",
-            "1 for the leader as this member sees it. Absent when it sees none.",
+            "Always 1, labeled with the leader that the member reports. Absent if the member has no leader or the last status probe "
+                + "failed.",
             ["leader_id", "leader_name"],
             e => e.Probes.Status is { HasLeader: true, Leader: var leader } ? [EtcdId.Format(leader), NameOf(e, leader)] : null)
         .Gauge(
             "etcd_probe_member_is_leader",
-            "Whether this member claims to be the leader: 1 or 0.",
+            "Whether the member reports itself as the leader (1) or not (0). Absent if the last status probe failed.",
             e => Bit(e.Probes.Status?.ClaimsLeadership))
         .Gauge(
             "etcd_probe_member_is_learner",
-            "Whether this member is a learner, which has no vote: 1 or 0.",
+            "Whether the member is a learner (1) or a voting member (0). Absent if the last status probe failed.",
             e => Bit(e.Probes.Status?.IsLearner))
         .Gauge(
             "etcd_probe_member_has_leader",
-            "Whether this member sees a leader: 1 or 0.",
+            "Whether the member reports a leader (1) or not (0). Absent if the last status probe failed.",
             e => Bit(e.Probes.Status?.HasLeader))
         .Gauge(
             "etcd_probe_member_raft_term",
-            "Raft term of the last entry that this member applied; it stays old on a member that does not apply.",
+            "Raft term of the last entry that the member applied. The value does not advance while the member is not applying "
+                + "entries. Absent while the member does not report it.",
             e => e.Endpoint.Facts?.Term)
         .Gauge(
             "etcd_probe_member_raft_index",
-            "Raft commit index that this member knows of.",
+            "Raft commit index reported by the member. Absent if the last status probe failed.",
             e => e.Probes.Status?.RaftIndex)
         .Gauge(
             "etcd_probe_member_raft_applied_index",
-            "Raft index up to which this member has applied entries.",
+            "Index of the last raft entry that the member applied. Absent if the last status probe failed.",
             e => e.Probes.Status?.RaftAppliedIndex)
         .Gauge(
             "etcd_probe_member_revision",
-            "Revision of this member's key-value store.",
+            "Current revision of the member's key-value store. Absent while the member does not report it.",
             e => e.Endpoint.Facts?.Revision)
         .Gauge(
             "etcd_probe_member_db_size_bytes",
-            "Size of this member's database file.",
+            "Size of the member's backend database file in bytes. Absent if the last status probe failed.",
             e => e.Probes.Status?.DbSize)
         .Gauge(
             "etcd_probe_member_db_size_in_use_bytes",
-            "Part of this member's database file that is in use.",
+            "Bytes logically in use in the member's backend database file. Absent if the last status probe failed.",
             e => e.Probes.Status?.DbSizeInUse)
         .Gauge(
             "etcd_probe_member_db_quota_bytes",
-            "Size at which this member raises the NOSPACE alarm. Absent before etcd 3.6, which does not report it.",
+            "Backend quota in bytes, at which the member raises the NOSPACE alarm. Absent before etcd 3.6, and if the last status "
+                + "probe failed.",
             e => e.Probes.Status?.DbSizeQuota)
         .Info(
             "etcd_probe_member_storage_info",
-            "1, with the storage version of this member's database file; it follows the cluster's version in an upgrade or downgrade. "
-                + "Absent before etcd 3.6, which does not report it.",
+            "Always 1, labeled with the storage version of the member's database, which follows the cluster version during an "
+                + "upgrade or downgrade. Absent before etcd 3.6, and if the last status probe failed.",
             ["storage_version"],
             e => e.Probes.Status?.StorageVersion is { } version ? [version] : null)
         .Info(
             "etcd_probe_member_downgrade_info",
-            "1 while a downgrade of the cluster is in progress according to this member, with its target version. Absent while there is "
-                + "none, and before etcd 3.6.",
+            "1 while the member reports a cluster downgrade in progress, labeled with the target version. Absent otherwise, and "
+                + "before etcd 3.6.",
             ["target_version"],
             e => e.Probes.Status?.DowngradeTarget is { } target ? [target] : null)
         .Counter(
             "etcd_probe_member_term_changes_total",
-            "How often the term of the member behind this endpoint was seen to rise; several elections between two observations count "
-                + "once.",
+            "Total number of observed increases of the member's raft term. Multiple elections between two observations count as "
+                + "one. Absent if the endpoint does not represent an etcd member.",
             e => e.Round.News.Leadership.TermRoseOn.Contains(e.Probes.Address.Label) ? 1 : e.Probes.Kind.SpeaksForAMember() ? 0 : null)
         .Gauge(
             "etcd_probe_member_alarm",
-            "1 for each alarm that is active according to this member; alarm_member_id (hex) is the member it names, 0 when it names none.",
+            "1 for each active alarm that the member reports. The alarm_member_id label is the ID (hex) of the member that the "
+                + "alarm applies to, or 0 if the alarm has no member ID. Absent if there is no alarm or the last status probe failed.",
             ["alarm", "alarm_member_id"],
             e => e.Probes.Status?.Alarms.Distinct().Select(alarm => new Sample(1, alarm.Label, EtcdId.Format(alarm.MemberId))) ?? []);
 

@@ -120,7 +120,7 @@ public sealed class MetricReferenceTests
             File.WriteAllText(path, reference);
         }
 
-        File.ReadAllText(path).Should().Be(reference, "UPDATE_REFERENCE=1 writes it anew");
+        File.ReadAllText(path).Should().Be(reference, "docs/metrics.md is generated (run with UPDATE_REFERENCE=1 to regenerate it)");
     }
 
     [Fact]
@@ -131,37 +131,53 @@ public sealed class MetricReferenceTests
         var text = new StringBuilder("""
             # Metrics
 
-            ## Which metric answers which question
+            ## Where to start
 
-            | question | metric |
+            | Question | Metrics |
             |---|---|
-            | does this endpoint take writes? | `etcd_probe_success{operation="put"}`, `etcd_probe_duration_seconds`, `etcd_probe_failures_total{reason}` |
-            | is something hanging right now? | `etcd_probe_in_flight_seconds` rises before any timeout |
-            | do watches deliver? | `etcd_probe_watch_delivery_seconds`, `etcd_probe_failures_total{operation="watch"}` |
-            | does the cluster take writes? | `etcd_probe_cluster_writable`, `etcd_probe_cluster_success` |
-            | how is this endpoint, in one word? | `etcd_probe_endpoint_state{state}`: see [states.md](states.md) |
-            | where does it hang? | `etcd_probe_endpoint_stall_info{where}` |
-            | who leads, since which term? | `etcd_probe_cluster_leader_info`, `_raft_term`, `_leader_changes_total`, `_leaderless_seconds_total` |
-            | is this one cluster? | `etcd_probe_cluster_split_brain{state}`, `_cluster_ids`, `_member_mismatch{kind}` |
-            | how many more may fail? | `etcd_probe_cluster_failure_tolerance`; 0: the next failure stops writes; negative: they have stopped |
-            | did etcd violate a consistency guarantee? | `etcd_probe_consistency_violations_total{kind}` |
-            | is it etcd, or its disk? | `etcd_probe_disk_sync_duration_seconds`, `etcd_probe_disk_in_flight_seconds`, where [`disk.path`](operating.md#the-disk-beside-etcd) is set |
-            | may I trust the exporter? | `etcd_probe_exporter_scheduler_lag_seconds`, `dotnet_gc_pause_seconds_total`, `etcd_probe_skipped_total` |
+            | Does this endpoint accept writes? | `etcd_probe_success{operation="put"}`, `etcd_probe_duration_seconds`, `etcd_probe_failures_total{reason}` |
+            | Is a request hanging right now? | `etcd_probe_in_flight_seconds`, which rises before the probe times out |
+            | Do watches deliver events? | `etcd_probe_watch_delivery_seconds`, `etcd_probe_failures_total{operation="watch"}` |
+            | Does the cluster accept writes? | `etcd_probe_cluster_writable`, `etcd_probe_cluster_success` |
+            | What state is this endpoint in? | `etcd_probe_endpoint_state{state}` (see [states.md](states.md)) |
+            | Where is a member stalled? | `etcd_probe_endpoint_stall_info{where}` |
+            | Which member is the leader, and is leadership stable? | `etcd_probe_cluster_leader_info`, `etcd_probe_cluster_raft_term`, `etcd_probe_cluster_leader_changes_total`, `etcd_probe_cluster_leaderless_seconds_total` |
+            | Do all endpoints belong to one cluster with one leader? | `etcd_probe_cluster_split_brain{state}`, `etcd_probe_cluster_cluster_ids`, `etcd_probe_cluster_member_mismatch{kind}` |
+            | How many more members can fail? | `etcd_probe_cluster_failure_tolerance`. At 0, the next failure stops writes. A negative value means that quorum is lost. |
+            | Did etcd violate a consistency guarantee? | `etcd_probe_consistency_violations_total{kind}` |
+            | Is etcd slow, or is its disk slow? | `etcd_probe_disk_sync_duration_seconds`, `etcd_probe_disk_in_flight_seconds`. Both require `disk.path` (see [operating.md](operating.md)). |
+            | Is the exporter itself overloaded? | `etcd_probe_exporter_scheduler_lag_seconds`, `dotnet_gc_pause_seconds_total`, `etcd_probe_skipped_total` |
 
-            ## How it measures
+            ## How probes are measured
 
-            - `put`, `get` (linearizable), `get_local` (serializable) and `status` run at fixed times ("slots") per endpoint, each on that endpoint's own
-              connection, without retries or load balancing. `put` and `get` of the cluster may use any endpoint, on the same connections.
-            - Latency counts from the moment the request is handed to its connection until the answer arrives, on Linux in the kernel. How late a slot started is
-              `etcd_probe_exporter_scheduler_lag_seconds`; slots that could not start are counted in `etcd_probe_skipped_total`.
-            - What is not known is absent: a member that does not answer has no term, no leader and no size until it does. Counters exist at 0 from the start.
-            - Every series of a cluster has the label `etcd_cluster`. Ids are lower-case hexadecimal labels, never values.
+            The `operation` label identifies the probe:
 
-            ## All metrics
+            | Operation | Probe |
+            |---|---|
+            | `put` | A write through raft consensus |
+            | `get` | A linearizable read |
+            | `get_local` | A serializable read, which the member serves from its local data |
+            | `status` | A `Maintenance.Status` request |
+            | `watch` | Delivery of the event for each acknowledged cluster put |
+            | `lease` | A lease keep-alive |
 
-            Made from the code, and checked against it by a test.
+            - **Endpoint probes** (`put`, `get`, `get_local` and `status`) run on a fixed schedule. Each uses the connection to its own endpoint,
+              without retries or load balancing.
+            - **Cluster probes** (`put` and `get`) use the same connections and can fail over to any endpoint.
+            - **Latency** is measured from handing the request to the connection until the response arrives. On Linux, the arrival time is taken
+              in the kernel. Scheduling delay is reported separately in `etcd_probe_exporter_scheduler_lag_seconds`. Probes that could not start
+              are counted in `etcd_probe_skipped_total`.
+            - **Unknown values are absent.** For example, a member that does not respond has no term, leader or database size series. Counters
+              are initialized to 0. The leadership, membership and consistency series of a cluster are absent if none of its endpoints
+              represents an etcd member, as with kine.
+            - **Labels.** Every series of a cluster has the `etcd_cluster` label. Member and cluster IDs appear only as label values, in
+              lowercase hexadecimal.
 
-            | metric | type | labels | what is counted |
+            ## Metric reference
+
+            This table is generated from the source code. Each description is the metric's HELP text.
+
+            | Metric | Type | Labels | Description |
             |---|---|---|---|
 
             """);
