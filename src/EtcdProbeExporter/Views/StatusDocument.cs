@@ -27,10 +27,10 @@ internal sealed class StatusDocument
     internal StatusDocument(IEnumerable<Round> rounds, Func<Round, OpenIncidentDocument?> incidentOf, Uri? exporter = null) =>
         Clusters = [.. rounds.Select(round => new ClusterDocument(round, incidentOf(round), exporter))];
 
-    [Description("every cluster is")]
+    [Description("True if all clusters are healthy.")]
     public bool Healthy => Clusters.All(cluster => cluster.Healthy);
 
-    [Description("in the order of the configuration")]
+    [Description("The clusters, in configuration order.")]
     public IReadOnlyList<ClusterDocument> Clusters { get; }
 
     public override string ToString() => JsonSerializer.Serialize(this, Readable.StatusDocument);
@@ -61,7 +61,7 @@ internal sealed record ToldStatus(IReadOnlyList<ToldStatus.Cluster> Clusters)
     internal sealed record Probed(string Endpoint);
 }
 
-[Description("One configured cluster.")]
+[Description("Status of one configured cluster.")]
 internal sealed class ClusterDocument
 {
     private readonly Round _round;
@@ -71,168 +71,181 @@ internal sealed class ClusterDocument
     internal ClusterDocument(Round round, OpenIncidentDocument? incident, Uri? exporter) =>
         (_round, _incident, _exporter) = (round, incident, exporter);
 
-    [Description("the label etcd_cluster of the metrics")]
+    [Description("Cluster name, as in the etcd_cluster metric label.")]
     public string Name => _round.Name;
 
-    [Description("RFC 3339")]
+    [Description("Time of the evaluation (RFC 3339).")]
     public DateTimeOffset TakenAt => _round.At;
 
-    [Description("no finding is critical or warning")]
+    [Description("True if there are no critical or warning findings.")]
     public bool Healthy => _round.IsHealthy;
 
-    [Description("some endpoint acknowledged a write in the last interval and timeout; null when nothing is written")]
+    [Description(
+        "True if a write was acknowledged within the last probe interval plus timeout. Null if unknown, for example when probe "
+        + "writes are disabled.")]
     public bool? Writable => _round.Probes.Writable;
 
-    [Description("hexadecimal; null when no member answers")]
+    [Description("Cluster ID in hexadecimal. Null if unknown.")]
     public EtcdId? ClusterId => EtcdId.Of(_round.View.MainClusterId);
 
-    [Description("the member that a quorum names; null when it names none")]
+    [Description("The leader that a quorum of members agrees on. Null if there is none.")]
     public LeaderDocument? Leader =>
         _round.View.Leader is { } leader ? new(new(leader.MemberId), leader.MemberName, leader.Endpoint, _round.LeaderSince) : null;
 
-    [Description("the highest term shown by a member")]
+    [Description("Highest raft term reported by any member. Null if no member responds.")]
     public ulong? RaftTerm => _round.View.MaxTerm;
 
-    [Description("members with a vote; null while no member list is known, like the next five")]
+    [Description("Number of voting members. Null until a member list is known.")]
     public int? Voters => _round.View.Voters?.Count;
 
-    [Description("members without")]
+    [Description("Number of learners. Null until a member list is known.")]
     public int? Learners => _round.View.Learners;
 
-    [Description("voters with a healthy endpoint")]
+    [Description("Number of voting members whose endpoint is healthy. Null until a member list is known.")]
     public int? HealthyVoters => _round.View.HealthyVoters;
 
-    [Description("voters whose process answers anything")]
+    [Description("Number of voting members that respond, even if only with an error. Null until a member list is known.")]
     public int? AnsweringVoters => _round.View.AnsweringVoters;
 
-    [Description("voters that must agree")]
+    [Description("Number of voting members required to commit a write. Null until a member list is known.")]
     public int? QuorumSize => _round.View.QuorumSize;
 
-    [Description("how many more voters may fail before writes stop; negative: they have stopped; null when a voter is not probed")]
+    [Description(
+        "Number of additional voting members that can fail without loss of quorum. Negative if quorum is lost. Null if unknown, for "
+        + "example when a voting member is not probed.")]
     public int? FailureTolerance => _round.View.FailureTolerance;
 
-    [Description("the debounced verdict")]
+    [Description("Debounced result of split-brain detection.")]
     public SplitBrainDocument SplitBrain => new(_round.SplitBrain.State.Label(), _round.SplitBrain.Evidence);
 
-    [Description("By name of the operation: put, get, get_local, status, watch; those that are probed.")]
+    [Description("Latest cluster probe results, keyed by operation: put, get. Only probed operations are present.")]
     public IReadOnlyDictionary<string, OperationDocument> Operations => OperationDocument.ByName(_round.Probes.Operations);
 
-    [Description("in the order of the configuration, discovered ones last")]
+    [Description("The endpoints, in configuration order, followed by discovered endpoints.")]
     public IReadOnlyList<EndpointDocument> Endpoints => [.. _round.Endpoints.Select(e => new EndpointDocument(e, _round.View))];
 
-    [Description("the worst first")]
+    [Description("The findings, most severe first.")]
     public IReadOnlyList<FindingDocument> Findings => [.. _round.Findings.Select(finding => new FindingDocument(finding, _exporter))];
 
-    [Description("what is wrong and since when, by an exporter that has been watching; null: nothing, or check does not know")]
+    [Description(
+        "The open incident, as tracked by a running exporter. Null if there is none, or if the check subcommand has no incident "
+        + "information.")]
     public OpenIncidentDocument? Incident => _incident;
 
-    [Description("what to do before anything else; null: nothing asks for action")]
+    [Description("The most urgent recommended action. Null if no action is needed.")]
     public FirstStepDocument? FirstStep => _round.FirstStep is { } step ? new(step) : null;
 
-    [Description("what stands in the way of upgrading etcd, by check --upgrade-to; null: that was not asked")]
+    [Description("Result of the upgrade check. Null unless requested with check --upgrade-to.")]
     public UpgradeDocument? Upgrade => _round.Upgrade is { } plan ? new(plan) : null;
 }
 
-[Description("What to do first: a verb with an object, for programs and people.")]
+[Description("The most urgent recommended action, in machine-readable and human-readable form.")]
 internal sealed class FirstStepDocument
 {
     private readonly FirstStep _step;
 
     internal FirstStepDocument(FirstStep step) => _step = step;
 
-    [Description("start, restart, open, repair, renew, correct, free, disarm, replace, stop, relieve; wait: it ends by itself; look: "
-        + "somebody has to look before anything can be done")]
+    [Description(
+        "The action: start, restart, open (restore connectivity), repair, renew, correct (fix a setting or credential), free "
+        + "(reclaim space), disarm, replace, stop, relieve (reduce load), wait (the condition resolves on its own) or look "
+        + "(investigate before acting).")]
     public string Verb => _step.Verb.Label();
 
-    [Description("member, log_reader, way (from clients to the endpoint), network (between this member and the others), names, "
-        + "certificate, peer_certificate, client_certificate (the exporter's), configuration (the exporter's), credentials (the "
-        + "exporter's), space, alarm, disk; empty of wait and look")]
+    [Description(
+        "The target of the action: member, log_reader (the process that reads the member's log output), way (the network path from "
+        + "clients to the endpoint), network (between this member and its peers), names (DNS), certificate (the endpoint's server "
+        + "certificate), peer_certificate, client_certificate (the exporter's), configuration (the exporter's), credentials (the "
+        + "exporter's), space (in the database), alarm or disk. Empty if the action is wait or look.")]
     public string What => _step.Object == Thing.Nothing ? "" : _step.Object.Label();
 
-    [Description("host:port; null: it is about the cluster")]
+    [Description("The affected endpoint as host:port. Null if the action applies to the whole cluster.")]
     public string? Endpoint => _step.Endpoint;
 
-    [Description("name of the member there; empty when not known, or when another member has it, too")]
+    [Description("Name of the member at the endpoint. Empty if the name is unknown or not unique.")]
     public string Member => _step.Member;
 
-    [Description("the machine of the member, as far as it is known")]
+    [Description("The node that the member runs on, if known.")]
     public string Node => _step.Node;
 
-    [Description("endpoints to which it is done, one after the other; empty: to the one above")]
+    [Description("Endpoints to apply the action to, one at a time in this order. If empty, the endpoint field is the only target.")]
     public IReadOnlyList<string> Order => _step.Order;
 
-    [Description("the same in a sentence, for people: not stable")]
+    [Description("The action as a sentence. Human-readable; the wording may change.")]
     public string Text => _step.Text;
 
-    [Description("name of the alert of the same matter, and of its runbook")]
+    [Description("Name of the corresponding alert and its runbook.")]
     public string Runbook => _step.Cause.Alert.Name;
 
-    [Description("what is wrong there: the label cause of etcd_probe_endpoint_cause_info, or what is so of the cluster")]
+    [Description(
+        "The problem that the action addresses: a value of the cause label of etcd_probe_endpoint_cause_info, or a cluster-level "
+        + "cause.")]
     public string Cause => _step.Cause.Name;
 }
 
-[Description("What stands in the way of upgrading etcd.")]
+[Description("Result of the etcd upgrade check.")]
 internal sealed class UpgradeDocument
 {
     private readonly UpgradePlan _plan;
 
     internal UpgradeDocument(UpgradePlan plan) => _plan = plan;
 
-    [Description("the release that was asked for")]
+    [Description("The requested etcd version.")]
     public string Target => _plan.Target.ToString();
 
-    [Description("nothing must be done first")]
+    [Description("True if nothing blocks the upgrade.")]
     public bool Ready => _plan.IsReady;
 
-    [Description("the answer in a sentence, for people: not stable")]
+    [Description("Summary of the result. Human-readable; the wording may change.")]
     public string Sentence => _plan.Sentence;
 
-    [Description("the release to install next: the one that was asked for, or the first patch release that can be recommended")]
+    [Description("The version to install next: the requested version, or the earliest recommended patch release.")]
     public string Install => _plan.Install.ToString();
 
-    [Description("the members that need it, by name, in the order in which to upgrade them")]
+    [Description("Names of the members that need the upgrade, in upgrade order.")]
     public IReadOnlyList<string> Order => _plan.Order;
 
-    [Description("what etcd says of that step")]
+    [Description("URL of etcd's upgrade guide or changelog for this upgrade.")]
     public string Guide => _plan.Guide;
 
-    [Description("what must be done first")]
+    [Description("Blocking issues that must be resolved before the upgrade.")]
     public IReadOnlyList<UpgradePointDocument> First => Points(first: true);
 
-    [Description("what deserves a look, and stops no upgrade")]
+    [Description("Advisories to review. They do not block the upgrade.")]
     public IReadOnlyList<UpgradePointDocument> Looks => Points(first: false);
 
     private List<UpgradePointDocument> Points(bool first) =>
         [.. _plan.Points.Where(point => point.ComesFirst == first).Select(point => new UpgradePointDocument(point.Text, point.Source))];
 }
 
-[Description("Something to do before an upgrade, or to look at.")]
+[Description("A blocking issue or an advisory for an upgrade.")]
 internal sealed record UpgradePointDocument(
-    [property: Description("what, why, and what to do, for people: not stable")] string Text,
-    [property: Description("where etcd says so; null where it follows from what the members say")] string? Source);
+    [property: Description("The issue, its reason and the recommended action. Human-readable; the wording may change.")] string Text,
+    [property: Description("Reference to the etcd source of this information. Null if the issue is derived from the members' status.")]
+    string? Source);
 
-[Description("An incident that goes on: what is wrong, and since when.")]
+[Description("Summary of an open incident.")]
 internal sealed record OpenIncidentDocument(
-    [property: Description("as in /api/v1/incidents, which has all of it")] string Id,
-    [property: Description("RFC 3339; when the first call was sent that failed because of it")] DateTimeOffset Began,
-    [property: Description("for how long it has lasted")] double DurationSeconds,
-    [property: Description("what failed and what it cost, in one sentence for people: not stable")] string Sentence)
+    [property: Description("Incident ID. /api/v1/incidents has the full record under the same ID.")] string Id,
+    [property: Description("Time when the first request that failed because of the incident was sent (RFC 3339).")] DateTimeOffset Began,
+    [property: Description("Duration of the incident so far, in seconds.")] double DurationSeconds,
+    [property: Description("Summary of the failure and its impact. Human-readable; the wording may change.")] string Sentence)
 {
     public static OpenIncidentDocument? Of(Incident? incident) =>
         incident is null ? null : new(incident.Id, incident.Began, incident.DurationSeconds, incident.Sentence);
 }
 
 internal sealed record LeaderDocument(
-    [property: Description("hexadecimal")] EtcdId MemberId,
-    [property: Description("empty when not known")] string Name,
-    [property: Description("empty when it is not probed or does not answer")] string Endpoint,
-    [property: Description("RFC 3339; when this exporter first saw it named")] DateTimeOffset? Since);
+    [property: Description("Member ID of the leader in hexadecimal.")] EtcdId MemberId,
+    [property: Description("Member name of the leader. Empty if unknown.")] string Name,
+    [property: Description("Endpoint of the leader. Empty if the leader is not probed or does not respond.")] string Endpoint,
+    [property: Description("Time when this exporter first saw a quorum agree on this leader (RFC 3339).")] DateTimeOffset? Since);
 
 internal sealed record SplitBrainDocument(
-    [property: Description("none, stale_leader, suspected or confirmed")] string Verdict,
-    [property: Description("a sentence; empty for none")] string Evidence);
+    [property: Description("Split-brain state: none, stale_leader, suspected or confirmed.")] string Verdict,
+    [property: Description("Human-readable evidence for the state. Empty if the state is none.")] string Evidence);
 
-[Description("One endpoint. What the member does not report now is null.")]
+[Description("Status of one endpoint. Values that the member does not currently report are null.")]
 internal sealed class EndpointDocument
 {
     private readonly EndpointVerdict _endpoint;
@@ -240,109 +253,113 @@ internal sealed class EndpointDocument
 
     internal EndpointDocument(EndpointVerdict endpoint, ClusterView view) => (_endpoint, _view) = (endpoint, view);
 
-    [Description("host:port, the label endpoint of the metrics")]
+    [Description("The endpoint as host:port, as in the etcd_endpoint metric label.")]
     public string Endpoint => _endpoint.Label;
 
-    [Description("configured or discovered")]
+    [Description("Origin of the endpoint: configured, or discovered from the member list.")]
     public string Source => _endpoint.Probes.Source.Label();
 
-    [Description("the label kind of etcd_probe_endpoint_info; null until anything was answered")]
+    [Description("Type of server, as in the kind label of etcd_probe_endpoint_info. Null until the endpoint first responds.")]
     public string? Kind => _endpoint.Probes.Kind?.Label();
 
-    [Description("the label state of etcd_probe_endpoint_state")]
+    [Description("Endpoint state, as in the state label of etcd_probe_endpoint_state.")]
     public string State => _endpoint.State.Label();
 
-    [Description("RFC 3339; when this exporter saw it enter that state")]
+    [Description("Time when this exporter saw the endpoint enter its current state (RFC 3339).")]
     public DateTimeOffset StateSince => _endpoint.Since;
 
-    [Description("where a member hangs that is write_stalled, apply_stalled or defragmenting: log, apply, defragmentation, database, disk, "
-        + "backend or unclear")]
+    [Description(
+        "Stall location if the member is write_stalled, apply_stalled or defragmenting, otherwise null: log (the WAL), apply, "
+        + "defragmentation, database, disk, backend or unclear. See the where label of etcd_probe_endpoint_stall_info.")]
     public string? Stall => _endpoint.Stall?.Label();
 
-    [Description("of the member; empty when not known")]
+    [Description("Member name. Empty if unknown.")]
     public string Name => Wording.NameOf(_endpoint.Probes, _view);
 
-    [Description("hexadecimal, as etcd logs it; of the member that last answered here")]
+    [Description("ID of the member that last responded at this endpoint, in hexadecimal as in etcd's log output.")]
     public EtcdId? MemberId => EtcdId.Of(Status?.MemberId ?? _endpoint.Probes.LastMemberId);
 
-    [Description("of etcd")]
+    [Description("The member's etcd version.")]
     public string? Version => Status?.Version;
 
-    [Description("file size of the database")]
+    [Description("Size of the backend database file in bytes.")]
     public long? DbSizeBytes => Status?.DbSize;
 
-    [Description("of it, in use")]
+    [Description("Bytes logically in use in the backend database file.")]
     public long? DbSizeInUseBytes => Status?.DbSizeInUse;
 
-    [Description("size at which the NOSPACE alarm is raised; null before etcd 3.6")]
+    [Description("Backend quota in bytes, at which the member raises the NOSPACE alarm. Null before etcd 3.6.")]
     public long? DbQuotaBytes => Status?.DbSizeQuota;
 
-    [Description("layout of the database file; null before etcd 3.6")]
+    [Description("Storage version of the database file. Null before etcd 3.6.")]
     public string? StorageVersion => Status?.StorageVersion;
 
-    [Description("version that a downgrade under way goes to; null while there is none")]
+    [Description("Target version of the downgrade in progress. Null if there is none.")]
     public string? DowngradeTarget => Status?.DowngradeTarget;
 
-    [Description("the member's own claim")]
+    [Description("True if the member reports itself as the leader.")]
     public bool? IsLeader => Status?.ClaimsLeadership;
 
-    [Description("it has no vote")]
+    [Description("True if the member is a learner (a non-voting member).")]
     public bool? IsLearner => Status?.IsLearner;
 
-    [Description("of the last entry it applied")]
+    [Description("Raft term of the last entry that the member applied.")]
     public ulong? RaftTerm => Status?.Term;
 
-    [Description("the commit index it knows of")]
+    [Description("Raft commit index reported by the member.")]
     public ulong? RaftIndex => Status?.RaftIndex;
 
-    [Description("the last entry it applied")]
+    [Description("Index of the last raft entry that the member applied.")]
     public ulong? RaftAppliedIndex => Status?.RaftAppliedIndex;
 
-    [Description("of its store")]
+    [Description("Current revision of the member's key-value store.")]
     public long? Revision => Status?.Revision;
 
-    [Description("what Status complains of")]
+    [Description("Errors listed in the member's Status response.")]
     public IReadOnlyList<string> Errors => Status?.Errors ?? [];
 
-    [Description("By name of the operation: put, get, get_local, status, watch; those that are probed.")]
+    [Description(
+        "Latest probe results, keyed by operation: put, get, get_local, status, watch, lease. Only probed operations are present.")]
     public IReadOnlyDictionary<string, OperationDocument> Operations => OperationDocument.ByName(_endpoint.Probes.AllOperations);
 
     private MemberStatus? Status => _endpoint.Probes.Status;
 }
 
-[Description("One operation: its newest result.")]
+[Description("Latest probe result of one operation.")]
 internal sealed class OperationDocument
 {
     private readonly OperationSnapshot _operation;
 
     internal OperationDocument(OperationSnapshot operation) => _operation = operation;
 
-    [Description("null before the first result")]
+    [Description("True if the last probe succeeded. Null before the first result.")]
     public bool? Success => _operation.Last?.Succeeded;
 
-    [Description("from handing the request to the connection to the end; null before the first result")]
+    [Description(
+        "Duration of the last probe in seconds, from handing the request to the connection until completion. Null before the first "
+        + "result.")]
     public double? DurationSeconds => _operation.Last is { } last ? Math.Round(last.Duration.TotalSeconds, 6) : null;
 
-    [Description("why it failed: the label reason of the metrics; null on success")]
+    [Description("Failure reason, as in the reason metric label. Null unless the last probe failed.")]
     public string? Reason => _operation.Last?.Failure?.Label();
 
-    [Description("a sentence on the failure; null on success")]
+    [Description("Human-readable description of the failure. Null unless the last probe failed.")]
     public string? Detail => _operation.Last is { Succeeded: false } failed ? failed.Detail : null;
 
-    [Description("RFC 3339")]
+    [Description("Time when the last probe completed (RFC 3339). Null before the first result.")]
     public DateTimeOffset? EndedAt => _operation.Last?.EndedAt;
 
-    [Description("RFC 3339; null when it never succeeded since the start")]
+    [Description("Time of the last successful probe (RFC 3339). Null if no probe has succeeded since startup.")]
     public DateTimeOffset? LastSuccessAt => _operation.LastSuccessAt;
 
-    [Description("age of the probe that is under way; 0 when none is")]
+    [Description("Age of the running probe in seconds, or 0 if no probe is running.")]
     public double InFlightSeconds => Math.Round(_operation.InFlight.TotalSeconds, 3);
 
     public static Dictionary<string, OperationDocument> ByName(IEnumerable<OperationSnapshot> operations) =>
         operations.ToDictionary(operation => operation.Operation.Label(), operation => new OperationDocument(operation));
 }
 
-[Description("Something worth saying.")]
+[Description("A problem or notable condition in the cluster.")]
 internal sealed class FindingDocument
 {
     private readonly Finding _finding;
@@ -350,22 +367,24 @@ internal sealed class FindingDocument
 
     internal FindingDocument(Finding finding, Uri? exporter) => (_finding, _exporter) = (finding, exporter);
 
-    [Description("critical, warning or info; only info leaves the cluster healthy")]
+    [Description("Severity: critical, warning or info. A critical or warning finding makes the cluster unhealthy.")]
     public string Level => _finding.Level.Label();
 
-    [Description("null when it concerns the cluster")]
+    [Description("The affected endpoint. Null if the finding applies to the whole cluster.")]
     public string? Endpoint => _finding.Endpoint;
 
-    [Description("a sentence with its evidence, for people: not stable")]
+    [Description("The finding and its evidence. Human-readable; the wording may change.")]
     public string Text => _finding.Text;
 
-    [Description("what to do first, a sentence for people: not stable; empty where there is no reason to act")]
+    [Description("The recommended first step, or empty if no action is needed. Human-readable; the wording may change.")]
     public string DoNow => _finding.DoNow;
 
-    [Description("name of the alert of the same matter")]
+    [Description("Name of the corresponding alert and its runbook.")]
     public string Runbook => _finding.Runbook;
 
-    [Description("its page")]
+    [Description(
+        "URL of the runbook on the exporter. If the exporter's address is not known, as in the check subcommand, this is the "
+        + "command that prints the runbook instead: etcd-probe-exporter runbook NAME.")]
     public string RunbookUrl => _finding.RunbookUrl(_exporter).ToString();
 }
 

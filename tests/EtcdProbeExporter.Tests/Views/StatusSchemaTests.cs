@@ -18,10 +18,14 @@ public sealed class StatusSchemaTests
     private static readonly Dictionary<string, (string Title, Type Type, JsonSerializerOptions Options)> Documents = new()
     {
         ["status"] = (
-            "etcd-probe-exporter check -o json, and GET /api/v1/status", typeof(StatusDocument), StatusJsonContext.Default.Options),
+            "Cluster status: output of etcd-probe-exporter check -o json and GET /api/v1/status",
+            typeof(StatusDocument),
+            StatusJsonContext.Default.Options),
         ["incidents"] = (
-            "etcd-probe-exporter report -o json, and GET /api/v1/incidents", typeof(IncidentsDocument), HistoryJsonContext.Default.Options),
-        ["events"] = ("GET /api/v1/events", typeof(EventsDocument), HistoryJsonContext.Default.Options),
+            "Incidents: output of etcd-probe-exporter report -o json and GET /api/v1/incidents",
+            typeof(IncidentsDocument),
+            HistoryJsonContext.Default.Options),
+        ["events"] = ("Timeline events: output of GET /api/v1/events", typeof(EventsDocument), HistoryJsonContext.Default.Options),
     };
 
     private static readonly Dictionary<Type, string> Named = new()
