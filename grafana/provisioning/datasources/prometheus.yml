@@ -5,4 +5,4 @@ datasources:
     access: proxy
     url: http://prometheus:9090
     isDefault: true
-    jsonData: { timeInterval: 15s } # the scrape interval: $__rate_interval is made from it
+    jsonData: { timeInterval: 15s } # Must match the Prometheus scrape interval. Grafana derives $__rate_interval from it.

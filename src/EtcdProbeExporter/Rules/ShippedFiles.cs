@@ -8,7 +8,7 @@ namespace EtcdProbeExporter.Rules;
 /// All that the verb <c>rules</c> writes: the rules for a site, and what the binary carries beside them. Made with the defaults, these are
 /// the files in the folder <c>rules</c> of the repository.
 /// </summary>
-internal static class ShippedFiles
+internal static partial class ShippedFiles
 {
     /// <summary>What the names of the carried files begin with.</summary>
     private const string Root = "rules/";
@@ -26,14 +26,31 @@ internal static class ShippedFiles
         : name.EndsWith(".json", StringComparison.Ordinal) ? WithRunbooks(Read(name), site)
         : Read(name);
 
-    /// <summary>A dashboard whose links to runbooks, and to their folder, lead to where the site has them.</summary>
+    /// <summary>
+    /// Points a dashboard's runbook links at <c>runbook_url</c>, if it is set. By default, they point to the exporter that is selected in
+    /// the dashboard variable <c>exporter</c>. Nothing else uses that variable, so it is hidden when the links are replaced.
+    /// </summary>
     private static string WithRunbooks(string dashboard, RuleValues site)
     {
-        var (published, own) = (RulesText.PublishedRunbooks, site.Text("runbook_url").Split("{name}"));
-        return own[0].Length == 0 ? dashboard
-            : Regex.Replace(dashboard, $@"{Regex.Escape(published)}(\w+)\.md", link => string.Join(link.Groups[1].Value, own))
-                .Replace($"\"{published.TrimEnd('/')}\"", $"\"{own[0]}\"", StringComparison.Ordinal);
+        var url = site.Text("runbook_url");
+        if (url.Length == 0)
+        {
+            return dashboard;
+        }
+
+        // The link to the runbook index has no name. It gets the part of the URL that precedes the placeholder.
+        var parts = url.Split("{name}");
+        var linked = DefaultRunbookLink().Replace(
+            dashboard, link => link.Groups["name"].Success ? string.Join(link.Groups["name"].Value, parts) : parts[0]);
+        return ExporterVariableVisibility().Replace(linked, "${before}2");
     }
+
+    [GeneratedRegex(@"http://\$\{exporter:raw\}/runbooks/(?<name>\w+)?")]
+    private static partial Regex DefaultRunbookLink();
+
+    /// <summary>Matches the variable up to its <c>hide</c> value. In Grafana, 0 shows a variable and 2 hides it.</summary>
+    [GeneratedRegex("""(?<before>"name": "exporter",.*?"hide": )\d""", RegexOptions.Singleline)]
+    private static partial Regex ExporterVariableVisibility();
 
     /// <summary>The runbook of an alert, as Markdown; null: there is none of that name.</summary>
     public static string? Runbook(string alert) => Carried().FirstOrDefault(name => name == $"{Root}runbooks/{alert}.md") is { } name

@@ -2,7 +2,6 @@ using System.Text.Json;
 using System.Text.RegularExpressions;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Metrics;
-using EtcdProbeExporter.Rules;
 using EtcdProbeExporter.Verdicts;
 
 namespace EtcdProbeExporter.Tests.Grafana;
@@ -136,11 +135,6 @@ public sealed class DashboardTests
     public void Links_lead_somewhere(string file)
     {
         var text = Of(file).Json.GetRawText();
-        foreach (Match link in Regex.Matches(text, Regex.Escape(RulesText.PublishedRunbooks) + @"(\w+)\.md"))
-        {
-            File.Exists(Path.Combine(Repository.Root, "rules", "runbooks", link.Groups[1].Value + ".md")).Should().BeTrue(link.Value);
-        }
-
         foreach (Match link in Regex.Matches(text, "/d/(etcd-probe-[a-z]+)"))
         {
             Dashboards.All.Select(d => d.Json.GetProperty("uid").GetString()).Should().Contain(link.Groups[1].Value);
