@@ -1,18 +1,18 @@
 #!/usr/bin/env bash
-# Measures the exporter as it is published: its parts, then the whole against three real members, beside earlier revisions and beside
-# another prober. Nothing else may run on the machine meanwhile. What came of it, and why, is in docs/performance.md.
-#   ./eng/benchmark.sh [REVISION…]      the working tree, and each of these revisions
-# BENCHMARK_FLEETS   endpoints and intervals (default: "3:1s 9:100ms 300:1s")
-# BENCHMARK_MEMBERS  so many endpoints make a cluster, and the exporter is measured alone (default: all are one cluster)
-# BENCHMARK_SILENT   so many endpoints are cut off in a second measurement of each (default: none; needs root)
-# BENCHMARK_TURNS    how often each is measured (default: 3)
-# BENCHMARK_SECONDS  for how long calls and CPU are measured in a turn (default: 20)
-# BENCHMARK_FLAGS    for the exporter, beside the usual ones (default: none)
-# ETCD_PROBE_PEER    a prober with the flags and the output that Comparison.cs reads; none: it is left out
+# Benchmarks the native binary: first microbenchmarks, then an end-to-end run against three etcd members, compared with earlier
+# revisions and optionally another prober. Run it on an idle machine. Results are in docs/performance.md.
+#   ./eng/benchmark.sh [REVISION...]    measure the working tree and each listed revision
+# BENCHMARK_FLEETS   ENDPOINTS:INTERVAL pairs (default: "3:1s 9:100ms 300:1s")
+# BENCHMARK_MEMBERS  endpoints per cluster; when set, only the exporter is measured (default: one cluster)
+# BENCHMARK_SILENT   number of endpoints to blackhole in a second measurement (default: none; requires root)
+# BENCHMARK_TURNS    number of runs per binary (default: 3)
+# BENCHMARK_SECONDS  duration of the latency and CPU measurement in each run (default: 20)
+# BENCHMARK_FLAGS    additional exporter flags (default: none)
+# ETCD_PROBE_PEER    path of another prober with the flags and output that Comparison.cs expects (default: none)
 set -euo pipefail
 . "$(dirname "$0")/lib.sh"
 
-need_dotnet
+require_dotnet
 install_packages etcd-server:etcd etcd-client:etcdctl util-linux:setsid
 "$root/eng/fetch-newer.sh"
 work=$(mktemp -d)
@@ -22,7 +22,7 @@ cleanup() {
 }
 trap 'cleanup "$@"' EXIT
 
-say "publishing"
+log_step "publishing"
 cd "$root"
 exporters=()
 for revision; do
@@ -38,10 +38,10 @@ dotnet build tests/EtcdProbeExporter.Benchmarks -c Release -v quiet
 dotnet build-server shutdown >/dev/null 2>&1 || true
 benchmarks=$root/tests/EtcdProbeExporter.Benchmarks/bin/Release/net10.0/EtcdProbeExporter.Benchmarks.dll
 
-say "parts"
+log_step "microbenchmarks"
 (cd "$work" && dotnet "$benchmarks" parts --filter "*" --inProcess --join | sed -n '/^| /p')
 
 for fleet in ${BENCHMARK_FLEETS:-3:1s 9:100ms 300:1s}; do
-  say "whole"
+  log_step "end-to-end benchmark: $fleet"
   TMPDIR=$work dotnet "$benchmarks" whole "${fleet%%:*}" "${fleet##*:}" "${exporters[@]}"
 done

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Starts three real etcd members on loopback with throw-away data, and the exporter against them.
+# Starts a temporary three-member etcd cluster on loopback and runs the exporter against it.
 set -euo pipefail
 . "$(dirname "$0")/lib.sh"
 
@@ -7,34 +7,34 @@ usage() {
   cat <<'U'
 usage: ./eng/demo.sh [--fault freeze|slow-disk|kill] [--prometheus] [--duration SECONDS]
 
-  --fault freeze      stop a follower's process (SIGSTOP): its port stays open, nothing answers
-  --fault slow-disk   hang the leader's fdatasync: it goes on claiming leadership, writes through it are lost
+  --fault freeze      pause a follower (SIGSTOP); its port stays open but it does not respond
+  --fault slow-disk   block the leader's fdatasync; it still claims leadership and writes through it time out
   --fault kill        kill a follower (SIGKILL)
-  --prometheus        also run Prometheus against the exporter and ask it for a p99
-  --duration SECONDS  then mend the fault, tell what happened, and end (default: all of it stays until Ctrl-C)
+  --prometheus        also run Prometheus and query it for the p99 latency
+  --duration SECONDS  after this time, repair the fault, print a report and exit (default: run until Ctrl-C)
 U
 }
 
 fault='' prometheus='' duration=''
 while [ $# -gt 0 ]; do
   case $1 in
-    --fault) fault=${2:-}; case $fault in freeze|slow-disk|kill) ;; *) usage >&2; die "--fault '$fault': one of freeze, slow-disk, kill";; esac; shift 2 ;;
+    --fault) fault=${2:-}; case $fault in freeze|slow-disk|kill) ;; *) usage >&2; die "invalid --fault '$fault': expected freeze, slow-disk or kill";; esac; shift 2 ;;
     --prometheus) prometheus=1; shift ;;
-    --duration) duration=${2:-}; [[ $duration =~ ^[0-9]+$ ]] || die "--duration '$duration': a number of seconds"; shift 2 ;;
+    --duration) duration=${2:-}; [[ $duration =~ ^[0-9]+$ ]] || die "invalid --duration '$duration': expected a number of seconds"; shift 2 ;;
     -h|--help) usage; exit 0 ;;
     *) usage >&2; die "unknown argument '$1'" ;;
   esac
 done
 
-need_dotnet
+require_dotnet
 install_packages etcd-server:etcd etcd-client:etcdctl curl:curl util-linux:setsid
 [ "$fault" != slow-disk ] || install_packages strace:strace
 [ -z "$prometheus" ] || install_packages prometheus:prometheus
 
 cd "$root"
-read -ra exporter <<<"${EXPORTER_PROGRAM:-}" # a command: the tests have one that is built already
+read -ra exporter <<<"${EXPORTER_PROGRAM:-}" # The tests pass the command line of a prebuilt exporter.
 if [ ${#exporter[@]} = 0 ]; then
-  say "building the exporter"
+  log_step "building the exporter"
   dotnet build src/EtcdProbeExporter -c Release -v quiet
   exporter=(dotnet "$root/src/EtcdProbeExporter/bin/Release/net10.0/etcd-probe-exporter.dll")
 fi
@@ -42,17 +42,17 @@ fi
 data=$(mktemp -d "${TMPDIR:-/tmp}/etcd-probe-demo.XXXXXX")
 pids=()
 
-# start COMMAND...: in a session of its own, so that a Ctrl-C at the terminal reaches this script only, which ends its processes in order;
-# where setpriv knows how, they also die when the script is killed.
-tied=()
-setpriv --help 2>/dev/null | grep -e --pdeathsig >/dev/null && tied=(setpriv --pdeathsig KILL)
+# start COMMAND...: runs COMMAND in its own session, so that Ctrl-C reaches only this script, which then stops its children in order.
+# If setpriv supports --pdeathsig, the children also exit when this script is killed.
+exit_with_parent=()
+setpriv --help 2>/dev/null | grep -e --pdeathsig >/dev/null && exit_with_parent=(setpriv --pdeathsig KILL)
 start() {
-  exec "${tied[@]}" setsid "$@"
+  exec "${exit_with_parent[@]}" setsid "$@"
 }
 
 cleanup() {
   trap - EXIT INT TERM HUP
-  say "cleaning up"
+  log_step "cleaning up"
   for pid in "${pids[@]}"; do
     kill -CONT "$pid" 2>/dev/null || true
     kill -TERM "$pid" 2>/dev/null || true
@@ -87,13 +87,13 @@ start_member() {
   pids+=("$!")
 }
 
-say "starting three etcd members"
+log_step "starting three etcd members"
 member=()
 for i in 0 1 2; do
   start_member $i new
 done
 
-say "starting the exporter"
+log_step "starting the exporter"
 start "${exporter[@]}" --endpoints "$endpoints" --probe.interval 1s --probe.timeout 2s --web.listen-address "127.0.0.1:$web" \
   >"$data/exporter.log" 2>&1 &
 exporter_pid=$!
@@ -101,15 +101,15 @@ pids+=("$exporter_pid")
 for _ in $(seq 1 150); do
   ready=$(curl -s -o /dev/null -w '%{http_code}' "http://127.0.0.1:$web/-/ready" || true)
   [ "$ready" = 200 ] && break
-  kill -0 "$exporter_pid" 2>/dev/null || { cat "$data/exporter.log" >&2; die "the exporter ended"; }
+  kill -0 "$exporter_pid" 2>/dev/null || { cat "$data/exporter.log" >&2; die "the exporter exited during startup"; }
   sleep 0.2
 done
-[ "$ready" = 200 ] || die "the exporter is not ready"
+[ "$ready" = 200 ] || die "the exporter did not become ready"
 
 metrics() { curl -s "http://127.0.0.1:$web/metrics"; }
 
-# value NAME LABELS... : the value of the one series of that name that has all these labels.
-value() {
+# metric_value NAME LABEL...: prints the value of the series that has this name and all these labels.
+metric_value() {
   local name=$1; shift
   local lines; lines=$(metrics | grep "^$name{" || true)
   for label in "$@"; do
@@ -121,13 +121,13 @@ value() {
 leader() {
   local i
   for i in 0 1 2; do
-    [ "$(value etcd_probe_member_is_leader "etcd_endpoint=\"127.0.0.1:${client[i]}\"")" = 1 ] && { echo $i; return; }
+    [ "$(metric_value etcd_probe_member_is_leader "etcd_endpoint=\"127.0.0.1:${client[i]}\"")" = 1 ] && { echo $i; return; }
   done
   echo 0
 }
 
-# One line of what the exporter says: per endpoint its state and what a put cost (mean since the last line) or why it failed.
-show() {
+# Prints one status line: each endpoint's state and either its mean put latency since the previous line or the failure reason.
+print_status() {
   [ -e "$data/before" ] || : >"$data/before"
   metrics >"$data/now" || true
   awk -v endpoints="$endpoints" -v now="$(date +%T)" '
@@ -136,7 +136,7 @@ show() {
     }
     function put(key,   seen) {
       seen = count[key] - count_before[key]
-      return why[key] != "" ? "put: " why[key] : seen > 0 ? sprintf("put %.1f ms", (sum[key] - sum_before[key]) / seen * 1000) : "put: waiting"
+      return reason[key] != "" ? "put: " reason[key] : seen > 0 ? sprintf("put %.1f ms", (sum[key] - sum_before[key]) / seen * 1000) : "put: waiting"
     }
     /^#/ { next }
     { file = FILENAME == ARGV[2] ? 2 : 1 }
@@ -146,16 +146,16 @@ show() {
     { key = name ~ /^etcd_probe_cluster/ ? "cluster" : label("etcd_endpoint") }
     name ~ /_sum$/ { if (file == 2) sum[key] = $NF; else sum_before[key] = $NF }
     name ~ /_count$/ { if (file == 2) count[key] = $NF; else count_before[key] = $NF }
-    name ~ /failures_total$/ { if (file == 2 && $NF > failures[key, label("reason")]) why[key] = label("reason"); failures[key, label("reason")] = $NF }
+    name ~ /failures_total$/ { if (file == 2 && $NF > failures[key, label("reason")]) reason[key] = label("reason"); failures[key, label("reason")] = $NF }
     name ~ /_endpoint_state$/ && $NF == 1 { state[key] = label("state") }
-    name ~ /_split_brain$/ && $NF == 1 { verdict = label("state") }
+    name ~ /_split_brain$/ && $NF == 1 { split_brain = label("state") }
     name ~ /_writable$/ { writable = $NF }
     name ~ /_tolerance$/ { tolerance = $NF }
     END {
       printf "%s", now
       n = split(endpoints, list, ",")
       for (i = 1; i <= n; i++) printf "  m%d %-28s", i - 1, state[list[i]] ", " put(list[i])
-      printf "  cluster %s, writable %s, tolerance %s, split brain %s\n", put("cluster"), writable, tolerance, verdict
+      printf "  cluster %s, writable %s, tolerance %s, split brain %s\n", put("cluster"), writable, tolerance, split_brain
     }' "$data/before" "$data/now"
   mv "$data/now" "$data/before"
 }
@@ -167,7 +167,7 @@ cat <<T
   etcd          $endpoints
   logs          $data/exporter.log, $data/m{0,1,2}.log
 
-  put and get latencies of each endpoint and of the cluster, growing by the second:
+  Watch the put and get latency of each endpoint and of the cluster:
     curl -s http://127.0.0.1:$web/metrics | grep -E 'duration_seconds_(count|sum).*(put|get)"'
 
 T
@@ -183,7 +183,7 @@ P
   start prometheus --config.file "$data/prometheus.yml" --storage.tsdb.path "$data/prometheus" --web.listen-address "127.0.0.1:$prom" \
     >"$data/prometheus.log" 2>&1 &
   pids+=("$!")
-  say "Prometheus runs on http://127.0.0.1:$prom; collecting ten seconds for a p99"
+  log_step "Prometheus is at http://127.0.0.1:$prom; collecting 10 seconds of samples for the p99"
   sleep 10
   curl -s "http://127.0.0.1:$prom/api/v1/query" --data-urlencode \
     'query=histogram_quantile(0.99, sum by (etcd_endpoint, operation, le) (rate(etcd_probe_duration_seconds_bucket[30s])))' \
@@ -194,72 +194,72 @@ fi
 watch_for() {
   local end=$((SECONDS + $1))
   while [ $SECONDS -lt $end ]; do
-    show
+    print_status
     sleep 2
   done
 }
 
-# break_member: as --fault says. A follower shows the plain case; the leader's disk shows the worst one.
-break_member() {
+# Injects the fault selected by --fault. slow-disk targets the leader, which is the worst case; the other faults target a follower.
+inject_fault() {
   victim=$(leader)
   [ "$fault" = slow-disk ] || victim=$(((victim + 1) % 3))
   case $fault in
     freeze)
-      say "fault: m$victim is stopped (SIGSTOP). Its port stays open, its connections too."
+      log_step "fault: paused m$victim (SIGSTOP); its port and connections stay open"
       kill -STOP "${member[victim]}" ;;
     slow-disk)
-      say "fault: fdatasync of the leader, m$victim, hangs. As long as it answers for its status, it claims to lead."
-      # For half an hour each, nearly the longest that strace knows: a disk that answers once a minute would be another fault.
+      log_step "fault: blocked fdatasync on the leader, m$victim; it keeps claiming leadership in its status"
+      # Delay each call by about half an hour, close to strace's maximum. A short delay would simulate a slow disk instead of a hung one.
       start strace -f -qq -p "${member[victim]}" -e trace=fdatasync -e inject=fdatasync:delay_enter=2000000000 -o /dev/null 2>"$data/strace.log" &
       tracer=$!
       pids+=("$tracer") ;;
     kill)
-      say "fault: m$victim is killed (SIGKILL)"
+      log_step "fault: killed m$victim (SIGKILL)"
       kill -KILL "${member[victim]}"
-      wait "${member[victim]}" 2>/dev/null || true ;; # bash would report the killed job later, amid the lines
+      wait "${member[victim]}" 2>/dev/null || true ;; # Keeps bash from reporting the killed job between status lines.
   esac
 }
 
-mend_member() {
+repair_fault() {
   case $fault in
     freeze)
-      say "healed: m$victim goes on (SIGCONT)"
+      log_step "repair: resuming m$victim (SIGCONT)"
       kill -CONT "${member[victim]}" ;;
     slow-disk)
       [ ! -s "$data/strace.log" ] || cat "$data/strace.log" >&2
-      say "healed: m$victim's disk answers again"
+      log_step "repair: unblocking fdatasync on m$victim"
       kill -INT "$tracer" 2>/dev/null || true ;;
     kill)
-      say "healed: m$victim is started again"
+      log_step "repair: restarting m$victim"
       start_member "$victim" existing ;;
   esac
 }
 
-tell() {
-  say "what happened: etcd-probe-exporter report"
+print_report() {
+  log_step "output of 'etcd-probe-exporter report':"
   "${exporter[@]}" report --url "http://127.0.0.1:$web" | sed 's/^/  /' || true
 }
 
 if [ -n "$fault" ]; then
   watch_for 4
-  break_member
+  inject_fault
 fi
 if [ -n "$duration" ]; then
   watch_for "$duration"
   if [ -n "$fault" ]; then
-    mend_member
+    repair_fault
     watch_for 12
-    tell
+    print_report
   fi
   exit
 fi
 if [ -n "$fault" ]; then
   watch_for 20
-  tell
-  say "m$victim stays as it is: look at http://127.0.0.1:$web/. Ctrl-C ends it"
+  print_report
+  log_step "the fault on m$victim is still active; open http://127.0.0.1:$web/ or press Ctrl-C to stop"
 else
-  say "running; Ctrl-C ends it"
+  log_step "running; press Ctrl-C to stop"
 fi
 while sleep 5; do
-  show
+  print_status
 done

@@ -1,9 +1,9 @@
-# Shared by the scripts in this folder; sourced, not run.
+# Helper functions for the scripts in this directory. Source this file instead of running it.
 # shellcheck shell=bash
 
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 
-say() { printf '==> %s\n' "$*"; }
+log_step() { printf '==> %s\n' "$*"; }
 
 die() { printf 'error: %s\n' "$*" >&2; exit 1; }
 
@@ -13,39 +13,39 @@ as_root() {
   elif command -v sudo >/dev/null; then
     sudo "$@"
   else
-    die "cannot run '$*': neither root nor sudo"
+    die "cannot run '$*': root or sudo is required"
   fi
 }
 
-# install_packages PACKAGE:COMMAND... : installs what is not there, with one update of the lists, and starts no service.
+# install_packages PACKAGE:COMMAND...: installs each PACKAGE whose COMMAND is missing, without starting its services.
 install_packages() {
   local missing=() entry
   for entry in "$@"; do
     [ -n "$(type -P "${entry#*:}" || ls "/usr/sbin/${entry#*:}" 2>/dev/null)" ] || missing+=("${entry%%:*}")
   done
   [ ${#missing[@]} -gt 0 ] || return 0
-  command -v apt-get >/dev/null || die "please install: ${missing[*]} (no apt-get here)"
-  say "installing ${missing[*]}"
-  # Debian starts a service when its package is installed, unless a policy says no; etcd and Prometheus would take their ports.
-  local policy=/usr/sbin/policy-rc.d made_policy=
+  command -v apt-get >/dev/null || die "apt-get not found; install these packages manually: ${missing[*]}"
+  log_step "installing ${missing[*]}"
+  # Debian starts services on installation unless policy-rc.d forbids it. etcd and Prometheus would then occupy their default ports.
+  local policy=/usr/sbin/policy-rc.d created_policy=
   if [ ! -e $policy ]; then
     printf '#!/bin/sh\nexit 101\n' | as_root tee $policy >/dev/null
     as_root chmod +x $policy
-    made_policy=1
+    created_policy=1
   fi
   local failed=0
   { as_root apt-get update -qq && DEBIAN_FRONTEND=noninteractive as_root apt-get install -y -qq --no-install-recommends "${missing[@]}"; } \
     >"${TMPDIR:-/tmp}/etcd-probe-install.log" 2>&1 || failed=1
-  [ -z "$made_policy" ] || as_root rm -f $policy
+  [ -z "$created_policy" ] || as_root rm -f $policy
   [ $failed = 0 ] || { cat "${TMPDIR:-/tmp}/etcd-probe-install.log" >&2; die "could not install ${missing[*]}"; }
 }
 
-need_dotnet() {
+require_dotnet() {
   command -v dotnet >/dev/null || die "the .NET SDK is not on PATH: see https://dotnet.microsoft.com/download"
   export DOTNET_NOLOGO=1 DOTNET_CLI_TELEMETRY_OPTOUT=1
 }
 
-# free_port PREFERRED: that port, or the next one that nobody listens on. All lie below 32768: outgoing connections never take them.
+# free_port PREFERRED: prints the first unused port from PREFERRED, in steps of 10. Callers stay below the ephemeral range (32768).
 free_port() {
   local port=$1
   while (exec 3<>"/dev/tcp/127.0.0.1/$port") 2>/dev/null; do

@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
-# Writes tests/EtcdProbeExporter.Tests/Deploy/manifest-schema.json: which fields the kinds of objects in deploy/kubernetes may have, of which
-# types, and which they must have, as Kubernetes and the Prometheus operator publish them (npm packages kubernetes-models and
-# @kubernetes-models/prometheus-operator). For whoever uses a new kind or a newer field; needs Node.js. The tests read the file and need nothing.
-#   ./eng/manifest-schema.sh [VERSION of the operator's package]
+# Generates tests/EtcdProbeExporter.Tests/Deploy/manifest-schema.json, which lists the fields, types and required fields of the object
+# kinds in deploy/kubernetes. The source is the npm packages kubernetes-models and @kubernetes-models/prometheus-operator.
+# Run it after using a new kind or field. It requires Node.js; the tests only read the generated file.
+#   ./eng/manifest-schema.sh [VERSION]    VERSION is that of @kubernetes-models/prometheus-operator
 set -euo pipefail
 . "$(dirname "$0")/lib.sh"
-command -v npm >/dev/null || die "npm is missing"
+command -v npm >/dev/null || die "npm is required"
 
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
@@ -30,7 +30,7 @@ const checker = program.getTypeChecker();
 const definitions = {};
 const names = new Map();
 
-// A list holds alternatives: names of types, or the values themselves in quotes. "#X" is a definition, {"[]": T} a list, {"{}": T} a map.
+// An array lists alternatives: type names or quoted literals. "#X" refers to a definition, {"[]": T} is a list and {"{}": T} is a map.
 function describe(type) {
   if (type.isUnion()) {
     const parts = type.types.filter(t => !(t.flags & (ts.TypeFlags.Undefined | ts.TypeFlags.Null))).map(describe);
@@ -47,9 +47,9 @@ function describe(type) {
   if (properties.length === 0) return 'any';
   if (!names.has(type)) {
     const name = type.symbol.name.replace(/^I(?=[A-Z])/, '');
-    const free = name in definitions ? `${name}${names.size}` : name;
-    names.set(type, free);
-    const definition = definitions[free] = {};
+    const uniqueName = name in definitions ? `${name}${names.size}` : name;
+    names.set(type, uniqueName);
+    const definition = definitions[uniqueName] = {};
     for (const p of [...properties].sort((a, b) => a.name < b.name ? -1 : 1)) definition[p.name] = describe(checker.getTypeOfSymbol(p));
     const required = properties.filter(p => !(p.flags & ts.SymbolFlags.Optional)).map(p => p.name).sort();
     if (required.length) definition['!'] = required;

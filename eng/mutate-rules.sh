@@ -1,27 +1,27 @@
 #!/usr/bin/env bash
-# Changes the shipped rules one place at a time (operators, thresholds, durations, labels, grouping, severities) and lists the changes that
-# no promtool test notices. What may survive, and why, is in docs/mutation-rules.md.
-#   ./eng/mutate-rules.sh [ALERT…]      only these alerts and recorded series; none: all
+# Mutation testing for the alert rules. Changes one operator, threshold, duration, label, grouping or severity at a time and lists the
+# mutants that survive the promtool tests. docs/testing.md explains the expected survivors.
+#   ./eng/mutate-rules.sh [ALERT...]    mutate only these alerts and recording rules (default: all)
 set -euo pipefail
 . "$(dirname "$0")/test-rules.sh"
-command -v promtool >/dev/null || die "promtool is missing: ./eng/install-test-tools.sh"
+command -v promtool >/dev/null || die "promtool not found; run ./eng/install-test-tools.sh"
 
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
-# One line per change: file, line, alert, what, and the changed line. Only expressions, durations and severities are touched.
+# Prints one line per mutant: file, line number, alert, description and mutated line. Mutates only expressions, durations and severities.
 mutants() {
   awk -v file="$1" '
-    function emit(what, text) { if (text != $0) print file "\t" NR "\t" alert "\t" what "\t" text }
-    # Every occurrence of one pattern by itself, replaced by a fixed text.
-    function each(what, from, to,   rest, before) {
+    function emit(description, text) { if (text != $0) print file "\t" NR "\t" alert "\t" description "\t" text }
+    # Replaces each occurrence of a pattern, one at a time.
+    function replace_each(description, from, to,   rest, before) {
       rest = $0; before = ""
       while (match(rest, from)) {
-        emit(what, before substr(rest, 1, RSTART - 1) to substr(rest, RSTART + RLENGTH))
+        emit(description, before substr(rest, 1, RSTART - 1) to substr(rest, RSTART + RLENGTH))
         before = before substr(rest, 1, RSTART + RLENGTH - 1); rest = substr(rest, RSTART + RLENGTH)
       }
     }
-    # Every number behind a comparison, and every factor, by itself, made half as large again, and half as large.
+    # Multiplies each threshold and factor by 1.5 and by 0.5, one at a time.
     function numbers(   rest, before, found, sign) {
       rest = $0; before = ""
       while (match(rest, /(> |< |>= |\* )[0-9][0-9.]*/)) {
@@ -31,7 +31,7 @@ mutants() {
         before = before substr(rest, 1, RSTART + RLENGTH - 1); rest = substr(rest, RSTART + RLENGTH)
       }
     }
-    # Every label of every grouping by itself, left out.
+    # Removes each grouping label, one at a time.
     function labels(   rest, before, group, n, i, j, part, kept) {
       rest = $0; before = ""
       while (match(rest, /(by|on|group_left) \([^)]*\)/)) {
@@ -45,7 +45,7 @@ mutants() {
         before = before substr(rest, 1, RSTART + RLENGTH - 1); rest = substr(rest, RSTART + RLENGTH)
       }
     }
-    # Every alternative of every matcher by itself, left out.
+    # Removes each alternative of a regex matcher, one at a time.
     function alternatives(   rest, before, list, n, i, j, part, kept) {
       rest = $0; before = ""
       while (match(rest, /=~"[^"]*\|[^"]*"/)) {
@@ -58,54 +58,54 @@ mutants() {
         before = before substr(rest, 1, RSTART + RLENGTH - 1); rest = substr(rest, RSTART + RLENGTH)
       }
     }
-    function span(t,   n) { n = t + 0; return t ~ /ms$/ ? n / 1000 : t ~ /s$/ ? n : t ~ /m$/ ? n * 60 : t ~ /h$/ ? n * 3600 : n * 86400 }
+    function seconds(t,   n) { n = t + 0; return t ~ /ms$/ ? n / 1000 : t ~ /s$/ ? n : t ~ /m$/ ? n * 60 : t ~ /h$/ ? n * 3600 : n * 86400 }
     /^ *- (alert|record): / { alert = $3; inside = 0 }
     /^ *expr: \|-/ { inside = 1; next }
-    /^ *for: / { inside = 0; emit("for * 2", "        for: " span($2) * 2 "s"); emit("for / 2", "        for: " int(span($2) / 2) "s"); next }
+    /^ *for: / { inside = 0; emit("for * 2", "        for: " seconds($2) * 2 "s"); emit("for / 2", "        for: " int(seconds($2) / 2) "s"); next }
     /^ *labels:/ { inside = 0 }
     /^ *severity: / { emit("severity", "          severity: " ($2 == "critical" ? "warning" : "critical")); next }
     inside {
-      each("> to <", " > ", " < "); each("< to >", " < ", " > "); each(">= to <", " >= ", " < "); each("== to !=", " == ", " != ")
-      each("and to or", "(^| )and ", " or "); each("unless to and", "(^| )unless ", " and "); each("or to and", "(^| )or ", " and ")
-      each("max to min", "max by", "min by"); each("min to max", "min by", "max by"); each("sum to max", "sum by", "max by")
-      each("matcher turned round", "=\"", "!=\""); each("matcher turned round", "=~\"", "!~\"")
-      each("plus for minus", " - ", " + "); each("times for divided", " / ", " * ")
-      each("offset left out", " offset [0-9]+[smh]", "")
+      replace_each("> to <", " > ", " < "); replace_each("< to >", " < ", " > "); replace_each(">= to <", " >= ", " < "); replace_each("== to !=", " == ", " != ")
+      replace_each("and to or", "(^| )and ", " or "); replace_each("unless to and", "(^| )unless ", " and "); replace_each("or to and", "(^| )or ", " and ")
+      replace_each("max to min", "max by", "min by"); replace_each("min to max", "min by", "max by"); replace_each("sum to max", "sum by", "max by")
+      replace_each("matcher negated", "=\"", "!=\""); replace_each("matcher negated", "=~\"", "!~\"")
+      replace_each("- to +", " - ", " + "); replace_each("/ to *", " / ", " * ")
+      replace_each("offset removed", " offset [0-9]+[smh]", "")
       numbers(); labels(); alternatives()
     }' "$root/rules/$1"
 }
 
-# One change, as mutants() printed it: 'noticed', or what no test notices.
-try() {
-  local file line name what text own test each at
-  IFS=$'\t' read -r file line name what text <<<"$1"
-  own=$(mktemp -d -p "$work")
-  for each in "$root"/rules/*.rules.yml; do
-    at=0
-    [ "$(basename "$each")" != "$file" ] || at=$line
-    TEXT=$text awk -v line="$at" 'FNR == line { print ENVIRON["TEXT"]; next } { print }' "$each"
-  done >"$own/all"
+# Tests one line of mutants() output. Prints 'killed', or a description of the surviving mutant.
+test_mutant() {
+  local file line name description text mutant_dir test rule_file target_line
+  IFS=$'\t' read -r file line name description text <<<"$1"
+  mutant_dir=$(mktemp -d -p "$work")
+  for rule_file in "$root"/rules/*.rules.yml; do
+    target_line=0
+    [ "$(basename "$rule_file")" != "$file" ] || target_line=$line
+    TEXT=$text awk -v line="$target_line" 'FNR == line { print ENVIRON["TEXT"]; next } { print }' "$rule_file"
+  done >"$mutant_dir/all"
   for test in $(cd "$work/plan" && grep -lxF -- "$name" ./*.keep | sed 's|^./||; s|\.keep$||'); do
-    rules_named_in "$work/plan/$test.keep" <"$own/all" >"$own/$test.rules.yml"
-    cp "$work/plan/$test.test.yml" "$own/"
-    promtool test rules "$own/$test.test.yml" >/dev/null 2>&1 || { rm -rf "$own"; echo noticed; return; }
+    select_rules "$work/plan/$test.keep" <"$mutant_dir/all" >"$mutant_dir/$test.rules.yml"
+    cp "$work/plan/$test.test.yml" "$mutant_dir/"
+    promtool test rules "$mutant_dir/$test.test.yml" >/dev/null 2>&1 || { rm -rf "$mutant_dir"; echo killed; return; }
   done
-  rm -rf "$own"
-  printf '%s:%s %s: %s\t%s\n' "$file" "$line" "$name" "$what" "$(sed 's/^ *//' <<<"$text")"
+  rm -rf "$mutant_dir"
+  printf '%s:%s %s: %s\t%s\n' "$file" "$line" "$name" "$description" "$(sed 's/^ *//' <<<"$text")"
 }
 
-"$root/eng/test-rules.sh" # whatever fails before a change would be taken for noticing it
+"$root/eng/test-rules.sh" # A test that already fails would kill every mutant.
 mkdir "$work/plan"
 plan_rule_tests "$work/plan"
 for file in etcd-probe.rules.yml etcd-server.rules.yml etcd-probe-exporter.rules.yml; do mutants "$file"; done >"$work/mutants"
 if [ $# -gt 0 ]; then
-  awk -F '\t' -v wanted=" $* " 'index(wanted, " " $3 " ")' "$work/mutants" >"$work/chosen"
-  mv "$work/chosen" "$work/mutants"
+  awk -F '\t' -v wanted=" $* " 'index(wanted, " " $3 " ")' "$work/mutants" >"$work/selected"
+  mv "$work/selected" "$work/mutants"
 fi
-[ -s "$work/mutants" ] || die "no such alert"
-export -f try rules_named_in
+[ -s "$work/mutants" ] || die "no matching alert or recording rule"
+export -f test_mutant select_rules
 export root work
-tr '\n' '\0' <"$work/mutants" | xargs -0 -n 1 -P "$(nproc)" bash -c 'try "$1"' try >"$work/results"
-grep -v '^noticed$' "$work/results" | sort -V | tr '\t' '\n' | sed '2~2s/^/    /' || true
-total=$(wc -l <"$work/mutants") noticed=$(grep -c '^noticed$' "$work/results" || true)
-say "$total changes, $noticed noticed, $((total - noticed)) not"
+tr '\n' '\0' <"$work/mutants" | xargs -0 -n 1 -P "$(nproc)" bash -c 'test_mutant "$1"' test_mutant >"$work/results"
+grep -v '^killed$' "$work/results" | sort -V | tr '\t' '\n' | sed '2~2s/^/    /' || true
+total=$(wc -l <"$work/mutants") killed=$(grep -c '^killed$' "$work/results" || true)
+log_step "$total mutants, $killed killed, $((total - killed)) survived"

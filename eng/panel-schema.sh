@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
-# Writes tests/EtcdProbeExporter.Tests/Grafana/panel-schema.json: which properties the panels that our dashboards use may have, of which types,
-# as Grafana publishes them (npm package @grafana/schema). For whoever moves the dashboards to a newer Grafana; needs Node.js. The tests read
-# the file and need nothing.
+# Generates tests/EtcdProbeExporter.Tests/Grafana/panel-schema.json, which lists the properties and types of the panels that the
+# dashboards use. The source is the npm package @grafana/schema. Run it when moving the dashboards to a newer Grafana.
+# It requires Node.js; the tests only read the generated file.
 #   ./eng/panel-schema.sh [VERSION]
 set -euo pipefail
 . "$(dirname "$0")/lib.sh"
-command -v npm >/dev/null || die "npm is missing"
+command -v npm >/dev/null || die "npm is required"
 
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
@@ -16,16 +16,16 @@ const ts = require('typescript');
 const fs = require('fs');
 const types = 'node_modules/@grafana/schema/dist/types/';
 const panels = { stat: 'stat', timeseries: 'timeseries', 'state-timeline': 'statetimeline', table: 'table', heatmap: 'heatmap' };
-const files = Object.fromEntries(Object.entries(panels).map(([type, folder]) => [type, `${types}raw/composable/${folder}/panelcfg/x/types.gen.d.ts`]));
+const files = Object.fromEntries(Object.entries(panels).map(([type, dir]) => [type, `${types}raw/composable/${dir}/panelcfg/x/types.gen.d.ts`]));
 const dashboard = `${types}raw/dashboard/x/types.gen.d.ts`;
 const program = ts.createProgram([...Object.values(files), dashboard], { moduleResolution: ts.ModuleResolutionKind.Node10, strict: true, skipLibCheck: true });
 const checker = program.getTypeChecker();
 
-// A leaf is the list of what JSON may have there: names of types, or the values themselves in quotes; an object has its properties.
+// A leaf is an array of allowed type names or quoted literals. An object maps property names to their descriptions.
 function describe(type, seen) {
   if (type.isUnion()) {
     const parts = type.types.filter(t => !(t.flags & (ts.TypeFlags.Undefined | ts.TypeFlags.Null))).map(t => describe(t, seen));
-    return parts.reduce(either);
+    return parts.reduce(merge);
   }
   if (type.flags & ts.TypeFlags.StringLiteral) return [`'${type.value}'`];
   if (type.flags & ts.TypeFlags.NumberLiteral) return ['number'];
@@ -39,12 +39,12 @@ function describe(type, seen) {
   return Object.fromEntries(properties.map(p => [p.name, describe(checker.getTypeOfSymbol(p), [...seen, type])]).sort((a, b) => a[0] < b[0] ? -1 : 1));
 }
 
-// Of two kinds of object, such as mappings of values and of ranges, what one of them may have.
-function either(a, b) {
+// Merges the alternatives of a union, such as value mappings and range mappings, so that the properties of either are allowed.
+function merge(a, b) {
   if (Array.isArray(a) && Array.isArray(b)) return [...new Set([...a, ...b])];
   if (Array.isArray(a) || Array.isArray(b)) return ['any'];
   const both = { ...a };
-  for (const [name, type] of Object.entries(b)) both[name] = name in a ? either(a[name], type) : type;
+  for (const [name, type] of Object.entries(b)) both[name] = name in a ? merge(a[name], type) : type;
   return both;
 }
 

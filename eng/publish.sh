@@ -1,18 +1,18 @@
 #!/usr/bin/env bash
-# Publishes the exporter as the image carries it, a native program that needs no .NET, into a folder; installs a C compiler where there is none,
-# which links it. Nothing of the build stays in the source tree, so that other builds are not disturbed.
-#   ./eng/publish.sh DIR [amd64|arm64]     for this machine's processor; on Debian for amd64 also for arm64, with a cross compiler
+# Publishes the native (AOT) binary that the container image ships. Installs a C compiler for linking if there is none.
+# Build output goes to a temporary directory, so other builds in the source tree are not affected.
+#   ./eng/publish.sh DIR [amd64|arm64]     default: the host architecture; Debian amd64 can also cross-compile for arm64
 set -euo pipefail
 . "$(dirname "$0")/lib.sh"
 
 [ $# = 1 ] || [ $# = 2 ] || { sed -n '4s/^# *//p' "$0" >&2; exit 2; }
-need_dotnet
+require_dotnet
 build=$(mktemp -d)
 trap 'rm -rf "$build"' EXIT
 case "$(uname -m) ${2:-}" in
 "x86_64 arm64")
   install_packages gcc-aarch64-linux-gnu:aarch64-linux-gnu-gcc libc6-dev-arm64-cross:../aarch64-linux-gnu/lib/crt1.o
-  # The SDK tells every cross compiler its target as clang wants it (TargetTriple in Microsoft.NETCore.Native.Unix.targets). This one has but one.
+  # The SDK passes clang's --target to every cross compiler (TargetTriple in Microsoft.NETCore.Native.Unix.targets). gcc rejects it.
   cat >"$build/linker" <<'L'
 #!/usr/bin/env bash
 for argument; do
@@ -28,6 +28,6 @@ L
   install_packages g++:gcc
   target=()
   ;;
-*) die "cannot make a program for '$2' here" ;;
+*) die "cannot build for '$2' on this machine" ;;
 esac
 dotnet publish "$root/src/EtcdProbeExporter" -c Release -p:PublishAot=true -o "$1" --artifacts-path "$build" -v quiet "${target[@]}"

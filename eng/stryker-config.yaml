@@ -7,13 +7,13 @@ stryker-config:
     - Findings/RoundJudge.cs
     - Findings/RoundLog.cs
     - Etcd/*.cs
-  # The tests of what is changed, and of what is made from it. Left out are all tests that take seconds, measure time or start processes
-  # (simulated histories, fuzzing, hostile peers, slots): each would run for every single change. A change that only a hundred thousand
-  # simulated histories notice is not explained by any test that a person can read, so the simulation must not count here.
+  # Runs the tests of the mutated code and of its consumers. Tests that take seconds, measure time or start processes (simulations,
+  # fuzzing, misbehaving peers, scheduling) are excluded because they would run once per mutant. The split-brain simulation is also
+  # excluded so that every killed mutant is covered by a readable example test.
   test-case-filter: >-
     (FullyQualifiedName~Tests.Verdicts.|FullyQualifiedName~Tests.Findings.|FullyQualifiedName~Tests.Etcd.|FullyQualifiedName~Tests.Views.|FullyQualifiedName~Tests.Metrics.|FullyQualifiedName~Tests.Host.)&FullyQualifiedName!~Tests.Etcd.Connection.&FullyQualifiedName!~SplitBrainSimulationTests
-  # Nothing is left out of the mutations, not even texts: operators read them. Log lines of [LoggerMessage] are attributes and generated code,
-  # which is not mutated; a table of tests holds them (RoundLogTests). No change to code is tried that does not compile.
+  # String literals are mutated too, because operators read them. [LoggerMessage] templates are attributes, which Stryker does not
+  # mutate, so separate tests check them. Mutants that do not compile are skipped.
   mutation-level: Standard
   coverage-analysis: perTest
   concurrency: 1

@@ -1,22 +1,22 @@
 #!/usr/bin/env bash
-# Builds the image by the Dockerfile and runs it as deploy/kubernetes does, on a real etcd member. No registry of images is asked: the two bases are
-# made of this system's compiler, SDK and libraries. Needs root, and Debian.
+# Builds the image from the Dockerfile and runs it against a real etcd member with the restrictions from deploy/kubernetes.
+# It needs no container registry: both base images are assembled from this system's compiler, SDK and libraries. Requires root and Debian.
 #   ./eng/test-image.sh
 set -euo pipefail
 . "$(dirname "$0")/lib.sh"
 
-[ "$(id -u)" = 0 ] || die "needs root: it starts a container"
-# In a mount namespace of its own: whatever is mounted below is gone with this script.
-[ -n "${OWN_MOUNTS:-}" ] || OWN_MOUNTS=1 exec unshare --mount "$0" "$@"
+[ "$(id -u)" = 0 ] || die "root is required to start a container"
+# Use a private mount namespace, so that all mounts disappear when the script exits.
+[ -n "${IN_MOUNT_NAMESPACE:-}" ] || IN_MOUNT_NAMESPACE=1 exec unshare --mount "$0" "$@"
 
-need_dotnet
+require_dotnet
 install_packages etcd-server:etcd curl:curl podman:podman runc:runc g++:gcc \
   ca-certificates:update-ca-certificates
 name=etcd-probe-exporter
 work=$(mktemp -d)
 mount -t tmpfs tmpfs "$work"
-# Images and containers of its own: those of this machine's users are not touched, and the names of the bases mean something else nowhere.
-# Its health is asked for below, not by a timer of systemd. crun, which podman may prefer, refuses the cgroups of some systems ("hybrid mode").
+# Use private storage, so that existing images and containers are untouched and the stand-in base images do not leak.
+# The script runs the health check itself instead of through a systemd timer. runc is used because crun rejects hybrid cgroup setups.
 podman() {
   DISABLE_HC_SYSTEMD=true command podman --root "$work/images" --runroot "$work/run" --tmpdir "$work/state" --storage-driver overlay \
     --cgroup-manager cgroupfs --events-backend none --runtime runc "$@"
@@ -31,89 +31,89 @@ cleanup() {
 }
 trap cleanup EXIT
 
-# The images that the Dockerfile builds upon, by their own words.
+# The base image names from the Dockerfile.
 mapfile -t bases < <(sed -n 's/^FROM \([^ ]*\).*/\1/p' "$root/Dockerfile")
 
-# Who is who in both: without it NuGet waits for ever.
-accounts() {
+# Creates the user database of a base image. NuGet hangs without it.
+create_accounts() {
   mkdir -p "$1/etc/ssl/certs" "$1/tmp" "$1/home/app"
   printf 'root:x:0:0:root:/root:/bin/bash\napp:x:1654:1654::/home/app:/bin/false\n' >"$1/etc/passwd"
   printf 'root:x:0:\napp:x:1654:\n' >"$1/etc/group"
 }
 
-say "base that compiles: this system's /usr and its SDK, mounted below while the build runs"
+log_step "creating the build base image (this system's /usr and SDK are mounted during the build)"
 tree=$work/compiler
-accounts "$tree"
+create_accounts "$tree"
 mkdir -p "$tree"/{usr,dotnet,root}
-for folder in bin lib lib64 sbin; do
-  ln -s "usr/$folder" "$tree/$folder"
+for dir in bin lib lib64 sbin; do
+  ln -s "usr/$dir" "$tree/$dir"
 done
 tar -C "$tree" -c . | podman import --change 'ENV PATH=/dotnet:/usr/bin' --change 'ENV DOTNET_SYSTEM_GLOBALIZATION_INVARIANT=true' \
   --change 'ENV DOTNET_GENERATE_ASPNET_CERTIFICATE=false' --change 'ENV DOTNET_NOLOGO=true' - "${bases[0]}"
 sdk=$(dirname "$(readlink -f "$(command -v dotnet)")")
 packages=$(dotnet nuget locals global-packages --list | sed 's/^global-packages: //')
 
-say "base that runs: the libraries of runtime-deps, its user and its variables"
+log_step "creating the runtime base image (libraries, user and environment of runtime-deps)"
 tree=$work/libraries
-accounts "$tree"
+create_accounts "$tree"
 dpkg --listfiles libc6 libgcc-s1 libstdc++6 libssl3 | sed -nE '/gconv/d; s|^/((usr/)?lib(64)?/.*\.so(\..*)?)$|\1|p' | sort -u \
   | tar -C / -c --files-from - | tar -C "$tree" -x
 cat /usr/share/ca-certificates/mozilla/*.crt >"$tree/etc/ssl/certs/ca-certificates.crt"
 tar -C "$tree" -c . | podman import --change 'ENV APP_UID=1654' --change 'ENV ASPNETCORE_HTTP_PORTS=8080' --change 'ENV DOTNET_RUNNING_IN_CONTAINER=true' \
   --change 'ENV DOTNET_SYSTEM_GLOBALIZATION_INVARIANT=true' --change 'USER 1654' - "${bases[1]}"
 
-say "building"
-# What NuGet is told on this machine, it is told in the build, and nothing of it stays there: mounts are no part of an image.
+log_step "building"
+# The host's NuGet configuration is mounted for the build. Mounts do not become part of the image.
 podman build --pull=never --format docker --network host --tag "$name" --build-arg "REVISION=$(git -C "$root" rev-parse HEAD 2>/dev/null || echo unknown)" \
   --volume /usr:/usr:ro --volume "$sdk:/dotnet:ro" --volume "$packages:/root/.nuget/packages:O" --volume "$HOME/.nuget/NuGet:/root/.nuget/NuGet:ro" \
   --volume "${SSL_CERT_FILE:-/etc/ssl/certs/ca-certificates.crt}:/etc/ssl/certs/ca-certificates.crt:ro" "$root"
-podman image inspect --format '{{.Size}}' "$name" | awk '{ printf "the image has %d MB\n", $1 / 1000000 }'
+podman image inspect --format '{{.Size}}' "$name" | awk '{ printf "image size: %d MB\n", $1 / 1000000 }'
 
-say "running, with what deploy/kubernetes allows"
+log_step "running with the restrictions from deploy/kubernetes"
 printf 'clusters:\n  - { name: prod, endpoints: ["127.0.0.1:2379"], probe: { interval: 1s } }\n' >"$work/clusters.yml"
 chmod 644 "$work/clusters.yml"
 memory=$(sed -n 's/.*limits: { memory: \([0-9]*\)Mi }.*/\1/p' "$root/deploy/kubernetes/deployment/deployment.yaml")
-# It has a network of its own, which the member joins. The port is not the usual one: the health check, which has no flags, must find it.
+# The etcd member joins the container's network namespace. A non-default port verifies that the health check finds it without flags.
 web=9379
-# The ulimits are low because podman's own are high, and not every root may raise them.
+# podman's default ulimits are higher than some root users may set, so use lower ones.
 podman run --detach --name exporter --network none --read-only --read-only-tmpfs=false --cap-drop all --security-opt no-new-privileges \
   --memory "${memory}m" --pids-limit 100 --ulimit nofile=4096 --ulimit nproc=4096 \
   --volume "$work/clusters.yml:/config/clusters.yml:ro" \
   "$name" --config.file /config/clusters.yml --web.listen-address ":$web" >/dev/null
 process=$(podman inspect --format '{{.State.Pid}}' exporter)
-[ "$process" != 0 ] || { podman logs exporter >&2; die "it ended at once"; }
-beside=(nsenter --net --target "$process")
-# eventually COMMAND...: within a minute, else the logs tell why not.
+[ "$process" != 0 ] || { podman logs exporter >&2; die "the container exited immediately"; }
+in_container_network=(nsenter --net --target "$process")
+# eventually COMMAND...: retries COMMAND for up to a minute, then prints the logs and fails.
 eventually() {
   local end=$((SECONDS + 60))
   until "$@"; do
-    [ $SECONDS -lt $end ] || { tail -n 20 "$work/etcd.log" >&2; podman logs exporter >&2; die "not within a minute: $*"; }
+    [ $SECONDS -lt $end ] || { tail -n 20 "$work/etcd.log" >&2; podman logs exporter >&2; die "timed out after 60s: $*"; }
     sleep 0.2
   done
 }
-says() { "${beside[@]}" curl -s "http://127.0.0.1:$web/metrics" | grep "^$1\$" >/dev/null; }
+has_metric() { "${in_container_network[@]}" curl -s "http://127.0.0.1:$web/metrics" | grep "^$1\$" >/dev/null; }
 
 status=$(cat "/proc/$process/status")
 for restriction in $'Uid:\t1654' $'CapPrm:\t0000000000000000' $'CapBnd:\t0000000000000000' $'NoNewPrivs:\t1' $'Seccomp:\t2'; do
-  [[ $status == *"$restriction"* ]] || die "it runs without this restriction: $restriction"
+  [[ $status == *"$restriction"* ]] || die "the container is missing a restriction: $restriction"
 done
-grep -E '^[^ ]+ / [^ ]+ ro,' "/proc/$process/mounts" >/dev/null || die "its root file system can be written to"
+grep -E '^[^ ]+ / [^ ]+ ro,' "/proc/$process/mounts" >/dev/null || die "the container's root file system is writable"
 
-ETCD_UNSUPPORTED_ARCH=$(dpkg --print-architecture) "${beside[@]}" etcd --data-dir "$work/etcd" --logger zap --log-outputs stderr 2>"$work/etcd.log" &
+ETCD_UNSUPPORTED_ARCH=$(dpkg --print-architecture) "${in_container_network[@]}" etcd --data-dir "$work/etcd" --logger zap --log-outputs stderr 2>"$work/etcd.log" &
 member=$!
-eventually says 'etcd_probe_cluster_writable{.*} 1'
-eventually "${beside[@]}" curl -sf -o /dev/null "http://127.0.0.1:$web/-/ready"
-podman healthcheck run exporter || die "the image's health check fails"
-podman stats --no-stream --format 'it uses {{.MemUsage}} of memory' exporter
+eventually has_metric 'etcd_probe_cluster_writable{.*} 1'
+eventually "${in_container_network[@]}" curl -sf -o /dev/null "http://127.0.0.1:$web/-/ready"
+podman healthcheck run exporter || die "the image's health check failed"
+podman stats --no-stream --format 'memory usage: {{.MemUsage}}' exporter
 
-say "a member that is gone: reported, and no reason to restart the exporter"
+log_step "stopping etcd: the exporter must report the outage and stay healthy"
 kill "$member"
 wait "$member" || true
 member=
-eventually says 'etcd_probe_cluster_writable{.*} 0'
-podman healthcheck run exporter || die "a sick etcd would restart the exporter"
+eventually has_metric 'etcd_probe_cluster_writable{.*} 0'
+podman healthcheck run exporter || die "the health check failed during an etcd outage, which would restart the exporter"
 
 podman stop --time 20 exporter >/dev/null
 code=$(podman inspect --format '{{.State.ExitCode}}' exporter)
-[ "$code" = 0 ] || { podman logs exporter >&2; die "it ended with $code when it was stopped"; }
-say "the image works"
+[ "$code" = 0 ] || { podman logs exporter >&2; die "the container exited with code $code on shutdown"; }
+log_step "image test passed"
