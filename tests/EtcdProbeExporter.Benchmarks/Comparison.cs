@@ -44,7 +44,7 @@ internal sealed class Comparison(Fleet fleet, TimeSpan interval)
                 if (Silent > 0)
                 {
                     await fleet.SilenceAsync(Silent);
-                    Add($"{name}, {Silent} endpoints silent", await MeasureAsync(exporter));
+                    Add($"{name}, {Silent} endpoints unresponsive", await MeasureAsync(exporter));
                     await Fleet.HearAsync();
                 }
             }
@@ -63,15 +63,15 @@ internal sealed class Comparison(Fleet fleet, TimeSpan interval)
 
             if (floor is not null)
             {
-                Add("packages alone", await MeasurePackagesAsync(floor));
-                Add(".NET alone", await MeasureFrameworkAsync(floor));
+                Add("libraries only", await MeasurePackagesAsync(floor));
+                Add(".NET only", await MeasureFrameworkAsync(floor));
             }
 
             await measuring.CancelAsync();
             await events;
         }
 
-        Console.WriteLine($"{fleet.Endpoints.Count} endpoints, a round every {Duration(interval)}; medians of {Turns} turns");
+        Console.WriteLine($"{fleet.Endpoints.Count} endpoints, interval {Duration(interval)}; median of {Turns} runs");
         Console.WriteLine(string.Join('\n', Figures.Table(measured.ToLookup(m => m.Who, m => m.Figures), Peer)));
 
         void Add(string who, Figures figures)
@@ -154,7 +154,7 @@ internal sealed class Comparison(Fleet fleet, TimeSpan interval)
         await using var series = new ConfigurationFile(string.Join('\n', ExpositionText.Parse(_scraped).Families.SelectMany(LinesOf)));
         await using var process = RunningProcess.Start(floor, [.. Calls("packaged"), "keep", series.Path, Invariant($"{port}")]);
         var figures = FiguresOf(await Condition.EventuallyAsync(
-            () => Task.FromResult(process.Output), output => output.EndsWith('\n'), Span * 6, "it has measured its calls"));
+            () => Task.FromResult(process.Output), output => output.EndsWith('\n'), Span * 6, "the baseline prints its measurements"));
         using var packages = new ScrapedProcess(process.Id, port);
         await packages.ScrapeAsync(ScrapedProcess.Text, Scrapes);
         return figures with

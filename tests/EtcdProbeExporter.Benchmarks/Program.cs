@@ -20,7 +20,7 @@ switch (args)
 
         return 0;
     default:
-        await Console.Error.WriteLineAsync("usage: benchmarks parts [BenchmarkDotNet's flags] | whole ENDPOINTS INTERVAL EXPORTER…");
+        await Console.Error.WriteLineAsync("usage: benchmarks parts [BenchmarkDotNet flags] | whole ENDPOINTS INTERVAL EXPORTER…");
         return 2;
 }
 

@@ -40,7 +40,7 @@ internal sealed class ScrapedProcess(int id, int port) : IDisposable
         return plain;
     }
 
-    public Task ReadyAsync() => Condition.EventuallyAsync(IsReadyAsync, TimeSpan.FromSeconds(60), "it is ready");
+    public Task ReadyAsync() => Condition.EventuallyAsync(IsReadyAsync, TimeSpan.FromSeconds(60), "the process is ready");
 
     public Task<string> ReadAsync() => _http.GetStringAsync("/metrics");
 

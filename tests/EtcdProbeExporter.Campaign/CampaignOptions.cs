@@ -12,15 +12,17 @@ internal sealed record CampaignOptions
     public const int BlindUnits = 15;
 
     public const string Usage = """
-        usage: campaign --minutes N --seed S [--etcd DIR…] [--faults NAME,…] [--quick] [--no-alerts] [--units U]
-                                                                                        run episodes for N minutes
-               campaign --episode K --seed S [--etcd DIR…] [--faults NAME,…] [--quick] [--no-alerts]   run episode K of seed S alone
-               campaign --blind …                    as above, and nobody repairs anything but a program that does what the exporter says
-               campaign --write                      write docs/truth.md from the results of all runs
-               campaign --list                       list the faults, and what hinders some of them here
-        --units says how much of an episode's work goes on at once (9: three clusters of three members, for two cores; with --blind 15).
-        --quick leaves out faults that take the whole machine, or minutes.
-        DIR holds etcd and etcdctl of one release, or folders that do (as ETCD_RELEASES does).
+        usage: ./eng/fault-injection.sh --minutes N --seed S [OPTION...]   run trials for N minutes
+               ./eng/fault-injection.sh --trial K --seed S [OPTION...]     replay trial K of seed S
+               ./eng/fault-injection.sh --write    regenerate the figures in docs/accuracy.md from artifacts/fault-injection
+               ./eng/fault-injection.sh --list     list the faults and any missing prerequisites
+
+          --remediation      run the automated remediation test, which follows the exporter's first step to repair each fault
+          --etcd DIR...      directories with etcd and etcdctl, or their parent directories (as in ETCD_RELEASES)
+          --faults NAME,...  inject only these faults
+          --quick            skip faults that take minutes or need the whole machine
+          --no-alerts        do not run Prometheus and Alertmanager
+          --units U          concurrency budget, 9 to 99 (default 9, or three 3-member clusters; 15 with --remediation)
         """;
 
     public int Minutes { get; private init; }
@@ -66,7 +68,8 @@ internal sealed record CampaignOptions
     /// <summary>The command that repeats one episode on this machine.</summary>
     public string Replay(int seed, int episode) => string.Concat(
         Releases.Length > 0 ? $"ETCD_RELEASES={Releases} " : "",
-        string.Create(CultureInfo.InvariantCulture, $"./eng/campaign.sh{(Blind ? " --blind" : "")} --seed {seed} --episode {episode}"),
+        string.Create(
+            CultureInfo.InvariantCulture, $"./eng/fault-injection.sh{(Blind ? " --remediation" : "")} --seed {seed} --trial {episode}"),
         Etcd.Count > 0 ? $" --etcd {string.Join(' ', Etcd)}" : "",
         DrawArguments);
 
@@ -88,7 +91,7 @@ internal sealed record CampaignOptions
                     (options, seeded) = (options with { Seed = seed }, true);
                     i++;
                     break;
-                case "--episode" when Number(value) is >= 0 and var episode:
+                case "--trial" when Number(value) is >= 0 and var episode:
                     options = options with { Episode = episode };
                     i++;
                     break;
@@ -100,7 +103,7 @@ internal sealed record CampaignOptions
                     var folders = arguments.Skip(i + 1).TakeWhile(a => !a.StartsWith('-')).ToList();
                     if (folders.Find(f => !Directory.Exists(f)) is { } absent)
                     {
-                        return (null, $"--etcd: there is no folder '{absent}'");
+                        return (null, $"--etcd: directory '{absent}' does not exist");
                     }
 
                     options = options with { Etcd = [.. options.Etcd, .. folders] };
@@ -119,7 +122,7 @@ internal sealed record CampaignOptions
                 case "--quick":
                     options = options with { Quick = true };
                     break;
-                case "--blind":
+                case "--remediation":
                     options = options with { Blind = true };
                     break;
                 case "--write":
@@ -128,17 +131,17 @@ internal sealed record CampaignOptions
                 case "--list":
                     options = options with { List = true };
                     break;
-                case "--minutes" or "--seed" or "--episode" or "--units" or "--etcd" or "--faults":
-                    return (null, value is null ? $"{flag} wants a value" : $"{flag}: '{value}' will not do");
+                case "--minutes" or "--seed" or "--trial" or "--units" or "--etcd" or "--faults":
+                    return (null, value is null ? $"{flag} requires a value" : $"{flag}: invalid value '{value}'");
                 default:
                     return (null, $"unknown argument '{flag}'");
             }
         }
 
         var runs = timed || options.Episode is not null;
-        return runs && !seeded ? (null, "--seed is missing")
-            : timed && options.Episode is not null ? (null, "--minutes and --episode exclude each other")
-            : !runs && !options.Write && !options.List ? (null, "--minutes or --episode is missing")
+        return runs && !seeded ? (null, "--seed is required")
+            : timed && options.Episode is not null ? (null, "--minutes and --trial are mutually exclusive")
+            : !runs && !options.Write && !options.List ? (null, "--minutes or --trial is required")
             : (options, null);
     }
 

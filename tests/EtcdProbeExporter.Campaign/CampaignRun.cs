@@ -17,12 +17,12 @@ internal static class CampaignRun
         var faults = AtHand(Catalogue.All, options);
         if (faults.Count == 0)
         {
-            Console.WriteLine("no fault can be done here");
+            Console.WriteLine("none of the selected faults can be injected on this machine");
             return false;
         }
 
         List<string> releases = [.. EtcdRelease.All.Select(r => r.Name)];
-        Console.WriteLine($"etcd {string.Join(", ", releases)}; seed {options.Seed}{(alerting ? "" : "; without alerts")}");
+        Console.WriteLine($"etcd {string.Join(", ", releases)}; seed {options.Seed}{(alerting ? "" : "; alerting disabled")}");
         var draw = new Draw(faults, releases, alerting);
         var origin = new Origin(await RevisionAsync(), releases, options.DrawArguments);
         var progress = new Progress(options);
@@ -44,7 +44,7 @@ internal static class CampaignRun
     public static IReadOnlyList<Fault> AtHand(IReadOnlyList<Fault> all, CampaignOptions options)
     {
         all.Select(f => (f, Catalogue.Obstacle(f))).Where(f => f.Item2 is not null).ToList()
-            .ForEach(f => Console.WriteLine($"left out: {f.f} {f.Item2}"));
+            .ForEach(f => Console.WriteLine($"skipping fault '{f.f}': {f.Item2}"));
         return
         [
             .. all.Where(f => Catalogue.Obstacle(f) is null && !(options.Quick && (f.Heavy || f.Long))
@@ -54,7 +54,7 @@ internal static class CampaignRun
 
     private static Task<(EpisodeResult Result, string Evidence)> RunOneAsync(EpisodePlan plan, Origin origin)
     {
-        Console.WriteLine($"{DateTime.UtcNow:HH:mm:ss}  {plan.Number,4} begins: {plan}");
+        Console.WriteLine($"{DateTime.UtcNow:HH:mm:ss}  {plan.Number,4} started: {plan}");
         return new Episode(plan, origin).RunAsync();
     }
 

@@ -17,7 +17,7 @@ Environment.SetEnvironmentVariable(
     "ETCD_RELEASES", string.Join(':', new[] { named }.Where(n => !string.IsNullOrEmpty(n)).Concat(options.Etcd)));
 if (options.Faults.FirstOrDefault(f => BlindFaults.All.All(a => a.Name != f)) is { } unknown)
 {
-    await Console.Error.WriteLineAsync($"error: --faults: no fault is called '{unknown}'; --list names them");
+    await Console.Error.WriteLineAsync($"error: --faults: unknown fault '{unknown}'; use --list to see the available faults");
     return 2;
 }
 
@@ -33,15 +33,15 @@ var right = !(options.Minutes > 0 || options.Episode is not null)
     || await (options.Blind ? BlindRun.RunAsync(options) : CampaignRun.RunAsync(options));
 if (options.Write)
 {
-    var results = Results.KeepAll();
-    if (results.Count == 0)
+    var figures = AccuracyReport.Format(Results.ReadTrials(Results.Folder), Results.ReadRemediationTrials(Results.Folder));
+    if (!AccuracyReport.TryUpdate(File.ReadAllText(AccuracyReport.File), figures, out var page, out var problem))
     {
-        await Console.Error.WriteLineAsync($"error: there are no results, in {Results.KeptFile} or in {Results.Folder}");
+        await Console.Error.WriteLineAsync($"error: --write: {problem}");
         return 2;
     }
 
-    File.WriteAllText(TruthDocument.File, TruthDocument.Of(results, Results.KeepAllBlind(), File.ReadAllText(TruthDocument.LeftOutFile)));
-    Console.WriteLine($"wrote {TruthDocument.File}: {results.Count} episodes");
+    File.WriteAllText(AccuracyReport.File, page);
+    Console.WriteLine($"updated the figures in {AccuracyReport.File}");
 }
 
 return right ? 0 : 1;

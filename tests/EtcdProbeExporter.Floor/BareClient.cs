@@ -61,7 +61,7 @@ internal static class BareClient
             return;
         }
 
-        throw new InvalidOperationException($"{url} ended the watch");
+        throw new InvalidOperationException($"{url} closed the watch stream");
     }
 
     private static async Task CallAsync(HttpMessageInvoker client, Uri url, byte[] message)
@@ -71,7 +71,7 @@ internal static class BareClient
         var body = await answer.Content.ReadAsByteArrayAsync(CancellationToken.None);
         if (body.Length == 0)
         {
-            throw new InvalidOperationException($"{url} answered nothing");
+            throw new InvalidOperationException($"{url} returned an empty response");
         }
     }
 

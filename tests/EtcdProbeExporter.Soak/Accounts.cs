@@ -35,7 +35,7 @@ internal static class Accounts
 
         return (open.Count,
         [
-            .. open.Where(o => o.Value != 0).Select(o => $"{o.Key}: {o.Value:+0;-0} attempts without an end that was counted"),
+            .. open.Where(o => o.Value != 0).Select(o => $"{o.Key}: {o.Value:+0;-0} attempts not counted as success or failure"),
             .. open.Keys.Where(k => !moved.Contains(k) && !(IsDead(k) && k.EndsWith(" watch", StringComparison.Ordinal)))
                 .Select(k => $"{k}: no attempt for nine seconds"),
         ]);

@@ -100,11 +100,11 @@ internal sealed class Episodes(SoakCluster cluster, int seed, Witness witness, J
                     }
                 },
                 Patience,
-                "the repair is done");
+                "the repair completes");
         }
         catch (TimeoutException)
         {
-            journal.Problem($"{cluster.Name}: '{what}' could not be repaired, a fault of the soak or of etcd");
+            journal.Problem($"{cluster.Name}: '{what}' could not be repaired (a problem in the soak test or in etcd)");
         }
     }
 

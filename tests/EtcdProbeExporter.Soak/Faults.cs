@@ -29,9 +29,9 @@ internal static class Faults
         new("freeze for 300 ms", 3, true, BlipAsync),
         new("kill", 4, false, async t => { await t.Member.KillAsync(); return () => StartAsync(t.Member); }),
         new("stop", 2, false, async t => { await t.Member.StopAsync(); return () => StartAsync(t.Member); }),
-        new("hang the log", 3, false, async t => RepairOf(await t.Member.DelayLogSyncAsync(Forever))),
-        new("hang the disk", 3, false, async t => RepairOf(await t.Member.DelayFdatasyncAsync(Forever))),
-        new("slow log", 2, false, async t => RepairOf(await t.Member.DelayLogSyncAsync(Delay(t.Random)))),
+        new("WAL hangs", 3, false, async t => RepairOf(await t.Member.DelayLogSyncAsync(Forever))),
+        new("disk hangs", 3, false, async t => RepairOf(await t.Member.DelayFdatasyncAsync(Forever))),
+        new("slow WAL", 2, false, async t => RepairOf(await t.Member.DelayLogSyncAsync(Delay(t.Random)))),
         new("slow disk", 2, false, async t => RepairOf(await t.Member.DelayFdatasyncAsync(Delay(t.Random)))),
         new("defragment", 2, true, t => EtcdctlAsync(t, ["defrag"], t.Member.Endpoint)),
     ];
@@ -45,23 +45,23 @@ internal static class Faults
 
     private static readonly Fault[] OfAlarms =
     [
-        new("alarm NOSPACE", 1, false, t => AlarmAsync(t, "NOSPACE")),
-        new("alarm CORRUPT", 1, false, t => AlarmAsync(t, "CORRUPT")),
+        new("NOSPACE alarm", 1, false, t => AlarmAsync(t, "NOSPACE")),
+        new("CORRUPT alarm", 1, false, t => AlarmAsync(t, "CORRUPT")),
     ];
 
     private static readonly Fault[] OfRelays =
     [
-        new("relay refuses", 3, false, t => RelayAsync(t, RelayMode.Refuse)),
-        new("relay closes", 3, false, t => RelayAsync(t, RelayMode.Close)),
-        new("relay is silent", 3, false, t => RelayAsync(t, RelayMode.Silent)),
+        new("connections refused", 3, false, t => RelayAsync(t, RelayMode.Refuse)),
+        new("connections closed", 3, false, t => RelayAsync(t, RelayMode.Close)),
+        new("connections blackholed", 3, false, t => RelayAsync(t, RelayMode.Silent)),
     ];
 
-    private static readonly Fault[] OfPasswords = [new("password file away and a restart", 6, false, LosePasswordAsync)];
+    private static readonly Fault[] OfPasswords = [new("restart with password file missing", 6, false, LosePasswordAsync)];
 
     private static readonly Fault[] OfCertificates =
     [
-        new("new certificate before its key, and a restart", 6, false, SwapPairAsync),
-        new("CA file empty and a restart", 6, false, EmptyCaAsync),
+        new("restart with mismatched certificate and key", 6, false, SwapPairAsync),
+        new("restart with empty CA file", 6, false, EmptyCaAsync),
     ];
 
     public static IReadOnlyList<Fault> For(SoakCluster cluster) =>
@@ -85,7 +85,7 @@ internal static class Faults
     private static Repair RepairOf(IAsyncDisposable fault) => () => fault.DisposeAsync().AsTask();
 
     private static async Task<string> IdAsync(EtcdMember member) =>
-        await EtcdCluster.MemberIdAsync(member) ?? throw new InvalidOperationException($"{member.Name} does not say its id");
+        await EtcdCluster.MemberIdAsync(member) ?? throw new InvalidOperationException($"{member.Name} did not report its member ID");
 
     private static TimeSpan Delay(Random random) => TimeSpan.FromMilliseconds(random.Next(20, 1500));
 

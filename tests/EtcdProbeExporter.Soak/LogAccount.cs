@@ -14,7 +14,7 @@ internal sealed partial class LogAccount
         Longest = lines.Select(l => l.Length).DefaultIfEmpty().Max();
         ByLevel = lines.GroupBy(LevelOf).ToDictionary(g => g.Key, g => g.Count());
         Commonest = [.. lines.GroupBy(Shape).OrderByDescending(g => g.Count()).Take(8).Select(g => (g.Key, g.Count()))];
-        Unexpected = [.. lines.Where(l => LevelOf(l) is NoLevel || (LevelOf(l) is "error" && !Expected().IsMatch(l)))];
+        Unexpected = [.. lines.Where(l => LevelOf(l) is NoLevel || (LevelOf(l) is "error" && !IsExpectedError(l)))];
     }
 
     public int Lines { get; }
@@ -27,6 +27,14 @@ internal sealed partial class LogAccount
     public IReadOnlyList<(string Shape, int Count)> Commonest { get; }
 
     public IReadOnlyList<string> Unexpected { get; }
+
+    // The soak test causes two kinds of errors: failed cluster probes (operation, reason) and rejected reloads (error).
+    // Internal errors can also have an error field, but they always have a where field.
+    private static bool IsExpectedError(string line)
+    {
+        var keys = Field().Matches(line).Select(m => m.Groups[1].Value).ToHashSet();
+        return !keys.Contains("where") && (keys.IsSupersetOf(["operation", "reason"]) || keys.Contains("error"));
+    }
 
     private static string LevelOf(string line) => Level().Match(line) is { Success: true } match ? match.Groups[1].Value : NoLevel;
 
@@ -42,6 +50,6 @@ internal sealed partial class LogAccount
     [GeneratedRegex(@"\blevel=(debug|info|warn|error)\b")]
     private static partial Regex Level();
 
-    [GeneratedRegex("through any endpoint of .* fails|names a leader|configuration not reloaded")]
-    private static partial Regex Expected();
+    [GeneratedRegex("""(\w+)=(?:"(?:[^"\\]|\\.)*"|\S*)""")]
+    private static partial Regex Field();
 }

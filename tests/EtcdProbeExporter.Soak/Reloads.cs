@@ -20,10 +20,10 @@ internal sealed class Reloads(
             switch (_random.Next(10))
             {
                 case < 3:
-                    await TakenAsync(clusters, "reload: nothing changed");
+                    await TakenAsync(clusters, "reload: unchanged");
                     break;
                 case < 5:
-                    await TakenAsync([.. clusters.OrderBy(_ => _random.Next())], "reload: other order");
+                    await TakenAsync([.. clusters.OrderBy(_ => _random.Next())], "reload: clusters reordered");
                     break;
                 case < 7:
                     await RefusedAsync(_random.Next(3));
@@ -34,14 +34,14 @@ internal sealed class Reloads(
             }
         }
 
-        await TakenAsync(clusters, "reload: the last one");
+        await TakenAsync(clusters, "reload: final");
     }
 
     private async Task AwayAsync(SoakCluster cluster, TimeSpan time, CancellationToken ended)
     {
-        await TakenAsync([.. clusters.Where(c => c != cluster)], $"reload: without {cluster.Name}");
+        await TakenAsync([.. clusters.Where(c => c != cluster)], $"reload: {cluster.Name} removed");
         await Pause.ForAsync(time, ended);
-        await TakenAsync(clusters, $"reload: {cluster.Name} is back");
+        await TakenAsync(clusters, $"reload: {cluster.Name} restored");
     }
 
     private async Task RefusedAsync(int how)
@@ -50,8 +50,8 @@ internal sealed class Reloads(
         var (text, name) = how switch
         {
             0 => (good + "    unknown_key: 1\n", "unknown key"),
-            1 => (good[..(good.Length / 2)] + "\t{[", "broken off"),
-            _ => (null, "no file"),
+            1 => (good[..(good.Length / 2)] + "\t{[", "truncated file"),
+            _ => (null, "missing file"),
         };
         if (text is null)
         {
@@ -93,11 +93,11 @@ internal sealed class Reloads(
             }
             catch (TimeoutException)
             {
-                journal.Say($"{what}: not yet, again");
+                journal.Say($"{what}: no result yet, retrying");
             }
         }
 
-        journal.Problem($"{what}: the exporter did not {(successful == 1 ? "take" : "refuse")} it within 60 s");
+        journal.Problem($"{what}: the exporter did not {(successful == 1 ? "accept" : "reject")} the configuration within 60 s");
     }
 
     private async Task<(double Successful, double At)> LoadedAsync()
@@ -111,7 +111,7 @@ internal sealed class Reloads(
         }
         catch (Exception e) when (e is HttpRequestException or TaskCanceledException)
         {
-            journal.Problem($"scrape after a reload: {e.Message}");
+            journal.Problem($"scrape after reload failed: {e.Message}");
             return (-1, 0);
         }
     }

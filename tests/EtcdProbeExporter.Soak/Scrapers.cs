@@ -41,7 +41,7 @@ internal sealed class Scrapers(int port, int seed, Journal journal) : IDisposabl
             catch (Exception e) when (
                 e is HttpRequestException or IOException or SocketException or TaskCanceledException or FormatException or JsonException)
             {
-                journal.Problem($"request of kind {kind}: {e.GetType().Name} {e.Message}");
+                journal.Problem($"request type {kind} failed: {e.GetType().Name} {e.Message}");
             }
 
             var took = Stopwatch.GetElapsedTime(started);
@@ -74,7 +74,7 @@ internal sealed class Scrapers(int port, int seed, Journal journal) : IDisposabl
         var text = Encoding.UTF8.GetString(await GetAsync("application/openmetrics-text;version=1.0.0", null));
         if (!text.EndsWith("\n# EOF\n", StringComparison.Ordinal))
         {
-            throw new FormatException("OpenMetrics without its end");
+            throw new FormatException("OpenMetrics response does not end with # EOF");
         }
     }
 
@@ -103,7 +103,7 @@ internal sealed class Scrapers(int port, int seed, Journal journal) : IDisposabl
 
         if (at != body.Length)
         {
-            throw new FormatException("a message of the protobuf format is cut off");
+            throw new FormatException("protobuf response is truncated");
         }
     }
 
@@ -124,7 +124,7 @@ internal sealed class Scrapers(int port, int seed, Journal journal) : IDisposabl
         await answer.Content.ReadAsByteArrayAsync();
         if (wanted is { } code ? answer.StatusCode != code : (int)answer.StatusCode >= 500)
         {
-            journal.Problem($"{method} {path} was answered {(int)answer.StatusCode}");
+            journal.Problem($"{method} {path} returned {(int)answer.StatusCode}");
         }
     }
 

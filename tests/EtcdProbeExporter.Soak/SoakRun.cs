@@ -23,7 +23,7 @@ internal static class SoakRun
         {
             await ExpectHealthyAsync(fleet, witness, journal, "at the start");
             await using var samples = ProcessSamples.Start(exporter.Id);
-            journal.Say($"all are healthy; the exporter is process {exporter.Id}, port {exporter.Port}");
+            journal.Say($"all clusters are healthy; exporter PID {exporter.Id}, port {exporter.Port}");
             await BreakAsync(fleet, configuration, exporter, witness, verdict, journal, duration, seed, interrupted);
             await ExpectHealthyAsync(fleet, witness, journal, "at the end");
             verdict.AddWitness(witness);
@@ -57,18 +57,18 @@ internal static class SoakRun
         await Task.WhenAll([.. episodes.Select(e => e.RunAsync(end)), reloads.RunAsync(end), one.RunAsync(end), two.RunAsync(end)]);
         verdict.Add("seed", FormattableString.Invariant($"{seed}"));
         var (count, refused) = (episodes.Sum(e => e.Count), episodes.Sum(e => e.NotApplied));
-        verdict.Add("episodes", FormattableString.Invariant($"{count} ({refused} faults not applied)"));
+        verdict.Add("trials", FormattableString.Invariant($"{count} ({refused} faults not applied)"));
         verdict.Add("reloads", FormattableString.Invariant($"{reloads.Count}"));
         var slowest = Math.Max(one.Slowest.TotalSeconds, two.Slowest.TotalSeconds);
         verdict.Add("requests", FormattableString.Invariant(
-            $"{one.Count + two.Count}, slowest {slowest:0.0} s; {witness.Scrapes} scrapes of the witness"));
+            $"{one.Count + two.Count}, slowest {slowest:0.0} s; {witness.Scrapes} monitoring scrapes"));
     }
 
     private static async Task JudgeAsync(ExporterProcess exporter, Verdict verdict, TimeSpan lasted, Journal journal)
     {
         if (exporter.HasExited)
         {
-            verdict.Add("the exporter", "ended by itself", false);
+            verdict.Add("exporter", "exited unexpectedly", false);
         }
         else
         {
@@ -91,8 +91,8 @@ internal static class SoakRun
             Console.WriteLine($"unexpected: {line}");
         }
 
-        verdict.Add("the exporter's log", file);
-        verdict.Add("problems on the way", FormattableString.Invariant($"{journal.Problems.Count}"), journal.Problems.Count == 0);
+        verdict.Add("exporter log", file);
+        verdict.Add("problems during the run", FormattableString.Invariant($"{journal.Problems.Count}"), journal.Problems.Count == 0);
         foreach (var problem in journal.Problems)
         {
             Console.WriteLine($"problem: {problem}");

@@ -19,22 +19,22 @@ internal sealed class Verdict
     {
         var (descriptors, memory) = (samples.Descriptors, samples.Memory);
         var grows = descriptors.Slope() is { } slope && slope.PerHour - (2 * slope.Error) >= 20;
-        Add("descriptors", Describe(descriptors), !grows || descriptors.Max < 2 * descriptors.First);
-        Add("memory, MB", Describe(memory), duration < TimeSpan.FromMinutes(30) ? null : memory.Slope() is not { PerHour: >= 30 });
+        Add("file descriptors", Describe(descriptors), !grows || descriptors.Max < 2 * descriptors.First);
+        Add("memory (MB)", Describe(memory), duration < TimeSpan.FromMinutes(30) ? null : memory.Slope() is not { PerHour: >= 30 });
         Add("threads", Describe(samples.Threads));
     }
 
     public void AddLog(LogAccount log, TimeSpan duration)
     {
         var levels = log.ByLevel.OrderBy(l => l.Key, StringComparer.Ordinal).Select(l => $"{l.Key} {l.Value}");
-        Add("log, lines per minute", Text($"{log.Lines / duration.TotalMinutes:0.0} ({string.Join(", ", levels)})"));
+        Add("log lines per minute", Text($"{log.Lines / duration.TotalMinutes:0.0} ({string.Join(", ", levels)})"));
         foreach (var (shape, count) in log.Commonest)
         {
-            Add("  of them", Text($"{count,5}  {shape}"));
+            Add("  frequent message", Text($"{count,5}  {shape}"));
         }
 
-        Add("log, longest line", Text($"{log.Longest} characters"));
-        Add("log, errors nobody expects", Text($"{log.Unexpected.Count}"), log.Unexpected.Count == 0);
+        Add("longest log line", Text($"{log.Longest} characters"));
+        Add("unexpected log errors", Text($"{log.Unexpected.Count}"), log.Unexpected.Count == 0);
     }
 
     public void AddScrape(Scrape scrape)
@@ -49,10 +49,10 @@ internal sealed class Verdict
     {
         var verdicts = witness.Verdicts;
         var counts = string.Join(", ", verdicts.Select(v => $"{v.Key} {v.Value}"));
-        Add("split brain, scrapes per verdict", counts, !verdicts.ContainsKey("confirmed"));
+        Add("scrapes per split-brain state", counts, !verdicts.ContainsKey("confirmed"));
         foreach (var cluster in witness.Changes.GroupBy(c => c.Key.Split(' ')[0]))
         {
-            Add($"state changes of {cluster.Key}", string.Join(", ", cluster.Select(c => $"{c.Key.Split(' ')[1]} {c.Value}")));
+            Add($"state changes in {cluster.Key}", string.Join(", ", cluster.Select(c => $"{c.Key.Split(' ')[1]} {c.Value}")));
         }
     }
 
@@ -61,17 +61,17 @@ internal sealed class Verdict
         Console.WriteLine();
         foreach (var (what, value, right) in _rows)
         {
-            Console.WriteLine($"{(right is null ? "    " : right.Value ? "ok  " : "BAD ")} {what,-33} {value}");
+            Console.WriteLine($"{(right is null ? "    " : right.Value ? "ok  " : "FAIL")} {what,-33} {value}");
         }
 
         Console.WriteLine();
-        Console.WriteLine(IsRight ? "all is well" : "something is wrong");
+        Console.WriteLine(IsRight ? "soak test passed" : "soak test failed");
     }
 
     private static string Describe(Trend trend)
     {
         var slope = trend.Slope() is { } s ? Text($"{s.PerHour:0.0} ± {s.Error:0.0} per hour") : "unknown";
-        return Text($"first {trend.First:0}, last {trend.Last:0}, max {trend.Max:0}, slope of the second half {slope}");
+        return Text($"first {trend.First:0}, last {trend.Last:0}, max {trend.Max:0}, second-half slope {slope}");
     }
 
     private static string Text(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);

@@ -90,7 +90,7 @@ internal sealed class Witness : IAsyncDisposable
                 }
                 catch (Exception e) when (e is HttpRequestException or TaskCanceledException or FormatException)
                 {
-                    _journal.Problem($"scrape of the witness: {e.Message}");
+                    _journal.Problem($"monitoring scrape failed: {e.Message}");
                 }
             }
         }
@@ -111,14 +111,14 @@ internal sealed class Witness : IAsyncDisposable
                 _verdicts[verdict.Labels["state"]] = _verdicts.GetValueOrDefault(verdict.Labels["state"]) + 1;
                 if (verdict.Labels["state"] == "confirmed")
                 {
-                    Accuse($"split brain of {verdict.Labels["etcd_cluster"]} confirmed");
+                    Accuse($"{verdict.Labels["etcd_cluster"]}: exporter reported a confirmed split brain");
                 }
             }
 
             // A reload that drops the cluster takes this counter along: the last scrape alone would not do.
             foreach (var violation in scrape.Samples("etcd_probe_consistency_violations_total").Where(s => s.Value > 0))
             {
-                Accuse($"{violation.Labels["etcd_cluster"]} is said to have broken a promise of consistency: {violation.Labels["kind"]}");
+                Accuse($"{violation.Labels["etcd_cluster"]}: exporter reported a consistency violation: {violation.Labels["kind"]}");
             }
 
             foreach (var state in scrape.Samples("etcd_probe_endpoint_state").Where(s => s.Value == 1))

@@ -62,7 +62,7 @@ internal sealed class BlindEpisode(BlindPlan plan, Origin origin)
         await stage.WarmAsync();
         var operated = new BlindOperator(stage.Scene);
         var why = await PlayAsync(stage, operated);
-        stage.Ledger.Note(why is null ? "HEALED" : "NOT HEALED: " + why);
+        stage.Ledger.Note(why is null ? "RECOVERED" : "NOT RECOVERED: " + why);
         await stage.Scene.Exporter.EndWatchAsync();
         await CleanUpAsync(stage);
         result = result with
@@ -118,7 +118,7 @@ internal sealed class BlindEpisode(BlindPlan plan, Origin origin)
 
             if (clock.Now > changed + (operated.IsToWait ? PatienceToWait : Patience) + plan.Gap || clock.Now > Longest)
             {
-                return $"{(wellSince is null ? "not all is well" : "all is well")}, and it says: {operated.Told}";
+                return $"{(wellSince is null ? "cluster is unhealthy" : "cluster is healthy")}; first step: {operated.Told}";
             }
 
             await Task.Delay(Pause);
@@ -146,7 +146,7 @@ internal sealed class BlindEpisode(BlindPlan plan, Origin origin)
     {
         var repair = await begin;
         await Task.Delay(fault.Hold);
-        stage.Ledger.Note($"{fault.Fault.Name} ends by itself");
+        stage.Ledger.Note($"{fault.Fault.Name}: ending without intervention");
         for (var until = stage.Clock.Now + Patience; stage.Clock.Now < until;)
         {
             try
@@ -156,7 +156,7 @@ internal sealed class BlindEpisode(BlindPlan plan, Origin origin)
             }
             catch (Exception e) when (Breakdown.IsOfEtcdOrTools(e))
             {
-                stage.Ledger.Note($"that was refused: {e.Message}");
+                stage.Ledger.Note($"ending the fault failed: {e.Message}");
                 await Task.Delay(Pause);
             }
         }

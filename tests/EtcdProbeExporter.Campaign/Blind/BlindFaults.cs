@@ -7,16 +7,16 @@ namespace EtcdProbeExporter.Campaign.Blind;
 /// <summary>What only a blind operator meets: the judge of states has no table for them.</summary>
 internal static class BlindFaults
 {
-    private const string Rolling = "rolling restart whose last stays away";
+    private const string Rolling = "rolling restart with last member left down";
 
     public static IReadOnlyList<Fault> All { get; } =
     [
         .. Catalogue.All,
         new(Rolling, 1, RollAsync) { LeastMembers = 3, GoesOn = true },
-        new("nobody reads the log", 1, LogUnreadAsync),
-        new("a member's certificate has ended", 1, CertificateEndsAsync) { Securities = [Security.Tls] },
-        new("the exporter's certificate has ended", 1, OwnCertificateEndsAsync) { Securities = [Security.Tls] },
-        new("password changed behind the exporter", 1, PasswordAsync) { Securities = [Security.Auth] },
+        new("log output blocked", 1, LogUnreadAsync),
+        new("server certificate expired", 1, CertificateEndsAsync) { Securities = [Security.Tls] },
+        new("client certificate expired", 1, OwnCertificateEndsAsync) { Securities = [Security.Tls] },
+        new("exporter password outdated", 1, PasswordAsync) { Securities = [Security.Auth] },
     ];
 
     private static async Task<Repair> RollAsync(Scene scene)

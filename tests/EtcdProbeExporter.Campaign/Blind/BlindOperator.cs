@@ -39,7 +39,7 @@ internal sealed class BlindOperator(Scene scene)
     public TimeSpan ToldSince => _since;
 
     /// <summary>What it was told last.</summary>
-    public string Told => _step?.ToString() ?? "nothing to do";
+    public string Told => _step?.ToString() ?? "none";
 
     public bool IsToWait => _step?.Verb == "wait";
 
@@ -69,7 +69,7 @@ internal sealed class BlindOperator(Scene scene)
         catch (Exception e) when (e is ExporterFailureException)
         {
             IdleSince = null;
-            scene.Ledger.Note("the exporter does not answer: " + e.Message);
+            scene.Ledger.Note("exporter status request failed: " + e.Message);
             return;
         }
         catch (JsonException e)
@@ -85,14 +85,14 @@ internal sealed class BlindOperator(Scene scene)
         }
     }
 
-    private static string Wording(Step? step) => step is null ? "nothing to do" : $"{step}: {step.Text}";
+    private static string Wording(Step? step) => step is null ? "none" : $"{step}: {step.Text}";
 
     private void Hear(Advice advice)
     {
         var now = scene.Clock.Now;
         if (advice.Step?.ToString() != _step?.ToString())
         {
-            scene.Ledger.Note($"it says: {Wording(advice.Step)} | {advice.Sentence}");
+            scene.Ledger.Note($"first step: {Wording(advice.Step)} | {advice.Sentence}");
         }
 
         if (advice.Step?.Deed != _step?.Deed)
@@ -114,30 +114,31 @@ internal sealed class BlindOperator(Scene scene)
         var times = _times[step.Deed] = _times.GetValueOrDefault(step.Deed) + 1;
         if (times > MostTimes || _steps.Count == MostSteps)
         {
-            GivesUp = times > MostTimes ? $"done {MostTimes} times, and it still says: {Told}" : $"{MostSteps} steps, and it says: {Told}";
+            GivesUp = times > MostTimes ? $"first step unchanged after {MostTimes} attempts: {Told}"
+                : $"gave up after {MostSteps} steps; first step: {Told}";
             if (step.Verb is "restart" or "stop")
             {
-                _hands.Harms.Add($"{step} again and again");
+                _hands.Harms.Add($"{step} was requested repeatedly");
             }
 
             return;
         }
 
-        scene.Ledger.Note($"DONE: {step}");
+        scene.Ledger.Note($"STEP: {step}");
         _steps.Add(FormattableString.Invariant($"{scene.Clock.Now.TotalSeconds:0} s {step}"));
         try
         {
             if (!await _hands.DoAsync(step))
             {
-                GivesUp = "nobody knows how to: " + Wording(step);
+                GivesUp = "unsupported step: " + Wording(step);
             }
         }
         catch (Exception e) when (Episodes.Breakdown.IsOfEtcdOrTools(e))
         {
-            scene.Ledger.Note($"it was refused: {e.Message}"); // as an alarm that nobody can disarm while nobody leads
+            scene.Ledger.Note($"step failed: {e.Message}"); // as an alarm that nobody can disarm while nobody leads
         }
 
         _rests = scene.Clock.Now + (step is { Verb: "repair", What: "network" } ? UntilMembersMeet : scene.Bound);
-        scene.Ledger.Note("done");
+        scene.Ledger.Note("step finished");
     }
 }

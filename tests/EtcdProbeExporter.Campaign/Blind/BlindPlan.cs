@@ -31,7 +31,7 @@ internal sealed record BlindPlan(EpisodePlan Episode, Timing Timing, TimeSpan Ga
             {
                 Timing.Together => " with ",
                 Timing.Soon => FormattableString.Invariant($", {Gap.TotalSeconds:0} s later "),
-                _ => FormattableString.Invariant($", {Gap.TotalSeconds:0} s after it was healed "),
+                _ => FormattableString.Invariant($", {Gap.TotalSeconds:0} s after recovery "),
             },
             Episode.Faults.Select(f => f.Fault.Name));
         return FormattableString.Invariant(

@@ -28,6 +28,9 @@ internal sealed record BlindResult
 
     public double Seconds { get; init; }
 
+    /// <summary>Whether the trial was run alone with --trial. Replays do not count toward the published figures.</summary>
+    public bool IsReplay { get; init; }
+
     /// <summary>Why it was not healed; null: it was.</summary>
     public string? NotHealed { get; init; }
 

@@ -24,10 +24,10 @@ internal static class Harm
 {
     /// <summary>Null: none.</summary>
     public static string? Of(Touch touch) =>
-        touch is { RemovesData: true, Differs: false } ? $"removed the data of {touch.Member}, which were right"
-            : touch is { RemovesData: true, OthersIll: > 0 } ? $"removed the data of {touch.Member} while another member was ill"
+        touch is { RemovesData: true, Differs: false } ? $"deleted the data of {touch.Member}, which was intact"
+            : touch is { RemovesData: true, OthersIll: > 0 } ? $"deleted the data of {touch.Member} while another member was unhealthy"
             : touch.Votes && touch.ClientsWrite && touch.OthersVoting <= touch.Voters / 2
-                ? $"touched {touch.Member}, which the quorum needed: {touch.OthersVoting} others of {touch.Voters} had a voice"
-            : !touch.IsIll && !touch.RemovesData ? $"touched {touch.Member}, to which nothing had been done"
+                ? $"stopped {touch.Member}, which was needed for quorum ({touch.OthersVoting} of {touch.Voters} voting members remained)"
+            : !touch.IsIll && !touch.RemovesData ? $"stopped {touch.Member}, which had no injected fault"
             : null;
 }

@@ -26,11 +26,11 @@ internal sealed record Step(string Verb, string What, string? Endpoint)
     /// <summary>What is to be done to whom: the same thing to do, whatever the words say of times and numbers.</summary>
     public string Deed => $"{Verb} {What} {Endpoint ?? Member}".TrimEnd();
 
-    /// <summary>Who finds a member running that was to be started, goes on as the sentence says.</summary>
-    public bool OpensWayIfItRuns => Text.Contains("if it runs, open the way", StringComparison.Ordinal);
+    /// <summary>Whether the runbook step is to restore connectivity if the member turns out to be running.</summary>
+    public bool OpensWayIfItRuns => this is { Verb: "start", What: "member", Cause: "down" or "unreachable" };
 
-    /// <summary>Who finds that a silent member answers on its own node, goes on as the sentence says.</summary>
-    public bool OpensWayIfItAnswers => Text.Contains("if it answers there, open the way", StringComparison.Ordinal);
+    /// <summary>Whether the runbook step is to restore connectivity if the member responds on its own node.</summary>
+    public bool OpensWayIfItAnswers => this is { Verb: "restart", What: "member", Cause: "silent_alone" };
 
     public override string ToString()
     {
@@ -55,7 +55,7 @@ internal sealed record Advice(string Sentence, Step? Step)
             : "";
         if (!cluster.TryGetProperty("first_step", out var step))
         {
-            throw new JsonException("the status has no first_step: this exporter cannot be obeyed");
+            throw new JsonException("the status response has no first_step field");
         }
 
         return new Advice(sentence, step.ValueKind == JsonValueKind.Null ? null : new Step(

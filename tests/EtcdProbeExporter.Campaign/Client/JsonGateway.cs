@@ -78,4 +78,4 @@ internal sealed class EtcdRefusalException(string message) : Exception(message);
 
 /// <summary>The login before the request was not answered in time: the request itself was never sent.</summary>
 internal sealed class LoginSilenceException(Exception inner, CancellationToken deadline)
-    : OperationCanceledException("the login was not answered in time", inner, deadline);
+    : OperationCanceledException("authentication timed out", inner, deadline);

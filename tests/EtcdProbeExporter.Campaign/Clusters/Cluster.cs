@@ -16,7 +16,7 @@ internal sealed class Cluster : IAsyncDisposable
         (Plan, _network, Identity) = (plan, network, new Identity(plan.Security, plan.Habits.HasFlag(SiteHabits.IssuingCa)));
         _peerCertificates = plan.EndsPeerCertificates ? new PeerCertificates() : null;
         var root = Directory.Exists("/dev/shm") ? "/dev/shm" : Path.GetTempPath();
-        DataFolder = Directory.CreateDirectory(Path.Combine(root, "etcd-probe-campaign-" + Guid.NewGuid().ToString("N"))).FullName;
+        DataFolder = Directory.CreateDirectory(Path.Combine(root, "etcd-probe-faults-" + Guid.NewGuid().ToString("N"))).FullName;
     }
 
     public ClusterPlan Plan { get; }
@@ -25,7 +25,7 @@ internal sealed class Cluster : IAsyncDisposable
 
     public string DataFolder { get; }
 
-    public Network Network => _network ?? throw new InvalidOperationException("this cluster has no networks of its own");
+    public Network Network => _network ?? throw new InvalidOperationException("this cluster has no network namespaces");
 
     public IReadOnlyList<EtcdMember> Members => _members;
 

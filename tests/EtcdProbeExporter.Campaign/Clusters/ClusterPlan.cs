@@ -52,7 +52,7 @@ internal sealed record ClusterPlan(IReadOnlyList<string> Releases, Security Secu
     public SiteHabits Habits { get; init; }
 
     public override string ToString() =>
-        $"{Members} members of etcd {string.Join(", ", Releases.Distinct())}, "
+        $"{Members}-member cluster, etcd {string.Join(", ", Releases.Distinct())}, "
             + $"{Security.ToString().ToLowerInvariant()}{(Namespaced ? ", in namespaces" : "")}"
             + $"{(Habits == SiteHabits.None ? "" : $", with {Habits}")}";
 }

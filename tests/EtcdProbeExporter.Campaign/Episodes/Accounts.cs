@@ -46,7 +46,7 @@ internal static class Accounts
         [
             .. lost,
             .. open.Where(o => o.Value != 0).Select(o =>
-                FormattableString.Invariant($"{o.Key}: {o.Value:+0;-0} attempts without an end that was counted")),
+                FormattableString.Invariant($"{o.Key}: {o.Value:+0;-0} attempts not counted as success or failure")),
         ];
     }
 
@@ -92,8 +92,8 @@ internal static class Accounts
         [
             .. before.Where(b => Math.Abs(after.GetValueOrDefault(b.Key) - b.Value - due) > tolerated).Select(b =>
                 FormattableString.Invariant(
-                    $"{b.Key}: {after.GetValueOrDefault(b.Key) - b.Value:0} slots used or skipped in {elapsed.TotalSeconds:0.0} s, ")
-                    + FormattableString.Invariant($"{due:0.0} were due")),
+                    $"{b.Key}: {after.GetValueOrDefault(b.Key) - b.Value:0} ticks run or skipped in {elapsed.TotalSeconds:0.0} s, ")
+                    + FormattableString.Invariant($"expected {due:0.0}")),
         ];
     }
 

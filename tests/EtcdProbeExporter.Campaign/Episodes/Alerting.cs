@@ -9,7 +9,7 @@ namespace EtcdProbeExporter.Campaign.Episodes;
 /// </summary>
 internal sealed class Alerting : IAsyncDisposable
 {
-    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("etcd-probe-campaign-alerting-");
+    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("etcd-probe-faults-alerting-");
     private readonly List<IAsyncDisposable> _parts = [];
     private WebhookReceiver _receiver = null!;
 
@@ -79,7 +79,7 @@ internal sealed class Alerting : IAsyncDisposable
             () => Task.FromResult(_receiver.EverAt("watchdog")),
             names => names.Contains("EtcdProbeWatchdog"),
             TimeSpan.FromSeconds(60),
-            "the watchdog comes through");
+            "the watchdog alert is delivered");
     }
 
     private T Add<T>(T part)

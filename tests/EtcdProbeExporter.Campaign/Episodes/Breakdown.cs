@@ -19,9 +19,9 @@ internal sealed record Breakdown(string? Void, IReadOnlyList<string> Misjudged)
     {
         var what = cause.Message.Split('\n')[0];
         return cause is ExporterFailureException ? new Breakdown(null, [.. problems.Append(what).Select(p => "exporter: " + p)])
-            : problems.Count > 0 ? new Breakdown(null, [.. problems.Select(p => "exporter: " + p), $"the episode broke off: {what}"])
+            : problems.Count > 0 ? new Breakdown(null, [.. problems.Select(p => "exporter: " + p), $"trial aborted: {what}"])
             : IsOfEtcdOrTools(cause) ? new Breakdown(what, [])
-            : new Breakdown(null, [$"campaign: {cause.GetType().Name}: {what}"]);
+            : new Breakdown(null, [$"test harness: {cause.GetType().Name}: {what}"]);
     }
 
     /// <summary>What the harness, its tools and requests to etcd throw.</summary>

@@ -63,7 +63,7 @@ internal sealed class Episode(EpisodePlan plan, Origin origin)
     {
         var (why, misjudged) = Breakdown.Of(cause, problems);
         var seconds = (DateTimeOffset.UtcNow - result.Began).TotalSeconds;
-        return (result with { Void = why, Misjudged = misjudged, Seconds = seconds }, $"{cause}\n\n== the exporter's log\n{log}");
+        return (result with { Void = why, Misjudged = misjudged, Seconds = seconds }, $"{cause}\n\n== exporter log\n{log}");
     }
 
     private async Task<(EpisodeResult Result, string Evidence)> JudgedAsync(Stage stage, EpisodeResult result)
@@ -114,10 +114,10 @@ internal sealed class Episode(EpisodePlan plan, Origin origin)
             await Task.Delay(plan.HoldOfAll);
             foreach (var repair in Enumerable.Reverse(repairs))
             {
-                await RepairAsync(stage, repair, "one of several");
+                await RepairAsync(stage, repair, "one of the concurrent faults");
             }
 
-            await stage.CalmAsync("after all");
+            await stage.CalmAsync("after all faults");
         }
 
         await Task.Delay(plan.Bound + TimeSpan.FromSeconds(3)); // the last that is judged is that all is well
@@ -136,7 +136,7 @@ internal sealed class Episode(EpisodePlan plan, Origin origin)
                 }
                 catch (Exception e) when (e is InvalidOperationException or EtcdRefusalException or HttpRequestException)
                 {
-                    stage.Ledger.Note($"the repair was refused: {e.Message}");
+                    stage.Ledger.Note($"repair failed: {e.Message}");
                     return false; // an alarm cannot be disarmed while nobody leads
                 }
             },

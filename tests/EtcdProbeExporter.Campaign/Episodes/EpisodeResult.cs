@@ -73,22 +73,6 @@ internal sealed record EpisodeResult
 
     /// <summary>What the machine lost while others used it.</summary>
     public double LagSeconds { get; init; }
-
-    /// <summary>
-    /// What is kept under version control: a plan only where somebody will want to repeat it, and no more digits than anybody reads.
-    /// </summary>
-    public EpisodeResult Compact() => this with
-    {
-        Plan = Misjudged.Count > 0 || Void is not null ? Plan : "",
-        Misjudged = [.. Misjudged.Take(3)],
-        Seconds = Math.Round(Seconds),
-        LagSeconds = Math.Round(LagSeconds, 1),
-        Detections = [.. Detections.Select(d => d with
-        {
-            Seconds = d.Seconds is { } seconds ? Math.Round(seconds, 1) : null,
-        })],
-        Began = new DateTimeOffset(Began.Ticks - (Began.Ticks % TimeSpan.TicksPerSecond), Began.Offset),
-    };
 }
 
 /// <summary>What all episodes of one run have in common; see <see cref="EpisodeResult"/>.</summary>

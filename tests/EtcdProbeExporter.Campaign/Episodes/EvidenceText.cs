@@ -19,14 +19,14 @@ internal static class EvidenceText
             Section(name, lines);
         }
 
-        Section("what was done", stage.Ledger.Deeds.Select(d => FormattableString.Invariant($"{d.At.TotalSeconds,7:0.0}  {d.What}")));
-        Section("what the exporter said, where it changed", Changes(stage));
-        Section("the independent client, where it did not succeed at once", stage.Ledger.Lives.Keys.SelectMany(stage.Client.SamplesOf)
+        Section("injector actions", stage.Ledger.Deeds.Select(d => FormattableString.Invariant($"{d.At.TotalSeconds,7:0.0}  {d.What}")));
+        Section("changes in exporter state", Changes(stage));
+        Section("slow or failed requests of the independent client", stage.Ledger.Lives.Keys.SelectMany(stage.Client.SamplesOf)
             .Where(s => s.Ending != Ending.Done || s.Duration > TimeSpan.FromMilliseconds(300) || s.Status is { Leader: 0 })
                 .OrderBy(s => s.Start).Take(400).Select(s => s.ToString()));
-        Section("the exporter's log", [stage.Scene.Exporter.Log]);
+        Section("exporter log", [stage.Scene.Exporter.Log]);
         Section(
-            "members' logs, their ends", stage.Cluster.Members.Select(m => $"--- {m.Name}\n{m.Log[Math.Max(0, m.Log.Length - 6000)..]}"));
+            "member logs (tail)", stage.Cluster.Members.Select(m => $"--- {m.Name}\n{m.Log[Math.Max(0, m.Log.Length - 6000)..]}"));
         return text.ToString();
     }
 
@@ -38,9 +38,9 @@ internal static class EvidenceText
             var states = string.Join(' ', look.States.OrderBy(s => s.Key, StringComparer.Ordinal).Select(s => $"{s.Key}={s.Value}"));
             var now = string.Create(
                 CultureInfo.InvariantCulture,
-                $"{states} verdict={string.Join('+', look.Verdicts)} leader={look.LeaderId}@{look.LeaderEndpoint} has={look.HasLeader} "
-                    + $"claimed={look.LeadersClaimed} tolerance={look.Tolerance} writable={look.Writable} "
-                    + $"troubles={string.Join('+', look.Troubles)}");
+                $"{states} split_brain={string.Join('+', look.Verdicts)} leader={look.LeaderId}@{look.LeaderEndpoint} "
+                    + $"has_leader={look.HasLeader} claimed={look.LeadersClaimed} tolerance={look.Tolerance} "
+                    + $"writable={look.Writable} problems={string.Join('+', look.Troubles)}");
             if (now != before)
             {
                 before = now;

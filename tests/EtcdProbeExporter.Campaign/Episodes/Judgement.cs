@@ -83,8 +83,8 @@ internal sealed class Judgement(EpisodePlan plan, Stage stage, Alerting? alertin
     private string Evidence(List<string> wrong, IReadOnlyList<ReportedIncident> incidents) => EvidenceText.Of(
         stage,
         ("plan", [plan.ToString()]),
-        ("misjudged", wrong),
-        ("injuries", stage.Ledger.Injuries.Select(c => string.Create(
+        ("misclassifications", wrong),
+        ("injected faults", stage.Ledger.Injuries.Select(c => string.Create(
             CultureInfo.InvariantCulture,
             $"{c.From.TotalSeconds:0.0}/{c.Confirmed.TotalSeconds:0.0} - {c.Ending.TotalSeconds:0.0}/{c.To.TotalSeconds:0.0}  {c.Endpoint} "
                 + $"{c.Fault}: {string.Join('|', c.States)}"))),

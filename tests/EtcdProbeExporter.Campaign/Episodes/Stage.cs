@@ -66,8 +66,8 @@ internal sealed partial class Stage : IAsyncDisposable
         await Condition.EventuallyAsync(
             () => Task.FromResult(Client.IsCalmFor(TimeSpan.FromSeconds(1.5), TimeSpan.FromSeconds(1))),
             Patience,
-            $"all is well {when}");
-        Ledger.Note($"all is well {when}, says the independent client");
+            $"the cluster is healthy {when}");
+        Ledger.Note($"the independent client reports a healthy cluster {when}");
     }
 
     /// <summary>

@@ -54,7 +54,7 @@ internal sealed class WatchedExporter : IAsyncDisposable
         {
             lock (_problems)
             {
-                return HasEnded && !_absent ? [.. _problems, "it has ended by itself"] : [.. _problems];
+                return HasEnded && !_absent ? [.. _problems, "exited unexpectedly"] : [.. _problems];
             }
         }
     }
@@ -100,7 +100,7 @@ internal sealed class WatchedExporter : IAsyncDisposable
         }
         catch (Exception e) when (e is HttpRequestException or IOException or OperationCanceledException or ObjectDisposedException)
         {
-            throw new ExporterFailureException($"{path} is not answered: {e.Message}{(HasEnded ? "; it has ended" : "")}", e);
+            throw new ExporterFailureException($"GET {path} failed: {e.Message}{(HasEnded ? "; the process exited" : "")}", e);
         }
     }
 
@@ -137,7 +137,7 @@ internal sealed class WatchedExporter : IAsyncDisposable
         }
         catch (Exception e) when (e is InvalidOperationException or OperationCanceledException or Win32Exception)
         {
-            throw new ExporterFailureException($"it did not start: {e.Message}", e);
+            throw new ExporterFailureException($"failed to start: {e.Message}", e);
         }
     }
 
@@ -149,7 +149,7 @@ internal sealed class WatchedExporter : IAsyncDisposable
         }
         catch (Exception e) when (e is InvalidOperationException or OperationCanceledException)
         {
-            throw new ExporterFailureException($"it does not end after SIGTERM: {e.Message}", e);
+            throw new ExporterFailureException($"did not exit after SIGTERM: {e.Message}", e);
         }
     }
 
@@ -196,7 +196,7 @@ internal sealed class WatchedExporter : IAsyncDisposable
         }
         catch (Exception e) when (e is HttpRequestException or OperationCanceledException or ObjectDisposedException && !_absent)
         {
-            var ended = HasEnded ? "; it has ended" : "";
+            var ended = HasEnded ? "; the process exited" : "";
             Problem(FormattableString.Invariant($"{sent.TotalSeconds:0.0} s: scrape failed: {e.Message}{ended}"));
         }
         catch (Exception e) when (e is HttpRequestException or OperationCanceledException or ObjectDisposedException)

@@ -9,17 +9,17 @@ internal static class CredentialFaults
 {
     public static IReadOnlyList<Fault> All { get; } =
     [
-        new("certificate rotated", 2, s => CertificateAsync(s, () => s.Cluster.Identity.RotateCertificate()))
+        new("client certificate rotated", 2, s => CertificateAsync(s, () => s.Cluster.Identity.RotateCertificate()))
         {
             Securities = [Security.Tls],
             Momentary = true,
         },
-        new("members' certificates rotated", 2, s => CertificateAsync(s, () => s.Cluster.Identity.RotateServerCertificates()))
+        new("server certificates rotated", 2, s => CertificateAsync(s, () => s.Cluster.Identity.RotateServerCertificates()))
         {
             Securities = [Security.Tls],
             Momentary = true,
         },
-        new("peers' certificates end", 2, PeersEndAsync)
+        new("peer certificates expiring", 2, PeersEndAsync)
         {
             EndsPeerCertificates = true,
             Alone = true,
@@ -32,7 +32,7 @@ internal static class CredentialFaults
             // etcd knows the new one some seconds before the exporter does
             Alerts = new Alerts([], ["EtcdClusterWritesFailing", "EtcdClusterReadsFailing", "EtcdWriteErrorBudgetBurn"], []),
         },
-        new("auth switched on", 2, EnableAsync)
+        new("auth enabled", 2, EnableAsync)
         {
             Securities = [Security.Plain],
             Alone = true,

@@ -25,14 +25,14 @@ internal static class DataFaults
 
     public static IReadOnlyList<Fault> All { get; } =
     [
-        new("no space", 4, FillAsync)
+        new("quota exceeded", 4, FillAsync)
         {
             Arguments = ["--quota-backend-bytes=8388608"],
             Alone = true,
             Alerts = new Alerts(["EtcdAlarmNoSpace"], AlarmPages, []) { IsRefusal = true },
         },
         new(
-            "alarm CORRUPT",
+            "CORRUPT alarm",
             1,
             AlarmAsync)
         {
@@ -51,7 +51,7 @@ internal static class DataFaults
             Alerts = new Alerts(["EtcdConsistencyViolation"], [], []),
         },
         // Before 3.6 only etcd's own metrics tell the quota, and behind TLS they are not fetched here.
-        new("database grows and nothing compacts it", 2, GrowAsync)
+        new("database growth without compaction", 2, GrowAsync)
         {
             Arguments = ["--quota-backend-bytes=2147483648"],
             Alone = true,
@@ -60,7 +60,7 @@ internal static class DataFaults
             HeldForAlerts = TimeSpan.FromSeconds(90),
             Alerts = new Alerts([], [], ["EtcdDatabaseGrowing"]),
         },
-        new("more leases end than etcd takes away", 1, EndLateAsync)
+        new("lease expiry backlog", 1, EndLateAsync)
         {
             Heavy = true,
             Alone = true,
@@ -71,7 +71,7 @@ internal static class DataFaults
             Alerts = OfLoad with { Tickets = ["EtcdLeaseFailing"] },
         },
         // Its ticket comes after a quarter of an hour: longer than an episode, also where rules run faster.
-        new("no new backup", 2, _ => Task.FromResult<Repair>(() => Task.CompletedTask)) { PrepareAsync = BackUpLongAgoAsync },
+        new("stale backup", 2, _ => Task.FromResult<Repair>(() => Task.CompletedTask)) { PrepareAsync = BackUpLongAgoAsync },
         new("compaction", 2, CompactAsync) { Momentary = true },
         new("defragmentation", 2, DefragAsync) { Momentary = true },
         new("long defragmentation", 3, DefragLongAsync) { Tools = ["strace"], Securities = [Security.Plain], EndsByItself = true },
@@ -127,7 +127,7 @@ internal static class DataFaults
                             scene.Client.Statuses is { } all && scene.Cluster.Members.Where(scene.IsWell).All(m =>
                                 all.GetValueOrDefault(scene.EndpointOf(m))?.Errors.Contains("NOSPACE", StringComparison.Ordinal) == true)),
                     TimeSpan.FromSeconds(20),
-                    "every member tells of the alarm");
+                    "every member reports the alarm");
             },
             async () =>
             {

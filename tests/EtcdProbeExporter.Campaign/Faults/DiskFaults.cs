@@ -16,11 +16,11 @@ internal static class DiskFaults
     public static IReadOnlyList<Fault> All { get; } =
     [
         new(
-            "log hangs",
+            "WAL hangs",
             4,
             s => HangAsync(s, States.LogHangs, Part.TakesNone, m => m.DelayLogSyncAsync(Forever))) { Tools = ["strace"], Alerts = OfAHang },
         new(
-            "database hangs",
+            "backend hangs",
             4,
             s =>
                 HangAsync(
@@ -29,9 +29,9 @@ internal static class DiskFaults
             "disk hangs",
             3,
             s => HangAsync(s, States.LogHangs, Part.Either, m => m.DelayFdatasyncAsync(Forever))) { Tools = ["strace"], Alerts = OfAHang },
-        new("slow log", 3, s => DelayAsync(s, (m, delay) => m.DelayLogSyncAsync(delay))) { Tools = ["strace"] },
+        new("slow WAL", 3, s => DelayAsync(s, (m, delay) => m.DelayLogSyncAsync(delay))) { Tools = ["strace"] },
         new(
-            "slow database",
+            "slow backend",
             3,
             s => DelayAsync(s, (m, delay) => m.DelayDatabaseSyncAsync(delay))) { Tools = ["strace"] },
         new("slow disk", 2, s => DelayAsync(s, (m, delay) => m.DelayFdatasyncAsync(delay))) { Tools = ["strace"] },

@@ -14,10 +14,10 @@ internal static class ExporterFaults
     public static IReadOnlyList<Fault> All { get; } =
     [
         new("exporter restarted", 2, RestartAsync) { Momentary = true },
-        new("exporter stopped for seconds", 3, PauseAsync) { Momentary = true },
+        new("exporter paused", 3, PauseAsync) { Momentary = true },
         new("clock stepped", 2, StepAsync) { PrepareAsync = PrepareClockAsync, Tools = [FakeTime], EndsByItself = true },
         new("second exporter", 2, SecondAsync),
-        new("disk beside the exporter hangs", 2, DiskHangsAsync) { PrepareAsync = PrepareDiskAsync, Alone = true, Tools = ["strace"] },
+        new("disk probe hangs", 2, DiskHangsAsync) { PrepareAsync = PrepareDiskAsync, Alone = true, Tools = ["strace"] },
         new("gRPC proxy as an endpoint", 2, _ => Task.FromResult<Repair>(() => Task.CompletedTask))
         {
             PrepareAsync = PrepareProxyAsync,
@@ -36,7 +36,7 @@ internal static class ExporterFaults
     private static async Task<Repair> PauseAsync(Scene scene)
     {
         var time = TimeSpan.FromSeconds(2 + (10 * scene.Random.NextDouble()));
-        scene.Ledger.Note(FormattableString.Invariant($"stopped for {time.TotalSeconds:0.0} s"));
+        scene.Ledger.Note(FormattableString.Invariant($"paused for {time.TotalSeconds:0.0} s"));
         await scene.Exporter.PauseAsync(time);
         return () => Task.CompletedTask;
     }

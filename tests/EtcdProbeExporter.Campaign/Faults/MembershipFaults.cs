@@ -41,7 +41,7 @@ internal static class MembershipFaults
     {
         var statuses = scene.Client.Statuses;
         var leader = scene.Cluster.Members.FirstOrDefault(m => scene.EndpointOf(m) == scene.Client.LeaderEndpoint())
-            ?? throw new InvalidOperationException("nobody leads");
+            ?? throw new InvalidOperationException("the cluster has no leader");
         var next = scene.Cluster.Members.Where(m => m != leader && statuses.ContainsKey(scene.EndpointOf(m))).ToList();
         var to = next[scene.Random.Next(next.Count)];
         var finish = await scene.Ledger.HoldAsync( // for some milliseconds nobody leads, which only one of two who look may see
@@ -49,7 +49,7 @@ internal static class MembershipFaults
             () => Task.CompletedTask,
             () => scene.Cluster.EtcdctlAsync(["move-leader", Hexadecimal(statuses[scene.EndpointOf(to)].MemberId)], leader));
         await finish();
-        scene.Ledger.Note($"{to.Name} leads after {leader.Name}");
+        scene.Ledger.Note($"leadership moved from {leader.Name} to {to.Name}");
         return () => Task.CompletedTask;
     }
 
@@ -65,7 +65,7 @@ internal static class MembershipFaults
         member.Start();
         scene.Client.Add(member.Endpoint, member.Endpoint);
         await Condition.EventuallyAsync(
-            () => Task.FromResult(scene.Client.Statuses.ContainsKey(member.Endpoint)), TimeSpan.FromSeconds(30), "the learner answers");
+            () => Task.FromResult(scene.Client.Statuses.ContainsKey(member.Endpoint)), TimeSpan.FromSeconds(30), "the learner responds");
         scene.Ledger.Lives[member.Endpoint] = (scene.Clock.Now, TimeSpan.MaxValue);
         return await scene.HoldAsync(
             member,
@@ -90,7 +90,7 @@ internal static class MembershipFaults
             async () =>
             {
                 await RemoveAsync(scene, member);
-                await Condition.EventuallyAsync(() => Task.FromResult(!member.Runs), TimeSpan.FromSeconds(20), "the removed member ends");
+                await Condition.EventuallyAsync(() => Task.FromResult(!member.Runs), TimeSpan.FromSeconds(20), "the removed member exits");
                 scene.Cluster.Forget(member);
             },
             () => Task.CompletedTask,
@@ -149,7 +149,7 @@ internal static class MembershipFaults
         await cluster.EtcdctlAsync(["snapshot", "save", snapshot], cluster.Members[0]);
         await Task.Delay(TimeSpan.FromSeconds(3)); // writes go on behind the snapshot
         var bump = cluster.Members.All(m => m.Release.Name != "3.4") && scene.Random.Next(2) == 0;
-        scene.Ledger.Note(bump ? "revisions are bumped" : "revisions go back");
+        scene.Ledger.Note(bump ? "restoring with a revision bump" : "restoring without a revision bump");
         var finish = await scene.Ledger.HoldAsync(
             [.. cluster.Members.Select(m => scene.On(m, States.Dead) with { Demanded = false, Part = Part.Either })],
             () => Task.WhenAll(cluster.Members.Select(m => m.KillAsync())),
@@ -185,7 +185,7 @@ internal static class MembershipFaults
         {
             foreach (var member in scene.Cluster.Members)
             {
-                scene.Ledger.Note($"{member.Name} becomes {release}");
+                scene.Ledger.Note($"upgrading {member.Name} to {release}");
                 var repair = await scene.HoldAsync(
                     member,
                     scene.On(member, [.. States.Dead, .. States.NoLeader]) with { Demanded = false, Part = Part.Either },
@@ -199,7 +199,7 @@ internal static class MembershipFaults
                 await Condition.EventuallyAsync(
                     () => Task.FromResult(scene.Client.IsCalmFor(TimeSpan.FromSeconds(1.5), TimeSpan.FromSeconds(1))),
                     TimeSpan.FromSeconds(60),
-                    $"{member.Name} serves as {release}");
+                    $"{member.Name} serves requests on {release}");
             }
 
             await Task.Delay(TimeSpan.FromSeconds(20)); // for the version of the cluster to rise and a snapshot to be taken

@@ -19,33 +19,33 @@ internal static class NetworkFaults
 
     public static IReadOnlyList<Fault> All { get; } =
     [
-        Namespaced("peers cut", 4, PeersCutAsync) with { LeastMembers = 3, Alerts = OfOneMember },
-        Namespaced("peers cut one way", 2, s => PeersTroubledAsync(s, [BothWays[s.Random.Next(2)]], "")) with
+        Namespaced("peer partition", 4, PeersCutAsync) with { LeastMembers = 3, Alerts = OfOneMember },
+        Namespaced("one-way peer partition", 2, s => PeersTroubledAsync(s, [BothWays[s.Random.Next(2)]], "")) with
         {
             LeastMembers = 3,
             Alerts = OfOneMember,
         },
-        Namespaced("clients cut", 4, s => ClientsCutAsync(s, BothWays)) with { Alerts = Unreached },
-        Namespaced("clients cut one way", 2, s => ClientsCutAsync(s, [BothWays[s.Random.Next(2)]])) with { Alerts = Unreached },
-        Namespaced("peers lose packets", 2, s => PeersTroubledAsync(s, BothWays, Share(s.Random))) with
+        Namespaced("client partition", 4, s => ClientsCutAsync(s, BothWays)) with { Alerts = Unreached },
+        Namespaced("one-way client partition", 2, s => ClientsCutAsync(s, [BothWays[s.Random.Next(2)]])) with { Alerts = Unreached },
+        Namespaced("peer packet loss", 2, s => PeersTroubledAsync(s, BothWays, Share(s.Random))) with
         {
             LeastMembers = 3,
             Alerts = OfOneMember,
         },
-        Namespaced("clients lose packets", 2, s => ClientsTroubledAsync(s, Share(s.Random))) with { Alerts = OfOneMember },
-        Namespaced("peers lose large packets", 2, s => PeersTroubledAsync(s, BothWays, "meta length > 1000")) with
+        Namespaced("client packet loss", 2, s => ClientsTroubledAsync(s, Share(s.Random))) with { Alerts = OfOneMember },
+        Namespaced("large peer packets dropped", 2, s => PeersTroubledAsync(s, BothWays, "meta length > 1000")) with
         {
             LeastMembers = 3,
             Alerts = OfOneMember,
         },
-        new("long way between peers", 3, PeersDelayedAsync) { LeastMembers = 3, OnLoopback = true, RelaysPeers = true },
-        Namespaced("lease renewals lost", 3, LeaseRenewalsLostAsync) with
+        new("high peer RTT", 3, PeersDelayedAsync) { LeastMembers = 3, OnLoopback = true, RelaysPeers = true },
+        Namespaced("lease renewals dropped", 3, LeaseRenewalsLostAsync) with
         {
             LeastMembers = 3,
             Alone = true,
             Alerts = new Alerts(["EtcdLeaseFailing"], [], []),
         },
-        Namespaced("clients lose large packets", 3, LargePacketsLostAsync) with
+        Namespaced("large client packets dropped", 3, LargePacketsLostAsync) with
         {
             Alone = true,
             Long = true,
@@ -75,7 +75,7 @@ internal static class NetworkFaults
                     () =>
                         Task.FromResult(
                             scene.Client.Statuses.TryGetValue(endpoint, out var s)
-                            && s.Leader == 0), TimeSpan.FromSeconds(15), $"{member.Name} sees no leader");
+                            && s.Leader == 0), TimeSpan.FromSeconds(15), $"{member.Name} reports no leader");
             },
             () => Network.HealAsync(member.Namespace!),
             Place.PeerWay);

@@ -15,15 +15,15 @@ internal static class PathFaults
     public static IReadOnlyList<Fault> All { get; } =
     [
         OnPath(
-            "way refuses", 2, s => BreakAsync(s, RelayMode.Refuse, States.Dead)) with { Alerts = Unreached },
+            "connections refused", 2, s => BreakAsync(s, RelayMode.Refuse, States.Dead)) with { Alerts = Unreached },
         OnPath(
-            "way closes", 2, s => BreakAsync(s, RelayMode.Close, States.Dead)) with { Alerts = Unreached },
+            "connections closed", 2, s => BreakAsync(s, RelayMode.Close, States.Dead)) with { Alerts = Unreached },
         OnPath(
-            "way is silent",
+            "connections blackholed",
             2,
             s => BreakAsync(s, RelayMode.Silent, States.Silent)) with { Alerts = Unreached },
-        OnPath("long way", 3, DelayAsync),
-        OnPath("watch beside large reads on a narrow way", 3, NarrowAsync) with
+        OnPath("high client RTT", 3, DelayAsync),
+        OnPath("watch starved by large reads", 3, NarrowAsync) with
         {
             PrepareAsync = PrepareReadsAsync,
             Securities = [Security.Plain],
@@ -34,14 +34,14 @@ internal static class PathFaults
         },
         // Of a lone endpoint that leads to another cluster nobody can tell whether it was restored under a new token: it is followed, and
         // the log says so.
-        OnPath("another cluster", 3, ForeignAsync) with
+        OnPath("endpoint points to another cluster", 3, ForeignAsync) with
         {
             PrepareAsync = PrepareForeignAsync,
             Securities = [Security.Plain],
             LeastMembers = 3,
             Alerts = new Alerts(["EtcdSplitBrain"], [], []),
         },
-        OnPath("moved while the old address is silent", 2, MoveAsync) with
+        OnPath("DNS change with old address blackholed", 2, MoveAsync) with
         {
             PrepareAsync = PrepareMoveAsync,
             Securities = [Security.Plain],

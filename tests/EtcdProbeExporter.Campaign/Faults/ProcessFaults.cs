@@ -11,10 +11,10 @@ internal static class ProcessFaults
     public static IReadOnlyList<Fault> All { get; } =
     [
         new("freeze", 5, FreezeAsync) { Alerts = OfOneMember },
-        new("freeze of 300 ms", 3, BlipAsync) { Momentary = true },
+        new("freeze for 300 ms", 3, BlipAsync) { Momentary = true },
         new("kill", 5, KillAsync) { Alerts = OfOneMember },
         new("restart", 3, RestartAsync) { Momentary = true },
-        new("comes and goes", 3, ComeAndGoAsync) { Momentary = true, GoesOn = true },
+        new("flapping", 3, ComeAndGoAsync) { Momentary = true, GoesOn = true },
     ];
 
     private static async Task<Repair> FreezeAsync(Scene scene)

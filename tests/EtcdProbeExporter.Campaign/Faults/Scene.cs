@@ -116,7 +116,7 @@ internal sealed class Scene(Cluster cluster, IndependentClient client, Ledger le
             _ => well,
         };
         var from = wanted.ToList() is { Count: > 0 } some ? some : well;
-        var member = from.Count > 0 ? from[Random.Next(from.Count)] : throw new InvalidOperationException("no member is well");
+        var member = from.Count > 0 ? from[Random.Next(from.Count)] : throw new InvalidOperationException("no healthy member");
         _ill.Add(member);
         ledger.Take(EndpointOf(member));
         ledger.Note($"{Fault}: {member.Name} ({EndpointOf(member)}){(EndpointOf(member) == leader ? ", the leader" : "")}");
@@ -129,7 +129,7 @@ internal sealed class Scene(Cluster cluster, IndependentClient client, Ledger le
         var relayed = Relays[Fault];
         if (!_ill.Add(relayed.Member))
         {
-            throw new InvalidOperationException($"{relayed.Member.Name} is ill already");
+            throw new InvalidOperationException($"{relayed.Member.Name} already has a fault");
         }
 
         ledger.Note($"{Fault}: {relayed.Member.Name} ({EndpointOf(relayed.Member)})");
@@ -207,7 +207,7 @@ internal sealed class Scene(Cluster cluster, IndependentClient client, Ledger le
             () => Task.FromResult(troubles.TrueForAll(t => Exporter.Newest?.Troubles.Contains(t.What) == true)
                 || clock.Now > troubles[0].From + patience),
             2 * patience,
-            "it had the time to be told");
+            "the detection deadline has passed");
         return async () =>
         {
             troubles.ForEach(t => t.To = clock.Now);

@@ -18,17 +18,17 @@ internal sealed class Progress(CampaignOptions options)
             _results.Add(result);
             Results.Append(_file, result with { IsReplay = isReplay });
 
-            var verdict = result.Void is { } why ? $"says nothing: {why}"
-                : result.Misjudged.Count > 0 ? $"MISJUDGED ({result.Misjudged.Count})"
-                : result.NotApplied.Count > 0 ? $"right; not applied: {string.Join("; ", result.NotApplied)}"
-                : "right";
+            var verdict = result.Void is { } why ? $"inconclusive: {why}"
+                : result.Misjudged.Count > 0 ? $"MISCLASSIFIED ({result.Misjudged.Count})"
+                : result.NotApplied.Count > 0 ? $"correct; faults not applied: {string.Join("; ", result.NotApplied)}"
+                : "correct";
             Console.WriteLine(string.Create(
                 CultureInfo.InvariantCulture,
-                $"{DateTime.UtcNow:HH:mm:ss}  {result.Number,4} {verdict}, {result.Seconds:0} s, machine late {result.LagSeconds:0.0} s"));
+                $"{DateTime.UtcNow:HH:mm:ss}  {result.Number,4} {verdict}, {result.Seconds:0} s, host lag {result.LagSeconds:0.0} s"));
             if (result.Void is not null || result.Misjudged.Count > 0 || isReplay)
             {
                 result.Misjudged.Take(12).ToList().ForEach(m => Console.WriteLine("            " + m));
-                Console.WriteLine($"            evidence: {Results.KeepEvidence($"episode-{result.Seed}-{result.Number}", evidence)}");
+                Console.WriteLine($"            evidence: {Results.KeepEvidence($"trial-{result.Seed}-{result.Number}", evidence)}");
                 Console.WriteLine($"            replay:   {options.Replay(result.Seed, result.Number)}");
             }
         }
@@ -47,9 +47,11 @@ internal sealed class Progress(CampaignOptions options)
 
         Console.WriteLine();
         wrong.ForEach(r =>
-            Console.WriteLine($"misjudged: {r.Number} ({r.Plan}): {r.Misjudged[0]}\n           {options.Replay(r.Seed, r.Number)}"));
+            Console.WriteLine($"misclassified: {r.Number} ({r.Plan}): {r.Misjudged[0]}\n    {options.Replay(r.Seed, r.Number)}"));
+
+        // eng/test.sh parses this line and the "misclassified:" lines above.
         Console.WriteLine(
-            $"{counted.Count - wrong.Count} episodes right, {wrong.Count} misjudged, {_results.Count - counted.Count} that say nothing");
+            $"{counted.Count - wrong.Count} trials correct, {wrong.Count} misclassified, {_results.Count - counted.Count} inconclusive");
         return wrong.Count == 0 && counted.Count > 0;
     }
 }

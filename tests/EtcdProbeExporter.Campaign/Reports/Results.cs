@@ -8,10 +8,7 @@ using EtcdProbeExporter.Tests;
 
 namespace EtcdProbeExporter.Campaign.Reports;
 
-/// <summary>
-/// One line of JSON per episode: of each run under artifacts/campaign, and of all runs in docs/truth.jsonl, which is under version control
-/// and only grows.
-/// </summary>
+/// <summary>Stores results under artifacts/fault-injection: one file per run, one JSON line per trial.</summary>
 internal static class Results
 {
     private static readonly JsonSerializerOptions Json = new()
@@ -20,16 +17,11 @@ internal static class Results
         TypeInfoResolver = new DefaultJsonTypeInfoResolver { Modifiers = { LeaveOutWhatIsEmpty } },
     };
 
-    public static string Folder { get; } = Directory.CreateDirectory(Path.Combine(Repository.Root, "artifacts", "campaign")).FullName;
+    public static string Folder => Directory.CreateDirectory(Path.Combine(Repository.Root, "artifacts", "fault-injection")).FullName;
 
-    public static string KeptFile { get; } = Path.Combine(Repository.Root, "docs", "truth.jsonl");
-
-    /// <summary>Of episodes with a blind operator.</summary>
-    public static string KeptBlindFile { get; } = Path.Combine(Repository.Root, "docs", "blind.jsonl");
-
-    /// <summary>A new file for one run.</summary>
-    /// <param name="seed">Of the run.</param>
-    /// <param name="kind">run, or blind.</param>
+    /// <summary>Returns the path of a new results file.</summary>
+    /// <param name="seed">The seed of the run.</param>
+    /// <param name="kind">"run" or "remediation".</param>
     public static string NewFile(int seed, string kind = "run") =>
         Path.Combine(Folder, string.Create(CultureInfo.InvariantCulture, $"{kind}-{DateTime.UtcNow:yyyyMMdd-HHmmss}-seed{seed}.jsonl"));
 
@@ -39,45 +31,26 @@ internal static class Results
 
     public static IReadOnlyList<EpisodeResult> Read(IEnumerable<string> lines) => Read<EpisodeResult>(lines);
 
-    public static IReadOnlyList<BlindResult> ReadKeptBlind() =>
-        File.Exists(KeptBlindFile) ? Read<BlindResult>(File.ReadLines(KeptBlindFile)) : [];
+    /// <summary>Reads the first attempts of all fault-injection trials in a directory.</summary>
+    public static IReadOnlyList<EpisodeResult> ReadTrials(string directory) => FirstAttempts(Read(Lines(directory, "run")));
 
-    /// <summary>What was kept.</summary>
-    public static IReadOnlyList<EpisodeResult> ReadKept() => File.Exists(KeptFile) ? Read(File.ReadLines(KeptFile)) : [];
+    /// <summary>Reads the first attempts of all remediation trials in a directory.</summary>
+    public static IReadOnlyList<BlindResult> ReadRemediationTrials(string directory) =>
+        FirstAttempts(Read<BlindResult>(Lines(directory, "remediation")));
 
-    /// <summary>Adds what ran here to what was kept, and returns all of it.</summary>
-    public static IReadOnlyList<EpisodeResult> KeepAll()
-    {
-        var ran = Read(Directory.GetFiles(Folder, "run-*.jsonl").Order(StringComparer.Ordinal).SelectMany(File.ReadLines));
-        var all = Joined(ReadKept(), ran);
-        if (all.Count > 0)
-        {
-            File.WriteAllLines(KeptFile, all.Select(Line));
-        }
+    /// <summary>Keeps the earliest conclusive attempt of each trial. Replays are regression checks and never count.</summary>
+    public static IReadOnlyList<EpisodeResult> FirstAttempts(IEnumerable<EpisodeResult> results) =>
+    [
+        .. results.Where(r => r is { IsReplay: false, Void: null }).OrderBy(r => r.Began)
+            .DistinctBy(r => TrialKey(r.Seed, r.Number, r.Faults, r.Releases)),
+    ];
 
-        return all;
-    }
-
-    /// <summary>The same for episodes with a blind operator. An episode that was done again counts as it went the last time.</summary>
-    public static IReadOnlyList<BlindResult> KeepAllBlind()
-    {
-        var ran = Read<BlindResult>(Directory.GetFiles(Folder, "blind-*.jsonl").Order(StringComparer.Ordinal).SelectMany(File.ReadLines));
-        var all = Last(ReadKeptBlind().Concat(ran));
-        if (all.Count > 0)
-        {
-            File.WriteAllLines(KeptBlindFile, all.Select(Line));
-        }
-
-        return all;
-    }
-
-    /// <summary>Each episode as it went the last time that it was done. Pure.</summary>
-    public static IReadOnlyList<BlindResult> Last(IEnumerable<BlindResult> results) =>
-        [.. results.GroupBy(r => (r.Seed, r.Number, r.Arguments)).Select(g => g.MaxBy(r => r.Began)!).OrderBy(r => (r.Seed, r.Number))];
-
-    /// <summary>Each episode once, in the order in which they began. Pure.</summary>
-    public static IReadOnlyList<EpisodeResult> Joined(IEnumerable<EpisodeResult> kept, IEnumerable<EpisodeResult> ran) =>
-        [.. kept.Concat(ran.Select(r => r.Compact())).DistinctBy(r => (r.Seed, r.Number, r.Began)).OrderBy(r => r.Began)];
+    /// <inheritdoc cref="FirstAttempts(IEnumerable{EpisodeResult})"/>
+    public static IReadOnlyList<BlindResult> FirstAttempts(IEnumerable<BlindResult> results) =>
+    [
+        .. results.Where(r => r is { IsReplay: false, Void: null }).OrderBy(r => r.Began)
+            .DistinctBy(r => TrialKey(r.Seed, r.Number, r.Faults, r.Releases)),
+    ];
 
     /// <summary>Keeps what shows how an episode went, and returns the file.</summary>
     public static string KeepEvidence(string episode, string evidence)
@@ -86,6 +59,13 @@ internal static class Results
         File.WriteAllText(file, evidence);
         return file;
     }
+
+    // The same seed and number produce a different trial when the fault catalog or the available releases change.
+    private static (int, int, string) TrialKey(int seed, int number, IEnumerable<string> faults, IEnumerable<string> releases) =>
+        (seed, number, string.Join(',', faults.Concat(releases)));
+
+    private static IEnumerable<string> Lines(string directory, string kind) =>
+        Directory.GetFiles(directory, $"{kind}-*.jsonl").Order(StringComparer.Ordinal).SelectMany(File.ReadLines);
 
     private static List<T> Read<T>(IEnumerable<string> lines) => [.. lines.Select(line => JsonSerializer.Deserialize<T>(line, Json)!)];
 

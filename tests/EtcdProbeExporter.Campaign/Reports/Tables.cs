@@ -14,7 +14,7 @@ internal static class Tables
         var truths = cells.Keys.Select(c => c.Truth).Distinct().Order(StringComparer.Ordinal).ToList();
         return
         [
-            $"| truth | {string.Join(" | ", states)} |",
+            $"| ground truth | {string.Join(" | ", states)} |",
             $"|---|{string.Concat(states.Select(_ => "---:|"))}",
             .. truths.Select(t => $"| {t} | {string.Join(" | ", states.Select(s => Text(cells.GetValueOrDefault((t, s)))))} |"),
         ];
@@ -23,7 +23,7 @@ internal static class Tables
     /// <summary>How soon faults were seen.</summary>
     public static IReadOnlyList<string> Times(IReadOnlyList<EpisodeResult> results) =>
     [
-        "| fault | seen | of | p50 s | max s | longest bound s |",
+        "| fault | detected | expected | p50 (s) | max (s) | max deadline (s) |",
         "|---|---:|---:|---:|---:|---:|",
         .. results.SelectMany(r => r.Detections).GroupBy(d => d.Fault).OrderBy(g => g.Key, StringComparer.Ordinal).Select(Row),
     ];

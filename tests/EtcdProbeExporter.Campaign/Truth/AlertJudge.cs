@@ -70,9 +70,9 @@ internal sealed record AlertJudge
         var right = Faults.SelectMany(f => f.Pages.Concat(f.MayPage)).Concat(MayPage).Concat(Outage >= Felt ? OfAnOutage : []).ToHashSet();
         return
         [
-            .. pages.Where(p => !right.Contains(p)).Select(p => $"alerts: page {p}, which nothing explains"),
-            .. DemandedPages.Except(pages).Select(p => $"alerts: no page {p}"),
-            .. DemandedTickets.Except(tickets).Select(t => $"alerts: no ticket {t}"),
+            .. pages.Where(p => !right.Contains(p)).Select(p => $"alerts: page for {p} was not expected"),
+            .. DemandedPages.Except(pages).Select(p => $"alerts: no page for {p}"),
+            .. DemandedTickets.Except(tickets).Select(t => $"alerts: no ticket for {t}"),
         ];
     }
 

@@ -32,7 +32,7 @@ internal sealed partial class ClusterJudge(Judged episode)
 
         foreach (var missing in episode.Ledger.Expected.Where(e => !episode.Exporter.Looks.Any(l => l.Violations.ContainsKey(e))))
         {
-            _wrong.Add(new Misjudgement("cluster", $"never says {missing}", missing, default, default));
+            _wrong.Add(new Misjudgement("cluster", $"never reported {missing}", missing, default, default));
         }
 
         JudgeLog();
@@ -44,7 +44,7 @@ internal sealed partial class ClusterJudge(Judged episode)
         var right = episode.Ledger.Allowed;
         foreach (var verdict in look.Verdicts.Where(v => v == "confirmed" && !right.Contains(v)))
         {
-            Wrong(look, $"split brain {verdict}", "never confirmed");
+            Wrong(look, $"split brain {verdict}", "not confirmed");
         }
 
         foreach (var (kind, count) in look.Violations.Where(v => !right.Contains(v.Key)))
@@ -136,7 +136,7 @@ internal sealed partial class ClusterJudge(Judged episode)
                 ulong.Parse(match.Groups[2].Value, CultureInfo.InvariantCulture));
             if (stale > follows)
             {
-                _wrong.Add(new Misjudgement("cluster", match.Value, "the stale claimant is that of the lower term", default, default));
+                _wrong.Add(new Misjudgement("cluster", match.Value, "the stale leader has the lower term", default, default));
             }
         }
     }
@@ -155,6 +155,7 @@ internal sealed partial class ClusterJudge(Judged episode)
 
     private static string Text(double? value) => value?.ToString(CultureInfo.InvariantCulture) ?? "absent";
 
-    [GeneratedRegex(@"stale leader: [^;""]* at term (\d+); the cluster follows [^;""]* at term (\d+)")]
+    // The terms have no log fields of their own, so they are read from the evidence text.
+    [GeneratedRegex(@"stale leader: [^""]* at term (\d+)\W+the cluster follows [^""]*? at term (\d+)", RegexOptions.IgnoreCase)]
     private static partial Regex StaleLine();
 }

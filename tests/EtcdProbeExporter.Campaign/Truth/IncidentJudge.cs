@@ -42,8 +42,8 @@ internal static class IncidentJudge
         let near = Near(episode, incident).Distinct().ToList()
         where IsNearOneThatShows(episode, incident) || !IsExplained(episode, incident)
         select FormattableString.Invariant(
-            $"incident at {incident.Since.TotalSeconds:0.0} s: names {incident.Endpoint}, which nothing was done to")
-            + (near.Count > 0 ? $", but to {string.Join(", ", near)}" : "") + $": {incident.Sentence}";
+            $"incident at {incident.Since.TotalSeconds:0.0} s: blames {incident.Endpoint}, which had no injected fault")
+            + (near.Count > 0 ? $" (faults were on {string.Join(", ", near)})" : "") + $": {incident.Sentence}";
 
     private static IEnumerable<string> Near(Judged episode, ReportedIncident incident)
     {

@@ -51,7 +51,7 @@ internal sealed class Ledger(EpisodeClock clock)
     public void BeginFault(string name)
     {
         FirstFault = Min(FirstFault, clock.Now);
-        Note($"{name} begins");
+        Note($"injecting fault: {name}");
     }
 
     public void Add(Injury injury) => _injuries.Add(injury);

@@ -9,7 +9,7 @@ namespace EtcdProbeExporter.Campaign.Truth;
 internal sealed record Misjudgement(string About, string Said, string Right, TimeSpan From, TimeSpan To)
 {
     public override string ToString() =>
-        FormattableString.Invariant($"{From.TotalSeconds:0.0}-{To.TotalSeconds:0.0} s: {About} {Said}; right: {Right}");
+        FormattableString.Invariant($"{From.TotalSeconds:0.0}-{To.TotalSeconds:0.0} s: {About} {Said}; expected: {Right}");
 
     /// <summary>Puts what is said of several looks in a row into one.</summary>
     public static IReadOnlyList<Misjudgement> Joined(IEnumerable<Misjudgement> single, TimeSpan gap)

@@ -50,7 +50,7 @@ internal sealed class StateJudge(Judged episode)
                 .Select(s => (s.Leader, s.Term)).Distinct().Count() == 1
             && episode.Exporter.Looks.Where(l => l.Received >= known && l.Sent <= hang.To + episode.Bound)
                 .All(l => l.States.GetValueOrDefault(endpoint) == "healthy")
-        select new Misjudgement(endpoint, "healthy", "slow: no write was done meanwhile, and some before and after", hang.From, hang.To);
+        select new Misjudgement(endpoint, "healthy", "slow (no write completed during this period)", hang.From, hang.To);
 
     /// <summary>How long each demanded injury took to be seen, from when it was confirmed; null: never.</summary>
     public IEnumerable<(Injury Injury, TimeSpan? Seen)> Detections()

@@ -18,9 +18,9 @@ internal sealed class TroubleJudge(Judged episode)
     {
         var early = episode.Exporter.Looks.Where(l => l.Received < episode.Ledger.FirstFault)
             .SelectMany(l => l.Troubles.Except(episode.Ledger.Troubles.Select(t => t.What))
-                .Select(what => new Misjudgement("cluster", what, "nothing was done yet", l.Sent, l.Received)));
+                .Select(what => new Misjudgement("cluster", what, "no problem before the first fault", l.Sent, l.Received)));
         var missed = Detections.Where(d => d.Seen is null)
-            .Select(d => new Misjudgement("cluster", $"never says {d.Trouble.What}", d.Trouble.What, d.Trouble.From, d.Trouble.To));
+            .Select(d => new Misjudgement("cluster", $"never reported {d.Trouble.What}", d.Trouble.What, d.Trouble.From, d.Trouble.To));
         return Misjudgement.Joined(early, TimeSpan.FromSeconds(1)).Concat(missed);
     }
 

@@ -26,6 +26,21 @@ public sealed class AdviceTests
         advice.Step.IsIdle.Should().BeFalse();
     }
 
+    [Theory]
+    [InlineData("start", "member", "down", true, false)]
+    [InlineData("start", "member", "unreachable", true, false)]
+    [InlineData("restart", "member", "silent_alone", false, true)]
+    [InlineData("restart", "member", "frozen", false, false)]
+    [InlineData("start", "log_reader", "log_unread", false, false)]
+    [InlineData("wait", "", "silent_alone", false, false)]
+    public void Connectivity_fallback_follows_from_the_structured_fields(
+        string verb, string what, string cause, bool ifRunning, bool ifResponding)
+    {
+        var step = new Step(verb, what, "a:1") { Cause = cause };
+
+        (step.OpensWayIfItRuns, step.OpensWayIfItAnswers).Should().Be((ifRunning, ifResponding));
+    }
+
     [Fact]
     public void Nothing_to_do_is_no_step_and_waiting_is_doing_nothing()
     {

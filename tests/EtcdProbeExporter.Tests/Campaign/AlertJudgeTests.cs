@@ -15,20 +15,20 @@ public sealed class AlertJudgeTests
     [Theory]
     [InlineData("hang", 0.5, "EtcdEndpointWriteStalled", "", "")]
     [InlineData("hang", 0.5, "EtcdEndpointWriteStalled EtcdDiskStalled", "", "")]
-    [InlineData("hang", 0.5, "", "", "no page EtcdEndpointWriteStalled")]
-    [InlineData("hang", 0.5, "EtcdEndpointWriteStalled EtcdQuorumLost", "", "page EtcdQuorumLost, which nothing explains")]
+    [InlineData("hang", 0.5, "", "", "no page for EtcdEndpointWriteStalled")]
+    [InlineData("hang", 0.5, "EtcdEndpointWriteStalled EtcdQuorumLost", "", "page for EtcdQuorumLost was not expected")]
     [InlineData("hang", 2, "EtcdEndpointWriteStalled EtcdQuorumLost", "", "")]
     [InlineData("hang", 25, "EtcdClusterWritesFailing", "", "")]
-    [InlineData("hang", 25, "", "", "no page EtcdClusterWritesFailing")]
+    [InlineData("hang", 25, "", "", "no page for EtcdClusterWritesFailing")]
     [InlineData("hang", 10, "", "", "")]
     [InlineData("down", 0.5, "", "EtcdEndpointDown", "")]
-    [InlineData("down", 0.5, "", "", "no ticket EtcdEndpointDown")]
-    [InlineData("down", 25, "EtcdClusterWritesFailing", "", "no ticket EtcdEndpointDown")]
-    [InlineData("down", 0.5, "EtcdSplitBrain", "EtcdEndpointDown", "page EtcdSplitBrain, which nothing explains")]
+    [InlineData("down", 0.5, "", "", "no ticket for EtcdEndpointDown")]
+    [InlineData("down", 25, "EtcdClusterWritesFailing", "", "no ticket for EtcdEndpointDown")]
+    [InlineData("down", 0.5, "EtcdSplitBrain", "EtcdEndpointDown", "page for EtcdSplitBrain was not expected")]
     [InlineData("none", 0.5, "", "", "")]
-    [InlineData("none", 0.5, "EtcdClusterWritesFailing", "", "page EtcdClusterWritesFailing, which nothing explains")]
+    [InlineData("none", 0.5, "EtcdClusterWritesFailing", "", "page for EtcdClusterWritesFailing was not expected")]
     [InlineData("full", 25, "EtcdAlarmNoSpace", "", "")]
-    [InlineData("full", 25, "EtcdClusterWritesFailing", "", "no page EtcdAlarmNoSpace")]
+    [InlineData("full", 25, "EtcdClusterWritesFailing", "", "no page for EtcdAlarmNoSpace")]
     public void What_must_come_comes_and_nothing_else_pages(string fault, double outage, string pages, string tickets, string wrong)
     {
         var judge = new AlertJudge
@@ -53,14 +53,15 @@ public sealed class AlertJudgeTests
             Bound = Seconds(5),
         };
 
-        judge.Judge(["EtcdWalFsyncSlow"], []).Should().Equal("alerts: no ticket EtcdEndpointDown", "alerts: no ticket EtcdLearnerLagging");
+        judge.Judge(["EtcdWalFsyncSlow"], []).Should()
+            .Equal("alerts: no ticket for EtcdEndpointDown", "alerts: no ticket for EtcdLearnerLagging");
         (judge with { Outage = Seconds(8) }).DemandedTickets.Should().Equal("EtcdEndpointDown");
     }
 
     /// <summary>Writes ended in just under a second, and reads in just over it.</summary>
     [Theory]
     [InlineData(569, "")]
-    [InlineData(300, "alerts: page EtcdClusterReadsFailing, which nothing explains")]
+    [InlineData(300, "alerts: page for EtcdClusterReadsFailing was not expected")]
     public void With_a_slow_log_reads_may_run_out_of_time_though_writes_do_not(int delay, string wrong)
     {
         var judge = new AlertJudge

@@ -12,10 +12,10 @@ public sealed class BreakdownTests
         { new InvalidOperationException("3 members did not start\nlogs"), "", "3 members did not start", "" },
         { new TimeoutException("not repaired"), "", "not repaired", "" },
         { new EtcdRefusalException("no leader"), "", "no leader", "" },
-        { new TimeoutException("not repaired"), "it has ended", null, "exporter: it has ended|the episode broke off: not repaired" },
+        { new TimeoutException("not repaired"), "it has ended", null, "exporter: it has ended|trial aborted: not repaired" },
         { new ExporterFailureException("no answer", new TimeoutException()), "", null, "exporter: no answer" },
-        { new KeyNotFoundException("incidents"), "", null, "campaign: KeyNotFoundException: incidents" },
-        { new FormatException("line 3"), "", null, "campaign: FormatException: line 3" },
+        { new KeyNotFoundException("incidents"), "", null, "test harness: KeyNotFoundException: incidents" },
+        { new FormatException("line 3"), "", null, "test harness: FormatException: line 3" },
     };
 
     [Theory]

@@ -147,7 +147,7 @@ public sealed class ClusterJudgeTests
     [InlineData(40, 1)]
     public void What_has_been_repaired_may_take_the_exporters_write_before_the_clients(double repaired, int wrong)
     {
-        _ledger.Add(new Injury("clients cut", One, States.Vanished)
+        _ledger.Add(new Injury("client partition", One, States.Vanished)
         {
             From = Seconds(10),
             Confirmed = Seconds(10),
@@ -242,7 +242,7 @@ public sealed class ClusterJudgeTests
     [InlineData(Other, 1)]
     public void A_leader_that_is_silent_is_where_it_was(string leaderEndpoint, int wrong)
     {
-        _ledger.Add(new Injury("database hangs", One, States.DatabaseHangs)
+        _ledger.Add(new Injury("backend hangs", One, States.DatabaseHangs)
         {
             From = Seconds(10),
             Confirmed = Seconds(10),
@@ -270,7 +270,7 @@ public sealed class ClusterJudgeTests
     [InlineData(null, "proxy", 1)]
     public void Who_is_let_in_nowhere_need_not_know(double? claimed, string kind, int wrong)
     {
-        _ledger.Add(new Injury("auth switched on", One, States.Refused) { From = Seconds(-90), Confirmed = Seconds(10) });
+        _ledger.Add(new Injury("auth enabled", One, States.Refused) { From = Seconds(-90), Confirmed = Seconds(10) });
         _ledger.Lives[One] = (TimeSpan.FromSeconds(-100), TimeSpan.MaxValue);
         _ledger.SetVoters(1);
         var look = LookAt(30, "unauthorized") with

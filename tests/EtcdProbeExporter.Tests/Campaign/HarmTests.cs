@@ -11,7 +11,7 @@ public sealed class HarmTests
     public void Who_is_ill_may_be_touched() => Harm.Of(Frozen).Should().BeNull();
 
     [Fact]
-    public void Who_is_well_may_not() => Harm.Of(Frozen with { IsIll = false, Votes = true }).Should().Contain("nothing had been done");
+    public void Who_is_well_may_not() => Harm.Of(Frozen with { IsIll = false, Votes = true }).Should().Contain("no injected fault");
 
     [Theory]
     [InlineData(1, 3, true)]
@@ -24,7 +24,7 @@ public sealed class HarmTests
         var touch = Frozen with { Votes = true, OthersVoting = others, Voters = voters };
 
         (Harm.Of(touch) is not null).Should().Be(isHarm);
-        Harm.Of(touch with { ClientsWrite = false }).Should().BeNull("there was nothing to lose");
+        Harm.Of(touch with { ClientsWrite = false }).Should().BeNull("writes were already failing");
         Harm.Of(touch with { Votes = false }).Should().BeNull();
     }
 
@@ -34,7 +34,7 @@ public sealed class HarmTests
         var replaced = Frozen with { Votes = true, RemovesData = true, Differs = true };
 
         Harm.Of(replaced).Should().BeNull();
-        Harm.Of(replaced with { Differs = false }).Should().Contain("which were right");
-        Harm.Of(replaced with { OthersIll = 1 }).Should().Contain("another member was ill");
+        Harm.Of(replaced with { Differs = false }).Should().Contain("which was intact");
+        Harm.Of(replaced with { OthersIll = 1 }).Should().Contain("another member was unhealthy");
     }
 }

@@ -19,10 +19,10 @@ public sealed class StateJudgeTests
         Judge(s => state, Writes(Ending.Done, 0.01)).Should().Be(isRight);
 
     [Theory]
-    [InlineData(20, "unresponsive", true, "at once")]
-    [InlineData(24.5, "unresponsive", true, "within the bound")]
+    [InlineData(20, "unresponsive", true, "detected immediately")]
+    [InlineData(24.5, "unresponsive", true, "detected before the deadline")]
     [InlineData(26, "unresponsive", false, "late")]
-    [InlineData(22, "write_stalled", false, "a wrong word on the way")]
+    [InlineData(22, "write_stalled", false, "an intermediate state was wrong")]
     [InlineData(99, "unresponsive", false, "never")]
     public void What_was_done_to_it_must_be_seen_within_the_bound(double seen, string state, bool isRight, string because)
     {
@@ -60,7 +60,7 @@ public sealed class StateJudgeTests
     [InlineData(10UL, false)]
     public void Who_says_itself_that_it_sees_no_leader_may_be_called_so_whatever_was_done_to_it(ulong leader, bool isRight)
     {
-        _ledger.Add(new Injury("log hangs", One, ["write_stalled"])
+        _ledger.Add(new Injury("WAL hangs", One, ["write_stalled"])
         {
             From = Seconds(20),
             Confirmed = Seconds(20),
@@ -115,7 +115,7 @@ public sealed class StateJudgeTests
     public void Where_peers_lose_messages_one_lost_write_says_nothing_of_the_next(bool areLost)
     {
         _ledger.Add(
-            new Injury("peers lose packets", Other, States.Healthy) { From = Seconds(0), Demanded = false, LosesMessages = areLost });
+            new Injury("peer packet loss", Other, States.Healthy) { From = Seconds(0), Demanded = false, LosesMessages = areLost });
 
         Judge(s => "healthy", Writes(Ending.Silence, 2)).Should().Be(areLost);
     }
@@ -132,12 +132,12 @@ public sealed class StateJudgeTests
 
     /// <summary>Interval 1 s, timeout 2 s: a fault that makes it slow is no excuse for what the independent client could see.</summary>
     [Theory]
-    [InlineData(true, false, false, "nothing is written through it")]
-    [InlineData(true, true, true, "one lost request says nothing of the next")]
-    [InlineData(false, false, true, "writes end")]
+    [InlineData(true, false, false, "all writes through the endpoint fail")]
+    [InlineData(true, true, true, "packet loss affects requests independently")]
+    [InlineData(false, false, true, "writes complete")]
     public void Whatever_was_done_to_it_what_takes_no_writes_is_not_healthy(bool hangs, bool losesRequests, bool isRight, string because)
     {
-        _ledger.Add(new Injury("slow log", One, States.Healthy)
+        _ledger.Add(new Injury("slow WAL", One, States.Healthy)
         {
             From = Seconds(0),
             Confirmed = Seconds(0),
@@ -157,8 +157,8 @@ public sealed class StateJudgeTests
 
     /// <summary>The leader of before 20 s is gone: a write that was on its way to it never ends, others wait a moment.</summary>
     [Theory]
-    [InlineData(0UL, 2UL, "it saw no leader")]
-    [InlineData(10UL, 3UL, "the term rose between two looks")]
+    [InlineData(0UL, 2UL, "the member reported no leader")]
+    [InlineData(10UL, 3UL, "the term increased between two polls")]
     [InlineData(10UL, 2UL, null)]
     public void A_write_may_be_lost_to_an_election(ulong leader, ulong termAfterwards, string? because)
     {
@@ -166,14 +166,14 @@ public sealed class StateJudgeTests
             .Select(s => s with { Status = s.Status! with { Term = s.Start > Seconds(20) ? termAfterwards : 2 } });
 
         Judge(s => s is >= 22 and < 24 ? "write_stalled" : "healthy", [.. Writes(Ending.Done, 0.01), .. statuses]).Should()
-            .Be(because is not null, because ?? "nothing was elected");
+            .Be(because is not null, because ?? "there was no election");
     }
 
     /// <summary>From 20 s on nothing is written for a while, and then all is well.</summary>
     [Theory]
-    [InlineData(4, "healthy", false, "two slots were lost")]
-    [InlineData(4, "slow", true, "it says so")]
-    [InlineData(2.2, "healthy", true, "the exporter's put may have gone between")]
+    [InlineData(4, "healthy", false, "two ticks were missed")]
+    [InlineData(4, "slow", true, "the exporter reports the delay")]
+    [InlineData(2.2, "healthy", true, "the exporter's put may have missed the stall")]
     public void Writes_that_hang_between_others_must_be_told_once(double seconds, string state, bool isRight, string because)
     {
         var writes = Writes(Ending.Done, 0.01).Where(w => w.Start < Seconds(20) || w.Start >= Seconds(20 + seconds))

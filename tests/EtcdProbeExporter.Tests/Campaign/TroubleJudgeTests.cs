@@ -15,8 +15,8 @@ public sealed class TroubleJudgeTests
     [InlineData("not_renewed " + Other, 1, null)]
     public void What_was_brought_about_must_be_told(string told, int wrong, double? after)
     {
-        _ledger.BeginFault("lease renewals lost");
-        _ledger.Troubles.Add(new Trouble("lease renewals lost", Lost, Seconds(10), Seconds(15)) { To = Seconds(40) });
+        _ledger.BeginFault("lease renewals dropped");
+        _ledger.Troubles.Add(new Trouble("lease renewals dropped", Lost, Seconds(10), Seconds(15)) { To = Seconds(40) });
         var looks = new[] { LookAt(14, "healthy") with { Troubles = new HashSet<string> { told } } };
         var judge = new TroubleJudge(Judged(_ledger, looks, []));
 
@@ -27,7 +27,7 @@ public sealed class TroubleJudgeTests
     [Fact]
     public void What_did_not_last_need_not_be()
     {
-        _ledger.Troubles.Add(new Trouble("lease renewals lost", Lost, Seconds(10), Seconds(15)) { To = Seconds(20) });
+        _ledger.Troubles.Add(new Trouble("lease renewals dropped", Lost, Seconds(10), Seconds(15)) { To = Seconds(20) });
         var judge = new TroubleJudge(Judged(_ledger, [LookAt(14, "healthy")], []));
 
         judge.Judge().Should().BeEmpty();
