@@ -47,13 +47,14 @@ internal static class CertificateFindings
     {
         var left = shown.End - now;
         var text = $"{shown.Which} {(left <= TimeSpan.Zero ? "has expired" : "expires")} at {Wording.OfMinute(shown.End)}";
+        var expiry = new CertificateExpiry(shown.Cause.Name, IsCa: shown.Begin is null, shown.End, HasExpired: left <= TimeSpan.Zero);
         if (Reached(Page))
         {
-            yield return Finding.Of(shown.Cause with { Alert = Alerts.CertificateExpiringPage }, endpoint, text);
+            yield return Finding.Of(shown.Cause with { Alert = Alerts.CertificateExpiringPage }, endpoint, text) with { Expiry = expiry };
         }
         else if (Reached(Ticket))
         {
-            yield return Finding.Of(shown.Cause, endpoint, text);
+            yield return Finding.Of(shown.Cause, endpoint, text) with { Expiry = expiry };
         }
 
         bool Reached((double Seconds, double Share) limit) =>

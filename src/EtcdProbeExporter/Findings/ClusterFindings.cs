@@ -47,7 +47,7 @@ internal static class ClusterFindings
     // Nothing fails yet: what was read before is in force. It will, when the old secret is no longer accepted.
     private static IEnumerable<Finding> Credentials(Round round) => round.CredentialObjections.Select(objection => Finding.Of(
         Conditions.CredentialsUnusable, null,
-            $"credential files cannot be used, what was read before stays in use until they are repaired: {objection}"));
+            $"credential files cannot be used, what was read before stays in use until they are repaired", objection));
 
     /// <summary>Backups that are missing, old or cut off, by the thresholds of the alerts.</summary>
     private static IEnumerable<Finding> Backups(Round round) => round.Backups.SelectMany(backup => Backups(backup, round.At));
@@ -56,26 +56,26 @@ internal static class ClusterFindings
     {
         if (backup.Objection is { } objection)
         {
-            yield return Of(Conditions.BackupsNotListed, $"the backups {backup.Pattern} cannot be listed: {objection}");
+            yield return Of(Conditions.BackupsNotListed, $"the backups {backup.Pattern} cannot be listed", objection);
         }
         else if (backup.Newest is not { } newest)
         {
-            yield return Of(Conditions.BackupOld, $"there is no backup: no complete file matches {backup.Pattern}");
+            yield return Of(Conditions.BackupOld, "there is no backup", $"no complete file matches {backup.Pattern}");
         }
         else
         {
             if (now - newest.ModifiedAt > OldestBackup)
             {
                 yield return Of(
-                    Conditions.BackupOld, $"the newest backup is {Wording.OfSpan(now - newest.ModifiedAt)} old: {newest.Path}");
+                    Conditions.BackupOld, $"the newest backup is {Wording.OfSpan(now - newest.ModifiedAt)} old", newest.Path);
             }
 
             if (backup.UsualSize is { } usual && newest.Size < SmallestBackup * usual)
             {
                 yield return Of(
                     Conditions.BackupSmall,
-                    $"the newest backup has {Wording.OfBytes(newest.Size)}, those before it {Wording.OfBytes(usual)}: "
-                        + newest.Path);
+                    $"the newest backup has {Wording.OfBytes(newest.Size)}, those before it {Wording.OfBytes(usual)}",
+                        newest.Path);
             }
         }
     }
@@ -99,8 +99,8 @@ internal static class ClusterFindings
                     yield return Finding.Fault(
                         EndpointCauses.StaleLeader,
                         claim.Endpoint,
-                        $"{claim.Endpoint} ({claim.MemberName}) claims leadership at term {claim.Term}; the cluster follows {follows}: "
-                            + $"stale leader, "
+                        $"{claim.Endpoint} ({claim.MemberName}) claims leadership at term {claim.Term}; the cluster follows {follows}",
+                        "stale leader, "
                         + Cause(round, claim));
                 }
 
@@ -117,8 +117,8 @@ internal static class ClusterFindings
     private static IEnumerable<Finding> Violations(Round round) =>
         round.Violations.Where(v => round.At - v.At < Memory).Select(v => Of(
             ClusterCauses.Inconsistent,
-            $"a consistency guarantee was violated at {v.At.UtcDateTime:yyyy-MM-dd HH:mm:ss} UTC ({v.Violation.Kind.Label()}): "
-                + $"{v.Violation.What}"));
+            $"a consistency guarantee was violated at {v.At.UtcDateTime:yyyy-MM-dd HH:mm:ss} UTC ({v.Violation.Kind.Label()})",
+            v.Violation.What));
 
     private static IEnumerable<Finding> Service(Round round)
     {
@@ -141,12 +141,12 @@ internal static class ClusterFindings
 
         if (put is { Succeeded: false } write)
         {
-            yield return Fault(ClusterCauses.WritesFail, $"writes through any endpoint fail: {Wording.Failure(write)}");
+            yield return Fault(ClusterCauses.WritesFail, "writes through any endpoint fail", Wording.Failure(write));
         }
 
         if (get is { Succeeded: false } read)
         {
-            yield return Fault(ClusterCauses.ReadsFail, $"linearizable reads through any endpoint fail: {Wording.Failure(read)}");
+            yield return Fault(ClusterCauses.ReadsFail, "linearizable reads through any endpoint fail", Wording.Failure(read));
         }
 
         if (view.Members.Count > 0 && view.HasLeader == false)
@@ -166,13 +166,13 @@ internal static class ClusterFindings
         foreach (var endpoint in mismatch.NotInMemberList)
         {
             yield return Of(Conditions.NotInMemberList,
-                $"{endpoint} leads to a member that is not on the member list: it was removed, or belongs to another cluster");
+                $"{endpoint} leads to a member that is not on the member list", "it was removed, or belongs to another cluster");
         }
 
         foreach (var name in mismatch.NeverStarted)
         {
             yield return Of(Conditions.NeverStarted,
-                $"member {name} was added and has never started: until it does, the quorum counts it and it does not vote");
+                $"member {name} was added and has never started", "until it does, the quorum counts it and it does not vote");
         }
 
         foreach (var endpoint in mismatch.LearnerDisagrees)
@@ -247,17 +247,17 @@ internal static class ClusterFindings
         from release in RunningReleases.Of(round).Groups
         let notes = EtcdReleaseNotes.Of(release.Key, ReleaseMatter.LosesData).OrderBy(note => note.IsRare).ToList()
         where notes.Count > 0
-        let text = $"{RunningReleases.Say(release)}, which can lose data or let members differ: "
-            + $"{string.Join("; ", notes.Select(note => note.What))}. It is mended in {notes.Max(note => note.FixedIn)}"
+        let summary = $"{RunningReleases.Say(release)}, which can lose data or let members differ"
+        let evidence = $"{string.Join("; ", notes.Select(note => note.What))}. It is mended in {notes.Max(note => note.FixedIn)}"
         select notes.TrueForAll(note => note.IsRare)
-            ? Note(Alerts.VersionsDiffer, text)
-            : Of(Conditions.MayLoseData, text);
+            ? Note(Alerts.VersionsDiffer, summary) with { Evidence = evidence }
+            : Of(Conditions.MayLoseData, summary, evidence);
 
     private static string Them(IReadOnlyList<string> names) => names.Count == 1 ? "it" : "them";
 
-    private static Finding Fault(Cause cause, string text) => Finding.Fault(cause, null, text);
+    private static Finding Fault(Cause cause, string summary, string evidence = "") => Finding.Fault(cause, null, summary, evidence);
 
-    private static Finding Of(Cause cause, string text) => Finding.Of(cause, null, text);
+    private static Finding Of(Cause cause, string summary, string evidence = "") => Finding.Of(cause, null, summary, evidence);
 
     private static Finding Note(Alert alert, string text) => Finding.Note(alert, null, text);
 }
@@ -292,9 +292,10 @@ internal static class QuorumWords
             yield return Finding.Fault(
                 ClusterCauses.NoReserve,
                 null,
+                part < quorum ? "one more failure may stop all writes" : "one more failure stops all writes",
                 part < quorum
-                    ? $"one more failure may stop all writes: they are still acknowledged, without {string.Join(" and ", missing)}"
-                    : $"one more failure stops all writes: {part} of {count} voting members take part, {quorum} are needed"
+                    ? $"they are still acknowledged, without {string.Join(" and ", missing)}"
+                    : $"{part} of {count} voting members take part, {quorum} are needed"
                         + (missing.Count > 0 ? $"; missing: {string.Join(", ", missing)}" : ""));
         }
     }
@@ -306,5 +307,5 @@ internal static class QuorumWords
 
     private static string Why(Voter voter, Round round) =>
         voter.Endpoint is not { } endpoint ? "never started"
-            : EndpointCauses.Of(endpoint, round)?.Now.Split(',')[0] ?? endpoint.Traits.Word;
+            : EndpointCauses.Of(endpoint, round) is { } cause ? cause.Brief ?? cause.Now : endpoint.Traits.Word;
 }

@@ -39,7 +39,7 @@ internal static class Diagnosis
             var isNew = finding.Cause is not { } cause
                 || (causes.Add(cause.Name) && (cause.Explains != Specificity.Follows || cause == ClusterCauses.QuorumLost));
             var step = finding.Cause?.Explains != Specificity.Follows && steps.Add(finding.DoNow) ? finding.DoNow : "";
-            yield return (finding, isNew ? finding.Text : finding.Text.Split(": ")[0], step);
+            yield return (finding, isNew ? finding.Text : finding.Summary, step);
         }
     }
 

@@ -19,6 +19,7 @@ internal static class EndpointCauses
     {
         Now = "lets a part of its calls hang, so one of the members behind it does not answer",
         Past = "let a part of its calls hang, so one of the members behind it did not answer",
+        Brief = "lets a part of its calls hang",
         State = EndpointState.Unresponsive,
         IsProven = static (endpoint, _) => IsShared(endpoint),
     });
@@ -39,6 +40,7 @@ internal static class EndpointCauses
     {
         Now = "cannot be looked up, no name server answers the exporter",
         Past = "could not be looked up, no name server answered the exporter",
+        Brief = "cannot be looked up",
         State = EndpointState.Unreachable,
         IsOurs = true,
         IsProven = Meets(Obstacle.NameServerSilent),
@@ -76,6 +78,7 @@ internal static class EndpointCauses
     {
         Now = "is asked with http where it wants https, or the other way round",
         Past = "was asked with http where it wanted https, or the other way round",
+        Brief = "is asked with http where it wants https",
         State = EndpointState.Unreachable,
         IsOurs = true,
         IsProven = static (endpoint, _) => Meets(endpoint, Obstacle.Wordless) && endpoint.Probes.Kind is null, // it has never answered
@@ -157,6 +160,7 @@ internal static class EndpointCauses
     {
         Now = "does not answer, its process is stopped or hangs",
         Past = "did not answer, its process was stopped or hung",
+        Brief = "does not answer",
         State = EndpointState.Unresponsive,
     });
 
@@ -179,6 +183,7 @@ internal static class EndpointCauses
     {
         Now = "asks for a client certificate, and the exporter has none",
         Past = "asked for a client certificate, and the exporter had none",
+        Brief = "asks for a client certificate",
         State = EndpointState.TlsError,
         IsOurs = true,
         IsProven = Meets(Obstacle.NoClientCertificate),
@@ -189,6 +194,7 @@ internal static class EndpointCauses
     {
         Now = "refuses the exporter, whose client certificate has expired",
         Past = "refused the exporter, whose client certificate had expired",
+        Brief = "refuses the exporter",
         State = EndpointState.TlsError,
         IsOurs = true,
         IsProven = Meets(Obstacle.ClientCertificateExpired),
@@ -236,6 +242,7 @@ internal static class EndpointCauses
     {
         Now = "cannot be probed, the TLS handshake fails",
         Past = "could not be probed, the TLS handshake failed",
+        Brief = "cannot be probed",
         State = EndpointState.TlsError,
     });
 
@@ -243,6 +250,7 @@ internal static class EndpointCauses
     {
         Now = "asks for a user, and the exporter has none",
         Past = "asked for a user, and the exporter had none",
+        Brief = "asks for a user",
         State = EndpointState.Unauthorized,
         IsOurs = true,
         IsProven = static (endpoint, _) =>
@@ -262,6 +270,7 @@ internal static class EndpointCauses
     {
         Now = "has not heard that an alarm is over, so its disk hangs or it is cut off from the other members",
         Past = "had not heard that an alarm was over, so its disk hung or it was cut off from the other members",
+        Brief = "has not heard that an alarm is over",
         State = EndpointState.NoSpace,
         IsProven = HasOldAlarm,
     });
@@ -289,6 +298,7 @@ internal static class EndpointCauses
     {
         Now = "is under an alarm for different data, and the data of all members agree",
         Past = "was under an alarm for different data, and the data of all members agreed",
+        Brief = "is under an alarm for different data",
         State = EndpointState.Corrupt,
         StopsWrites = true,
         IsProven = static (_, round) => round.Data is { AreSame: true, Members: var compared } && compared == round.View.Voters?.Count,
@@ -299,6 +309,7 @@ internal static class EndpointCauses
         Name = "only_member",
         Now = "is under an alarm for different data, and there is no other member",
         Past = "was under an alarm for different data, and there was no other member",
+        Brief = "is under an alarm for different data",
         IsProven = static (_, round) => round.View.Voters?.Count == 1,
     });
 
@@ -453,6 +464,7 @@ internal static class EndpointCauses
     {
         Now = "lost calls while it waited for a leader, and has one now",
         Past = "lost calls while it waited for a leader",
+        Brief = "lost calls while it waited for a leader",
         State = EndpointState.NoLeader,
         Explains = Specificity.Follows,
         IsProven = static (endpoint, round) => round.View.HasLeader == true && IsLedAgain(endpoint),
@@ -515,6 +527,7 @@ internal static class EndpointCauses
     {
         Now = "is slow, or one of the members behind it is",
         Past = "was slow, or one of the members behind it was",
+        Brief = "is slow",
         State = EndpointState.Slow,
         Explains = Specificity.Vague,
         IsProven = static (endpoint, _) => IsShared(endpoint),
@@ -525,6 +538,7 @@ internal static class EndpointCauses
     {
         Now = "is slow, also where no disk is needed",
         Past = "was slow, also where no disk was needed",
+        Brief = "is slow",
         State = EndpointState.Slow,
         Explains = Specificity.Vague,
         IsProven = static (endpoint, _) => endpoint.Probes.IsWaySlow ?? new[] { ProbeOperation.GetLocal, ProbeOperation.Status }.All(
@@ -536,6 +550,7 @@ internal static class EndpointCauses
     {
         Now = "is slow, and so is the leader",
         Past = "was slow, and so was the leader",
+        Brief = "is slow",
         State = EndpointState.Slow,
         Explains = Specificity.Follows,
         IsProven = static (endpoint, round) => round.View.Leader?.Endpoint is { } leader && leader != endpoint.Label

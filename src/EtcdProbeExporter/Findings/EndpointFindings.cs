@@ -81,13 +81,14 @@ internal static class EndpointFindings
         var label = probes.Address.Label;
         if (endpoint.Traits.IsUsable && endpoint.Outages is { ComeAndGo: true, LastState: var last } outages)
         {
-            yield return Finding.Fault(EndpointCauses.ComesAndGoes, label, $"{who} comes and goes: {outages}, {last.Label()} last");
+            yield return Finding.Fault(EndpointCauses.ComesAndGoes, label, $"{who} comes and goes", $"{outages}, {last.Label()} last");
         }
         else if (EndpointCauses.Of(endpoint, round) is { } cause)
         {
             if (cause != EndpointCauses.AppliesNothing || !StallWords.AllApplyNothing(round)) // said once, of the cluster
             {
-                yield return Finding.Fault(cause, label, Evidence(cause, endpoint, round));
+                var (summary, evidence) = Describe(cause, endpoint, round);
+                yield return Finding.Fault(cause, label, summary, evidence);
             }
         }
         else if (endpoint.State == EndpointState.Learner)
@@ -104,26 +105,27 @@ internal static class EndpointFindings
     }
 
     /// <summary>What is wrong with it, and by what that is known.</summary>
-    private static string Evidence(Cause cause, EndpointVerdict endpoint, Round round)
+    private static (string Summary, string Evidence) Describe(Cause cause, EndpointVerdict endpoint, Round round)
     {
         var (probes, who) = (endpoint.Probes, Wording.Who(endpoint.Probes, round.View));
         var failures = probes.NewConnectionObjection is { } objection ? objection.Detail : StallWords.Failures(probes);
-        var what = $"{who} {cause.Now}{(failures.Length > 0 ? $": {failures}" : "")}";
+        var what = ($"{who} {cause.Now}", failures);
         return endpoint.State switch
         {
             _ when cause.Name == EndpointCauses.PartHangs.Name || cause.Name == EndpointCauses.FullNoMore.Name => what,
             _ when cause == EndpointCauses.PeersCrawl || cause == EndpointCauses.ApplyHangs || cause == EndpointCauses.Rejoins => what,
-            _ when cause == EndpointCauses.SlowPeers => $"{StallWords.OfSlow(endpoint, round)}; by their metrics no member's disk is slow",
+            _ when cause == EndpointCauses.SlowPeers && StallWords.OfSlow(endpoint, round) is var slow =>
+                (slow.Summary, $"{slow.Evidence}; by their metrics no member's disk is slow"),
             _ when endpoint.Traits.Hangs => StallWords.Of(endpoint, round),
             EndpointState.Slow => StallWords.OfSlow(endpoint, round),
-            EndpointState.ReadStalled => StallWords.OfReads(endpoint, round),
-            EndpointState.WatchStalled => StallWords.OfWatch(endpoint, round),
-            EndpointState.NoSpace => $"{who} is under a NOSPACE alarm ({AlarmOf(probes, AlarmKind.NoSpace, round)}): no writes until "
-                + "space is freed and the alarm disarmed",
-            EndpointState.Corrupt => $"{who} is under a CORRUPT alarm ({AlarmOf(probes, AlarmKind.Corrupt, round)}): members' data "
-                + "differ, do not restart or defragment before reading the runbook",
-            EndpointState.Foreign => $"{who} {cause.Now}: it answers for {Cluster(probes.Status?.ClusterId)}, the others for "
-                + Cluster(round.View.MainClusterId),
+            EndpointState.ReadStalled => (StallWords.OfReads(endpoint, round), ""),
+            EndpointState.WatchStalled => (StallWords.OfWatch(endpoint, round), ""),
+            EndpointState.NoSpace => ($"{who} is under a NOSPACE alarm ({AlarmOf(probes, AlarmKind.NoSpace, round)})", "no writes until "
+                + "space is freed and the alarm disarmed"),
+            EndpointState.Corrupt => ($"{who} is under a CORRUPT alarm ({AlarmOf(probes, AlarmKind.Corrupt, round)})", "members' data "
+                + "differ, do not restart or defragment before reading the runbook"),
+            EndpointState.Foreign => ($"{who} {cause.Now}", $"it answers for {Cluster(probes.Status?.ClusterId)}, the others for "
+                + Cluster(round.View.MainClusterId)),
             _ => what,
         };
     }
@@ -156,7 +158,8 @@ internal static class EndpointFindings
                 EndpointCauses.DataDifferSilently,
                 endpoint.Label,
                 $"{Wording.Who(endpoint.Probes, round.View)} has other data than the {round.Data!.Members - 1} members that it was "
-                    + "compared with: clients that read through it get wrong answers");
+                    + "compared with",
+                "clients that read through it get wrong answers");
         }
     }
 
@@ -186,7 +189,7 @@ internal static class EndpointFindings
             yield return Finding.Fault(
                 EndpointCauses.LargePacketsLost,
                 probes.Address.Label,
-                $"values of 4 KiB do not get through to {Wording.Who(probes, round.View)} or back, and small ones do: something on "
+                $"values of 4 KiB do not get through to {Wording.Who(probes, round.View)} or back, and small ones do", "something on "
                     + "the way drops large packets, such as an overlay or a VPN with a smaller MTU. Clients on the same way hang "
                     + "when they read or write more than fits a packet");
         }
@@ -200,7 +203,8 @@ internal static class EndpointFindings
                 EndpointCauses.WatchStarved,
                 probes.Address.Label,
                 $"a watch through {Wording.Who(probes, round.View)} waited {Wording.Of(delay)} while large ranges were read on its "
-                    + "connection, and another connection was served meanwhile: API servers that list many objects there see changes late");
+                    + "connection, and another connection was served meanwhile",
+                "API servers that list many objects there see changes late");
         }
     }
 

@@ -6,8 +6,17 @@ namespace EtcdProbeExporter.Findings;
 /// Something worth saying, in a sentence with its evidence. <paramref name="Endpoint"/> is null when it concerns the cluster;
 /// <paramref name="Runbook"/> names the alert of the same matter, whose page in <c>rules/runbooks</c> says what to do.
 /// </summary>
-internal sealed record Finding(Severity Level, string? Endpoint, string Text, string Runbook)
+internal sealed record Finding(Severity Level, string? Endpoint, string Summary, string Runbook)
 {
+    /// <summary>The evidence for <see cref="Summary"/>, or empty. Views omit it for a repeated or secondary finding.</summary>
+    public string Evidence { get; init; } = "";
+
+    /// <summary>The summary followed by its evidence.</summary>
+    public string Text => Evidence.Length == 0 ? Summary : $"{Summary}: {Evidence}";
+
+    /// <summary>The certificate that the finding warns about, or null for any other finding.</summary>
+    public CertificateExpiry? Expiry { get; init; }
+
     public Uri RunbookUrl(Uri? exporter) => RunbookLink.Url(exporter, Runbook, Cluster, Endpoint);
 
     /// <summary>The cluster that it is about; null: not known yet.</summary>
@@ -29,17 +38,19 @@ internal sealed record Finding(Severity Level, string? Endpoint, string Text, st
     public bool IsFault { get; init; }
 
     /// <summary>What an alert is about, by whatever severity that alert has: a page here is a page there.</summary>
-    public static Finding Of(Cause cause, string? endpoint, string text) => new(cause.Level, endpoint, text, cause.Alert.Name)
-    {
-        Cause = cause,
-    };
+    public static Finding Of(Cause cause, string? endpoint, string summary, string evidence = "") =>
+        new(cause.Level, endpoint, summary, cause.Alert.Name) { Cause = cause, Evidence = evidence };
 
     /// <summary>The same of something that fails now.</summary>
-    public static Finding Fault(Cause cause, string? endpoint, string text) => Of(cause, endpoint, text) with { IsFault = true };
+    public static Finding Fault(Cause cause, string? endpoint, string summary, string evidence = "") =>
+        Of(cause, endpoint, summary, evidence) with { IsFault = true };
 
     /// <summary>Worth knowing, and no reason to act; more is in the alert's runbook.</summary>
     public static Finding Note(Alert alert, string? endpoint, string text) => new(Severity.Info, endpoint, text, alert.Name);
 }
+
+/// <summary>Identifies a certificate warning across evaluations, so that the timeline records it once.</summary>
+internal sealed record CertificateExpiry(string Cause, bool IsCa, DateTimeOffset NotAfter, bool HasExpired);
 
 /// <summary>Where the runbook of an alert is.</summary>
 internal static class RunbookLink

@@ -32,7 +32,7 @@ internal static class IncidentWords
     {
         var cause = incident.Cause;
         var others = ByThemselves(incident).Where(f => f.Endpoint != cause.Endpoint && (!now || f.Until is null))
-            .ToLookup(f => f.Row.Now == cause.Row.Now);
+            .ToLookup(f => f.Row.Name == cause.Row.Name);
         var same = others[true].Select(Subject).Distinct().ToList();
         var different = others[false].DistinctBy(Subject).Where(f => !same.Contains(Subject(f))).ToList();
         return (same.Count > 0 ? $", {(same.Count <= MostOthers ? string.Join(" and ", same) : $"{same.Count} others")} too" : "")

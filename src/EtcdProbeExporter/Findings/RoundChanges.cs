@@ -1,7 +1,6 @@
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Probes;
-using EtcdProbeExporter.Rules;
 using EtcdProbeExporter.Verdicts;
 using EtcdProbeExporter.Verdicts.Consensus;
 
@@ -222,14 +221,14 @@ internal static class RoundChanges
             }
         }
 
-        foreach (var finding in now.Findings.Where(f => IsExpiry(f) && before.Findings.All(b => b.Text != f.Text)))
+        foreach (var finding in now.Findings.Where(f => IsNewExpiry(f, before)))
         {
             yield return Of(now, EventKind.Certificate, finding.Text) with { Endpoint = finding.Endpoint };
         }
     }
 
-    private static bool IsExpiry(Finding finding) =>
-        finding is { Endpoint: not null } && finding.Runbook == Alerts.CertificateExpiringTicket.Name;
+    private static bool IsNewExpiry(Finding finding, Round before) =>
+        finding.Expiry is not null && !before.Findings.Any(b => b.Endpoint == finding.Endpoint && b.Expiry == finding.Expiry);
 
     private static IEnumerable<TimelineEvent> Credentials(Round before, Round now)
     {

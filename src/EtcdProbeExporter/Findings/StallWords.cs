@@ -1,4 +1,3 @@
-using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Probes;
 using EtcdProbeExporter.Verdicts;
@@ -13,16 +12,17 @@ internal static class StallWords
     private const string Counted = "the quorum still counts it";
 
     /// <summary>One sentence on a member that ends no writes.</summary>
-    public static string Of(EndpointVerdict endpoint, Round round)
+    public static (string Summary, string Evidence) Of(EndpointVerdict endpoint, Round round)
     {
         var (probes, who) = (endpoint.Probes, Wording.Who(endpoint.Probes, round.View));
         return endpoint.Stall switch
         {
             StallSite.Apply =>
-                $"{who} applies no changes (apply_stalled). {Clients(round)}. Why: it persists committed entries but does not apply "
-                + $"them{Behind(probes)}: a large delete, compaction or a slow CPU; {Counted}",
+                ($"{who} applies no changes (apply_stalled). {Clients(round)}. Why", "it persists committed entries but does not apply "
+                + $"them{Behind(probes)}: a large delete, compaction or a slow CPU; {Counted}"),
             StallSite.Defragmentation =>
-                $"{who} is defragmenting its database and answers nothing that needs it until that is done; {Counted}. {Clients(round)}",
+                ($"{who} is defragmenting its database and answers nothing that needs it until that is done; {Counted}. {Clients(round)}",
+                    ""),
             StallSite.Log => Stalled("its raft index stands still behind the others': a write to its log does not return"),
             StallSite.Database =>
                 Stalled(
@@ -38,8 +38,8 @@ internal static class StallWords
         };
 
         // What hurts, why, and by which evidence.
-        string Stalled(string where) =>
-            $"{who} completes no writes (write_stalled). {Clients(round)}. Why: {where}; {Failures(probes)}; {Answers(probes)}";
+        (string, string) Stalled(string where) =>
+            ($"{who} completes no writes (write_stalled). {Clients(round)}. Why", $"{where}; {Failures(probes)}; {Answers(probes)}");
     }
 
     /// <summary>One sentence for all members, when every voter saves and none applies; null otherwise.</summary>
@@ -61,7 +61,7 @@ internal static class StallWords
         round.View.Voters is { Count: > 1 } voters && voters.All(v => v.Endpoint?.Stall == StallSite.Apply);
 
     /// <summary><c>puts through m2 take 2.40 s, 3 of the last 10 slots were skipped</c>, of the operation that lost most.</summary>
-    public static string OfSlow(EndpointVerdict endpoint, Round round)
+    public static (string Summary, string Evidence) OfSlow(EndpointVerdict endpoint, Round round)
     {
         var worst = endpoint.Probes.Operations.Where(o => o.Operation != ProbeOperation.Watch)
             .MaxBy(o => o.Slots.Count(s => s.End is SlotEnd.Skipped or SlotEnd.TimedOut))!;
@@ -72,8 +72,8 @@ internal static class StallWords
         var served = worst.Recent.TakeLast(OperationState.JudgedSlots).Where(p => p.Failure is null).Select(p => p.Duration).Order()
             .ToList();
         var take = served.Count > 0 ? $" take {Wording.Of(served[served.Count / 2])}, " : ": ";
-        return $"{Plural(worst.Operation)} through {Wording.Who(endpoint.Probes, round.View)}{take}{lost}: "
-            + $"slow{(endpoint.Probes.Kind.SpeaksForAMember() ? $", and {Counted}" : "")}";
+        return ($"{Plural(worst.Operation)} through {Wording.Who(endpoint.Probes, round.View)}{take}{lost}",
+            $"slow{(endpoint.Probes.Kind.SpeaksForAMember() ? $", and {Counted}" : "")}");
     }
 
     public static string OfReads(EndpointVerdict endpoint, Round round) =>
@@ -104,7 +104,7 @@ internal static class StallWords
     {
         var failed = probes.Operations.Select(o => o.Last).OfType<ProbeResult>()
             .Where(last => !last.Succeeded && last.Operation != ProbeOperation.Watch);
-        var groups = failed.GroupBy(last => last.Failure == FailureReason.Timeout ? FailureReason.Timeout.Label() : say(last));
+        var groups = failed.GroupBy(last => (last.Failure, last.Failure == FailureReason.Timeout ? "" : last.Detail));
         return string.Join(
             "; ", groups.Select(g => $"{string.Join(", ", g.Select(last => Wording.Of(last.Operation)))}: {say(g.First())}"));
     }
