@@ -19,7 +19,7 @@ internal sealed record Cause(string Name, Alert Alert, Verb Verb, Thing Object =
     /// <summary>The same when it is over: <c>did not answer</c>.</summary>
     public string Past { get; init; } = "";
 
-    /// <summary>A short form for lists of members, or null if the cause needs none.</summary>
+    /// <summary>A short form for lists of members, such as <c>down</c>. If null, the name of the endpoint state is used.</summary>
     public string? Brief { get; init; }
 
     /// <summary>The state of the endpoint that it belongs to; null: the state of one that is well, or it is about the cluster.</summary>

@@ -21,7 +21,7 @@ internal static class CertificateFindings
         foreach (var (cause, which, shown) in new[]
         {
             (Conditions.CertificateEnds, $"the certificate of {who}", probes.PeerCertificate),
-            (Conditions.PeerCertificateEnds, $"the certificate that {who} shows the other members", probes.PeerPortCertificate),
+            (Conditions.PeerCertificateEnds, $"the peer certificate of {who}", probes.PeerPortCertificate),
         })
         {
             if (shown is not null)
@@ -32,7 +32,7 @@ internal static class CertificateFindings
 
             if (shown?.ChainNotAfter < shown?.NotAfter)
             {
-                yield return (cause, $"a CA certificate that vouches for {which}", null, shown.ChainNotAfter);
+                yield return (cause, $"a CA certificate in the chain of {which}", null, shown.ChainNotAfter);
             }
         }
 
@@ -46,7 +46,7 @@ internal static class CertificateFindings
         (Cause Cause, string Which, DateTimeOffset? Begin, DateTimeOffset End) shown, string endpoint, DateTimeOffset now)
     {
         var left = shown.End - now;
-        var text = $"{shown.Which} {(left <= TimeSpan.Zero ? "has expired" : "expires")} at {Wording.OfMinute(shown.End)}";
+        var text = $"{shown.Which} {(left <= TimeSpan.Zero ? "expired" : "expires")} at {Wording.OfMinute(shown.End)}";
         var expiry = new CertificateExpiry(shown.Cause.Name, IsCa: shown.Begin is null, shown.End, HasExpired: left <= TimeSpan.Zero);
         if (Reached(Page))
         {

@@ -7,8 +7,8 @@ internal static class ClusterCauses
 {
     public static readonly Cause QuorumLost = new("quorum_lost", Alerts.QuorumLost, Verb.Look)
     {
-        Now = "has lost its quorum",
-        Past = "had lost its quorum",
+        Now = "has lost quorum",
+        Past = "lost quorum",
         Explains = Specificity.Follows,
         StopsWrites = true,
     };
@@ -23,45 +23,45 @@ internal static class ClusterCauses
 
     public static readonly Cause WritesFail = new("writes_fail", Alerts.ClusterWritesFailing, Verb.Look)
     {
-        Now = "accepts no writes",
-        Past = "accepted no writes",
+        Now = "is not accepting writes",
+        Past = "did not accept writes",
         Explains = Specificity.Follows,
         StopsWrites = true,
     };
 
     public static readonly Cause ReadsFail = new("reads_fail", Alerts.ClusterReadsFailing, Verb.Look)
     {
-        Now = "answers no reads",
-        Past = "answered no reads",
+        Now = "is not serving reads",
+        Past = "did not serve reads",
         Explains = Specificity.Follows,
     };
 
     public static readonly Cause NoReserve = new("no_reserve", Alerts.FaultToleranceExhausted, Verb.Look)
     {
-        Now = "cannot lose another member",
-        Past = "could not lose another member",
+        Now = "cannot tolerate another member failure",
+        Past = "could not tolerate another member failure",
         Explains = Specificity.Follows,
     };
 
     public static readonly Cause NothingApplied = new("nothing_applied", Alerts.EndpointWriteStalled, Verb.Wait)
     {
-        Now = "applies no changes",
-        Past = "applied no changes",
+        Now = "is not applying entries",
+        Past = "did not apply entries",
     };
 
     // What hangs in one member's disk costs it the leadership: where all answer and the leader stays, their messages do not arrive.
     public static readonly Cause NothingCommitted =
         new("nothing_committed", Alerts.EndpointWriteStalled, Verb.Repair, Thing.Network)
         {
-            Now = "answers and completes no writes",
-            Past = "answered and completed no writes",
+            Now = "responds but is not completing writes",
+            Past = "responded but did not complete writes",
             StopsWrites = true,
         };
 
     public static readonly Cause SplitBrain = new("split_brain", Alerts.SplitBrainPage, Verb.Look)
     {
-        Now = "has split into two histories",
-        Past = "had split into two histories",
+        Now = "has a split brain",
+        Past = "had a split brain",
     };
 
     public static readonly Cause SplitSuspected = new("suspected", Alerts.SplitBrainTicket, Verb.Wait)

@@ -39,15 +39,15 @@ internal static class ClusterFindings
     [
         Note(
             Alerts.ProbeStale,
-            $"the exporter's CPU limit is too low: for {round.ThrottledShare:0%} of the last minutes it kept "
-                + "the exporter from running. What probes took meanwhile is left out of the latencies. Take the limit away, or at least "
-                + "double it (on Kubernetes resources.limits.cpu; a LimitRange gives one to pods that name none)"),
+            $"the exporter's CPU limit is too low: the exporter was throttled for {round.ThrottledShare:0%} of the last few minutes. "
+            + "Throttled probes are excluded from the latency metrics. Remove the limit or at least double it. On Kubernetes, check "
+            + "resources.limits.cpu and any LimitRange, which sets a default limit"),
     ];
 
     // Nothing fails yet: what was read before is in force. It will, when the old secret is no longer accepted.
     private static IEnumerable<Finding> Credentials(Round round) => round.CredentialObjections.Select(objection => Finding.Of(
         Conditions.CredentialsUnusable, null,
-            $"credential files cannot be used, what was read before stays in use until they are repaired", objection));
+        "the credential files are unusable, so the previously loaded credentials remain in use", objection));
 
     /// <summary>Backups that are missing, old or cut off, by the thresholds of the alerts.</summary>
     private static IEnumerable<Finding> Backups(Round round) => round.Backups.SelectMany(backup => Backups(backup, round.At));
@@ -56,11 +56,11 @@ internal static class ClusterFindings
     {
         if (backup.Objection is { } objection)
         {
-            yield return Of(Conditions.BackupsNotListed, $"the backups {backup.Pattern} cannot be listed", objection);
+            yield return Of(Conditions.BackupsNotListed, $"cannot list the backups matching {backup.Pattern}", objection);
         }
         else if (backup.Newest is not { } newest)
         {
-            yield return Of(Conditions.BackupOld, "there is no backup", $"no complete file matches {backup.Pattern}");
+            yield return Of(Conditions.BackupOld, "no backup found", $"no complete file matches {backup.Pattern}");
         }
         else
         {
@@ -74,8 +74,8 @@ internal static class ClusterFindings
             {
                 yield return Of(
                     Conditions.BackupSmall,
-                    $"the newest backup has {Wording.OfBytes(newest.Size)}, those before it {Wording.OfBytes(usual)}",
-                        newest.Path);
+                    $"the newest backup is only {Wording.OfBytes(newest.Size)}, compared with {Wording.OfBytes(usual)} for earlier backups",
+                    newest.Path);
             }
         }
     }
@@ -99,9 +99,8 @@ internal static class ClusterFindings
                     yield return Finding.Fault(
                         EndpointCauses.StaleLeader,
                         claim.Endpoint,
-                        $"{claim.Endpoint} ({claim.MemberName}) claims leadership at term {claim.Term}; the cluster follows {follows}",
-                        "stale leader, "
-                        + Cause(round, claim));
+                        $"{claim.Endpoint} ({claim.MemberName}) is a stale leader at term {claim.Term}, and the cluster follows {follows}",
+                        Cause(round, claim));
                 }
 
                 break;
@@ -111,8 +110,8 @@ internal static class ClusterFindings
     // A leader that is only cut off steps down within two election timeouts; one that cannot write its log cannot even do that.
     private static string Cause(Round round, LeaderClaim claim) =>
         round.Endpoint(claim.Endpoint)?.Stall is StallSite.Log or StallSite.Disk
-            ? "most likely a stalled disk"
-            : "cut off from its peers, or stalled";
+            ? "its disk is likely stalled"
+            : "it is likely stalled or partitioned from its peers";
 
     private static IEnumerable<Finding> Violations(Round round) =>
         round.Violations.Where(v => round.At - v.At < Memory).Select(v => Of(
@@ -126,7 +125,7 @@ internal static class ClusterFindings
         var (put, get) = (round.Probes.Last(ProbeOperation.Put), round.Probes.Last(ProbeOperation.Get));
         if (view.FailureTolerance < 0)
         {
-            yield return Fault(ClusterCauses.QuorumLost, $"quorum lost: {QuorumWords.Lost(round)}");
+            yield return Fault(ClusterCauses.QuorumLost, "quorum lost", QuorumWords.Lost(round));
         }
 
         if (StallWords.OfAll(round) is { } nothingApplied)
@@ -141,24 +140,24 @@ internal static class ClusterFindings
 
         if (put is { Succeeded: false } write)
         {
-            yield return Fault(ClusterCauses.WritesFail, "writes through any endpoint fail", Wording.Failure(write));
+            yield return Fault(ClusterCauses.WritesFail, "writes fail on all endpoints", Wording.Failure(write));
         }
 
         if (get is { Succeeded: false } read)
         {
-            yield return Fault(ClusterCauses.ReadsFail, "linearizable reads through any endpoint fail", Wording.Failure(read));
+            yield return Fault(ClusterCauses.ReadsFail, "linearizable reads fail on all endpoints", Wording.Failure(read));
         }
 
         if (view.Members.Count > 0 && view.HasLeader == false)
         {
-            yield return Fault(ClusterCauses.NoLeader, "no quorum of the members names a leader");
+            yield return Fault(ClusterCauses.NoLeader, "the cluster has no leader", "no quorum of members agrees on one");
         }
     }
 
     // What was restored is not wrong: it explains why terms and revisions are lower than before.
     private static IEnumerable<Finding> Restorations(Round round) =>
         round.Restorations.Where(r => round.At - r.At < Memory).Select(r => Note(
-            Alerts.ConsistencyViolation, $"restored at {r.At.UtcDateTime:yyyy-MM-dd HH:mm:ss} UTC: {r.Restoration}"));
+            Alerts.ConsistencyViolation, $"the cluster was restored at {r.At.UtcDateTime:yyyy-MM-dd HH:mm:ss} UTC: {r.Restoration}"));
 
     private static IEnumerable<Finding> Mismatches(ClusterView view)
     {
@@ -166,13 +165,13 @@ internal static class ClusterFindings
         foreach (var endpoint in mismatch.NotInMemberList)
         {
             yield return Of(Conditions.NotInMemberList,
-                $"{endpoint} leads to a member that is not on the member list", "it was removed, or belongs to another cluster");
+                $"{endpoint} points to a member that is not in the member list", "the member was removed or belongs to another cluster");
         }
 
         foreach (var name in mismatch.NeverStarted)
         {
             yield return Of(Conditions.NeverStarted,
-                $"member {name} was added and has never started", "until it does, the quorum counts it and it does not vote");
+                $"member {name} was added but has never started", "it counts toward the quorum size but cannot vote until it starts");
         }
 
         foreach (var endpoint in mismatch.LearnerDisagrees)
@@ -183,19 +182,19 @@ internal static class ClusterFindings
 
         foreach (var endpoint in mismatch.DuplicateMember)
         {
-            yield return Of(Conditions.DuplicateMember, $"{endpoint} leads to the same member as another endpoint");
+            yield return Of(Conditions.DuplicateMember, $"{endpoint} points to the same member as another endpoint");
         }
 
         if (view.MemberListViews > 1)
         {
             yield return Of(Conditions.ListsDiffer,
-                $"members disagree about who is a member: {view.MemberListViews} different member lists");
+                $"members disagree on the cluster membership: they report {view.MemberListViews} different member lists");
         }
 
         if (mismatch.NotProbed.Count > 0)
         {
             yield return Note(Alerts.MemberListMismatch,
-                $"not probed, though the member list names {Them(mismatch.NotProbed)}: {Few(mismatch.NotProbed)}");
+                $"members that are in the member list but are not probed: {Few(mismatch.NotProbed)}");
         }
 
         if (mismatch.LearnerNotProbed.Count > 0)
@@ -210,7 +209,8 @@ internal static class ClusterFindings
         {
             yield return Of(
                 Conditions.ListsDiffer,
-                $"the member list is too long to follow: {Discovery.MostDiscovered} discovered members are probed, {left} are not");
+                $"the member list exceeds the discovery limit: {Discovery.MostDiscovered} discovered members are probed and {left} are "
+                + "not");
         }
     }
 
@@ -225,13 +225,13 @@ internal static class ClusterFindings
         var view = round.View;
         if (view.MaxTerm != view.MinTerm && round.SplitBrain.State == SplitBrainState.None)
         {
-            var behind = view.Members.Where(m => m.Status.Term < view.MaxTerm).Select(m => $"{m.Endpoint} shows term {m.Status.Term}");
-            yield return Note(Alerts.TermDivergence, $"terms differ: {string.Join(", ", behind)}, the highest is {view.MaxTerm}");
+            var behind = view.Members.Where(m => m.Status.Term < view.MaxTerm).Select(m => $"{m.Endpoint} is at term {m.Status.Term}");
+            yield return Note(Alerts.TermDivergence, $"raft terms differ: {string.Join(", ", behind)}. The highest term is {view.MaxTerm}");
         }
 
         foreach (var target in view.Members.Select(m => m.Status.DowngradeTarget).OfType<string>().Distinct())
         {
-            yield return Note(Alerts.MemberListMismatch, $"a downgrade to etcd {target} is under way");
+            yield return Note(Alerts.MemberListMismatch, $"a downgrade to etcd {target} is in progress");
         }
 
         var versions = view.Members.Select(m => m.Status.Version).Distinct().Order(StringComparer.Ordinal).ToList();
@@ -247,13 +247,11 @@ internal static class ClusterFindings
         from release in RunningReleases.Of(round).Groups
         let notes = EtcdReleaseNotes.Of(release.Key, ReleaseMatter.LosesData).OrderBy(note => note.IsRare).ToList()
         where notes.Count > 0
-        let summary = $"{RunningReleases.Say(release)}, which can lose data or let members differ"
-        let evidence = $"{string.Join("; ", notes.Select(note => note.What))}. It is mended in {notes.Max(note => note.FixedIn)}"
+        let summary = $"{RunningReleases.Say(release)}, which has known data loss or inconsistency bugs"
+        let evidence = $"{string.Join("; ", notes.Select(note => note.What))}. Fixed in {notes.Max(note => note.FixedIn)}"
         select notes.TrueForAll(note => note.IsRare)
             ? Note(Alerts.VersionsDiffer, summary) with { Evidence = evidence }
             : Of(Conditions.MayLoseData, summary, evidence);
-
-    private static string Them(IReadOnlyList<string> names) => names.Count == 1 ? "it" : "them";
 
     private static Finding Fault(Cause cause, string summary, string evidence = "") => Finding.Fault(cause, null, summary, evidence);
 
@@ -265,7 +263,7 @@ internal static class ClusterFindings
 /// <summary>What is said of the quorum: how many are there, how many are needed, and whom to bring back. Pure.</summary>
 internal static class QuorumWords
 {
-    /// <summary><c>1 of 3 members answers, 2 are needed: bring back m1 (refuses connections) or m2 (frozen)</c>.</summary>
+    /// <summary><c>1 of 3 voting members responds, and quorum requires 2. Bring back m1 (down) or m2 (unresponsive)</c>.</summary>
     public static string Lost(Round round)
     {
         var view = round.View;
@@ -273,10 +271,11 @@ internal static class QuorumWords
         var (answering, quorum) = (view.AnsweringVoters, view.QuorumSize);
         var missing = Missing(round).ToList();
         return answering < quorum
-            ? $"{answering} of {voters.Count} members {(answering == 1 ? "answers" : "answer")}, {quorum} are needed: bring back "
+            ? $"{answering} of {voters.Count} voting members {(answering == 1 ? "responds" : "respond")}, and quorum requires {quorum}. "
+                + "Bring back "
                 + (quorum - answering == 1 ? string.Join(" or ", missing)
                     : $"{quorum - answering} of {string.Join(", ", missing)}")
-            : $"{answering} of {voters.Count} members answer, and too few of them take part, {quorum} are needed: check "
+            : $"{answering} of {voters.Count} voting members respond, but fewer than the required {quorum} participate. Check "
                 + string.Join(" or ", missing);
     }
 
@@ -292,11 +291,11 @@ internal static class QuorumWords
             yield return Finding.Fault(
                 ClusterCauses.NoReserve,
                 null,
-                part < quorum ? "one more failure may stop all writes" : "one more failure stops all writes",
+                part < quorum ? "one more member failure may stop all writes" : "one more member failure will stop all writes",
                 part < quorum
-                    ? $"they are still acknowledged, without {string.Join(" and ", missing)}"
-                    : $"{part} of {count} voting members take part, {quorum} are needed"
-                        + (missing.Count > 0 ? $"; missing: {string.Join(", ", missing)}" : ""));
+                    ? $"writes still succeed, although {Wording.List(missing)} appear to be unavailable"
+                    : $"{part} of {count} voting members participate, and quorum requires {quorum}"
+                        + (missing.Count > 0 ? $". Unavailable: {string.Join(", ", missing)}" : ""));
         }
     }
 
@@ -307,5 +306,5 @@ internal static class QuorumWords
 
     private static string Why(Voter voter, Round round) =>
         voter.Endpoint is not { } endpoint ? "never started"
-            : EndpointCauses.Of(endpoint, round) is { } cause ? cause.Brief ?? cause.Now : endpoint.Traits.Word;
+        : EndpointCauses.Of(endpoint, round)?.Brief ?? endpoint.Traits.Word;
 }

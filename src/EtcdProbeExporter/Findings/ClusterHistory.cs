@@ -158,7 +158,7 @@ internal sealed class ClusterHistory(string cluster, TimeProvider time, Action<J
         if (set.Duration() >= ClockWasSet)
         {
             var way = set > TimeSpan.Zero ? "forward" : "back";
-            events.Add(Exporter(round, $"the clock of this machine was set {way} by {Wording.OfSpan(set.Duration())}"));
+            events.Add(Exporter(round, $"the system clock was set {way} by {Wording.OfSpan(set.Duration())}"));
             _fold = _fold.Shifted(set);
         }
 
@@ -172,7 +172,7 @@ internal sealed class ClusterHistory(string cluster, TimeProvider time, Action<J
 
         if (elapsed > StoodStill)
         {
-            events.Add(Exporter(round, $"the exporter stood still for {Wording.OfSpan(elapsed)}: nothing is known of that time") with
+            events.Add(Exporter(round, $"the exporter was paused for {Wording.OfSpan(elapsed)} and has no data for that time") with
             {
                 NothingKnownSince = round.At - elapsed,
             });

@@ -19,12 +19,12 @@ internal static class DiskFinding
         var slow = disk.Recent.Where(took => took >= SyncedFile.Recommended).ToList();
         if (disk.InFlight >= DiskProbe.Deadline)
         {
-            return Note(Alerts.DiskStalled, $"hangs: a write has not returned for {Wording.OfSpan(disk.InFlight)}");
+            return Note(Alerts.DiskStalled, $"is stalled: a write has been blocked for {Wording.OfSpan(disk.InFlight)}");
         }
 
         if (disk.Trouble is { } trouble)
         {
-            return Note(Alerts.DiskStalled, $"cannot be measured: {trouble}");
+            return Note(Alerts.DiskStalled, $"cannot be probed: {trouble}");
         }
 
         var limit = Wording.Of(SyncedFile.Recommended);
@@ -35,6 +35,6 @@ internal static class DiskFinding
             : null;
 
         Finding Note(Alert alert, string what) =>
-            Finding.Note(alert, null, $"the disk beside this exporter ({disk.Folder}) {what}");
+            Finding.Note(alert, null, $"the disk on the exporter's node ({disk.Folder}) {what}");
     }
 }

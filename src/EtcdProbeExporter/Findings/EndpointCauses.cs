@@ -17,9 +17,9 @@ internal static class EndpointCauses
     // Behind a proxy or a balancer are several members. What one of them does is not true of the address.
     public static readonly Cause PartHangs = Add(new("part_hangs", Alerts.EndpointDown, Verb.Look)
     {
-        Now = "lets a part of its calls hang, so one of the members behind it does not answer",
-        Past = "let a part of its calls hang, so one of the members behind it did not answer",
-        Brief = "lets a part of its calls hang",
+        Now = "times out on some requests (a member behind it is likely unresponsive)",
+        Past = "timed out on some requests (a member behind it was likely unresponsive)",
+        Brief = "some requests time out",
         State = EndpointState.Unresponsive,
         IsProven = static (endpoint, _) => IsShared(endpoint),
     });
@@ -38,9 +38,9 @@ internal static class EndpointCauses
 
     public static readonly Cause NameServerSilent = Add(new("name_server_silent", Alerts.EndpointDown, Verb.Repair, Thing.Names)
     {
-        Now = "cannot be looked up, no name server answers the exporter",
-        Past = "could not be looked up, no name server answered the exporter",
-        Brief = "cannot be looked up",
+        Now = "cannot be resolved (no DNS server responds to the exporter)",
+        Past = "could not be resolved (no DNS server responded to the exporter)",
+        Brief = "DNS server unresponsive",
         State = EndpointState.Unreachable,
         IsOurs = true,
         IsProven = Meets(Obstacle.NameServerSilent),
@@ -48,8 +48,9 @@ internal static class EndpointCauses
 
     public static readonly Cause NameUnknown = Add(new("name_unknown", Alerts.EndpointDown, Verb.Correct, Thing.Configuration)
     {
-        Now = "has a name without an address",
-        Past = "had a name without an address",
+        Now = "cannot be resolved (the DNS lookup returns no address)",
+        Past = "could not be resolved (the DNS lookup returned no address)",
+        Brief = "no DNS record",
         State = EndpointState.Unreachable,
         IsOurs = true,
         IsProven = Meets(Obstacle.NameUnknown),
@@ -58,16 +59,18 @@ internal static class EndpointCauses
     // Its process answers its peers, and no client: whoever restarted it would change nothing.
     public static readonly Cause CutFromClients = Add(new("cut_from_clients", Alerts.EndpointDown, Verb.Open, Thing.Way)
     {
-        Now = "cannot be reached by clients",
-        Past = "could not be reached by clients",
+        Now = "is unreachable for clients",
+        Past = "was unreachable for clients",
+        Brief = "unreachable for clients",
         State = EndpointState.Unreachable,
         IsProven = LivesForPeers,
     });
 
     public static readonly Cause Removed = Add(new("removed", Alerts.EndpointDown, Verb.Correct, Thing.Configuration)
     {
-        Now = "was removed from the cluster and is still probed",
-        Past = "was removed from the cluster and was still probed",
+        Now = "was removed from the cluster but is still probed",
+        Past = "was removed from the cluster but was still probed",
+        Brief = "removed",
         State = EndpointState.Unreachable,
         IsOurs = true,
         IsProven = static (endpoint, round) => endpoint is { Probes.LastMemberId: { } id, CameFrom: not EndpointState.Foreign }
@@ -76,9 +79,9 @@ internal static class EndpointCauses
 
     public static readonly Cause WrongScheme = Add(new("wrong_scheme", Alerts.EndpointDown, Verb.Correct, Thing.Configuration)
     {
-        Now = "is asked with http where it wants https, or the other way round",
-        Past = "was asked with http where it wanted https, or the other way round",
-        Brief = "is asked with http where it wants https",
+        Now = "is configured with the wrong scheme (http or https)",
+        Past = "was configured with the wrong scheme (http or https)",
+        Brief = "wrong scheme",
         State = EndpointState.Unreachable,
         IsOurs = true,
         IsProven = static (endpoint, _) => Meets(endpoint, Obstacle.Wordless) && endpoint.Probes.Kind is null, // it has never answered
@@ -86,8 +89,9 @@ internal static class EndpointCauses
 
     public static readonly Cause NoBackend = Add(new("no_backend", Alerts.EndpointDown, Verb.Open, Thing.Way)
     {
-        Now = "is a proxy or balancer with no member behind it",
-        Past = "was a proxy or balancer with no member behind it",
+        Now = "is a proxy or load balancer with no available backend",
+        Past = "was a proxy or load balancer with no available backend",
+        Brief = "no backend",
         State = EndpointState.Unreachable,
         IsProven = static (endpoint, _) =>
             Meets(endpoint, Obstacle.NoBackend) || (Meets(endpoint, Obstacle.Wordless) && endpoint.Probes.Kind != EndpointKind.Member),
@@ -97,14 +101,16 @@ internal static class EndpointCauses
     {
         Now = "is down",
         Past = "was down",
+        Brief = "down",
         State = EndpointState.Unreachable,
         IsProven = Meets(Obstacle.Refused),
     });
 
     public static readonly Cause ClosedToNewClients = Add(new("closed_to_new_clients", Alerts.EndpointDown, Verb.Open, Thing.Way)
     {
-        Now = "lets no new client in",
-        Past = "let no new client in",
+        Now = "is not accepting new connections",
+        Past = "did not accept new connections",
+        Brief = "not accepting connections",
         State = EndpointState.Unreachable,
         IsProven = static (endpoint, _) => endpoint.Probes.NewConnectionObjection is { Kind: not GrpcFailureKind.Tls },
     });
@@ -113,16 +119,18 @@ internal static class EndpointCauses
 
     public static readonly Cause Unreachable = Add(new("unreachable", Alerts.EndpointDown, Verb.Start, Thing.Member)
     {
-        Now = "is down or cannot be reached",
-        Past = "was down or could not be reached",
+        Now = "is down or unreachable",
+        Past = "was down or unreachable",
+        Brief = "down or unreachable",
         State = EndpointState.Unreachable,
     });
 
     // It serves no client before it has caught up with the others (etcd server/embed/serve.go waits for ReadyNotify).
     public static readonly Cause CannotJoin = Add(new("cannot_join", Alerts.EndpointDown, Verb.Repair, Thing.Network)
     {
-        Now = "runs and cannot join the other members",
-        Past = "ran and could not join the other members",
+        Now = "is running but cannot join the cluster",
+        Past = "was running but could not join the cluster",
+        Brief = "cannot join",
         State = EndpointState.Unresponsive,
         IsProven = static (endpoint, round) => endpoint.CameFrom == EndpointState.Unreachable && endpoint.Probes.AcceptsConnections == true
             && round.Peers?.IsAlive(endpoint) is not null, // where it is cut off the others do not hear it either
@@ -140,8 +148,8 @@ internal static class EndpointCauses
     // Whether its process hangs or the way to it is gone shows when another connection was tried, and the other members miss it or do not.
     public static readonly Cause Silent = Add(new("silent", Alerts.EndpointDown, Verb.Wait)
     {
-        Now = "does not answer",
-        Past = "did not answer",
+        Now = "is unresponsive",
+        Past = "was unresponsive",
         State = EndpointState.Unresponsive,
         IsProven = static (endpoint, round) => endpoint.Probes.AcceptsConnections is null
             || (round.Peers is { } peers && peers.IsAlive(endpoint) is null && endpoint.Probes.LastMemberId is not null),
@@ -150,17 +158,16 @@ internal static class EndpointCauses
     // No other member could miss it: only on its own node it shows whether it answers.
     public static readonly Cause SilentAlone = Add(new("silent_alone", Alerts.EndpointDown, Verb.Restart, Thing.Member)
     {
-        Now = "does not answer",
-        Past = "did not answer",
+        Now = "is unresponsive",
+        Past = "was unresponsive",
         State = EndpointState.Unresponsive,
         IsProven = static (_, round) => round.View.Voters?.Count == 1,
     });
 
     public static readonly Cause Frozen = Add(new("frozen", Alerts.EndpointDown, Verb.Restart, Thing.Member)
     {
-        Now = "does not answer, its process is stopped or hangs",
-        Past = "did not answer, its process was stopped or hung",
-        Brief = "does not answer",
+        Now = "is unresponsive (its process is likely paused or hung)",
+        Past = "was unresponsive (its process was likely paused or hung)",
         State = EndpointState.Unresponsive,
     });
 
@@ -172,8 +179,9 @@ internal static class EndpointCauses
 
     public static readonly Cause NoTlsThere = Add(new("not_etcd", Alerts.EndpointDown, Verb.Correct, Thing.Configuration)
     {
-        Now = "is no client port of etcd",
-        Past = "was no client port of etcd",
+        Now = "is not an etcd client port",
+        Past = "was not an etcd client port",
+        Brief = "not etcd",
         State = EndpointState.TlsError,
         IsOurs = true,
         IsProven = Meets(Obstacle.NotEtcd),
@@ -181,9 +189,8 @@ internal static class EndpointCauses
 
     public static readonly Cause NoCertificate = Add(new("no_client_certificate", Alerts.EndpointDown, Verb.Correct, Thing.Credentials)
     {
-        Now = "asks for a client certificate, and the exporter has none",
-        Past = "asked for a client certificate, and the exporter had none",
-        Brief = "asks for a client certificate",
+        Now = "requires a client certificate, but the exporter has none",
+        Past = "required a client certificate, but the exporter had none",
         State = EndpointState.TlsError,
         IsOurs = true,
         IsProven = Meets(Obstacle.NoClientCertificate),
@@ -192,9 +199,8 @@ internal static class EndpointCauses
     public static readonly Cause OwnCertificateExpired = Add(new(
         "client_certificate_expired", Alerts.EndpointDown, Verb.Renew, Thing.ClientCertificate)
     {
-        Now = "refuses the exporter, whose client certificate has expired",
-        Past = "refused the exporter, whose client certificate had expired",
-        Brief = "refuses the exporter",
+        Now = "rejects the exporter's expired client certificate",
+        Past = "rejected the exporter's expired client certificate",
         State = EndpointState.TlsError,
         IsOurs = true,
         IsProven = Meets(Obstacle.ClientCertificateExpired),
@@ -203,8 +209,8 @@ internal static class EndpointCauses
     public static readonly Cause OwnCertificateRefused = Add(new(
         "client_certificate_refused", Alerts.EndpointDown, Verb.Correct, Thing.Credentials)
     {
-        Now = "refuses the exporter's client certificate",
-        Past = "refused the exporter's client certificate",
+        Now = "rejects the exporter's client certificate",
+        Past = "rejected the exporter's client certificate",
         State = EndpointState.TlsError,
         IsOurs = true,
         IsProven = Meets(Obstacle.ClientCertificateRefused),
@@ -212,8 +218,8 @@ internal static class EndpointCauses
 
     public static readonly Cause CertificateExpired = Add(new("certificate_expired", Alerts.EndpointDown, Verb.Renew, Thing.Certificate)
     {
-        Now = "shows a certificate that has expired",
-        Past = "showed a certificate that had expired",
+        Now = "presents an expired certificate",
+        Past = "presented an expired certificate",
         State = EndpointState.TlsError,
         IsProven = Meets(Obstacle.CertificateExpired),
     });
@@ -221,8 +227,8 @@ internal static class EndpointCauses
     public static readonly Cause CertificateOfAnotherName = Add(new(
         "certificate_of_another_name", Alerts.EndpointDown, Verb.Correct, Thing.Configuration)
     {
-        Now = "shows a certificate for another name",
-        Past = "showed a certificate for another name",
+        Now = "presents a certificate for a different hostname",
+        Past = "presented a certificate for a different hostname",
         State = EndpointState.TlsError,
         IsOurs = true,
         IsProven = Meets(Obstacle.CertificateOfAnotherName),
@@ -231,8 +237,8 @@ internal static class EndpointCauses
     public static readonly Cause CertificateUntrusted = Add(new(
         "certificate_untrusted", Alerts.EndpointDown, Verb.Correct, Thing.Credentials)
     {
-        Now = "shows a certificate of a CA that the exporter does not know",
-        Past = "showed a certificate of a CA that the exporter did not know",
+        Now = "presents a certificate from a CA that the exporter does not trust",
+        Past = "presented a certificate from a CA that the exporter did not trust",
         State = EndpointState.TlsError,
         IsOurs = true,
         IsProven = Meets(Obstacle.CertificateUntrusted),
@@ -240,17 +246,15 @@ internal static class EndpointCauses
 
     public static readonly Cause TlsFails = Add(new("tls_error", Alerts.EndpointDown, Verb.Look)
     {
-        Now = "cannot be probed, the TLS handshake fails",
-        Past = "could not be probed, the TLS handshake failed",
-        Brief = "cannot be probed",
+        Now = "fails the TLS handshake",
+        Past = "failed the TLS handshake",
         State = EndpointState.TlsError,
     });
 
     public static readonly Cause NoUser = Add(new("no_user", Alerts.EndpointDown, Verb.Correct, Thing.Credentials)
     {
-        Now = "asks for a user, and the exporter has none",
-        Past = "asked for a user, and the exporter had none",
-        Brief = "asks for a user",
+        Now = "requires authentication, but the exporter has no user configured",
+        Past = "required authentication, but the exporter had no user configured",
         State = EndpointState.Unauthorized,
         IsOurs = true,
         IsProven = static (endpoint, _) =>
@@ -268,9 +272,8 @@ internal static class EndpointCauses
     // What the others have decided since has not reached it.
     public static readonly Cause FullNoMore = Add(new("alarm_is_over", Alerts.AlarmNoSpace, Verb.Stop, Thing.Member)
     {
-        Now = "has not heard that an alarm is over, so its disk hangs or it is cut off from the other members",
-        Past = "had not heard that an alarm was over, so its disk hung or it was cut off from the other members",
-        Brief = "has not heard that an alarm is over",
+        Now = "still reports a disarmed alarm (it likely has a stalled disk or is partitioned from its peers)",
+        Past = "still reported a disarmed alarm (it likely had a stalled disk or was partitioned from its peers)",
         State = EndpointState.NoSpace,
         IsProven = HasOldAlarm,
     });
@@ -287,8 +290,8 @@ internal static class EndpointCauses
 
     public static readonly Cause OwnDataDiffer = Add(new("data_differ", Alerts.AlarmCorrupt, Verb.Replace, Thing.Member)
     {
-        Now = "has other data than the other members",
-        Past = "had other data than the other members",
+        Now = "has data that differs from the other members",
+        Past = "had data that differed from the other members",
         State = EndpointState.Corrupt,
         StopsWrites = true,
         IsProven = HasOtherData,
@@ -296,9 +299,8 @@ internal static class EndpointCauses
 
     public static readonly Cause AlarmOnly = Add(new("data_agree", Alerts.AlarmCorrupt, Verb.Disarm, Thing.Alarm)
     {
-        Now = "is under an alarm for different data, and the data of all members agree",
-        Past = "was under an alarm for different data, and the data of all members agreed",
-        Brief = "is under an alarm for different data",
+        Now = "has a CORRUPT alarm, although the data of all members matches",
+        Past = "had a CORRUPT alarm, although the data of all members matched",
         State = EndpointState.Corrupt,
         StopsWrites = true,
         IsProven = static (_, round) => round.Data is { AreSame: true, Members: var compared } && compared == round.View.Voters?.Count,
@@ -307,16 +309,15 @@ internal static class EndpointCauses
     public static readonly Cause OnlyMember = Add(AlarmOnly with
     {
         Name = "only_member",
-        Now = "is under an alarm for different data, and there is no other member",
-        Past = "was under an alarm for different data, and there was no other member",
-        Brief = "is under an alarm for different data",
+        Now = "has a CORRUPT alarm and is the only member",
+        Past = "had a CORRUPT alarm and was the only member",
         IsProven = static (_, round) => round.View.Voters?.Count == 1,
     });
 
     public static readonly Cause DataDiffer = Add(new("corrupt", Alerts.AlarmCorrupt, Verb.Look)
     {
-        Now = "is under an alarm because its data differ",
-        Past = "was under an alarm because its data differed",
+        Now = "has a CORRUPT alarm",
+        Past = "had a CORRUPT alarm",
         State = EndpointState.Corrupt,
         StopsWrites = true,
     });
@@ -331,8 +332,9 @@ internal static class EndpointCauses
     // Heartbeats are small. What a tunnel takes of each packet, and nobody told the network card, is missing for entries.
     public static readonly Cause EntriesLost = Add(new("entries_lost", Alerts.EndpointWriteStalled, Verb.Repair, Thing.Network)
     {
-        Now = "hears the leader and gets no entries from it",
-        Past = "heard the leader and got no entries from it",
+        Now = "receives heartbeats but no entries from the leader",
+        Past = "received heartbeats but no entries from the leader",
+        Brief = "receiving no entries",
         State = EndpointState.WriteStalled,
         Sites = [StallSite.Log, StallSite.Unclear],
         IsProven = static (endpoint, _) => endpoint.Probes.Storage is { AnswersLeader: true, ReadsWait: true },
@@ -341,8 +343,9 @@ internal static class EndpointCauses
     // What takes entries in may wait for a line of the log to get out, while heartbeats go their own way.
     public static readonly Cause LogUnread = Add(new("log_unread", Alerts.EndpointWriteStalled, Verb.Start, Thing.LogReader)
     {
-        Now = "hears the leader and takes no entries in",
-        Past = "heard the leader and took no entries in",
+        Now = "receives heartbeats but does not append entries",
+        Past = "received heartbeats but did not append entries",
+        Brief = "not appending entries",
         State = EndpointState.WriteStalled,
         Sites = [StallSite.Log, StallSite.Unclear],
         IsProven = static (endpoint, _) => endpoint.Probes.Storage is { AnswersLeader: true } sight && sight.Lasted >= ReadsAreCounted,
@@ -351,8 +354,9 @@ internal static class EndpointCauses
     // A log to which nothing is written looks the same whether its disk hangs or nothing arrives.
     public static readonly Cause LogStands = Add(new("log_stands", Alerts.EndpointWriteStalled, Verb.Wait)
     {
-        Now = "writes nothing to its log",
-        Past = "wrote nothing to its log",
+        Now = "is not writing to its WAL",
+        Past = "did not write to its WAL",
+        Brief = "no WAL writes",
         State = EndpointState.WriteStalled,
         Sites = [StallSite.Log, StallSite.Unclear],
         IsProven = static (endpoint, _) => endpoint.Probes.Storage is { } sight
@@ -361,16 +365,18 @@ internal static class EndpointCauses
 
     public static readonly Cause DiskHangs = Add(new("disk_hangs", Alerts.EndpointWriteStalled, Verb.Stop, Thing.Member)
     {
-        Now = "cannot write to its disk",
-        Past = "could not write to its disk",
+        Now = "cannot write its WAL to disk",
+        Past = "could not write its WAL to disk",
+        Brief = "disk stalled",
         State = EndpointState.WriteStalled,
         Sites = [StallSite.Log, StallSite.Disk],
     });
 
     public static readonly Cause DatabaseHangs = Add(new("database_hangs", Alerts.EndpointWriteStalled, Verb.Stop, Thing.Member)
     {
-        Now = "cannot write its database",
-        Past = "could not write its database",
+        Now = "cannot commit to its backend database",
+        Past = "could not commit to its backend database",
+        Brief = "backend stalled",
         State = EndpointState.WriteStalled,
         Sites = [StallSite.Database],
     });
@@ -378,24 +384,27 @@ internal static class EndpointCauses
     // Its own metrics would tell a defragmentation from a disk, and cannot be had: the time of a long one is waited.
     public static readonly Cause BackendHangsForLong = Add(DatabaseHangs with
     {
-        Now = "hangs in its database or disk",
-        Past = "hung in its database or disk",
+        Now = "has a stalled backend or disk",
+        Past = "had a stalled backend or disk",
+        Brief = "backend or disk stalled",
         Sites = [StallSite.Backend],
         IsProven = static (endpoint, _) => endpoint.Lasted >= LongWork,
     });
 
     public static readonly Cause BackendHangs = Add(new("backend_hangs", Alerts.EndpointWriteStalled, Verb.Wait)
     {
-        Now = "hangs in its database or disk",
-        Past = "hung in its database or disk",
+        Now = "has a stalled backend or disk",
+        Past = "had a stalled backend or disk",
+        Brief = "backend or disk stalled",
         State = EndpointState.WriteStalled,
         Sites = [StallSite.Backend],
     });
 
     public static readonly Cause Rejoins = Add(new("rejoins", Alerts.EndpointWriteStalled, Verb.Wait)
     {
-        Now = "has a leader again and completes no writes yet",
-        Past = "had a leader again and completed no writes yet",
+        Now = "has a leader again but is not completing writes yet",
+        Past = "had a leader again but did not complete writes",
+        Brief = "rejoining",
         State = EndpointState.WriteStalled,
         Sites = [StallSite.Unclear],
         Explains = Specificity.Vague,
@@ -405,8 +414,9 @@ internal static class EndpointCauses
 
     public static readonly Cause PeersCrawl = Add(new("slow_peers", Alerts.EndpointWriteStalled, Verb.Repair, Thing.Network)
     {
-        Now = "completes no writes in time though no disk is slow",
-        Past = "completed no writes in time though no disk was slow",
+        Now = "times out on writes, although no disk is slow",
+        Past = "timed out on writes, although no disk was slow",
+        Brief = "writes time out",
         State = EndpointState.WriteStalled,
         Sites = [StallSite.Unclear],
         Explains = Specificity.Vague,
@@ -416,8 +426,9 @@ internal static class EndpointCauses
     // It follows the leader and completes nothing in time: what is left is a disk that crawls.
     public static readonly Cause Crawls = Add(new("crawls", Alerts.EndpointWriteStalled, Verb.Relieve, Thing.Disk)
     {
-        Now = "completes no writes in time",
-        Past = "completed no writes in time",
+        Now = "is too slow to complete writes within the timeout",
+        Past = "was too slow to complete writes within the timeout",
+        Brief = "writes time out",
         State = EndpointState.WriteStalled,
         Sites = [StallSite.Unclear],
         Explains = Specificity.Vague,
@@ -427,8 +438,8 @@ internal static class EndpointCauses
 
     public static readonly Cause WritesHang = Add(new("writes_hang", Alerts.EndpointWriteStalled, Verb.Look)
     {
-        Now = "completes no writes",
-        Past = "completed no writes",
+        Now = "is not completing writes",
+        Past = "did not complete writes",
         State = EndpointState.WriteStalled,
         Sites = [StallSite.Unclear],
         Explains = Specificity.Vague,
@@ -437,8 +448,8 @@ internal static class EndpointCauses
     // All members apply the same entries, so it is no large request. Applying a change of members logs a line, and waits for that.
     public static readonly Cause ApplyHangs = Add(new("apply_hangs", Alerts.EndpointWriteStalled, Verb.Start, Thing.LogReader)
     {
-        Now = "has not applied for minutes what other members have",
-        Past = "did not apply for minutes what other members had",
+        Now = "stopped applying entries minutes ago, while other members continue",
+        Past = "did not apply entries that other members had applied",
         State = EndpointState.ApplyStalled,
         IsProven = static (endpoint, round) => endpoint.Lasted >= LongWork
             && round.View.Members.Any(other => other.Status.RaftAppliedIndex > endpoint.Probes.Status?.RaftAppliedIndex)
@@ -447,8 +458,8 @@ internal static class EndpointCauses
 
     public static readonly Cause AppliesNothing = Add(new("applies_nothing", Alerts.EndpointWriteStalled, Verb.Wait)
     {
-        Now = "persists changes but does not apply them",
-        Past = "persisted changes but did not apply them",
+        Now = "persists entries but does not apply them",
+        Past = "persisted entries but did not apply them",
         State = EndpointState.ApplyStalled,
     });
 
@@ -462,9 +473,9 @@ internal static class EndpointCauses
     // The state stays until each call that failed was made again, which is an interval later.
     public static readonly Cause LeaderChanged = Add(new("leader_changed", Alerts.EndpointDown, Verb.Wait)
     {
-        Now = "lost calls while it waited for a leader, and has one now",
-        Past = "lost calls while it waited for a leader",
-        Brief = "lost calls while it waited for a leader",
+        Now = "failed requests while it waited for a leader, and now has one",
+        Past = "failed requests while it waited for a leader",
+        Brief = "leader changed",
         State = EndpointState.NoLeader,
         Explains = Specificity.Follows,
         IsProven = static (endpoint, round) => round.View.HasLeader == true && IsLedAgain(endpoint),
@@ -472,8 +483,8 @@ internal static class EndpointCauses
 
     public static readonly Cause CutFromPeers = Add(new("cut_from_peers", Alerts.EndpointDown, Verb.Repair, Thing.Network)
     {
-        Now = "sees no leader",
-        Past = "saw no leader",
+        Now = "has no leader",
+        Past = "had no leader",
         State = EndpointState.NoLeader,
         Explains = Specificity.Vague,
         IsProven = static (_, round) => round.View.HasLeader == true,
@@ -481,8 +492,8 @@ internal static class EndpointCauses
 
     public static readonly Cause Leaderless = Add(new("no_leader", Alerts.NoLeader, Verb.Repair, Thing.Network)
     {
-        Now = "sees no leader",
-        Past = "saw no leader",
+        Now = "has no leader",
+        Past = "had no leader",
         State = EndpointState.NoLeader,
         Explains = Specificity.Follows,
         StopsWrites = true,
@@ -490,8 +501,8 @@ internal static class EndpointCauses
 
     public static readonly Cause ReadsWait = Add(new("reads_wait", Alerts.EndpointReadStalled, Verb.Repair, Thing.Network)
     {
-        Now = "gets no answer from the leader to its reads",
-        Past = "got no answer from the leader to its reads",
+        Now = "gets no response from the leader for linearizable reads",
+        Past = "got no response from the leader for linearizable reads",
         State = EndpointState.ReadStalled,
         IsProven = static (endpoint, _) => endpoint.Probes.Storage?.ReadsWait == true,
     });
@@ -499,23 +510,23 @@ internal static class EndpointCauses
     // etcd counts a read that the leader does not answer after five seconds and more.
     public static readonly Cause ReadsStand = Add(new("reads_stand", Alerts.EndpointReadStalled, Verb.Wait)
     {
-        Now = "answers no linearizable reads",
-        Past = "answered no linearizable reads",
+        Now = "is not serving linearizable reads",
+        Past = "did not serve linearizable reads",
         State = EndpointState.ReadStalled,
         IsProven = static (endpoint, _) => endpoint.Probes.Storage is { Objection: null } sight && sight.Lasted < ReadsAreCounted,
     });
 
     public static readonly Cause ReadsHang = Add(new("reads_hang", Alerts.EndpointReadStalled, Verb.Start, Thing.LogReader)
     {
-        Now = "answers no linearizable reads",
-        Past = "answered no linearizable reads",
+        Now = "is not serving linearizable reads",
+        Past = "did not serve linearizable reads",
         State = EndpointState.ReadStalled,
     });
 
     // It is called slow until ten slots were good again.
     public static readonly Cause SlowNoMore = Add(new("slow_no_more", Alerts.ProbeSlowWrites, Verb.Wait)
     {
-        Now = "was slow and is served in time again",
+        Now = "was slow and is recovering",
         Past = "was slow",
         State = EndpointState.Slow,
         Explains = Specificity.Vague,
@@ -525,9 +536,8 @@ internal static class EndpointCauses
 
     public static readonly Cause PartIsSlow = Add(new("part_slow", Alerts.ProbeSlowWrites, Verb.Look)
     {
-        Now = "is slow, or one of the members behind it is",
-        Past = "was slow, or one of the members behind it was",
-        Brief = "is slow",
+        Now = "is slow, or a member behind it is slow",
+        Past = "was slow, or a member behind it was slow",
         State = EndpointState.Slow,
         Explains = Specificity.Vague,
         IsProven = static (endpoint, _) => IsShared(endpoint),
@@ -536,9 +546,8 @@ internal static class EndpointCauses
     // Where slots are so short that they are lost before a call is late: a local read and the status wait for no log and no other member.
     public static readonly Cause SlowWay = Add(new("slow_way", Alerts.ProbeSlowWrites, Verb.Open, Thing.Way)
     {
-        Now = "is slow, also where no disk is needed",
-        Past = "was slow, also where no disk was needed",
-        Brief = "is slow",
+        Now = "is slow, even for requests that do not use the disk",
+        Past = "was slow, even for requests that did not use the disk",
         State = EndpointState.Slow,
         Explains = Specificity.Vague,
         IsProven = static (endpoint, _) => endpoint.Probes.IsWaySlow ?? new[] { ProbeOperation.GetLocal, ProbeOperation.Status }.All(
@@ -550,7 +559,6 @@ internal static class EndpointCauses
     {
         Now = "is slow, and so is the leader",
         Past = "was slow, and so was the leader",
-        Brief = "is slow",
         State = EndpointState.Slow,
         Explains = Specificity.Follows,
         IsProven = static (endpoint, round) => round.View.Leader?.Endpoint is { } leader && leader != endpoint.Label
@@ -559,8 +567,8 @@ internal static class EndpointCauses
 
     public static readonly Cause SlowPeers = Add(new("slow_peers", Alerts.ProbeSlowWrites, Verb.Repair, Thing.Network)
     {
-        Now = "is slow though no disk is",
-        Past = "was slow though no disk was",
+        Now = "is slow, although no disk is slow",
+        Past = "was slow, although no disk was slow",
         State = EndpointState.Slow,
         Explains = Specificity.Vague,
         IsProven = WaitsForNoDisk,
@@ -576,8 +584,8 @@ internal static class EndpointCauses
 
     public static readonly Cause WatchSilent = Add(new("watch_silent", Alerts.WatchStalled, Verb.Restart, Thing.Member)
     {
-        Now = "delivers no watch events",
-        Past = "delivered no watch events",
+        Now = "is not delivering watch events",
+        Past = "did not deliver watch events",
         State = EndpointState.WatchStalled,
         Explains = Specificity.Vague,
     });
@@ -590,8 +598,9 @@ internal static class EndpointCauses
 
     public static readonly Cause NotJudged = Add(new("not_judged", Alerts.EndpointDown, Verb.Wait)
     {
-        Now = "is not judged yet",
-        Past = "was not judged yet",
+        Now = "has not been evaluated yet",
+        Past = "had not been evaluated yet",
+        Brief = "not evaluated yet",
         State = EndpointState.Unknown,
         Explains = Specificity.Vague,
         IsProven = static (endpoint, _) => !endpoint.Probes.RoundDone,
@@ -599,8 +608,8 @@ internal static class EndpointCauses
 
     public static readonly Cause Unclear = Add(new("unknown", Alerts.EndpointDown, Verb.Look)
     {
-        Now = "cannot be judged",
-        Past = "could not be judged",
+        Now = "is in an unknown state",
+        Past = "was in an unknown state",
         State = EndpointState.Unknown,
         Explains = Specificity.Vague,
     });
@@ -608,8 +617,8 @@ internal static class EndpointCauses
     // What follows has no state of its own: the endpoint is in that of one that is well.
     public static readonly Cause ComesAndGoes = Add(new("comes_and_goes", Alerts.EndpointDown, Verb.Look)
     {
-        Now = "comes and goes",
-        Past = "came and went",
+        Now = "is flapping",
+        Past = "was flapping",
     });
 
     public static readonly Cause DataDifferSilently = Add(OwnDataDiffer with
@@ -621,46 +630,46 @@ internal static class EndpointCauses
 
     public static readonly Cause LeasesNotRenewed = Add(new("not_renewed", Alerts.LeaseNotRenewed, Verb.Repair, Thing.Network)
     {
-        Now = "renews no leases",
-        Past = "renewed no leases",
+        Now = "is not renewing leases",
+        Past = "did not renew leases",
     });
 
     // The leader renews the leases of all members (etcd server/lease/lessor.go: only the primary lessor does).
     public static readonly Cause LeasesWaitForLeader = Add(new("leader_hangs", Alerts.LeaseNotRenewed, Verb.Wait)
     {
-        Now = "renews no leases while the leader hangs",
-        Past = "renewed no leases while the leader hung",
+        Now = "is not renewing leases while the leader is stalled",
+        Past = "did not renew leases while the leader was stalled",
         Explains = Specificity.Follows,
     });
 
     public static readonly Cause LeaseEndedEarly = Add(new("ended_early", Alerts.LeaseEndsWrongly, Verb.Look)
     {
-        Now = "let a lease end before its time",
-        Past = "let a lease end before its time",
+        Now = "expired a lease early",
+        Past = "expired a lease early",
     });
 
     public static readonly Cause LeaseNeverEnds = Add(new("never_ends", Alerts.LeaseEndsWrongly, Verb.Look)
     {
-        Now = "does not end a lease that nobody keeps",
-        Past = "did not end a lease that nobody kept",
+        Now = "is not expiring an abandoned lease",
+        Past = "did not expire an abandoned lease",
     });
 
     public static readonly Cause LargePacketsLost = Add(new("large_packets_lost", Alerts.LargePacketsLost, Verb.Open, Thing.Way)
     {
-        Now = "is out of reach of large packets",
-        Past = "was out of reach of large packets",
+        Now = "is unreachable for large packets",
+        Past = "was unreachable for large packets",
     });
 
     public static readonly Cause WatchStarved = Add(new("watch_starved", Alerts.WatchStarved, Verb.Look)
     {
-        Now = "keeps watches waiting",
-        Past = "kept watches waiting",
+        Now = "is delaying watch events",
+        Past = "delayed watch events",
     });
 
     public static readonly Cause StaleLeader = Add(new("stale_leader", Alerts.StaleLeader, Verb.Stop, Thing.Member)
     {
-        Now = "takes itself for the leader",
-        Past = "took itself for the leader",
+        Now = "is a stale leader",
+        Past = "was a stale leader",
         Explains = Specificity.Follows,
     });
 

@@ -50,8 +50,8 @@ internal static class EndpointFindings
         return advertised.Count == 0
             || advertised.Any(EndpointAddress.LeadsBack)
             ? null
-            : $"a loopback address, and its member {member.Name} advertises {advertised[0]}: alerts of several nodes would look alike; "
-                + $"use the node's address, or give it a name: {(isNamed ? member.Name : "NAME")}={endpoint.Address}";
+            : $"a loopback address, but its member {member.Name} advertises {advertised[0]}. Alerts from different nodes would look "
+                + $"the same. Use the node's address, or name the endpoint: {(isNamed ? member.Name : "NAME")}={endpoint.Address}";
     }
 
     // What it is decides what can be said of it, so it is said, though nothing is wrong with it.
@@ -81,7 +81,8 @@ internal static class EndpointFindings
         var label = probes.Address.Label;
         if (endpoint.Traits.IsUsable && endpoint.Outages is { ComeAndGo: true, LastState: var last } outages)
         {
-            yield return Finding.Fault(EndpointCauses.ComesAndGoes, label, $"{who} comes and goes", $"{outages}, {last.Label()} last");
+            yield return Finding.Fault(
+                EndpointCauses.ComesAndGoes, label, $"{who} is flapping", $"{outages}. Its last failure state was {last.Label()}");
         }
         else if (EndpointCauses.Of(endpoint, round) is { } cause)
         {
@@ -98,9 +99,9 @@ internal static class EndpointFindings
         else if (probes.Operation(ProbeOperation.Status)?.Last is { Failure: { } reason } status)
         {
             yield return Finding.Note(Alerts.EndpointDown, label, ((FailureReason?)reason).IsWithheld()
-                ? $"{who} withholds its status ({Wording.Failure(status)}): this release of etcd gives it to root only, so leader, sizes "
-                    + "and alarms are unknown there"
-                : $"{who} did not answer for its status ({Wording.Failure(status)})");
+                ? $"{who} denied the status request ({Wording.Failure(status)}). This etcd release requires the root role for it, so "
+                    + "the leader, database size and alarms are unknown for this endpoint"
+                : $"the status request to {who} failed ({Wording.Failure(status)})");
         }
     }
 
@@ -115,16 +116,20 @@ internal static class EndpointFindings
             _ when cause.Name == EndpointCauses.PartHangs.Name || cause.Name == EndpointCauses.FullNoMore.Name => what,
             _ when cause == EndpointCauses.PeersCrawl || cause == EndpointCauses.ApplyHangs || cause == EndpointCauses.Rejoins => what,
             _ when cause == EndpointCauses.SlowPeers && StallWords.OfSlow(endpoint, round) is var slow =>
-                (slow.Summary, $"{slow.Evidence}; by their metrics no member's disk is slow"),
+                (slow.Summary, $"{slow.Evidence}. The members' metrics show no slow disk"),
             _ when endpoint.Traits.Hangs => StallWords.Of(endpoint, round),
             EndpointState.Slow => StallWords.OfSlow(endpoint, round),
-            EndpointState.ReadStalled => (StallWords.OfReads(endpoint, round), ""),
-            EndpointState.WatchStalled => (StallWords.OfWatch(endpoint, round), ""),
-            EndpointState.NoSpace => ($"{who} is under a NOSPACE alarm ({AlarmOf(probes, AlarmKind.NoSpace, round)})", "no writes until "
-                + "space is freed and the alarm disarmed"),
-            EndpointState.Corrupt => ($"{who} is under a CORRUPT alarm ({AlarmOf(probes, AlarmKind.Corrupt, round)})", "members' data "
-                + "differ, do not restart or defragment before reading the runbook"),
-            EndpointState.Foreign => ($"{who} {cause.Now}", $"it answers for {Cluster(probes.Status?.ClusterId)}, the others for "
+            EndpointState.ReadStalled => StallWords.OfReads(endpoint, round),
+            EndpointState.WatchStalled => StallWords.OfWatch(endpoint, round),
+            EndpointState.NoSpace => (
+                $"{who} has a NOSPACE alarm ({AlarmOf(probes, AlarmKind.NoSpace, round)})",
+                "etcd rejects writes until space is freed and the alarm is disarmed"),
+            EndpointState.Corrupt => (
+                $"{who} has a CORRUPT alarm ({AlarmOf(probes, AlarmKind.Corrupt, round)})",
+                "etcd reported inconsistent data between members. Read the runbook before you restart or defragment a member"),
+            EndpointState.Foreign => (
+                $"{who} {cause.Now}",
+                $"its cluster ID is {Cluster(probes.Status?.ClusterId)}, and that of the other endpoints is "
                 + Cluster(round.View.MainClusterId)),
             _ => what,
         };
@@ -134,10 +139,10 @@ internal static class EndpointFindings
     {
         var members = probes.Status?.Alarms.Where(a => a.Kind == kind)
             .Select(a => MemberNames.Of(a.MemberId, round.View.MemberList)).Distinct().ToList() ?? [];
-        return members.Count > 0 ? $"raised for {string.Join(", ", members)}" : "a write was refused because of it";
+        return members.Count > 0 ? $"raised for {string.Join(", ", members)}" : "reported by a rejected write";
     }
 
-    private static string Cluster(ulong? id) => id is { } known ? EtcdId.Format(known) : "an unknown one";
+    private static string Cluster(ulong? id) => id is { } known ? EtcdId.Format(known) : "unknown";
 
     private static string Lag(EndpointSnapshot probes, ClusterView view)
     {
@@ -147,7 +152,7 @@ internal static class EndpointFindings
         }
 
         var ahead = view.Members.Max(m => m.Status.RaftAppliedIndex);
-        return ahead > learner.RaftAppliedIndex ? $", {ahead - learner.RaftAppliedIndex} entries behind" : ", in step with the voters";
+        return ahead > learner.RaftAppliedIndex ? $", {ahead - learner.RaftAppliedIndex} entries behind" : " and has caught up";
     }
 
     private static IEnumerable<Finding> Data(EndpointVerdict endpoint, Round round)
@@ -157,9 +162,9 @@ internal static class EndpointFindings
             yield return Finding.Fault(
                 EndpointCauses.DataDifferSilently,
                 endpoint.Label,
-                $"{Wording.Who(endpoint.Probes, round.View)} has other data than the {round.Data!.Members - 1} members that it was "
-                    + "compared with",
-                "clients that read through it get wrong answers");
+                $"{Wording.Who(endpoint.Probes, round.View)} has data that differs from the {round.Data!.Members - 1} members it was "
+                + "compared with",
+                "reads through this endpoint can return incorrect results");
         }
     }
 
@@ -169,13 +174,14 @@ internal static class EndpointFindings
             && probes.Operation(ProbeOperation.Put)?.Last is { Succeeded: true, IsThrottled: false } put && put.Excess >= Slow)
         {
             var text = $"a put through {Wording.Who(probes, round.View)} took {Wording.Of(put.Duration)}"
-                + (put.Way >= Slow / 10 ? $", {Wording.Of(put.Way)} of it for the way" : "");
+                + (put.Way >= Slow / 10 ? $", including {Wording.Of(put.Way)} of network latency" : "");
             yield return (put.Excess >= TooSlow, probes.IsWaySlow) switch
             {
                 (false, _) => Finding.Note(Alerts.ProbeSlowWrites, endpoint.Label, text),
-                (_, true) => Finding.Of(Conditions.SlowWritesOnTheWay, endpoint.Label, $"{text}, and calls that need no disk wait as well"),
+                (_, true) =>
+                    Finding.Of(Conditions.SlowWritesOnTheWay, endpoint.Label, $"{text}. Requests that do not use the disk are also slow"),
                 _ when EndpointCauses.WaitsForNoDisk(endpoint, round) =>
-                    Finding.Of(Conditions.SlowWritesBetweenPeers, endpoint.Label, $"{text}, and no member's disk is slow"),
+                    Finding.Of(Conditions.SlowWritesBetweenPeers, endpoint.Label, $"{text}. No member has a slow disk"),
                 _ => Finding.Of(Conditions.SlowWrites, endpoint.Label, text),
             };
         }
@@ -189,9 +195,9 @@ internal static class EndpointFindings
             yield return Finding.Fault(
                 EndpointCauses.LargePacketsLost,
                 probes.Address.Label,
-                $"values of 4 KiB do not get through to {Wording.Who(probes, round.View)} or back, and small ones do", "something on "
-                    + "the way drops large packets, such as an overlay or a VPN with a smaller MTU. Clients on the same way hang "
-                    + "when they read or write more than fits a packet");
+                $"4 KiB values fail to reach or return from {Wording.Who(probes, round.View)}, but small values succeed",
+                "the network path likely drops large packets, for example in an overlay or VPN with a smaller MTU. Clients on the same "
+                + "path hang when a request or response exceeds one packet");
         }
     }
 
@@ -202,9 +208,10 @@ internal static class EndpointFindings
             yield return Finding.Fault(
                 EndpointCauses.WatchStarved,
                 probes.Address.Label,
-                $"a watch through {Wording.Who(probes, round.View)} waited {Wording.Of(delay)} while large ranges were read on its "
-                    + "connection, and another connection was served meanwhile",
-                "API servers that list many objects there see changes late");
+                $"a watch event through {Wording.Who(probes, round.View)} was delayed by {Wording.Of(delay)} during large range reads "
+                + "on the same connection",
+                "another connection was served during that time. API servers that list many objects through this endpoint see changes "
+                + "late");
         }
     }
 
@@ -223,18 +230,20 @@ internal static class EndpointFindings
                 LeaseTrouble.NotRenewed => Finding.Fault(
                     LeaderHangs(round) ? EndpointCauses.LeasesWaitForLeader : EndpointCauses.LeasesNotRenewed,
                     probes.Address.Label,
-                    $"{who} renews no leases ({Wording.Failure(lease.KeepAlives.Last!.Value)}), while it takes writes. Clients that hold a "
-                        + "lock or a leadership through it lose it when the time of their lease is over"),
+                    $"{who} is not renewing leases, although it accepts writes",
+                    $"keep-alives fail ({Wording.Failure(lease.KeepAlives.Last!.Value)}). Clients that hold a lock or a leader election "
+                    + "through this endpoint lose it when their lease expires"),
                 LeaseTrouble.EndedEarly => Finding.Of(
                     EndpointCauses.LeaseEndedEarly,
                     probes.Address.Label,
-                    $"a lease that was held through {who} ended before its time, {Wording.Of(lease.SinceEndedEarly!.Value)} ago. If no "
-                        + "person revoked it, other clients may have lost theirs too, and with it a lock that they believe they hold"),
+                    $"a lease held through {who} expired early, {Wording.Of(lease.SinceEndedEarly!.Value)} ago",
+                    "unless it was revoked manually, other clients may also have lost leases, and locks that they believe they hold"),
                 _ => Finding.Of(
                     EndpointCauses.LeaseNeverEnds,
                     probes.Address.Label,
-                    $"a lease that was left alone through {who} should have ended {Wording.Of(lease.Overdue!.Value + LeaseProbe.Grace)} "
-                        + "ago and is still there. Locks of clients that are gone stay taken"),
+                    $"a lease granted through {who} still exists {Wording.Of(lease.Overdue!.Value + LeaseProbe.Grace)} after it should "
+                    + "have expired",
+                    "locks held by clients that have exited are not released"),
             },
         ];
     }
@@ -250,8 +259,7 @@ internal static class EndpointFindings
             yield return Finding.Of(
                 size > quota * Full ? Conditions.FillingUp : Conditions.QuotaLow,
                 probes.Address.Label,
-                $"the database of {Wording.Who(probes, round.View)} fills {Wording.OfBytes(size)} of its quota of "
-                    + $"{Wording.OfBytes(quota)}");
+                $"the database of {Wording.Who(probes, round.View)} uses {Wording.OfBytes(size)} of its {Wording.OfBytes(quota)} quota");
         }
     }
 }

@@ -50,12 +50,12 @@ internal static class EtcdReleaseNotes
 
     private const string Docs = "https://etcd.io/docs/";
 
-    private const string AddedMember = "with auth on, a member that is added misses writes";
+    private const string AddedMember = "with auth enabled, a newly added member can miss writes";
 
-    private const string LostRevision = "a crash during a compaction can take a member back to an earlier revision";
+    private const string LostRevision = "a crash during compaction can revert a member to an earlier revision";
 
     private const string StatusForRoot =
-        "with auth on, only root is told the status of members: give the exporter such a user, or take a later patch release";
+        "with auth enabled, only root can request member status. Give the exporter a user with the root role, or use a later patch release";
 
     /// <summary>Of this day is the newest release in the changelogs that the rows were last held against.</summary>
     public static readonly DateOnly AsOf = new(2026, 10, 22);
@@ -65,43 +65,43 @@ internal static class EtcdReleaseNotes
 
     public static readonly IReadOnlyList<EtcdReleaseNote> All =
     [
-        Row("3.5.0", "3.5.2", ReleaseMatter.LosesData, "a member that crashes under load misses acknowledged writes",
+        Row("3.5.0", "3.5.2", ReleaseMatter.LosesData, "a member that crashes under load can lose acknowledged writes",
             "https://github.com/etcd-io/etcd/blob/main/Documentation/postmortems/v3.5-data-inconsistency.md"),
-        Row("3.5.0", "3.5.5", ReleaseMatter.LosesData, "a member that crashes while it is defragmented differs from the others",
+        Row("3.5.0", "3.5.5", ReleaseMatter.LosesData, "a member that crashes during defragmentation can become inconsistent",
             Pull + "14733"),
         Row("3.4.20", "3.4.21", ReleaseMatter.LosesData, AddedMember, Pull + "14649"),
         Row("3.5.5", "3.5.5", ReleaseMatter.LosesData, AddedMember, Pull + "14648"),
         Row("3.4.0", "3.4.31", ReleaseMatter.LosesData, LostRevision, Pull + "17864") with { IsRare = true },
         Row("3.5.0", "3.5.13", ReleaseMatter.LosesData, LostRevision, Pull + "17865") with { IsRare = true },
 
-        Row("3.5.0", "3.5.25", ReleaseMatter.BlocksNext, "members that were removed long ago can come back",
+        Row("3.5.0", "3.5.25", ReleaseMatter.BlocksNext, "members that were removed long ago can reappear",
             "https://etcd.io/blog/2025/zombie_members_upgrade/"),
-        Row("3.5.1", "3.5.23", ReleaseMatter.BlocksNext, "members that were promoted can be learners again", Pull + "20797"),
-        Row("3.5.0", "3.5.31", ReleaseMatter.BlocksNext, "data of the v2 API that keep 3.6 from starting can go unseen",
+        Row("3.5.1", "3.5.23", ReleaseMatter.BlocksNext, "promoted members can revert to learners", Pull + "20797"),
+        Row("3.5.0", "3.5.31", ReleaseMatter.BlocksNext, "v2 API data that prevents 3.6 from starting can go undetected",
             "https://github.com/etcd-io/website/pull/1203"),
-        Row("3.6.0", "3.6.10", ReleaseMatter.BlocksNext, "members of both versions may not work together",
+        Row("3.6.0", "3.6.10", ReleaseMatter.BlocksNext, "members that run the two versions may be incompatible",
             Docs + "v3.7/upgrades/upgrade_3_7/"),
 
-        Row("3.6.0", "3.6.3", ReleaseMatter.FailsToStart, "it may not start where a learner was promoted", Pull + "20387"),
-        Row("3.7.0", "3.7.3", ReleaseMatter.FailsToStart, "it does not start while a member's log has entries of 3.5", Pull + "22804"),
+        Row("3.6.0", "3.6.3", ReleaseMatter.FailsToStart, "a member may fail to start if a learner was promoted", Pull + "20387"),
+        Row("3.7.0", "3.7.3", ReleaseMatter.FailsToStart, "a member fails to start if its WAL has entries from 3.5", Pull + "22804"),
         Row("3.5.0", null, ReleaseMatter.FailsToStart,
-            "with auth on, members of 3.4 cannot work beside it: stop them all, and start them all with the new release",
+            "with auth enabled, a rolling upgrade from 3.4 is not possible. Stop all members, then start them all with the new release",
             Docs + "v3.5/upgrades/upgrade_3_5/") with { WithAuth = true },
 
         Row("3.5.0", null, ReleaseMatter.Changes,
-            "it does not start with the flags --debug, --log-output, --log-package-levels, --logger=capnslog, "
-                + "--experimental-backend-bbolt-freelist-type and --next-cluster-version-compatible",
+            "a member fails to start with any of the flags --debug, --log-output, --log-package-levels, --logger=capnslog, "
+            + "--experimental-backend-bbolt-freelist-type or --next-cluster-version-compatible",
             Docs + "v3.5/upgrades/upgrade_3_5/"),
         Row("3.6.0", null, ReleaseMatter.Changes,
-            "it does not start with the flags --enable-v2, --experimental-enable-v2v3, --v2-deprecation=not-yet and those that begin with "
-                + "--proxy",
+            "a member fails to start with --enable-v2, --experimental-enable-v2v3, --v2-deprecation=not-yet or any flag that begins "
+            + "with --proxy",
             Docs + "v3.6/upgrades/upgrade_3_6/"),
         Row("3.6.0", null, ReleaseMatter.Changes,
-            "it does not start where data of the v2 API are left: etcdutl check v2store, of 3.5.32 or later, says so for each member",
+            "a member fails to start if it still has v2 API data. Check each member with etcdutl check v2store from 3.5.32 or later",
             "https://github.com/etcd-io/etcd/issues/20809"),
         Row("3.7.0", null, ReleaseMatter.Changes,
-            "it does not start with --discovery, --discovery-proxy and flags that begin with --experimental-: 3.6 has these under their "
-                + "new names already",
+            "a member fails to start with --discovery, --discovery-proxy or any flag that begins with --experimental-. etcd 3.6 already "
+            + "accepts the new flag names",
             Docs + "v3.7/upgrades/upgrade_3_7/"),
         Row("3.5.28", "3.5.31", ReleaseMatter.Changes, StatusForRoot, Pull + "21815") with { WithAuth = true },
         Row("3.6.0", "3.6.11", ReleaseMatter.Changes, StatusForRoot, Pull + "21811") with { WithAuth = true },

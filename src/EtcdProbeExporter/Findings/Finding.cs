@@ -17,7 +17,7 @@ internal sealed record Finding(Severity Level, string? Endpoint, string Summary,
     /// <summary>The certificate that the finding warns about, or null for any other finding.</summary>
     public CertificateExpiry? Expiry { get; init; }
 
-    public Uri RunbookUrl(Uri? exporter) => RunbookLink.Url(exporter, Runbook, Cluster, Endpoint);
+    public string RunbookUrl(Uri? exporter) => RunbookLink.UrlOrCommand(exporter, Runbook, Cluster, Endpoint);
 
     /// <summary>The cluster that it is about; null: not known yet.</summary>
     public string? Cluster { get; init; }
@@ -55,10 +55,13 @@ internal sealed record CertificateExpiry(string Cause, bool IsCa, DateTimeOffset
 /// <summary>Where the runbook of an alert is.</summary>
 internal static class RunbookLink
 {
-    /// <summary>At the exporter's own address, or where they are published if that is not known.</summary>
-    public static Uri Url(Uri? exporter, string alert, string? cluster, string? endpoint) => exporter is null
-        ? new($"{RulesText.PublishedRunbooks}{alert}.md")
-        : new($"{exporter.ToString().TrimEnd('/')}/{Path(alert, cluster, endpoint)}");
+    /// <summary>The URL of the runbook on the exporter, or the command that prints it if the exporter's address is unknown.</summary>
+    public static string UrlOrCommand(Uri? exporter, string alert, string? cluster, string? endpoint) => exporter is null
+        ? Command(alert)
+        : $"{exporter.AbsoluteUri.TrimEnd('/')}/{Path(alert, cluster, endpoint)}";
+
+    /// <summary>The command that prints the runbook embedded in the binary.</summary>
+    public static string Command(string alert) => $"etcd-probe-exporter runbook {alert}";
 
     /// <summary>Relative to the status page: a proxy may serve it under a path of its own.</summary>
     public static string Path(string alert, string? cluster, string? endpoint) => $"runbooks/{alert}{Query(cluster, endpoint)}";

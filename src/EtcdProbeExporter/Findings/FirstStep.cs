@@ -47,7 +47,7 @@ internal sealed record FirstStep(Cause Cause, string Text)
 
         var isNeeded = isEnd && cause.Object == Thing.Member && IsNeeded(endpoint!, round);
         var advice = isNeeded
-            ? "Leave member {member} on node {node} as it is: without it the cluster takes no writes. Bring back another member first."
+            ? "Leave member {member} on node {node} running, because the cluster needs it for quorum. Bring back another member first."
             : cause.Advice;
         return new FirstStep(cause, DoNow.Fill(advice, Value))
         {

@@ -106,8 +106,8 @@ internal sealed class History(TimeProvider time, Journal? journal)
         ? Finding.Note(
             Alerts.ConfigRefused,
             null,
-            $"the configuration file was refused, and the one before stays in force: {objections[0]}"
-                + (objections.Count > 1 ? $" (and {objections.Count - 1} more, see the log)" : ""))
+            $"config reload failed, so the previous configuration remains in effect: {objections[0]}"
+                + (objections.Count > 1 ? $" (and {objections.Count - 1} more, see the log output)" : ""))
         : null;
 
     private ClusterHistory Make(string name)

@@ -8,14 +8,14 @@ namespace EtcdProbeExporter.Findings;
 /// <summary>What <c>/api/v1/incidents</c> answers.</summary>
 internal sealed record IncidentsDocument
 {
-    [Description("in the order in which they began; one that goes on has no end")]
+    [Description("Incidents in the order in which they began. An open incident has no end time.")]
     public required IReadOnlyList<Incident> Incidents { get; init; }
 }
 
 /// <summary>What <c>/api/v1/events</c> answers.</summary>
 internal sealed record EventsDocument
 {
-    [Description("oldest first")]
+    [Description("Events, oldest first.")]
     public required IReadOnlyList<TimelineEvent> Events { get; init; }
 }
 

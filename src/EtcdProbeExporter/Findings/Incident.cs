@@ -10,48 +10,48 @@ namespace EtcdProbeExporter.Findings;
 /// From the moment a cluster leaves health until it has been healthy for a while: what was first, what followed, what it cost, what ended
 /// it. Immutable; the same shape is kept, written to the journal and served by <c>/api/v1/incidents</c>.
 /// </summary>
-[Description("From the moment a cluster leaves health until it has been healthy for a while.")]
+[Description("A period that starts when a cluster becomes unhealthy and is closed once the cluster has stayed healthy for a while.")]
 internal sealed record Incident
 {
-    [Description("of this incident in all answers and in the journal")]
+    [Description("Identifier of the incident. It is the same in all API responses and in the journal.")]
     public required string Id { get; init; }
 
-    [Description("name of the cluster")]
+    [Description("Name of the cluster.")]
     public required string Cluster { get; init; }
 
-    [Description("RFC 3339; when the first call was sent that failed because of it, as far as probes show")]
+    [Description("When the first probe that failed because of the incident was sent (RFC 3339).")]
     public required DateTimeOffset Began { get; init; }
 
-    [Description("RFC 3339; when the cluster was healthy again; null: it goes on")]
+    [Description("When the cluster became healthy again (RFC 3339). Null while the incident is open.")]
     public DateTimeOffset? Ended { get; init; }
 
-    [Description("for how long it lasted, or has lasted so far, on a clock that cannot be set")]
+    [Description("Duration of the incident, or its duration so far, measured on a monotonic clock.")]
     public double DurationSeconds { get; init; }
 
-    [Description("a sentence; null: it goes on")]
+    [Description("Description of the event that ended the incident. Null while the incident is open.")]
     public string? EndedBy { get; init; }
 
-    [Description("critical or warning: the worst of its faults")]
+    [Description("Highest severity of the incident's faults: critical or warning.")]
     public string Level => Faults.Any(f => f.IsCritical)
         ? Severity.Critical.Label()
         : Severity.Warning.Label();
 
-    [Description("what failed and what it cost, in one sentence for people: not stable")]
+    [Description("Human-readable headline with the cause and the impact. The wording is not stable.")]
     public string Sentence => IncidentWords.Sentence(this);
 
-    [Description("the fault that explains the others: the earliest specific one; it may be corrected while the incident goes on")]
+    [Description("The fault that best explains the others, usually the earliest specific one. It can change while the incident is open.")]
     public Fault Cause => IncidentCause.Of(this);
 
-    [Description("everything that failed, in the order in which it began")]
+    [Description("All faults of the incident, in the order in which they began.")]
     public required IReadOnlyList<Fault> Faults { get => field ?? []; init; }
 
-    [Description("what clients lost, as far as probes show")]
+    [Description("Impact on clients, as measured by probes.")]
     public IncidentCost Cost { get => field ?? new(); init; }
 
-    [Description("what happened in it, oldest first")]
+    [Description("Events during the incident, oldest first.")]
     public IReadOnlyList<TimelineEvent> Timeline { get => field ?? []; init; }
 
-    [Description("events that are not kept, from the middle of a long incident")]
+    [Description("Number of events dropped from the middle of a long timeline.")]
     public int EventsLeftOut { get; init; }
 
     /// <summary>How long it took, or has taken so far.</summary>
@@ -59,46 +59,46 @@ internal sealed record Incident
     public TimeSpan Lasted => TimeSpan.FromSeconds(DurationSeconds);
 }
 
-[Description("Something that failed during an incident.")]
+[Description("A failure observed during an incident.")]
 internal sealed record Fault
 {
-    [Description("the alert of the same matter; its runbook has the same name")]
+    [Description("Name of the corresponding alert and of its runbook.")]
     public required string Alert { get; init; }
 
-    [Description("host:port; null: it concerns the cluster")]
+    [Description("The endpoint as host:port. Null for a cluster-wide fault.")]
     public required string? Endpoint { get; init; }
 
-    [Description("name of the member there; empty when not known, or when another member has it, too")]
+    [Description("Name of the member at the endpoint. Empty if the name is unknown or not unique.")]
     public required string Member { get; init; }
 
-    [Description("critical or warning")]
+    [Description("Severity: critical or warning.")]
     public required string Level { get; init; }
 
-    [Description("the label state of etcd_probe_endpoint_state; null: it concerns the cluster")]
+    [Description("Value of the state label of etcd_probe_endpoint_state. Null for a cluster-wide fault.")]
     public required string? State { get; init; }
 
-    [Description("where the member hangs: the label where of etcd_probe_endpoint_stall_info; null: it does not hang")]
+    [Description("Stall location, as in the where label of etcd_probe_endpoint_stall_info. Null if the member is not stalled.")]
     public required string? Stall { get; init; }
 
-    [Description("what is wrong: the label cause of etcd_probe_endpoint_cause_info, or what is so of the cluster; missing in incidents of "
-        + "older releases")]
+    [Description("Value of the cause label of etcd_probe_endpoint_cause_info, or the name of a cluster-wide cause. Absent in incidents "
+        + "recorded by older releases.")]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Cause { get; init; }
 
-    [Description("a sentence with its evidence, for people: not stable")]
+    [Description("Human-readable description with evidence. The wording is not stable.")]
     public required string Text { get; init; }
 
-    [Description("what to do first while it lasts, a sentence for people: not stable; missing in incidents of older releases")]
+    [Description("First step to take while the fault lasts. The wording is not stable. Absent in incidents recorded by older releases.")]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? DoNow { get; init; }
 
-    [Description("RFC 3339; when the first call was sent that failed so")]
+    [Description("When the first probe that failed because of this fault was sent (RFC 3339).")]
     public required DateTimeOffset Since { get; init; }
 
-    [Description("RFC 3339; null: it is still so")]
+    [Description("When the fault ended (RFC 3339). Null while it is ongoing.")]
     public DateTimeOffset? Until { get; init; }
 
-    [Description("for how long it was so, pauses in between not counted")]
+    [Description("Total time for which the fault was active, excluding gaps.")]
     public required double Seconds { get; init; }
 
     /// <summary>What there is to say of it.</summary>
@@ -110,32 +110,32 @@ internal sealed record Fault
     public bool IsCritical => EnumLabels.Find<Severity>(Level) == Severity.Critical;
 }
 
-[Description("What an incident cost clients, measured by probes.")]
+[Description("Impact of an incident on clients, as measured by probes.")]
 internal sealed record IncidentCost
 {
-    [Description("probe writes that failed, through single endpoints and through any")]
+    [Description("Number of failed probe writes, from both the endpoint probes and the cluster probe.")]
     public long WritesFailed { get; init; }
 
-    [Description("for how long no endpoint acknowledged a write; null: writes are not probed")]
+    [Description("Time during which no endpoint acknowledged a write. Null if writes are not probed.")]
     public double? NotWritableSeconds { get; init; }
 
-    [Description("the slowest probe write that was acknowledged; null: none was")]
+    [Description("Latency of the slowest acknowledged probe write. Null if no write was acknowledged.")]
     public double? SlowestWriteSeconds { get; init; }
 
-    [Description("endpoints through which writes failed for a while, in the order in which that began")]
+    [Description("Endpoints through which writes failed, in the order in which they began to fail.")]
     public IReadOnlyList<EndpointCost> Endpoints { get => field ?? []; init; }
 }
 
-[Description("For how long clients of one endpoint could not write.")]
+[Description("Write outage of one endpoint.")]
 internal sealed record EndpointCost
 {
-    [Description("host:port")]
+    [Description("The endpoint as host:port.")]
     public required string Endpoint { get; init; }
 
-    [Description("name of the member there; empty when not known, or when another member has it, too")]
+    [Description("Name of the member at the endpoint. Empty if the name is unknown or not unique.")]
     public required string Member { get; init; }
 
-    [Description("for how long")]
+    [Description("Time during which writes through this endpoint failed.")]
     public required double NotWritableSeconds { get; init; }
 }
 

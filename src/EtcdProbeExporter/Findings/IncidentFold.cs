@@ -95,7 +95,7 @@ internal sealed record IncidentFold(TimeSpan Calm)
             .FirstOrDefault(e => e is not null)?.Text
             // An endpoint that was removed is not asked any more.
             ?? incident.Timeline.LastOrDefault(e => e is { Kind: EventKind.Membership, Endpoint: null })?.Text
-            ?? "nothing fails any more";
+            ?? "all faults cleared";
         return next with
         {
             Incident = calm < (ComesAndGoes(round) ? MostCalm : Calm) ? incident
@@ -136,7 +136,7 @@ internal sealed record IncidentFold(TimeSpan Calm)
         {
             Ended = ended,
             EndedBy = incident.Timeline.LastOrDefault(e => e.Kind == EventKind.State && e.At <= ended)?.Text
-                ?? "nothing of it fails any more",
+                ?? "the faults of this incident cleared",
             DurationSeconds = Math.Round(Math.Max(0, incident.DurationSeconds - (now - ended).TotalSeconds), 3),
             Faults = [.. known.Where(f => f.Until is not null)],
             Cost = incident.Cost with { Endpoints = [.. incident.Cost.Endpoints.Where(e => !IsLeft(e))] },
@@ -190,7 +190,7 @@ internal sealed record IncidentFold(TimeSpan Calm)
     public IncidentFold AfterAbsence(Round round, SinceLastRound since)
     {
         var now = After(round, since);
-        return now is { IsOpen: true, Recovery: not null } ? now with { Recovery = "it was over when the exporter ran again" } : now;
+        return now is { IsOpen: true, Recovery: not null } ? now with { Recovery = "recovered while the exporter was down" } : now;
     }
 
     /// <summary>The cluster is not watched any more.</summary>

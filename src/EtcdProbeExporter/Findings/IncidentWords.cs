@@ -1,8 +1,8 @@
 namespace EtcdProbeExporter.Findings;
 
 /// <summary>
-/// An incident in a sentence that needs no knowledge of etcd: what clients lost, then what fails. The present tense is for what is so now;
-/// whoever is well again is told of in the past. Pure.
+/// Builds the headline of an incident: the cause, other failing endpoints, the impact on writes, and endpoints that have recovered. Ongoing
+/// faults use the present tense, and resolved faults use the past tense.
 /// </summary>
 internal static class IncidentWords
 {
@@ -12,10 +12,14 @@ internal static class IncidentWords
     {
         var now = Fails(incident);
         var cause = incident.Cause;
-        var what = $"{Subject(cause)} {Predicate(cause, now)}{Others(incident, now)}{(now ? Over(incident) : "")}";
-        var (lost, kept) = Impact(incident, now);
-        return lost.Length == 0 ? $"{what}: {kept}."
-            : $"{char.ToUpperInvariant(lost[0])}{lost[1..]}: {what}.{(kept.Length > 0 ? $" The {kept}." : "")}";
+        string[] sentences =
+        [
+            $"{(cause.Endpoint is null ? "The cluster" : Subject(cause))} {Predicate(cause, now)}",
+            .. Others(incident, now),
+            .. Impact(incident, now),
+            .. now ? Over(incident) : [],
+        ];
+        return $"{string.Join(". ", sentences)}.";
     }
 
     /// <summary>An incident whose faults are all over goes on until it is certain that they do not come back.</summary>
@@ -28,28 +32,28 @@ internal static class IncidentWords
     private static string Predicate(Fault fault, bool now) => now ? fault.Row.Now : fault.Row.Past;
 
     /// <summary>Other members that fail by themselves: now, or of an incident that is over at any time.</summary>
-    private static string Others(Incident incident, bool now)
+    private static IEnumerable<string> Others(Incident incident, bool now)
     {
         var cause = incident.Cause;
         var others = ByThemselves(incident).Where(f => f.Endpoint != cause.Endpoint && (!now || f.Until is null))
             .ToLookup(f => f.Row.Name == cause.Row.Name);
         var same = others[true].Select(Subject).Distinct().ToList();
         var different = others[false].DistinctBy(Subject).Where(f => !same.Contains(Subject(f))).ToList();
-        return (same.Count > 0 ? $", {(same.Count <= MostOthers ? string.Join(" and ", same) : $"{same.Count} others")} too" : "")
-            + (different.Count > MostOthers ? $", and {different.Count} others {(now ? "fail" : "failed")} in other ways"
-                : string.Concat(different.Select(f => $", and {Subject(f)} {Predicate(f, now)}")));
+        var have = !now ? "had" : same.Count == 1 ? "has" : "have";
+        string[] alike = same.Count == 0 ? []
+            : [$"{(same.Count <= MostOthers ? Wording.List(same) : $"{same.Count} other endpoints")} {have} the same problem"];
+        return alike.Concat(different.Count > MostOthers ? [$"{different.Count} other endpoints {(now ? "have" : "had")} other problems"]
+            : different.Select(f => $"{Subject(f)} {Predicate(f, now)}"));
     }
 
     /// <summary>Who failed earlier and is well again, while others fail.</summary>
-    private static string Over(Incident incident)
+    private static IEnumerable<string> Over(Incident incident)
     {
         var fail = incident.Faults.Where(f => f.Until is null).Select(Subject).ToHashSet(StringComparer.Ordinal);
         var over = ByThemselves(incident).Where(f => f.Until is not null && !fail.Contains(Subject(f)) && !WasDropped(f, incident))
             .DistinctBy(Subject).ToList();
-        return over.Count == 0 ? ""
-            : over.Count > MostOthers ? $" ({over.Count} others failed before and are well again)"
-            : $" ({string.Join(", ", over.Select(f => $"{Subject(f)} {Predicate(f, now: false)} for {Span(f.Seconds)}"))}"
-                + $"{(over.Count == 1 ? " and is" : "; they are")} well again)";
+        return over.Count > MostOthers ? [$"{over.Count} other endpoints failed earlier and have recovered"]
+            : over.Select(f => $"{Subject(f)} {Predicate(f, now: false)} for {Span(f.Seconds)} and has recovered");
     }
 
     /// <summary>It ended because its endpoint was not probed any more.</summary>
@@ -59,14 +63,14 @@ internal static class IncidentWords
     private static IEnumerable<Fault> ByThemselves(Incident incident) =>
         incident.Faults.Where(f => f.Endpoint is not null && f.Row.Explains == Specificity.Specific);
 
-    /// <summary>What clients lost, or nothing, and what they did not lose.</summary>
-    private static (string Lost, string Kept) Impact(Incident incident, bool now)
+    /// <summary>Sentences that describe which writes failed and for how long.</summary>
+    private static string[] Impact(Incident incident, bool now)
     {
         var (cost, cause) = (incident.Cost, incident.Cause.Row);
         if (cost.NotWritableSeconds is not { } seconds)
         {
-            return ("", cause.IsOurs ? $"whether clients {(now ? "can" : "could")} write is not known"
-                : now ? "writes are not probed" : "writes were not probed");
+            return cause.IsOurs ? [$"It is not known whether clients {(now ? "can" : "could")} write"]
+                : [now ? "Writes are not probed" : "Writes were not probed"];
         }
 
         // Of what refuses us, or has several members behind it, it is not known whether others are served.
@@ -76,35 +80,32 @@ internal static class IncidentWords
         var worst = cost.Endpoints.OrderByDescending(e => now && failing.Contains(e.Endpoint)).ThenByDescending(e => e.NotWritableSeconds)
             .FirstOrDefault();
         var isSo = now && failing.Contains(worst?.Endpoint);
+        var writes = isOurs ? "The exporter's writes" : "Writes";
         if (seconds > 0)
         {
-            var lost = $"{(isOurs ? "the exporter could not" : "no client could")} write to the cluster for {Span(seconds)}";
-            return (fails ? $"{lost} so far"
-                : worst is null || worst.NotWritableSeconds < 2 * seconds ? lost
-                : $"{lost}, and {Alone(worst, isSo)}", "");
+            var failed = $"{writes} {(fails ? "have failed" : "failed")} on all endpoints for {Span(seconds)}";
+            return fails || worst is null || worst.NotWritableSeconds < 2 * seconds ? [failed] : [failed, Alone(worst, isSo)];
         }
 
         if (fails)
         {
-            return ($"{(isOurs ? "the exporter cannot" : "no client can")} write to the cluster", "");
+            return [$"{writes} are failing on all endpoints"];
         }
 
         if (incident.Faults.Any(f => f.Row.StopsWrites)) // no probe was sent while it was so
         {
-            return (worst is null ? "writes may have failed for a moment"
-                : $"{Alone(worst, isSo)}, writes of others may have failed too", "");
+            return worst is null ? ["Writes may have failed briefly"]
+                : [Alone(worst, isSo), "Writes through other endpoints may also have failed"];
         }
 
-        return worst is null ? ("", now ? "writes still succeed" : "writes went on succeeding")
-            : (Alone(worst, isSo), $"cluster as a whole {(now ? "accepts" : "accepted")} writes");
+        return worst is null ? [now ? "Writes still succeed" : "Writes continued to succeed"]
+            : [Alone(worst, isSo), now ? "The cluster is still writable" : "The cluster remained writable"];
     }
 
     private static string Alone(EndpointCost endpoint, bool now)
     {
         var who = endpoint.Member.Length > 0 ? endpoint.Member : endpoint.Endpoint;
-        var span = Span(endpoint.NotWritableSeconds);
-        return now ? $"clients that use {who} alone have lost their writes for {span} so far"
-            : $"clients that use {who} alone lost their writes for {span}";
+        return $"Writes through {who} {(now ? "have failed" : "failed")} for {Span(endpoint.NotWritableSeconds)}";
     }
 
     private static string Span(double seconds) => Wording.OfSpan(TimeSpan.FromSeconds(seconds));

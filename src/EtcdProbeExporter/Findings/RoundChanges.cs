@@ -38,14 +38,14 @@ internal static class RoundChanges
     {
         if (now.News.Restored is { } restored)
         {
-            yield return Of(now, EventKind.Restore, $"restored from a snapshot: {restored}");
+            yield return Of(now, EventKind.Restore, $"the cluster was restored from a snapshot: {restored}");
         }
 
         if (now.News.Exchanged is { } exchange)
         {
             yield return Of(
                 now, EventKind.Restore,
-                $"most endpoints lead to another cluster now: its id was {EtcdId.Format(exchange.Before)} and is "
+                $"most endpoints now point to a different cluster: the cluster ID changed from {EtcdId.Format(exchange.Before)} to "
                     + EtcdId.Format(exchange.After));
         }
     }
@@ -58,7 +58,7 @@ internal static class RoundChanges
             var label = endpoint.Label;
             if (!known.Remove(label, out var last))
             {
-                yield return Of(now, EventKind.Membership, $"{label} is probed from now on") with { Endpoint = label };
+                yield return Of(now, EventKind.Membership, $"{label} is now probed") with { Endpoint = label };
             }
 
             var state = last?.State ?? EndpointState.Unknown;
@@ -95,7 +95,7 @@ internal static class RoundChanges
             ? fault.Text
             : $"{Wording.Who(endpoint.Probes, now.View)} is {endpoint.State.Label()}"
                 + (last is null || endpoint.Entered <= last.Entered || last.Traits.IsWell ? ""
-                    : $" again, it was {last.State.Label()} for {Wording.OfSpan(endpoint.Entered - last.Entered)}");
+                    : $" again after {Wording.OfSpan(endpoint.Entered - last.Entered)} in state {last.State.Label()}");
 
     /// <summary>No probe of it has ended yet.</summary>
     private static bool IsNew(EndpointSnapshot endpoint) => endpoint.Operations.All(o => o.Last is null);
@@ -104,7 +104,7 @@ internal static class RoundChanges
     {
         if (now.Probes.Writable is { } writable && before.Probes.Writable is { } was && writable != was)
         {
-            yield return Of(now, EventKind.Writable, writable ? "writes are acknowledged again" : "no endpoint acknowledges writes") with
+            yield return Of(now, EventKind.Writable, writable ? "the cluster is writable again" : "writes fail on all endpoints") with
             {
                 Before = was ? "writable" : "not_writable",
                 After = writable ? "writable" : "not_writable",
@@ -118,9 +118,9 @@ internal static class RoundChanges
         if (leader?.MemberId != was?.MemberId && now.View.HasLeader is not null)
         {
             var last = was ?? now.LeaderBefore;
-            var text = leader is null ? $"no quorum names a leader{(last is null ? "" : $"; the last leader was {Name(last, now)}")}"
-                : $"{Name(leader, now)} leads at term {leader.Term}"
-                    + (last is null || last.MemberId == leader.MemberId ? "" : $"; the leader before was {Name(last, now)}");
+            var text = leader is null ? $"the cluster has no leader{(last is null ? "" : $" (last leader: {Name(last, now)})")}"
+                : $"{Name(leader, now)} is the leader at term {leader.Term}"
+                    + (last is null || last.MemberId == leader.MemberId ? "" : $" (previous leader: {Name(last, now)})");
             yield return Of(now, EventKind.Leader, text) with
             {
                 Endpoint = leader is { Endpoint.Length: > 0 } ? leader.Endpoint : null,
@@ -132,9 +132,9 @@ internal static class RoundChanges
         {
             // Statuses are of different moments: the first one of a new term comes while the others still name the old leader.
             var who = leader.Term < now.View.MaxTerm
-                ? $"a quorum last named {Name(leader, now)}, at term {leader.Term}"
-                : $"{Name(leader, now)} still leads";
-            yield return Of(now, EventKind.Term, $"the term rose to {now.View.MaxTerm}; {who}");
+                ? $"the last agreed leader was {Name(leader, now)} at term {leader.Term}"
+                : $"{Name(leader, now)} is still the leader";
+            yield return Of(now, EventKind.Term, $"the term increased to {now.View.MaxTerm}, and {who}");
         }
     }
 
@@ -145,7 +145,7 @@ internal static class RoundChanges
         {
             var text = verdict.State switch
             {
-                SplitBrainState.None => "leadership is no longer disputed",
+                SplitBrainState.None => "the leadership conflict is resolved",
                 SplitBrainState.Suspected => $"split brain suspected: {verdict.Evidence}",
                 SplitBrainState.Confirmed => $"split brain confirmed: {verdict.Evidence}",
                 _ => verdict.Evidence,
@@ -164,12 +164,12 @@ internal static class RoundChanges
         var (was, alarms) = (AlarmsOf(before.View), AlarmsOf(now.View));
         foreach (var raised in alarms.Except(was))
         {
-            yield return Of(now, EventKind.Alarm, $"alarm {raised.Label} is raised for {MemberOf(raised.MemberId, now.View)}");
+            yield return Of(now, EventKind.Alarm, $"alarm {raised.Label} was raised for {MemberOf(raised.MemberId, now.View)}");
         }
 
         foreach (var cleared in was.Except(alarms))
         {
-            yield return Of(now, EventKind.Alarm, $"alarm {cleared.Label} of {MemberOf(cleared.MemberId, now.View)} is disarmed");
+            yield return Of(now, EventKind.Alarm, $"alarm {cleared.Label} was disarmed for {MemberOf(cleared.MemberId, now.View)}");
         }
     }
 
@@ -192,7 +192,7 @@ internal static class RoundChanges
         {
             var known = was.FirstOrDefault(m => m.Id == member.Id);
             var change = known is null ? $"was added as a {(member.IsLearner ? "learner" : "voting member")}"
-                : known.IsLearner && !member.IsLearner ? "is a voting member now"
+                : known.IsLearner && !member.IsLearner ? "was promoted to a voting member"
                 : null;
             if (change is not null)
             {
@@ -213,7 +213,7 @@ internal static class RoundChanges
                 yield return Of(
                     now,
                     EventKind.Certificate,
-                    $"{Wording.Who(probes, now.View)} shows a new certificate, valid until "
+                    $"{Wording.Who(probes, now.View)} presents a new certificate, valid until "
                         + Wording.OfMinute(shown.NotAfter)) with
                 {
                     Endpoint = probes.Address.Label,
@@ -234,12 +234,12 @@ internal static class RoundChanges
     {
         foreach (var objection in now.CredentialObjections.Except(before.CredentialObjections))
         {
-            yield return Of(now, EventKind.Configuration, $"credential files cannot be used: {objection}");
+            yield return Of(now, EventKind.Configuration, $"the credential files are unusable: {objection}");
         }
 
         if (now.CredentialObjections.Count == 0 && before.CredentialObjections.Count > 0)
         {
-            yield return Of(now, EventKind.Configuration, "the credential files can be used again");
+            yield return Of(now, EventKind.Configuration, "the credential files are usable again");
         }
     }
 

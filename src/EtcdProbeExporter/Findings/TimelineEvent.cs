@@ -6,33 +6,33 @@ namespace EtcdProbeExporter.Findings;
 /// <summary>
 /// One thing that happened: a line of the timeline, of the journal and of <c>/api/v1/events</c>, all in this one shape.
 /// </summary>
-[Description("One thing that happened.")]
+[Description("A timeline event.")]
 internal sealed record TimelineEvent
 {
-    [Description("RFC 3339; when the exporter saw it")]
+    [Description("When the exporter observed the event (RFC 3339).")]
     public required DateTimeOffset At { get; init; }
 
-    [Description("name of the cluster; null: the exporter itself")]
+    [Description("Name of the cluster. Null for an event about the exporter itself.")]
     public required string? Cluster { get; init; }
 
-    [Description("what changed: state (of an endpoint), writable, leader, term, verdict (on who leads), alarm, membership, violation, "
-        + "restore, certificate, configuration or exporter")]
+    [Description("What changed: state (of an endpoint), writable, leader, term, verdict (split-brain status), alarm, membership, "
+        + "violation, restore, certificate, configuration or exporter.")]
     public required EventKind Kind { get; init; }
 
-    [Description("host:port; null: the cluster as a whole")]
+    [Description("The endpoint as host:port. Null for a cluster-wide event.")]
     public string? Endpoint { get; init; }
 
-    [Description("of a state, the label of the one before; of a leader, the name of the one before; else null")]
+    [Description("The previous value: a label for state, writable and verdict events, or a member name for leader events. Otherwise null.")]
     public string? Before { get; init; }
 
-    [Description("the same of what is so since; of a state, equal to before where only the place of a hang has become known")]
+    [Description("The new value. In a state event, it equals before if only the stall location has become known.")]
     public string? After { get; init; }
 
-    [Description("where nothing is known of the time before, because the exporter did not run or stood still: since when; else absent")]
+    [Description("Start of the gap in the data before this event, during which the exporter was stopped or paused. Otherwise absent.")]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public DateTimeOffset? NothingKnownSince { get; init; }
 
-    [Description("a sentence with its evidence, for people: not stable")]
+    [Description("Human-readable description with evidence. The wording is not stable.")]
     public required string Text { get; init; }
 }
 

@@ -27,7 +27,7 @@ internal static class UpgradeCheck
 
         var minor = UpgradeTarget.Minor(running.Highest);
         var possible = UpgradeTarget.Known.Where(known => known > minor).Select(known => $"{known}");
-        return $"{RunningReleases.Say(running.Groups.Last())}{(isNewer ? ", which is newer" : " already")}; possible are "
+        return $"{RunningReleases.Say(running.Groups.Last())}{(isNewer ? ", which is newer" : " already")}. Valid targets are "
             + Wording.List([.. possible, $"later patch releases of {minor}"]);
     }
 
@@ -58,7 +58,7 @@ internal static class UpgradeCheck
         if (running.Groups.Count() > 1)
         {
             yield return UpgradePoint.Look(
-                (running.IsOneMinor ? "members run different patch releases: " : "an upgrade is under way: ")
+                (running.IsOneMinor ? "members run different patch releases: " : "an upgrade is in progress: ")
                     + string.Join(", ", running.Groups.Select(RunningReleases.Say)));
         }
     }
@@ -69,9 +69,9 @@ internal static class UpgradeCheck
         if (steps.Count > 1)
         {
             yield return UpgradePoint.First(
-                $"members run {step.From}, and etcd goes from one minor version to the next: upgrade to "
+                $"members run {step.From}, and etcd must be upgraded one minor version at a time. Upgrade to "
                     + string.Join(", then to ", steps.Select(minor => $"{minor} ({EtcdReleaseNotes.Recommended(minor)} or later)"))
-                    + $", and begin with --upgrade-to {step.To}",
+                + $". Start with --upgrade-to {step.To}",
                 EtcdReleaseNotes.Guide(steps[^1], isNewMinor: true));
         }
     }
@@ -85,7 +85,7 @@ internal static class UpgradeCheck
             if (notes.Count > 0)
             {
                 yield return UpgradePoint.First(
-                    $"{RunningReleases.Say(group)}, from which an upgrade to {step.To} can go wrong ({Whats(notes)}): upgrade to "
+                    $"{RunningReleases.Say(group)}, which has known problems upgrading to {step.To} ({Whats(notes)}). Upgrade to "
                         + $"{notes[0].FixedIn} or later first",
                     notes[0].Source);
             }
@@ -101,7 +101,7 @@ internal static class UpgradeCheck
         if (notes.Count > 0)
         {
             yield return UpgradePoint.First(
-                $"{target} is not the one to take ({Whats(notes)}): take {notes[0].FixedIn} or later", notes[0].Source);
+                $"etcd {target} has known bugs ({Whats(notes)}). Use {notes[0].FixedIn} or later", notes[0].Source);
         }
     }
 
@@ -110,17 +110,17 @@ internal static class UpgradeCheck
         from note in step.IsNewMinor ? EtcdReleaseNotes.Of(step.Install, ReleaseMatter.FailsToStart, ReleaseMatter.Changes) : []
         let isCertain = !note.WithAuth || hasAuth == true
         where (isCertain || hasAuth is null) && (note.Matter == ReleaseMatter.Changes || note.FixedIn is null)
-        let which = note.To is null ? $"{step.To}" : $"{step.To}, up to {note.To}"
+        let which = note.To is null ? $"{step.To}" : $"{note.From} to {note.To}"
         select new UpgradePoint(note.Matter == ReleaseMatter.FailsToStart && isCertain, $"etcd {which}: {note.What}", note.Source);
 
     private static UpgradePoint Age(UpgradeStep step, DateTimeOffset now)
     {
-        var known = $"what is known here of etcd's releases is of {EtcdReleaseNotes.AsOf:yyyy-MM-dd}";
+        var known = $"the built-in etcd release notes were last updated on {EtcdReleaseNotes.AsOf:yyyy-MM-dd}";
         var age = now - new DateTimeOffset(EtcdReleaseNotes.AsOf, default, TimeSpan.Zero);
         return UpgradePoint.Look(
             age > EtcdReleaseNotes.Believed
-                ? $"{known}, {age.Days / 30} months ago, and may be wrong by now: ask a newer version of this program, or etcd's changelog"
-                : $"{known}; its changelog has what came later",
+                ? $"{known}, {age.Days / 30} months ago, and may be out of date. Use a newer exporter or check the etcd changelog"
+                : $"{known}. See the etcd changelog for later releases",
             EtcdReleaseNotes.Guide(step.To, isNewMinor: false));
     }
 
@@ -164,11 +164,11 @@ internal sealed record UpgradePlan(Version Target, IReadOnlyList<UpgradePoint> P
 
     /// <summary>The answer in one sentence.</summary>
     public string Sentence => IsReady
-        ? $"Nothing stands in the way of upgrading to etcd {Release}: save a snapshot, then upgrade {Wording.List(Order)}"
-            + (Order.Count > 1 ? ", the leader last, each when the one before is healthy again." : ".")
-        : $"Do not upgrade to etcd {Target} yet: {(First.Count == 1 ? "one thing comes" : $"{First.Count} things come")} first.";
+        ? $"The cluster is ready to upgrade to etcd {Release}. Save a snapshot, then upgrade {Wording.List(Order)}"
+            + (Order.Count > 1 ? " in that order, with the leader last. Wait for each member to become healthy before you continue." : ".")
+        : $"Do not upgrade to etcd {Target} yet. Resolve {(First.Count == 1 ? "1 blocker" : $"{First.Count} blockers")} first.";
 
-    private string Release => Target == Install ? $"{Target}" : $"{Target} (take {Install} or later)";
+    private string Release => Target == Install ? $"{Target}" : $"{Target} (use {Install} or later)";
 }
 
 /// <summary>One thing to do before an upgrade, or to look at.</summary>

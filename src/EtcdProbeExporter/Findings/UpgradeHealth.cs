@@ -25,7 +25,7 @@ internal static class UpgradeHealth
     {
         if (!round.Probes.HasMembers)
         {
-            return [UpgradePoint.First("nothing is known of the members behind these endpoints: give the members' own addresses")];
+            return [UpgradePoint.First("the members behind these endpoints cannot be checked. Specify the members' own addresses")];
         }
 
         List<UpgradePoint> points =
@@ -35,7 +35,7 @@ internal static class UpgradeHealth
         ];
         return points.Exists(point => point.ComesFirst) || round.Findings.FirstOrDefault(IsInTheWay) is not { } worst
             ? points
-            : points.Prepend(UpgradePoint.First($"the cluster is not well ({worst.Text}): repair that first"));
+            : points.Prepend(UpgradePoint.First($"the cluster is unhealthy ({worst.Text}). Fix that first"));
     }
 
     private static bool IsInTheWay(Finding finding) => finding.IsFault || finding.Level == Severity.Critical;
@@ -45,8 +45,8 @@ internal static class UpgradeHealth
         group MemberNames.Of(alarm.MemberId, round.View.MemberList) by alarm.Kind into raised
         let members = Wording.List([.. raised])
         select UpgradePoint.First(raised.Key == AlarmKind.NoSpace
-            ? $"no writes are taken, by a NOSPACE alarm for {members}: free space and disarm it first"
-            : $"members' data differ, by a CORRUPT alarm for {members}: repair that first, while all run the same release");
+            ? $"a NOSPACE alarm is active for {members}, so etcd rejects writes. Free space and disarm the alarm first"
+            : $"a CORRUPT alarm is active for {members}. Repair the inconsistent data first, while all members run the same release");
 
     private static IEnumerable<UpgradePoint> Absent(Round round)
     {
@@ -58,24 +58,24 @@ internal static class UpgradeHealth
             var (who, them) = (Subject([.. state]), Them(state.Count()));
             yield return UpgradePoint.First(state.Key switch
             {
-                EndpointState.Foreign => $"{who} of another cluster: give the endpoints of one",
+                EndpointState.Foreign => $"{who} in another cluster. Specify the endpoints of one cluster only",
                 EndpointState.Unauthorized or EndpointState.TlsError or EndpointState.Unknown =>
-                    $"{who} closed to this check ({state.Key.Label()}), so nothing is known of {them}: ask as somebody who is let in",
-                _ => $"{who} not well ({state.Key.Label()}), and an upgrade takes one more member away: bring {them} back first",
+                    $"{who} not accessible to this check ({state.Key.Label()}). Run the check with credentials that etcd accepts",
+                _ => $"{who} unhealthy ({state.Key.Label()}), and an upgrade takes another member offline. Bring {them} back first",
             });
         }
 
         if (round.View.Mismatch.NotProbed.Order(StringComparer.Ordinal).ToList() is { Count: > 0 } unseen)
         {
             yield return UpgradePoint.First(
-                $"{Subject(unseen)} not probed, so nothing is known of {Them(unseen.Count)}: name every member, or add --discover");
+                $"{Subject(unseen)} not probed and cannot be checked. List every member's endpoint, or add --discover");
         }
 
         // Such a cluster never had a member to spare, and can be upgraded all the same.
         if (round.View is { Voters: { Count: 1 or 2 } voters, FailureTolerance: 0 })
         {
             yield return UpgradePoint.Look(
-                $"a cluster of {(voters.Count == 1 ? "one" : "two")} takes no writes while a member restarts: choose the hour");
+                $"a {(voters.Count == 1 ? "one" : "two")}-member cluster cannot accept writes while a member restarts. Plan for downtime");
         }
     }
 
@@ -85,22 +85,22 @@ internal static class UpgradeHealth
         if (mismatch.NeverStarted is { Count: > 0 } added)
         {
             yield return UpgradePoint.First(
-                $"{Subject(added)} on the member list and never started, so there is one to spare less: start or remove "
+                $"{Subject(added)} in the member list but never started, which reduces the failure tolerance. Start or remove "
                     + $"{Them(added.Count)} first");
         }
 
         if (mismatch.LearnerDisagrees is { Count: > 0 } torn)
         {
             yield return UpgradePoint.First(
-                $"{Wording.List(torn)} and the member list disagree on who is a learner, which an upgrade may settle the wrong way: "
-                    + $"restart {Them(torn.Count)} first; if that does not help, remove and add {Them(torn.Count)} again",
+                $"{Wording.List(torn)} and the member list disagree on learner status, and an upgrade may keep the wrong status. "
+                + $"Restart {Them(torn.Count)} first. If that does not help, remove and re-add {Them(torn.Count)}",
                 "https://github.com/etcd-io/etcd/issues/20793");
         }
         else if (round.View.MemberListViews > 1)
         {
             yield return UpgradePoint.First(
-                "members disagree on who is a member, which an upgrade may settle the wrong way: ask each with etcdctl member list, and "
-                    + "restart the one that differs first");
+                "members disagree on the cluster membership, and an upgrade may keep the wrong list. Run etcdctl member list against "
+                + "each member, and restart the member that differs first");
         }
     }
 
@@ -116,8 +116,8 @@ internal static class UpgradeHealth
             yield return new UpgradePoint(
                 isAtRisk,
                 $"{Subject(learners)} still {(learners.Count == 1 ? "a learner" : "learners")}"
-                    + (isAtRisk ? $", and 3.6 may not start with {(learners.Count == 1 ? "a second one" : "two")}" : "")
-                    + $": promote or remove {Them(learners.Count)} first");
+                + (isAtRisk ? $", and 3.6 may fail to start with {(learners.Count == 1 ? "a second learner" : "two learners")}" : "")
+                + $". Promote or remove {Them(learners.Count)} first");
         }
     }
 
@@ -128,14 +128,14 @@ internal static class UpgradeHealth
         if (silent.Count > 0)
         {
             yield return UpgradePoint.First(
-                $"the release of {Wording.List(silent)} is not known, because the status is withheld: ask as a user with the role root");
+                $"the version of {Wording.List(silent)} is unknown because the status request was denied. Use a user with the root role");
         }
 
         var downgrades = running.Members.Select(m => m.Status.DowngradeTarget).OfType<string>().Distinct().ToList();
         foreach (var downgrade in downgrades)
         {
             yield return UpgradePoint.First(
-                $"a downgrade to etcd {downgrade} is under way: end it first, or take it back with etcdctl downgrade cancel");
+                $"a downgrade to etcd {downgrade} is in progress. Finish it first, or cancel it with etcdctl downgrade cancel");
         }
 
         // The storage follows the version of the cluster, which rises once the last member is upgraded.
@@ -144,8 +144,8 @@ internal static class UpgradeHealth
         if (behind.Count > 0 && running.IsOneMinor && downgrades.Count == 0)
         {
             yield return UpgradePoint.First(
-                $"the storage of {Names(behind)} still has version {behind[0].Status.StorageVersion}, so "
-                    + "the last upgrade is not over: wait until it is");
+                $"the storage version of {Names(behind)} is still {behind[0].Status.StorageVersion}, so the previous upgrade has not "
+                + "finished. Wait for it to finish");
         }
     }
 
@@ -158,15 +158,16 @@ internal static class UpgradeHealth
         {
             yield return new UpgradePoint(
                 ComesFirst: FilledOf(fullest) > Full,
-                $"the database of {Names(filling)} fills {FilledOf(fullest):0%} of its quota, and once it is full no writes are taken: "
-                    + "compact and defragment it first");
+                $"the database of {Names(filling)} uses {FilledOf(fullest):0%} of its quota, and etcd rejects writes when it is full. "
+                + "Compact and defragment it first");
         }
 
         var empty = running.Members.Where(m => m.Status.DbSize > WorthDefragmenting && m.Status.DbSizeInUse > 0
             && m.Status.DbSizeInUse < m.Status.DbSize * InUse).ToList();
         if (empty.Count > 0)
         {
-            yield return UpgradePoint.Look($"the database of {Names(empty)} is mostly empty: defragmented, it is saved and loaded faster");
+            yield return UpgradePoint.Look(
+                $"the database of {Names(empty)} is mostly free space. Defragment it so that it is faster to save and load");
         }
     }
 

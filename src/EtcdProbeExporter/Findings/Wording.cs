@@ -91,28 +91,28 @@ internal static class Wording
     /// <summary>Operation as people say it.</summary>
     public static string Of(ProbeOperation operation) => operation switch
     {
-        ProbeOperation.GetLocal => "local read",
+        ProbeOperation.GetLocal => "serializable read",
         var other => other.Label(),
     };
 
     /// <summary>As an operator would say it, in a few words that fit a table. Alerts go by the labels.</summary>
     public static string Of(FailureReason reason) => reason switch
     {
-        FailureReason.Dns => "name not found",
-        FailureReason.Connect => "no connection",
-        FailureReason.Tls => "TLS fails",
-        FailureReason.Unauthenticated => "login refused",
-        FailureReason.PermissionDenied => "not permitted",
+        FailureReason.Dns => "DNS error",
+        FailureReason.Connect => "connect error",
+        FailureReason.Tls => "TLS error",
+        FailureReason.Unauthenticated => "auth failed",
+        FailureReason.PermissionDenied => "permission denied",
         FailureReason.NoLeader => "no leader",
         FailureReason.LeaderChanged => "leader changed",
         FailureReason.NoSpace => "no space",
-        FailureReason.Corrupt => "data differ",
-        FailureReason.Learner => "is a learner",
-        FailureReason.TooManyRequests => "overloaded",
-        FailureReason.ClusterMismatch => "other cluster",
-        FailureReason.Protocol => "not etcd",
-        FailureReason.Internal => "probe defect",
-        FailureReason.Other => "refused",
+        FailureReason.Corrupt => "corrupt",
+        FailureReason.Learner => "learner",
+        FailureReason.TooManyRequests => "too many requests",
+        FailureReason.ClusterMismatch => "cluster mismatch",
+        FailureReason.Protocol => "protocol error",
+        FailureReason.Internal => "internal error",
+        FailureReason.Other => "other error",
         _ => reason.Label(),
     };
 
@@ -130,9 +130,9 @@ internal static class Wording
     /// <summary>Who is behind an endpoint, for a table: the member's name, or what else is there.</summary>
     public static string Behind(EndpointSnapshot endpoint, ClusterView view) => endpoint.Kind switch
     {
-        EndpointKind.Gateway => $"gateway, now {NameOf(endpoint, view)}",
+        EndpointKind.Gateway => $"gateway to {NameOf(endpoint, view)}",
         EndpointKind.Proxy => "(gRPC proxy)",
-        EndpointKind.Compatible => "(no member)",
+        EndpointKind.Compatible => "(not a member)",
         _ => NameOf(endpoint, view),
     };
 
@@ -143,8 +143,8 @@ internal static class Wording
         var usable = round.Probes.Writable switch { true => "writable", false => "NOT WRITABLE", null => "writes not probed" };
         if (!round.Probes.HasMembers)
         {
-            return $"{usable}, probed through {string.Join(" and ", round.Probes.Endpoints.Select(e => Plural(e.Kind)).Distinct())} only: "
-                + "nothing is known of members";
+            return $"{usable}, member status unknown (probed only through "
+                + $"{string.Join(" and ", round.Probes.Endpoints.Select(e => Plural(e.Kind)).Distinct())})";
         }
 
         var leader = view.Leader is { } l
@@ -177,5 +177,5 @@ internal static class Wording
 
     private static string MajorMinor(string version) => string.Join('.', version.Split('.').Take(2));
 
-    private static string Plural(EndpointKind? kind) => kind == EndpointKind.Proxy ? "gRPC proxies" : "servers that are no members";
+    private static string Plural(EndpointKind? kind) => kind == EndpointKind.Proxy ? "gRPC proxies" : "etcd-compatible servers";
 }

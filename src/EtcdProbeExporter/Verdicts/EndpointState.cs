@@ -197,22 +197,22 @@ internal sealed record StateTraits(string Word, Vote Vote)
         [EndpointState.Healthy] = new("healthy", Vote.Counts) { IsWell = true, IsUsable = true },
         [EndpointState.Slow] = new("slow", Vote.Counts) { IsUsable = true },
         [EndpointState.WriteStalled] =
-            new("writes hang", Vote.WhileNobodyLeads) { LosesWrites = true, IsOut = true, Hangs = true, MetricsTellWhy = true },
-        [EndpointState.ApplyStalled] = new("applies nothing", Vote.Counts) { LosesWrites = true, IsOut = true, Hangs = true },
-        [EndpointState.ReadStalled] = new("reads hang", Vote.Counts) { IsOut = true, MetricsTellWhy = true },
-        [EndpointState.WatchStalled] = new("watch is silent", Vote.Counts) { IsUsable = true },
+            new("writes stalled", Vote.WhileNobodyLeads) { LosesWrites = true, IsOut = true, Hangs = true, MetricsTellWhy = true },
+        [EndpointState.ApplyStalled] = new("apply stalled", Vote.Counts) { LosesWrites = true, IsOut = true, Hangs = true },
+        [EndpointState.ReadStalled] = new("reads stalled", Vote.Counts) { IsOut = true, MetricsTellWhy = true },
+        [EndpointState.WatchStalled] = new("watch stalled", Vote.Counts) { IsUsable = true },
         [EndpointState.Defragmenting] = new("defragmenting", Vote.Counts) { LosesWrites = true, Hangs = true },
-        [EndpointState.Unresponsive] = new("does not answer", Vote.None) { LosesWrites = true, IsOut = true, IsSilent = true },
+        [EndpointState.Unresponsive] = new("unresponsive", Vote.None) { LosesWrites = true, IsOut = true, IsSilent = true },
         [EndpointState.Unreachable] =
-            new("not reachable", Vote.IfItAnswers) { LosesWrites = true, IsOut = true, IsGone = true, IsSilent = true },
-        [EndpointState.TlsError] = new("TLS fails", Vote.Counts) { LosesWrites = true, IsOut = true, IsGone = true },
-        [EndpointState.Unauthorized] = new("user refused", Vote.Counts),
-        [EndpointState.NoLeader] = new("sees no leader", Vote.WhileNobodyLeads) { LosesWrites = true },
+            new("unreachable", Vote.IfItAnswers) { LosesWrites = true, IsOut = true, IsGone = true, IsSilent = true },
+        [EndpointState.TlsError] = new("TLS error", Vote.Counts) { LosesWrites = true, IsOut = true, IsGone = true },
+        [EndpointState.Unauthorized] = new("unauthorized", Vote.Counts),
+        [EndpointState.NoLeader] = new("no leader", Vote.WhileNobodyLeads) { LosesWrites = true },
         [EndpointState.NoSpace] = new("database full", Vote.Counts) { LosesWrites = true, IsAlarmed = true },
-        [EndpointState.Corrupt] = new("data differ", Vote.Counts) { LosesWrites = true, IsAlarmed = true },
+        [EndpointState.Corrupt] = new("corrupt", Vote.Counts) { LosesWrites = true, IsAlarmed = true },
         // Promoted a moment ago: the member list says so before its own status does.
         [EndpointState.Learner] = new("learner", Vote.Counts) { IsWell = true },
-        [EndpointState.Foreign] = new("other cluster", Vote.None),
+        [EndpointState.Foreign] = new("foreign cluster", Vote.None),
         [EndpointState.Unknown] = new("unknown", Vote.IfItAnswers),
     };
 

@@ -138,5 +138,5 @@ internal sealed record Outages(ImmutableArray<(TimeSpan Began, TimeSpan? Ended)>
     }
 
     public override string ToString() =>
-        $"{Spans.Length} outages in the last {Math.Ceiling(Watched.TotalMinutes):0} minutes, {Share * 100:0} % of the time";
+        $"{Spans.Length} outages in the last {Math.Ceiling(Watched.TotalMinutes):0} minutes ({Share * 100:0}% of the time)";
 }

@@ -29,7 +29,7 @@ internal static class ClusterSection
         html.Add($"<p>{Wording.Summary(round)}{Leader(round)}</p>\n");
         if (round.Probes.Operations.Any(o => o.Last is not null))
         {
-            html.AddLiteral("<p class=\"muted\">through any endpoint: ");
+            html.AddLiteral("<p class=\"muted\">cluster probe: ");
             html.Add($"{string.Join(", ", round.Probes.Operations.Select(o => $"{Wording.Of(o.Operation)} {Wording.Of(o)}"))}</p>\n");
         }
 
@@ -59,9 +59,9 @@ internal static class ClusterSection
         open.Cost.NotWritableSeconds > 0 || open.Cost.Endpoints.Count > 0 ? "" : $", for {Wording.OfSpan(open.Lasted)}";
 
     private static string Leader(Round round) =>
-        (round.LeaderSince is { } since ? $"; it has led since {PageClock.Moment(since, round.At)} UTC" : "")
+        (round.LeaderSince is { } since ? $"; leader since {PageClock.Moment(since, round.At)} UTC" : "")
         + (round.LeaderBefore is { } before
-            ? $"; {MemberNames.Of(before, round.View.MemberList)} led before"
+            ? $" (previous leader: {MemberNames.Of(before, round.View.MemberList)})"
             : "");
 
     /// <summary>
@@ -89,15 +89,15 @@ internal static class ClusterSection
         html.Add($"<details data-key=\"failures {round.Name}\">");
         html.Add($"<summary>Failures among the last {OperationState.Remembered} probes of each operation, by reason: ");
         html.Add($"{failures.Count}</summary>\n<table>\n");
-        html.AddLiteral("<thead><tr><th>Endpoint</th><th>Operation</th><th>Reason</th><th>Times</th><th>First (UTC)</th><th>Last</th>"
-            + "<th>Detail of the last</th></tr></thead>\n<tbody>\n");
+        html.AddLiteral("<thead><tr><th>Endpoint</th><th>Operation</th><th>Reason</th><th>Count</th><th>First (UTC)</th><th>Last</th>"
+            + "<th>Last error</th></tr></thead>\n<tbody>\n");
         foreach (var group in failures)
         {
             var (endpoint, operation, reason) = group.Key;
             var (first, last) = (group.MinBy(f => f.Probe.EndedAt), group.MaxBy(f => f.Probe.EndedAt).Probe);
             html.Add($"<tr><th data-of=\"Endpoint\">{endpoint}</th><td data-of=\"Operation\">{Wording.Of(operation)}</td>");
             html.Add($"<td data-of=\"Reason\">{(reason is { } known ? Wording.Of(known) : "")}</td>");
-            html.Add($"<td data-of=\"Times\">{group.Count()}</td>");
+            html.Add($"<td data-of=\"Count\">{group.Count()}</td>");
             html.Add($"<td data-of=\"First (UTC)\">{PageClock.OfDay(first.Probe.EndedAt)}");
             html.Add($"{(first.MayBeOlder ? " or earlier" : "")}</td>");
             html.Add($"<td data-of=\"Last\">{PageClock.OfDay(last.EndedAt)}</td>");
@@ -116,7 +116,7 @@ internal static class FindingList
     {
         if (round.IsHealthy)
         {
-            html.AddLiteral("<p>Nothing is wrong.</p>\n");
+            html.AddLiteral("<p>No problems found.</p>\n");
         }
 
         if (round.Findings.Count == 0)

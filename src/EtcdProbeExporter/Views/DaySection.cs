@@ -83,8 +83,8 @@ internal static class DaySection
 
     private static string Heading(int incidents, DateTimeOffset? knownSince, DateTimeOffset now) => (incidents, knownSince) switch
     {
-        (0, null) => "No incident in the last 24 hours",
-        (0, { } since) => $"No incident since {PageClock.Moment(since, now)}, when the exporter began to watch",
+        (0, null) => "No incidents in the last 24 hours",
+        (0, { } since) => $"No incidents since {PageClock.Moment(since, now)}, when monitoring started",
         (1, _) => "1 incident in the last 24 hours",
         _ => $"{incidents} incidents in the last 24 hours",
     };

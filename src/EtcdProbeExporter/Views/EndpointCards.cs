@@ -137,9 +137,9 @@ internal static class HistoryStrip
         var probes = operation.Recent;
         var failed = probes.Count(p => p.Failure is not null);
         var width = Math.Max(probes.Count * BarWidth, NowWidth);
-        html.Add($"<p class=\"recent\">Last {Wording.Of(operation.Operation)}s, by the time (UTC) at which they ended</p>");
+        html.Add($"<p class=\"recent\">Recent {Wording.Of(operation.Operation)} probes by completion time (UTC)</p>");
         html.Add($"<svg class=\"strip\" width=\"{width}\" height=\"{Height + AxisHeight}\" role=\"img\" ");
-        html.Add($"aria-label=\"last {probes.Count} probes of {Wording.Of(operation.Operation)}, {failed} failed\">");
+        html.Add($"aria-label=\"last {probes.Count} {Wording.Of(operation.Operation)} probes, {failed} failed\">");
         var left = width - (probes.Count * BarWidth); // the newest stands at the right edge
         for (var i = 0; i < probes.Count; i++)
         {

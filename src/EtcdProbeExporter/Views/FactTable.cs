@@ -12,7 +12,7 @@ namespace EtcdProbeExporter.Views;
 internal sealed record FactTable(IReadOnlyList<string> Columns, IReadOnlyList<IReadOnlyList<Fact>> Rows)
 {
     /// <summary>What probes bring.</summary>
-    public static readonly IReadOnlyList<string> ProbeColumns = ["Endpoint", "Name", "State", "Put", "Get", "Local read", "Status"];
+    public static readonly IReadOnlyList<string> ProbeColumns = ["Endpoint", "Name", "State", "Put", "Get", "Serializable", "Status"];
 
     /// <summary>What <c>etcdctl endpoint status</c> shows, under the same names.</summary>
     public static readonly IReadOnlyList<string> MemberColumns =
@@ -65,7 +65,7 @@ internal sealed record FactTable(IReadOnlyList<string> Columns, IReadOnlyList<IR
     // Under an alarm hardly a put is tried, and the last one may have been a good one.
     private static Fact OfOperation(EndpointVerdict endpoint, ProbeOperation operation) =>
         operation == ProbeOperation.Put && endpoint.Traits.IsAlarmed
-            ? new("refused", Severity.Critical)
+            ? new("rejected", Severity.Critical)
             : endpoint.Probes.Operation(operation) is var probed && probed?.Last is { Succeeded: false }
                 ? new(Wording.OfRunning(probed), Severity.Critical)
                 : new(Wording.OfRunning(probed));

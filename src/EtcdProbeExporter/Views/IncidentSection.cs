@@ -53,7 +53,7 @@ internal static class IncidentSection
         if (incident.Timeline.Count + incident.EventsLeftOut - EventsShown is > 0 and var more)
         {
             var all = $"api/v1/events?cluster={Uri.EscapeDataString(incident.Cluster)}";
-            html.Add($"<p class=\"muted\">and {more} more: <a href=\"{all}\">all</a></p>\n");
+            html.Add($"<p class=\"muted\">and {more} more: <a href=\"{all}\">all events</a></p>\n");
         }
     }
 }

@@ -8,7 +8,7 @@ namespace EtcdProbeExporter.Views;
 internal static class IncidentText
 {
     /// <param name="now">As of when this is known.</param>
-    /// <param name="exporter">Where runbooks are served; null: where they are published.</param>
+    /// <param name="exporter">The address of the exporter that serves the runbooks, or null if it is unknown.</param>
     public static string Of(IReadOnlyList<Incident> incidents, DateTimeOffset now, Uri? exporter, int width)
     {
         var text = new StringBuilder();
@@ -16,7 +16,7 @@ internal static class IncidentText
         {
             text.Append(text.Length > 0 ? "\n" : "").Append(incident.Cluster).Append(": ")
                 .Append(WrappedText.Of(incident.Sentence, incident.Cluster.Length + 2, "  ", width));
-            foreach (var (name, value) in Facts(incident, now, exporter))
+            foreach (var (name, value, _) in Facts(incident, now, exporter))
             {
                 text.Append("  ").Append(name.PadRight(10))
                     .Append(WrappedText.Of(value, 12, "            ", width));
@@ -36,17 +36,17 @@ internal static class IncidentText
     /// <inheritdoc cref="Of"/>
     public static string Markdown(IReadOnlyList<Incident> incidents, DateTimeOffset now, Uri? exporter)
     {
-        var text = new StringBuilder("# Incidents of etcd\n");
+        var text = new StringBuilder("# etcd incidents\n");
         foreach (var incident in incidents)
         {
             text.Append($"\n## {Escaped(incident.Cluster)}, {Wording.OfMinute(incident.Began)}\n\n{Escaped(incident.Sentence)}\n\n")
                 .Append("| | |\n|---|---|\n");
-            foreach (var (name, value) in Facts(incident, now, exporter))
+            foreach (var (name, value, isCommand) in Facts(incident, now, exporter))
             {
-                text.Append($"| {name} | {Escaped(value)} |\n");
+                text.Append($"| {name} | {(isCommand ? $"`{Escaped(value)}`" : Escaped(value))} |\n");
             }
 
-            text.Append("\n| UTC | what happened |\n|---|---|\n");
+            text.Append("\n| UTC | event |\n|---|---|\n");
             foreach (var (at, what) in Timeline(incident, now))
             {
                 text.Append($"| {at} | {Escaped(what)} |\n");
@@ -72,54 +72,54 @@ internal static class IncidentText
         }
 
         parts.AddRange(cost.Endpoints.Select(
-            e => $"none succeeded through {(e.Member.Length > 0 ? e.Member : e.Endpoint)} for {Span(e.NotWritableSeconds)}"));
+            e => $"writes through {(e.Member.Length > 0 ? e.Member : e.Endpoint)} failed for {Span(e.NotWritableSeconds)}"));
         if (cost.SlowestWriteSeconds is { } slowest)
         {
-            parts.Add($"the slowest that succeeded took {Wording.Of(TimeSpan.FromSeconds(slowest))}");
+            parts.Add($"the slowest successful write took {Wording.Of(TimeSpan.FromSeconds(slowest))}");
         }
 
         return string.Join("; ", parts);
     }
 
-    private static IEnumerable<(string Name, string Value)> Facts(Incident incident, DateTimeOffset now, Uri? exporter)
+    private static IEnumerable<ReportRow> Facts(Incident incident, DateTimeOffset now, Uri? exporter)
     {
         var (lasted, clock) = (Wording.OfSpan(incident.Lasted), PageClock.Within(incident, now));
-        yield return ("when", incident.Ended is { } end
+        yield return new("when", incident.Ended is { } end
             ? $"{Wording.OfMoment(incident.Began)} to {Wording.OfMoment(end)}, {lasted}"
             : $"since {Wording.OfMoment(incident.Began)}, for {lasted}, {(IncidentWords.Fails(incident) ? "ongoing" : "recovering")} as of "
                 + Wording.OfMoment(now));
         var cause = incident.Cause;
-        yield return ("first", cause.Text);
+        yield return new("cause", cause.Text);
         foreach (var fault in incident.Faults.Where(f => f != cause).OrderBy(f => f.Since))
         {
-            yield return ("then", $"{clock(fault.Since)} {fault.Text}");
+            yield return new("also", $"{clock(fault.Since)} {fault.Text}");
         }
 
-        yield return ("cost", Cost(incident));
+        yield return new("impact", Cost(incident));
         if (incident.EndedBy is { } ended)
         {
-            yield return ("ended by", ended);
+            yield return new("ended by", ended);
         }
 
         if (incident.Ended is null && cause is { Until: null, DoNow: { Length: > 0 } step }) // what is well again needs no step
         {
-            yield return ("do now", step);
+            yield return new("do now", step);
         }
 
         foreach (var alert in IncidentCause.Runbooks(incident))
         {
-            yield return ("to do", RunbookOf(alert, incident, exporter).ToString());
+            yield return new("runbook", RunbookOf(alert, incident, exporter), IsCommand: exporter is null);
         }
     }
 
     /// <summary>
     /// On the exporter's own page with the cluster and the endpoint in question, as alerts and the status page link to it.
     /// </summary>
-    /// <param name="exporter">Where runbooks are served; null: where they are published.</param>
-    private static Uri RunbookOf(string alert, Incident incident, Uri? exporter)
+    /// <param name="exporter">The address of the exporter that serves the runbooks, or null if it is unknown.</param>
+    private static string RunbookOf(string alert, Incident incident, Uri? exporter)
     {
         var fault = incident.Cause.Alert == alert ? incident.Cause : incident.Faults.FirstOrDefault(f => f.Alert == alert);
-        return RunbookLink.Url(exporter, alert, incident.Cluster, fault?.Endpoint);
+        return RunbookLink.UrlOrCommand(exporter, alert, incident.Cluster, fault?.Endpoint);
     }
 
     /// <summary>With a word on what is missing in the middle of a long one, where it is missing.</summary>
@@ -130,7 +130,7 @@ internal static class IncidentText
         {
             if (index == IncidentFold.FirstEvents && incident.EventsLeftOut > 0)
             {
-                yield return ("...".PadRight(clock(incident.Began).Length), $"{incident.EventsLeftOut} more events, which were not kept");
+                yield return ("...".PadRight(clock(incident.Began).Length), $"{incident.EventsLeftOut} events omitted");
             }
 
             yield return (clock(happened.At), happened.Text);
@@ -144,4 +144,6 @@ internal static class IncidentText
         .Replace("\n", " ", StringComparison.Ordinal)
         .Replace("|", "\\|", StringComparison.Ordinal)
         .Replace("<", "&lt;", StringComparison.Ordinal);
+
+    private readonly record struct ReportRow(string Name, string Value, bool IsCommand = false);
 }

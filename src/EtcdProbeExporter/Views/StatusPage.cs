@@ -53,8 +53,8 @@ internal sealed class StatusPage(string version, string telemetryPath)
         html.AddLiteral("</main>\n<footer>\n");
         html.Add($"<p><a href=\"{telemetryPath.TrimStart('/')}\">Metrics</a> ");
         html.AddLiteral("<a href=\"api/v1/status\">This page as JSON</a> <a href=\"api/v1/incidents\">Incidents as JSON</a> ");
-        html.AddLiteral("<a href=\"sd/etcd\">Targets for Prometheus</a> <a href=\"runbooks/\">Runbooks</a></p>\n");
-        html.Add($"<details data-key=\"configuration\"><summary>Configuration in force</summary><pre>{configuration}</pre>");
+        html.AddLiteral("<a href=\"sd/etcd\">Prometheus targets</a> <a href=\"runbooks/\">Runbooks</a></p>\n");
+        html.Add($"<details data-key=\"configuration\"><summary>Effective configuration</summary><pre>{configuration}</pre>");
         html.AddLiteral("</details>\n");
         html.AddLiteral("</footer>\n<script>").AddLiteral(Script).AddLiteral("</script>\n</body>\n</html>\n");
         return html.ToString();
@@ -69,7 +69,7 @@ internal sealed class StatusPage(string version, string telemetryPath)
         html.Add($"<p class=\"sentence\">{whose} clusters are healthy.</p>\n");
         if (sick.Count > 0)
         {
-            html.AddLiteral("<table>\n<thead><tr><th>Cluster</th><th>State</th><th>What is wrong</th><th>Since</th></tr></thead>\n")
+            html.AddLiteral("<table>\n<thead><tr><th>Cluster</th><th>State</th><th>Problem</th><th>Since</th></tr></thead>\n")
                 .AddLiteral("<tbody>\n");
             foreach (var cluster in sick)
             {

@@ -57,7 +57,7 @@ internal static class StatusText
         WriteTable(FactTable.OfProbes(round));
         if (round.Probes.Operations.Any(o => o.Last is not null))
         {
-            text.Append("through any endpoint: ")
+            text.Append("cluster probe: ")
                 .AppendJoin(", ", round.Probes.Operations.Select(o => $"{Wording.Of(o.Operation)} {Wording.Of(o)}")).Append('\n');
         }
 
@@ -83,7 +83,7 @@ internal static class StatusText
     {
         if (round.IsHealthy)
         {
-            text.Append(Paint(Green, "Nothing is wrong.", colour)).Append('\n');
+            text.Append(Paint(Green, "No problems found.", colour)).Append('\n');
         }
 
         foreach (var (finding, what, step) in Diagnosis.Told(round))
@@ -107,20 +107,20 @@ internal static class StatusText
         {
             // Findings on the cluster borrow the step. That of an endpoint is its own, even where it has another cause to spare the quorum.
             var first = round.Findings.First(f => f.Step == firstStep && (f.Endpoint is not null || f.Cause == firstStep.Cause));
-            text.Append(Paint(Bold, "the commands:", colour)).Append(' ')
-                .Append(cluster is null ? $"etcd-probe-exporter runbook {first.Runbook}" : RunbookLine.Of(first, round, cluster))
+            text.Append(Paint(Bold, "runbook:", colour)).Append(' ')
+                .Append(cluster is null ? RunbookLink.Command(first.Runbook) : RunbookLine.Of(first, round, cluster))
                 .Append('\n');
         }
     }
 
     private static void WriteUpgrade(StringBuilder text, UpgradePlan upgrade, bool colour, int width)
     {
-        text.Append(Paint(Bold, upgrade.IsReady ? "READY" : "NOT YET", colour)).Append("  ".PadLeft(upgrade.IsReady ? 5 : 3))
+        text.Append(Paint(Bold, upgrade.IsReady ? "READY" : "NOT READY", colour)).Append(" ".PadLeft(upgrade.IsReady ? 5 : 1))
             .Append(WrappedText.Of(upgrade.Sentence, Indent.Length, Indent, width));
         text.Append(Indent).Append(upgrade.Guide).Append('\n');
         foreach (var point in upgrade.Points.OrderByDescending(point => point.ComesFirst))
         {
-            text.Append(Paint(point.ComesFirst ? Red : Green, point.ComesFirst ? "FIRST   " : "look at ", colour)).Append("  ")
+            text.Append(Paint(point.ComesFirst ? Red : Green, point.ComesFirst ? "BLOCKER " : "note    ", colour)).Append("  ")
                 .Append(WrappedText.Of(point.Text, Indent.Length, Indent, width));
             _ = point.Source is null || point.Source == upgrade.Guide ? text : text.Append(Indent).Append(point.Source).Append('\n');
         }

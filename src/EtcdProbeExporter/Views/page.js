@@ -1,5 +1,5 @@
 "use strict";
-// Replaces what the page shows every two seconds; says so when it cannot, so that nobody trusts an old page.
+// Refreshes the page content every two seconds. If a refresh fails, a warning marks the content as stale.
 const every = 2000;
 async function refresh() {
   if (!document.hidden) {
@@ -19,7 +19,7 @@ async function refresh() {
         note.className = "stale";
         document.getElementById("status").prepend(note);
       }
-      note.textContent = "This page is old: the exporter does not answer (" + e.message + ").";
+      note.textContent = "This page is out of date: the request to the exporter failed (" + e.message + ").";
     }
   }
   setTimeout(refresh, every);

@@ -20,19 +20,19 @@ public sealed class BackupFindingsTests
     {
         Of(Newest(1, 50_000_000) with { UsualSize = 100_000_000 }).Should().BeEmpty();
         Of(Newest(1, 49_000_000) with { UsualSize = 100_000_000 }).Should().Equal(
-            (Severity.Warning, "EtcdBackupSmall", "the newest backup has 49 MB, those before it 100 MB: /b/1.db"));
+            (Severity.Warning, "EtcdBackupSmall", "the newest backup is only 49 MB, compared with 100 MB for earlier backups: /b/1.db"));
     }
 
     [Fact]
     public void None_and_unknown_are_two_things()
     {
         Of(new BackupState("/b/*.db", 0)).Should().Equal(
-            (Severity.Warning, "EtcdBackupOld", "there is no backup: no complete file matches /b/*.db"));
+            (Severity.Warning, "EtcdBackupOld", "no backup found: no complete file matches /b/*.db"));
 
         var unknown = Diagnosis.Of(
             Reported.Healthy() with { Backups = [new BackupState("/b/*.db", null) { Objection = "no such folder" }] }).Findings.Single();
 
-        unknown.Text.Should().Be("the backups /b/*.db cannot be listed: no such folder");
+        unknown.Text.Should().Be("cannot list the backups matching /b/*.db: no such folder");
         unknown.DoNow.Should().StartWith("Find out why the exporter cannot list the backups of cluster prod");
         unknown.IsFault.Should().BeFalse("no client feels it");
     }

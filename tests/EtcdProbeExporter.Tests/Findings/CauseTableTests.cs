@@ -27,7 +27,9 @@ public sealed class CauseTableTests
         row.Advice.Should().NotBeEmpty();
         if (row.Verb != Verb.Look)
         {
-            row.Advice.Should().StartWith(row.Verb.ToString(), row.Name);
+            // The verbs are public JSON values. For two of them, the runbooks use the standard term instead.
+            var verb = row.Verb switch { Verb.Open => "Restore", Verb.Relieve => "Reduce", var other => other.ToString() };
+            row.Advice.Should().StartWith(verb, row.Name);
         }
     });
 
@@ -139,7 +141,7 @@ public sealed class CauseTableTests
 
         Step(status).Should().Be("start member");
         status.FirstStep!.Endpoint.Should().Be("m2:2379");
-        status.Findings.Single(f => f.Endpoint == "m1:2379").DoNow.Should().StartWith("Open the way to m1:2379");
+        status.Findings.Single(f => f.Endpoint == "m1:2379").DoNow.Should().StartWith("Restore connectivity to m1:2379");
     }
 
     /// <summary>Writes go on, so one of the two takes part: not the one of which the leader hears nothing.</summary>
@@ -321,7 +323,8 @@ public sealed class CauseTableTests
         var status = Diagnosis.Of(Reported.Cluster(all, writable: null, cluster: FailureReason.Unauthenticated));
 
         status.Sentence.Should().Be(
-            "m1:2379 rejects the exporter's user, m2:2379 and m3:2379 too: whether clients can write is not known.");
+            "m1:2379 rejects the exporter's user. m2:2379 and m3:2379 have the same problem. "
+            + "It is not known whether clients can write.");
         Step(status).Should().Be("correct credentials");
     }
 
@@ -353,7 +356,7 @@ public sealed class CauseTableTests
         var status = Diagnosis.Of(report);
 
         status.FirstStep!.Cause.Name.Should().Be("part_hangs");
-        status.Findings.Select(f => f.Text).Should().ContainMatch("*lets a part of its calls hang, so one of the members behind it*");
+        status.Findings.Select(f => f.Text).Should().ContainMatch("*times out on some requests (a member behind it*");
     }
 
     private static EndpointSnapshot Failing(FailureReason reason, Obstacle? obstacle, int number = 1)

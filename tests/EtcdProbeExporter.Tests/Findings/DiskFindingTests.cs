@@ -12,7 +12,7 @@ public sealed class DiskFindingTests
     [InlineData(2, null)]
     [InlineData(3, "is slow: 3 of the last 30 writes took 10 ms or longer, up to 40 ms")]
     public void A_disk_is_slow_when_a_tenth_of_its_writes_is(int slow, string? what) =>
-        About(Disk(30, slow)).Should().Be(what is null ? null : $"EtcdWalFsyncSlow the disk beside this exporter (/data) {what}");
+        About(Disk(30, slow)).Should().Be(what is null ? null : $"EtcdWalFsyncSlow the disk on the exporter's node (/data) {what}");
 
     [Fact]
     public void One_slow_write_of_the_first_few_says_nothing() => About(Disk(3, 1)).Should().BeNull();
@@ -20,12 +20,12 @@ public sealed class DiskFindingTests
     [Fact]
     public void A_write_that_does_not_return_is_told_before_all_else() =>
         About(Disk(30, 30) with { InFlight = TimeSpan.FromSeconds(5), Trouble = "a write does not return" })
-            .Should().Be("EtcdDiskStalled the disk beside this exporter (/data) hangs: a write has not returned for 5 s");
+            .Should().Be("EtcdDiskStalled the disk on the exporter's node (/data) is stalled: a write has been blocked for 5 s");
 
     [Fact]
     public void A_disk_that_cannot_be_measured_says_why() =>
         About(Disk(0, 0) with { Trouble = "no such folder" })
-            .Should().Be("EtcdDiskStalled the disk beside this exporter (/data) cannot be measured: no such folder");
+            .Should().Be("EtcdDiskStalled the disk on the exporter's node (/data) cannot be probed: no such folder");
 
     [Fact]
     public void It_is_evidence_and_changes_no_exit_code() =>

@@ -32,8 +32,8 @@ public sealed class FindingsTests
         var finding = Diagnosis.Of(report).Findings.Should().ContainSingle().Subject;
 
         finding.Should().BeEquivalentTo(new { Level = (Severity)level, Endpoint = (string?)null, IsFault = false });
-        finding.Text.Should().StartWith($"m1, m2 and m3 run etcd {release}, which can lose data or let members differ: ")
-            .And.EndWith("a crash during a compaction can take a member back to an earlier revision. It is mended in 3.5.14");
+        finding.Text.Should().StartWith($"m1, m2 and m3 run etcd {release}, which has known data loss or inconsistency bugs: ")
+            .And.EndWith("a crash during compaction can revert a member to an earlier revision. Fixed in 3.5.14");
         finding.DoNow.Should().StartWith(level is Severity.Warning ? "Compare the members' data" : "");
     }
 
@@ -41,7 +41,7 @@ public sealed class FindingsTests
     [Theory]
     [InlineData(160, 150, null)]
     [InlineData(90, 0, null)]
-    [InlineData(260, 150, "a put through m1:2379 (m1) took 260 ms, 150 ms of it for the way")]
+    [InlineData(260, 150, "a put through m1:2379 (m1) took 260 ms, including 150 ms of network latency")]
     [InlineData(110, 0, "a put through m1:2379 (m1) took 110 ms")]
     public void A_write_is_slow_by_what_comes_on_top_of_its_way(int took, int way, string? told)
     {
@@ -66,16 +66,17 @@ public sealed class FindingsTests
         status.Findings.Select(f => (f.Level, f.Runbook, f.Text)).Should().Equal(
             (Severity.Critical,
                 "EtcdEndpointWriteStalled",
-                "m1:2379 (m1) completes no writes (write_stalled). Writes of clients that use only this endpoint fail, while writes "
-                    + "through other endpoints succeed. Why: its raft index stands still behind the others': a write to its log does "
-                    + "not return; put, get: timeout after 5.00 s; local read and status still answer"),
+                "m1:2379 (m1) is not completing writes (write_stalled): its raft index has stopped advancing, so a WAL write is likely "
+                + "blocked. Put and get timed out after 5.00 s. Serializable read and status still succeed. Writes fail for clients that "
+                + "use only this endpoint, but succeed through other endpoints"),
             (Severity.Warning,
                 "EtcdFaultToleranceExhausted",
-                "one more failure stops all writes: 2 of 3 voting members take part, 2 are needed; missing: m1 (cannot write to its disk)"),
+                "one more member failure will stop all writes: 2 of 3 voting members participate, and quorum requires 2. Unavailable: "
+                + "m1 (disk stalled)"),
             (Severity.Warning,
                 "EtcdStaleLeader",
-                "m1:2379 (m1) claims leadership at term 12082; the cluster follows m2:2379 (m2) at term 12083: stale leader, most "
-                    + "likely a stalled disk"));
+                "m1:2379 (m1) is a stale leader at term 12082, and the cluster follows m2:2379 (m2) at term 12083: its disk is likely "
+                + "stalled"));
     }
 
     [Fact]
@@ -96,21 +97,18 @@ public sealed class FindingsTests
             cluster: FailureReason.NoLeader);
 
         Diagnosis.Of(report).Findings.Select(f => $"{f.Runbook}: {f.Text}").Should().Equal(
-            "EtcdClusterWritesFailing: writes through any endpoint fail: no leader: told",
-            "EtcdClusterReadsFailing: linearizable reads through any endpoint fail: no leader: told",
-            "EtcdQuorumLost: quorum lost: 1 of 3 members answers, 2 are needed: bring back m2 (is down) or m3 (is "
-                + "down)",
-            "EtcdNoLeader: no quorum of the members names a leader",
-            "EtcdNoLeader: m1:2379 (m1) sees no leader: put, get: no leader: etcdserver: no leader",
-            "EtcdEndpointDown: m2:2379 (m2) is down: put, get, local read, status: no connection: connection refused",
-            "EtcdEndpointDown: m3:2379 (m3) is down: put, get, local read, status: no connection: connection refused");
+            "EtcdClusterWritesFailing: writes fail on all endpoints: no leader: told",
+            "EtcdClusterReadsFailing: linearizable reads fail on all endpoints: no leader: told",
+            "EtcdQuorumLost: quorum lost: 1 of 3 voting members responds, and quorum requires 2. Bring back m2 (down) or m3 (down)",
+            "EtcdNoLeader: the cluster has no leader: no quorum of members agrees on one",
+            "EtcdNoLeader: m1:2379 (m1) has no leader: put and get failed (no leader: etcdserver: no leader)",
+            "EtcdEndpointDown: m2:2379 (m2) is down: put, get, serializable read and status failed (connect error: connection refused)",
+            "EtcdEndpointDown: m3:2379 (m3) is down: put, get, serializable read and status failed (connect error: connection refused)");
     }
 
     [Theory]
-    [InlineData(
-        1, 4, "1 of 4 members answers, 3 are needed: bring back 2 of m2 (is down), m3 (is down), m4 (is "
-        + "down)")]
-    [InlineData(2, 4, "2 of 4 members answer, 3 are needed: bring back m3 (is down) or m4 (is down)")]
+    [InlineData(1, 4, "1 of 4 voting members responds, and quorum requires 3. Bring back 2 of m2 (down), m3 (down), m4 (down)")]
+    [InlineData(2, 4, "2 of 4 voting members respond, and quorum requires 3. Bring back m3 (down) or m4 (down)")]
     public void Of_a_lost_quorum_it_is_said_how_many_must_come_back(int alive, int members, string words)
     {
         var report = Reported.Cluster(
@@ -134,8 +132,7 @@ public sealed class FindingsTests
         var acknowledged = report with { View = report.View with { FailureTolerance = 0 } };
 
         Diagnosis.Of(acknowledged).Findings.Single(f => f.Runbook == "EtcdFaultToleranceExhausted").Text.Should().Be(
-            "one more failure may stop all writes: they are still acknowledged, without m2 (is down) and m3 (is "
-            + "down)");
+            "one more member failure may stop all writes: writes still succeed, although m2 (down) and m3 (down) appear to be unavailable");
     }
 
     [Fact]
@@ -144,7 +141,7 @@ public sealed class FindingsTests
         var report = Reported.Cluster(
             [Reported.Endpoint(1, Told.Status(1, 0), 3), Refusing(2, 3), Refusing(3, 3)], writable: false, cluster: FailureReason.NoLeader);
 
-        Diagnosis.Of(report).Findings.Should().Contain(f => f.Text == "m1:2379 (m1) sees no leader");
+        Diagnosis.Of(report).Findings.Should().Contain(f => f.Text == "m1:2379 (m1) has no leader");
     }
 
     [Fact]
@@ -174,7 +171,7 @@ public sealed class FindingsTests
             Reported.Cluster([Reported.Endpoint(1, Told.Status(1, 1)), Reported.Endpoint(2, Told.Status(2, 1))]));
 
         status.IsHealthy.Should().BeTrue();
-        status.Findings.Should().ContainSingle().Which.Text.Should().Be("not probed, though the member list names it: m3");
+        status.Findings.Should().ContainSingle().Which.Text.Should().Be("members that are in the member list but are not probed: m3");
     }
 
     [Fact]
@@ -186,7 +183,7 @@ public sealed class FindingsTests
         status.Findings.Should()
             .Contain(f =>
             f.Runbook == "EtcdAlarmNoSpace"
-            && f.Text.StartsWith("m1:2379 (m1) is under a NOSPACE alarm (raised for 2):", StringComparison.Ordinal));
+            && f.Text.StartsWith("m1:2379 (m1) has a NOSPACE alarm (raised for 2):", StringComparison.Ordinal));
     }
 
     [Theory]
@@ -240,10 +237,10 @@ public sealed class FindingsTests
         };
 
         Diagnosis.Of(Reported.Cluster([endpoint])).Findings.Select(f => f.Text).Should().Equal(
-            "the certificate that m1:2379 (m1) shows the other members expires at 2026-03-01 08:00 UTC",
-            "the exporter's client certificate for m1:2379 (m1) has expired at 2026-03-01 02:59 UTC",
+            "the peer certificate of m1:2379 (m1) expires at 2026-03-01 08:00 UTC",
+            "the exporter's client certificate for m1:2379 (m1) expired at 2026-03-01 02:59 UTC",
             "the certificate of m1:2379 (m1) expires at 2026-03-14 03:00 UTC",
-            "a CA certificate that vouches for the certificate of m1:2379 (m1) expires at 2026-03-03 03:00 UTC");
+            "a CA certificate in the chain of the certificate of m1:2379 (m1) expires at 2026-03-03 03:00 UTC");
     }
 
     [Fact]
@@ -265,7 +262,7 @@ public sealed class FindingsTests
         var finding = Diagnosis.Of(Reported.Healthy() with { LeftUndiscovered = 1968 }).Findings.Should().ContainSingle().Subject;
 
         (finding.Level, finding.Text).Should().Be(
-            (Severity.Warning, "the member list is too long to follow: 32 discovered members are probed, 1968 are not"));
+            (Severity.Warning, "the member list exceeds the discovery limit: 32 discovered members are probed and 1968 are not"));
     }
 
     private static EndpointSnapshot Refusing(int n, int members)

@@ -13,9 +13,9 @@ public sealed class FirstStepTests
     {
         var finding = Diagnosis.Of(Reported.HungLeader()).Findings.First(f => f.Runbook == "EtcdEndpointWriteStalled");
 
-        finding.DoNow.Should().Be("Stop member m1 on node m1: its disk hangs, it serves no writes and counts for no quorum, so stopping it "
-            + "costs nothing and lets clients move on.");
-        finding.RunbookUrl(new Uri("http://e/")).ToString().Should()
+        finding.DoNow.Should().Be("Stop member m1 on node m1: its disk is hung. It serves no writes and does not participate in quorum. "
+            + "Stopping it lets clients with other endpoints fail over.");
+        finding.RunbookUrl(new Uri("http://e/")).Should()
             .Be("http://e/runbooks/EtcdEndpointWriteStalled?cluster=prod&endpoint=m1%3A2379");
     }
 
@@ -37,7 +37,7 @@ public sealed class FirstStepTests
         var healthy = Reported.Healthy();
         var report = healthy with { Probes = Reported.Snapshot(healthy.Probes.Endpoints, writable: false, FailureReason.Timeout) };
 
-        Diagnosis.Of(report).Findings[0].DoNow.Should().StartWith("Repair what the status page");
+        Diagnosis.Of(report).Findings[0].DoNow.Should().StartWith("Repair the first problem shown on the status page");
     }
 
     [Fact]

@@ -11,17 +11,17 @@ public sealed class IncidentCostTests
 
     /// <summary>Shorter than an interval and a timeout, after which a cluster is called not writable.</summary>
     [Theory]
-    [InlineData(4, "No client could write to the cluster for 6 s")]
-    [InlineData(0, "writes of others may have failed too")]
+    [InlineData(4, "Writes failed on all endpoints for 6 s")]
+    [InlineData(0, "Writes through other endpoints may also have failed")]
     public void A_short_loss_of_all_writes_is_not_told_as_a_cluster_that_accepts_them(int failedAfter, string told)
     {
         _rounds.Watch(Reported.Healthy());
         _rounds.Watch(Still(WatchedRounds.Down(leader: 0, 1, 2), failedAfter), 4);
-        _rounds.Newest.Sentence.Should().NotContain("accepts writes");
+        _rounds.Newest.Sentence.Should().NotContain("still writable");
 
         _rounds.Watch(Reported.Healthy(), 11);
 
-        _rounds.Newest.Sentence.Should().Contain(told).And.NotContain("accepted writes");
+        _rounds.Newest.Sentence.Should().Contain(told).And.NotContain("remained writable");
     }
 
     /// <summary>An endpoint is judged by several slots: when an incident opens, writes have failed for a while.</summary>

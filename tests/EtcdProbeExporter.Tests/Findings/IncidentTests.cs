@@ -22,8 +22,7 @@ public sealed class IncidentTests
 
         open.Ended.Should().BeNull();
         open.Sentence.Should().Be(
-            "Clients that use m1 alone have lost their writes for 38 s so far: m1 cannot write to its disk. The cluster as a whole accepts "
-                + "writes.");
+            "m1 cannot write its WAL to disk. Writes through m1 have failed for 38 s. The cluster is still writable.");
         (open.Cause.Alert, open.Cause.Endpoint, open.Cause.Stall).Should().Be(("EtcdEndpointWriteStalled", "m1:2379", "log"));
         open.Faults.Select(f => f.Alert).Should().Equal("EtcdEndpointWriteStalled", "EtcdFaultToleranceExhausted", "EtcdStaleLeader");
         open.Level.Should().Be("critical");
@@ -31,15 +30,14 @@ public sealed class IncidentTests
 
         _rounds.Watch(Reported.Healthy(), 10);
         _rounds.Newest.Ended.Should().BeNull("ten good seconds are not over");
-        _rounds.Newest.Sentence.Should().Contain(": m1 could not write to its disk.", "it can now");
+        _rounds.Newest.Sentence.Should().StartWith("m1 could not write its WAL to disk.", "it can now");
         _rounds.Watch(Reported.Healthy());
         var over = _rounds.Newest;
 
         over.Ended.Should().Be(Reported.Now.AddSeconds(34));
         over.EndedBy.Should().Be("m1:2379 (m1) is healthy");
         over.Sentence.Should().Be(
-            "Clients that use m1 alone lost their writes for 38 s: m1 could not write to its disk. The cluster as a whole accepted "
-                + "writes.");
+            "m1 could not write its WAL to disk. Writes through m1 failed for 38 s. The cluster remained writable.");
         over.Cost.WritesFailed.Should().Be(1);
         over.Faults.Should().OnlyContain(f => f.Until == over.Ended);
         _rounds.History.Incidents.Should().HaveCount(1);
@@ -47,9 +45,9 @@ public sealed class IncidentTests
 
     /// <summary>The state of the endpoint is that of one that is well: the alert says what fails.</summary>
     [Theory]
-    [InlineData("EtcdLeaseFailing", "m1 renewed no leases, m2 too: ")]
-    [InlineData("EtcdLargePacketsLost", "m1 was out of reach of large packets, m2 too: ")]
-    [InlineData("EtcdWatchStarved", "m1 kept watches waiting, m2 too: ")]
+    [InlineData("EtcdLeaseFailing", "m1 did not renew leases. m2 had the same problem. ")]
+    [InlineData("EtcdLargePacketsLost", "m1 was unreachable for large packets. m2 had the same problem. ")]
+    [InlineData("EtcdWatchStarved", "m1 delayed watch events. m2 had the same problem. ")]
     public void What_fails_beside_the_state_is_named(string alert, string sentence)
     {
         var faults = new[] { "m1", "m2" }.Select(member => new Fault
@@ -80,7 +78,7 @@ public sealed class IncidentTests
         _rounds.Watch(WatchedRounds.Down(leader: 2, 1), 5);
 
         (_rounds.Newest.Cause.Endpoint, _rounds.Newest.Cause.State).Should().Be(("m1:2379", "unreachable"));
-        _rounds.Texts.Should().Contain("no quorum names a leader; the last leader was m1").And.Contain("m2 leads at term 2");
+        _rounds.Texts.Should().Contain("the cluster has no leader (last leader: m1)").And.Contain("m2 is the leader at term 2");
     }
 
     [Fact]
@@ -90,8 +88,7 @@ public sealed class IncidentTests
         _rounds.Watch(WatchedRounds.Down(leader: 3, 1), 4);
         _rounds.Watch(WatchedRounds.Down(leader: 0, 1, 2), 10);
 
-        _rounds.Newest.Sentence.Should().StartWith("No client could write to the cluster for ")
-            .And.EndWith(" so far: m1 is down, m2 too.");
+        _rounds.Newest.Sentence.Should().StartWith("m1 is down. m2 has the same problem. Writes have failed on all endpoints for ");
         _rounds.Newest.Faults.Select(f => f.Alert).Should().Contain(["EtcdQuorumLost", "EtcdClusterWritesFailing"]);
     }
 
@@ -154,10 +151,9 @@ public sealed class IncidentTests
         _rounds.Watch(NotNamed(Reported.Healthy()));
         _rounds.Watch(NotNamed(WatchedRounds.Down(leader: 3, 1)), 3);
 
-        _rounds.Newest.Sentence.Should().StartWith("Clients that use m1:2379 alone ")
-            .And.Contain(": m1:2379 is down.");
-        _rounds.Newest.Faults.Select(f => f.Text).Should().ContainMatch("*missing: m1:2379 (is down)");
-        _rounds.Texts.Should().ContainMatch("m3:2379 leads at term *; the leader before was m1:2379");
+        _rounds.Newest.Sentence.Should().StartWith("m1:2379 is down. Writes through m1:2379 ");
+        _rounds.Newest.Faults.Select(f => f.Text).Should().ContainMatch("*Unavailable: m1:2379 (down)");
+        _rounds.Texts.Should().ContainMatch("m3:2379 is the leader at term * (previous leader: m1:2379)");
 
         // As etcd names members that are started without --name.
         static Round NotNamed(Round report) => Reported.Cluster([.. report.Endpoints.Select(e => e.Probes with
@@ -199,8 +195,7 @@ public sealed class IncidentTests
         _rounds.Watch(down, 3);
 
         _rounds.Watch(removed, 3);
-        _rounds.Newest.Sentence.Should().StartWith("Clients that use m1 alone have lost their writes ")
-            .And.Contain(" so far: m1 is down.");
+        _rounds.Newest.Sentence.Should().StartWith("m1 is down. Writes through m1 have failed for ");
         _rounds.Newest.Cause.Text.Should().StartWith("m1:2379 (m1) is down");
 
         var left = WatchedRounds.Down(leader: 3);
@@ -236,7 +231,7 @@ public sealed class IncidentTests
         _rounds.Watch(WatchedRounds.Down(leader: 3, 1), every: 40);
 
         _rounds.Newest.Cost.Endpoints.Single().NotWritableSeconds.Should().Be(before);
-        _rounds.Texts.Should().Contain("the exporter stood still for 40 s: nothing is known of that time");
+        _rounds.Texts.Should().Contain("the exporter was paused for 40 s and has no data for that time");
     }
 
     /// <summary>Who believes that a member is down which is well, and restarts it, loses the quorum.</summary>
@@ -254,7 +249,7 @@ public sealed class IncidentTests
         rounds.Watch(WatchedRounds.Down(leader: 1, 3), 10);
 
         rounds.Newest.Sentence.Should().Be(
-            "Clients that use m3 alone have lost their writes for 9 s so far: m3 is down. The cluster as a whole accepts writes.");
+            "m3 is down. Writes through m3 have failed for 9 s. The cluster is still writable.");
         rounds.History.Incidents.Select(i => i.Cause.Endpoint).Should().Equal("m1:2379", "m2:2379", "m3:2379");
         rounds.History.Incidents.SkipLast(1).Should().OnlyContain(i => i.Ended != null && i.Sentence.Contains(" was down"));
     }
@@ -268,8 +263,8 @@ public sealed class IncidentTests
         rounds.Watch(WatchedRounds.Down(leader: 3, 1, 2), 3);
         rounds.Watch(WatchedRounds.Down(leader: 3, 2), 4);
 
-        rounds.Newest.Sentence.Should().Contain("use m2 alone have lost their writes")
-            .And.Contain(": m2 is down (m1 was down for 7 s and is well again).");
+        rounds.Newest.Sentence.Should().StartWith("m2 is down. Writes through m2 have failed for ")
+            .And.EndWith(". m1 was down for 7 s and has recovered.");
     }
 
     [Theory]
@@ -287,7 +282,7 @@ public sealed class IncidentTests
 
         rounds.Watch(Reported.Cluster([.. down.Probes.Endpoints.Skip(1)]), 2);
 
-        rounds.Newest.Sentence.Should().Contain("m2 is down").And.NotContain("well again");
+        rounds.Newest.Sentence.Should().Contain("m2 is down").And.NotContain("recovered");
         rounds.Texts.Should().ContainSingle(text => text == "m1:2379 is no longer probed");
     }
 
@@ -302,7 +297,7 @@ public sealed class IncidentTests
         rounds.Watch(WatchedRounds.Down(leader: 3), wellBetween);
 
         rounds.Watch(Reported.Cluster([WatchedRounds.Down(leader: 0).Probes.Endpoints[0], .. down.Probes.Endpoints.Skip(1)]), 2);
-        rounds.Newest.Sentence.Should().Contain("m1 sees no leader").And.NotContain("is down");
+        rounds.Newest.Sentence.Should().Contain("m1 has no leader").And.NotContain("is down");
 
         rounds.Watch(WatchedRounds.Down(leader: 3), 11);
         rounds.History.Incidents.Should().ContainSingle().Which.Sentence.Should().Contain("m1 was down");
@@ -335,7 +330,7 @@ public sealed class IncidentTests
         rounds.Watch(Reported.Healthy());
         rounds.Watch(Reported.HungLeader(), 20);
 
-        rounds.History.Incidents.Should().ContainSingle().Which.Sentence.Should().Contain("m1 cannot write to its disk");
+        rounds.History.Incidents.Should().ContainSingle().Which.Sentence.Should().Contain("m1 cannot write its WAL to disk");
     }
 
     [Theory]
@@ -352,7 +347,7 @@ public sealed class IncidentTests
         rounds.Newest.DurationSeconds.Should().BeApproximately(9, 0.1);
         rounds.Newest.Began.Should().BeCloseTo(Reported.Now.AddHours(hours), TimeSpan.FromSeconds(10));
         rounds.Newest.Faults.Should().OnlyContain(f => f.Seconds < 10 && f.Since >= rounds.Newest.Began);
-        rounds.Texts.Should().Contain($"the clock of this machine was set {way}");
+        rounds.Texts.Should().Contain($"the system clock was set {way}");
     }
 
     [Fact]

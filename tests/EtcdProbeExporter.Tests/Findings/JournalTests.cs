@@ -62,7 +62,7 @@ public sealed class JournalTests : IDisposable
         second.Watch(Reported.Healthy());
 
         var over = second.History.Incidents.Should().ContainSingle().Subject;
-        (over.Id, over.EndedBy).Should().Be((first.Newest.Id, "it was over when the exporter ran again"));
+        (over.Id, over.EndedBy).Should().Be((first.Newest.Id, "recovered while the exporter was down"));
     }
 
     /// <summary>A writer may be killed in the middle of a line, wherever that is.</summary>

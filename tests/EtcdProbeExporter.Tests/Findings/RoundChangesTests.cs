@@ -23,7 +23,7 @@ public sealed class RoundChangesTests
     {
         var two = Reported.Cluster([.. Healthy.Endpoints.Take(2).Select(e => e.Probes)]);
 
-        Events(two, Healthy).Should().Equal("Membership m3:2379: m3:2379 is probed from now on");
+        Events(two, Healthy).Should().Equal("Membership m3:2379: m3:2379 is now probed");
         Events(Healthy, two).Should().Equal("Membership m3:2379: m3:2379 is no longer probed");
     }
 
@@ -33,16 +33,16 @@ public sealed class RoundChangesTests
         var ill = Since(WatchedRounds.Down(leader: 2, 1), 0);
 
         Events(Since(WatchedRounds.Down(leader: 2), 0), ill).Should().Equal(
-            "State m1:2379 healthy>unreachable: m1:2379 (m1) is down: put, get, local read, status: "
-                + "no connection: Connection refused");
+            "State m1:2379 healthy>unreachable: m1:2379 (m1) is down: put, get, serializable read and status failed "
+            + "(connect error: Connection refused)");
         Events(ill, Since(WatchedRounds.Down(leader: 2), 12)).Should().Equal(
-            "State m1:2379 unreachable>healthy: m1:2379 (m1) is healthy again, it was unreachable for 12 s");
+            "State m1:2379 unreachable>healthy: m1:2379 (m1) is healthy again after 12 s in state unreachable");
     }
 
     [Theory]
-    [InlineData(StallSite.Unclear, StallSite.Log, "a write to its log does not return")]
-    [InlineData(StallSite.Backend, StallSite.Disk, "its disk hangs as a whole")]
-    [InlineData(StallSite.Backend, StallSite.Database, "its log is written and its database is not")]
+    [InlineData(StallSite.Unclear, StallSite.Log, "a WAL write is likely blocked")]
+    [InlineData(StallSite.Backend, StallSite.Disk, "no WAL writes and no backend commits")]
+    [InlineData(StallSite.Backend, StallSite.Database, "WAL writes but no backend commits")]
     [InlineData(StallSite.Unclear, StallSite.Backend, null)]
     [InlineData(StallSite.Log, StallSite.Unclear, null)]
     [InlineData(StallSite.Log, StallSite.Log, null)]
@@ -82,8 +82,8 @@ public sealed class RoundChangesTests
         var silent = Healthy with { Probes = Healthy.Probes with { Writable = false } };
         var unknown = Healthy with { Probes = Healthy.Probes with { Writable = null } };
 
-        Events(Healthy, silent).Should().Equal("Writable writable>not_writable: no endpoint acknowledges writes");
-        Events(silent, Healthy).Should().Equal("Writable not_writable>writable: writes are acknowledged again");
+        Events(Healthy, silent).Should().Equal("Writable writable>not_writable: writes fail on all endpoints");
+        Events(silent, Healthy).Should().Equal("Writable not_writable>writable: the cluster is writable again");
         Events(unknown, silent).Concat(Events(silent, unknown)).Should().BeEmpty();
     }
 
@@ -94,15 +94,15 @@ public sealed class RoundChangesTests
         var nobody = first with { View = first.View with { Leader = null, HasLeader = false } };
         var nameless = second with { View = second.View with { Leader = new LeaderClaim(0xab, "", "", 7) } };
 
-        Events(first, second).Should().Equal("Leader m2:2379 m1>m2: m2 leads at term 2; the leader before was m1");
-        Events(first, nobody).Should().Equal("Leader m1>: no quorum names a leader; the last leader was m1");
+        Events(first, second).Should().Equal("Leader m2:2379 m1>m2: m2 is the leader at term 2 (previous leader: m1)");
+        Events(first, nobody).Should().Equal("Leader m1>: the cluster has no leader (last leader: m1)");
         Events(nobody, second with { LeaderBefore = first.View.Leader }).Should().Equal(
-            "Leader m2:2379 m1>m2: m2 leads at term 2; the leader before was m1");
-        Events(nobody, first with { LeaderBefore = first.View.Leader }).Should().Equal("Leader m1:2379 m1>m1: m1 leads at term 2");
-        Events(nobody, nameless).Should().Equal("Leader >ab: ab leads at term 7");
+            "Leader m2:2379 m1>m2: m2 is the leader at term 2 (previous leader: m1)");
+        Events(nobody, first with { LeaderBefore = first.View.Leader }).Should().Equal("Leader m1:2379 m1>m1: m1 is the leader at term 2");
+        Events(nobody, nameless).Should().Equal("Leader >ab: ab is the leader at term 7");
         Events(first, nobody with { View = nobody.View with { HasLeader = null } }).Should().BeEmpty("nobody knows");
         Events(first, first, RoundNews.None with { Leadership = LeadershipChanges.None with { TermRose = true } }).Should().Equal(
-            "Term: the term rose to 2; m1 still leads");
+            "Term: the term increased to 2, and m1 is still the leader");
     }
 
     [Fact]
@@ -112,7 +112,7 @@ public sealed class RoundChangesTests
         var electing = before with { View = before.View with { Leader = before.View.Leader! with { Term = 1 } } };
 
         Events(before, electing, RoundNews.None with { Leadership = LeadershipChanges.None with { TermRose = true } }).Should().Equal(
-            "Term: the term rose to 2; a quorum last named m1, at term 1");
+            "Term: the term increased to 2, and the last agreed leader was m1 at term 1");
     }
 
     [Theory]
@@ -125,7 +125,7 @@ public sealed class RoundChangesTests
         var accused = Healthy with { SplitBrain = verdict };
 
         Events(Healthy, accused).Should().Equal($"Verdict none>{verdict.State.Label()}: {text}");
-        Events(accused, Healthy).Should().Equal($"Verdict {verdict.State.Label()}>none: leadership is no longer disputed");
+        Events(accused, Healthy).Should().Equal($"Verdict {verdict.State.Label()}>none: the leadership conflict is resolved");
         RoundChanges.First(Diagnosis.Of(accused)).Select(e => e.Text).Should().Equal(text);
     }
 
@@ -137,9 +137,9 @@ public sealed class RoundChangesTests
         var silent = alarmed with { View = alarmed.View with { Members = [] } };
 
         Events(Healthy, alarmed).Where(IsAlarm).Should().Equal(
-            "Alarm: alarm CORRUPT is raised for m2", "Alarm: alarm NOSPACE is raised for the cluster");
+            "Alarm: alarm CORRUPT was raised for m2", "Alarm: alarm NOSPACE was raised for the cluster");
         Events(alarmed, Healthy).Where(IsAlarm).Should().Equal(
-            "Alarm: alarm CORRUPT of m2 is disarmed", "Alarm: alarm NOSPACE of the cluster is disarmed");
+            "Alarm: alarm CORRUPT was disarmed for m2", "Alarm: alarm NOSPACE was disarmed for the cluster");
         Events(alarmed, silent).Concat(Events(silent, alarmed)).Where(IsAlarm).Should().BeEmpty("who is silent reports none");
 
         static bool IsAlarm(string happened) => happened.StartsWith("Alarm", StringComparison.Ordinal);
@@ -154,7 +154,7 @@ public sealed class RoundChangesTests
         Events(Listed(Member(1, "m1")), Listed(Member(1, "m1"), Member(2, "", learner: true), Member(3, "m3"))).Should().Equal(
             "Membership: member 2 was added as a learner", "Membership: member m3 was added as a voting member");
         Events(Listed(Member(1, "m1", learner: true)), Listed(Member(1, "m1"))).Should().Equal(
-            "Membership: member m1 is a voting member now");
+            "Membership: member m1 was promoted to a voting member");
         Events(Listed(Member(1, "m1"), Member(2, "m2")), Listed(Member(1, "m1"))).Should().Equal("Membership: member m2 was removed");
         Events(Listed(Member(1, "m1"), Member(2, "m2")), Listed(Member(3, "m2"), Member(1, "m1"))).Should().Equal(
             "Membership: member m2 was removed", "Membership: member m2 was added as a voting member");
@@ -172,12 +172,12 @@ public sealed class RoundChangesTests
         var objected = Healthy with { CredentialObjections = ["tls.ca_file: empty"] };
 
         Events(Healthy, Healthy, news).Should().Equal(
-            "Restore: restored from a snapshot: term 7 → 2, revision 270 → 36, at least 234 revisions lost",
-            "Restore: most endpoints lead to another cluster now: its id was a and is b",
+            "Restore: the cluster was restored from a snapshot: term 7 → 2, revision 270 → 36, at least 234 revisions lost",
+            "Restore: most endpoints now point to a different cluster: the cluster ID changed from a to b",
             "Violation: a consistency guarantee was violated (lost_write): a write is gone");
-        Events(Healthy, objected).Should().Equal("Configuration: credential files cannot be used: tls.ca_file: empty");
+        Events(Healthy, objected).Should().Equal("Configuration: the credential files are unusable: tls.ca_file: empty");
         Events(objected, objected).Should().BeEmpty();
-        Events(objected, Healthy).Should().Equal("Configuration: the credential files can be used again");
+        Events(objected, Healthy).Should().Equal("Configuration: the credential files are usable again");
     }
 
     [Fact]
@@ -193,7 +193,7 @@ public sealed class RoundChangesTests
         ]);
 
         Events(Showing(300), Showing(365)).Should().Equal(
-            "Certificate m1:2379: m1:2379 (m1) shows a new certificate, valid until 2027-03-01 03:00 UTC");
+            "Certificate m1:2379: m1:2379 (m1) presents a new certificate, valid until 2027-03-01 03:00 UTC");
         Events(Showing(300, EndpointKind.Gateway), Showing(365, EndpointKind.Gateway)).Should().BeEmpty("each member has its own");
         Events(Showing(300), Showing(10)).Should().HaveCount(2).And.Contain(e => e.Contains("expires at", StringComparison.Ordinal));
         Events(Showing(10), Showing(10)).Should().BeEmpty("it was said");

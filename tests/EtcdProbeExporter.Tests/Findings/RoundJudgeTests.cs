@@ -95,7 +95,7 @@ public sealed class RoundJudgeTests : IDisposable
         var report = _rounds.Round(1, (1, 1, 7, 270));
 
         report.SplitBrain.State.Should().Be(SplitBrainState.Confirmed);
-        report.SplitBrain.Evidence.Should().StartWith("a linearizable read through member 1 answered at revision 269");
+        report.SplitBrain.Evidence.Should().StartWith("a linearizable read through member 1 returned revision 269");
         report.Violations.Single().Should().Be(new PastViolation(Reported.Now, report.News.Violations.Single()));
         _rounds.Round(1, (1, 1, 7, 271)).Violations.Should().HaveCount(1, "it is remembered");
     }

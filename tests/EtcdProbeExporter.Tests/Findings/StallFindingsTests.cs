@@ -18,13 +18,13 @@ public sealed class StallFindingsTests
 
     [Fact]
     public void Of_one_that_does_not_apply_it_is_said_that_it_saves() => Texts(Stalled(StallSite.Apply, Writes, behind: 3)).Should().Equal(
-        "Critical EtcdEndpointWriteStalled: m1:2379 (m1) applies no changes (apply_stalled). Writes of clients that use only this "
-            + "endpoint fail, while writes through other endpoints succeed. Why: it persists committed entries but does not apply them (3 "
-            + "entries behind): a large delete, compaction or a slow CPU; the quorum still counts it");
+            "Critical EtcdEndpointWriteStalled: m1:2379 (m1) is not applying changes (apply_stalled): it persists committed entries but "
+            + "does not apply them (3 entries behind). The likely cause is a large delete, a compaction or a slow CPU. Writes fail for "
+            + "clients that use only this endpoint, but succeed through other endpoints. The member still counts toward quorum");
 
     [Theory]
     [InlineData(119, "Wait", "a large delete")]
-    [InlineData(120, "Start what reads the log", "what other members have")]
+    [InlineData(120, "Start or restart the reader of etcd's log output", "while other members continue")]
     public void Nobody_waits_for_ever_for_one_that_alone_applies_nothing(int seconds, string step, string text)
     {
         var round = Stalled(StallSite.Apply, Writes, behind: 3);
@@ -59,28 +59,29 @@ public sealed class StallFindingsTests
 
     [Fact]
     public void A_defragmentation_is_no_fault_of_the_disk() => Texts(Stalled(StallSite.Defragmentation, Everything)).Should().Equal(
-        "Warning EtcdEndpointDown: m1:2379 (m1) is defragmenting its database and answers nothing that needs it until that is done; the "
-            + "quorum still counts it. "
-        + "Writes of clients that use only this endpoint fail, while writes through other endpoints succeed");
+            "Warning EtcdEndpointDown: m1:2379 (m1) is defragmenting its database: requests that need the backend are blocked until it "
+            + "finishes. Writes fail for clients that use only this endpoint, but succeed through other endpoints. The member still "
+            + "counts toward quorum");
 
     [Theory]
-    [InlineData(StallSite.Database, "its own metrics say that its log is written and its database is not: a long transaction, or the "
-        + "database's disk; the quorum still counts it", false)]
-    [InlineData(StallSite.Disk, "its own metrics say that neither its log nor its database is written: its disk hangs as a whole", true)]
+    [InlineData(StallSite.Database, "its metrics show WAL writes but no backend commits. The likely cause is a long transaction or the "
+        + "disk that holds the database. The member still counts toward quorum", false)]
+    [InlineData(StallSite.Disk, "its metrics show no WAL writes and no backend commits, so its disk is likely stalled", true)]
     [InlineData(
         StallSite.Backend,
-        "it hangs in its backend: defragmentation, snapshot or disk (its own metrics, which would show it, cannot be read: "
-        + "connection refused)",
+        "its backend is blocked, likely by a defragmentation, a snapshot or the disk. Its metrics would show which, but they are "
+            + "unavailable (connection refused)",
         true)]
-    [InlineData(StallSite.Unclear, "its answers do not show where it hangs: its disk, or it has lost its peers", true)]
+    [InlineData(
+        StallSite.Unclear, "its responses do not show where it is stalled. The likely cause is its disk or the network to its peers", true)]
     internal void The_words_claim_no_more_than_the_evidence_does(StallSite site, string where, bool missing)
     {
         var findings = Texts(Stalled(site, Everything));
 
         findings[0].Should().Be(
-            "Critical EtcdEndpointWriteStalled: m1:2379 (m1) completes no writes (write_stalled). Writes of clients that use only this "
-                + $"endpoint fail, while writes through other endpoints succeed. Why: {where}; put, get, local read, status: timeout after "
-                + "5.00 s; the member list still answers");
+            $"Critical EtcdEndpointWriteStalled: m1:2379 (m1) is not completing writes (write_stalled): {where}. Put, get, serializable "
+            + "read and status timed out after 5.00 s. Member list requests still succeed. Writes fail for clients that use only this "
+            + "endpoint, but succeed through other endpoints");
         findings.Skip(1).Select(f => f.Split(':')[0]).Should().Equal(
             missing ? ["Warning EtcdFaultToleranceExhausted"] : [], "tolerance follows from where it hangs");
     }
@@ -94,9 +95,9 @@ public sealed class StallFindingsTests
             verdicts: [.. Enumerable.Range(1, 3).Select(i => (i, EndpointState.ApplyStalled, (StallSite?)StallSite.Apply))]);
 
         Texts(report).Should().Equal(
-            "Critical EtcdEndpointWriteStalled: all 3 members persist committed entries and none of them applies them: a request that "
-                + "deletes or compacts very much, or slow CPUs; "
-            + "a quorum and a leader are there, and writes and linearizable reads wait until it is done");
+            "Critical EtcdEndpointWriteStalled: all 3 members persist committed entries, but none applies them. The likely cause is a "
+            + "very large delete or compaction, or slow CPUs. The cluster has quorum and a leader. Writes and linearizable reads are "
+            + "blocked until the entries are applied");
         report.View.FailureTolerance.Should().Be(1);
     }
 
@@ -137,13 +138,13 @@ public sealed class StallFindingsTests
         Texts(Reported.Cluster(
             [Reported.Endpoint(1, Told.Status(1, 1)), slow, Reported.Endpoint(3, Told.Status(3, 1))],
             verdicts: (2, EndpointState.Slow, null))).Should().Equal(
-            "Warning EtcdProbeSlowWrites: puts through m2:2379 (m2) take 2.40 s, 3 of the last 10 slots were skipped: slow, and the quorum "
-                + "still counts it");
+            "Warning EtcdProbeSlowWrites: puts through m2:2379 (m2) are slow (median 2.40 s): 3 of the last 10 scheduled probes were "
+            + "skipped. The member still counts toward quorum");
     }
 
     [Theory]
-    [InlineData(2, "the last 2 events that were due on its watch did not come")]
-    [InlineData(10, "none of the last 10 events that were due on its watch came")]
+    [InlineData(2, "the last 2 expected events did not arrive")]
+    [InlineData(10, "none of the last 10 expected events arrived")]
     public void A_deaf_member_is_named_though_puts_and_gets_are_fine(int missing, string words)
     {
         var deaf = Reported.Endpoint(2, Told.Status(2, 1));
@@ -168,9 +169,9 @@ public sealed class StallFindingsTests
                 Reported.Endpoint(3, Told.Status(3, 1)),
             ],
             verdicts: (2, EndpointState.WatchStalled, null))).Should().Equal(
-                $"Critical EtcdWatchStalled: m2:2379 (m2) delivers no watch events (watch_stalled): put and get are fine, and "
-                + $"{words} (timeout after 5.00 s). "
-                + "Clients that watch through it, such as an API server, see no changes");
+            "Critical EtcdWatchStalled: m2:2379 (m2) is not delivering watch events (watch_stalled): "
+            + $"{words} (timeout after 5.00 s). Put and get still succeed. "
+            + "Clients that watch through this endpoint, such as an API server, see no changes");
     }
 
     [Fact]
@@ -187,9 +188,9 @@ public sealed class StallFindingsTests
         };
 
         Texts(Reported.Cluster([slow], verdicts: (1, EndpointState.Slow, null))).Should()
-            .Contain("Warning EtcdProbeSlowWrites: puts through m1:2379: 4 of the last 4 slots ran out of time: slow");
+            .Contain("Warning EtcdProbeSlowWrites: puts through m1:2379 are slow: 4 of the last 4 scheduled probes timed out");
         Texts(Reported.Cluster([slow], verdicts: (1, EndpointState.WriteStalled, StallSite.Unclear))).Should()
-            .Contain(f => f.Contains("Why: its answers do not show where it hangs; put", StringComparison.Ordinal));
+            .Contain(f => f.Contains(": its responses do not show where it is stalled. Put", StringComparison.Ordinal));
     }
 
     private static List<string> Texts(Round report) =>

@@ -19,23 +19,23 @@ public sealed class UpgradeCheckTests
 
         plan.First.Should().BeEmpty();
         plan.Sentence.Should().Be(
-            "Nothing stands in the way of upgrading to etcd 3.7 (take 3.7.4 or later): save a snapshot, then upgrade m2, m3 and m1, the "
-            + "leader last, each when the one before is healthy again.");
+            "The cluster is ready to upgrade to etcd 3.7 (use 3.7.4 or later). Save a snapshot, then upgrade m2, m3 and m1 in that order, "
+            + "with the leader last. Wait for each member to become healthy before you continue.");
         plan.Guide.Should().Be("https://etcd.io/docs/v3.7/upgrades/upgrade_3_7/");
     }
 
     [Theory]
     [InlineData("3.4.44", "3.5", "ready")]
     [InlineData("3.5.32", "3.6", "ready")]
-    [InlineData("3.5.31", "3.6", "m1, m2 and m3 run etcd 3.5.31, from which*v2 API*): upgrade to 3.5.32 or later first")]
-    [InlineData("3.5.25", "3.6", "m1, m2 and m3 run etcd 3.5.25, from which*can come back): upgrade to 3.5.32 or later first")]
-    [InlineData("3.5.16", "3.6.16", "m1, m2 and m3 run etcd 3.5.16, from which*learners again): upgrade to 3.5.32 or later first")]
+    [InlineData("3.5.31", "3.6", "m1, m2 and m3 run etcd 3.5.31, which has known*v2 API*). Upgrade to 3.5.32 or later first")]
+    [InlineData("3.5.25", "3.6", "m1, m2 and m3 run etcd 3.5.25, which has known*can reappear). Upgrade to 3.5.32 or later first")]
+    [InlineData("3.5.16", "3.6.16", "m1, m2 and m3 run etcd 3.5.16, which has known*revert to learners). Upgrade to 3.5.32 or later first")]
     [InlineData("3.5.16", "3.5.30", "ready")]
     [InlineData("3.5.16", "3.5.17", "ready")]
-    [InlineData("3.5.0", "3.5.4", "3.5.4 is not the one to take (*): take 3.5.14 or later")]
-    [InlineData("3.6.10", "3.7.4", "m1, m2 and m3 run etcd 3.6.10, from which*: upgrade to 3.6.11 or later first")]
-    [InlineData("3.6.11", "3.7.3", "3.7.3 is not the one to take (it does not start while*): take 3.7.4 or later")]
-    [InlineData("3.5.32", "3.7", "members run 3.5, and etcd goes*upgrade to 3.6 (3.6.11 or later), then to 3.7 (3.7.4 or later)*")]
+    [InlineData("3.5.0", "3.5.4", "etcd 3.5.4 has known bugs (*). Use 3.5.14 or later")]
+    [InlineData("3.6.10", "3.7.4", "m1, m2 and m3 run etcd 3.6.10, which has known*. Upgrade to 3.6.11 or later first")]
+    [InlineData("3.6.11", "3.7.3", "etcd 3.7.3 has known bugs (a member fails to start if its WAL*). Use 3.7.4 or later")]
+    [InlineData("3.5.32", "3.7", "members run 3.5, and etcd must*Upgrade to 3.6 (3.6.11 or later), then to 3.7 (3.7.4 or later)*")]
     public void What_is_known_of_the_releases_on_the_way_comes_first(string from, string to, string first) =>
         string.Join('|', Plan(Cluster(from), to).First.Select(point => point.Text).DefaultIfEmpty("ready")).Should().Match(first);
 
@@ -72,9 +72,9 @@ public sealed class UpgradeCheckTests
     }
 
     [Theory]
-    [InlineData("3.6.16", "3.6", "m1, m2 and m3 run etcd 3.6.16 already; possible are 3.7 and later patch releases of 3.6")]
-    [InlineData("3.6.16", "3.6.16", "m1, m2 and m3 run etcd 3.6.16 already; possible are 3.7 and later patch releases of 3.6")]
-    [InlineData("3.7.3", "3.6", "m1, m2 and m3 run etcd 3.7.3, which is newer; possible are later patch releases of 3.7")]
+    [InlineData("3.6.16", "3.6", "m1, m2 and m3 run etcd 3.6.16 already. Valid targets are 3.7 and later patch releases of 3.6")]
+    [InlineData("3.6.16", "3.6.16", "m1, m2 and m3 run etcd 3.6.16 already. Valid targets are 3.7 and later patch releases of 3.6")]
+    [InlineData("3.7.3", "3.6", "m1, m2 and m3 run etcd 3.7.3, which is newer. Valid targets are later patch releases of 3.7")]
     public void A_release_that_is_no_upgrade_is_refused_with_those_that_are(string from, string to, string refusal) =>
         UpgradeCheck.Refusal(Cluster(from), Version.Parse(to)).Should().Be(refusal);
 
@@ -87,16 +87,16 @@ public sealed class UpgradeCheckTests
         var plan = Plan(status, "3.6");
         plan.IsReady.Should().BeTrue();
         plan.Order.Should().Equal("m2", "m1");
-        plan.Points.Should().ContainSingle(p => p.Text == "an upgrade is under way: m1 and m2 run etcd 3.5.32, m3 runs etcd 3.6.16");
+        plan.Points.Should().ContainSingle(p => p.Text == "an upgrade is in progress: m1 and m2 run etcd 3.5.32, m3 runs etcd 3.6.16");
     }
 
     /// <summary>Each condition by itself is the one thing that comes first.</summary>
     [Theory]
-    [InlineData("nospace", "no writes are taken, by a NOSPACE alarm for m2: free space and disarm it first")]
-    [InlineData("corrupt", "members' data differ, by a CORRUPT alarm for m2: *")]
-    [InlineData("full", "the database of m2 fills 97% of its quota, *")]
-    [InlineData("downgrade", "a downgrade to etcd 3.5.0 is under way: *")]
-    [InlineData("storage", "the storage of m2 still has version 3.5.0, so the last upgrade is not over: *")]
+    [InlineData("nospace", "a NOSPACE alarm is active for m2, so etcd rejects writes. Free space and disarm the alarm first")]
+    [InlineData("corrupt", "a CORRUPT alarm is active for m2. Repair *")]
+    [InlineData("full", "the database of m2 uses 97% of its quota, *")]
+    [InlineData("downgrade", "a downgrade to etcd 3.5.0 is in progress. *")]
+    [InlineData("storage", "the storage version of m2 is still 3.5.0, so the previous upgrade has not finished. *")]
     public void What_a_member_says_can_stand_in_the_way(string what, string first)
     {
         var status = Cluster("3.6.16", (2, s => what switch
@@ -112,8 +112,8 @@ public sealed class UpgradeCheckTests
     }
 
     [Theory]
-    [InlineData("quota", "the database of m2 fills 85% of its quota, *")]
-    [InlineData("empty", "the database of m2 is mostly empty: *")]
+    [InlineData("quota", "the database of m2 uses 85% of its quota, *")]
+    [InlineData("empty", "the database of m2 is mostly free space. *")]
     public void What_only_deserves_a_look_stops_no_upgrade(string what, string look)
     {
         var plan = Plan(
@@ -137,7 +137,7 @@ public sealed class UpgradeCheckTests
         ]);
 
         Plan(Diagnosis.Of(report), "3.7").First.Should().ContainSingle().Which.Text
-            .Should().Be("m3:2379 (m3) is not well (unreachable), and an upgrade takes one more member away: bring it back first");
+            .Should().Be("m3:2379 (m3) is unhealthy (unreachable), and an upgrade takes another member offline. Bring it back first");
     }
 
     [Theory]
@@ -166,9 +166,9 @@ public sealed class UpgradeCheckTests
             Findings = [new Finding(Severity.Critical, null, "a promise was broken", "EtcdConsistencyViolation")],
         };
 
-        Plan(hung, "3.5.30").First.Select(p => p.Text).Should().ContainMatch("m1:2379 (m1) is not well (write_stalled), *");
+        Plan(hung, "3.5.30").First.Select(p => p.Text).Should().ContainMatch("m1:2379 (m1) is unhealthy (write_stalled), *");
         Plan(other, "3.7").First.Should().ContainSingle().Which.Text
-            .Should().Be("the cluster is not well (a promise was broken): repair that first");
+            .Should().Be("the cluster is unhealthy (a promise was broken). Fix that first");
     }
 
     [Theory]
@@ -179,7 +179,7 @@ public sealed class UpgradeCheckTests
     {
         var plan = UpgradeCheck.Of(Cluster("3.4.44"), new Version(3, 5), hasAuth);
 
-        plan.Points.Where(p => p.Text.Contains("with auth on", StringComparison.Ordinal)).Select(p => (bool?)p.ComesFirst)
+        plan.Points.Where(p => p.Text.Contains("with auth enabled", StringComparison.Ordinal)).Select(p => (bool?)p.ComesFirst)
             .Should().Equal(comesFirst is null ? [] : [comesFirst]);
     }
 
@@ -190,7 +190,8 @@ public sealed class UpgradeCheckTests
         var later = UpgradeCheck.Of(Cluster("3.5.32"), new Version(3, 6, 12), hasAuth: true);
 
         plan.IsReady.Should().BeTrue();
-        plan.Points.Select(p => p.Text).Should().ContainMatch("etcd 3.6, up to 3.6.11: with auth on, only root is told the status*");
+        plan.Points.Select(p => p.Text).Should()
+            .ContainMatch("etcd 3.6.0 to 3.6.11: with auth enabled, only root can request member status*");
         later.Points.Should().HaveCount(plan.Points.Count - 1);
     }
 
@@ -205,8 +206,8 @@ public sealed class UpgradeCheckTests
 
     /// <summary>An exporter that nobody has updated for a year must not say "ready" as if it knew.</summary>
     [Theory]
-    [InlineData(179, "what is known here of etcd's releases is of 2026-10-22; its changelog has what came later")]
-    [InlineData(400, "what is known here of etcd's releases is of 2026-10-22, 13 months ago, and may be wrong by now: *")]
+    [InlineData(179, "the built-in etcd release notes were last updated on 2026-10-22. See the etcd changelog for later releases")]
+    [InlineData(400, "the built-in etcd release notes were last updated on 2026-10-22, 13 months ago, and may be out of date. *")]
     public void It_says_of_which_day_it_is(int days, string text)
     {
         var status = Cluster("3.6.16");
@@ -224,16 +225,16 @@ public sealed class UpgradeCheckTests
             """
             prod: writable, leader m1 (m1:2379) at term 2, tolerates 1 failure
 
-            NOT YET   Do not upgrade to etcd 3.7 yet: one thing comes first.
+            NOT READY Do not upgrade to etcd 3.7 yet. Resolve 1 blocker first.
                       https://etcd.io/docs/v3.7/upgrades/upgrade_3_7/
-            FIRST     m1, m2 and m3 run etcd 3.6.2, from which an upgrade to 3.7 can go
-                      wrong (members of both versions may not work together): upgrade to
-                      3.6.11 or later first
-            look at   etcd 3.7: it does not start with --discovery, --discovery-proxy and
-                      flags that begin with --experimental-: 3.6 has these under their new
-                      names already
-            look at   what is known here of etcd's releases is of 2026-10-22; its changelog
-                      has what came later
+            BLOCKER   m1, m2 and m3 run etcd 3.6.2, which has known problems upgrading to
+                      3.7 (members that run the two versions may be incompatible). Upgrade
+                      to 3.6.11 or later first
+            note      etcd 3.7: a member fails to start with --discovery, --discovery-proxy
+                      or any flag that begins with --experimental-. etcd 3.6 already accepts
+                      the new flag names
+            note      the built-in etcd release notes were last updated on 2026-10-22. See
+                      the etcd changelog for later releases
                       https://github.com/etcd-io/etcd/blob/main/CHANGELOG/CHANGELOG-3.7.md
 
 

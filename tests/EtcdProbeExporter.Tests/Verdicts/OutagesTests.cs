@@ -37,7 +37,7 @@ public sealed class OutagesTests
         var outages = After(30, 12, 290);
 
         (outages.ToString(), outages.LastState).Should()
-            .Be(("7 outages in the last 5 minutes, 72 % of the time", EndpointState.Unreachable));
+            .Be(("7 outages in the last 5 minutes (72% of the time)", EndpointState.Unreachable));
     }
 
     private static Outages After(int away, int well, int until)

@@ -69,9 +69,9 @@ public sealed class EndpointDayTests
         var page = PageOf(past, [incident], at);
 
         page.Should().Contain("<h3>1 incident in the last 24 hours</h3>").And.Contain($"<a href=\"#{incident.Id}\"><rect class=\"warning\"")
-            .And.Contain($"id=\"{incident.Id}\"").And.Contain("m3: not reachable from ");
-        PageOf(past with { Events = [] }, [], at).Should().Contain("<h3>No incident since 03:00:01, when the exporter began to watch</h3>");
-        PageOf(past with { Events = [] }, [], at.AddDays(2)).Should().Contain("<h3>No incident in the last 24 hours</h3>");
+            .And.Contain($"id=\"{incident.Id}\"").And.Contain("m3: unreachable from ");
+        PageOf(past with { Events = [] }, [], at).Should().Contain("<h3>No incidents since 03:00:01, when monitoring started</h3>");
+        PageOf(past with { Events = [] }, [], at.AddDays(2)).Should().Contain("<h3>No incidents in the last 24 hours</h3>");
     }
 
     [Fact]

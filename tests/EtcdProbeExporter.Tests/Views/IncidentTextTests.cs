@@ -24,31 +24,31 @@ public sealed class IncidentTextTests
     {
         IncidentText.Of(_rounds.History.Incidents, Reported.Now.AddMinutes(5), new Uri("http://exporter:10379/"), 100).Should().Be(
             """
-            prod: Clients that use m1 alone lost their writes for 26 s: m1 could not write to its disk. The
-              cluster as a whole accepted writes.
+            prod: m1 could not write its WAL to disk. Writes through m1 failed for 26 s. The cluster remained
+              writable.
               when      2026-03-01 02:59:55 UTC to 2026-03-01 03:00:22 UTC, 27 s
-              first     m1:2379 (m1) completes no writes (write_stalled). Writes of clients that use only this
-                        endpoint fail, while writes through other endpoints succeed. Why: its raft index stands
-                        still behind the others': a write to its log does not return; put, get: timeout after
-                        5.00 s; local read and status still answer
-              then      02:59:55 m1:2379 (m1) claims leadership at term 12082; the cluster follows m2:2379 (m2)
-                        at term 12083: stale leader, most likely a stalled disk
-              then      03:00:02 one more failure stops all writes: 2 of 3 voting members take part, 2 are
-                        needed; missing: m1 (cannot write to its disk)
-              cost      1 probe write failed; none succeeded through m1 for 26 s; the slowest that succeeded
+              cause     m1:2379 (m1) is not completing writes (write_stalled): its raft index has stopped
+                        advancing, so a WAL write is likely blocked. Put and get timed out after 5.00 s.
+                        Serializable read and status still succeed. Writes fail for clients that use only this
+                        endpoint, but succeed through other endpoints
+              also      02:59:55 m1:2379 (m1) is a stale leader at term 12082, and the cluster follows m2:2379
+                        (m2) at term 12083: its disk is likely stalled
+              also      03:00:02 one more member failure will stop all writes: 2 of 3 voting members
+                        participate, and quorum requires 2. Unavailable: m1 (disk stalled)
+              impact    1 probe write failed; writes through m1 failed for 26 s; the slowest successful write
                         took 300 ms
               ended by  m1:2379 (m1) is healthy
-              to do     http://exporter:10379/runbooks/EtcdEndpointWriteStalled?cluster=prod&endpoint=m1%3A2379
+              runbook   http://exporter:10379/runbooks/EtcdEndpointWriteStalled?cluster=prod&endpoint=m1%3A2379
               timeline
-                03:00:02  m1:2379 (m1) completes no writes (write_stalled). Writes of clients that use only this
-                          endpoint fail, while writes through other endpoints succeed. Why: its raft index
-                          stands still behind the others': a write to its log does not return; put, get: timeout
-                          after 5.00 s; local read and status still answer
-                03:00:02  m2 leads at term 12083; the leader before was m1
+                03:00:02  m1:2379 (m1) is not completing writes (write_stalled): its raft index has stopped
+                          advancing, so a WAL write is likely blocked. Put and get timed out after 5.00 s.
+                          Serializable read and status still succeed. Writes fail for clients that use only this
+                          endpoint, but succeed through other endpoints
+                03:00:02  m2 is the leader at term 12083 (previous leader: m1)
                 03:00:02  evidence
                 03:00:22  m1:2379 (m1) is healthy
-                03:00:22  m1 leads at term 2; the leader before was m2
-                03:00:22  leadership is no longer disputed
+                03:00:22  m1 is the leader at term 2 (previous leader: m2)
+                03:00:22  the leadership conflict is resolved
 
             """);
     }
@@ -72,7 +72,8 @@ public sealed class IncidentTextTests
     {
         var text = IncidentText.Of([_rounds.Newest with { Began = Reported.Now.AddHours(-4) }], Reported.Now, null, 100);
 
-        text.Should().Contain("\n    2026-03-01 03:00:02  m2 leads at term 12083").And.Contain("  then      2026-03-01 02:59:55 m1:2379")
+        text.Should().Contain("\n    2026-03-01 03:00:02  m2 is the leader at term 12083")
+            .And.Contain("  also      2026-03-01 02:59:55 m1:2379")
             .And.NotContain("\n    03:");
     }
 
@@ -88,8 +89,8 @@ public sealed class IncidentTextTests
 
         var lines = IncidentText.Of([incident], Reported.Now, null, 100).Split('\n').SkipWhile(l => l != "  timeline").Skip(1).ToList();
 
-        lines[IncidentFold.FirstEvents].Should().Be("    ...       7 more events, which were not kept");
-        IncidentText.Markdown([incident], Reported.Now, null).Should().Contain("| 7 more events, which were not kept |");
+        lines[IncidentFold.FirstEvents].Should().Be("    ...       7 events omitted");
+        IncidentText.Markdown([incident], Reported.Now, null).Should().Contain("| 7 events omitted |");
     }
 
     [Fact]
@@ -99,9 +100,23 @@ public sealed class IncidentTextTests
 
         IncidentText.Of([_rounds.Newest with { Faults = [.. _rounds.Newest.Faults, lost] }], Reported.Now, new Uri("http://e/"), 100)
             .Should().Contain(
-                "  to do     http://e/runbooks/EtcdQuorumLost?cluster=prod\n"
-                    + "  to do     http://e/runbooks/EtcdEndpointWriteStalled?cluster=prod&endpoint=m1%3A2379\n");
+                "  runbook   http://e/runbooks/EtcdQuorumLost?cluster=prod\n"
+                    + "  runbook   http://e/runbooks/EtcdEndpointWriteStalled?cluster=prod&endpoint=m1%3A2379\n");
     }
+
+    [Fact]
+    public void Report_gives_the_runbook_command_when_the_exporter_address_is_unknown()
+    {
+        IncidentText.Of([_rounds.Newest], Reported.Now, null, 100).Should()
+            .Contain("\n  runbook   etcd-probe-exporter runbook EtcdEndpointWriteStalled\n");
+        IncidentText.Markdown([_rounds.Newest], Reported.Now, null).Should()
+            .Contain("| runbook | `etcd-probe-exporter runbook EtcdEndpointWriteStalled` |\n");
+    }
+
+    [Fact]
+    public void Markdown_report_links_to_the_runbook_on_the_exporter() =>
+        IncidentText.Markdown([_rounds.Newest], Reported.Now, new Uri("http://e/")).Should()
+            .Contain("| runbook | http://e/runbooks/EtcdEndpointWriteStalled?cluster=prod&endpoint=m1%3A2379 |\n");
 
     [Fact]
     public void In_a_post_mortem_it_is_a_table_and_nothing_breaks_it()
@@ -109,7 +124,7 @@ public sealed class IncidentTextTests
         var text = IncidentText.Markdown(
             [_rounds.Newest with { EndedBy = "a|b <script>\nc" }], Reported.Now.AddMinutes(5), null);
 
-        text.Should().StartWith("# Incidents of etcd\n\n## prod, 2026-03-01 02:59 UTC\n\nClients that use m1 alone lost their writes for ")
+        text.Should().StartWith("# etcd incidents\n\n## prod, 2026-03-01 02:59 UTC\n\nm1 could not write its WAL to disk. Writes ")
             .And.Contain("| ended by | a\\|b &lt;script> c |\n");
         text.Split('\n').Where(l => l.StartsWith('|')).Should().HaveCountGreaterThan(8).And.OnlyContain(l => l.EndsWith('|'));
     }

@@ -70,7 +70,7 @@ public sealed class StatusJsonTests
     }
 
     [Theory]
-    [InlineData(null, "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdEndpointWriteStalled.md")]
+    [InlineData(null, "etcd-probe-exporter runbook EtcdEndpointWriteStalled")]
     [InlineData(
         "https://mon.example/probe/", "https://mon.example/probe/runbooks/EtcdEndpointWriteStalled?cluster=prod&endpoint=m1%3A2379")]
     public void Runbooks_are_linked_where_they_can_be_had(string? exporter, string expected)

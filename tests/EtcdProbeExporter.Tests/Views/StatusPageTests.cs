@@ -21,9 +21,9 @@ public sealed class StatusPageTests
 
         page.Should().Contain("<title>PROBLEM").And.Contain("write_stalled").And.Contain("leader m2 (m2:2379) at term 12083");
         page.Should().ContainAll(Diagnosis.Told(status).Select(told => told.Text));
-        page.Should().Contain("it has led since 2026-02-27 22:00 UTC").And.Contain("since 02:51:07");
+        page.Should().Contain("leader since 2026-02-27 22:00 UTC").And.Contain("since 02:51:07");
         page.Should().ContainAll(status.Findings.Select(f => $"href=\"runbooks/{f.Runbook}?cluster=prod"));
-        page.Should().Contain("?cluster=prod&endpoint=m1%3A2379\"").And.Contain("writes hang</span>");
+        page.Should().Contain("?cluster=prod&endpoint=m1%3A2379\"").And.Contain("writes stalled</span>");
     }
 
     [Fact]
@@ -68,7 +68,7 @@ public sealed class StatusPageTests
         }])));
 
         page.Should()
-            .Contain("aria-label=\"last 3 probes of put, 1 failed\"").And.Contain("<title>03:00:00 put timeout after 5.00 s</title>");
+            .Contain("aria-label=\"last 3 put probes, 1 failed\"").And.Contain("<title>03:00:00 put timeout after 5.00 s</title>");
         new[] { "ok", "slow", "failed" }.Should().OnlyContain(c => page.Contains($"<rect class=\"{c}\"", StringComparison.Ordinal));
     }
 
@@ -89,7 +89,7 @@ public sealed class StatusPageTests
 
         System.Text.Encoding.UTF8.GetByteCount(page).Should().BeLessThan(300_000);
         page.Should().Contain("<title>PROBLEM: c30 - ").And.Contain("49 of 50 clusters are healthy.");
-        page.IndexOf("m1 cannot write to its disk", StringComparison.Ordinal).Should()
+        page.IndexOf("m1 cannot write its WAL to disk", StringComparison.Ordinal).Should()
             .BeInRange(0, page.IndexOf("Healthy: 49", StringComparison.Ordinal)).And
             .BeLessThan(page.IndexOf("<svg", StringComparison.Ordinal));
         page.Split("<section").Should().HaveCount(2, "one is shown in full");
@@ -114,7 +114,7 @@ public sealed class StatusPageTests
 
         var list = page[page.IndexOf("<ul class=\"findings", StringComparison.Ordinal)..page.IndexOf("</ul>", StringComparison.Ordinal)];
         list.Should().NotContain("<details");
-        new[] { "writes through any endpoint fail", "quorum lost", "m1:2379 (m1) is down" }
+        new[] { "writes fail on all endpoints", "quorum lost", "m1:2379 (m1) is down" }
             .Select(what => list.IndexOf(what, StringComparison.Ordinal)).Should().BeInAscendingOrder().And.OnlyContain(at => at > 0);
         page.Should().Contain("<div class=\"drawing\"");
     }
@@ -153,7 +153,7 @@ public sealed class StatusPageTests
 
         var page = Page(Diagnosis.Of(Reported.HungLeader()) with { Incidents = rounds.History.Incidents });
 
-        page.Should().Contain("have lost their writes for 38 s so far");
+        page.Should().Contain("have failed for 38 s");
         System.Text.RegularExpressions.Regex.Matches(page, "for ([0-9]+ s)\\b").Select(m => m.Groups[1].Value).Distinct()
             .Should().Equal("38 s");
         page.Should().Contain("since 02:59:55");
@@ -179,7 +179,7 @@ public sealed class StatusPageTests
 
     [Fact]
     public void A_state_has_the_colour_of_its_alert() =>
-        Page(Diagnosis.Of(WatchedRounds.Down(leader: 2, 1))).Should().Contain("<span class=\"badge warning\">not reachable</span>");
+        Page(Diagnosis.Of(WatchedRounds.Down(leader: 2, 1))).Should().Contain("<span class=\"badge warning\">unreachable</span>");
 
     [Theory]
     [InlineData(OperationState.Remembered, "03:00:00 or earlier")]

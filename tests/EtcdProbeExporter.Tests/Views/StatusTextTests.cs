@@ -16,27 +16,29 @@ public sealed class StatusTextTests
     {
         StatusText.Of(Diagnosis.Of(Reported.HungLeader()), colour: false).Should().Be(
             """
-            prod: Clients that use m1 alone have lost their writes for 5 s so far: m1 cannot
-              write to its disk. The cluster as a whole accepts writes.
-              do now: Stop member m1 on node m1: its disk hangs, it serves no writes and
-              counts for no quorum, so stopping it costs nothing and lets clients move on.
+            prod: m1 cannot write its WAL to disk. Writes through m1 have failed for 5 s.
+              The cluster is still writable.
+              do now: Stop member m1 on node m1: its disk is hung. It serves no writes and
+              does not participate in quorum. Stopping it lets clients with other endpoints
+              fail over.
               writable, leader m2 (m2:2379) at term 12083, tolerates 0 failures
 
-            CRITICAL  m1:2379 (m1) completes no writes (write_stalled). Writes of clients
-                      that use only this endpoint fail, while writes through other endpoints
-                      succeed. Why: its raft index stands still behind the others': a write
-                      to its log does not return; put, get: timeout after 5.00 s; local read
-                      and status still answer [EtcdEndpointWriteStalled]
-            WARNING   one more failure stops all writes [EtcdFaultToleranceExhausted]
-            WARNING   m1:2379 (m1) claims leadership at term 12082; the cluster follows
+            CRITICAL  m1:2379 (m1) is not completing writes (write_stalled): its raft index
+                      has stopped advancing, so a WAL write is likely blocked. Put and get
+                      timed out after 5.00 s. Serializable read and status still succeed.
+                      Writes fail for clients that use only this endpoint, but succeed
+                      through other endpoints [EtcdEndpointWriteStalled]
+            WARNING   one more member failure will stop all writes
+                      [EtcdFaultToleranceExhausted]
+            WARNING   m1:2379 (m1) is a stale leader at term 12082, and the cluster follows
                       m2:2379 (m2) at term 12083 [EtcdStaleLeader]
-            the commands: etcd-probe-exporter runbook EtcdEndpointWriteStalled
+            runbook: etcd-probe-exporter runbook EtcdEndpointWriteStalled
 
-            ENDPOINT  NAME  STATE          PUT      GET      LOCAL READ  STATUS
-            m1:2379   m1    write_stalled  timeout  timeout  4.0 ms      5.0 ms
-            m2:2379   m2    healthy        2.0 ms   3.0 ms   4.0 ms      5.0 ms
-            m3:2379   m3    healthy        2.0 ms   3.0 ms   4.0 ms      5.0 ms
-            through any endpoint: put 3.0 ms, get 3.0 ms
+            ENDPOINT  NAME  STATE          PUT      GET      SERIALIZABLE  STATUS
+            m1:2379   m1    write_stalled  timeout  timeout  4.0 ms        5.0 ms
+            m2:2379   m2    healthy        2.0 ms   3.0 ms   4.0 ms        5.0 ms
+            m3:2379   m3    healthy        2.0 ms   3.0 ms   4.0 ms        5.0 ms
+            cluster probe: put 3.0 ms, get 3.0 ms
 
             ENDPOINT  ID  VERSION  DB SIZE  LEADER  LEARNER  TERM   INDEX  APPLIED
             m1:2379   1   3.5.16   1 B      true    false    12082  10     10
@@ -55,14 +57,14 @@ public sealed class StatusTextTests
             verdicts: [(2, EndpointState.WriteStalled, StallSite.Log), (3, EndpointState.WriteStalled, StallSite.Log)]));
 
         round.FirstStep!.Cause.Should().Be(EndpointCauses.CutFromClients);
-        StatusText.Of(round, colour: false).Should().Contain("the commands: etcd-probe-exporter runbook EtcdEndpointWriteStalled");
+        StatusText.Of(round, colour: false).Should().Contain("runbook: etcd-probe-exporter runbook EtcdEndpointWriteStalled");
     }
 
     /// <summary>Hardly a put is tried then, and the last one was good.</summary>
     [Fact]
     public void Under_an_alarm_no_latency_stands_where_writes_are_refused() =>
         FactTable.OfProbes(Reported.Cluster([Reported.Endpoint(1, Told.Status(1, 1))], verdicts: (1, EndpointState.NoSpace, null)))
-            .Rows[0][3].Should().Be(new Fact("refused", Severity.Critical));
+            .Rows[0][3].Should().Be(new Fact("rejected", Severity.Critical));
 
     [Fact]
     public void Colour_adds_nothing_but_escape_sequences()

@@ -71,8 +71,8 @@ internal sealed class ConsistencyChecker
         {
             Suspect(new Violation(
                 ViolationKind.StaleLinearizableRead,
-                $"a linearizable read through member {EtcdId.Format(answer.MemberId)} answered at revision {answer.Revision}, "
-                + $"revision {acknowledged} had been acknowledged before it began"));
+                $"a linearizable read through member {EtcdId.Format(answer.MemberId)} returned revision {answer.Revision}, but "
+                + $"revision {acknowledged} had been acknowledged before the read began"));
             return;
         }
 
@@ -81,8 +81,8 @@ internal sealed class ConsistencyChecker
         {
             Suspect(new Violation(
                 ViolationKind.LostWrite,
-                $"member {EtcdId.Format(answer.MemberId)} has revision {modRevision} of {key} at store revision {answer.Revision}, "
-                + $"revision {written} of it had been acknowledged"));
+                $"member {EtcdId.Format(answer.MemberId)} returned {key} with mod revision {modRevision} at store revision "
+                + $"{answer.Revision}, but a write to that key had been acknowledged at revision {written}"));
         }
 
         void Suspect(Violation violation) => _suspicions.Add(new Suspicion(violation, ended));
@@ -148,7 +148,7 @@ internal sealed class ConsistencyChecker
                     yield return new Violation(
                         ViolationKind.RevisionDivergence,
                         $"members {EtcdId.Format(a.MemberId)} and {EtcdId.Format(b.MemberId)} have both applied entry {a.RaftAppliedIndex} "
-                        + $"and stand at revisions {a.Revision} and {b.Revision}");
+                        + $"but are at revisions {a.Revision} and {b.Revision}");
                 }
             }
         }
@@ -254,7 +254,7 @@ internal sealed record DataComparison(int Members, IReadOnlyList<string> Differi
     public static Violation? Mismatch(long revision, IReadOnlyList<MemberHash> hashes) => Of(hashes) is { AreSame: false }
         ? new Violation(
             ViolationKind.HashMismatch,
-            $"different data at revision {revision}: {string.Join(", ", Comparable(hashes).Select(h => $"{h.Endpoint} {h.Hash:x8}"))}")
+            $"data hashes differ at revision {revision}: {string.Join(", ", Comparable(hashes).Select(h => $"{h.Endpoint} {h.Hash:x8}"))}")
         : null;
 
     // Compaction changes a hash: only those with the compact revision that most of them have are compared.

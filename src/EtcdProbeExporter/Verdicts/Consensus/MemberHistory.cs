@@ -125,13 +125,13 @@ internal sealed class MemberHistory
         if (now.Revision < before.Revision)
         {
             yield return new Violation(
-                ViolationKind.RevisionRegression, $"the revision of member {member} went back from {before.Revision} to {now.Revision}");
+                ViolationKind.RevisionRegression, $"the revision of member {member} decreased from {before.Revision} to {now.Revision}");
         }
 
         if (now.Term < before.Term)
         {
             yield return new Violation(
-                ViolationKind.TermRegression, $"the applied term of member {member} went back from {before.Term} to {now.Term}");
+                ViolationKind.TermRegression, $"the applied term of member {member} decreased from {before.Term} to {now.Term}");
         }
     }
 }

@@ -136,7 +136,7 @@ internal sealed class SplitBrainJudge(TimeSpan memory)
         if (twoClusters)
         {
             var ids = string.Join(", ", view.ClusterIds.Select(EtcdId.Format));
-            return Confirmed($"the endpoints of one configured cluster answer for {view.ClusterIds.Count} clusters: {ids}");
+            return Confirmed($"the endpoints of one configured cluster report {view.ClusterIds.Count} cluster IDs: {ids}");
         }
 
         if (_violation is { } violation && now - violation.At < ViolationTime)
@@ -148,7 +148,7 @@ internal sealed class SplitBrainJudge(TimeSpan memory)
             && r.Turns >= TurnsThatProve);
         return proven is null
             ? null
-            : Confirmed($"{Name(proven.A, view)} and {Name(proven.B, view)} both lead and both commit at term {proven.Term}");
+            : Confirmed($"{Name(proven.A, view)} and {Name(proven.B, view)} both commit entries as leader at term {proven.Term}");
 
         SplitBrainVerdict Confirmed(string evidence) => new(SplitBrainState.Confirmed, now, evidence, [], null);
     }
@@ -160,8 +160,8 @@ internal sealed class SplitBrainJudge(TimeSpan memory)
             if (rivalry.SameTerm && rivalry.SameTermFor(now) >= SuspicionTime && !QuorumTells(rivalry, view))
             {
                 return Suspected(
-                    $"{Name(rivalry.A, view)} and {Name(rivalry.B, view)} both claim leadership at term {rivalry.Term}, and no quorum says "
-                        + "which of them leads");
+                    $"{Name(rivalry.A, view)} and {Name(rivalry.B, view)} both claim leadership at term {rivalry.Term}, and no quorum "
+                        + "agrees on either");
             }
 
             // Whom the quorum follows may commit; the other may not. Without a quorum's word, the lower term may not.
@@ -172,7 +172,7 @@ internal sealed class SplitBrainJudge(TimeSpan memory)
             if (!rivalry.SameTerm && now - rivalry.Since >= ProofTime && rivalry.CommitRisesOf(other) >= RisesThatProve)
             {
                 return Suspected(
-                    $"{Name(other, view)} goes on committing at term {other.Term} "
+                    $"{Name(other, view)} is still committing at term {other.Term} "
                     + $"while the cluster follows {Name(leads, view)} at term {leads.Term}");
             }
         }

@@ -33,8 +33,8 @@ public sealed class MemberHistoryLimitsTests
         Observe(10, (0xab, 6, 100, 90)).Violations.Should().BeEmpty("it may have been restored");
 
         Observe(15, (0xab, 6, 100, 90), (2, 7, 271, 251)).Violations.Select(v => $"{v.Kind}: {v.What}").Should().Equal(
-            "RevisionRegression: the revision of member ab went back from 250 to 90",
-            "TermRegression: the applied term of member ab went back from 7 to 6");
+            "RevisionRegression: the revision of member ab decreased from 250 to 90",
+            "TermRegression: the applied term of member ab decreased from 7 to 6");
         Observe(20, (0xab, 6, 101, 91), (2, 7, 272, 252)).Violations.Should().BeEmpty("it is said once");
     }
 

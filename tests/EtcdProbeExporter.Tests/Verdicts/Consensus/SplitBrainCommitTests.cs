@@ -15,7 +15,7 @@ public sealed class SplitBrainCommitTests : JudgedRounds
         states.FindIndex(s => s == SplitBrainState.Suspected).Should().Be(11);
         states.FindIndex(s => s == SplitBrainState.Confirmed).Should().Be(21);
         states.Skip(21).Should().OnlyContain(s => s == SplitBrainState.Confirmed);
-        Judge.Verdict.Evidence.Should().Be("m1 (m1:2379) and m2 (m2:2379) both lead and both commit at term 7");
+        Judge.Verdict.Evidence.Should().Be("m1 (m1:2379) and m2 (m2:2379) both commit entries as leader at term 7");
         Judge.Verdict.Since.Should().Be(TimeSpan.FromSeconds(10.5));
         (Judge.Verdict.StaleClaims.Count, Judge.Verdict.TrueLeader).Should().Be((0, null));
     }
@@ -49,16 +49,16 @@ public sealed class SplitBrainCommitTests : JudgedRounds
 
         Judge.Verdict.State.Should().Be(SplitBrainState.Suspected);
         Judge.Verdict.Evidence.Should()
-            .Be("m1 (m1:2379) and m2 (m2:2379) both claim leadership at term 7, and no quorum says which of them leads");
+            .Be("m1 (m1:2379) and m2 (m2:2379) both claim leadership at term 7, and no quorum agrees on either");
     }
 
     // The terms that both claim at, whom the third names at which term, and who commits.
     [Theory]
-    [InlineData(7, 8, 2, 8, 1, "m1 (m1:2379) goes on committing at term 7 while the cluster follows m2 (m2:2379) at term 8")]
-    [InlineData(7, 8, 1, 7, 2, "m2 (m2:2379) goes on committing at term 8 while the cluster follows m1 (m1:2379) at term 7")]
-    [InlineData(8, 7, 2, 7, 1, "m1 (m1:2379) goes on committing at term 8 while the cluster follows m2 (m2:2379) at term 7")]
-    [InlineData(7, 8, 0, 7, 1, "m1 (m1:2379) goes on committing at term 7 while the cluster follows m2 (m2:2379) at term 8")]
-    [InlineData(8, 7, 0, 7, 2, "m2 (m2:2379) goes on committing at term 7 while the cluster follows m1 (m1:2379) at term 8")]
+    [InlineData(7, 8, 2, 8, 1, "m1 (m1:2379) is still committing at term 7 while the cluster follows m2 (m2:2379) at term 8")]
+    [InlineData(7, 8, 1, 7, 2, "m2 (m2:2379) is still committing at term 8 while the cluster follows m1 (m1:2379) at term 7")]
+    [InlineData(8, 7, 2, 7, 1, "m1 (m1:2379) is still committing at term 8 while the cluster follows m2 (m2:2379) at term 7")]
+    [InlineData(7, 8, 0, 7, 1, "m1 (m1:2379) is still committing at term 7 while the cluster follows m2 (m2:2379) at term 8")]
+    [InlineData(8, 7, 0, 7, 2, "m2 (m2:2379) is still committing at term 7 while the cluster follows m1 (m1:2379) at term 8")]
     internal void One_that_goes_on_committing_beside_the_one_that_is_followed_is_suspect(
         ulong termOf1, ulong termOf2, ulong third, ulong itsTerm, int commits, string evidence)
     {

@@ -182,7 +182,7 @@ public sealed class SplitBrainEvidenceTests : JudgedRounds
         Look(1, At(1, 1));
         Judge.WantsAnotherLook.Should().BeTrue();
         Look(2, At(2, 1)).State.Should().Be(SplitBrainState.None, "the other one has not been asked again");
-        Look(3, At(2, 3)).Evidence.Should().Be("the endpoints of one configured cluster answer for 2 clusters: c1, c2");
+        Look(3, At(2, 3)).Evidence.Should().Be("the endpoints of one configured cluster report 2 cluster IDs: c1, c2");
         Judge.Restart();
         Look(4, At(4, 4)).State.Should().Be(SplitBrainState.None, "it begins anew");
         Look(5, At(5, 5)).State.Should().Be(SplitBrainState.Confirmed);

@@ -64,7 +64,7 @@ public sealed class SplitBrainJudgeTests
         }
 
         verdict.State.Should().Be(SplitBrainState.Confirmed);
-        verdict.Evidence.Should().Contain("m1 (m1:2379) and m2 (m2:2379) both lead and both commit at term 7");
+        verdict.Evidence.Should().Contain("m1 (m1:2379) and m2 (m2:2379) both commit entries as leader at term 7");
     }
 
     [Fact]

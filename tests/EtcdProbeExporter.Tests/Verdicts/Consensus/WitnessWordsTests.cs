@@ -20,7 +20,7 @@ public sealed class WitnessWordsTests
         Read(19, null);
 
         Observe(1, 2).Single().What.Should()
-            .Be("a linearizable read through member ab answered at revision 19, revision 20 had been acknowledged before it began");
+            .Be("a linearizable read through member ab returned revision 19, but revision 20 had been acknowledged before the read began");
     }
 
     [Fact]
@@ -30,7 +30,8 @@ public sealed class WitnessWordsTests
         Read(30, 15);
 
         Observe(1, 2).Single().What.Should()
-            .Be("member ab has revision 15 of k at store revision 30, revision 20 of it had been acknowledged");
+            .Be("member ab returned k with mod revision 15 at store revision 30, but a write to that key had been acknowledged at "
+                + "revision 20");
     }
 
     [Fact]
@@ -62,8 +63,8 @@ public sealed class WitnessWordsTests
         }
 
         Observe((1, 100, 50), (2, 101, 50), (3, 100, 50)).Select(v => v.What).Should().Equal(
-            "members 1 and 2 have both applied entry 50 and stand at revisions 100 and 101",
-            "members 2 and 3 have both applied entry 50 and stand at revisions 101 and 100");
+            "members 1 and 2 have both applied entry 50 but are at revisions 100 and 101",
+            "members 2 and 3 have both applied entry 50 but are at revisions 101 and 100");
     }
 
     [Fact]
@@ -217,7 +218,7 @@ public sealed class WitnessWordsTests
     public void Different_hashes_are_told_with_their_endpoints_of_the_members_that_can_be_compared()
     {
         DataComparison.Mismatch(7, [new("a:1", 1, 0xab, 3), new("b:1", 2, 0xcd, 3), new("c:1", 3, 9, 6)])!.What
-            .Should().Be("different data at revision 7: a:1 000000ab, b:1 000000cd");
+            .Should().Be("data hashes differ at revision 7: a:1 000000ab, b:1 000000cd");
     }
 
     [Fact]
