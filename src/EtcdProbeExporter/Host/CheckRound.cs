@@ -69,7 +69,7 @@ internal static class CheckRound
 
         var watched = await WatchedAsync(loaded, environment, cancellationToken);
         await environment.Output.WriteAsync(configuration.Check.Output == CheckOutput.Json
-            ? $"{new StatusDocument(rounds, IncidentOf)}\n"
+            ? $"{new StatusDocument(rounds, IncidentOf, watched is null ? null : configuration.Check.Exporter)}\n"
             : string.Join('\n', rounds.Zip(configuration.Clusters, (round, cluster) =>
                 StatusText.Of(round, environment.OutputHasColour, environment.OutputWidth, IncidentOf(round), cluster))));
         return checks.Any(check => check.Uncompared is not null) ? ExitCode.Failure : ExitCodeOf(rounds, configuration.Check.FailOn);

@@ -90,7 +90,9 @@ internal sealed class Routes(
     private Task StatusAsync(HttpContext context)
     {
         context.Response.ContentType = Answers.Json;
-        return new StatusDocument(exporter.Rounds(), round => OpenIncidentDocument.Of(round.Incident), web.ExternalUrl)
+        var address = ScrapedAt(context.Request) is { } at
+            && Uri.TryCreate($"{at.Scheme}://{at.Authority}{at.PathPrefix}", UriKind.Absolute, out var url) ? url : null;
+        return new StatusDocument(exporter.Rounds(), round => OpenIncidentDocument.Of(round.Incident), address)
             .WriteAsync(context.Response.Body, context.RequestAborted);
     }
 
