@@ -1,14 +1,16 @@
-# An Alertmanager configuration for the rules beside it: put your own receivers in. Severity says who is woken: critical pages, warning is a
-# ticket, info goes nowhere.
+# Example Alertmanager configuration for these rules. Replace the receivers with your own.
+# Routing is by severity: critical pages, warning opens a ticket, and info is dropped.
+# The webhooks pass annotations through unchanged. If your notification template turns runbook_url into a link, generate the rules with
+# --set runbook_url=URL. Otherwise the annotation is the command "etcd-probe-exporter runbook NAME" while no exporter is being scraped.
 route:
   receiver: tickets
-  # One ticket per kind of trouble and cluster.
+  # One ticket per alert name and cluster.
   group_by: [alertname, etcd_cluster, cluster]
   group_wait: 30s
   group_interval: 5m
   repeat_interval: 24h
   routes:
-    # Fires always. Its receiver must page when it stops arriving: a dead-man's switch outside this machine.
+    # Always fires. Send it to an external dead man's switch that pages when the notifications stop.
     - matchers: [alertname = EtcdProbeWatchdog]
       receiver: watchdog
       group_wait: 0s
@@ -16,7 +18,7 @@ route:
       repeat_interval: 1m
     - matchers: [severity = info]
       receiver: nobody
-    # One page per sick cluster, with all that is critical in it.
+    # One page per cluster, containing all of its critical alerts.
     - matchers: [severity = critical]
       receiver: pager
       group_by: [etcd_cluster, cluster]
@@ -24,21 +26,21 @@ route:
       group_interval: 1m
       repeat_interval: 4h
 
-# A symptom may silence what only repeats it; a cause never silences a symptom. A label that is missing on both sides counts as equal, so
-# every rule demands the labels that it compares.
+# These rules inhibit only redundant alerts. An alert about a cause never inhibits an alert about a symptom.
+# Alertmanager treats a label that is missing from both alerts as equal, so each rule requires its identifying label to be present.
 inhibit_rules:
-  # No client can write: that one more failure would stop writes, or that many of them failed lately, is no news.
+  # During a write outage, alerts about failure tolerance, budgets, latency and terms add no information.
   - source_matchers: [alertname =~ "EtcdClusterWritesFailing|EtcdQuorumLost", etcd_cluster != ""]
     target_matchers: [alertname =~ "EtcdFaultToleranceExhausted|EtcdWriteErrorBudgetBurn|EtcdWriteLatencyBudgetBurn|EtcdProbeSlowWrites|EtcdTermDivergence", etcd_cluster != ""]
     equal: [etcd_cluster, cluster]
-  # The weaker words for the same thing.
+  # A confirmed split brain or a stale leader inhibits the weaker signs of the same problem.
   - source_matchers: [alertname = EtcdSplitBrain, severity = critical, etcd_cluster != ""]
     target_matchers: [alertname =~ "EtcdSplitBrain|EtcdStaleLeader|EtcdTermDivergence", severity = warning, etcd_cluster != ""]
     equal: [etcd_cluster, cluster]
   - source_matchers: [alertname = EtcdStaleLeader, etcd_cluster != ""]
     target_matchers: [alertname = EtcdTermDivergence, etcd_cluster != ""]
     equal: [etcd_cluster, cluster]
-  # The same alert at its lower threshold.
+  # A critical alert inhibits the warning for the same condition.
   - source_matchers: [alertname =~ "EtcdWalFsyncSlow|EtcdBackendCommitSlow", severity = critical, instance != ""]
     target_matchers: [alertname =~ "EtcdWalFsyncSlow|EtcdBackendCommitSlow", severity = warning, instance != ""]
     equal: [alertname, cluster, job, instance]
@@ -59,4 +61,4 @@ receivers:
   - name: tickets
     webhook_configs: [{ url: "http://127.0.0.1:9099/tickets" }] # your ticket queue or chat
   - name: watchdog
-    webhook_configs: [{ url: "http://127.0.0.1:9099/watchdog", send_resolved: false }] # your dead-man's switch
+    webhook_configs: [{ url: "http://127.0.0.1:9099/watchdog", send_resolved: false }] # your dead man's switch

@@ -1,9 +1,9 @@
-# Alerts about the watcher itself.
+# Alerts about the exporter itself.
 groups:
   - name: etcd-probe-exporter
     rules:
-      # A target that is gone was replaced, as a pod is, if its job has an exporter that came since. Then each member must still be probed
-      # by another one.
+      # A target that disappeared counts as replaced (a rescheduled pod, for example) if its job has gained a new exporter since. Every member
+      # must then still be probed by some exporter.
       - alert: EtcdProbeExporterDown
         expr: |-
           max by (job, instance) (up == 0 and on (job, instance) last_over_time(etcd_probe_exporter_build_info[7d])) == 0
@@ -27,17 +27,15 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: The etcd probe exporter is down.
+          summary: etcd-probe-exporter is down.
           description: >-
-            The exporter {{ with $labels.instance }}{{ . }} (job {{ $labels.job }}){{ else }}is unknown to this Prometheus{{ end
-            }}: no metrics for five minutes, so no probe alert can fire. Do now: Start the exporter again; if it ends at once, its
-            log names the setting that it refuses.
+            {{ if $labels.instance }}Exporter {{ $labels.instance }} (job {{ $labels.job }}) has been down for 5
+            minutes{{ else }}Prometheus has no metrics from any etcd-probe-exporter{{ end }}, so its probe alerts cannot fire. Do
+            now: Start the exporter again. If it exits immediately, its log output names the invalid setting.
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
-            }}http://{{ .Labels.instance }}/runbooks/EtcdProbeExporterDown{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery
-            }}{{ end }}{{ else
-            }}https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdProbeExporterDown.md{{ end
-            }}
+            }}http://{{ .Labels.instance }}/runbooks/EtcdProbeExporterDown{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+            runbook EtcdProbeExporterDown{{ end }}
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-overview{{ end }}
@@ -50,16 +48,15 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: The exporter runs but does not probe.
+          summary: etcd-probe-exporter has stopped probing an endpoint.
           description: >-
-            Exporter {{ $labels.instance }} has started no probe of endpoint {{ $labels.etcd_endpoint }} of cluster {{
-            $labels.etcd_cluster }} for five minutes: what its metrics say of that endpoint is old. Do now: Take the exporter's
-            CPU limit away or double it; if it has none, restart the exporter.
+            Exporter {{ $labels.instance }} has not probed endpoint {{ $labels.etcd_endpoint }} (cluster
+            {{ $labels.etcd_cluster }}) for at least 5 minutes, so that endpoint's metrics are stale. Do now: Remove or double the
+            exporter's CPU limit. If it has no limit, restart the exporter.
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
-            }}http://{{ .Labels.instance }}/runbooks/EtcdProbeStale{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{
-            end }}{{ else
-            }}https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdProbeStale.md{{ end }}
+            }}http://{{ .Labels.instance }}/runbooks/EtcdProbeStale{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+            runbook EtcdProbeStale{{ end }}
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-overview{{ end }}
@@ -71,17 +68,15 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: The exporter reports internal errors.
+          summary: etcd-probe-exporter is reporting internal errors.
           description: >-
-            Exporter {{ $labels.instance }} reported internal errors in {{ $labels.where }} within the last 15 minutes. They are
-            bugs of the exporter, not faults of etcd; everything else goes on. Do now: Leave etcd alone, restart the exporter if
-            the errors go on, and report the line with the internal error from its log.
+            Exporter {{ $labels.instance }} reported internal errors in the last 15 minutes (component: {{ $labels.where }}). Do
+            now: Report the internal error from the exporter's log output as a bug, and restart the exporter if the errors
+            continue. etcd needs no action.
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
-            }}http://{{ .Labels.instance }}/runbooks/EtcdProbeInternalError{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery
-            }}{{ end }}{{ else
-            }}https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdProbeInternalError.md{{ end
-            }}
+            }}http://{{ .Labels.instance }}/runbooks/EtcdProbeInternalError{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+            runbook EtcdProbeInternalError{{ end }}
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-overview{{ end }}
@@ -93,17 +88,15 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: The exporter refuses its changed configuration.
+          summary: etcd-probe-exporter failed to reload its configuration.
           description: >-
-            Exporter {{ $labels.instance }} has refused its configuration file for 5 minutes and goes on with the one before: what
-            was changed is not in force, and at a restart the exporter would not start. Do now: Correct the configuration file as
-            the exporter's log says; it is loaded by itself within half a minute, and needs no restart.
+            Exporter {{ $labels.instance }} kept its previous configuration because the file is invalid, and would fail to restart
+            with that file. Do now: Correct the configuration errors listed in the exporter's log output. By default, the exporter
+            reloads the file within 30 seconds, without a restart.
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
-            }}http://{{ .Labels.instance }}/runbooks/EtcdProbeConfigRefused{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery
-            }}{{ end }}{{ else
-            }}https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdProbeConfigRefused.md{{ end
-            }}
+            }}http://{{ .Labels.instance }}/runbooks/EtcdProbeConfigRefused{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+            runbook EtcdProbeConfigRefused{{ end }}
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-overview{{ end }}
@@ -116,16 +109,15 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: The disk beside the exporter, which is etcd's, is slow.
+          summary: Disk probe reports a slow etcd disk.
           description: >-
-            Exporter {{ $labels.instance }} writes to etcd's disk as etcd writes its log, and one write in ten takes {{ $value |
-            humanizeDuration }} or longer, above 25 ms: it is the disk that is slow, and not etcd. Do now: Find what else writes
-            to the disk of that node, and stop it or move it elsewhere.
+            Exporter {{ $labels.instance }}: the probe's synced writes to etcd's disk are taking {{ $value | humanizeDuration }}
+            (p90, or a write that is still blocked). Do now: Find the other processes that write to the disk of that node, and
+            stop them or move them to another disk.
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
-            }}http://{{ .Labels.instance }}/runbooks/EtcdProbeDiskSlow{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{
-            end }}{{ else
-            }}https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdProbeDiskSlow.md{{ end }}
+            }}http://{{ .Labels.instance }}/runbooks/EtcdProbeDiskSlow{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+            runbook EtcdProbeDiskSlow{{ end }}
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-overview{{ end }}
@@ -137,17 +129,15 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: Prometheus keeps no classic histograms of the exporter.
+          summary: Classic histogram buckets are missing for etcd-probe-exporter.
           description: >-
-            Exporter {{ $labels.instance }}: its histograms are not stored, or only as native ones, so the alerts about slow probe
-            writes, EtcdProbeSlowWrites and EtcdWriteLatencyBudgetBurn, cannot fire. Do now: Set always_scrape_classic_histograms:
-            true in the job of Prometheus that scrapes them; before Prometheus 3 it is scrape_classic_histograms.
+            Exporter {{ $labels.instance }} has no classic histogram buckets in Prometheus, which the write latency alerts need.
+            Do now: Set always_scrape_classic_histograms: true in the Prometheus scrape job. Before Prometheus 3, the option is
+            scrape_classic_histograms.
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
-            }}http://{{ .Labels.instance }}/runbooks/EtcdProbeBucketsMissing{{ with $labels.etcd_cluster }}?cluster={{ . |
-            urlquery }}{{ end }}{{ else
-            }}https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdProbeBucketsMissing.md{{ end
-            }}
+            }}http://{{ .Labels.instance }}/runbooks/EtcdProbeBucketsMissing{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+            runbook EtcdProbeBucketsMissing{{ end }}
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-overview{{ end }}
@@ -158,15 +148,14 @@ groups:
         labels:
           severity: none
         annotations:
-          summary: Alerting works.
+          summary: Alerting pipeline is working.
           description: >-
-            This alert always fires. Route it to a service that pages when it stops: only that notices when Prometheus or
-            Alertmanager is down. Do now: Leave it: this alert always fires, and only its absence is a fault.
+            This alert always fires to show that Prometheus and Alertmanager are working. Do now: Route it to a dead man's switch
+            that pages when it stops arriving.
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
-            }}http://{{ .Labels.instance }}/runbooks/EtcdProbeWatchdog{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{
-            end }}{{ else
-            }}https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdProbeWatchdog.md{{ end }}
+            }}http://{{ .Labels.instance }}/runbooks/EtcdProbeWatchdog{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+            runbook EtcdProbeWatchdog{{ end }}
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-overview{{ end }}

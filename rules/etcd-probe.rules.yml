@@ -1,12 +1,12 @@
-# Alerts and recording rules from the exporter's own probes: complete with the exporter scraped alone. What is about a cluster is
-# aggregated by etcd_cluster, what is about an endpoint by etcd_cluster, etcd_endpoint, etcd_member and node: two exporters on one cluster, and
-# any job name, make one alert, and three sidecars that all call their member 127.0.0.1 make three.
-# severity: critical pages, warning is a ticket, info is not routed. Needs Prometheus 2.42 or vmalert 1.90, or newer; older ones take what
-# etcd-probe-exporter rules --output DIR --set keep_firing_for=0s writes.
+# Alerts and recording rules based on the exporter's probes. They need only the exporter's metrics.
+# Cluster alerts are aggregated by etcd_cluster, and endpoint alerts by etcd_cluster, etcd_endpoint, etcd_member and node. Two exporters that
+# probe one cluster produce one alert, regardless of job name. Three sidecars that each probe 127.0.0.1 produce three alerts.
+# Severities: critical pages, warning opens a ticket, info is not routed.
+# Requires Prometheus 2.42+ or vmalert 1.90+. For older versions, run: etcd-probe-exporter rules --output DIR --set keep_firing_for=0s
 groups:
   - name: etcd-probe-cluster
     rules:
-      # Scraped once a minute, a sample stays in force for longer than these alerts wait: then the one before it must have been as bad.
+      # With a 1m scrape interval, a single sample outlasts the "for" duration. The "unless" clause then requires two bad samples in a row.
       - alert: EtcdClusterWritesFailing
         expr: |-
           max by (etcd_cluster) (etcd_probe_cluster_writable) == 0
@@ -19,24 +19,15 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: No write through any endpoint of the etcd cluster succeeds.
+          summary: etcd cluster writes are failing on all endpoints.
           description: >-
-            Cluster {{ $labels.etcd_cluster }}: no endpoint, and no client that fails over between all of them, has had a write
-            acknowledged within the last probe interval and timeout.{{ range printf "count(max by (etcd_endpoint)
-            (etcd_probe_endpoint_state{etcd_cluster=%q,state=\"apply_stalled\"}) == 1) > 1" $labels.etcd_cluster | query }} {{
-            .Value }} members persist committed entries but do not apply them: a request that deletes or compacts very much, or
-            slow CPUs, not a disk.{{ end }}{{ range printf "topk(1, max by (cause, etcd_endpoint, member_name)
-            (etcd_probe_cluster_incident_info{etcd_cluster=%q,etcd_endpoint!=\"\"}))" $labels.etcd_cluster | query }} First, {{
-            .Labels.etcd_endpoint }}{{ with .Labels.member_name }} (member {{ . }}){{ end }} was {{ .Labels.cause }}.{{ end }} Do
-            now: {{ range printf "topk(1, max by (first_step) (etcd_probe_cluster_cause_info{etcd_cluster=%q}))"
-            $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Repair what the status page or etcd-probe-exporter
-            check names first, and never restart more than one member at a time.{{ end }}
+            Cluster {{ $labels.etcd_cluster }}: writes have failed on all endpoints for 30s, even with failover. Do now: {{ range
+            printf "topk(1, etcd_probe_cluster_cause_info{etcd_cluster=%q})" $labels.etcd_cluster | query
+            }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check to find the cause.{{ end }}
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
-            }}http://{{ .Labels.instance }}/runbooks/EtcdClusterWritesFailing{{ with $labels.etcd_cluster }}?cluster={{ . |
-            urlquery }}{{ end }}{{ else
-            }}https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdClusterWritesFailing.md{{
-            end }}
+            }}http://{{ .Labels.instance }}/runbooks/EtcdClusterWritesFailing{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+            runbook EtcdClusterWritesFailing{{ end }}
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
@@ -53,21 +44,15 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: No linearizable read through any endpoint of the etcd cluster succeeds.
+          summary: etcd cluster linearizable reads are failing on all endpoints.
           description: >-
-            Cluster {{ $labels.etcd_cluster }}: a linearizable read that tries every endpoint fails. Kubernetes API servers and
-            locks depend on these.{{ range printf "topk(1, max by (cause, etcd_endpoint, member_name)
-            (etcd_probe_cluster_incident_info{etcd_cluster=%q,etcd_endpoint!=\"\"}))" $labels.etcd_cluster | query }} First, {{
-            .Labels.etcd_endpoint }}{{ with .Labels.member_name }} (member {{ . }}){{ end }} was {{ .Labels.cause }}.{{ end }} Do
-            now: {{ range printf "topk(1, max by (first_step) (etcd_probe_cluster_cause_info{etcd_cluster=%q}))"
-            $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Repair what the status page or etcd-probe-exporter
-            check names first, and never restart more than one member at a time.{{ end }}
+            Cluster {{ $labels.etcd_cluster }}: linearizable reads have failed on all endpoints for 30s, even with failover. Do
+            now: {{ range printf "topk(1, etcd_probe_cluster_cause_info{etcd_cluster=%q})" $labels.etcd_cluster | query
+            }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check to find the cause.{{ end }}
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
-            }}http://{{ .Labels.instance }}/runbooks/EtcdClusterReadsFailing{{ with $labels.etcd_cluster }}?cluster={{ . |
-            urlquery }}{{ end }}{{ else
-            }}https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdClusterReadsFailing.md{{ end
-            }}
+            }}http://{{ .Labels.instance }}/runbooks/EtcdClusterReadsFailing{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+            runbook EtcdClusterReadsFailing{{ end }}
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
@@ -84,21 +69,16 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: The etcd cluster has lost its quorum.
+          summary: etcd cluster has lost quorum.
           description: >-
             Cluster {{ $labels.etcd_cluster }} needs {{ $value | printf "%.0f" | reReplaceAll "-" "" }} more voting member(s) for
-            a quorum: writes and linearizable reads fail until they are back.{{ range printf "topk(1, max by (cause,
-            etcd_endpoint, member_name) (etcd_probe_cluster_incident_info{etcd_cluster=%q,etcd_endpoint!=\"\"}))"
-            $labels.etcd_cluster | query }} First, {{ .Labels.etcd_endpoint }}{{ with .Labels.member_name }} (member {{ . }}){{
-            end }} was {{ .Labels.cause }}.{{ end }} Do now: {{ range printf "topk(1, max by (first_step)
-            (etcd_probe_cluster_cause_info{etcd_cluster=%q}))" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else
-            }}Bring back the members that are missing, the easiest first, and delete no data directory: the cluster goes on as
-            soon as more than half of them are there.{{ end }}
+            quorum. Writes and linearizable reads fail until quorum is restored. Do now: {{ range printf "topk(1,
+            etcd_probe_cluster_cause_info{etcd_cluster=%q})" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run
+            etcd-probe-exporter check to find the cause.{{ end }}
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
-            }}http://{{ .Labels.instance }}/runbooks/EtcdQuorumLost{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{
-            end }}{{ else
-            }}https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdQuorumLost.md{{ end }}
+            }}http://{{ .Labels.instance }}/runbooks/EtcdQuorumLost{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+            runbook EtcdQuorumLost{{ end }}
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
@@ -110,20 +90,15 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: No quorum of the etcd members names a leader.
+          summary: etcd cluster has no leader.
           description: >-
-            Cluster {{ $labels.etcd_cluster }} has had no leader for 1 minute: nothing can be written, and no linearizable read
-            answered.{{ range printf "topk(1, max by (cause, etcd_endpoint, member_name)
-            (etcd_probe_cluster_incident_info{etcd_cluster=%q,etcd_endpoint!=\"\"}))" $labels.etcd_cluster | query }} First, {{
-            .Labels.etcd_endpoint }}{{ with .Labels.member_name }} (member {{ . }}){{ end }} was {{ .Labels.cause }}.{{ end }} Do
-            now: {{ range printf "topk(1, max by (first_step) (etcd_probe_cluster_cause_info{etcd_cluster=%q}))"
-            $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Repair the network between the members, port 2380, or
-            renew their expired peer certificates; if a member is down, start that first.{{ end }}
+            Cluster {{ $labels.etcd_cluster }} has had no leader for 1 minute. Writes and linearizable reads fail until a leader
+            is elected. Do now: {{ range printf "topk(1, etcd_probe_cluster_cause_info{etcd_cluster=%q})" $labels.etcd_cluster |
+            query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check to find the cause.{{ end }}
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
-            }}http://{{ .Labels.instance }}/runbooks/EtcdNoLeader{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end
-            }}{{ else }}https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdNoLeader.md{{ end
-            }}
+            }}http://{{ .Labels.instance }}/runbooks/EtcdNoLeader{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+            runbook EtcdNoLeader{{ end }}
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
@@ -136,18 +111,16 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: One more failure stops the etcd cluster.
+          summary: etcd cluster cannot tolerate another member failure.
           description: >-
-            Cluster {{ $labels.etcd_cluster }} still works, but has no voting member to spare: one more failure stops all writes.
-            Do now: {{ range printf "topk(1, max by (first_step) (etcd_probe_cluster_cause_info{etcd_cluster=%q}))"
-            $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Repair the member that is missing, and restart or
-            upgrade none of the others until it is back.{{ end }}
+            Cluster {{ $labels.etcd_cluster }} has had a failure tolerance of 0 for 5 minutes. It will lose quorum if one more
+            voting member fails. Do now: {{ range printf "topk(1, etcd_probe_cluster_cause_info{etcd_cluster=%q})"
+            $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check to find the
+            cause.{{ end }}
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
-            }}http://{{ .Labels.instance }}/runbooks/EtcdFaultToleranceExhausted{{ with $labels.etcd_cluster }}?cluster={{ . |
-            urlquery }}{{ end }}{{ else
-            }}https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdFaultToleranceExhausted.md{{
-            end }}
+            }}http://{{ .Labels.instance }}/runbooks/EtcdFaultToleranceExhausted{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+            runbook EtcdFaultToleranceExhausted{{ end }}
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
@@ -158,17 +131,16 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: The etcd cluster has split.
+          summary: etcd cluster has a confirmed split brain.
           description: >-
-            Cluster {{ $labels.etcd_cluster }}: hard evidence of two histories: two cluster ids behind one configured cluster, two
-            members that lead and commit in one term, or a read that missed an acknowledged write. Do now: Check first that every
-            configured endpoint belongs to cluster {{ $labels.etcd_cluster }}; if all do, stop what writes, and copy every data
-            directory before you restart anything.
+            Cluster {{ $labels.etcd_cluster }} has a split brain: the exporter observed two cluster IDs, two leaders committing in
+            one term, or a read that missed an acknowledged write. Do now: Check first that every configured endpoint belongs to
+            cluster {{ $labels.etcd_cluster }}. If they all do, stop all writing clients and back up every data directory before
+            you restart anything.
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
-            }}http://{{ .Labels.instance }}/runbooks/EtcdSplitBrain{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{
-            end }}{{ else
-            }}https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdSplitBrain.md{{ end }}
+            }}http://{{ .Labels.instance }}/runbooks/EtcdSplitBrain{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+            runbook EtcdSplitBrain{{ end }}
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
@@ -180,18 +152,14 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: The etcd cluster may have split.
+          summary: etcd cluster may have a split brain.
           description: >-
-            Cluster {{ $labels.etcd_cluster }}: two members claim leadership and no quorum says which of them leads, or both go on
-            committing. This is not yet proof. Do now: {{ $case := "suspected" }}{{ if eq $case "suspected" }}Wait a minute,
-            restart and remove no member, and run etcd-probe-exporter check again: an election that is under way may settle it.{{
-            else }}Check first that every configured endpoint belongs to cluster {{ $labels.etcd_cluster }}; if all do, stop what
-            writes, and copy every data directory before you restart anything.{{ end }}
+            Cluster {{ $labels.etcd_cluster }}: two members claim to be the leader. Either no quorum agrees on one of them, or
+            both keep committing. Do now: Wait a minute in case an election is in progress, then run etcd-probe-exporter check.
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
-            }}http://{{ .Labels.instance }}/runbooks/EtcdSplitBrain{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{
-            end }}{{ else
-            }}https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdSplitBrain.md{{ end }}
+            }}http://{{ .Labels.instance }}/runbooks/EtcdSplitBrain{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+            runbook EtcdSplitBrain{{ end }}
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
@@ -202,17 +170,15 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: The etcd cluster violated a consistency guarantee.
+          summary: etcd cluster violated a consistency guarantee.
           description: >-
-            Cluster {{ $labels.etcd_cluster }}: etcd violated a consistency guarantee in the last hour ({{ $labels.kind }}). Its
-            answers may be wrong; the exporter's log has the revisions. Do now: Restart and defragment nothing, and copy every
-            member's data directory; then compare the members with etcdctl endpoint hashkv.
+            Cluster {{ $labels.etcd_cluster }} violated a consistency guarantee ({{ $labels.kind }}) in the last hour. Do now: Do
+            not restart or defragment any member. Back up every member's data directory, then compare the members with etcdctl
+            endpoint hashkv.
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
-            }}http://{{ .Labels.instance }}/runbooks/EtcdConsistencyViolation{{ with $labels.etcd_cluster }}?cluster={{ . |
-            urlquery }}{{ end }}{{ else
-            }}https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdConsistencyViolation.md{{
-            end }}
+            }}http://{{ .Labels.instance }}/runbooks/EtcdConsistencyViolation{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+            runbook EtcdConsistencyViolation{{ end }}
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
@@ -224,17 +190,14 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: The etcd cluster changes its leader too often.
+          summary: etcd cluster has frequent leader changes.
           description: >-
-            Cluster {{ $labels.etcd_cluster }} changed its leader {{ $value | printf "%.0f" }} times in 15 minutes; a rolling
-            restart of three members makes three changes at most. Do now: Compare disk and network of the members on the dashboard
-            Disk and network, and take load off the slowest one.
+            Cluster {{ $labels.etcd_cluster }} had {{ $value | printf "%.0f" }} leader changes in the last 15 minutes. Do now:
+            Compare the members on the Disk and network dashboard, and reduce the load on the slowest one.
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
-            }}http://{{ .Labels.instance }}/runbooks/EtcdFrequentLeaderChanges{{ with $labels.etcd_cluster }}?cluster={{ . |
-            urlquery }}{{ end }}{{ else
-            }}https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdFrequentLeaderChanges.md{{
-            end }}
+            }}http://{{ .Labels.instance }}/runbooks/EtcdFrequentLeaderChanges{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+            runbook EtcdFrequentLeaderChanges{{ end }}
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
@@ -246,16 +209,15 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: Members of the etcd cluster are at different raft terms.
+          summary: etcd members are at different raft terms.
           description: >-
-            Cluster {{ $labels.etcd_cluster }}: the highest and the lowest applied term differ by {{ $value }}: some member has
-            not applied anything since the last election. Do now: Find the member with the lowest term in etcd-probe-exporter
-            check, and repair its disk or its network, but do not remove it.
+            Cluster {{ $labels.etcd_cluster }}: the members' raft terms have differed for 2 minutes (currently by {{ $value }}).
+            Do now: Find the member with the lowest term with etcd-probe-exporter check, and repair its disk or network. Do not
+            remove it.
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
-            }}http://{{ .Labels.instance }}/runbooks/EtcdTermDivergence{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery
-            }}{{ end }}{{ else
-            }}https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdTermDivergence.md{{ end }}
+            }}http://{{ .Labels.instance }}/runbooks/EtcdTermDivergence{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+            runbook EtcdTermDivergence{{ end }}
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
@@ -267,26 +229,15 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: The probed endpoints do not match the etcd member list.
+          summary: Probed endpoints do not match the etcd member list.
           description: >-
-            Cluster {{ $labels.etcd_cluster }}: the probed endpoints and the member list do not match ({{ $labels.kind }}: {{
-            $value }}). Until they do, the failure tolerance may be unknown or wrong. Do now: {{ $case := $labels.kind }}{{ if eq
-            $case "not_probed" "learner_not_probed" }}Add the missing member to the exporter's endpoints of cluster {{
-            $labels.etcd_cluster }}, or let it follow the member list with discover: true.{{ else if eq $case "not_in_member_list"
-            }}Correct the exporter's configuration: take the endpoint of the removed member out.{{ else if eq $case
-            "never_started" }}Start the member that was added, or remove it from the member list: until then the quorum counts it
-            and it does not vote.{{ else if eq $case "learner_disagrees" }}Wait some minutes, for a promotion takes a moment; if
-            the member still disagrees, restart it once all others are healthy.{{ else if eq $case "duplicate_member" }}Correct
-            the exporter's configuration: name each member once, by its own address and not by that of a load balancer.{{ else if
-            eq $case "foreign" "foreign_cluster" }}Correct the address in the exporter's configuration; if it is right, stop that
-            member before clients write to it, for it was started as a cluster of its own.{{ else }}Compare etcdctl member list
-            with the exporter's endpoints, and correct the configuration, not the member list.{{ end }}
+            Cluster {{ $labels.etcd_cluster }}: the probed endpoints do not match the member list ({{ $labels.kind }}:
+            {{ $value }}). The reported failure tolerance may be unknown or wrong. Do now: Run etcd-probe-exporter check to see
+            which members are affected.
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
-            }}http://{{ .Labels.instance }}/runbooks/EtcdMemberListMismatch{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery
-            }}{{ end }}{{ else
-            }}https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdMemberListMismatch.md{{ end
-            }}
+            }}http://{{ .Labels.instance }}/runbooks/EtcdMemberListMismatch{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+            runbook EtcdMemberListMismatch{{ end }}
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
@@ -298,16 +249,14 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: Members of the etcd cluster run different versions.
+          summary: etcd members are running different versions.
           description: >-
-            Cluster {{ $labels.etcd_cluster }} has run {{ $value }} versions of etcd side by side for 1 hour: an upgrade was
-            started and not finished. The table of etcd-probe-exporter check says who runs which. Do now: Finish the upgrade, one
-            member after the other, and wait until each is healthy before you go on.
+            Cluster {{ $labels.etcd_cluster }} has been running {{ $value }} different etcd versions for 1 hour. Do now: Finish
+            the upgrade one member at a time. Wait until each member is healthy before you continue.
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
-            }}http://{{ .Labels.instance }}/runbooks/EtcdVersionsDiffer{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery
-            }}{{ end }}{{ else
-            }}https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdVersionsDiffer.md{{ end }}
+            }}http://{{ .Labels.instance }}/runbooks/EtcdVersionsDiffer{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+            runbook EtcdVersionsDiffer{{ end }}
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
@@ -351,9 +300,9 @@ groups:
             or
           1 - sum by (etcd_cluster, etcd_endpoint, etcd_member, node) (rate(etcd_probe_duration_seconds_bucket{operation="put",le="0.1"}[5m]) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info)
             / sum by (etcd_cluster, etcd_endpoint, etcd_member, node) (rate(etcd_probe_duration_seconds_count{operation="put"}[5m]) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info)
-      # All members that save and do not apply: EtcdClusterWritesFailing says so, once. Where it is not known whether a backend defragments, it
-      # is given the time of a long defragmentation. A write that hangs now counts before its first timeout; no election lasts that long. Stalls
-      # that come and go count together.
+      # If every voting member is apply_stalled, EtcdClusterWritesFailing fires once instead. A backend stall may be a defragmentation, so it gets
+      # an extra 90s. A put that has been in flight for longer than an election counts even before it times out. Intermittent stalls count when
+      # they cover more than 40% of the range.
       - alert: EtcdEndpointWriteStalled
         expr: |-
           max by (etcd_cluster, etcd_endpoint, etcd_member, node) (
@@ -388,35 +337,27 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: Writes through one etcd endpoint hang although it answers.
+          summary: Writes through an etcd endpoint are stalled.
           description: >-
-            Endpoint {{ $labels.etcd_endpoint }}{{ with $labels.etcd_member }} (member {{ . }}){{ end }} on node {{ $labels.node
-            }}, cluster {{ $labels.etcd_cluster }}, {{ range printf "max by (state)
-            ((etcd_probe_endpoint_state{state!=\"healthy\"} == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left
-            (etcd_member, node) etcd_endpoint:etcd_probe_member:info{etcd_cluster=%q,etcd_endpoint=%q,node=%q})"
-            $labels.etcd_cluster $labels.etcd_endpoint $labels.node | query }}is {{ .Labels.state }} (where: {{ range printf "max
-            by (where) ((etcd_probe_endpoint_stall_info == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left
-            (etcd_member, node) etcd_endpoint:etcd_probe_member:info{etcd_cluster=%q,etcd_endpoint=%q,node=%q})"
-            $labels.etcd_cluster $labels.etcd_endpoint $labels.node | query }}{{ .Labels.where }}{{ if eq .Labels.where "backend"
-            }}: defragmentation, snapshot or disk, its own metrics cannot be had{{ end }}{{ end }}): something of it answers, and
-            writes through it do not end. Every client that is wired to it, such as an API server to its local member, loses its
-            writes, whatever the rest of the cluster does.{{ else }}has ended no writes again and again in the last minutes, and
-            is healthy at this moment: clients that are wired to it lost writes.{{ end }} Do now: {{ range printf "topk(1, max by
-            (first_step) ((etcd_probe_endpoint_cause_info == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left
-            (etcd_member, node) etcd_endpoint:etcd_probe_member:info{etcd_cluster=%q,etcd_endpoint=%q,node=%q}))"
-            $labels.etcd_cluster $labels.etcd_endpoint $labels.node | query }}{{ .Labels.first_step }}{{ else }}Run
-            etcd-probe-exporter check, and do what it says first.{{ end }}
+            Endpoint {{ $labels.etcd_endpoint }} ({{ with $labels.etcd_member }}member {{ . }}, {{ end }}node {{ $labels.node }},
+            cluster {{ $labels.etcd_cluster }}) {{ range printf "topk(1,
+            etcd_probe_endpoint_state{state=~\"write_stalled|apply_stalled\"} == 1 and on (job, instance, etcd_cluster,
+            etcd_endpoint) etcd_endpoint:etcd_probe_member:info{etcd_cluster=%q,etcd_endpoint=%q,node=%q})" $labels.etcd_cluster
+            $labels.etcd_endpoint $labels.node | query }}is {{ .Labels.state }}. The member is reachable, but writes through it
+            time out.{{ else }}has had stalled writes in the last few minutes.{{ end }} Do now: {{ range printf "topk(1,
+            etcd_probe_endpoint_cause_info and on (job, instance, etcd_cluster, etcd_endpoint)
+            etcd_endpoint:etcd_probe_member:info{etcd_cluster=%q,etcd_endpoint=%q,node=%q})" $labels.etcd_cluster
+            $labels.etcd_endpoint $labels.node | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check to find
+            the cause.{{ end }}
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
-            }}http://{{ .Labels.instance }}/runbooks/EtcdEndpointWriteStalled{{ with $labels.etcd_cluster }}?cluster={{ . |
-            urlquery }}{{ end }}{{ else
-            }}https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdEndpointWriteStalled.md{{
-            end }}
+            }}http://{{ .Labels.instance }}/runbooks/EtcdEndpointWriteStalled{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+            runbook EtcdEndpointWriteStalled{{ end }}
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
-      # While a stall lasts, what it looks like changes: the disk was the reason if it was so a moment ago. Scraped once a minute, two samples
-      # must say that it hangs.
+      # The reported stall location can change during a stall, so any recent "log" or "disk" location counts. With a 1m scrape interval, two
+      # samples must report the stall.
       - alert: EtcdDiskStalled
         expr: |-
           max by (etcd_cluster, etcd_endpoint, etcd_member, node) (
@@ -436,20 +377,18 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: The disk of one etcd member hangs.
+          summary: etcd member disk is stalled.
           description: >-
-            Endpoint {{ $labels.etcd_endpoint }}{{ with $labels.etcd_member }} (member {{ . }}){{ end }} on node {{ $labels.node
-            }}, cluster {{ $labels.etcd_cluster }}, takes no writes while the cluster does, and its log stands still behind the
-            others': a write to its disk does not return. Do now: {{ range printf "topk(1, max by (first_step)
-            ((etcd_probe_endpoint_cause_info == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member,
-            node) etcd_endpoint:etcd_probe_member:info{etcd_cluster=%q,etcd_endpoint=%q,node=%q}))" $labels.etcd_cluster
-            $labels.etcd_endpoint $labels.node | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check, and do
-            what it says first.{{ end }}
+            Endpoint {{ $labels.etcd_endpoint }} ({{ with $labels.etcd_member }}member {{ . }}, {{ end }}node {{ $labels.node }},
+            cluster {{ $labels.etcd_cluster }}): a WAL write is blocked, and writes through this endpoint time out. The cluster is
+            still writable. Do now: {{ range printf "topk(1, etcd_probe_endpoint_cause_info and on (job, instance, etcd_cluster,
+            etcd_endpoint) etcd_endpoint:etcd_probe_member:info{etcd_cluster=%q,etcd_endpoint=%q,node=%q})" $labels.etcd_cluster
+            $labels.etcd_endpoint $labels.node | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check to find
+            the cause.{{ end }}
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
-            }}http://{{ .Labels.instance }}/runbooks/EtcdDiskStalled{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{
-            end }}{{ else
-            }}https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdDiskStalled.md{{ end }}
+            }}http://{{ .Labels.instance }}/runbooks/EtcdDiskStalled{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+            runbook EtcdDiskStalled{{ end }}
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
@@ -461,23 +400,18 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: Linearizable reads through one etcd endpoint hang although it takes writes.
+          summary: Linearizable reads through an etcd endpoint are stalled.
           description: >-
-            Endpoint {{ $labels.etcd_endpoint }}{{ with $labels.etcd_member }} (member {{ . }}){{ end }} on node {{ $labels.node
-            }}, cluster {{ $labels.etcd_cluster }}, takes writes and answers local reads, and has ended no linearizable read for 1
-            minute. Every client that reads through it hangs, such as an API server that is wired to it. Most likely no process
-            reads this member's log any more: see who holds the other end of its standard error, bring that back, or restart this
-            one member. Do now: {{ range printf "topk(1, max by (first_step) ((etcd_probe_endpoint_cause_info == 1) * on (job,
-            instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node)
-            etcd_endpoint:etcd_probe_member:info{etcd_cluster=%q,etcd_endpoint=%q,node=%q}))" $labels.etcd_cluster
-            $labels.etcd_endpoint $labels.node | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check, and do
-            what it says first.{{ end }}
+            Endpoint {{ $labels.etcd_endpoint }} ({{ with $labels.etcd_member }}member {{ . }}, {{ end }}node {{ $labels.node }},
+            cluster {{ $labels.etcd_cluster }}): linearizable reads have timed out for 1 minute. Writes and serializable reads
+            still succeed. Do now: {{ range printf "topk(1, etcd_probe_endpoint_cause_info and on (job, instance, etcd_cluster,
+            etcd_endpoint) etcd_endpoint:etcd_probe_member:info{etcd_cluster=%q,etcd_endpoint=%q,node=%q})" $labels.etcd_cluster
+            $labels.etcd_endpoint $labels.node | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check to find
+            the cause.{{ end }}
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
-            }}http://{{ .Labels.instance }}/runbooks/EtcdEndpointReadStalled{{ with $labels.etcd_cluster }}?cluster={{ . |
-            urlquery }}{{ end }}{{ else
-            }}https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdEndpointReadStalled.md{{ end
-            }}
+            }}http://{{ .Labels.instance }}/runbooks/EtcdEndpointReadStalled{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+            runbook EtcdEndpointReadStalled{{ end }}
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
@@ -489,20 +423,19 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: Watches through one etcd endpoint deliver no events.
+          summary: Watches through an etcd endpoint are not delivering events.
           description: >-
-            Endpoint {{ $labels.etcd_endpoint }}{{ with $labels.etcd_member }} (member {{ . }}){{ end }} on node {{ $labels.node
-            }}, cluster {{ $labels.etcd_cluster }}, takes writes and answers reads, and has delivered none of the events that were
-            due on its watch for 2 minutes. An API server that is wired to it works on old data. Do now: {{ range printf "topk(1,
-            max by (first_step) ((etcd_probe_endpoint_cause_info == 1) * on (job, instance, etcd_cluster, etcd_endpoint)
-            group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info{etcd_cluster=%q,etcd_endpoint=%q,node=%q}))"
-            $labels.etcd_cluster $labels.etcd_endpoint $labels.node | query }}{{ .Labels.first_step }}{{ else }}Run
-            etcd-probe-exporter check, and do what it says first.{{ end }}
+            Endpoint {{ $labels.etcd_endpoint }} ({{ with $labels.etcd_member }}member {{ . }}, {{ end }}node {{ $labels.node }},
+            cluster {{ $labels.etcd_cluster }}) has delivered no watch events for 2 minutes, although writes succeed. Clients that
+            watch through it have stale data. Do now: {{ range printf "topk(1, etcd_probe_endpoint_cause_info and on (job,
+            instance, etcd_cluster, etcd_endpoint)
+            etcd_endpoint:etcd_probe_member:info{etcd_cluster=%q,etcd_endpoint=%q,node=%q})" $labels.etcd_cluster
+            $labels.etcd_endpoint $labels.node | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check to find
+            the cause.{{ end }}
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
-            }}http://{{ .Labels.instance }}/runbooks/EtcdWatchStalled{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{
-            end }}{{ else
-            }}https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdWatchStalled.md{{ end }}
+            }}http://{{ .Labels.instance }}/runbooks/EtcdWatchStalled{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+            runbook EtcdWatchStalled{{ end }}
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
@@ -514,26 +447,19 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: Leases through one etcd endpoint are not renewed.
+          summary: Lease renewals through an etcd endpoint are failing.
           description: >-
-            Endpoint {{ $labels.etcd_endpoint }}{{ with $labels.etcd_member }} (member {{ . }}){{ end }} on node {{ $labels.node
-            }}, cluster {{ $labels.etcd_cluster }}, takes writes, and has renewed no lease for 2 minutes. Clients that hold a lock
-            or a leadership through it lose it when its time is over. Do now: {{ range printf "topk(1, max by (first_step)
-            ((etcd_probe_endpoint_cause_info == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member,
-            node) etcd_endpoint:etcd_probe_member:info{etcd_cluster=%q,etcd_endpoint=%q,node=%q}))" $labels.etcd_cluster
-            $labels.etcd_endpoint $labels.node | query }}{{ .Labels.first_step }}{{ else }}{{ $case := "not_renewed" }}{{ if eq
-            $case "not_renewed" }}Repair the way from node {{ $labels.node }} to the leader's peer port (2380): a firewall, or a
-            peer certificate that has ended, keeps {{ or $labels.etcd_member $labels.etcd_endpoint }} from renewing leases.{{ else
-            if eq $case "ended_early" }}Make whoever holds a lock or a leadership in etcd take it again, for two may hold the same
-            one; etcd before 3.4.31 and 3.5.13 ends leases early by itself: upgrade it.{{ else if eq $case "leader_hangs" }}Wait
-            for the leader, which renews the leases of all members: repair it first, and leave the network between them alone.{{
-            else }}Count the leases with etcdctl lease list: stop what takes tens of thousands, or, if there are few, move the
-            leadership to another member.{{ end }}{{ end }}
+            Endpoint {{ $labels.etcd_endpoint }} ({{ with $labels.etcd_member }}member {{ . }}, {{ end }}node {{ $labels.node }},
+            cluster {{ $labels.etcd_cluster }}): lease renewals have failed for 2 minutes, although writes succeed. Its clients
+            lose their locks when their leases expire. Do now: {{ range printf "topk(1, etcd_probe_endpoint_cause_info and on
+            (job, instance, etcd_cluster, etcd_endpoint)
+            etcd_endpoint:etcd_probe_member:info{etcd_cluster=%q,etcd_endpoint=%q,node=%q})" $labels.etcd_cluster
+            $labels.etcd_endpoint $labels.node | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check to find
+            the cause.{{ end }}
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
-            }}http://{{ .Labels.instance }}/runbooks/EtcdLeaseFailing{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{
-            end }}{{ else
-            }}https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdLeaseFailing.md{{ end }}
+            }}http://{{ .Labels.instance }}/runbooks/EtcdLeaseFailing{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+            runbook EtcdLeaseFailing{{ end }}
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
@@ -545,30 +471,19 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: An etcd lease ended before its time, or does not end.
+          summary: etcd lease expired early or failed to expire.
           description: >-
-            Endpoint {{ $labels.etcd_endpoint }}{{ with $labels.etcd_member }} (member {{ . }}){{ end }} on node {{ $labels.node
-            }}, cluster {{ $labels.etcd_cluster }}, showed that etcd keeps a lease for another time than it promises (trouble: {{
-            range printf "max by (trouble) ((etcd_probe_endpoint_lease_info == 1) * on (job, instance, etcd_cluster,
-            etcd_endpoint) group_left (etcd_member, node)
+            Endpoint {{ $labels.etcd_endpoint }} ({{ with $labels.etcd_member }}member {{ . }}, {{ end }}node {{ $labels.node }},
+            cluster {{ $labels.etcd_cluster }}): a probe lease expired before its TTL or failed to expire. Two clients may hold
+            the same lock, or a lock may never be released. Do now: {{ range printf "topk(1, etcd_probe_endpoint_cause_info and on
+            (job, instance, etcd_cluster, etcd_endpoint)
             etcd_endpoint:etcd_probe_member:info{etcd_cluster=%q,etcd_endpoint=%q,node=%q})" $labels.etcd_cluster
-            $labels.etcd_endpoint $labels.node | query }}{{ .Labels.trouble }}{{ end }}): two clients may hold one lock, or none
-            can take it. Do now: {{ $case := "" }}{{ range printf "max by (trouble) ((etcd_probe_endpoint_lease_info == 1) * on
-            (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node)
-            etcd_endpoint:etcd_probe_member:info{etcd_cluster=%q,etcd_endpoint=%q,node=%q})" $labels.etcd_cluster
-            $labels.etcd_endpoint $labels.node | query }}{{ $case = .Labels.trouble }}{{ end }}{{ if eq $case "not_renewed"
-            }}Repair the way from node {{ $labels.node }} to the leader's peer port (2380): a firewall, or a peer certificate that
-            has ended, keeps {{ or $labels.etcd_member $labels.etcd_endpoint }} from renewing leases.{{ else if eq $case
-            "ended_early" }}Make whoever holds a lock or a leadership in etcd take it again, for two may hold the same one; etcd
-            before 3.4.31 and 3.5.13 ends leases early by itself: upgrade it.{{ else if eq $case "leader_hangs" }}Wait for the
-            leader, which renews the leases of all members: repair it first, and leave the network between them alone.{{ else
-            }}Count the leases with etcdctl lease list: stop what takes tens of thousands, or, if there are few, move the
-            leadership to another member.{{ end }}
+            $labels.etcd_endpoint $labels.node | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check to find
+            the cause.{{ end }}
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
-            }}http://{{ .Labels.instance }}/runbooks/EtcdLeaseFailing{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{
-            end }}{{ else
-            }}https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdLeaseFailing.md{{ end }}
+            }}http://{{ .Labels.instance }}/runbooks/EtcdLeaseFailing{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+            runbook EtcdLeaseFailing{{ end }}
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
@@ -580,18 +495,16 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: Large requests to an etcd endpoint, or its large answers, are lost.
+          summary: Large packets to or from an etcd endpoint are being dropped.
           description: >-
-            Endpoint {{ $labels.etcd_endpoint }}{{ with $labels.etcd_member }} (member {{ . }}){{ end }} on node {{ $labels.node
-            }}, cluster {{ $labels.etcd_cluster }}, takes small values and no large ones: a value of 4 KiB does not get through.
-            Something between the exporter and the endpoint drops large packets; clients on the same way hang as soon as they read
-            or write more. Do now: Open the way to {{ $labels.node }} for large packets: lower the MTU of the network interfaces
-            on both sides to what the way carries, and let ICMP through.
+            Endpoint {{ $labels.etcd_endpoint }} ({{ with $labels.etcd_member }}member {{ . }}, {{ end }}node {{ $labels.node }},
+            cluster {{ $labels.etcd_cluster }}): requests with a 4 KiB value fail while small ones succeed. The likely cause is an
+            MTU mismatch on the network path. Do now: Restore connectivity to {{ $labels.node }} for large packets: lower the
+            interface MTU on both sides to the path MTU, and allow ICMP.
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
-            }}http://{{ .Labels.instance }}/runbooks/EtcdLargePacketsLost{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery
-            }}{{ end }}{{ else
-            }}https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdLargePacketsLost.md{{ end }}
+            }}http://{{ .Labels.instance }}/runbooks/EtcdLargePacketsLost{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+            runbook EtcdLargePacketsLost{{ end }}
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
@@ -603,22 +516,20 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: Watches through one etcd endpoint wait while large ranges are read.
+          summary: Large range reads are delaying watches on an etcd endpoint.
           description: >-
-            Endpoint {{ $labels.etcd_endpoint }}{{ with $labels.etcd_member }} (member {{ . }}){{ end }} on node {{ $labels.node
-            }}, cluster {{ $labels.etcd_cluster }}, leaves a watch waiting for {{ $value | humanizeDuration }} while large ranges
-            are read on the same connection. API servers that list many objects there see changes late. Do now: Give the members a
-            listener of their own for HTTP (listen-client-http-urls, from etcd 3.4.25 and 3.5.8 on), one member after the other,
-            beginning with {{ $labels.node }}.
+            Endpoint {{ $labels.etcd_endpoint }} ({{ with $labels.etcd_member }}member {{ . }}, {{ end }}node {{ $labels.node }},
+            cluster {{ $labels.etcd_cluster }}): watch events were delayed by {{ $value | humanizeDuration }} during large range
+            reads on the same connection. Do now: Configure a separate HTTP listener (listen-client-http-urls, etcd 3.4.25 or
+            3.5.8 and later), one member at a time, starting on {{ $labels.node }}. /health and /metrics move to that listener.
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
-            }}http://{{ .Labels.instance }}/runbooks/EtcdWatchStarved{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{
-            end }}{{ else
-            }}https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdWatchStarved.md{{ end }}
+            }}http://{{ .Labels.instance }}/runbooks/EtcdWatchStarved{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+            runbook EtcdWatchStarved{{ end }}
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
-      # An outage ends when the endpoint has been well for a while: what comes and goes is told as soon as what stays away.
+      # max_over_time bridges short recoveries, so a flapping endpoint alerts as quickly as one that stays down.
       - alert: EtcdEndpointDown
         expr: |-
           max by (etcd_cluster, etcd_endpoint, etcd_member, node) (
@@ -635,23 +546,21 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: An etcd endpoint cannot be used.
+          summary: etcd endpoint is unavailable.
           description: >-
-            Endpoint {{ $labels.etcd_endpoint }}{{ with $labels.etcd_member }} (member {{ . }}){{ end }} on node {{ $labels.node
-            }}, cluster {{ $labels.etcd_cluster }}, has been unusable for clients for 5 minutes, all the time or again and again;
-            it is {{ range printf "max by (state) ((etcd_probe_endpoint_state == 1) * on (job, instance, etcd_cluster,
-            etcd_endpoint) group_left (etcd_member, node)
+            Endpoint {{ $labels.etcd_endpoint }} ({{ with $labels.etcd_member }}member {{ . }}, {{ end }}node {{ $labels.node }},
+            cluster {{ $labels.etcd_cluster }}) has been unavailable or flapping for 5 minutes.{{ range printf "topk(1,
+            etcd_probe_endpoint_state == 1 and on (job, instance, etcd_cluster, etcd_endpoint)
             etcd_endpoint:etcd_probe_member:info{etcd_cluster=%q,etcd_endpoint=%q,node=%q})" $labels.etcd_cluster
-            $labels.etcd_endpoint $labels.node | query }}{{ .Labels.state }} {{ end }}now. Do now: {{ range printf "topk(1, max by
-            (first_step) ((etcd_probe_endpoint_cause_info == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left
-            (etcd_member, node) etcd_endpoint:etcd_probe_member:info{etcd_cluster=%q,etcd_endpoint=%q,node=%q}))"
-            $labels.etcd_cluster $labels.etcd_endpoint $labels.node | query }}{{ .Labels.first_step }}{{ else }}Run
-            etcd-probe-exporter check, and do what it says first.{{ end }}
+            $labels.etcd_endpoint $labels.node | query }} Its current state is {{ .Labels.state }}.{{ end }} Do now: {{ range
+            printf "topk(1, etcd_probe_endpoint_cause_info and on (job, instance, etcd_cluster, etcd_endpoint)
+            etcd_endpoint:etcd_probe_member:info{etcd_cluster=%q,etcd_endpoint=%q,node=%q})" $labels.etcd_cluster
+            $labels.etcd_endpoint $labels.node | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check to find
+            the cause.{{ end }}
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
-            }}http://{{ .Labels.instance }}/runbooks/EtcdEndpointDown{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{
-            end }}{{ else
-            }}https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdEndpointDown.md{{ end }}
+            }}http://{{ .Labels.instance }}/runbooks/EtcdEndpointDown{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+            runbook EtcdEndpointDown{{ end }}
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
@@ -666,25 +575,17 @@ groups:
         annotations:
           summary: Writes through an etcd endpoint are slow.
           description: >-
-            Endpoint {{ $labels.etcd_endpoint }}{{ with $labels.etcd_member }} (member {{ . }}){{ end }} on node {{ $labels.node
-            }}, cluster {{ $labels.etcd_cluster }}, answers slowly: {{ range printf
-            "etcd_endpoint:etcd_probe_put_slow:ratio5m{etcd_cluster=%q,etcd_endpoint=%q,node=%q}" $labels.etcd_cluster
-            $labels.etcd_endpoint $labels.node | query }}{{ .Value | humanizePercentage }}{{ end }} of the successful writes of
-            the last five minutes took longer than 100 ms, distance not counted{{ range printf "max by (state)
-            ((etcd_probe_endpoint_state{state=\"slow\"} == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left
-            (etcd_member, node) etcd_endpoint:etcd_probe_member:info{etcd_cluster=%q,etcd_endpoint=%q,node=%q})"
-            $labels.etcd_cluster $labels.etcd_endpoint $labels.node | query }}; some of its last ten slots ran out of time or were
-            skipped while others succeeded{{ end }}. Do now: {{ range printf "topk(1, max by (first_step)
-            ((etcd_probe_endpoint_cause_info == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member,
-            node) etcd_endpoint:etcd_probe_member:info{etcd_cluster=%q,etcd_endpoint=%q,node=%q}))" $labels.etcd_cluster
-            $labels.etcd_endpoint $labels.node | query }}{{ .Labels.first_step }}{{ else }}Relieve the disk of node {{
-            $labels.node }}: find what else keeps it busy, such as a backup or a neighbour, and stop that; if all endpoints are
-            slow, begin with the leader's node.{{ end }}
+            Endpoint {{ $labels.etcd_endpoint }} ({{ with $labels.etcd_member }}member {{ . }}, {{ end }}node {{ $labels.node }},
+            cluster {{ $labels.etcd_cluster }}): {{ if lt $value 1.0 }}at least {{ $value | humanizePercentage }} of recent writes
+            took longer than 100ms, excluding network RTT{{ else }}recent probes were slow, timed out or were skipped{{ end }}. Do
+            now: {{ range printf "topk(1, etcd_probe_endpoint_cause_info and on (job, instance, etcd_cluster, etcd_endpoint)
+            etcd_endpoint:etcd_probe_member:info{etcd_cluster=%q,etcd_endpoint=%q,node=%q})" $labels.etcd_cluster
+            $labels.etcd_endpoint $labels.node | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check to find
+            the cause.{{ end }}
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
-            }}http://{{ .Labels.instance }}/runbooks/EtcdProbeSlowWrites{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery
-            }}{{ end }}{{ else
-            }}https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdProbeSlowWrites.md{{ end }}
+            }}http://{{ .Labels.instance }}/runbooks/EtcdProbeSlowWrites{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+            runbook EtcdProbeSlowWrites{{ end }}
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
@@ -703,25 +604,18 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: An etcd member still claims leadership that it has lost.
+          summary: etcd member is a stale leader.
           description: >-
-            Cluster {{ $labels.etcd_cluster }}: {{ with $labels.etcd_endpoint }}endpoint {{ . }}{{ with $labels.etcd_member }}
-            (member {{ . }}){{ end }} on node {{ $labels.node }}{{ else }}a member{{ end }} claims leadership that it has lost.
-            Claims: {{ range printf "sort(max by (etcd_endpoint) (etcd_probe_member_raft_term{etcd_cluster=%q} and on
-            (etcd_cluster, etcd_endpoint) (etcd_probe_member_is_leader == 1)))" $labels.etcd_cluster | query }}{{
-            .Labels.etcd_endpoint }} at term {{ .Value }}; {{ end }}the quorum follows {{ range printf "max by (leader_endpoint,
-            leader_name) (etcd_probe_cluster_leader_info{etcd_cluster=%q})" $labels.etcd_cluster | query }}{{
-            .Labels.leader_endpoint }}{{ with .Labels.leader_name }} ({{ . }}){{ end }}{{ end }}. The stale one cannot step down,
-            most likely because its disk hangs; it cannot commit, so this is no split brain. Do now: {{ $case := "" }}{{ if not
-            $labels.etcd_endpoint }}{{ $case = "cluster" }}{{ end }}{{ if eq $case "cluster" }}Stop the member that claims to lead
-            at the lowest term, as etcd-probe-exporter check shows it: it commits nothing, so stopping it costs nothing.{{ else
-            }}Stop member {{ or $labels.etcd_member $labels.etcd_endpoint }} on node {{ $labels.node }} if it goes on claiming to
-            lead: it commits nothing and counts for no quorum, so stopping it costs nothing.{{ end }}
+            {{ if $labels.etcd_endpoint }}Endpoint {{ $labels.etcd_endpoint }} ({{ with $labels.etcd_member }}member {{ . }},
+            {{ end }}node {{ $labels.node }}, cluster {{ $labels.etcd_cluster }}){{ else }}A member of cluster
+            {{ $labels.etcd_cluster }}{{ end }} still claims to be the leader after losing leadership, likely because its disk is
+            stalled. It cannot commit, so this is not a split brain. Do now: {{ range printf "topk(1,
+            etcd_probe_cluster_cause_info{etcd_cluster=%q})" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run
+            etcd-probe-exporter check to find the cause.{{ end }}
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
-            }}http://{{ .Labels.instance }}/runbooks/EtcdStaleLeader{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{
-            end }}{{ else
-            }}https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdStaleLeader.md{{ end }}
+            }}http://{{ .Labels.instance }}/runbooks/EtcdStaleLeader{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+            runbook EtcdStaleLeader{{ end }}
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
@@ -735,18 +629,16 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: The etcd cluster is under a NOSPACE alarm.
+          summary: etcd cluster has a NOSPACE alarm.
           description: >-
-            Cluster {{ $labels.etcd_cluster }}: NOSPACE alarm for {{ with $labels.etcd_member }}member {{ . }} (endpoint {{
-            $labels.etcd_endpoint }}, node {{ $labels.node }}){{ else }}member {{ with $labels.alarm_member_id }}{{ . }}{{ else
-            }}(not reported){{ end }}{{ end }}. Its database has reached its quota; every write to the cluster is refused until
-            space is freed and the alarm disarmed. Do now: Free space: compact the history, defragment one member after the other,
-            the leader last, and only then disarm the alarm.
+            Cluster {{ $labels.etcd_cluster }} has a NOSPACE alarm{{ if $labels.etcd_member }} on member {{ $labels.etcd_member }}
+            (endpoint {{ $labels.etcd_endpoint }}, node {{ $labels.node }}){{ else if $labels.alarm_member_id }} on member
+            {{ $labels.alarm_member_id }}{{ end }} and rejects all writes. Do now: Free database space: compact, then defragment
+            one member at a time, the leader last. Disarm the alarm afterward.
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
-            }}http://{{ .Labels.instance }}/runbooks/EtcdAlarmNoSpace{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{
-            end }}{{ else
-            }}https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdAlarmNoSpace.md{{ end }}
+            }}http://{{ .Labels.instance }}/runbooks/EtcdAlarmNoSpace{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+            runbook EtcdAlarmNoSpace{{ end }}
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
@@ -760,18 +652,16 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: The etcd cluster is under a CORRUPT alarm.
+          summary: etcd cluster has a CORRUPT alarm.
           description: >-
-            Cluster {{ $labels.etcd_cluster }}: CORRUPT alarm for {{ with $labels.etcd_member }}member {{ . }} (endpoint {{
-            $labels.etcd_endpoint }}, node {{ $labels.node }}){{ else }}member {{ with $labels.alarm_member_id }}{{ . }}{{ else
-            }}(not reported){{ end }}{{ end }}. Its data differ from the others'; every write to the cluster is refused. Do not
-            restart or defragment before reading the runbook. Do now: Restart and defragment nothing, and copy every member's data
-            directory; then find the member whose data differ with etcdctl endpoint hashkv.
+            Cluster {{ $labels.etcd_cluster }} has a CORRUPT alarm{{ if $labels.etcd_member }} on member {{ $labels.etcd_member }}
+            (endpoint {{ $labels.etcd_endpoint }}, node {{ $labels.node }}){{ else if $labels.alarm_member_id }} on member
+            {{ $labels.alarm_member_id }}{{ end }} and rejects all writes. Do now: Do not restart or defragment any member. Back
+            up every member's data directory, then run etcdctl endpoint hashkv to find the member whose data differs.
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
-            }}http://{{ .Labels.instance }}/runbooks/EtcdAlarmCorrupt{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{
-            end }}{{ else
-            }}https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdAlarmCorrupt.md{{ end }}
+            }}http://{{ .Labels.instance }}/runbooks/EtcdAlarmCorrupt{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+            runbook EtcdAlarmCorrupt{{ end }}
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
@@ -851,17 +741,15 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: Writes to the etcd cluster fail so often that a month's error budget lasts two days.
+          summary: etcd cluster is burning its write error budget very fast.
           description: >-
-            Cluster {{ $labels.etcd_cluster }}: {{ $value | humanizePercentage }} of the writes of the last hour failed on every
-            endpoint; 0.1 % are allowed. Do now: Run etcd-probe-exporter report --since 6h, and repair the member that its
-            incidents name most often.
+            Cluster {{ $labels.etcd_cluster }}: {{ $value | humanizePercentage }} of writes failed on all endpoints in the last
+            hour (budget 0.1%). Do now: Run etcd-probe-exporter report --since 6h, and repair the member that appears in the most
+            incidents.
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
-            }}http://{{ .Labels.instance }}/runbooks/EtcdWriteErrorBudgetBurn{{ with $labels.etcd_cluster }}?cluster={{ . |
-            urlquery }}{{ end }}{{ else
-            }}https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdWriteErrorBudgetBurn.md{{
-            end }}
+            }}http://{{ .Labels.instance }}/runbooks/EtcdWriteErrorBudgetBurn{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+            runbook EtcdWriteErrorBudgetBurn{{ end }}
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
@@ -875,17 +763,15 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: Writes to the etcd cluster fail so often that a month's error budget lasts five days.
+          summary: etcd cluster is burning its write error budget too fast.
           description: >-
-            Cluster {{ $labels.etcd_cluster }}: {{ $value | humanizePercentage }} of the writes of the last six hours failed on
-            every endpoint; 0.1 % are allowed. Do now: Run etcd-probe-exporter report --since 6h, and repair the member that its
-            incidents name most often.
+            Cluster {{ $labels.etcd_cluster }}: {{ $value | humanizePercentage }} of writes failed on all endpoints in the last 6
+            hours (budget 0.1%). Do now: Run etcd-probe-exporter report --since 6h, and repair the member that appears in the most
+            incidents.
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
-            }}http://{{ .Labels.instance }}/runbooks/EtcdWriteErrorBudgetBurn{{ with $labels.etcd_cluster }}?cluster={{ . |
-            urlquery }}{{ end }}{{ else
-            }}https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdWriteErrorBudgetBurn.md{{
-            end }}
+            }}http://{{ .Labels.instance }}/runbooks/EtcdWriteErrorBudgetBurn{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+            runbook EtcdWriteErrorBudgetBurn{{ end }}
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
@@ -899,17 +785,15 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: Writes to the etcd cluster are so often slow that a month's latency budget lasts two days.
+          summary: etcd cluster is burning its write latency budget very fast.
           description: >-
-            Cluster {{ $labels.etcd_cluster }}: {{ $value | humanizePercentage }} of the successful writes of the last hour took
-            longer than 500 ms, distance not counted; 0.1 % are allowed. Do now: Find the member with the slowest disk on the
-            dashboard Disk and network; if it leads, move the leadership to a healthy one with etcdctl move-leader.
+            Cluster {{ $labels.etcd_cluster }}: {{ $value | humanizePercentage }} of successful writes in the last hour took
+            longer than 500ms, excluding network RTT (budget 0.1%). Do now: Find the member with the slowest disk on the Disk and
+            network dashboard. If it is the leader, transfer leadership to a healthy member (etcdctl move-leader).
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
-            }}http://{{ .Labels.instance }}/runbooks/EtcdWriteLatencyBudgetBurn{{ with $labels.etcd_cluster }}?cluster={{ . |
-            urlquery }}{{ end }}{{ else
-            }}https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdWriteLatencyBudgetBurn.md{{
-            end }}
+            }}http://{{ .Labels.instance }}/runbooks/EtcdWriteLatencyBudgetBurn{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+            runbook EtcdWriteLatencyBudgetBurn{{ end }}
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
@@ -923,17 +807,15 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: Writes to the etcd cluster are so often slow that a month's latency budget lasts five days.
+          summary: etcd cluster is burning its write latency budget too fast.
           description: >-
-            Cluster {{ $labels.etcd_cluster }}: {{ $value | humanizePercentage }} of the successful writes of the last six hours
-            took longer than 500 ms, distance not counted; 0.1 % are allowed. Do now: Find the member with the slowest disk on the
-            dashboard Disk and network; if it leads, move the leadership to a healthy one with etcdctl move-leader.
+            Cluster {{ $labels.etcd_cluster }}: {{ $value | humanizePercentage }} of successful writes in the last 6 hours took
+            longer than 500ms, excluding network RTT (budget 0.1%). Do now: Find the member with the slowest disk on the Disk and
+            network dashboard. If it is the leader, transfer leadership to a healthy member (etcdctl move-leader).
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
-            }}http://{{ .Labels.instance }}/runbooks/EtcdWriteLatencyBudgetBurn{{ with $labels.etcd_cluster }}?cluster={{ . |
-            urlquery }}{{ end }}{{ else
-            }}https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdWriteLatencyBudgetBurn.md{{
-            end }}
+            }}http://{{ .Labels.instance }}/runbooks/EtcdWriteLatencyBudgetBurn{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+            runbook EtcdWriteLatencyBudgetBurn{{ end }}
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
@@ -951,23 +833,20 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: An etcd database is about to reach its quota.
+          summary: etcd database is about to reach its quota.
           description: >-
-            Endpoint {{ $labels.etcd_endpoint }}{{ with $labels.etcd_member }} (member {{ . }}){{ end }} on node {{ $labels.node
-            }}, cluster {{ $labels.etcd_cluster }}, has a database that fills {{ $value | humanizePercentage }} of its quota. At
-            100 % etcd raises the NOSPACE alarm and the whole cluster refuses writes until an operator frees space and disarms it.
-            Do now: Find and stop what writes so much, then compact, and defragment one member after the other, the leader last,
-            before etcd refuses all writes.
+            Endpoint {{ $labels.etcd_endpoint }} ({{ with $labels.etcd_member }}member {{ . }}, {{ end }}node {{ $labels.node }},
+            cluster {{ $labels.etcd_cluster }}): the database is at {{ $value | humanizePercentage }} of its quota, and etcd
+            rejects all writes at 100%. Do now: Find and stop the client that is filling the database. Then compact, and
+            defragment one member at a time, the leader last.
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
-            }}http://{{ .Labels.instance }}/runbooks/EtcdDatabaseFillingUp{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery
-            }}{{ end }}{{ else
-            }}https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdDatabaseFillingUp.md{{ end
-            }}
+            }}http://{{ .Labels.instance }}/runbooks/EtcdDatabaseFillingUp{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+            runbook EtcdDatabaseFillingUp{{ end }}
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
-      # Two windows: what grew an hour ago and grows no more is no news.
+      # The 15m window suppresses the alert once the growth has stopped.
       - alert: EtcdDatabaseFillingUp
         expr: |-
           max by (etcd_cluster, etcd_endpoint, etcd_member, node) (
@@ -982,22 +861,20 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: An etcd database grows so fast that it reaches its quota within hours.
+          summary: etcd database is projected to reach its quota within hours.
           description: >-
-            Endpoint {{ $labels.etcd_endpoint }}{{ with $labels.etcd_member }} (member {{ . }}){{ end }} on node {{ $labels.node
-            }}, cluster {{ $labels.etcd_cluster }}, has a database that reaches its quota in {{ $value | humanizeDuration }} if it
-            goes on growing as in the last hour, and it still grew in the last 15 minutes. Do now: Find and stop what writes so
-            much, then compact, and defragment one member after the other, the leader last, before etcd refuses all writes.
+            Endpoint {{ $labels.etcd_endpoint }} ({{ with $labels.etcd_member }}member {{ . }}, {{ end }}node {{ $labels.node }},
+            cluster {{ $labels.etcd_cluster }}): the database will reach its quota in {{ $value | humanizeDuration }} at the last
+            hour's growth rate. Do now: Find and stop the client that is filling the database. Then compact, and defragment one
+            member at a time, the leader last.
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
-            }}http://{{ .Labels.instance }}/runbooks/EtcdDatabaseFillingUp{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery
-            }}{{ end }}{{ else
-            }}https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdDatabaseFillingUp.md{{ end
-            }}
+            }}http://{{ .Labels.instance }}/runbooks/EtcdDatabaseFillingUp{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+            runbook EtcdDatabaseFillingUp{{ end }}
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
-      # The last day must still show a quarter of the week's growth: what was loaded once is no news.
+      # The last day's growth rate must be at least a quarter of the weekly rate, so that a one-time bulk load does not alert.
       - alert: EtcdDatabaseGrowing
         expr: |-
           (
@@ -1011,19 +888,14 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: What an etcd database holds grows steadily and reaches the quota within days.
+          summary: etcd database is projected to reach its quota within days.
           description: >-
-            Cluster {{ $labels.etcd_cluster }}: the database reaches its quota in {{ $value | humanizeDuration }} if it goes on
-            growing as in the last week{{ range printf
-            "max(etcd_cluster:etcd_probe_member_db_size_in_use:growth_per_day{etcd_cluster=%q})" $labels.etcd_cluster | query }},
-            by {{ .Value | humanize1024 }}B a day{{ end }}. Most often nothing compacts its history. Do now: Find out whether
-            anything compacts cluster {{ $labels.etcd_cluster }}, and turn on automatic compaction if nothing does; otherwise find
-            what writes more every day.
+            Cluster {{ $labels.etcd_cluster }}: the database will reach its quota in {{ $value | humanizeDuration }} at the last
+            week's growth rate. Do now: Check that compaction is running, and if it is, find the client whose data keeps growing.
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
-            }}http://{{ .Labels.instance }}/runbooks/EtcdDatabaseGrowing{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery
-            }}{{ end }}{{ else
-            }}https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdDatabaseGrowing.md{{ end }}
+            }}http://{{ .Labels.instance }}/runbooks/EtcdDatabaseGrowing{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+            runbook EtcdDatabaseGrowing{{ end }}
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
@@ -1040,20 +912,16 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: An etcd learner does not catch up, or was never promoted.
+          summary: etcd learner is lagging or has not been promoted.
           description: >-
-            Endpoint {{ $labels.etcd_endpoint }}{{ with $labels.etcd_member }} (member {{ . }}){{ end }} on node {{ $labels.node
-            }}, cluster {{ $labels.etcd_cluster }}, is a learner {{ if gt $value 1.0 }}and has been more than 5000 entries behind
-            for 15 minutes, {{ $value | printf "%.0f" }} now: it cannot be promoted{{ else }}and has been one for an hour: it has
-            no vote until it is promoted{{ end }}. Do now: {{ $case := "" }}{{ if gt $value 1.0 }}{{ $case = "behind" }}{{ end
-            }}{{ if eq $case "behind" }}Watch whether member {{ or $labels.etcd_member $labels.etcd_endpoint }} catches up; if it
-            does not, look at the disk of node {{ $labels.node }} and at its way to the leader.{{ else }}Promote member {{ or
-            $labels.etcd_member $labels.etcd_endpoint }} with etcdctl member promote, or remove it if it is not needed.{{ end }}
+            Endpoint {{ $labels.etcd_endpoint }} ({{ with $labels.etcd_member }}member {{ . }}, {{ end }}node {{ $labels.node }},
+            cluster {{ $labels.etcd_cluster }}) {{ if gt $value 1.0 }}is a learner and is {{ $value | printf "%.0f" }} entries
+            behind (threshold 5000){{ else }}has been a learner for an hour{{ end }}. Do now: Check that the learner has caught up
+            with the leader, then promote it.
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
-            }}http://{{ .Labels.instance }}/runbooks/EtcdLearnerLagging{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery
-            }}{{ end }}{{ else
-            }}https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdLearnerLagging.md{{ end }}
+            }}http://{{ .Labels.instance }}/runbooks/EtcdLearnerLagging{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+            runbook EtcdLearnerLagging{{ end }}
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
@@ -1078,25 +946,16 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: A certificate of the etcd cluster, or of its prober, is about to expire.
+          summary: etcd or exporter TLS certificate is about to expire.
           description: >-
-            Cluster {{ $labels.etcd_cluster }}: the certificate of {{ with $labels.etcd_endpoint }}endpoint {{ . }}{{ with
-            $labels.etcd_member }} (member {{ . }}){{ end }} on node {{ $labels.node }} ({{ $labels.side }} side), or of a CA in
-            its chain,{{ else }}the exporter itself{{ end }} is valid for another {{ $value | humanizeDuration }}. After that,
-            connections that need it fail; members that cannot connect to each other lose the quorum. Do now: {{ $case :=
-            $labels.side }}{{ if eq $case "client" }}Renew the certificate that {{ $labels.etcd_endpoint }} shows its clients, or
-            the CA behind it if that is what ends; for a renewed certificate etcd needs no restart.{{ else if eq $case "peer"
-            }}Renew the certificate that member {{ or $labels.etcd_member $labels.etcd_endpoint }} shows the other members, or the
-            CA behind it if that is what ends; for a renewed certificate etcd needs no restart.{{ else if eq $case "credentials"
-            }}Correct the exporter's credential files: CA, certificate and key must belong together; it reads them again by
-            itself.{{ else }}Renew the exporter's client certificate for cluster {{ $labels.etcd_cluster }}; it reads the files
-            again by itself.{{ end }}
+            {{ if $labels.etcd_endpoint }}Endpoint {{ $labels.etcd_endpoint }} ({{ with $labels.etcd_member }}member {{ . }},
+            {{ end }}node {{ $labels.node }}, cluster {{ $labels.etcd_cluster }}): the certificate on its {{ $labels.side }} port,
+            or a CA in its chain,{{ else }}Cluster {{ $labels.etcd_cluster }}: the exporter's client certificate{{ end }} expires
+            in {{ $value | humanizeDuration }}. New TLS connections will then fail. Do now: Renew the expiring certificate.
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
-            }}http://{{ .Labels.instance }}/runbooks/EtcdCertificateExpiring{{ with $labels.etcd_cluster }}?cluster={{ . |
-            urlquery }}{{ end }}{{ else
-            }}https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdCertificateExpiring.md{{ end
-            }}
+            }}http://{{ .Labels.instance }}/runbooks/EtcdCertificateExpiring{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+            runbook EtcdCertificateExpiring{{ end }}
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
@@ -1121,28 +980,20 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: A certificate of the etcd cluster, or of its prober, expires soon.
+          summary: etcd or exporter TLS certificate expires soon.
           description: >-
-            Cluster {{ $labels.etcd_cluster }}: the certificate of {{ with $labels.etcd_endpoint }}endpoint {{ . }}{{ with
-            $labels.etcd_member }} (member {{ . }}){{ end }} on node {{ $labels.node }} ({{ $labels.side }} side), or of a CA in
-            its chain,{{ else }}the exporter itself{{ end }} is valid for another {{ $value | humanizeDuration }}. Do now: {{
-            $case := $labels.side }}{{ if eq $case "client" }}Renew the certificate that {{ $labels.etcd_endpoint }} shows its
-            clients, or the CA behind it if that is what ends; for a renewed certificate etcd needs no restart.{{ else if eq $case
-            "peer" }}Renew the certificate that member {{ or $labels.etcd_member $labels.etcd_endpoint }} shows the other members,
-            or the CA behind it if that is what ends; for a renewed certificate etcd needs no restart.{{ else if eq $case
-            "credentials" }}Correct the exporter's credential files: CA, certificate and key must belong together; it reads them
-            again by itself.{{ else }}Renew the exporter's client certificate for cluster {{ $labels.etcd_cluster }}; it reads the
-            files again by itself.{{ end }}
+            {{ if $labels.etcd_endpoint }}Endpoint {{ $labels.etcd_endpoint }} ({{ with $labels.etcd_member }}member {{ . }},
+            {{ end }}node {{ $labels.node }}, cluster {{ $labels.etcd_cluster }}): the certificate on its {{ $labels.side }} port,
+            or a CA in its chain,{{ else }}Cluster {{ $labels.etcd_cluster }}: the exporter's client certificate{{ end }} expires
+            in {{ $value | humanizeDuration }}. Do now: Renew the expiring certificate.
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
-            }}http://{{ .Labels.instance }}/runbooks/EtcdCertificateExpiring{{ with $labels.etcd_cluster }}?cluster={{ . |
-            urlquery }}{{ end }}{{ else
-            }}https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdCertificateExpiring.md{{ end
-            }}
+            }}http://{{ .Labels.instance }}/runbooks/EtcdCertificateExpiring{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+            runbook EtcdCertificateExpiring{{ end }}
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
-      # The value is the age of the newest one; without any it is 1, and 0 where the files cannot be listed.
+      # The value is the age of the newest backup in seconds, 1 if there is no backup, or 0 if the files cannot be listed.
       - alert: EtcdBackupOld
         expr: |-
           time() - max by (etcd_cluster, pattern) (etcd_probe_backup_newest_timestamp_seconds > 0) > 93600
@@ -1153,20 +1004,16 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: There is no recent backup of the etcd cluster.
+          summary: etcd cluster has no recent backup.
           description: >-
-            Cluster {{ $labels.etcd_cluster }}: {{ if gt $value 1.0 }}the newest backup among {{ $labels.pattern }} is {{ $value |
-            humanizeDuration }} old.{{ else if eq $value 1.0 }}no complete file matches {{ $labels.pattern }}.{{ else }}the files
-            {{ $labels.pattern }} cannot be listed, so it is not known whether there is a backup.{{ end }} Do now: {{ $case := ""
-            }}{{ if eq $value 0.0 }}{{ $case = "not_listed" }}{{ end }}{{ if eq $case "not_listed" }}Find out why the exporter
-            cannot list the backups of cluster {{ $labels.etcd_cluster }}: a mount that hangs or is gone, a path that was changed,
-            or its permissions.{{ else }}Take a backup of cluster {{ $labels.etcd_cluster }} by hand with etcdctl snapshot save,
-            then find out why the regular one did not come.{{ end }}
+            Cluster {{ $labels.etcd_cluster }}: {{ if gt $value 1.0 }}the newest backup matching {{ $labels.pattern }} is
+            {{ $value | humanizeDuration }} old{{ else if eq $value 1.0 }}no complete backup matches
+            {{ $labels.pattern }}{{ else }}the exporter cannot list {{ $labels.pattern }}{{ end }}. Do now: Check the backup job
+            and its directory, and run etcdctl snapshot save if there is no recent backup.
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
-            }}http://{{ .Labels.instance }}/runbooks/EtcdBackupOld{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end
-            }}{{ else }}https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdBackupOld.md{{ end
-            }}
+            }}http://{{ .Labels.instance }}/runbooks/EtcdBackupOld{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+            runbook EtcdBackupOld{{ end }}
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
@@ -1179,17 +1026,15 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: The newest backup of the etcd cluster is much smaller than those before it.
+          summary: Newest etcd backup is unusually small.
           description: >-
-            Cluster {{ $labels.etcd_cluster }}: the newest backup among {{ $labels.pattern }} has {{ $value | humanizePercentage
-            }} of the usual size. It was cut off, or much has been deleted from the database since. Do now: Check the newest
-            backup of cluster {{ $labels.etcd_cluster }} with etcdutl snapshot status, and take another one by hand if it is
-            damaged.
+            Cluster {{ $labels.etcd_cluster }}: the newest backup matching {{ $labels.pattern }} is
+            {{ $value | humanizePercentage }} of the usual size. Do now: Check the latest backup of cluster
+            {{ $labels.etcd_cluster }} with etcdutl snapshot status. If it is damaged, take a new backup.
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
-            }}http://{{ .Labels.instance }}/runbooks/EtcdBackupSmall{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{
-            end }}{{ else
-            }}https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdBackupSmall.md{{ end }}
+            }}http://{{ .Labels.instance }}/runbooks/EtcdBackupSmall{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+            runbook EtcdBackupSmall{{ end }}
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}

@@ -1,6 +1,6 @@
-# Alerts from etcd's own metrics: complete with etcd scraped alone, directly or through the exporter (/sd/etcd). Nothing is aggregated away:
-# each member is judged by itself. Clusters are distinguished by job, cluster and etcd_cluster, whichever of these labels there are.
-# etcd's disk histograms have edges at 1, 2, 4, 8, 16, 32, ... 512, 1024 ms: a p99 between two edges is interpolated.
+# Alerts based on etcd's own metrics, scraped directly or through the exporter (/sd/etcd). They do not need the probe metrics.
+# Each member is evaluated separately. Clusters are identified by whichever of the job, cluster and etcd_cluster labels exist.
+# etcd's disk histograms have bucket boundaries at 1, 2, 4, 8, ... 512, 1024 ms. A p99 between two boundaries is interpolated.
 groups:
   - name: etcd-server
     rules:
@@ -13,20 +13,19 @@ groups:
           severity: warning
           node: '{{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}'
         annotations:
-          summary: Fdatasync of the write-ahead log is slow on an etcd member.
+          summary: etcd member WAL fsync latency is high.
           description: >-
-            Member {{ $labels.instance }}{{ with $labels.etcd_member }} ({{ . }}){{ end }} on node {{ with $labels.node }}{{ .
-            }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }} of {{ with $labels.etcd_cluster }}cluster {{
-            . }}{{ else }}job {{ $labels.job }}{{ end }}: the 99th percentile of fdatasync of the write-ahead log over 5 minutes
-            is {{ $value | humanizeDuration }}, above 25 ms. Do now: Find what else uses the disk of node {{ with $labels.node
-            }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}, and stop that; if member {{ or
-            $labels.etcd_member $labels.instance }} leads, move the leadership to one with a healthy disk with etcdctl
-            move-leader.
+            Member {{ $labels.instance }} ({{ with $labels.etcd_member }}{{ . }}, {{ end }}node
+            {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }},
+            {{ with $labels.etcd_cluster }}cluster {{ . }}{{ else }}job {{ $labels.job }}{{ end }}): p99 WAL fsync latency is
+            {{ $value | humanizeDuration }} over the last 5 minutes (threshold 25ms). Do now: Find and stop other I/O on the disk
+            of node {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}. If
+            member {{ or $labels.etcd_member $labels.instance }} is the leader, transfer leadership to a member with a healthy
+            disk (etcdctl move-leader).
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
-            }}http://{{ .Labels.instance }}/runbooks/EtcdWalFsyncSlow{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{
-            end }}{{ else
-            }}https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdWalFsyncSlow.md{{ end }}
+            }}http://{{ .Labels.instance }}/runbooks/EtcdWalFsyncSlow{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+            runbook EtcdWalFsyncSlow{{ end }}
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
@@ -39,20 +38,19 @@ groups:
           severity: critical
           node: '{{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}'
         annotations:
-          summary: Fdatasync of the write-ahead log is slow on an etcd member.
+          summary: etcd member WAL fsync latency is very high.
           description: >-
-            Member {{ $labels.instance }}{{ with $labels.etcd_member }} ({{ . }}){{ end }} on node {{ with $labels.node }}{{ .
-            }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }} of {{ with $labels.etcd_cluster }}cluster {{
-            . }}{{ else }}job {{ $labels.job }}{{ end }}: the 99th percentile of fdatasync of the write-ahead log over 5 minutes
-            is {{ $value | humanizeDuration }}, above 500 ms. Leaders lose their term over a disk like this. Do now: Find what
-            else uses the disk of node {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" ""
-            }}{{ end }}, and stop that; if member {{ or $labels.etcd_member $labels.instance }} leads, move the leadership to one
-            with a healthy disk with etcdctl move-leader.
+            Member {{ $labels.instance }} ({{ with $labels.etcd_member }}{{ . }}, {{ end }}node
+            {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }},
+            {{ with $labels.etcd_cluster }}cluster {{ . }}{{ else }}job {{ $labels.job }}{{ end }}): p99 WAL fsync latency is
+            {{ $value | humanizeDuration }} over the last 5 minutes (threshold 500ms). Do now: Find and stop other I/O on the disk
+            of node {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}. If
+            member {{ or $labels.etcd_member $labels.instance }} is the leader, transfer leadership to a member with a healthy
+            disk (etcdctl move-leader).
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
-            }}http://{{ .Labels.instance }}/runbooks/EtcdWalFsyncSlow{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{
-            end }}{{ else
-            }}https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdWalFsyncSlow.md{{ end }}
+            }}http://{{ .Labels.instance }}/runbooks/EtcdWalFsyncSlow{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+            runbook EtcdWalFsyncSlow{{ end }}
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
@@ -65,21 +63,19 @@ groups:
           severity: warning
           node: '{{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}'
         annotations:
-          summary: Commits of the database are slow on an etcd member.
+          summary: etcd member backend commit latency is high.
           description: >-
-            Member {{ $labels.instance }}{{ with $labels.etcd_member }} ({{ . }}){{ end }} on node {{ with $labels.node }}{{ .
-            }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }} of {{ with $labels.etcd_cluster }}cluster {{
-            . }}{{ else }}job {{ $labels.job }}{{ end }}: the 99th percentile of commits of the database over 5 minutes is {{
-            $value | humanizeDuration }}, above 25 ms. Do now: Find what else uses the disk of node {{ with $labels.node }}{{ .
-            }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}, and stop that; if member {{ or
-            $labels.etcd_member $labels.instance }} leads, move the leadership to one with a healthy disk with etcdctl
-            move-leader.
+            Member {{ $labels.instance }} ({{ with $labels.etcd_member }}{{ . }}, {{ end }}node
+            {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }},
+            {{ with $labels.etcd_cluster }}cluster {{ . }}{{ else }}job {{ $labels.job }}{{ end }}): p99 backend commit latency is
+            {{ $value | humanizeDuration }} over the last 5 minutes (threshold 25ms). Do now: Find and stop other I/O on the disk
+            of node {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}. If
+            member {{ or $labels.etcd_member $labels.instance }} is the leader, transfer leadership to a member with a healthy
+            disk (etcdctl move-leader).
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
-            }}http://{{ .Labels.instance }}/runbooks/EtcdBackendCommitSlow{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery
-            }}{{ end }}{{ else
-            }}https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdBackendCommitSlow.md{{ end
-            }}
+            }}http://{{ .Labels.instance }}/runbooks/EtcdBackendCommitSlow{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+            runbook EtcdBackendCommitSlow{{ end }}
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
@@ -92,26 +88,24 @@ groups:
           severity: critical
           node: '{{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}'
         annotations:
-          summary: Commits of the database are slow on an etcd member.
+          summary: etcd member backend commit latency is very high.
           description: >-
-            Member {{ $labels.instance }}{{ with $labels.etcd_member }} ({{ . }}){{ end }} on node {{ with $labels.node }}{{ .
-            }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }} of {{ with $labels.etcd_cluster }}cluster {{
-            . }}{{ else }}job {{ $labels.job }}{{ end }}: the 99th percentile of commits of the database over 5 minutes is {{
-            $value | humanizeDuration }}, above 250 ms. Leaders lose their term over a disk like this. Do now: Find what else uses
-            the disk of node {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }},
-            and stop that; if member {{ or $labels.etcd_member $labels.instance }} leads, move the leadership to one with a
-            healthy disk with etcdctl move-leader.
+            Member {{ $labels.instance }} ({{ with $labels.etcd_member }}{{ . }}, {{ end }}node
+            {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }},
+            {{ with $labels.etcd_cluster }}cluster {{ . }}{{ else }}job {{ $labels.job }}{{ end }}): p99 backend commit latency is
+            {{ $value | humanizeDuration }} over the last 5 minutes (threshold 250ms). Do now: Find and stop other I/O on the disk
+            of node {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}. If
+            member {{ or $labels.etcd_member $labels.instance }} is the leader, transfer leadership to a member with a healthy
+            disk (etcdctl move-leader).
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
-            }}http://{{ .Labels.instance }}/runbooks/EtcdBackendCommitSlow{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery
-            }}{{ end }}{{ else
-            }}https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdBackendCommitSlow.md{{ end
-            }}
+            }}http://{{ .Labels.instance }}/runbooks/EtcdBackendCommitSlow{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+            runbook EtcdBackendCommitSlow{{ end }}
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
-      # With --unsafe-no-fsync a member counts no fsync at all, and its own proposals go on.
-      # Nor does one to which no entries come: where it is probed, the exporter says so, and EtcdEndpointWriteStalled pages.
+      # Two cases without fsyncs are excluded. With --unsafe-no-fsync, the member keeps committing proposals. If the exporter reports that the
+      # member receives no entries or is blocked on its log output, EtcdEndpointWriteStalled fires instead.
       - alert: EtcdDiskStalled
         expr: |-
           increase(etcd_disk_wal_fsync_duration_seconds_count[2m]) == 0
@@ -125,20 +119,17 @@ groups:
           severity: critical
           node: '{{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}'
         annotations:
-          summary: The disk of one etcd member hangs.
+          summary: etcd member disk is stalled.
           description: >-
-            Member {{ $labels.instance }}{{ with $labels.etcd_member }} ({{ . }}){{ end }} on node {{ with $labels.node }}{{ .
-            }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }} of {{ with $labels.etcd_cluster }}cluster {{
-            . }}{{ else }}job {{ $labels.job }}{{ end }} has completed no fdatasync for 2 minutes while the cluster commits, and
-            still says that it has a leader: a write to its disk does not return. Its latency histograms are silent for the same
-            reason. Do now: Stop member {{ or $labels.etcd_member $labels.instance }} on node {{ with $labels.node }}{{ . }}{{
-            else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}: its disk hangs, it serves no writes and counts
-            for no quorum, so stopping it costs nothing and lets clients move on.
+            Member {{ $labels.instance }} ({{ with $labels.etcd_member }}{{ . }}, {{ end }}node
+            {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }},
+            {{ with $labels.etcd_cluster }}cluster {{ . }}{{ else }}job {{ $labels.job }}{{ end }}) has completed no WAL fsync for
+            2 minutes while the cluster keeps committing. A disk write is likely blocked, which the latency histograms do not
+            show. Do now: Check the disk and the kernel log on the node, and run etcd-probe-exporter check.
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
-            }}http://{{ .Labels.instance }}/runbooks/EtcdDiskStalled{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{
-            end }}{{ else
-            }}https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdDiskStalled.md{{ end }}
+            }}http://{{ .Labels.instance }}/runbooks/EtcdDiskStalled{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+            runbook EtcdDiskStalled{{ end }}
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
@@ -151,20 +142,17 @@ groups:
           severity: warning
           node: '{{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}'
         annotations:
-          summary: Prometheus keeps no classic histograms of etcd.
+          summary: Classic histogram buckets are missing for an etcd member.
           description: >-
-            Member {{ $labels.instance }}{{ with $labels.etcd_member }} ({{ . }}){{ end }} on node {{ with $labels.node }}{{ .
-            }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }} of {{ with $labels.etcd_cluster }}cluster {{
-            . }}{{ else }}job {{ $labels.job }}{{ end }}: its histograms are not stored, or only as native ones, so
-            EtcdWalFsyncSlow, EtcdBackendCommitSlow, EtcdPeerNetworkSlow and EtcdDiskStalled cannot fire for it. Do now: Set
-            always_scrape_classic_histograms: true in the job of Prometheus that scrapes them; before Prometheus 3 it is
-            scrape_classic_histograms.
+            Member {{ $labels.instance }} ({{ with $labels.etcd_member }}{{ . }}, {{ end }}node
+            {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }},
+            {{ with $labels.etcd_cluster }}cluster {{ . }}{{ else }}job {{ $labels.job }}{{ end }}) has no classic histogram
+            buckets in Prometheus, which the disk and peer RTT alerts need. Do now: Set always_scrape_classic_histograms: true in
+            the Prometheus scrape job. Before Prometheus 3, the option is scrape_classic_histograms.
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
-            }}http://{{ .Labels.instance }}/runbooks/EtcdProbeBucketsMissing{{ with $labels.etcd_cluster }}?cluster={{ . |
-            urlquery }}{{ end }}{{ else
-            }}https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdProbeBucketsMissing.md{{ end
-            }}
+            }}http://{{ .Labels.instance }}/runbooks/EtcdProbeBucketsMissing{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+            runbook EtcdProbeBucketsMissing{{ end }}
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
@@ -177,19 +165,18 @@ groups:
           severity: warning
           node: '{{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}'
         annotations:
-          summary: An etcd leader sends its heartbeats late.
+          summary: etcd leader is sending heartbeats late.
           description: >-
-            Member {{ $labels.instance }}{{ with $labels.etcd_member }} ({{ . }}){{ end }} on node {{ with $labels.node }}{{ .
-            }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }} of {{ with $labels.etcd_cluster }}cluster {{
-            . }}{{ else }}job {{ $labels.job }}{{ end }} failed to send {{ $value | printf "%.0f" }} heartbeats on time in 15
-            minutes: its disk or its CPU is overloaded, and followers are about to call elections. Do now: Take other load off the
-            disk and the CPU of node {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{
-            end }}, and take away etcd's CPU limit if it has one.
+            Member {{ $labels.instance }} ({{ with $labels.etcd_member }}{{ . }}, {{ end }}node
+            {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }},
+            {{ with $labels.etcd_cluster }}cluster {{ . }}{{ else }}job {{ $labels.job }}{{ end }}) sent
+            {{ $value | printf "%.0f" }} heartbeats late in the last 15 minutes. Do now: Reduce other disk and CPU load on node
+            {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}. If etcd has a
+            CPU limit, remove it.
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
-            }}http://{{ .Labels.instance }}/runbooks/EtcdHeartbeatsLate{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery
-            }}{{ end }}{{ else
-            }}https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdHeartbeatsLate.md{{ end }}
+            }}http://{{ .Labels.instance }}/runbooks/EtcdHeartbeatsLate{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+            runbook EtcdHeartbeatsLate{{ end }}
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
@@ -202,19 +189,19 @@ groups:
           severity: warning
           node: '{{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}'
         annotations:
-          summary: The network between two etcd members is slow.
+          summary: etcd peer round-trip time is high.
           description: >-
-            Member {{ $labels.instance }}{{ with $labels.etcd_member }} ({{ . }}){{ end }} on node {{ with $labels.node }}{{ .
-            }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }} of {{ with $labels.etcd_cluster }}cluster {{
-            . }}{{ else }}job {{ $labels.job }}{{ end }}: the 99th percentile of the round trip to peer {{ $labels.To }} over 5
-            minutes is {{ $value | humanizeDuration }}, above 150 ms. Do now: Look at the network link of node {{ with
-            $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}: a speed of 100 Mbit,
-            errors or a full uplink slow every write down.
+            Member {{ $labels.instance }} ({{ with $labels.etcd_member }}{{ . }}, {{ end }}node
+            {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }},
+            {{ with $labels.etcd_cluster }}cluster {{ . }}{{ else }}job {{ $labels.job }}{{ end }}): p99 RTT to peer
+            {{ $labels.To }} is {{ $value | humanizeDuration }} over the last 5 minutes (threshold 150ms). Do now: Check the
+            network link of node
+            {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}. A 100 Mbit link,
+            interface errors or a saturated uplink slow down every write.
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
-            }}http://{{ .Labels.instance }}/runbooks/EtcdPeerNetworkSlow{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery
-            }}{{ end }}{{ else
-            }}https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdPeerNetworkSlow.md{{ end }}
+            }}http://{{ .Labels.instance }}/runbooks/EtcdPeerNetworkSlow{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+            runbook EtcdPeerNetworkSlow{{ end }}
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
@@ -228,23 +215,23 @@ groups:
           severity: warning
           node: '{{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}'
         annotations:
-          summary: Watchers of an etcd member do not keep up.
+          summary: etcd member has slow watchers.
           description: >-
-            Member {{ $labels.instance }}{{ with $labels.etcd_member }} ({{ . }}){{ end }} on node {{ with $labels.node }}{{ .
-            }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }} of {{ with $labels.etcd_cluster }}cluster {{
-            . }}{{ else }}job {{ $labels.job }}{{ end }}: {{ $value | printf "%.0f" }} watchers that are behind, or events that
-            wait for them, for 15 minutes. Their clients see an old state of the keys, and the member keeps the events in memory.
-            Do now: Find the client on node {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$"
-            "" }}{{ end }} that does not read its watches, by a full Send-Q in ss -tn, and restart that client, not the member.
+            Member {{ $labels.instance }} ({{ with $labels.etcd_member }}{{ . }}, {{ end }}node
+            {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }},
+            {{ with $labels.etcd_cluster }}cluster {{ . }}{{ else }}job {{ $labels.job }}{{ end }}) has had slow watchers or
+            pending watch events for 15 minutes (currently {{ $value | printf "%.0f" }}). Do now: Find the client that is not
+            reading its watches: on node
+            {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}, ss -tn shows a
+            full Send-Q. Restart that client, not the member.
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
-            }}http://{{ .Labels.instance }}/runbooks/EtcdWatchersSlow{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{
-            end }}{{ else
-            }}https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdWatchersSlow.md{{ end }}
+            }}http://{{ .Labels.instance }}/runbooks/EtcdWatchersSlow{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+            runbook EtcdWatchersSlow{{ end }}
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
-      # The series appears with the first failure, and then has not increased yet.
+      # The series is created on the first failure, which increase() cannot detect.
       - alert: EtcdSnapshotSendFailing
         expr: |-
           increase(etcd_network_snapshot_send_failures[15m]) > 0
@@ -254,19 +241,17 @@ groups:
           severity: warning
           node: '{{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}'
         annotations:
-          summary: An etcd leader cannot send its snapshot to a member that needs it.
+          summary: etcd leader is failing to send a snapshot.
           description: >-
-            Member {{ $labels.instance }}{{ with $labels.etcd_member }} ({{ . }}){{ end }} on node {{ with $labels.node }}{{ .
-            }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }} of {{ with $labels.etcd_cluster }}cluster {{
-            . }}{{ else }}job {{ $labels.job }}{{ end }} failed to send a snapshot of the database to peer {{ $labels.To }} within
-            the last 15 minutes: that member is too far behind to follow by the log alone, and cannot take part until it has one.
-            Do now: Make room on the disk of the member that receives the snapshot: it needs the size of the database twice.
+            Member {{ $labels.instance }} ({{ with $labels.etcd_member }}{{ . }}, {{ end }}node
+            {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }},
+            {{ with $labels.etcd_cluster }}cluster {{ . }}{{ else }}job {{ $labels.job }}{{ end }}) failed to send a snapshot to
+            peer {{ $labels.To }} in the last 15 minutes. Do now: Free disk space on the member that receives the snapshot. It
+            needs twice the size of the database.
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
-            }}http://{{ .Labels.instance }}/runbooks/EtcdSnapshotSendFailing{{ with $labels.etcd_cluster }}?cluster={{ . |
-            urlquery }}{{ end }}{{ else
-            }}https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdSnapshotSendFailing.md{{ end
-            }}
+            }}http://{{ .Labels.instance }}/runbooks/EtcdSnapshotSendFailing{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+            runbook EtcdSnapshotSendFailing{{ end }}
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
@@ -280,22 +265,21 @@ groups:
           severity: warning
           node: '{{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}'
         annotations:
-          summary: An etcd database is about to reach its quota.
+          summary: etcd database is running out of quota.
           description: >-
-            Member {{ $labels.instance }}{{ with $labels.etcd_member }} ({{ . }}){{ end }} on node {{ with $labels.node }}{{ .
-            }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }} of {{ with $labels.etcd_cluster }}cluster {{
-            . }}{{ else }}job {{ $labels.job }}{{ end }}: the database fills {{ $value | humanizePercentage }} of its quota; at
-            100 % etcd refuses all writes. Do now: Compact, and defragment one member after the other, the leader last; if the
-            data are wanted, raise the quota.
+            Member {{ $labels.instance }} ({{ with $labels.etcd_member }}{{ . }}, {{ end }}node
+            {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }},
+            {{ with $labels.etcd_cluster }}cluster {{ . }}{{ else }}job {{ $labels.job }}{{ end }}): the database is at
+            {{ $value | humanizePercentage }} of its quota, and etcd rejects all writes at 100%. Do now: Compact, then defragment
+            one member at a time, the leader last. If the data is needed, raise the quota.
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
-            }}http://{{ .Labels.instance }}/runbooks/EtcdDatabaseQuotaLow{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery
-            }}{{ end }}{{ else
-            }}https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdDatabaseQuotaLow.md{{ end }}
+            }}http://{{ .Labels.instance }}/runbooks/EtcdDatabaseQuotaLow{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+            runbook EtcdDatabaseQuotaLow{{ end }}
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
-      # Where the probes know the quota, they report it.
+      # Skipped if the exporter reports the quota, because the probe-based rule then covers the member.
       - alert: EtcdDatabaseFillingUp
         expr: |-
           last_over_time(etcd_mvcc_db_total_size_in_bytes[5m])
@@ -307,20 +291,17 @@ groups:
           severity: critical
           node: '{{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}'
         annotations:
-          summary: An etcd database is about to reach its quota.
+          summary: etcd database is about to reach its quota.
           description: >-
-            Member {{ $labels.instance }}{{ with $labels.etcd_member }} ({{ . }}){{ end }} on node {{ with $labels.node }}{{ .
-            }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }} of {{ with $labels.etcd_cluster }}cluster {{
-            . }}{{ else }}job {{ $labels.job }}{{ end }}: the database fills {{ $value | humanizePercentage }} of its quota. At
-            100 % etcd raises the NOSPACE alarm and the whole cluster refuses writes until an operator frees space and disarms it.
-            Do now: Find and stop what writes so much, then compact, and defragment one member after the other, the leader last,
-            before etcd refuses all writes.
+            Member {{ $labels.instance }} ({{ with $labels.etcd_member }}{{ . }}, {{ end }}node
+            {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }},
+            {{ with $labels.etcd_cluster }}cluster {{ . }}{{ else }}job {{ $labels.job }}{{ end }}): the database is at
+            {{ $value | humanizePercentage }} of its quota, and etcd rejects all writes at 100%. Do now: Find and stop the client
+            that is filling the database. Then compact, and defragment one member at a time, the leader last.
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
-            }}http://{{ .Labels.instance }}/runbooks/EtcdDatabaseFillingUp{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery
-            }}{{ end }}{{ else
-            }}https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdDatabaseFillingUp.md{{ end
-            }}
+            }}http://{{ .Labels.instance }}/runbooks/EtcdDatabaseFillingUp{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+            runbook EtcdDatabaseFillingUp{{ end }}
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
@@ -337,23 +318,21 @@ groups:
           severity: warning
           node: '{{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}'
         annotations:
-          summary: An etcd database grows so fast that it reaches its quota within hours.
+          summary: etcd database is projected to reach its quota within hours.
           description: >-
-            Member {{ $labels.instance }}{{ with $labels.etcd_member }} ({{ . }}){{ end }} on node {{ with $labels.node }}{{ .
-            }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }} of {{ with $labels.etcd_cluster }}cluster {{
-            . }}{{ else }}job {{ $labels.job }}{{ end }}: the database reaches its quota in {{ $value | humanizeDuration }} if it
-            goes on growing as in the last hour, and it still grew in the last 15 minutes. Do now: Find and stop what writes so
-            much, then compact, and defragment one member after the other, the leader last, before etcd refuses all writes.
+            Member {{ $labels.instance }} ({{ with $labels.etcd_member }}{{ . }}, {{ end }}node
+            {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }},
+            {{ with $labels.etcd_cluster }}cluster {{ . }}{{ else }}job {{ $labels.job }}{{ end }}): the database will reach its
+            quota in {{ $value | humanizeDuration }} at the last hour's growth rate. Do now: Find and stop the client that is
+            filling the database. Then compact, and defragment one member at a time, the leader last.
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
-            }}http://{{ .Labels.instance }}/runbooks/EtcdDatabaseFillingUp{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery
-            }}{{ end }}{{ else
-            }}https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdDatabaseFillingUp.md{{ end
-            }}
+            }}http://{{ .Labels.instance }}/runbooks/EtcdDatabaseFillingUp{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+            runbook EtcdDatabaseFillingUp{{ end }}
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
-      # Where the probes know the quota, they report it.
+      # Skipped if the exporter reports the quota, because the probe-based rule then covers the member.
       - alert: EtcdDatabaseGrowing
         expr: |-
           (
@@ -369,21 +348,17 @@ groups:
           severity: warning
           node: '{{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}'
         annotations:
-          summary: What an etcd database holds grows steadily and reaches the quota within days.
+          summary: etcd database is projected to reach its quota within days.
           description: >-
-            Member {{ $labels.instance }}{{ with $labels.etcd_member }} ({{ . }}){{ end }} on node {{ with $labels.node }}{{ .
-            }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }} of {{ with $labels.etcd_cluster }}cluster {{
-            . }}{{ else }}job {{ $labels.job }}{{ end }}: the database reaches its quota in {{ $value | humanizeDuration }} if it
-            goes on growing as in the last week.{{ range printf "max(etcd_debugging_mvcc_current_revision{job=%q,instance=%q} -
-            etcd_debugging_mvcc_compact_revision{job=%q,instance=%q})" $labels.job $labels.instance $labels.job $labels.instance |
-            query }} Its history goes back {{ .Value | printf "%.0f" }} revisions.{{ end }} Most often nothing compacts it. Do
-            now: Find out whether anything compacts cluster {{ or $labels.etcd_cluster $labels.job }}, and turn on automatic
-            compaction if nothing does; otherwise find what writes more every day.
+            Member {{ $labels.instance }} ({{ with $labels.etcd_member }}{{ . }}, {{ end }}node
+            {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }},
+            {{ with $labels.etcd_cluster }}cluster {{ . }}{{ else }}job {{ $labels.job }}{{ end }}): the database will reach its
+            quota in {{ $value | humanizeDuration }} at the last week's growth rate. Do now: Check that compaction is running, and
+            if it is, find the client whose data keeps growing.
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
-            }}http://{{ .Labels.instance }}/runbooks/EtcdDatabaseGrowing{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery
-            }}{{ end }}{{ else
-            }}https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdDatabaseGrowing.md{{ end }}
+            }}http://{{ .Labels.instance }}/runbooks/EtcdDatabaseGrowing{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+            runbook EtcdDatabaseGrowing{{ end }}
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
@@ -398,19 +373,18 @@ groups:
           severity: warning
           node: '{{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }}'
         annotations:
-          summary: An etcd database file is mostly empty.
+          summary: etcd database is highly fragmented.
           description: >-
-            Member {{ $labels.instance }}{{ with $labels.etcd_member }} ({{ . }}){{ end }} on node {{ with $labels.node }}{{ .
-            }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }} of {{ with $labels.etcd_cluster }}cluster {{
-            . }}{{ else }}job {{ $labels.job }}{{ end }}: only {{ $value | humanizePercentage }} of the database file are in use.
-            The rest counts against the quota until an operator defragments the member. Do now: Defragment member {{ or
-            $labels.etcd_member $labels.instance }} at a quiet hour, when all others are healthy: it answers nothing meanwhile.
+            Member {{ $labels.instance }} ({{ with $labels.etcd_member }}{{ . }}, {{ end }}node
+            {{ with $labels.node }}{{ . }}{{ else }}{{ $labels.instance | reReplaceAll ":[0-9]+$" "" }}{{ end }},
+            {{ with $labels.etcd_cluster }}cluster {{ . }}{{ else }}job {{ $labels.job }}{{ end }}): only
+            {{ $value | humanizePercentage }} of the database file is in use. Do now: Defragment member
+            {{ or $labels.etcd_member $labels.instance }} during low traffic, while all other members are healthy. The member
+            serves no requests during defragmentation.
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
-            }}http://{{ .Labels.instance }}/runbooks/EtcdDatabaseFragmented{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery
-            }}{{ end }}{{ else
-            }}https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdDatabaseFragmented.md{{ end
-            }}
+            }}http://{{ .Labels.instance }}/runbooks/EtcdDatabaseFragmented{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+            runbook EtcdDatabaseFragmented{{ end }}
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}

@@ -1,6 +1,6 @@
-// For users of Jsonnet (go-jsonnet 0.20 or newer): the same rules and dashboards as a monitoring mixin,
+// The rules and dashboards as a monitoring mixin. Requires go-jsonnet 0.20 or later.
 //   local etcd = import 'mixin.libsonnet';  etcd.prometheusAlerts, etcd.grafanaDashboards
-// Thresholds and selectors are set where the files are made: etcd-probe-exporter rules --output DIR --set KEY=VALUE.
+// To change thresholds or selectors, regenerate the files: etcd-probe-exporter rules --output DIR --set KEY=VALUE
 {
   local groups(text) = std.parseYaml(text).groups,
   prometheusAlerts+:: {
@@ -9,7 +9,7 @@
       + groups(importstr 'etcd-probe.rules.yml')
       + groups(importstr 'etcd-server.rules.yml'),
   },
-  prometheusRules+:: { groups+: [] },  // recorded series stand before the alerts that use them
+  prometheusRules+:: { groups+: [] },  // Recording rules are in the same groups as the alerts that use them.
   grafanaDashboards+:: {
     'etcd-overview.json': import 'dashboards/etcd-overview.json',
     'etcd-cluster.json': import 'dashboards/etcd-cluster.json',

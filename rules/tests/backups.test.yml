@@ -1,8 +1,8 @@
-# Made to be read: each test says in its name what it holds. Time begins at 0, and so do the times of files.
+# Backup alerts. Test time and file timestamps both start at 0.
 rule_files: [../etcd-probe.rules.yml, ../etcd-server.rules.yml, ../etcd-probe-exporter.rules.yml]
 evaluation_interval: 1m
 tests:
-  - name: 'A daily backup that did not come is a ticket after 26 hours, the next one resolves it, and one that is two hours late is none'
+  - name: 'EtcdBackupOld fires after 26 hours, resolves with the next backup, and ignores a backup that is two hours late'
     interval: 1m
     input_series:
       - series: 'etcd_probe_backup_listed{etcd_cluster="prod",pattern="/b/*.db",instance="x:10379",job="any"}'
@@ -25,13 +25,13 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, etcd_cluster: prod, pattern: '/b/*.db' }
             exp_annotations:
-              summary: "There is no recent backup of the etcd cluster."
-              description: "Cluster prod: the newest backup among /b/*.db is 1d 2h 29m 0s old. Do now: Take a backup of cluster prod by hand with etcdctl snapshot save, then find out why the regular one did not come."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdBackupOld.md"
+              summary: "etcd cluster has no recent backup."
+              description: "Cluster prod: the newest backup matching /b/*.db is 1d 2h 29m 0s old. Do now: Check the backup job and its directory, and run etcdctl snapshot save if there is no recent backup."
+              runbook_url: "etcd-probe-exporter runbook EtcdBackupOld"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
       - eval_time: 28h
         alertname: EtcdBackupOld
-  - name: 'Without any backup, and where nobody can list them, it says so; an exporter that does not see the folder is outvoted by one that does'
+  - name: 'EtcdBackupOld fires for missing or unlistable backups, unless another exporter sees a backup'
     interval: 1m
     input_series:
       - series: 'etcd_probe_backup_listed{etcd_cluster="none",pattern="/b/*.db",instance="x:10379",job="any"}'
@@ -64,26 +64,26 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, etcd_cluster: none, pattern: '/b/*.db' }
             exp_annotations:
-              summary: "There is no recent backup of the etcd cluster."
-              description: "Cluster none: no complete file matches /b/*.db. Do now: Take a backup of cluster none by hand with etcdctl snapshot save, then find out why the regular one did not come."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdBackupOld.md"
+              summary: "etcd cluster has no recent backup."
+              description: "Cluster none: no complete backup matches /b/*.db. Do now: Check the backup job and its directory, and run etcdctl snapshot save if there is no recent backup."
+              runbook_url: "etcd-probe-exporter runbook EtcdBackupOld"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=none"
           - exp_labels: { severity: warning, etcd_cluster: hangs, pattern: '/b/*.db' }
             exp_annotations:
-              summary: "There is no recent backup of the etcd cluster."
-              description: "Cluster hangs: the files /b/*.db cannot be listed, so it is not known whether there is a backup. Do now: Find out why the exporter cannot list the backups of cluster hangs: a mount that hangs or is gone, a path that was changed, or its permissions."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdBackupOld.md"
+              summary: "etcd cluster has no recent backup."
+              description: "Cluster hangs: the exporter cannot list /b/*.db. Do now: Check the backup job and its directory, and run etcdctl snapshot save if there is no recent backup."
+              runbook_url: "etcd-probe-exporter runbook EtcdBackupOld"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=hangs"
       - eval_time: 50m
         alertname: EtcdBackupOld
         exp_alerts:
           - exp_labels: { severity: warning, etcd_cluster: hangs, pattern: '/b/*.db' }
             exp_annotations:
-              summary: "There is no recent backup of the etcd cluster."
-              description: "Cluster hangs: the files /b/*.db cannot be listed, so it is not known whether there is a backup. Do now: Find out why the exporter cannot list the backups of cluster hangs: a mount that hangs or is gone, a path that was changed, or its permissions."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdBackupOld.md"
+              summary: "etcd cluster has no recent backup."
+              description: "Cluster hangs: the exporter cannot list /b/*.db. Do now: Check the backup job and its directory, and run etcdctl snapshot save if there is no recent backup."
+              runbook_url: "etcd-probe-exporter runbook EtcdBackupOld"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=hangs"
-  - name: 'A backup of less than half the usual size is a ticket until a whole one follows; one that is a bit smaller, and the very first, are none'
+  - name: 'EtcdBackupSmall fires below half the usual size until a full backup follows, and ignores a slightly smaller or first backup'
     interval: 1m
     input_series:
       - series: 'etcd_probe_backup_newest_size_bytes{etcd_cluster="prod",pattern="/b/*.db",instance="x:10379",job="any"}'
@@ -104,9 +104,9 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, etcd_cluster: prod, pattern: '/b/*.db' }
             exp_annotations:
-              summary: "The newest backup of the etcd cluster is much smaller than those before it."
-              description: "Cluster prod: the newest backup among /b/*.db has 48% of the usual size. It was cut off, or much has been deleted from the database since. Do now: Check the newest backup of cluster prod with etcdutl snapshot status, and take another one by hand if it is damaged."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdBackupSmall.md"
+              summary: "Newest etcd backup is unusually small."
+              description: "Cluster prod: the newest backup matching /b/*.db is 48% of the usual size. Do now: Check the latest backup of cluster prod with etcdutl snapshot status. If it is damaged, take a new backup."
+              runbook_url: "etcd-probe-exporter runbook EtcdBackupSmall"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
       - eval_time: 65m
         alertname: EtcdBackupSmall

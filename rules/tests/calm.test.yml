@@ -1,8 +1,8 @@
-# Made to be read: each test says in its name what it holds. Steps are the interval; promtool's 1x7 is one sample and seven more.
+# Routine operations that must not trigger alerts. In promtool notation, 1x7 is eight samples of 1, one per interval.
 rule_files: [../etcd-probe.rules.yml, ../etcd-server.rules.yml, ../etcd-probe-exporter.rules.yml]
 evaluation_interval: 15s
 tests:
-  - name: 'A rolling restart of all three members, two minutes each'
+  - name: 'A rolling restart of three members, two minutes each, triggers no alert'
     interval: 15s
     input_series:
       - series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="a:2379",member_id="a1",member_name="m-a",instance="x:10379",job="any"}'
@@ -574,7 +574,7 @@ tests:
         alertname: EtcdProbeInternalError
       - eval_time: 34m
         alertname: EtcdProbeExporterDown
-  - name: 'A planned transfer of the leadership'
+  - name: 'A planned leadership transfer triggers no alert'
     interval: 15s
     input_series:
       - series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="a:2379",source="configured",instance="x:10379",job="any"}'
@@ -828,7 +828,7 @@ tests:
         alertname: EtcdWatchStalled
       - eval_time: 20m
         alertname: EtcdWriteErrorBudgetBurn
-  - name: 'Four minutes without a scrape'
+  - name: 'A four-minute scrape gap triggers no alert'
     interval: 15s
     input_series:
       - series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="a:2379",member_id="a1",member_name="m-a",instance="x:10379",job="any"}'
@@ -1204,7 +1204,7 @@ tests:
         alertname: EtcdProbeInternalError
       - eval_time: 20m
         alertname: EtcdProbeExporterDown
-  - name: 'A rolling restart as etcd''s own metrics see it'
+  - name: 'A rolling restart triggers no alert based on etcd''s own metrics'
     interval: 15s
     input_series:
       - series: 'etcd_disk_wal_fsync_duration_seconds_count{job="etcd",instance="a:2379"}'

@@ -1,8 +1,8 @@
-# Made to be read: each test says in its name what it holds. Time begins at 0: the end of a certificate is what is left of it then.
+# Certificate alerts. Test time starts at 0, so a certificate's expiry timestamp equals its remaining lifetime at the start.
 rule_files: [../etcd-probe.rules.yml, ../etcd-server.rules.yml, ../etcd-probe-exporter.rules.yml]
 evaluation_interval: 1m
 tests:
-  - name: 'Long lives: a ticket 30 days before the end and never sooner, a page a day before; a CA that ends is named, and its renewal resolves'
+  - name: 'Long-lived certificates warn 30 days and page one day before expiry; an expiring CA alerts until it is renewed'
     interval: 1m
     input_series:
       - series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="a:2379",source="configured",instance="x:10379",job="any"}'
@@ -25,7 +25,7 @@ tests:
         values: '1x800'
       - series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="e:2379",member_id="e1",member_name="m-e",instance="x:10379",job="any"}'
         values: '1x800'
-      # a: 10 of 90 days left. b: 31 of 365. c: its CA has 20. d: 25 hours of 365 days. e: peer side, 5 of 365.
+      # a: 10 of 90 days left. b: 31 of 365 days. c: its CA has 20 days. d: 25 hours of 365 days. e: peer certificate, 5 of 365 days.
       - series: 'etcd_probe_tls_peer_certificate_not_after_timestamp_seconds{etcd_cluster="prod",etcd_endpoint="a:2379",side="client",instance="x:10379",job="any"}'
         values: '864000x800'
       - series: 'etcd_probe_tls_peer_certificate_not_before_timestamp_seconds{etcd_cluster="prod",etcd_endpoint="a:2379",side="client",instance="x:10379",job="any"}'
@@ -68,68 +68,68 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m-a, node: a, side: client }
             exp_annotations:
-              summary: "A certificate of the etcd cluster, or of its prober, expires soon."
-              description: "Cluster prod: the certificate of endpoint a:2379 (member m-a) on node a (client side), or of a CA in its chain, is valid for another 9d 22h 59m 0s. Do now: Renew the certificate that a:2379 shows its clients, or the CA behind it if that is what ends; for a renewed certificate etcd needs no restart."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdCertificateExpiring.md"
+              summary: "etcd or exporter TLS certificate expires soon."
+              description: "Endpoint a:2379 (member m-a, node a, cluster prod): the certificate on its client port, or a CA in its chain, expires in 9d 22h 59m 0s. Do now: Renew the expiring certificate."
+              runbook_url: "etcd-probe-exporter runbook EtcdCertificateExpiring"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
           - exp_labels: { severity: warning, etcd_cluster: prod, etcd_endpoint: 'c:2379', etcd_member: m-c, node: c, side: client }
             exp_annotations:
-              summary: "A certificate of the etcd cluster, or of its prober, expires soon."
-              description: "Cluster prod: the certificate of endpoint c:2379 (member m-c) on node c (client side), or of a CA in its chain, is valid for another 19d 22h 59m 0s. Do now: Renew the certificate that c:2379 shows its clients, or the CA behind it if that is what ends; for a renewed certificate etcd needs no restart."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdCertificateExpiring.md"
+              summary: "etcd or exporter TLS certificate expires soon."
+              description: "Endpoint c:2379 (member m-c, node c, cluster prod): the certificate on its client port, or a CA in its chain, expires in 19d 22h 59m 0s. Do now: Renew the expiring certificate."
+              runbook_url: "etcd-probe-exporter runbook EtcdCertificateExpiring"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
           - exp_labels: { severity: warning, etcd_cluster: prod, etcd_endpoint: 'd:2379', etcd_member: m-d, node: d, side: client }
             exp_annotations:
-              summary: "A certificate of the etcd cluster, or of its prober, expires soon."
-              description: "Cluster prod: the certificate of endpoint d:2379 (member m-d) on node d (client side), or of a CA in its chain, is valid for another 23h 59m 0s. Do now: Renew the certificate that d:2379 shows its clients, or the CA behind it if that is what ends; for a renewed certificate etcd needs no restart."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdCertificateExpiring.md"
+              summary: "etcd or exporter TLS certificate expires soon."
+              description: "Endpoint d:2379 (member m-d, node d, cluster prod): the certificate on its client port, or a CA in its chain, expires in 23h 59m 0s. Do now: Renew the expiring certificate."
+              runbook_url: "etcd-probe-exporter runbook EtcdCertificateExpiring"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
           - exp_labels: { severity: warning, etcd_cluster: prod, etcd_endpoint: 'e:2379', etcd_member: m-e, node: e, side: peer }
             exp_annotations:
-              summary: "A certificate of the etcd cluster, or of its prober, expires soon."
-              description: "Cluster prod: the certificate of endpoint e:2379 (member m-e) on node e (peer side), or of a CA in its chain, is valid for another 4d 22h 59m 0s. Do now: Renew the certificate that member m-e shows the other members, or the CA behind it if that is what ends; for a renewed certificate etcd needs no restart."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdCertificateExpiring.md"
+              summary: "etcd or exporter TLS certificate expires soon."
+              description: "Endpoint e:2379 (member m-e, node e, cluster prod): the certificate on its peer port, or a CA in its chain, expires in 4d 22h 59m 0s. Do now: Renew the expiring certificate."
+              runbook_url: "etcd-probe-exporter runbook EtcdCertificateExpiring"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
           - exp_labels: { severity: warning, etcd_cluster: prod }
             exp_annotations:
-              summary: "A certificate of the etcd cluster, or of its prober, expires soon."
-              description: "Cluster prod: the certificate of the exporter itself is valid for another 4d 22h 59m 0s. Do now: Renew the exporter's client certificate for cluster prod; it reads the files again by itself."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdCertificateExpiring.md"
+              summary: "etcd or exporter TLS certificate expires soon."
+              description: "Cluster prod: the exporter's client certificate expires in 4d 22h 59m 0s. Do now: Renew the expiring certificate."
+              runbook_url: "etcd-probe-exporter runbook EtcdCertificateExpiring"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
       - eval_time: 2h
         alertname: EtcdCertificateExpiring
         exp_alerts:
           - exp_labels: { severity: warning, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m-a, node: a, side: client }
             exp_annotations:
-              summary: "A certificate of the etcd cluster, or of its prober, expires soon."
-              description: "Cluster prod: the certificate of endpoint a:2379 (member m-a) on node a (client side), or of a CA in its chain, is valid for another 9d 22h 0m 0s. Do now: Renew the certificate that a:2379 shows its clients, or the CA behind it if that is what ends; for a renewed certificate etcd needs no restart."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdCertificateExpiring.md"
+              summary: "etcd or exporter TLS certificate expires soon."
+              description: "Endpoint a:2379 (member m-a, node a, cluster prod): the certificate on its client port, or a CA in its chain, expires in 9d 22h 0m 0s. Do now: Renew the expiring certificate."
+              runbook_url: "etcd-probe-exporter runbook EtcdCertificateExpiring"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
           - exp_labels: { severity: warning, etcd_cluster: prod, etcd_endpoint: 'c:2379', etcd_member: m-c, node: c, side: client }
             exp_annotations:
-              summary: "A certificate of the etcd cluster, or of its prober, expires soon."
-              description: "Cluster prod: the certificate of endpoint c:2379 (member m-c) on node c (client side), or of a CA in its chain, is valid for another 19d 22h 0m 0s. Do now: Renew the certificate that c:2379 shows its clients, or the CA behind it if that is what ends; for a renewed certificate etcd needs no restart."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdCertificateExpiring.md"
+              summary: "etcd or exporter TLS certificate expires soon."
+              description: "Endpoint c:2379 (member m-c, node c, cluster prod): the certificate on its client port, or a CA in its chain, expires in 19d 22h 0m 0s. Do now: Renew the expiring certificate."
+              runbook_url: "etcd-probe-exporter runbook EtcdCertificateExpiring"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
           - exp_labels: { severity: warning, etcd_cluster: prod, etcd_endpoint: 'd:2379', etcd_member: m-d, node: d, side: client }
             exp_annotations:
-              summary: "A certificate of the etcd cluster, or of its prober, expires soon."
-              description: "Cluster prod: the certificate of endpoint d:2379 (member m-d) on node d (client side), or of a CA in its chain, is valid for another 23h 0m 0s. Do now: Renew the certificate that d:2379 shows its clients, or the CA behind it if that is what ends; for a renewed certificate etcd needs no restart."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdCertificateExpiring.md"
+              summary: "etcd or exporter TLS certificate expires soon."
+              description: "Endpoint d:2379 (member m-d, node d, cluster prod): the certificate on its client port, or a CA in its chain, expires in 23h 0m 0s. Do now: Renew the expiring certificate."
+              runbook_url: "etcd-probe-exporter runbook EtcdCertificateExpiring"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
           - exp_labels: { severity: warning, etcd_cluster: prod, etcd_endpoint: 'e:2379', etcd_member: m-e, node: e, side: peer }
             exp_annotations:
-              summary: "A certificate of the etcd cluster, or of its prober, expires soon."
-              description: "Cluster prod: the certificate of endpoint e:2379 (member m-e) on node e (peer side), or of a CA in its chain, is valid for another 4d 22h 0m 0s. Do now: Renew the certificate that member m-e shows the other members, or the CA behind it if that is what ends; for a renewed certificate etcd needs no restart."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdCertificateExpiring.md"
+              summary: "etcd or exporter TLS certificate expires soon."
+              description: "Endpoint e:2379 (member m-e, node e, cluster prod): the certificate on its peer port, or a CA in its chain, expires in 4d 22h 0m 0s. Do now: Renew the expiring certificate."
+              runbook_url: "etcd-probe-exporter runbook EtcdCertificateExpiring"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
           - exp_labels: { severity: critical, etcd_cluster: prod, etcd_endpoint: 'd:2379', etcd_member: m-d, node: d, side: client }
             exp_annotations:
-              summary: "A certificate of the etcd cluster, or of its prober, is about to expire."
-              description: "Cluster prod: the certificate of endpoint d:2379 (member m-d) on node d (client side), or of a CA in its chain, is valid for another 23h 0m 0s. After that, connections that need it fail; members that cannot connect to each other lose the quorum. Do now: Renew the certificate that d:2379 shows its clients, or the CA behind it if that is what ends; for a renewed certificate etcd needs no restart."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdCertificateExpiring.md"
+              summary: "etcd or exporter TLS certificate is about to expire."
+              description: "Endpoint d:2379 (member m-d, node d, cluster prod): the certificate on its client port, or a CA in its chain, expires in 23h 0m 0s. New TLS connections will then fail. Do now: Renew the expiring certificate."
+              runbook_url: "etcd-probe-exporter runbook EtcdCertificateExpiring"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
-  - name: 'Short lives: one that is renewed every day holds no ticket for ever, and pages when its renewal is long overdue'
+  - name: 'Short-lived certificates do not warn permanently, and page when renewal is long overdue'
     interval: 1m
     input_series:
       - series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="a:2379",source="configured",instance="x:10379",job="any"}'
@@ -140,7 +140,7 @@ tests:
         values: '1x800'
       - series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="b:2379",member_id="b1",member_name="m-b",instance="x:10379",job="any"}'
         values: '1x800'
-      # a lives a day and has twelve hours left; b is its renewed sibling.
+      # a is valid for one day and has twelve hours left. b is the same kind of certificate, but renewed.
       - series: 'etcd_probe_tls_peer_certificate_not_after_timestamp_seconds{etcd_cluster="prod",etcd_endpoint="a:2379",side="client",instance="x:10379",job="any"}'
         values: '43200x800'
       - series: 'etcd_probe_tls_peer_certificate_not_before_timestamp_seconds{etcd_cluster="prod",etcd_endpoint="a:2379",side="client",instance="x:10379",job="any"}'
@@ -161,22 +161,22 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m-a, node: a, side: client }
             exp_annotations:
-              summary: "A certificate of the etcd cluster, or of its prober, expires soon."
-              description: "Cluster prod: the certificate of endpoint a:2379 (member m-a) on node a (client side), or of a CA in its chain, is valid for another 6h 0m 0s. Do now: Renew the certificate that a:2379 shows its clients, or the CA behind it if that is what ends; for a renewed certificate etcd needs no restart."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdCertificateExpiring.md"
+              summary: "etcd or exporter TLS certificate expires soon."
+              description: "Endpoint a:2379 (member m-a, node a, cluster prod): the certificate on its client port, or a CA in its chain, expires in 6h 0m 0s. Do now: Renew the expiring certificate."
+              runbook_url: "etcd-probe-exporter runbook EtcdCertificateExpiring"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
       - eval_time: 10h
         alertname: EtcdCertificateExpiring
         exp_alerts:
           - exp_labels: { severity: warning, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m-a, node: a, side: client }
             exp_annotations:
-              summary: "A certificate of the etcd cluster, or of its prober, expires soon."
-              description: "Cluster prod: the certificate of endpoint a:2379 (member m-a) on node a (client side), or of a CA in its chain, is valid for another 2h 0m 0s. Do now: Renew the certificate that a:2379 shows its clients, or the CA behind it if that is what ends; for a renewed certificate etcd needs no restart."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdCertificateExpiring.md"
+              summary: "etcd or exporter TLS certificate expires soon."
+              description: "Endpoint a:2379 (member m-a, node a, cluster prod): the certificate on its client port, or a CA in its chain, expires in 2h 0m 0s. Do now: Renew the expiring certificate."
+              runbook_url: "etcd-probe-exporter runbook EtcdCertificateExpiring"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
           - exp_labels: { severity: critical, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m-a, node: a, side: client }
             exp_annotations:
-              summary: "A certificate of the etcd cluster, or of its prober, is about to expire."
-              description: "Cluster prod: the certificate of endpoint a:2379 (member m-a) on node a (client side), or of a CA in its chain, is valid for another 2h 0m 0s. After that, connections that need it fail; members that cannot connect to each other lose the quorum. Do now: Renew the certificate that a:2379 shows its clients, or the CA behind it if that is what ends; for a renewed certificate etcd needs no restart."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdCertificateExpiring.md"
+              summary: "etcd or exporter TLS certificate is about to expire."
+              description: "Endpoint a:2379 (member m-a, node a, cluster prod): the certificate on its client port, or a CA in its chain, expires in 2h 0m 0s. New TLS connections will then fail. Do now: Renew the expiring certificate."
+              runbook_url: "etcd-probe-exporter runbook EtcdCertificateExpiring"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"

@@ -1,7 +1,7 @@
 rule_files: [../etcd-probe.rules.yml]
 evaluation_interval: 15s
 tests:
-  - name: 'Distance is not slowness: every write takes more than half a second, and only what comes on top of the way counts'
+  - name: 'High RTT does not count as slow writes, even when every write takes more than 500ms'
     interval: 15s
     input_series:
       - series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="a:2379",source="configured",instance="x:10379",job="any"}'

@@ -1,9 +1,9 @@
-# At the edge of every threshold and duration, and between exporters, clusters and endpoints that differ in one label alone: what
-# eng/mutate-rules.sh changes shows here. Each test says in its name what it holds. 1x400 is one sample and four hundred more.
+# Boundary tests for every threshold and duration, and isolation tests for exporters, clusters and endpoints that differ in only one label.
+# They detect the mutations made by eng/mutate-rules.sh. In promtool notation, 1x400 is 401 samples of 1.
 rule_files: [../etcd-probe.rules.yml, ../etcd-server.rules.yml, ../etcd-probe-exporter.rules.yml]
 evaluation_interval: 15s
 tests:
-  - name: 'EtcdEndpointWriteStalled: another exporter, cluster or endpoint whose backend hangs does not hold back this one'
+  - name: 'EtcdEndpointWriteStalled: a backend stall on another exporter, cluster or endpoint does not suppress the alert'
     interval: 15s
     input_series:
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",job="any",instance="x:10379",source="configured"}', values: '1x400' }
@@ -27,7 +27,7 @@ tests:
         eval_time: 1m
         exp_samples:
           - { labels: '{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",node="x"}', value: 1 }
-  - name: 'EtcdEndpointWriteStalled: a backend that hangs counts after 90 s of its own'
+  - name: 'EtcdEndpointWriteStalled: a backend stall counts after 90s on the same endpoint'
     interval: 15s
     input_series:
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",job="any",instance="x:10379",source="configured"}', values: '1x400' }
@@ -49,7 +49,7 @@ tests:
         eval_time: 6m
         exp_samples:
           - { labels: '{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",node="x"}', value: 1 }
-  - name: 'EtcdEndpointWriteStalled: each kind of evidence counts beside the others'
+  - name: 'EtcdEndpointWriteStalled: each condition triggers the alert independently'
     interval: 15s
     input_series:
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",job="any",instance="x:10379",source="configured"}', values: '1x400' }
@@ -68,7 +68,7 @@ tests:
           - { labels: '{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",node="y"}', value: 1 }
           - { labels: '{etcd_cluster="other",etcd_endpoint="127.0.0.1:2379",node="x"}', value: 1 }
           - { labels: '{etcd_cluster="prod",etcd_endpoint="b:2379",node="b"}', value: 1 }
-  - name: 'EtcdEndpointWriteStalled: a write on its way counts beside states'
+  - name: 'EtcdEndpointWriteStalled: an in-flight write counts in addition to the stalled states'
     interval: 15s
     input_series:
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",job="any",instance="x:10379",source="configured"}', values: '1x400' }
@@ -91,7 +91,7 @@ tests:
           - { labels: '{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",node="y"}', value: 1 }
           - { labels: '{etcd_cluster="other",etcd_endpoint="127.0.0.1:2379",node="x"}', value: 1 }
           - { labels: '{etcd_cluster="prod",etcd_endpoint="b:2379",node="b"}', value: 1 }
-  - name: 'EtcdEndpointWriteStalled: a write that has been on its way for three seconds, and a local read that has not'
+  - name: 'EtcdEndpointWriteStalled: requires a write in flight for three seconds and a serializable read that is not blocked'
     interval: 15s
     input_series:
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="a:2379",job="any",instance="x:10379",source="configured"}', values: '1x400' }
@@ -115,7 +115,7 @@ tests:
         eval_time: 2m
         exp_samples:
           - { labels: '{etcd_cluster="prod",etcd_endpoint="a:2379",node="a"}', value: 1 }
-  - name: 'EtcdEndpointWriteStalled: whether local reads succeed is asked of the same exporter and endpoint'
+  - name: 'EtcdEndpointWriteStalled: serializable read success is matched by exporter and endpoint'
     interval: 15s
     input_series:
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",job="any",instance="x:10379",source="configured"}', values: '1x400' }
@@ -148,7 +148,7 @@ tests:
     promql_expr_test:
       - expr: 'count by (etcd_cluster, etcd_endpoint, node) (ALERTS{alertname="EtcdEndpointWriteStalled",alertstate="firing"}) > bool 0'
         eval_time: 3m
-  - name: 'EtcdEndpointWriteStalled: whether local reads end is asked of the same exporter and endpoint'
+  - name: 'EtcdEndpointWriteStalled: serializable read in-flight time is matched by exporter and endpoint'
     interval: 15s
     input_series:
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",job="any",instance="x:10379",source="configured"}', values: '1x400' }
@@ -181,7 +181,7 @@ tests:
     promql_expr_test:
       - expr: 'count by (etcd_cluster, etcd_endpoint, node) (ALERTS{alertname="EtcdEndpointWriteStalled",alertstate="firing"}) > bool 0'
         eval_time: 3m
-  - name: 'EtcdEndpointWriteStalled: whether it was healthy is asked of the same exporter and endpoint'
+  - name: 'EtcdEndpointWriteStalled: the healthy state is matched by exporter and endpoint'
     interval: 15s
     input_series:
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",job="any",instance="x:10379",source="configured"}', values: '1x400' }
@@ -214,7 +214,7 @@ tests:
     promql_expr_test:
       - expr: 'count by (etcd_cluster, etcd_endpoint, node) (ALERTS{alertname="EtcdEndpointWriteStalled",alertstate="firing"}) > bool 0'
         eval_time: 3m
-  - name: 'EtcdEndpointWriteStalled: a write on its way says nothing where the cluster does not write'
+  - name: 'EtcdEndpointWriteStalled: an in-flight write does not count while the cluster is not writable'
     interval: 15s
     input_series:
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",job="any",instance="x:10379",source="configured"}', values: '1x400' }
@@ -235,7 +235,7 @@ tests:
         eval_time: 3m
         exp_samples:
           - { labels: '{etcd_cluster="other",etcd_endpoint="127.0.0.1:2379",node="x"}', value: 1 }
-  - name: 'EtcdEndpointWriteStalled: members on one host, sidecars under one address, and a lone member that do not apply'
+  - name: 'EtcdEndpointWriteStalled: apply stalls with members on one host, sidecars that share an address, and a single-member cluster'
     interval: 15s
     input_series:
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="host",etcd_endpoint="a:1",job="any",instance="x:10379",source="configured"}', values: '1x400' }
@@ -269,7 +269,7 @@ tests:
           - { labels: '{etcd_cluster="lone",etcd_endpoint="a:1",node="a"}', value: 1 }
           - { labels: '{etcd_cluster="two",etcd_endpoint="a:1",node="a"}', value: 1 }
           - { labels: '{etcd_cluster="two",etcd_endpoint="b:1",node="b"}', value: 1 }
-  - name: 'EtcdDiskStalled: whether a member has a leader is asked of the same exporter and endpoint'
+  - name: 'EtcdDiskStalled: has_leader is matched by exporter and endpoint'
     interval: 15s
     input_series:
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",job="any",instance="x:10379",source="configured"}', values: '1x400' }
@@ -294,7 +294,7 @@ tests:
         eval_time: 30s
         exp_samples:
           - { labels: '{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",node="x"}', value: 1 }
-  - name: 'EtcdDiskStalled: a cluster that writes says nothing of another'
+  - name: 'EtcdDiskStalled: a different cluster being writable does not count'
     interval: 15s
     input_series:
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",job="any",instance="x:10379",source="configured"}', values: '1x400' }
@@ -304,7 +304,7 @@ tests:
     promql_expr_test:
       - expr: 'count by (etcd_cluster, etcd_endpoint, node) (ALERTS{alertname="EtcdDiskStalled",alertstate="firing"}) > bool 0'
         eval_time: 2m
-  - name: 'EtcdWatchStalled: by exporter, cluster and endpoint'
+  - name: 'EtcdWatchStalled: matched by exporter, cluster and endpoint'
     interval: 15s
     input_series:
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",job="any",instance="x:10379",source="configured"}', values: '1x400' }
@@ -320,7 +320,7 @@ tests:
         eval_time: 2m
         exp_samples:
           - { labels: '{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",node="x"}', value: 1 }
-  - name: 'EtcdLeaseFailing: a page where none is renewed, a ticket where one ended early or does not end'
+  - name: 'EtcdLeaseFailing: critical when renewals fail, warning when a lease expires early or never expires'
     interval: 15s
     input_series:
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="a:2379",job="any",instance="x:10379",source="configured"}', values: '1x400' }
@@ -348,23 +348,23 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, etcd_cluster: prod, etcd_endpoint: 'a:2379', node: a }
             exp_annotations:
-              summary: "Leases through one etcd endpoint are not renewed."
-              description: "Endpoint a:2379 on node a, cluster prod, takes writes, and has renewed no lease for 2 minutes. Clients that hold a lock or a leadership through it lose it when its time is over. Do now: Repair the way from node a to the leader's peer port (2380): a firewall, or a peer certificate that has ended, keeps a:2379 from renewing leases."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdLeaseFailing.md"
+              summary: "Lease renewals through an etcd endpoint are failing."
+              description: "Endpoint a:2379 (node a, cluster prod): lease renewals have failed for 2 minutes, although writes succeed. Its clients lose their locks when their leases expire. Do now: Run etcd-probe-exporter check to find the cause."
+              runbook_url: "etcd-probe-exporter runbook EtcdLeaseFailing"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
           - exp_labels: { severity: warning, etcd_cluster: prod, etcd_endpoint: 'b:2379', node: b }
             exp_annotations:
-              summary: "An etcd lease ended before its time, or does not end."
-              description: "Endpoint b:2379 on node b, cluster prod, showed that etcd keeps a lease for another time than it promises (trouble: ended_early): two clients may hold one lock, or none can take it. Do now: Make whoever holds a lock or a leadership in etcd take it again, for two may hold the same one; etcd before 3.4.31 and 3.5.13 ends leases early by itself: upgrade it."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdLeaseFailing.md"
+              summary: "etcd lease expired early or failed to expire."
+              description: "Endpoint b:2379 (node b, cluster prod): a probe lease expired before its TTL or failed to expire. Two clients may hold the same lock, or a lock may never be released. Do now: Run etcd-probe-exporter check to find the cause."
+              runbook_url: "etcd-probe-exporter runbook EtcdLeaseFailing"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
           - exp_labels: { severity: warning, etcd_cluster: prod, etcd_endpoint: 'c:2379', node: c }
             exp_annotations:
-              summary: "An etcd lease ended before its time, or does not end."
-              description: "Endpoint c:2379 on node c, cluster prod, showed that etcd keeps a lease for another time than it promises (trouble: never_ends): two clients may hold one lock, or none can take it. Do now: Count the leases with etcdctl lease list: stop what takes tens of thousands, or, if there are few, move the leadership to another member."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdLeaseFailing.md"
+              summary: "etcd lease expired early or failed to expire."
+              description: "Endpoint c:2379 (node c, cluster prod): a probe lease expired before its TTL or failed to expire. Two clients may hold the same lock, or a lock may never be released. Do now: Run etcd-probe-exporter check to find the cause."
+              runbook_url: "etcd-probe-exporter runbook EtcdLeaseFailing"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
-  - name: 'EtcdProbeConfigRefused: as long as the newest file is refused'
+  - name: 'EtcdProbeConfigRefused: fires while the latest configuration file is rejected'
     interval: 1m
     input_series:
       - { series: 'etcd_probe_exporter_config_last_reload_successful{job="any",instance="x:10379"}', values: '1x5 0x10 1x30' }
@@ -378,7 +378,7 @@ tests:
           - { labels: '{instance="x:10379",severity="warning"}', value: 1 }
       - expr: 'count by (instance, severity) (ALERTS{alertname="EtcdProbeConfigRefused",alertstate="firing"})'
         eval_time: 30m
-  - name: 'EtcdLargePacketsLost: only where they are'
+  - name: 'EtcdLargePacketsLost: fires only for the affected endpoint'
     interval: 15s
     input_series:
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="a:2379",job="any",instance="x:10379",source="configured"}', values: '1x400' }
@@ -392,7 +392,7 @@ tests:
         eval_time: 1m
         exp_samples:
           - { labels: '{etcd_endpoint="a:2379",severity="warning"}', value: 1 }
-  - name: 'EtcdWatchStarved: only where it waits for half a second or longer'
+  - name: 'EtcdWatchStarved: fires only for a delay of at least 500ms'
     interval: 15s
     input_series:
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="a:2379",job="any",instance="x:10379",source="configured"}', values: '1x400' }
@@ -406,7 +406,7 @@ tests:
         eval_time: 1m
         exp_samples:
           - { labels: '{etcd_endpoint="a:2379",severity="warning"}', value: 1 }
-  - name: 'EtcdProbeDiskSlow: one write in ten above 25 ms, or one that hangs'
+  - name: 'EtcdProbeDiskSlow: fires for a p90 above 25ms or for a blocked write'
     interval: 1m
     input_series:
       - { series: 'etcd_probe_disk_sync_duration_seconds_bucket{job="any",instance="slow:10379",le="0.016"}', values: '0+5x60' }
@@ -427,7 +427,7 @@ tests:
         exp_samples:
           - { labels: '{instance="slow:10379",severity="warning"}', value: 1 }
           - { labels: '{instance="hangs:10379",severity="warning"}', value: 1 }
-  - name: 'EtcdEndpointDown: every state in which no client is served'
+  - name: 'EtcdEndpointDown: fires for every state in which the endpoint serves no clients'
     interval: 15s
     input_series:
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="defragmenting:2379",job="any",instance="x:10379",source="configured"}', values: '1x400' }
@@ -457,7 +457,7 @@ tests:
           - { labels: '{etcd_cluster="prod",etcd_endpoint="tls-error:2379",node="tls-error"}', value: 1 }
           - { labels: '{etcd_cluster="prod",etcd_endpoint="unauthorized:2379",node="unauthorized"}', value: 1 }
           - { labels: '{etcd_cluster="prod",etcd_endpoint="unknown:2379",node="unknown"}', value: 1 }
-  - name: 'EtcdEndpointDown: a member without a leader counts beside others, and only where others have one'
+  - name: 'EtcdEndpointDown: a member without a leader also counts, but only if the cluster has a leader'
     interval: 15s
     input_series:
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",job="any",instance="x:10379",source="configured"}', values: '1x400' }
@@ -481,7 +481,7 @@ tests:
           - { labels: '{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",node="y"}', value: 1 }
           - { labels: '{etcd_cluster="other",etcd_endpoint="127.0.0.1:2379",node="x"}', value: 1 }
           - { labels: '{etcd_cluster="prod",etcd_endpoint="b:2379",node="b"}', value: 1 }
-  - name: 'EtcdProbeSlowWrites: the state, by exporter, cluster and endpoint'
+  - name: 'EtcdProbeSlowWrites: the slow state is matched by exporter, cluster and endpoint'
     interval: 15s
     input_series:
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",job="any",instance="x:10379",source="configured"}', values: '1x400' }
@@ -497,7 +497,7 @@ tests:
         eval_time: 1m
         exp_samples:
           - { labels: '{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",node="x"}', value: 1 }
-  - name: 'EtcdProbeSlowWrites: a twentieth of the writes, counted over all exporters'
+  - name: 'EtcdProbeSlowWrites: the 5% threshold applies across all exporters'
     interval: 15s
     input_series:
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="a:2379",job="any",instance="x:10379",source="configured"}', values: '1x400' }
@@ -518,7 +518,7 @@ tests:
         eval_time: 20m
         exp_samples:
           - { labels: '{etcd_cluster="prod",etcd_endpoint="a:2379",node="a"}', value: 1 }
-  - name: 'EtcdClusterWritesFailing, EtcdClusterReadsFailing, EtcdNoLeader: not while one exporter says otherwise'
+  - name: 'EtcdClusterWritesFailing, EtcdClusterReadsFailing, EtcdNoLeader: do not fire while one exporter sees a healthy cluster'
     interval: 15s
     input_series:
       - { series: 'etcd_probe_cluster_writable{etcd_cluster="sick",job="any",instance="x:10379"}', values: '0x400' }
@@ -552,7 +552,7 @@ tests:
         eval_time: 1m
         exp_samples:
           - { labels: '{etcd_cluster="sick"}', value: 1 }
-  - name: 'EtcdQuorumLost, EtcdFaultToleranceExhausted: as the exporter says that sees least'
+  - name: 'EtcdQuorumLost, EtcdFaultToleranceExhausted: use the lowest failure tolerance that any exporter reports'
     interval: 15s
     input_series:
       - { series: 'etcd_probe_cluster_failure_tolerance{etcd_cluster="lost",job="any",instance="x:10379"}', values: '-1x400' }
@@ -581,7 +581,7 @@ tests:
         eval_time: 5m
         exp_samples:
           - { labels: '{etcd_cluster="last"}', value: 1 }
-  - name: 'EtcdSplitBrain, EtcdTermDivergence, EtcdMemberListMismatch: one exporter that sees it is enough'
+  - name: 'EtcdSplitBrain, EtcdTermDivergence, EtcdMemberListMismatch: fire if any one exporter reports the condition'
     interval: 15s
     input_series:
       - { series: 'etcd_probe_cluster_split_brain{etcd_cluster="split",state="confirmed",job="any",instance="x:10379"}', values: '1x400' }
@@ -618,7 +618,7 @@ tests:
         exp_samples:
           - { labels: '{etcd_cluster="list",kind="not_probed"}', value: 1 }
           - { labels: '{etcd_cluster="list",kind="duplicate_member"}', value: 1 }
-  - name: 'EtcdWriteErrorBudgetBurn: pages above 1.44 percent in an hour and in five minutes, from three on'
+  - name: 'EtcdWriteErrorBudgetBurn: critical above 1.44% over both 1h and 5m, with at least three failures'
     interval: 1m
     input_series:
       - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="hour",operation="put",job="any",instance="x"}', values: '0+50x400' }
@@ -652,7 +652,7 @@ tests:
           - { labels: '{etcd_cluster="hour"}', value: 1 }
           - { labels: '{etcd_cluster="minutes"}', value: 1 }
           - { labels: '{etcd_cluster="few"}', value: 1 }
-  - name: 'EtcdWriteErrorBudgetBurn: pages after two minutes'
+  - name: 'EtcdWriteErrorBudgetBurn: critical after two minutes'
     interval: 1m
     input_series:
       - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="sudden",operation="put",job="any",instance="x"}', values: '0+50x400' }
@@ -666,7 +666,7 @@ tests:
         eval_time: 1h45m
         exp_samples:
           - { labels: '{etcd_cluster="sudden"}', value: 1 }
-  - name: 'EtcdWriteErrorBudgetBurn: is a ticket above 0.6 percent in six hours and in thirty minutes, after a quarter of an hour'
+  - name: 'EtcdWriteErrorBudgetBurn: warning above 0.6% over both 6h and 30m, after 15 minutes'
     interval: 1m
     input_series:
       - { series: 'etcd_probe_cluster_attempts_total{etcd_cluster="hours",operation="put",job="any",instance="x"}', values: '0+50x400' }
@@ -706,7 +706,7 @@ tests:
           - { labels: '{etcd_cluster="hours"}', value: 1 }
           - { labels: '{etcd_cluster="minutes"}', value: 1 }
           - { labels: '{etcd_cluster="few"}', value: 1 }
-  - name: 'EtcdWriteLatencyBudgetBurn: pages above 1.44 percent in an hour and in five minutes, from three on'
+  - name: 'EtcdWriteLatencyBudgetBurn: critical above 1.44% over both 1h and 5m, with at least three slow writes'
     interval: 1m
     input_series:
       - { series: 'etcd_probe_cluster_duration_seconds_count{etcd_cluster="hour",operation="put",job="any",instance="x"}', values: '0+50x400' }
@@ -740,7 +740,7 @@ tests:
           - { labels: '{etcd_cluster="hour"}', value: 1 }
           - { labels: '{etcd_cluster="minutes"}', value: 1 }
           - { labels: '{etcd_cluster="few"}', value: 1 }
-  - name: 'EtcdWriteLatencyBudgetBurn: pages after two minutes'
+  - name: 'EtcdWriteLatencyBudgetBurn: critical after two minutes'
     interval: 1m
     input_series:
       - { series: 'etcd_probe_cluster_duration_seconds_count{etcd_cluster="sudden",operation="put",job="any",instance="x"}', values: '0+50x400' }
@@ -754,7 +754,7 @@ tests:
         eval_time: 1h45m
         exp_samples:
           - { labels: '{etcd_cluster="sudden"}', value: 1 }
-  - name: 'EtcdWriteLatencyBudgetBurn: is a ticket above 0.6 percent in six hours and in thirty minutes, after a quarter of an hour'
+  - name: 'EtcdWriteLatencyBudgetBurn: warning above 0.6% over both 6h and 30m, after 15 minutes'
     interval: 1m
     input_series:
       - { series: 'etcd_probe_cluster_duration_seconds_count{etcd_cluster="hours",operation="put",job="any",instance="x"}', values: '0+50x400' }
@@ -794,7 +794,7 @@ tests:
           - { labels: '{etcd_cluster="hours"}', value: 1 }
           - { labels: '{etcd_cluster="minutes"}', value: 1 }
           - { labels: '{etcd_cluster="few"}', value: 1 }
-  - name: 'EtcdStaleLeader: the member that claims to lead, by cluster, beside one that only the cluster tells of'
+  - name: 'EtcdStaleLeader: names the stale leader per cluster, and falls back to a cluster-level alert'
     interval: 15s
     input_series:
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="a:2379",job="any",instance="x:10379",source="configured"}', values: '1x400' }
@@ -827,7 +827,7 @@ tests:
           - { labels: '{etcd_cluster="prod",etcd_endpoint="a:2379",node="a"}', value: 1 }
           - { labels: '{etcd_cluster="other",etcd_endpoint="b:2379",node="b"}', value: 1 }
           - { labels: '{etcd_cluster="hidden"}', value: 1 }
-  - name: 'EtcdFrequentLeaderChanges: the exporter that has seen most'
+  - name: 'EtcdFrequentLeaderChanges: uses the highest count that any exporter reports'
     interval: 15s
     input_series:
       - { series: 'etcd_probe_cluster_leader_changes_total{etcd_cluster="prod",job="any",instance="x:10379"}', values: '0x8 4x200' }
@@ -839,7 +839,7 @@ tests:
         eval_time: 7m30s
         exp_samples:
           - { labels: '{etcd_cluster="prod"}', value: 1 }
-  - name: 'EtcdAlarmNoSpace: each member by its own name, in each cluster; one that nobody probes; one that only its state tells of'
+  - name: 'EtcdAlarmNoSpace: fires per member and cluster, for an unprobed member, and from the endpoint state alone'
     interval: 15s
     input_series:
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="a:2379",job="any",instance="x:10379",source="configured"}', values: '1x400' }
@@ -884,7 +884,7 @@ tests:
           - { labels: '{etcd_cluster="other",alarm_member_id="c1"}', value: 1 }
           - { labels: '{etcd_cluster="unnamed",alarm_member_id="a1"}', value: 1 }
           - { labels: '{etcd_cluster="hidden"}', value: 1 }
-  - name: 'EtcdAlarmCorrupt: each member by its own name, in each cluster; one that nobody probes; one that only its state tells of'
+  - name: 'EtcdAlarmCorrupt: fires per member and cluster, for an unprobed member, and from the endpoint state alone'
     interval: 15s
     input_series:
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="a:2379",job="any",instance="x:10379",source="configured"}', values: '1x400' }
@@ -929,7 +929,7 @@ tests:
           - { labels: '{etcd_cluster="other",alarm_member_id="c1"}', value: 1 }
           - { labels: '{etcd_cluster="unnamed",alarm_member_id="a1"}', value: 1 }
           - { labels: '{etcd_cluster="hidden"}', value: 1 }
-  - name: 'EtcdLearnerLagging: five thousand entries behind the furthest member of its own cluster'
+  - name: 'EtcdLearnerLagging: fires above 5000 entries behind the most advanced member of the same cluster'
     interval: 15s
     input_series:
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="far",etcd_endpoint="a:2379",job="any",instance="x:10379",source="configured"}', values: '1x400' }
@@ -960,7 +960,7 @@ tests:
         eval_time: 15m
         exp_samples:
           - { labels: '{etcd_cluster="far",etcd_endpoint="l:2379",node="l"}', value: 1 }
-  - name: 'EtcdLearnerLagging: whether a member is a learner is asked of the same exporter and endpoint'
+  - name: 'EtcdLearnerLagging: learner status is matched by exporter and endpoint'
     interval: 15s
     input_series:
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",job="any",instance="x:10379",source="configured"}', values: '1x400' }
@@ -978,7 +978,7 @@ tests:
     promql_expr_test:
       - expr: 'count by (etcd_cluster, etcd_endpoint, node) (ALERTS{alertname="EtcdLearnerLagging",alertstate="firing"}) > bool 0'
         eval_time: 40m
-  - name: 'EtcdLearnerLagging: whether a member was a learner 45 minutes ago is asked of the same exporter and endpoint'
+  - name: 'EtcdLearnerLagging: learner status 45 minutes ago is matched by exporter and endpoint'
     interval: 15s
     input_series:
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",job="any",instance="x:10379",source="configured"}', values: '1x400' }
@@ -994,7 +994,7 @@ tests:
     promql_expr_test:
       - expr: 'count by (etcd_cluster, etcd_endpoint, node) (ALERTS{alertname="EtcdLearnerLagging",alertstate="firing"}) > bool 0'
         eval_time: 1h6m
-  - name: 'EtcdLearnerLagging: a learner for an hour'
+  - name: 'EtcdLearnerLagging: fires for a member that has been a learner for an hour'
     interval: 15s
     input_series:
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",job="any",instance="x:10379",source="configured"}', values: '1x400' }
@@ -1010,7 +1010,7 @@ tests:
         eval_time: 1h
         exp_samples:
           - { labels: '{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",node="x"}', value: 1 }
-  - name: 'EtcdVersionsDiffer: after an hour, in the cluster that has two'
+  - name: 'EtcdVersionsDiffer: fires after an hour, only for the cluster with two versions'
     interval: 15s
     input_series:
       - { series: 'etcd_probe_member_info{etcd_cluster="prod",etcd_endpoint="a:2379",version="3.5.16",member_id="a",job="any",instance="x:10379"}', values: '1x400' }
@@ -1026,7 +1026,7 @@ tests:
         eval_time: 1h
         exp_samples:
           - { labels: '{etcd_cluster="prod"}', value: 1 }
-  - name: 'EtcdDatabaseFillingUp: pages at 95 percent of the quota, as the exporter says that sees most'
+  - name: 'EtcdDatabaseFillingUp: critical above 95% of the quota, using the highest value that any exporter reports'
     interval: 15s
     input_series:
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",job="any",instance="x:10379",source="configured"}', values: '1x400' }
@@ -1051,7 +1051,7 @@ tests:
         eval_time: 1m
         exp_samples:
           - { labels: '{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",node="x"}', value: 1 }
-  - name: 'EtcdDatabaseFillingUp: is a ticket when four hours are left by the growth of an hour and of a quarter of one'
+  - name: 'EtcdDatabaseFillingUp: warning when both the 1h and 15m growth rates leave less than four hours'
     interval: 1m
     input_series:
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="soon:2379",job="any",instance="x:10379",source="configured"}', values: '1x400' }
@@ -1071,7 +1071,7 @@ tests:
         eval_time: 1h49m
         exp_samples:
           - { labels: '{etcd_cluster="prod",etcd_endpoint="soon:2379",node="soon"}', value: 1 }
-  - name: 'EtcdDatabaseFillingUp: both growths are those of the same exporter and endpoint; a quarter of an hour'
+  - name: 'EtcdDatabaseFillingUp: both growth rates are matched by exporter and endpoint'
     interval: 1m
     input_series:
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",job="any",instance="x:10379",source="configured"}', values: '1x400' }
@@ -1092,7 +1092,7 @@ tests:
     promql_expr_test:
       - expr: 'count by (etcd_cluster, etcd_endpoint, node) (ALERTS{alertname="EtcdDatabaseFillingUp",alertstate="firing",severity="warning"}) > bool 0'
         eval_time: 1h48m
-  - name: 'EtcdDatabaseFillingUp: a ticket after a quarter of an hour'
+  - name: 'EtcdDatabaseFillingUp: warning after 15 minutes'
     interval: 15s
     input_series:
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",job="any",instance="x:10379",source="configured"}', values: '1x400' }
@@ -1109,7 +1109,7 @@ tests:
         eval_time: 15m15s
         exp_samples:
           - { labels: '{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",node="x"}', value: 1 }
-  - name: 'EtcdWalFsyncSlow (warning): a p99 above the edge, and one below it'
+  - name: 'EtcdWalFsyncSlow (warning): fires for a p99 above the threshold and not below it'
     interval: 15s
     input_series:
       - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="above:1",job="etcd",le="0.016"}', values: '0+92x400' }
@@ -1125,7 +1125,7 @@ tests:
         eval_time: 10m15s
         exp_samples:
           - { labels: '{instance="above:1"}', value: 1 }
-  - name: 'EtcdWalFsyncSlow (critical): a p99 above the edge, and one below it'
+  - name: 'EtcdWalFsyncSlow (critical): fires for a p99 above the threshold and not below it'
     interval: 15s
     input_series:
       - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="above:1",job="etcd",le="0.512"}', values: '0+98.7925x400' }
@@ -1141,7 +1141,7 @@ tests:
         eval_time: 2m15s
         exp_samples:
           - { labels: '{instance="above:1"}', value: 1 }
-  - name: 'EtcdBackendCommitSlow (warning): a p99 above the edge, and one below it'
+  - name: 'EtcdBackendCommitSlow (warning): fires for a p99 above the threshold and not below it'
     interval: 15s
     input_series:
       - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="above:1",job="etcd",le="0.016"}', values: '0+92x400' }
@@ -1157,7 +1157,7 @@ tests:
         eval_time: 10m15s
         exp_samples:
           - { labels: '{instance="above:1"}', value: 1 }
-  - name: 'EtcdBackendCommitSlow (critical): a p99 above the edge, and one below it'
+  - name: 'EtcdBackendCommitSlow (critical): fires for a p99 above the threshold and not below it'
     interval: 15s
     input_series:
       - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="above:1",job="etcd",le="0.256"}', values: '0+98.7925x400' }
@@ -1173,7 +1173,7 @@ tests:
         eval_time: 2m15s
         exp_samples:
           - { labels: '{instance="above:1"}', value: 1 }
-  - name: 'EtcdPeerNetworkSlow (warning): a p99 above the edge, and one below it'
+  - name: 'EtcdPeerNetworkSlow (warning): fires for a p99 above the threshold and not below it'
     interval: 15s
     input_series:
       - { series: 'etcd_network_peer_round_trip_time_seconds_bucket{instance="above:1",job="etcd",le="0.1024"}', values: '0+95.871x400' }
@@ -1189,7 +1189,7 @@ tests:
         eval_time: 10m15s
         exp_samples:
           - { labels: '{instance="above:1"}', value: 1 }
-  - name: 'EtcdHeartbeatsLate: more than three in a quarter of an hour, for five minutes'
+  - name: 'EtcdHeartbeatsLate: fires after five minutes for more than three late heartbeats in 15m'
     interval: 15s
     input_series:
       - { series: 'etcd_server_heartbeat_send_failures_total{instance="four:1",job="etcd"}', values: '0x8 4x100' }
@@ -1201,7 +1201,7 @@ tests:
         eval_time: 7m30s
         exp_samples:
           - { labels: '{instance="four:1"}', value: 1 }
-  - name: 'EtcdWatchersSlow: one slow watcher, or ten thousand events that wait, for a quarter of an hour'
+  - name: 'EtcdWatchersSlow: fires after 15 minutes for one slow watcher or more than 10000 pending events'
     interval: 15s
     input_series:
       - { series: 'etcd_debugging_mvcc_slow_watcher_total{instance="slow:1",job="etcd"}', values: '1x400' }
@@ -1215,7 +1215,7 @@ tests:
         exp_samples:
           - { labels: '{instance="slow:1"}', value: 1 }
           - { labels: '{instance="many:1"}', value: 1 }
-  - name: 'EtcdDatabaseQuotaLow, EtcdDatabaseFillingUp: each member against its own quota, though all come through one exporter'
+  - name: 'EtcdDatabaseQuotaLow, EtcdDatabaseFillingUp: each member is compared with its own quota when all are scraped through one exporter'
     interval: 15s
     input_series:
       - { series: 'etcd_mvcc_db_total_size_in_bytes{instance="x:10379",job="etcd",etcd_member="m1"}', values: '1.8e+09x400' }
@@ -1242,7 +1242,7 @@ tests:
         eval_time: 1m
         exp_samples:
           - { labels: '{instance="x:10379",etcd_member="m3"}', value: 1 }
-  - name: 'EtcdDatabaseFillingUp: from the metrics of members, by the growth of an hour and of a quarter of one'
+  - name: 'EtcdDatabaseFillingUp: uses the 1h and 15m growth rates from etcd''s own metrics'
     interval: 1m
     input_series:
       - { series: 'etcd_mvcc_db_total_size_in_bytes{instance="x:10379",job="etcd",etcd_member="soon"}', values: '333333333+5555556x120' }
@@ -1262,7 +1262,7 @@ tests:
         eval_time: 1h49m
         exp_samples:
           - { labels: '{instance="x:10379",etcd_member="soon"}', value: 1 }
-  - name: 'EtcdDatabaseFillingUp: from the metrics of members, after a quarter of an hour'
+  - name: 'EtcdDatabaseFillingUp: the warning from etcd''s own metrics fires after 15 minutes'
     interval: 15s
     input_series:
       - { series: 'etcd_mvcc_db_total_size_in_bytes{instance="a:2379",job="etcd"}', values: '1000000000+2083333x200' }
@@ -1274,7 +1274,7 @@ tests:
         eval_time: 15m15s
         exp_samples:
           - { labels: '{instance="a:2379"}', value: 1 }
-  - name: 'EtcdDatabaseFillingUp: once, where the probes know the quota of that endpoint, too'
+  - name: 'EtcdDatabaseFillingUp: fires only once when the exporter also reports the endpoint''s quota'
     interval: 15s
     input_series:
       - { series: 'etcd_mvcc_db_total_size_in_bytes{instance="known-a:1",job="etcd",etcd_cluster="known",etcd_endpoint="a:2379"}', values: '1960000000+83333x200' }
@@ -1299,7 +1299,7 @@ tests:
           - { labels: '{instance="known-b:1"}', value: 1 }
           - { labels: '{instance="new-a:1"}', value: 1 }
           - { labels: '{instance="new-b:1"}', value: 1 }
-  - name: 'EtcdDatabaseFragmented: less than a quarter in use of more than a hundred megabytes, for an hour'
+  - name: 'EtcdDatabaseFragmented: fires after an hour when less than 25% of a file over 100 MB is in use'
     interval: 15s
     input_series:
       - { series: 'etcd_mvcc_db_total_size_in_bytes{instance="sparse:1",job="etcd"}', values: '120000000x400' }
@@ -1315,7 +1315,7 @@ tests:
         eval_time: 1h
         exp_samples:
           - { labels: '{instance="sparse:1"}', value: 1 }
-  - name: 'EtcdDiskStalled: an fsync count that stands still while the same cluster, by whichever label, goes on by a single proposal'
+  - name: 'EtcdDiskStalled: fires when fsyncs stop while the same cluster, by any cluster label, commits at least one proposal'
     interval: 15s
     input_series:
       - { series: 'etcd_disk_wal_fsync_duration_seconds_count{instance="cluster-hung:1",job="etcd",cluster="one"}', values: '7x400' }
@@ -1364,7 +1364,7 @@ tests:
         exp_samples:
           - { labels: '{instance="cluster-hung:1"}', value: 1 }
           - { labels: '{instance="etcd_cluster-hung:1"}', value: 1 }
-  - name: 'EtcdCertificateExpiring (critical): less than 24 hours, and than that share of its life; a CA by its end alone'
+  - name: 'EtcdCertificateExpiring (critical): requires less than 24 hours and the lifetime fraction; a CA needs only the expiry time'
     interval: 1m
     input_series:
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="near:2379",job="any",instance="x:10379",source="configured"}', values: '1x250' }
@@ -1405,7 +1405,7 @@ tests:
           - { labels: '{etcd_cluster="prod",etcd_endpoint="near:2379",side="client"}', value: 1 }
           - { labels: '{etcd_cluster="prod",etcd_endpoint="ca:2379",side="client"}', value: 1 }
           - { labels: '{etcd_cluster="near"}', value: 1 }
-  - name: 'EtcdCertificateExpiring (warning): less than 720 hours, and than that share of its life; a CA by its end alone'
+  - name: 'EtcdCertificateExpiring (warning): requires less than 720 hours and the lifetime fraction; a CA needs only the expiry time'
     interval: 1m
     input_series:
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="near:2379",job="any",instance="x:10379",source="configured"}', values: '1x250' }
@@ -1446,7 +1446,7 @@ tests:
           - { labels: '{etcd_cluster="prod",etcd_endpoint="near:2379",side="client"}', value: 1 }
           - { labels: '{etcd_cluster="prod",etcd_endpoint="ca:2379",side="client"}', value: 1 }
           - { labels: '{etcd_cluster="near"}', value: 1 }
-  - name: 'EtcdProbeExporterDown: for as long as its target is listed'
+  - name: 'EtcdProbeExporterDown: keeps firing while the target is listed'
     interval: 1m
     input_series:
       - { series: 'up{job="any",instance="down:10379"}', values: '1x60 0x200' }
@@ -1461,7 +1461,7 @@ tests:
         eval_time: 4h
         exp_samples:
           - { labels: '{job="any",instance="down:10379"}', value: 1 }
-  - name: 'The name of a member is that of the same exporter and endpoint, and an endpoint without one is still named'
+  - name: 'The member name is matched by exporter and endpoint, and an endpoint without a member name still alerts'
     interval: 15s
     input_series:
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",job="any",instance="x:10379",source="configured"}', values: '1x400' }
@@ -1479,7 +1479,7 @@ tests:
         eval_time: 3m
         exp_samples:
           - { labels: '{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",node="x"}', value: 1 }
-  - name: 'EtcdProbeExporterDown: gone from the targets, whatever other exporters and other jobs on that host do'
+  - name: 'EtcdProbeExporterDown: fires for a removed target regardless of other exporters and jobs on that host'
     interval: 1m
     input_series:
       - { series: 'etcd_probe_exporter_build_info{job="any",instance="gone:10379"}', values: '1x60 stale' }
@@ -1493,7 +1493,7 @@ tests:
         eval_time: 1h10m
         exp_samples:
           - { labels: '{job="any",instance="gone:10379"}', value: 1 }
-  - name: 'EtcdProbeStale: whether there were probes is asked of the same exporter and endpoint'
+  - name: 'EtcdProbeStale: probe attempts are matched by exporter and endpoint'
     interval: 15s
     input_series:
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",job="any",instance="x:10379",source="configured"}', values: '1x400' }
@@ -1511,7 +1511,7 @@ tests:
         eval_time: 15m
         exp_samples:
           - { labels: '{job="any",instance="x:10379",etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379"}', value: 1 }
-  - name: 'EtcdDiskStalled: a member that does not sync on purpose (--unsafe-no-fsync) goes on committing'
+  - name: 'EtcdDiskStalled: ignores a member that runs with --unsafe-no-fsync and keeps committing'
     interval: 15s
     input_series:
       - { series: 'etcd_server_has_leader{job="etcd",instance="a:2379"}', values: '1x80' }
@@ -1525,7 +1525,7 @@ tests:
         eval_time: 10m
         exp_samples:
           - { labels: '{instance="b:2379"}', value: 1 }
-  - name: 'Slow writes and leases that are not renewed have the first step of the cause that the exporter found'
+  - name: 'Alerts for slow writes and failed lease renewals include the exporter''s first step'
     interval: 15s
     input_series:
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="a:2379",job="any",instance="x:10379",source="configured"}', values: '1x40' }
@@ -1533,7 +1533,7 @@ tests:
       - { series: 'etcd_probe_endpoint_cause_info{etcd_cluster="prod",etcd_endpoint="a:2379",job="any",instance="x:10379",cause="leader_hangs",first_step="Wait for the leader."}', values: '1x40' }
       - { series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="b:2379",job="any",instance="x:10379",source="configured"}', values: '1x40' }
       - { series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="b:2379",job="any",instance="x:10379",state="slow"}', values: '1x40' }
-      - { series: 'etcd_probe_endpoint_cause_info{etcd_cluster="prod",etcd_endpoint="b:2379",job="any",instance="x:10379",cause="slow_way",first_step="Open the way."}', values: '1x40' }
+      - { series: 'etcd_probe_endpoint_cause_info{etcd_cluster="prod",etcd_endpoint="b:2379",job="any",instance="x:10379",cause="slow_way",first_step="Check the network path."}', values: '1x40' }
       - { series: 'etcd_endpoint:etcd_probe_put_slow:ratio5m{etcd_cluster="prod",etcd_endpoint="b:2379",node="b"}', values: '0.5x40' }
     alert_rule_test:
       - eval_time: 3m
@@ -1541,9 +1541,9 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, etcd_cluster: prod, etcd_endpoint: 'a:2379', node: a }
             exp_annotations:
-              summary: "Leases through one etcd endpoint are not renewed."
-              description: "Endpoint a:2379 on node a, cluster prod, takes writes, and has renewed no lease for 2 minutes. Clients that hold a lock or a leadership through it lose it when its time is over. Do now: Wait for the leader."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdLeaseFailing.md"
+              summary: "Lease renewals through an etcd endpoint are failing."
+              description: "Endpoint a:2379 (node a, cluster prod): lease renewals have failed for 2 minutes, although writes succeed. Its clients lose their locks when their leases expire. Do now: Wait for the leader."
+              runbook_url: "etcd-probe-exporter runbook EtcdLeaseFailing"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
       - eval_time: 3m
         alertname: EtcdProbeSlowWrites
@@ -1551,10 +1551,26 @@ tests:
           - exp_labels: { severity: warning, etcd_cluster: prod, etcd_endpoint: 'b:2379', node: b }
             exp_annotations:
               summary: "Writes through an etcd endpoint are slow."
-              description: "Endpoint b:2379 on node b, cluster prod, answers slowly: 50% of the successful writes of the last five minutes took longer than 100 ms, distance not counted; some of its last ten slots ran out of time or were skipped while others succeeded. Do now: Open the way."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdProbeSlowWrites.md"
+              description: "Endpoint b:2379 (node b, cluster prod): at least 50% of recent writes took longer than 100ms, excluding network RTT. Do now: Check the network path."
+              runbook_url: "etcd-probe-exporter runbook EtcdProbeSlowWrites"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
-  - name: 'EtcdDiskStalled: not where the exporter knows that no entries come'
+  - name: 'A cluster alert includes the exporter''s first step for that cluster only'
+    interval: 15s
+    input_series:
+      - { series: 'etcd_probe_cluster_has_leader{etcd_cluster="prod",job="any",instance="x:10379"}', values: '0x40' }
+      - { series: 'etcd_probe_cluster_cause_info{etcd_cluster="other",job="any",instance="x:10379",cause="no_reserve",first_step="Start member m2."}', values: '1x40' }
+      - { series: 'etcd_probe_cluster_cause_info{etcd_cluster="prod",job="any",instance="x:10379",cause="nobody_leads",first_step="Check the peer network."}', values: '1x40' }
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: EtcdNoLeader
+        exp_alerts:
+          - exp_labels: { severity: critical, etcd_cluster: prod }
+            exp_annotations:
+              summary: "etcd cluster has no leader."
+              description: "Cluster prod has had no leader for 1 minute. Writes and linearizable reads fail until a leader is elected. Do now: Check the peer network."
+              runbook_url: "etcd-probe-exporter runbook EtcdNoLeader"
+              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+  - name: 'EtcdDiskStalled: does not fire when the exporter reports that the member receives no entries'
     interval: 15s
     input_series:
       - { series: 'etcd_server_has_leader{job="etcd",instance="a:2379",etcd_cluster="prod",etcd_endpoint="a:2379"}', values: '1x80' }
@@ -1577,7 +1593,7 @@ tests:
         eval_time: 10m
         exp_samples:
           - { labels: '{instance="d:2379"}', value: 1 }
-  - name: 'EtcdDiskStalled: a member whose peers come back has a leader some seconds before it has entries, which one scrape may see'
+  - name: 'EtcdDiskStalled: does not fire when a reconnected member sees a leader one scrape before it receives entries'
     interval: 1m
     input_series:
       - { series: 'etcd_server_has_leader{job="etcd",instance="a:2379"}', values: '1x10 0x9 1x20' }
@@ -1589,7 +1605,7 @@ tests:
     promql_expr_test:
       - expr: 'ALERTS{alertname="EtcdDiskStalled",alertstate="firing"}'
         eval_time: 21m45s
-  - name: 'A quota of -1 is none'
+  - name: 'A quota of -1 is treated as no quota'
     interval: 1m
     input_series:
       - { series: 'etcd_mvcc_db_total_size_in_bytes{job="etcd",instance="a:2379"}', values: '1000000000+1000000x200' }
@@ -1600,7 +1616,7 @@ tests:
     promql_expr_test:
       - expr: 'count by (alertname) (ALERTS{alertname=~"EtcdDatabase(FillingUp|QuotaLow)"})'
         eval_time: 2h
-  - name: 'EtcdProbeBucketsMissing: of etcd, where only native histograms are stored'
+  - name: 'EtcdProbeBucketsMissing: fires for etcd when only native histograms are stored'
     interval: 15s
     input_series:
       - { series: 'etcd_server_has_leader{job="etcd",instance="a:2379"}', values: '1x120' }

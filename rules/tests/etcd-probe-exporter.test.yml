@@ -1,4 +1,4 @@
-# Made to be read: each test says in its name what it holds. Steps are the interval; promtool's 1x7 is one sample and seven more.
+# Alerts about the exporter itself. In promtool notation, 1x7 is eight samples of 1, one per interval.
 rule_files: [../etcd-probe.rules.yml, ../etcd-server.rules.yml, ../etcd-probe-exporter.rules.yml]
 evaluation_interval: 15s
 tests:
@@ -19,9 +19,9 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, job: any, instance: 'x:10379' }
             exp_annotations:
-              summary: "The etcd probe exporter is down."
-              description: "The exporter x:10379 (job any): no metrics for five minutes, so no probe alert can fire. Do now: Start the exporter again; if it ends at once, its log names the setting that it refuses."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdProbeExporterDown.md"
+              summary: "etcd-probe-exporter is down."
+              description: "Exporter x:10379 (job any) has been down for 5 minutes, so its probe alerts cannot fire. Do now: Start the exporter again. If it exits immediately, its log output names the invalid setting."
+              runbook_url: "etcd-probe-exporter runbook EtcdProbeExporterDown"
               dashboard_url: "/d/etcd-probe-overview"
       - eval_time: 40m
         alertname: EtcdProbeExporterDown
@@ -38,11 +38,11 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, job: any, instance: 'x:10379' }
             exp_annotations:
-              summary: "The etcd probe exporter is down."
-              description: "The exporter x:10379 (job any): no metrics for five minutes, so no probe alert can fire. Do now: Start the exporter again; if it ends at once, its log names the setting that it refuses."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdProbeExporterDown.md"
+              summary: "etcd-probe-exporter is down."
+              description: "Exporter x:10379 (job any) has been down for 5 minutes, so its probe alerts cannot fire. Do now: Start the exporter again. If it exits immediately, its log output names the invalid setting."
+              runbook_url: "etcd-probe-exporter runbook EtcdProbeExporterDown"
               dashboard_url: "/d/etcd-probe-overview"
-  - name: 'EtcdProbeExporterDown fires where there never was an exporter, and not for other targets that are down'
+  - name: 'EtcdProbeExporterDown fires when no exporter was ever scraped, and ignores other targets that are down'
     interval: 15s
     input_series:
       - series: 'up{job="else",instance="y:1"}'
@@ -53,11 +53,11 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning }
             exp_annotations:
-              summary: "The etcd probe exporter is down."
-              description: "The exporter is unknown to this Prometheus: no metrics for five minutes, so no probe alert can fire. Do now: Start the exporter again; if it ends at once, its log names the setting that it refuses."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdProbeExporterDown.md"
+              summary: "etcd-probe-exporter is down."
+              description: "Prometheus has no metrics from any etcd-probe-exporter, so its probe alerts cannot fire. Do now: Start the exporter again. If it exits immediately, its log output names the invalid setting."
+              runbook_url: "etcd-probe-exporter runbook EtcdProbeExporterDown"
               dashboard_url: "/d/etcd-probe-overview"
-  - name: 'A pod that was replaced is not a missing exporter, one whose members nobody else probes is'
+  - name: 'A replaced pod counts as a missing exporter only if its members are no longer probed'
     interval: 15s
     input_series:
       - series: 'up{job="any",instance="10.1.0.1:10379"}'
@@ -86,11 +86,11 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, job: any, instance: '10.1.0.3:10379' }
             exp_annotations:
-              summary: "The etcd probe exporter is down."
-              description: "The exporter 10.1.0.3:10379 (job any): no metrics for five minutes, so no probe alert can fire. Do now: Start the exporter again; if it ends at once, its log names the setting that it refuses."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdProbeExporterDown.md"
+              summary: "etcd-probe-exporter is down."
+              description: "Exporter 10.1.0.3:10379 (job any) has been down for 5 minutes, so its probe alerts cannot fire. Do now: Start the exporter again. If it exits immediately, its log output names the invalid setting."
+              runbook_url: "etcd-probe-exporter runbook EtcdProbeExporterDown"
               dashboard_url: "/d/etcd-probe-overview"
-  - name: 'An upgrade is not a missing exporter'
+  - name: 'An upgrade does not count as a missing exporter'
     interval: 15s
     input_series:
       - series: 'etcd_probe_exporter_build_info{version="1",revision="r",job="any",instance="x:10379"}'
@@ -135,35 +135,35 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, etcd_cluster: gone, etcd_endpoint: 'a:2379', source: configured, job: any, instance: 'x:10379' }
             exp_annotations:
-              summary: "The exporter runs but does not probe."
-              description: "Exporter x:10379 has started no probe of endpoint a:2379 of cluster gone for five minutes: what its metrics say of that endpoint is old. Do now: Take the exporter's CPU limit away or double it; if it has none, restart the exporter."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdProbeStale.md"
+              summary: "etcd-probe-exporter has stopped probing an endpoint."
+              description: "Exporter x:10379 has not probed endpoint a:2379 (cluster gone) for at least 5 minutes, so that endpoint's metrics are stale. Do now: Remove or double the exporter's CPU limit. If it has no limit, restart the exporter."
+              runbook_url: "etcd-probe-exporter runbook EtcdProbeStale"
               dashboard_url: "/d/etcd-probe-overview"
       - eval_time: 17m
         alertname: EtcdProbeStale
         exp_alerts:
           - exp_labels: { severity: warning, etcd_cluster: prod, etcd_endpoint: 'a:2379', source: configured, job: any, instance: 'x:10379' }
             exp_annotations:
-              summary: "The exporter runs but does not probe."
-              description: "Exporter x:10379 has started no probe of endpoint a:2379 of cluster prod for five minutes: what its metrics say of that endpoint is old. Do now: Take the exporter's CPU limit away or double it; if it has none, restart the exporter."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdProbeStale.md"
+              summary: "etcd-probe-exporter has stopped probing an endpoint."
+              description: "Exporter x:10379 has not probed endpoint a:2379 (cluster prod) for at least 5 minutes, so that endpoint's metrics are stale. Do now: Remove or double the exporter's CPU limit. If it has no limit, restart the exporter."
+              runbook_url: "etcd-probe-exporter runbook EtcdProbeStale"
               dashboard_url: "/d/etcd-probe-overview"
           - exp_labels: { severity: warning, etcd_cluster: gone, etcd_endpoint: 'a:2379', source: configured, job: any, instance: 'x:10379' }
             exp_annotations:
-              summary: "The exporter runs but does not probe."
-              description: "Exporter x:10379 has started no probe of endpoint a:2379 of cluster gone for five minutes: what its metrics say of that endpoint is old. Do now: Take the exporter's CPU limit away or double it; if it has none, restart the exporter."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdProbeStale.md"
+              summary: "etcd-probe-exporter has stopped probing an endpoint."
+              description: "Exporter x:10379 has not probed endpoint a:2379 (cluster gone) for at least 5 minutes, so that endpoint's metrics are stale. Do now: Remove or double the exporter's CPU limit. If it has no limit, restart the exporter."
+              runbook_url: "etcd-probe-exporter runbook EtcdProbeStale"
               dashboard_url: "/d/etcd-probe-overview"
       - eval_time: 40m
         alertname: EtcdProbeStale
         exp_alerts:
           - exp_labels: { severity: warning, etcd_cluster: gone, etcd_endpoint: 'a:2379', source: configured, job: any, instance: 'x:10379' }
             exp_annotations:
-              summary: "The exporter runs but does not probe."
-              description: "Exporter x:10379 has started no probe of endpoint a:2379 of cluster gone for five minutes: what its metrics say of that endpoint is old. Do now: Take the exporter's CPU limit away or double it; if it has none, restart the exporter."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdProbeStale.md"
+              summary: "etcd-probe-exporter has stopped probing an endpoint."
+              description: "Exporter x:10379 has not probed endpoint a:2379 (cluster gone) for at least 5 minutes, so that endpoint's metrics are stale. Do now: Remove or double the exporter's CPU limit. If it has no limit, restart the exporter."
+              runbook_url: "etcd-probe-exporter runbook EtcdProbeStale"
               dashboard_url: "/d/etcd-probe-overview"
-  - name: 'EtcdProbeInternalError fires for the part that reports errors, stays calm at old ones, and resolves'
+  - name: 'EtcdProbeInternalError fires for the component with new errors, ignores old errors, and resolves'
     interval: 15s
     input_series:
       - series: 'etcd_probe_exporter_internal_errors_total{where="round",instance="x:10379",job="any"}'
@@ -178,13 +178,13 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, where: round, job: any, instance: 'x:10379' }
             exp_annotations:
-              summary: "The exporter reports internal errors."
-              description: "Exporter x:10379 reported internal errors in round within the last 15 minutes. They are bugs of the exporter, not faults of etcd; everything else goes on. Do now: Leave etcd alone, restart the exporter if the errors go on, and report the line with the internal error from its log."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdProbeInternalError.md"
+              summary: "etcd-probe-exporter is reporting internal errors."
+              description: "Exporter x:10379 reported internal errors in the last 15 minutes (component: round). Do now: Report the internal error from the exporter's log output as a bug, and restart the exporter if the errors continue. etcd needs no action."
+              runbook_url: "etcd-probe-exporter runbook EtcdProbeInternalError"
               dashboard_url: "/d/etcd-probe-overview"
       - eval_time: 30m
         alertname: EtcdProbeInternalError
-  - name: 'EtcdProbeBucketsMissing fires where only native histograms are stored, and not at a restart'
+  - name: 'EtcdProbeBucketsMissing fires when only native histograms are stored, and not on a restart'
     interval: 15s
     input_series:
       - series: 'etcd_probe_exporter_build_info{version="1",revision="r",job="any",instance="native:10379"}'
@@ -201,9 +201,9 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, version: '1', revision: r, job: any, instance: 'native:10379' }
             exp_annotations:
-              summary: "Prometheus keeps no classic histograms of the exporter."
-              description: "Exporter native:10379: its histograms are not stored, or only as native ones, so the alerts about slow probe writes, EtcdProbeSlowWrites and EtcdWriteLatencyBudgetBurn, cannot fire. Do now: Set always_scrape_classic_histograms: true in the job of Prometheus that scrapes them; before Prometheus 3 it is scrape_classic_histograms."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdProbeBucketsMissing.md"
+              summary: "Classic histogram buckets are missing for etcd-probe-exporter."
+              description: "Exporter native:10379 has no classic histogram buckets in Prometheus, which the write latency alerts need. Do now: Set always_scrape_classic_histograms: true in the Prometheus scrape job. Before Prometheus 3, the option is scrape_classic_histograms."
+              runbook_url: "etcd-probe-exporter runbook EtcdProbeBucketsMissing"
               dashboard_url: "/d/etcd-probe-overview"
   - name: 'EtcdProbeWatchdog always fires'
     interval: 15s
@@ -216,7 +216,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: none }
             exp_annotations:
-              summary: "Alerting works."
-              description: "This alert always fires. Route it to a service that pages when it stops: only that notices when Prometheus or Alertmanager is down. Do now: Leave it: this alert always fires, and only its absence is a fault."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdProbeWatchdog.md"
+              summary: "Alerting pipeline is working."
+              description: "This alert always fires to show that Prometheus and Alertmanager are working. Do now: Route it to a dead man's switch that pages when it stops arriving."
+              runbook_url: "etcd-probe-exporter runbook EtcdProbeWatchdog"
               dashboard_url: "/d/etcd-probe-overview"

@@ -1,8 +1,8 @@
-# Made to be read: each test says in its name what it holds. Steps are the interval; promtool's 1x7 is one sample and seven more.
+# Alerts based on the exporter's probes. In promtool notation, 1x7 is eight samples of 1, one per interval.
 rule_files: [../etcd-probe.rules.yml]
 evaluation_interval: 15s
 tests:
-  - name: 'EtcdClusterWritesFailing (critical) fires for the ill cluster alone and resolves'
+  - name: 'EtcdClusterWritesFailing (critical) fires only for the affected cluster and resolves'
     interval: 15s
     input_series:
       - series: 'etcd_probe_cluster_writable{etcd_cluster="prod",instance="x:10379",job="any"}'
@@ -17,13 +17,13 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, etcd_cluster: prod }
             exp_annotations:
-              summary: "No write through any endpoint of the etcd cluster succeeds."
-              description: "Cluster prod: no endpoint, and no client that fails over between all of them, has had a write acknowledged within the last probe interval and timeout. Do now: Repair what the status page or etcd-probe-exporter check names first, and never restart more than one member at a time."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdClusterWritesFailing.md"
+              summary: "etcd cluster writes are failing on all endpoints."
+              description: "Cluster prod: writes have failed on all endpoints for 30s, even with failover. Do now: Run etcd-probe-exporter check to find the cause."
+              runbook_url: "etcd-probe-exporter runbook EtcdClusterWritesFailing"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
       - eval_time: 38m
         alertname: EtcdClusterWritesFailing
-  - name: 'EtcdClusterReadsFailing (critical) fires for the ill cluster alone and resolves'
+  - name: 'EtcdClusterReadsFailing (critical) fires only for the affected cluster and resolves'
     interval: 15s
     input_series:
       - series: 'etcd_probe_cluster_success{etcd_cluster="prod",operation="get",instance="x:10379",job="any"}'
@@ -38,13 +38,13 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, etcd_cluster: prod }
             exp_annotations:
-              summary: "No linearizable read through any endpoint of the etcd cluster succeeds."
-              description: "Cluster prod: a linearizable read that tries every endpoint fails. Kubernetes API servers and locks depend on these. Do now: Repair what the status page or etcd-probe-exporter check names first, and never restart more than one member at a time."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdClusterReadsFailing.md"
+              summary: "etcd cluster linearizable reads are failing on all endpoints."
+              description: "Cluster prod: linearizable reads have failed on all endpoints for 30s, even with failover. Do now: Run etcd-probe-exporter check to find the cause."
+              runbook_url: "etcd-probe-exporter runbook EtcdClusterReadsFailing"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
       - eval_time: 38m
         alertname: EtcdClusterReadsFailing
-  - name: 'EtcdQuorumLost (critical) fires for the ill cluster alone and resolves'
+  - name: 'EtcdQuorumLost (critical) fires only for the affected cluster and resolves'
     interval: 15s
     input_series:
       - series: 'etcd_probe_cluster_failure_tolerance{etcd_cluster="prod",instance="x:10379",job="any"}'
@@ -59,13 +59,13 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, etcd_cluster: prod }
             exp_annotations:
-              summary: "The etcd cluster has lost its quorum."
-              description: "Cluster prod needs 1 more voting member(s) for a quorum: writes and linearizable reads fail until they are back. Do now: Bring back the members that are missing, the easiest first, and delete no data directory: the cluster goes on as soon as more than half of them are there."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdQuorumLost.md"
+              summary: "etcd cluster has lost quorum."
+              description: "Cluster prod needs 1 more voting member(s) for quorum. Writes and linearizable reads fail until quorum is restored. Do now: Run etcd-probe-exporter check to find the cause."
+              runbook_url: "etcd-probe-exporter runbook EtcdQuorumLost"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
       - eval_time: 38m
         alertname: EtcdQuorumLost
-  - name: 'EtcdFaultToleranceExhausted (warning) fires for the ill cluster alone and resolves'
+  - name: 'EtcdFaultToleranceExhausted (warning) fires only for the affected cluster and resolves'
     interval: 15s
     input_series:
       - series: 'etcd_probe_cluster_failure_tolerance{etcd_cluster="prod",instance="x:10379",job="any"}'
@@ -84,13 +84,13 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, etcd_cluster: prod }
             exp_annotations:
-              summary: "One more failure stops the etcd cluster."
-              description: "Cluster prod still works, but has no voting member to spare: one more failure stops all writes. Do now: Repair the member that is missing, and restart or upgrade none of the others until it is back."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdFaultToleranceExhausted.md"
+              summary: "etcd cluster cannot tolerate another member failure."
+              description: "Cluster prod has had a failure tolerance of 0 for 5 minutes. It will lose quorum if one more voting member fails. Do now: Run etcd-probe-exporter check to find the cause."
+              runbook_url: "etcd-probe-exporter runbook EtcdFaultToleranceExhausted"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
       - eval_time: 38m
         alertname: EtcdFaultToleranceExhausted
-  - name: 'EtcdFaultToleranceExhausted keeps silent where there never was any reserve'
+  - name: 'EtcdFaultToleranceExhausted does not fire for a cluster that is too small to tolerate a failure'
     interval: 15s
     input_series:
       - series: 'etcd_probe_cluster_failure_tolerance{etcd_cluster="prod",instance="x:10379",job="any"}'
@@ -100,7 +100,7 @@ tests:
     alert_rule_test:
       - eval_time: 30m
         alertname: EtcdFaultToleranceExhausted
-  - name: 'A stalled disk: writes through one endpoint hang while the cluster writes'
+  - name: 'A stalled disk pages for its endpoint while the cluster stays writable'
     interval: 15s
     input_series:
       - series: 'etcd_probe_endpoint_configured{etcd_cluster="other",etcd_endpoint="a:2379",source="configured",instance="x:10379",job="any"}'
@@ -139,9 +139,9 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m-a, node: a }
             exp_annotations:
-              summary: "Writes through one etcd endpoint hang although it answers."
-              description: "Endpoint a:2379 (member m-a) on node a, cluster prod, is write_stalled (where: log): something of it answers, and writes through it do not end. Every client that is wired to it, such as an API server to its local member, loses its writes, whatever the rest of the cluster does. Do now: Stop member m-a on node a."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdEndpointWriteStalled.md"
+              summary: "Writes through an etcd endpoint are stalled."
+              description: "Endpoint a:2379 (member m-a, node a, cluster prod) is write_stalled. The member is reachable, but writes through it time out. Do now: Stop member m-a on node a."
+              runbook_url: "etcd-probe-exporter runbook EtcdEndpointWriteStalled"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
       - eval_time: 38m
         alertname: EtcdEndpointWriteStalled
@@ -152,13 +152,13 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m-a, node: a }
             exp_annotations:
-              summary: "The disk of one etcd member hangs."
-              description: "Endpoint a:2379 (member m-a) on node a, cluster prod, takes no writes while the cluster does, and its log stands still behind the others': a write to its disk does not return. Do now: Stop member m-a on node a."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdDiskStalled.md"
+              summary: "etcd member disk is stalled."
+              description: "Endpoint a:2379 (member m-a, node a, cluster prod): a WAL write is blocked, and writes through this endpoint time out. The cluster is still writable. Do now: Stop member m-a on node a."
+              runbook_url: "etcd-probe-exporter runbook EtcdDiskStalled"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
       - eval_time: 38m
         alertname: EtcdDiskStalled
-  - name: 'A member that is cut off from its peers has no hanging disk'
+  - name: 'A partitioned member is not reported as a stalled disk'
     interval: 15s
     input_series:
       - series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="a:2379",source="configured",instance="x:10379",job="any"}'
@@ -181,13 +181,13 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m-a, node: a }
             exp_annotations:
-              summary: "Writes through one etcd endpoint hang although it answers."
-              description: "Endpoint a:2379 (member m-a) on node a, cluster prod, is write_stalled (where: log): something of it answers, and writes through it do not end. Every client that is wired to it, such as an API server to its local member, loses its writes, whatever the rest of the cluster does. Do now: Run etcd-probe-exporter check, and do what it says first."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdEndpointWriteStalled.md"
+              summary: "Writes through an etcd endpoint are stalled."
+              description: "Endpoint a:2379 (member m-a, node a, cluster prod) is write_stalled. The member is reachable, but writes through it time out. Do now: Run etcd-probe-exporter check to find the cause."
+              runbook_url: "etcd-probe-exporter runbook EtcdEndpointWriteStalled"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
       - eval_time: 10m
         alertname: EtcdDiskStalled
-  - name: 'Where nobody can write it is not one disk that stalls'
+  - name: 'A cluster-wide write outage is not reported as a stalled disk'
     interval: 15s
     input_series:
       - series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="a:2379",source="configured",instance="x:10379",job="any"}'
@@ -212,11 +212,11 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, etcd_cluster: prod }
             exp_annotations:
-              summary: "No write through any endpoint of the etcd cluster succeeds."
-              description: "Cluster prod: no endpoint, and no client that fails over between all of them, has had a write acknowledged within the last probe interval and timeout. Do now: Repair what the status page or etcd-probe-exporter check names first, and never restart more than one member at a time."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdClusterWritesFailing.md"
+              summary: "etcd cluster writes are failing on all endpoints."
+              description: "Cluster prod: writes have failed on all endpoints for 30s, even with failover. Do now: Run etcd-probe-exporter check to find the cause."
+              runbook_url: "etcd-probe-exporter runbook EtcdClusterWritesFailing"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
-  - name: 'A member that does not apply pages and is no disk'
+  - name: 'An apply stall pages and is not reported as a stalled disk'
     interval: 15s
     input_series:
       - series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="a:2379",source="configured",instance="x:10379",job="any"}'
@@ -241,15 +241,15 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m-a, node: a }
             exp_annotations:
-              summary: "Writes through one etcd endpoint hang although it answers."
-              description: "Endpoint a:2379 (member m-a) on node a, cluster prod, is apply_stalled (where: apply): something of it answers, and writes through it do not end. Every client that is wired to it, such as an API server to its local member, loses its writes, whatever the rest of the cluster does. Do now: Run etcd-probe-exporter check, and do what it says first."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdEndpointWriteStalled.md"
+              summary: "Writes through an etcd endpoint are stalled."
+              description: "Endpoint a:2379 (member m-a, node a, cluster prod) is apply_stalled. The member is reachable, but writes through it time out. Do now: Run etcd-probe-exporter check to find the cause."
+              runbook_url: "etcd-probe-exporter runbook EtcdEndpointWriteStalled"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
       - eval_time: 10m
         alertname: EtcdDiskStalled
       - eval_time: 38m
         alertname: EtcdEndpointWriteStalled
-  - name: 'All members that do not apply are one page about the cluster'
+  - name: 'An apply stall on all members produces one cluster-level page'
     interval: 15s
     input_series:
       - series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="a:2379",source="configured",instance="x:10379",job="any"}'
@@ -284,11 +284,11 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, etcd_cluster: prod }
             exp_annotations:
-              summary: "No write through any endpoint of the etcd cluster succeeds."
-              description: "Cluster prod: no endpoint, and no client that fails over between all of them, has had a write acknowledged within the last probe interval and timeout. 3 members persist committed entries but do not apply them: a request that deletes or compacts very much, or slow CPUs, not a disk. Do now: Repair what the status page or etcd-probe-exporter check names first, and never restart more than one member at a time."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdClusterWritesFailing.md"
+              summary: "etcd cluster writes are failing on all endpoints."
+              description: "Cluster prod: writes have failed on all endpoints for 30s, even with failover. Do now: Run etcd-probe-exporter check to find the cause."
+              runbook_url: "etcd-probe-exporter runbook EtcdClusterWritesFailing"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
-  - name: 'A defragmentation of two minutes pages nobody, and one of ten minutes is a ticket'
+  - name: 'A defragmentation does not page, and opens a ticket if it lasts ten minutes rather than two'
     interval: 15s
     input_series:
       - series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="a:2379",source="configured",instance="x:10379",job="any"}'
@@ -321,11 +321,11 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m-a, node: a }
             exp_annotations:
-              summary: "An etcd endpoint cannot be used."
-              description: "Endpoint a:2379 (member m-a) on node a, cluster prod, has been unusable for clients for 5 minutes, all the time or again and again; it is defragmenting now. Do now: Run etcd-probe-exporter check, and do what it says first."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdEndpointDown.md"
+              summary: "etcd endpoint is unavailable."
+              description: "Endpoint a:2379 (member m-a, node a, cluster prod) has been unavailable or flapping for 5 minutes. Its current state is defragmenting. Do now: Run etcd-probe-exporter check to find the cause."
+              runbook_url: "etcd-probe-exporter runbook EtcdEndpointDown"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
-  - name: 'A backend that hangs pages later where nobody knows whether it defragments'
+  - name: 'A backend stall pages later because it may be a defragmentation'
     interval: 15s
     input_series:
       - series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="a:2379",source="configured",instance="x:10379",job="any"}'
@@ -352,13 +352,13 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m-a, node: a }
             exp_annotations:
-              summary: "Writes through one etcd endpoint hang although it answers."
-              description: "Endpoint a:2379 (member m-a) on node a, cluster prod, is write_stalled (where: backend: defragmentation, snapshot or disk, its own metrics cannot be had): something of it answers, and writes through it do not end. Every client that is wired to it, such as an API server to its local member, loses its writes, whatever the rest of the cluster does. Do now: Run etcd-probe-exporter check, and do what it says first."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdEndpointWriteStalled.md"
+              summary: "Writes through an etcd endpoint are stalled."
+              description: "Endpoint a:2379 (member m-a, node a, cluster prod) is write_stalled. The member is reachable, but writes through it time out. Do now: Run etcd-probe-exporter check to find the cause."
+              runbook_url: "etcd-probe-exporter runbook EtcdEndpointWriteStalled"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
       - eval_time: 20m
         alertname: EtcdEndpointWriteStalled
-  - name: 'A disk that hangs as a whole pages as soon as the metrics of its member say so'
+  - name: 'A fully stalled disk pages as soon as the member''s metrics confirm it'
     interval: 15s
     input_series:
       - series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="a:2379",source="configured",instance="x:10379",job="any"}'
@@ -385,13 +385,13 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m-a, node: a }
             exp_annotations:
-              summary: "The disk of one etcd member hangs."
-              description: "Endpoint a:2379 (member m-a) on node a, cluster prod, takes no writes while the cluster does, and its log stands still behind the others': a write to its disk does not return. Do now: Run etcd-probe-exporter check, and do what it says first."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdDiskStalled.md"
+              summary: "etcd member disk is stalled."
+              description: "Endpoint a:2379 (member m-a, node a, cluster prod): a WAL write is blocked, and writes through this endpoint time out. The cluster is still writable. Do now: Run etcd-probe-exporter check to find the cause."
+              runbook_url: "etcd-probe-exporter runbook EtcdDiskStalled"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
       - eval_time: 20m
         alertname: EtcdDiskStalled
-  - name: 'EtcdWatchStalled fires for the deaf endpoint alone and resolves'
+  - name: 'EtcdWatchStalled fires only for the affected endpoint and resolves'
     interval: 15s
     input_series:
       - series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="a:2379",source="configured",instance="x:10379",job="any"}'
@@ -416,13 +416,13 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m-a, node: a }
             exp_annotations:
-              summary: "Watches through one etcd endpoint deliver no events."
-              description: "Endpoint a:2379 (member m-a) on node a, cluster prod, takes writes and answers reads, and has delivered none of the events that were due on its watch for 2 minutes. An API server that is wired to it works on old data. Do now: Run etcd-probe-exporter check, and do what it says first."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdWatchStalled.md"
+              summary: "Watches through an etcd endpoint are not delivering events."
+              description: "Endpoint a:2379 (member m-a, node a, cluster prod) has delivered no watch events for 2 minutes, although writes succeed. Clients that watch through it have stale data. Do now: Run etcd-probe-exporter check to find the cause."
+              runbook_url: "etcd-probe-exporter runbook EtcdWatchStalled"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
       - eval_time: 20m
         alertname: EtcdWatchStalled
-  - name: 'EtcdEndpointReadStalled fires for the endpoint that answers no linearizable read alone and resolves'
+  - name: 'EtcdEndpointReadStalled fires only for the affected endpoint and resolves'
     interval: 15s
     input_series:
       - series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="a:2379",source="configured",instance="x:10379",job="any"}'
@@ -447,13 +447,13 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m-a, node: a }
             exp_annotations:
-              summary: "Linearizable reads through one etcd endpoint hang although it takes writes."
-              description: "Endpoint a:2379 (member m-a) on node a, cluster prod, takes writes and answers local reads, and has ended no linearizable read for 1 minute. Every client that reads through it hangs, such as an API server that is wired to it. Most likely no process reads this member's log any more: see who holds the other end of its standard error, bring that back, or restart this one member. Do now: Run etcd-probe-exporter check, and do what it says first."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdEndpointReadStalled.md"
+              summary: "Linearizable reads through an etcd endpoint are stalled."
+              description: "Endpoint a:2379 (member m-a, node a, cluster prod): linearizable reads have timed out for 1 minute. Writes and serializable reads still succeed. Do now: Run etcd-probe-exporter check to find the cause."
+              runbook_url: "etcd-probe-exporter runbook EtcdEndpointReadStalled"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
       - eval_time: 20m
         alertname: EtcdEndpointReadStalled
-  - name: 'EtcdProbeSlowWrites tells of the state slow within two minutes'
+  - name: 'EtcdProbeSlowWrites fires within two minutes for the slow state'
     interval: 15s
     input_series:
       - series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="a:2379",source="configured",instance="x:10379",job="any"}'
@@ -477,12 +477,12 @@ tests:
           - exp_labels: { severity: warning, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m-a, node: a }
             exp_annotations:
               summary: "Writes through an etcd endpoint are slow."
-              description: "Endpoint a:2379 (member m-a) on node a, cluster prod, answers slowly: 22.22% of the successful writes of the last five minutes took longer than 100 ms, distance not counted; some of its last ten slots ran out of time or were skipped while others succeeded. Do now: Relieve the disk of node a: find what else keeps it busy, such as a backup or a neighbour, and stop that; if all endpoints are slow, begin with the leader's node."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdProbeSlowWrites.md"
+              description: "Endpoint a:2379 (member m-a, node a, cluster prod): recent probes were slow, timed out or were skipped. Do now: Run etcd-probe-exporter check to find the cause."
+              runbook_url: "etcd-probe-exporter runbook EtcdProbeSlowWrites"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
       - eval_time: 20m
         alertname: EtcdProbeSlowWrites
-  - name: 'EtcdEndpointDown fires though the kind of failure changes, names the kind, and resolves'
+  - name: 'EtcdEndpointDown fires across changing failure states, reports the current state, and resolves'
     interval: 15s
     input_series:
       - series: 'etcd_probe_endpoint_configured{etcd_cluster="other",etcd_endpoint="a:2379",source="configured",instance="x:10379",job="any"}'
@@ -509,13 +509,13 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m-a, node: a }
             exp_annotations:
-              summary: "An etcd endpoint cannot be used."
-              description: "Endpoint a:2379 (member m-a) on node a, cluster prod, has been unusable for clients for 5 minutes, all the time or again and again; it is unreachable now. Do now: Run etcd-probe-exporter check, and do what it says first."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdEndpointDown.md"
+              summary: "etcd endpoint is unavailable."
+              description: "Endpoint a:2379 (member m-a, node a, cluster prod) has been unavailable or flapping for 5 minutes. Its current state is unreachable. Do now: Run etcd-probe-exporter check to find the cause."
+              runbook_url: "etcd-probe-exporter runbook EtcdEndpointDown"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
       - eval_time: 38m
         alertname: EtcdEndpointDown
-  - name: 'EtcdSplitBrain pages at once when confirmed'
+  - name: 'EtcdSplitBrain pages immediately when confirmed'
     interval: 15s
     input_series:
       - series: 'etcd_probe_cluster_split_brain{etcd_cluster="prod",state="none",instance="x:10379",job="any"}'
@@ -542,15 +542,15 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, etcd_cluster: prod }
             exp_annotations:
-              summary: "The etcd cluster has split."
-              description: "Cluster prod: hard evidence of two histories: two cluster ids behind one configured cluster, two members that lead and commit in one term, or a read that missed an acknowledged write. Do now: Check first that every configured endpoint belongs to cluster prod; if all do, stop what writes, and copy every data directory before you restart anything."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdSplitBrain.md"
+              summary: "etcd cluster has a confirmed split brain."
+              description: "Cluster prod has a split brain: the exporter observed two cluster IDs, two leaders committing in one term, or a read that missed an acknowledged write. Do now: Check first that every configured endpoint belongs to cluster prod. If they all do, stop all writing clients and back up every data directory before you restart anything."
+              runbook_url: "etcd-probe-exporter runbook EtcdSplitBrain"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
       - eval_time: 2m
         alertname: EtcdStaleLeader
       - eval_time: 38m
         alertname: EtcdSplitBrain
-  - name: 'EtcdSplitBrain is a ticket while it is suspected'
+  - name: 'EtcdSplitBrain is a warning while only suspected'
     interval: 15s
     input_series:
       - series: 'etcd_probe_cluster_split_brain{etcd_cluster="prod",state="none",instance="x:10379",job="any"}'
@@ -577,13 +577,13 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, etcd_cluster: prod }
             exp_annotations:
-              summary: "The etcd cluster may have split."
-              description: "Cluster prod: two members claim leadership and no quorum says which of them leads, or both go on committing. This is not yet proof. Do now: Wait a minute, restart and remove no member, and run etcd-probe-exporter check again: an election that is under way may settle it."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdSplitBrain.md"
+              summary: "etcd cluster may have a split brain."
+              description: "Cluster prod: two members claim to be the leader. Either no quorum agrees on one of them, or both keep committing. Do now: Wait a minute in case an election is in progress, then run etcd-probe-exporter check."
+              runbook_url: "etcd-probe-exporter runbook EtcdSplitBrain"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
       - eval_time: 38m
         alertname: EtcdSplitBrain
-  - name: 'EtcdStaleLeader names both claims and whom the quorum follows'
+  - name: 'EtcdStaleLeader names the stale leader and resolves'
     interval: 15s
     input_series:
       - series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="a:2379",source="configured",instance="x:10379",job="any"}'
@@ -628,15 +628,15 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m-a, node: a }
             exp_annotations:
-              summary: "An etcd member still claims leadership that it has lost."
-              description: "Cluster prod: endpoint a:2379 (member m-a) on node a claims leadership that it has lost. Claims: a:2379 at term 12082; b:2379 at term 12083; the quorum follows b:2379 (m2). The stale one cannot step down, most likely because its disk hangs; it cannot commit, so this is no split brain. Do now: Stop member m-a on node a if it goes on claiming to lead: it commits nothing and counts for no quorum, so stopping it costs nothing."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdStaleLeader.md"
+              summary: "etcd member is a stale leader."
+              description: "Endpoint a:2379 (member m-a, node a, cluster prod) still claims to be the leader after losing leadership, likely because its disk is stalled. It cannot commit, so this is not a split brain. Do now: Run etcd-probe-exporter check to find the cause."
+              runbook_url: "etcd-probe-exporter runbook EtcdStaleLeader"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
       - eval_time: 2m45s
         alertname: EtcdSplitBrain
       - eval_time: 38m
         alertname: EtcdStaleLeader
-  - name: 'EtcdNoLeader (critical) fires for the ill cluster alone and resolves'
+  - name: 'EtcdNoLeader (critical) fires only for the affected cluster and resolves'
     interval: 15s
     input_series:
       - series: 'etcd_probe_cluster_has_leader{etcd_cluster="prod",instance="x:10379",job="any"}'
@@ -653,13 +653,13 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, etcd_cluster: prod }
             exp_annotations:
-              summary: "No quorum of the etcd members names a leader."
-              description: "Cluster prod has had no leader for 1 minute: nothing can be written, and no linearizable read answered. First, a:2379 (member m-a) was unresponsive. Do now: Repair the network between the members, port 2380, or renew their expired peer certificates; if a member is down, start that first."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdNoLeader.md"
+              summary: "etcd cluster has no leader."
+              description: "Cluster prod has had no leader for 1 minute. Writes and linearizable reads fail until a leader is elected. Do now: Run etcd-probe-exporter check to find the cause."
+              runbook_url: "etcd-probe-exporter runbook EtcdNoLeader"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
       - eval_time: 38m
         alertname: EtcdNoLeader
-  - name: 'EtcdFrequentLeaderChanges fires on the fourth change in a quarter of an hour, and not on the third'
+  - name: 'EtcdFrequentLeaderChanges fires on the fourth change in 15 minutes, and not on the third'
     interval: 15s
     input_series:
       - series: 'etcd_probe_cluster_leader_changes_total{etcd_cluster="prod",instance="x:10379",job="any"}'
@@ -674,13 +674,13 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, etcd_cluster: prod }
             exp_annotations:
-              summary: "The etcd cluster changes its leader too often."
-              description: "Cluster prod changed its leader 4 times in 15 minutes; a rolling restart of three members makes three changes at most. Do now: Compare disk and network of the members on the dashboard Disk and network, and take load off the slowest one."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdFrequentLeaderChanges.md"
+              summary: "etcd cluster has frequent leader changes."
+              description: "Cluster prod had 4 leader changes in the last 15 minutes. Do now: Compare the members on the Disk and network dashboard, and reduce the load on the slowest one."
+              runbook_url: "etcd-probe-exporter runbook EtcdFrequentLeaderChanges"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
       - eval_time: 40m
         alertname: EtcdFrequentLeaderChanges
-  - name: 'EtcdTermDivergence (warning) fires for the ill cluster alone and resolves'
+  - name: 'EtcdTermDivergence (warning) fires only for the affected cluster and resolves'
     interval: 15s
     input_series:
       - series: 'etcd_probe_cluster_term_spread{etcd_cluster="prod",instance="x:10379",job="any"}'
@@ -695,13 +695,13 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, etcd_cluster: prod }
             exp_annotations:
-              summary: "Members of the etcd cluster are at different raft terms."
-              description: "Cluster prod: the highest and the lowest applied term differ by 1: some member has not applied anything since the last election. Do now: Find the member with the lowest term in etcd-probe-exporter check, and repair its disk or its network, but do not remove it."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdTermDivergence.md"
+              summary: "etcd members are at different raft terms."
+              description: "Cluster prod: the members' raft terms have differed for 2 minutes (currently by 1). Do now: Find the member with the lowest term with etcd-probe-exporter check, and repair its disk or network. Do not remove it."
+              runbook_url: "etcd-probe-exporter runbook EtcdTermDivergence"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
       - eval_time: 38m
         alertname: EtcdTermDivergence
-  - name: 'EtcdConsistencyViolation fires on the first violation, by kind, and ends after an hour'
+  - name: 'EtcdConsistencyViolation fires on the first violation of each kind and resolves after an hour'
     interval: 15s
     input_series:
       - series: 'etcd_probe_consistency_violations_total{etcd_cluster="prod",kind="lost_write",instance="x:10379",job="any"}'
@@ -718,13 +718,13 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, etcd_cluster: prod, kind: lost_write }
             exp_annotations:
-              summary: "The etcd cluster violated a consistency guarantee."
-              description: "Cluster prod: etcd violated a consistency guarantee in the last hour (lost_write). Its answers may be wrong; the exporter's log has the revisions. Do now: Restart and defragment nothing, and copy every member's data directory; then compare the members with etcdctl endpoint hashkv."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdConsistencyViolation.md"
+              summary: "etcd cluster violated a consistency guarantee."
+              description: "Cluster prod violated a consistency guarantee (lost_write) in the last hour. Do now: Do not restart or defragment any member. Back up every member's data directory, then compare the members with etcdctl endpoint hashkv."
+              runbook_url: "etcd-probe-exporter runbook EtcdConsistencyViolation"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
       - eval_time: 1h9m
         alertname: EtcdConsistencyViolation
-  - name: 'EtcdAlarmNoSpace names the member once, whoever tells of it, and resolves'
+  - name: 'EtcdAlarmNoSpace fires once per member, regardless of which endpoints report the alarm, and resolves'
     interval: 15s
     input_series:
       - series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="a:2379",source="configured",instance="x:10379",job="any"}'
@@ -757,13 +757,13 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, etcd_cluster: prod, alarm_member_id: 1f }
             exp_annotations:
-              summary: "The etcd cluster is under a NOSPACE alarm."
-              description: "Cluster prod: NOSPACE alarm for member 1f. Its database has reached its quota; every write to the cluster is refused until space is freed and the alarm disarmed. Do now: Free space: compact the history, defragment one member after the other, the leader last, and only then disarm the alarm."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdAlarmNoSpace.md"
+              summary: "etcd cluster has a NOSPACE alarm."
+              description: "Cluster prod has a NOSPACE alarm on member 1f and rejects all writes. Do now: Free database space: compact, then defragment one member at a time, the leader last. Disarm the alarm afterward."
+              runbook_url: "etcd-probe-exporter runbook EtcdAlarmNoSpace"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
       - eval_time: 40m
         alertname: EtcdAlarmNoSpace
-  - name: 'EtcdAlarmNoSpace fires on the refusal alone where alarms are not told'
+  - name: 'EtcdAlarmNoSpace fires on rejected writes alone when the alarm list is unavailable'
     interval: 15s
     input_series:
       - series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="a:2379",source="configured",instance="x:10379",job="any"}'
@@ -780,11 +780,11 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, etcd_cluster: prod }
             exp_annotations:
-              summary: "The etcd cluster is under a NOSPACE alarm."
-              description: "Cluster prod: NOSPACE alarm for member (not reported). Its database has reached its quota; every write to the cluster is refused until space is freed and the alarm disarmed. Do now: Free space: compact the history, defragment one member after the other, the leader last, and only then disarm the alarm."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdAlarmNoSpace.md"
+              summary: "etcd cluster has a NOSPACE alarm."
+              description: "Cluster prod has a NOSPACE alarm and rejects all writes. Do now: Free database space: compact, then defragment one member at a time, the leader last. Disarm the alarm afterward."
+              runbook_url: "etcd-probe-exporter runbook EtcdAlarmNoSpace"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
-  - name: 'EtcdAlarmCorrupt names the member once, whoever tells of it, and resolves'
+  - name: 'EtcdAlarmCorrupt fires once per member, regardless of which endpoints report the alarm, and resolves'
     interval: 15s
     input_series:
       - series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="a:2379",source="configured",instance="x:10379",job="any"}'
@@ -817,13 +817,13 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, etcd_cluster: prod, alarm_member_id: 1f }
             exp_annotations:
-              summary: "The etcd cluster is under a CORRUPT alarm."
-              description: "Cluster prod: CORRUPT alarm for member 1f. Its data differ from the others'; every write to the cluster is refused. Do not restart or defragment before reading the runbook. Do now: Restart and defragment nothing, and copy every member's data directory; then find the member whose data differ with etcdctl endpoint hashkv."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdAlarmCorrupt.md"
+              summary: "etcd cluster has a CORRUPT alarm."
+              description: "Cluster prod has a CORRUPT alarm on member 1f and rejects all writes. Do now: Do not restart or defragment any member. Back up every member's data directory, then run etcdctl endpoint hashkv to find the member whose data differs."
+              runbook_url: "etcd-probe-exporter runbook EtcdAlarmCorrupt"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
       - eval_time: 40m
         alertname: EtcdAlarmCorrupt
-  - name: 'EtcdAlarmCorrupt fires on the refusal alone where alarms are not told'
+  - name: 'EtcdAlarmCorrupt fires on rejected writes alone when the alarm list is unavailable'
     interval: 15s
     input_series:
       - series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="a:2379",source="configured",instance="x:10379",job="any"}'
@@ -840,11 +840,11 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, etcd_cluster: prod }
             exp_annotations:
-              summary: "The etcd cluster is under a CORRUPT alarm."
-              description: "Cluster prod: CORRUPT alarm for member (not reported). Its data differ from the others'; every write to the cluster is refused. Do not restart or defragment before reading the runbook. Do now: Restart and defragment nothing, and copy every member's data directory; then find the member whose data differ with etcdctl endpoint hashkv."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdAlarmCorrupt.md"
+              summary: "etcd cluster has a CORRUPT alarm."
+              description: "Cluster prod has a CORRUPT alarm and rejects all writes. Do now: Do not restart or defragment any member. Back up every member's data directory, then run etcdctl endpoint hashkv to find the member whose data differs."
+              runbook_url: "etcd-probe-exporter runbook EtcdAlarmCorrupt"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
-  - name: 'EtcdMemberListMismatch tells the kind and the number'
+  - name: 'EtcdMemberListMismatch reports the kind and the count'
     interval: 15s
     input_series:
       - series: 'etcd_probe_cluster_member_mismatch{etcd_cluster="prod",kind="foreign_cluster",instance="x:10379",job="any"}'
@@ -861,13 +861,13 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, etcd_cluster: prod, kind: foreign_cluster }
             exp_annotations:
-              summary: "The probed endpoints do not match the etcd member list."
-              description: "Cluster prod: the probed endpoints and the member list do not match (foreign_cluster: 1). Until they do, the failure tolerance may be unknown or wrong. Do now: Correct the address in the exporter's configuration; if it is right, stop that member before clients write to it, for it was started as a cluster of its own."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdMemberListMismatch.md"
+              summary: "Probed endpoints do not match the etcd member list."
+              description: "Cluster prod: the probed endpoints do not match the member list (foreign_cluster: 1). The reported failure tolerance may be unknown or wrong. Do now: Run etcd-probe-exporter check to see which members are affected."
+              runbook_url: "etcd-probe-exporter runbook EtcdMemberListMismatch"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
       - eval_time: 40m
         alertname: EtcdMemberListMismatch
-  - name: 'EtcdLearnerLagging judges learners alone'
+  - name: 'EtcdLearnerLagging fires only for learners'
     interval: 15s
     input_series:
       - series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="a:2379",source="configured",instance="x:10379",job="any"}'
@@ -902,13 +902,13 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, etcd_cluster: prod, etcd_endpoint: 'd:2379', etcd_member: m-d, node: d }
             exp_annotations:
-              summary: "An etcd learner does not catch up, or was never promoted."
-              description: "Endpoint d:2379 (member m-d) on node d, cluster prod, is a learner and has been more than 5000 entries behind for 15 minutes, 10510 now: it cannot be promoted. Do now: Watch whether member m-d catches up; if it does not, look at the disk of node d and at its way to the leader."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdLearnerLagging.md"
+              summary: "etcd learner is lagging or has not been promoted."
+              description: "Endpoint d:2379 (member m-d, node d, cluster prod) is a learner and is 10510 entries behind (threshold 5000). Do now: Check that the learner has caught up with the leader, then promote it."
+              runbook_url: "etcd-probe-exporter runbook EtcdLearnerLagging"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
       - eval_time: 35m
         alertname: EtcdLearnerLagging
-  - name: 'EtcdProbeSlowWrites counts the share of slow writes exactly'
+  - name: 'EtcdProbeSlowWrites computes the exact fraction of slow writes'
     interval: 15s
     input_series:
       - series: 'etcd_probe_endpoint_configured{etcd_cluster="other",etcd_endpoint="a:2379",source="configured",instance="x:10379",job="any"}'
@@ -944,12 +944,12 @@ tests:
           - exp_labels: { severity: warning, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m-a, node: a }
             exp_annotations:
               summary: "Writes through an etcd endpoint are slow."
-              description: "Endpoint a:2379 (member m-a) on node a, cluster prod, answers slowly: 20% of the successful writes of the last five minutes took longer than 100 ms, distance not counted. Do now: Relieve the disk of node a: find what else keeps it busy, such as a backup or a neighbour, and stop that; if all endpoints are slow, begin with the leader's node."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdProbeSlowWrites.md"
+              description: "Endpoint a:2379 (member m-a, node a, cluster prod): at least 20% of recent writes took longer than 100ms, excluding network RTT. Do now: Run etcd-probe-exporter check to find the cause."
+              runbook_url: "etcd-probe-exporter runbook EtcdProbeSlowWrites"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
       - eval_time: 40m
         alertname: EtcdProbeSlowWrites
-  - name: 'EtcdWriteErrorBudgetBurn pages when the budget of days is gone in an hour'
+  - name: 'EtcdWriteErrorBudgetBurn pages when an hour consumes days of budget'
     interval: 15s
     input_series:
       - series: 'etcd_probe_cluster_attempts_total{etcd_cluster="prod",operation="put",instance="x:10379",job="any"}'
@@ -968,19 +968,19 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, etcd_cluster: prod }
             exp_annotations:
-              summary: "Writes to the etcd cluster fail so often that a month's error budget lasts two days."
-              description: "Cluster prod: 10% of the writes of the last hour failed on every endpoint; 0.1 % are allowed. Do now: Run etcd-probe-exporter report --since 6h, and repair the member that its incidents name most often."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdWriteErrorBudgetBurn.md"
+              summary: "etcd cluster is burning its write error budget very fast."
+              description: "Cluster prod: 10% of writes failed on all endpoints in the last hour (budget 0.1%). Do now: Run etcd-probe-exporter report --since 6h, and repair the member that appears in the most incidents."
+              runbook_url: "etcd-probe-exporter runbook EtcdWriteErrorBudgetBurn"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
           - exp_labels: { severity: warning, etcd_cluster: prod }
             exp_annotations:
-              summary: "Writes to the etcd cluster fail so often that a month's error budget lasts five days."
-              description: "Cluster prod: 10% of the writes of the last six hours failed on every endpoint; 0.1 % are allowed. Do now: Run etcd-probe-exporter report --since 6h, and repair the member that its incidents name most often."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdWriteErrorBudgetBurn.md"
+              summary: "etcd cluster is burning its write error budget too fast."
+              description: "Cluster prod: 10% of writes failed on all endpoints in the last 6 hours (budget 0.1%). Do now: Run etcd-probe-exporter report --since 6h, and repair the member that appears in the most incidents."
+              runbook_url: "etcd-probe-exporter runbook EtcdWriteErrorBudgetBurn"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
       - eval_time: 2h
         alertname: EtcdWriteErrorBudgetBurn
-  - name: 'EtcdWriteErrorBudgetBurn does not page for two failures, whatever their share'
+  - name: 'EtcdWriteErrorBudgetBurn does not page for two failures, regardless of the failure ratio'
     interval: 15s
     input_series:
       - series: 'etcd_probe_cluster_attempts_total{etcd_cluster="prod",operation="put",instance="x:10379",job="any"}'

@@ -1,4 +1,4 @@
-# Made to be read: each test says in its name what it holds. Steps are the interval; promtool's 1x7 is one sample and seven more.
+# Alerts based on etcd's own metrics. In promtool notation, 1x7 is eight samples of 1, one per interval.
 rule_files: [../etcd-probe.rules.yml, ../etcd-server.rules.yml, ../etcd-probe-exporter.rules.yml]
 evaluation_interval: 15s
 tests:
@@ -73,9 +73,9 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, job: etcd, instance: 'a:2379', etcd_cluster: prod, etcd_member: m1, etcd_endpoint: 'a:2379', node: a }
             exp_annotations:
-              summary: "Fdatasync of the write-ahead log is slow on an etcd member."
-              description: "Member a:2379 (m1) on node a of cluster prod: the 99th percentile of fdatasync of the write-ahead log over 5 minutes is 63.68ms, above 25 ms. Do now: Find what else uses the disk of node a, and stop that; if member m1 leads, move the leadership to one with a healthy disk with etcdctl move-leader."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdWalFsyncSlow.md"
+              summary: "etcd member WAL fsync latency is high."
+              description: "Member a:2379 (m1, node a, cluster prod): p99 WAL fsync latency is 63.68ms over the last 5 minutes (threshold 25ms). Do now: Find and stop other I/O on the disk of node a. If member m1 is the leader, transfer leadership to a member with a healthy disk (etcdctl move-leader)."
+              runbook_url: "etcd-probe-exporter runbook EtcdWalFsyncSlow"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
       - eval_time: 40m
         alertname: EtcdWalFsyncSlow
@@ -150,9 +150,9 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, job: etcd, instance: 'a:2379', etcd_cluster: prod, etcd_member: m1, etcd_endpoint: 'a:2379', node: a }
             exp_annotations:
-              summary: "Fdatasync of the write-ahead log is slow on an etcd member."
-              description: "Member a:2379 (m1) on node a of cluster prod: the 99th percentile of fdatasync of the write-ahead log over 5 minutes is 1.019s, above 500 ms. Leaders lose their term over a disk like this. Do now: Find what else uses the disk of node a, and stop that; if member m1 leads, move the leadership to one with a healthy disk with etcdctl move-leader."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdWalFsyncSlow.md"
+              summary: "etcd member WAL fsync latency is very high."
+              description: "Member a:2379 (m1, node a, cluster prod): p99 WAL fsync latency is 1.019s over the last 5 minutes (threshold 500ms). Do now: Find and stop other I/O on the disk of node a. If member m1 is the leader, transfer leadership to a member with a healthy disk (etcdctl move-leader)."
+              runbook_url: "etcd-probe-exporter runbook EtcdWalFsyncSlow"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
       - eval_time: 40m
         alertname: EtcdWalFsyncSlow
@@ -227,9 +227,9 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, job: etcd, instance: 'a:2379', etcd_cluster: prod, etcd_member: m1, etcd_endpoint: 'a:2379', node: a }
             exp_annotations:
-              summary: "Commits of the database are slow on an etcd member."
-              description: "Member a:2379 (m1) on node a of cluster prod: the 99th percentile of commits of the database over 5 minutes is 63.68ms, above 25 ms. Do now: Find what else uses the disk of node a, and stop that; if member m1 leads, move the leadership to one with a healthy disk with etcdctl move-leader."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdBackendCommitSlow.md"
+              summary: "etcd member backend commit latency is high."
+              description: "Member a:2379 (m1, node a, cluster prod): p99 backend commit latency is 63.68ms over the last 5 minutes (threshold 25ms). Do now: Find and stop other I/O on the disk of node a. If member m1 is the leader, transfer leadership to a member with a healthy disk (etcdctl move-leader)."
+              runbook_url: "etcd-probe-exporter runbook EtcdBackendCommitSlow"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
       - eval_time: 40m
         alertname: EtcdBackendCommitSlow
@@ -304,13 +304,13 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, job: etcd, instance: 'a:2379', etcd_cluster: prod, etcd_member: m1, etcd_endpoint: 'a:2379', node: a }
             exp_annotations:
-              summary: "Commits of the database are slow on an etcd member."
-              description: "Member a:2379 (m1) on node a of cluster prod: the 99th percentile of commits of the database over 5 minutes is 509.4ms, above 250 ms. Leaders lose their term over a disk like this. Do now: Find what else uses the disk of node a, and stop that; if member m1 leads, move the leadership to one with a healthy disk with etcdctl move-leader."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdBackendCommitSlow.md"
+              summary: "etcd member backend commit latency is very high."
+              description: "Member a:2379 (m1, node a, cluster prod): p99 backend commit latency is 509.4ms over the last 5 minutes (threshold 250ms). Do now: Find and stop other I/O on the disk of node a. If member m1 is the leader, transfer leadership to a member with a healthy disk (etcdctl move-leader)."
+              runbook_url: "etcd-probe-exporter runbook EtcdBackendCommitSlow"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
       - eval_time: 40m
         alertname: EtcdBackendCommitSlow
-  - name: 'EtcdWalFsyncSlow names the job where there is no label of ours'
+  - name: 'EtcdWalFsyncSlow names the job when there is no etcd_cluster label'
     interval: 15s
     input_series:
       - series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",instance="a:2379",le="0.001"}'
@@ -349,11 +349,11 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, job: etcd, instance: 'a:2379', node: a }
             exp_annotations:
-              summary: "Fdatasync of the write-ahead log is slow on an etcd member."
-              description: "Member a:2379 on node a of job etcd: the 99th percentile of fdatasync of the write-ahead log over 5 minutes is 1.019s, above 500 ms. Leaders lose their term over a disk like this. Do now: Find what else uses the disk of node a, and stop that; if member a:2379 leads, move the leadership to one with a healthy disk with etcdctl move-leader."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdWalFsyncSlow.md"
+              summary: "etcd member WAL fsync latency is very high."
+              description: "Member a:2379 (node a, job etcd): p99 WAL fsync latency is 1.019s over the last 5 minutes (threshold 500ms). Do now: Find and stop other I/O on the disk of node a. If member a:2379 is the leader, transfer leadership to a member with a healthy disk (etcdctl move-leader)."
+              runbook_url: "etcd-probe-exporter runbook EtcdWalFsyncSlow"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster="
-  - name: 'EtcdDiskStalled fires when fsyncs cease on one member while the cluster commits'
+  - name: 'EtcdDiskStalled fires when fsyncs stop on one member while the cluster commits'
     interval: 15s
     input_series:
       - series: 'etcd_disk_wal_fsync_duration_seconds_count{job="etcd",instance="a:2379"}'
@@ -376,13 +376,13 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, job: etcd, instance: 'a:2379', node: a }
             exp_annotations:
-              summary: "The disk of one etcd member hangs."
-              description: "Member a:2379 on node a of job etcd has completed no fdatasync for 2 minutes while the cluster commits, and still says that it has a leader: a write to its disk does not return. Its latency histograms are silent for the same reason. Do now: Stop member a:2379 on node a: its disk hangs, it serves no writes and counts for no quorum, so stopping it costs nothing and lets clients move on."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdDiskStalled.md"
+              summary: "etcd member disk is stalled."
+              description: "Member a:2379 (node a, job etcd) has completed no WAL fsync for 2 minutes while the cluster keeps committing. A disk write is likely blocked, which the latency histograms do not show. Do now: Check the disk and the kernel log on the node, and run etcd-probe-exporter check."
+              runbook_url: "etcd-probe-exporter runbook EtcdDiskStalled"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster="
       - eval_time: 30m
         alertname: EtcdDiskStalled
-  - name: 'EtcdDiskStalled keeps silent on a member that knows it has no leader'
+  - name: 'EtcdDiskStalled does not fire for a member that reports no leader'
     interval: 15s
     input_series:
       - series: 'etcd_disk_wal_fsync_duration_seconds_count{job="etcd",instance="a:2379"}'
@@ -400,7 +400,7 @@ tests:
     alert_rule_test:
       - eval_time: 10m
         alertname: EtcdDiskStalled
-  - name: 'EtcdDiskStalled keeps silent while nobody commits, and another cluster''s commits do not count'
+  - name: 'EtcdDiskStalled does not fire while the cluster commits nothing, even if another cluster commits'
     interval: 15s
     input_series:
       - series: 'etcd_disk_wal_fsync_duration_seconds_count{job="etcd",instance="a:2379"}'
@@ -435,9 +435,9 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, job: etcd, instance: 'a:2379', node: a }
             exp_annotations:
-              summary: "An etcd leader sends its heartbeats late."
-              description: "Member a:2379 on node a of job etcd failed to send 35 heartbeats on time in 15 minutes: its disk or its CPU is overloaded, and followers are about to call elections. Do now: Take other load off the disk and the CPU of node a, and take away etcd's CPU limit if it has one."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdHeartbeatsLate.md"
+              summary: "etcd leader is sending heartbeats late."
+              description: "Member a:2379 (node a, job etcd) sent 35 heartbeats late in the last 15 minutes. Do now: Reduce other disk and CPU load on node a. If etcd has a CPU limit, remove it."
+              runbook_url: "etcd-probe-exporter runbook EtcdHeartbeatsLate"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster="
       - eval_time: 40m
         alertname: EtcdHeartbeatsLate
@@ -480,13 +480,13 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, job: etcd, instance: 'a:2379', To: 1f, node: a }
             exp_annotations:
-              summary: "The network between two etcd members is slow."
-              description: "Member a:2379 on node a of job etcd: the 99th percentile of the round trip to peer 1f over 5 minutes is 407.6ms, above 150 ms. Do now: Look at the network link of node a: a speed of 100 Mbit, errors or a full uplink slow every write down."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdPeerNetworkSlow.md"
+              summary: "etcd peer round-trip time is high."
+              description: "Member a:2379 (node a, job etcd): p99 RTT to peer 1f is 407.6ms over the last 5 minutes (threshold 150ms). Do now: Check the network link of node a. A 100 Mbit link, interface errors or a saturated uplink slow down every write."
+              runbook_url: "etcd-probe-exporter runbook EtcdPeerNetworkSlow"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster="
       - eval_time: 40m
         alertname: EtcdPeerNetworkSlow
-  - name: 'EtcdDatabaseQuotaLow fires at four fifths, through a gap in scraping, and resolves'
+  - name: 'EtcdDatabaseQuotaLow fires at 80%, keeps firing through a scrape gap, and resolves'
     interval: 15s
     input_series:
       - series: 'etcd_mvcc_db_total_size_in_bytes{job="etcd",instance="a:2379"}'
@@ -505,9 +505,9 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, job: etcd, instance: 'a:2379', node: a }
             exp_annotations:
-              summary: "An etcd database is about to reach its quota."
-              description: "Member a:2379 on node a of job etcd: the database fills 90% of its quota; at 100 % etcd refuses all writes. Do now: Compact, and defragment one member after the other, the leader last; if the data are wanted, raise the quota."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdDatabaseQuotaLow.md"
+              summary: "etcd database is running out of quota."
+              description: "Member a:2379 (node a, job etcd): the database is at 90% of its quota, and etcd rejects all writes at 100%. Do now: Compact, then defragment one member at a time, the leader last. If the data is needed, raise the quota."
+              runbook_url: "etcd-probe-exporter runbook EtcdDatabaseQuotaLow"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster="
       - eval_time: 45m
         alertname: EtcdDatabaseQuotaLow

@@ -1,11 +1,11 @@
-# Made to be read: each test says in its name what it holds. What grows, ages or slows down without failing.
+# Gradual problems: growth, aging and slowdowns that cause no failed requests.
 rule_files: [../etcd-probe.rules.yml, ../etcd-server.rules.yml, ../etcd-probe-exporter.rules.yml]
 evaluation_interval: 1m
 tests:
-  - name: 'A stall of seconds every five minutes fails no write and is a ticket; it resolves, and a single election is none'
+  - name: 'A multi-second stall every five minutes warns and resolves; a single election does not warn'
     interval: 1m
     input_series:
-      # Twelve puts a minute. In prod, one in sixty is slow, for four hours; elsewhere three in two hours are.
+      # Twelve puts per minute. In prod, one in sixty is slow for four hours. In the other cluster, three are slow in two hours.
       - series: 'etcd_probe_cluster_duration_seconds_count{etcd_cluster="prod",operation="put",instance="x:10379",job="any"}'
         values: '0+12x600'
       - series: 'etcd_probe_cluster_duration_seconds_bucket{etcd_cluster="prod",operation="put",le="0.5",instance="x:10379",job="any"}'
@@ -22,13 +22,13 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, etcd_cluster: prod }
             exp_annotations:
-              summary: "Writes to the etcd cluster are so often slow that a month's latency budget lasts five days."
-              description: "Cluster prod: 1.667% of the successful writes of the last six hours took longer than 500 ms, distance not counted; 0.1 % are allowed. Do now: Find the member with the slowest disk on the dashboard Disk and network; if it leads, move the leadership to a healthy one with etcdctl move-leader."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdWriteLatencyBudgetBurn.md"
+              summary: "etcd cluster is burning its write latency budget too fast."
+              description: "Cluster prod: 1.667% of successful writes in the last 6 hours took longer than 500ms, excluding network RTT (budget 0.1%). Do now: Find the member with the slowest disk on the Disk and network dashboard. If it is the leader, transfer leadership to a healthy member (etcdctl move-leader)."
+              runbook_url: "etcd-probe-exporter runbook EtcdWriteLatencyBudgetBurn"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
       - eval_time: 6h
         alertname: EtcdWriteLatencyBudgetBurn
-  - name: 'A tenth of all writes slow pages within the hour, and resolves'
+  - name: 'A 10% rate of slow writes pages within an hour and resolves'
     interval: 1m
     input_series:
       - series: 'etcd_probe_cluster_duration_seconds_count{etcd_cluster="prod",operation="put",instance="x:10379",job="any"}'
@@ -43,19 +43,19 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, etcd_cluster: prod }
             exp_annotations:
-              summary: "Writes to the etcd cluster are so often slow that a month's latency budget lasts two days."
-              description: "Cluster prod: 10% of the successful writes of the last hour took longer than 500 ms, distance not counted; 0.1 % are allowed. Do now: Find the member with the slowest disk on the dashboard Disk and network; if it leads, move the leadership to a healthy one with etcdctl move-leader."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdWriteLatencyBudgetBurn.md"
+              summary: "etcd cluster is burning its write latency budget very fast."
+              description: "Cluster prod: 10% of successful writes in the last hour took longer than 500ms, excluding network RTT (budget 0.1%). Do now: Find the member with the slowest disk on the Disk and network dashboard. If it is the leader, transfer leadership to a healthy member (etcdctl move-leader)."
+              runbook_url: "etcd-probe-exporter runbook EtcdWriteLatencyBudgetBurn"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
           - exp_labels: { severity: warning, etcd_cluster: prod }
             exp_annotations:
-              summary: "Writes to the etcd cluster are so often slow that a month's latency budget lasts five days."
-              description: "Cluster prod: 4.286% of the successful writes of the last six hours took longer than 500 ms, distance not counted; 0.1 % are allowed. Do now: Find the member with the slowest disk on the dashboard Disk and network; if it leads, move the leadership to a healthy one with etcdctl move-leader."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdWriteLatencyBudgetBurn.md"
+              summary: "etcd cluster is burning its write latency budget too fast."
+              description: "Cluster prod: 4.286% of successful writes in the last 6 hours took longer than 500ms, excluding network RTT (budget 0.1%). Do now: Find the member with the slowest disk on the Disk and network dashboard. If it is the leader, transfer leadership to a healthy member (etcdctl move-leader)."
+              runbook_url: "etcd-probe-exporter runbook EtcdWriteLatencyBudgetBurn"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
       - eval_time: 9h
         alertname: EtcdWriteLatencyBudgetBurn
-  - name: 'Two slow writes in five minutes wake nobody, however few there are in all'
+  - name: 'Two slow writes in five minutes do not page, regardless of the total number of writes'
     interval: 1m
     input_series:
       - series: 'etcd_probe_cluster_duration_seconds_count{etcd_cluster="prod",operation="put",instance="x:10379",job="any"}'
@@ -65,7 +65,7 @@ tests:
     alert_rule_test:
       - eval_time: 1h5m
         alertname: EtcdWriteLatencyBudgetBurn
-  - name: 'A database that grows by a gigabyte an hour is a ticket long before it is full, pages at 95 %, and what has stopped growing is no news'
+  - name: 'Database growth of 1 GB per hour warns early and pages at 95%; growth that has stopped does not alert'
     interval: 1m
     input_series:
       - series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="a:2379",source="configured",instance="x:10379",job="any"}'
@@ -74,12 +74,12 @@ tests:
         values: '1x600'
       - series: 'etcd_probe_endpoint_configured{etcd_cluster="other",etcd_endpoint="a:2379",source="configured",instance="x:10379",job="any"}'
         values: '1x600'
-      # 8 GB of quota. 2 GB for two hours, then 17 MB a minute up to 7.8 GB, then defragmented.
+      # The quota is 8 GB. The database stays at 2 GB for two hours, grows by 17 MB per minute to 7.8 GB, and is then defragmented.
       - series: 'etcd_probe_member_db_quota_bytes{etcd_cluster="prod",etcd_endpoint="a:2379",instance="x:10379",job="any"}'
         values: '8000000000x600'
       - series: 'etcd_probe_member_db_size_bytes{etcd_cluster="prod",etcd_endpoint="a:2379",instance="x:10379",job="any"}'
         values: '2000000000x120 2017000000+17000000x340 1000000000x140'
-      # Grew by a gigabyte within ten minutes, once.
+      # Grows once, by 1 GB in ten minutes.
       - series: 'etcd_probe_member_db_quota_bytes{etcd_cluster="other",etcd_endpoint="a:2379",instance="x:10379",job="any"}'
         values: '8000000000x600'
       - series: 'etcd_probe_member_db_size_bytes{etcd_cluster="other",etcd_endpoint="a:2379",instance="x:10379",job="any"}'
@@ -92,28 +92,28 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m1, node: a }
             exp_annotations:
-              summary: "An etcd database grows so fast that it reaches its quota within hours."
-              description: "Endpoint a:2379 (member m1) on node a, cluster prod, has a database that reaches its quota in 2h 52m 56s if it goes on growing as in the last hour, and it still grew in the last 15 minutes. Do now: Find and stop what writes so much, then compact, and defragment one member after the other, the leader last, before etcd refuses all writes."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdDatabaseFillingUp.md"
+              summary: "etcd database is projected to reach its quota within hours."
+              description: "Endpoint a:2379 (member m1, node a, cluster prod): the database will reach its quota in 2h 52m 56s at the last hour's growth rate. Do now: Find and stop the client that is filling the database. Then compact, and defragment one member at a time, the leader last."
+              runbook_url: "etcd-probe-exporter runbook EtcdDatabaseFillingUp"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
       - eval_time: 7h38m
         alertname: EtcdDatabaseFillingUp
         exp_alerts:
           - exp_labels: { severity: warning, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m1, node: a }
             exp_annotations:
-              summary: "An etcd database grows so fast that it reaches its quota within hours."
-              description: "Endpoint a:2379 (member m1) on node a, cluster prod, has a database that reaches its quota in 14m 56s if it goes on growing as in the last hour, and it still grew in the last 15 minutes. Do now: Find and stop what writes so much, then compact, and defragment one member after the other, the leader last, before etcd refuses all writes."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdDatabaseFillingUp.md"
+              summary: "etcd database is projected to reach its quota within hours."
+              description: "Endpoint a:2379 (member m1, node a, cluster prod): the database will reach its quota in 14m 56s at the last hour's growth rate. Do now: Find and stop the client that is filling the database. Then compact, and defragment one member at a time, the leader last."
+              runbook_url: "etcd-probe-exporter runbook EtcdDatabaseFillingUp"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
           - exp_labels: { severity: critical, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m1, node: a }
             exp_annotations:
-              summary: "An etcd database is about to reach its quota."
-              description: "Endpoint a:2379 (member m1) on node a, cluster prod, has a database that fills 96.83% of its quota. At 100 % etcd raises the NOSPACE alarm and the whole cluster refuses writes until an operator frees space and disarms it. Do now: Find and stop what writes so much, then compact, and defragment one member after the other, the leader last, before etcd refuses all writes."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdDatabaseFillingUp.md"
+              summary: "etcd database is about to reach its quota."
+              description: "Endpoint a:2379 (member m1, node a, cluster prod): the database is at 96.83% of its quota, and etcd rejects all writes at 100%. Do now: Find and stop the client that is filling the database. Then compact, and defragment one member at a time, the leader last."
+              runbook_url: "etcd-probe-exporter runbook EtcdDatabaseFillingUp"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
       - eval_time: 9h30m
         alertname: EtcdDatabaseFillingUp
-  - name: 'Where no probe knows the quota, etcd says it itself: the same alerts, and not both'
+  - name: 'If the exporter does not report the quota, etcd''s own metrics trigger the same alerts without duplicates'
     interval: 1m
     input_series:
       - series: 'etcd_server_quota_backend_bytes{job="etcd",instance="a:2379",etcd_cluster="prod",etcd_endpoint="a:2379",etcd_member="m1"}'
@@ -134,28 +134,28 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, job: etcd, instance: 'a:2379', etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m1, node: a }
             exp_annotations:
-              summary: "An etcd database grows so fast that it reaches its quota within hours."
-              description: "Member a:2379 (m1) on node a of cluster prod: the database reaches its quota in 2h 52m 56s if it goes on growing as in the last hour, and it still grew in the last 15 minutes. Do now: Find and stop what writes so much, then compact, and defragment one member after the other, the leader last, before etcd refuses all writes."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdDatabaseFillingUp.md"
+              summary: "etcd database is projected to reach its quota within hours."
+              description: "Member a:2379 (m1, node a, cluster prod): the database will reach its quota in 2h 52m 56s at the last hour's growth rate. Do now: Find and stop the client that is filling the database. Then compact, and defragment one member at a time, the leader last."
+              runbook_url: "etcd-probe-exporter runbook EtcdDatabaseFillingUp"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
       - eval_time: 7h38m
         alertname: EtcdDatabaseFillingUp
         exp_alerts:
           - exp_labels: { severity: warning, job: etcd, instance: 'a:2379', etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m1, node: a }
             exp_annotations:
-              summary: "An etcd database grows so fast that it reaches its quota within hours."
-              description: "Member a:2379 (m1) on node a of cluster prod: the database reaches its quota in 14m 56s if it goes on growing as in the last hour, and it still grew in the last 15 minutes. Do now: Find and stop what writes so much, then compact, and defragment one member after the other, the leader last, before etcd refuses all writes."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdDatabaseFillingUp.md"
+              summary: "etcd database is projected to reach its quota within hours."
+              description: "Member a:2379 (m1, node a, cluster prod): the database will reach its quota in 14m 56s at the last hour's growth rate. Do now: Find and stop the client that is filling the database. Then compact, and defragment one member at a time, the leader last."
+              runbook_url: "etcd-probe-exporter runbook EtcdDatabaseFillingUp"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
           - exp_labels: { severity: critical, job: etcd, instance: 'a:2379', etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m1, node: a }
             exp_annotations:
-              summary: "An etcd database is about to reach its quota."
-              description: "Member a:2379 (m1) on node a of cluster prod: the database fills 96.83% of its quota. At 100 % etcd raises the NOSPACE alarm and the whole cluster refuses writes until an operator frees space and disarms it. Do now: Find and stop what writes so much, then compact, and defragment one member after the other, the leader last, before etcd refuses all writes."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdDatabaseFillingUp.md"
+              summary: "etcd database is about to reach its quota."
+              description: "Member a:2379 (m1, node a, cluster prod): the database is at 96.83% of its quota, and etcd rejects all writes at 100%. Do now: Find and stop the client that is filling the database. Then compact, and defragment one member at a time, the leader last."
+              runbook_url: "etcd-probe-exporter runbook EtcdDatabaseFillingUp"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
       - eval_time: 9h30m
         alertname: EtcdDatabaseFillingUp
-  - name: 'A file that is 25 times larger than its content is a ticket; a small one, and one that is half full, are none'
+  - name: 'A database file 25 times its in-use size warns; a small or half-full file does not'
     interval: 1m
     input_series:
       - series: 'etcd_mvcc_db_total_size_in_bytes{job="etcd",instance="a:2379",etcd_cluster="prod",etcd_member="m1"}'
@@ -178,13 +178,13 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, job: etcd, instance: 'a:2379', etcd_cluster: prod, etcd_member: m1, node: a }
             exp_annotations:
-              summary: "An etcd database file is mostly empty."
-              description: "Member a:2379 (m1) on node a of cluster prod: only 4% of the database file are in use. The rest counts against the quota until an operator defragments the member. Do now: Defragment member m1 at a quiet hour, when all others are healthy: it answers nothing meanwhile."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdDatabaseFragmented.md"
+              summary: "etcd database is highly fragmented."
+              description: "Member a:2379 (m1, node a, cluster prod): only 4% of the database file is in use. Do now: Defragment member m1 during low traffic, while all other members are healthy. The member serves no requests during defragmentation."
+              runbook_url: "etcd-probe-exporter runbook EtcdDatabaseFragmented"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
       - eval_time: 2h30m
         alertname: EtcdDatabaseFragmented
-  - name: 'Watchers that stay behind are a ticket, for a quarter of an hour; a burst is none; waiting events count as well'
+  - name: 'Slow watchers or pending events warn after 15 minutes; a short burst does not'
     interval: 1m
     input_series:
       - series: 'etcd_debugging_mvcc_slow_watcher_total{job="etcd",instance="a:2379",etcd_cluster="prod"}'
@@ -201,19 +201,19 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, job: etcd, instance: 'a:2379', etcd_cluster: prod, node: a }
             exp_annotations:
-              summary: "Watchers of an etcd member do not keep up."
-              description: "Member a:2379 on node a of cluster prod: 3 watchers that are behind, or events that wait for them, for 15 minutes. Their clients see an old state of the keys, and the member keeps the events in memory. Do now: Find the client on node a that does not read its watches, by a full Send-Q in ss -tn, and restart that client, not the member."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdWatchersSlow.md"
+              summary: "etcd member has slow watchers."
+              description: "Member a:2379 (node a, cluster prod) has had slow watchers or pending watch events for 15 minutes (currently 3). Do now: Find the client that is not reading its watches: on node a, ss -tn shows a full Send-Q. Restart that client, not the member."
+              runbook_url: "etcd-probe-exporter runbook EtcdWatchersSlow"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
           - exp_labels: { severity: warning, job: etcd, instance: 'c:2379', etcd_cluster: prod, node: c }
             exp_annotations:
-              summary: "Watchers of an etcd member do not keep up."
-              description: "Member c:2379 on node c of cluster prod: 20000 watchers that are behind, or events that wait for them, for 15 minutes. Their clients see an old state of the keys, and the member keeps the events in memory. Do now: Find the client on node c that does not read its watches, by a full Send-Q in ss -tn, and restart that client, not the member."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdWatchersSlow.md"
+              summary: "etcd member has slow watchers."
+              description: "Member c:2379 (node c, cluster prod) has had slow watchers or pending watch events for 15 minutes (currently 20000). Do now: Find the client that is not reading its watches: on node c, ss -tn shows a full Send-Q. Restart that client, not the member."
+              runbook_url: "etcd-probe-exporter runbook EtcdWatchersSlow"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
       - eval_time: 80m
         alertname: EtcdWatchersSlow
-  - name: 'A snapshot that could not be sent is a ticket from the first one on, which is also the first sample; it resolves'
+  - name: 'The first failed snapshot send warns even though it creates the series, and the alert resolves'
     interval: 1m
     input_series:
       - series: 'etcd_network_snapshot_send_failures{job="etcd",instance="a:2379",etcd_cluster="prod",To="b1"}'
@@ -226,22 +226,22 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, job: etcd, instance: 'a:2379', etcd_cluster: prod, To: b1, node: a }
             exp_annotations:
-              summary: "An etcd leader cannot send its snapshot to a member that needs it."
-              description: "Member a:2379 on node a of cluster prod failed to send a snapshot of the database to peer b1 within the last 15 minutes: that member is too far behind to follow by the log alone, and cannot take part until it has one. Do now: Make room on the disk of the member that receives the snapshot: it needs the size of the database twice."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdSnapshotSendFailing.md"
+              summary: "etcd leader is failing to send a snapshot."
+              description: "Member a:2379 (node a, cluster prod) failed to send a snapshot to peer b1 in the last 15 minutes. Do now: Free disk space on the member that receives the snapshot. It needs twice the size of the database."
+              runbook_url: "etcd-probe-exporter runbook EtcdSnapshotSendFailing"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
       - eval_time: 50m
         alertname: EtcdSnapshotSendFailing
         exp_alerts:
           - exp_labels: { severity: warning, job: etcd, instance: 'a:2379', etcd_cluster: prod, To: b1, node: a }
             exp_annotations:
-              summary: "An etcd leader cannot send its snapshot to a member that needs it."
-              description: "Member a:2379 on node a of cluster prod failed to send a snapshot of the database to peer b1 within the last 15 minutes: that member is too far behind to follow by the log alone, and cannot take part until it has one. Do now: Make room on the disk of the member that receives the snapshot: it needs the size of the database twice."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdSnapshotSendFailing.md"
+              summary: "etcd leader is failing to send a snapshot."
+              description: "Member a:2379 (node a, cluster prod) failed to send a snapshot to peer b1 in the last 15 minutes. Do now: Free disk space on the member that receives the snapshot. It needs twice the size of the database."
+              runbook_url: "etcd-probe-exporter runbook EtcdSnapshotSendFailing"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
       - eval_time: 90m
         alertname: EtcdSnapshotSendFailing
-  - name: 'Versions that differ for an hour are an upgrade that nobody ended; one of half an hour is none; a version that is not known is none'
+  - name: 'Mixed versions warn after an hour but not after 30 minutes; an unknown version is ignored'
     interval: 1m
     input_series:
       - series: 'etcd_probe_member_info{etcd_cluster="prod",etcd_endpoint="a:2379",member_id="a1",member_name="m1",version="3.5.30",cluster_id="c",instance="x:10379",job="any"}'
@@ -262,13 +262,13 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, etcd_cluster: prod }
             exp_annotations:
-              summary: "Members of the etcd cluster run different versions."
-              description: "Cluster prod has run 2 versions of etcd side by side for 1 hour: an upgrade was started and not finished. The table of etcd-probe-exporter check says who runs which. Do now: Finish the upgrade, one member after the other, and wait until each is healthy before you go on."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdVersionsDiffer.md"
+              summary: "etcd members are running different versions."
+              description: "Cluster prod has been running 2 different etcd versions for 1 hour. Do now: Finish the upgrade one member at a time. Wait until each member is healthy before you continue."
+              runbook_url: "etcd-probe-exporter runbook EtcdVersionsDiffer"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
       - eval_time: 130m
         alertname: EtcdVersionsDiffer
-  - name: 'A learner that is in step and stays one for an hour is a ticket; one that is promoted in time is none'
+  - name: 'A caught-up learner warns after an hour unless it is promoted in time'
     interval: 1m
     input_series:
       - series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="d:2379",source="configured",instance="x:10379",job="any"}'
@@ -293,13 +293,13 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, etcd_cluster: prod, etcd_endpoint: 'd:2379', etcd_member: m4, node: d }
             exp_annotations:
-              summary: "An etcd learner does not catch up, or was never promoted."
-              description: "Endpoint d:2379 (member m4) on node d, cluster prod, is a learner and has been one for an hour: it has no vote until it is promoted. Do now: Promote member m4 with etcdctl member promote, or remove it if it is not needed."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdLearnerLagging.md"
+              summary: "etcd learner is lagging or has not been promoted."
+              description: "Endpoint d:2379 (member m4, node d, cluster prod) has been a learner for an hour. Do now: Check that the learner has caught up with the leader, then promote it."
+              runbook_url: "etcd-probe-exporter runbook EtcdLearnerLagging"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
       - eval_time: 120m
         alertname: EtcdLearnerLagging
-  - name: 'EtcdWriteErrorBudgetBurn is a ticket when one write in a hundred fails for hours'
+  - name: 'EtcdWriteErrorBudgetBurn warns when 1% of writes fail for hours'
     interval: 1m
     input_series:
       - series: 'etcd_probe_cluster_attempts_total{etcd_cluster="prod",operation="put",instance="x:10379",job="any"}'
@@ -314,7 +314,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, etcd_cluster: prod }
             exp_annotations:
-              summary: "Writes to the etcd cluster fail so often that a month's error budget lasts five days."
-              description: "Cluster prod: 1% of the writes of the last six hours failed on every endpoint; 0.1 % are allowed. Do now: Run etcd-probe-exporter report --since 6h, and repair the member that its incidents name most often."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdWriteErrorBudgetBurn.md"
+              summary: "etcd cluster is burning its write error budget too fast."
+              description: "Cluster prod: 1% of writes failed on all endpoints in the last 6 hours (budget 0.1%). Do now: Run etcd-probe-exporter report --since 6h, and repair the member that appears in the most incidents."
+              runbook_url: "etcd-probe-exporter runbook EtcdWriteErrorBudgetBurn"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"

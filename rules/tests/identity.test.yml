@@ -1,8 +1,8 @@
-# Made to be read: each test says in its name what it holds. Who an alert is about, whoever probes it from wherever.
+# Alerts must identify the right member, regardless of which exporters probe it and where they run.
 rule_files: [../etcd-probe.rules.yml, ../etcd-server.rules.yml, ../etcd-probe-exporter.rules.yml]
 evaluation_interval: 15s
 tests:
-  - name: 'Three sidecars that all call their member 127.0.0.1 never merge: the stalled one is named with its node'
+  - name: 'Three sidecars that each probe 127.0.0.1 stay separate, and the alert names the stalled member''s node'
     interval: 15s
     input_series:
       - series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",source="configured",instance="10.0.0.1:10379",job="any"}'
@@ -29,7 +29,7 @@ tests:
         values: '_x7 1x80 stale'
       - series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",state="unreachable",instance="10.0.0.3:10379",job="any"}'
         values: '1x200'
-      # Each sidecar sees one member only: that of the second takes no writes, and the cluster does.
+      # Each sidecar sees only its own member. Writes through the second member stall while the cluster stays writable.
       - series: 'etcd_probe_cluster_writable{etcd_cluster="prod",instance="10.0.0.1:10379",job="any"}'
         values: '1x200'
       - series: 'etcd_probe_cluster_writable{etcd_cluster="prod",instance="10.0.0.2:10379",job="any"}'
@@ -46,27 +46,27 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, etcd_cluster: prod, etcd_endpoint: '127.0.0.1:2379', etcd_member: m2, node: 10.0.0.2 }
             exp_annotations:
-              summary: "Writes through one etcd endpoint hang although it answers."
-              description: "Endpoint 127.0.0.1:2379 (member m2) on node 10.0.0.2, cluster prod, is write_stalled (where: log): something of it answers, and writes through it do not end. Every client that is wired to it, such as an API server to its local member, loses its writes, whatever the rest of the cluster does. Do now: Run etcd-probe-exporter check, and do what it says first."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdEndpointWriteStalled.md"
+              summary: "Writes through an etcd endpoint are stalled."
+              description: "Endpoint 127.0.0.1:2379 (member m2, node 10.0.0.2, cluster prod) is write_stalled. The member is reachable, but writes through it time out. Do now: Run etcd-probe-exporter check to find the cause."
+              runbook_url: "etcd-probe-exporter runbook EtcdEndpointWriteStalled"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
       - eval_time: 4m
         alertname: EtcdDiskStalled
         exp_alerts:
           - exp_labels: { severity: critical, etcd_cluster: prod, etcd_endpoint: '127.0.0.1:2379', etcd_member: m2, node: 10.0.0.2 }
             exp_annotations:
-              summary: "The disk of one etcd member hangs."
-              description: "Endpoint 127.0.0.1:2379 (member m2) on node 10.0.0.2, cluster prod, takes no writes while the cluster does, and its log stands still behind the others': a write to its disk does not return. Do now: Run etcd-probe-exporter check, and do what it says first."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdDiskStalled.md"
+              summary: "etcd member disk is stalled."
+              description: "Endpoint 127.0.0.1:2379 (member m2, node 10.0.0.2, cluster prod): a WAL write is blocked, and writes through this endpoint time out. The cluster is still writable. Do now: Run etcd-probe-exporter check to find the cause."
+              runbook_url: "etcd-probe-exporter runbook EtcdDiskStalled"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
       - eval_time: 10m
         alertname: EtcdEndpointDown
         exp_alerts:
           - exp_labels: { severity: warning, etcd_cluster: prod, etcd_endpoint: '127.0.0.1:2379', etcd_member: m3, node: 10.0.0.3 }
             exp_annotations:
-              summary: "An etcd endpoint cannot be used."
-              description: "Endpoint 127.0.0.1:2379 (member m3) on node 10.0.0.3, cluster prod, has been unusable for clients for 5 minutes, all the time or again and again; it is unreachable now. Do now: Run etcd-probe-exporter check, and do what it says first."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdEndpointDown.md"
+              summary: "etcd endpoint is unavailable."
+              description: "Endpoint 127.0.0.1:2379 (member m3, node 10.0.0.3, cluster prod) has been unavailable or flapping for 5 minutes. Its current state is unreachable. Do now: Run etcd-probe-exporter check to find the cause."
+              runbook_url: "etcd-probe-exporter runbook EtcdEndpointDown"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
       - eval_time: 10m
         alertname: EtcdClusterWritesFailing
@@ -74,7 +74,7 @@ tests:
         alertname: EtcdClusterReadsFailing
       - eval_time: 40m
         alertname: EtcdEndpointWriteStalled
-  - name: 'Sidecars that know no names are told apart by their nodes, by the target label where there is one'
+  - name: 'Sidecars without member names are identified by node, using the target''s node label if present'
     interval: 15s
     input_series:
       - series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",source="configured",instance="etcd-x",node="worker-1",job="any"}'
@@ -95,23 +95,23 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, etcd_cluster: prod, etcd_endpoint: '127.0.0.1:2379', node: worker-1 }
             exp_annotations:
-              summary: "Watches through one etcd endpoint deliver no events."
-              description: "Endpoint 127.0.0.1:2379 on node worker-1, cluster prod, takes writes and answers reads, and has delivered none of the events that were due on its watch for 2 minutes. An API server that is wired to it works on old data. Do now: Run etcd-probe-exporter check, and do what it says first."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdWatchStalled.md"
+              summary: "Watches through an etcd endpoint are not delivering events."
+              description: "Endpoint 127.0.0.1:2379 (node worker-1, cluster prod) has delivered no watch events for 2 minutes, although writes succeed. Clients that watch through it have stale data. Do now: Run etcd-probe-exporter check to find the cause."
+              runbook_url: "etcd-probe-exporter runbook EtcdWatchStalled"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
           - exp_labels: { severity: critical, etcd_cluster: prod, etcd_endpoint: '[::1]:2379', node: 'fd00::2' }
             exp_annotations:
-              summary: "Watches through one etcd endpoint deliver no events."
-              description: "Endpoint [::1]:2379 on node fd00::2, cluster prod, takes writes and answers reads, and has delivered none of the events that were due on its watch for 2 minutes. An API server that is wired to it works on old data. Do now: Run etcd-probe-exporter check, and do what it says first."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdWatchStalled.md"
+              summary: "Watches through an etcd endpoint are not delivering events."
+              description: "Endpoint [::1]:2379 (node fd00::2, cluster prod) has delivered no watch events for 2 minutes, although writes succeed. Clients that watch through it have stale data. Do now: Run etcd-probe-exporter check to find the cause."
+              runbook_url: "etcd-probe-exporter runbook EtcdWatchStalled"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
           - exp_labels: { severity: critical, etcd_cluster: prod, etcd_endpoint: 'localhost:2379', node: c }
             exp_annotations:
-              summary: "Watches through one etcd endpoint deliver no events."
-              description: "Endpoint localhost:2379 on node c, cluster prod, takes writes and answers reads, and has delivered none of the events that were due on its watch for 2 minutes. An API server that is wired to it works on old data. Do now: Run etcd-probe-exporter check, and do what it says first."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdWatchStalled.md"
+              summary: "Watches through an etcd endpoint are not delivering events."
+              description: "Endpoint localhost:2379 (node c, cluster prod) has delivered no watch events for 2 minutes, although writes succeed. Clients that watch through it have stale data. Do now: Run etcd-probe-exporter check to find the cause."
+              runbook_url: "etcd-probe-exporter runbook EtcdWatchStalled"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
-  - name: 'The node of an endpoint elsewhere is its host and not where the exporter runs; a name given by the configuration stands for both'
+  - name: 'The node of a remote endpoint is its host, not the exporter''s; a configured name is used as both endpoint and node'
     interval: 15s
     input_series:
       - series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="[2001:db8::1]:2379",source="configured",instance="x:10379",node="worker-9",job="any"}'
@@ -128,17 +128,17 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, etcd_cluster: prod, etcd_endpoint: '[2001:db8::1]:2379', node: '2001:db8::1' }
             exp_annotations:
-              summary: "Watches through one etcd endpoint deliver no events."
-              description: "Endpoint [2001:db8::1]:2379 on node 2001:db8::1, cluster prod, takes writes and answers reads, and has delivered none of the events that were due on its watch for 2 minutes. An API server that is wired to it works on old data. Do now: Run etcd-probe-exporter check, and do what it says first."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdWatchStalled.md"
+              summary: "Watches through an etcd endpoint are not delivering events."
+              description: "Endpoint [2001:db8::1]:2379 (node 2001:db8::1, cluster prod) has delivered no watch events for 2 minutes, although writes succeed. Clients that watch through it have stale data. Do now: Run etcd-probe-exporter check to find the cause."
+              runbook_url: "etcd-probe-exporter runbook EtcdWatchStalled"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
           - exp_labels: { severity: critical, etcd_cluster: prod, etcd_endpoint: node-1, node: node-1 }
             exp_annotations:
-              summary: "Watches through one etcd endpoint deliver no events."
-              description: "Endpoint node-1 on node node-1, cluster prod, takes writes and answers reads, and has delivered none of the events that were due on its watch for 2 minutes. An API server that is wired to it works on old data. Do now: Run etcd-probe-exporter check, and do what it says first."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdWatchStalled.md"
+              summary: "Watches through an etcd endpoint are not delivering events."
+              description: "Endpoint node-1 (node node-1, cluster prod) has delivered no watch events for 2 minutes, although writes succeed. Clients that watch through it have stale data. Do now: Run etcd-probe-exporter check to find the cause."
+              runbook_url: "etcd-probe-exporter runbook EtcdWatchStalled"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
-  - name: 'Two exporters on one cluster make one alert of each kind, also when they see different clusters ill'
+  - name: 'Two exporters for one cluster produce one alert of each kind, even when they see different clusters failing'
     interval: 15s
     input_series:
       - series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="10.0.0.1:2379",source="configured",instance="x:10379",job="any"}'
@@ -168,28 +168,28 @@ tests:
           - exp_labels: { severity: warning, etcd_cluster: prod, etcd_endpoint: '10.0.0.1:2379', etcd_member: m1, node: 10.0.0.1 }
             exp_annotations:
               summary: "Writes through an etcd endpoint are slow."
-              description: "Endpoint 10.0.0.1:2379 (member m1) on node 10.0.0.1, cluster prod, answers slowly:  of the successful writes of the last five minutes took longer than 100 ms, distance not counted; some of its last ten slots ran out of time or were skipped while others succeeded. Do now: Relieve the disk of node 10.0.0.1: find what else keeps it busy, such as a backup or a neighbour, and stop that; if all endpoints are slow, begin with the leader's node."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdProbeSlowWrites.md"
+              description: "Endpoint 10.0.0.1:2379 (member m1, node 10.0.0.1, cluster prod): recent probes were slow, timed out or were skipped. Do now: Run etcd-probe-exporter check to find the cause."
+              runbook_url: "etcd-probe-exporter runbook EtcdProbeSlowWrites"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
       - eval_time: 5m
         alertname: EtcdAlarmNoSpace
         exp_alerts:
           - exp_labels: { severity: critical, etcd_cluster: prod, alarm_member_id: a1, etcd_endpoint: '10.0.0.1:2379', etcd_member: m1, node: 10.0.0.1 }
             exp_annotations:
-              summary: "The etcd cluster is under a NOSPACE alarm."
-              description: "Cluster prod: NOSPACE alarm for member m1 (endpoint 10.0.0.1:2379, node 10.0.0.1). Its database has reached its quota; every write to the cluster is refused until space is freed and the alarm disarmed. Do now: Free space: compact the history, defragment one member after the other, the leader last, and only then disarm the alarm."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdAlarmNoSpace.md"
+              summary: "etcd cluster has a NOSPACE alarm."
+              description: "Cluster prod has a NOSPACE alarm on member m1 (endpoint 10.0.0.1:2379, node 10.0.0.1) and rejects all writes. Do now: Free database space: compact, then defragment one member at a time, the leader last. Disarm the alarm afterward."
+              runbook_url: "etcd-probe-exporter runbook EtcdAlarmNoSpace"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
       - eval_time: 5m
         alertname: EtcdClusterWritesFailing
         exp_alerts:
           - exp_labels: { severity: critical, etcd_cluster: prod }
             exp_annotations:
-              summary: "No write through any endpoint of the etcd cluster succeeds."
-              description: "Cluster prod: no endpoint, and no client that fails over between all of them, has had a write acknowledged within the last probe interval and timeout. Do now: Repair what the status page or etcd-probe-exporter check names first, and never restart more than one member at a time."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdClusterWritesFailing.md"
+              summary: "etcd cluster writes are failing on all endpoints."
+              description: "Cluster prod: writes have failed on all endpoints for 30s, even with failover. Do now: Run etcd-probe-exporter check to find the cause."
+              runbook_url: "etcd-probe-exporter runbook EtcdClusterWritesFailing"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
-  - name: 'A member that two endpoints lead to is one alert, and nothing breaks'
+  - name: 'Two endpoints for one member produce one alert and no evaluation error'
     interval: 15s
     input_series:
       - series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="a:2379",source="configured",instance="x:10379",job="any"}'
@@ -209,7 +209,7 @@ tests:
         eval_time: 5m
         exp_samples:
           - value: 1
-  - name: 'Slow writes of one sidecar in three are seen: shares are of each member'
+  - name: 'Slow writes on one of three sidecars are detected because the ratio is per member'
     interval: 15s
     input_series:
       - series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",source="configured",instance="10.0.0.1:10379",job="any"}'
@@ -237,10 +237,10 @@ tests:
           - exp_labels: { severity: warning, etcd_cluster: prod, etcd_endpoint: '127.0.0.1:2379', node: 10.0.0.1 }
             exp_annotations:
               summary: "Writes through an etcd endpoint are slow."
-              description: "Endpoint 127.0.0.1:2379 on node 10.0.0.1, cluster prod, answers slowly: 12% of the successful writes of the last five minutes took longer than 100 ms, distance not counted. Do now: Relieve the disk of node 10.0.0.1: find what else keeps it busy, such as a backup or a neighbour, and stop that; if all endpoints are slow, begin with the leader's node."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdProbeSlowWrites.md"
+              description: "Endpoint 127.0.0.1:2379 (node 10.0.0.1, cluster prod): at least 12% of recent writes took longer than 100ms, excluding network RTT. Do now: Run etcd-probe-exporter check to find the cause."
+              runbook_url: "etcd-probe-exporter runbook EtcdProbeSlowWrites"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
-  - name: 'A stale leader is named, and the one that the quorum follows is not'
+  - name: 'EtcdStaleLeader fires for the stale leader and not for the current leader'
     interval: 15s
     input_series:
       - series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="a:2379",source="configured",instance="x:10379",job="any"}'
@@ -269,11 +269,11 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m1, node: a }
             exp_annotations:
-              summary: "An etcd member still claims leadership that it has lost."
-              description: "Cluster prod: endpoint a:2379 (member m1) on node a claims leadership that it has lost. Claims: a:2379 at term 7; b:2379 at term 8; the quorum follows b:2379 (m2). The stale one cannot step down, most likely because its disk hangs; it cannot commit, so this is no split brain. Do now: Stop member m1 on node a if it goes on claiming to lead: it commits nothing and counts for no quorum, so stopping it costs nothing."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdStaleLeader.md"
+              summary: "etcd member is a stale leader."
+              description: "Endpoint a:2379 (member m1, node a, cluster prod) still claims to be the leader after losing leadership, likely because its disk is stalled. It cannot commit, so this is not a split brain. Do now: Run etcd-probe-exporter check to find the cause."
+              runbook_url: "etcd-probe-exporter runbook EtcdStaleLeader"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
-  - name: 'A member that sees no leader while the cluster has one is a ticket, and none where nobody leads: that is a page of its own'
+  - name: 'A member without a leader warns only if the cluster has one; a leaderless cluster pages separately'
     interval: 15s
     input_series:
       - series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="a:2379",source="configured",instance="x:10379",job="any"}'
@@ -294,20 +294,20 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, etcd_cluster: prod, etcd_endpoint: 'a:2379', node: a }
             exp_annotations:
-              summary: "An etcd endpoint cannot be used."
-              description: "Endpoint a:2379 on node a, cluster prod, has been unusable for clients for 5 minutes, all the time or again and again; it is no_leader now. Do now: Run etcd-probe-exporter check, and do what it says first."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdEndpointDown.md"
+              summary: "etcd endpoint is unavailable."
+              description: "Endpoint a:2379 (node a, cluster prod) has been unavailable or flapping for 5 minutes. Its current state is no_leader. Do now: Run etcd-probe-exporter check to find the cause."
+              runbook_url: "etcd-probe-exporter runbook EtcdEndpointDown"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
       - eval_time: 10m
         alertname: EtcdNoLeader
         exp_alerts:
           - exp_labels: { severity: critical, etcd_cluster: dark }
             exp_annotations:
-              summary: "No quorum of the etcd members names a leader."
-              description: "Cluster dark has had no leader for 1 minute: nothing can be written, and no linearizable read answered. Do now: Repair the network between the members, port 2380, or renew their expired peer certificates; if a member is down, start that first."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdNoLeader.md"
+              summary: "etcd cluster has no leader."
+              description: "Cluster dark has had no leader for 1 minute. Writes and linearizable reads fail until a leader is elected. Do now: Run etcd-probe-exporter check to find the cause."
+              runbook_url: "etcd-probe-exporter runbook EtcdNoLeader"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=dark"
-  - name: 'Of targets of their own the node is the label node or the host, and three members behind one loopback address do not break the rules'
+  - name: 'For etcd''s own metrics, the node is the node label or the host, and a shared loopback address causes no evaluation error'
     interval: 15s
     input_series:
       - series: 'etcd_mvcc_db_total_size_in_bytes{job="etcd",instance="127.0.0.1:2379",etcd_cluster="prod",etcd_member="m1"}'
@@ -328,17 +328,17 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, job: etcd, instance: '127.0.0.1:2379', etcd_cluster: prod, etcd_member: m1, node: 127.0.0.1 }
             exp_annotations:
-              summary: "An etcd database is about to reach its quota."
-              description: "Member 127.0.0.1:2379 (m1) on node 127.0.0.1 of cluster prod: the database fills 90% of its quota; at 100 % etcd refuses all writes. Do now: Compact, and defragment one member after the other, the leader last; if the data are wanted, raise the quota."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdDatabaseQuotaLow.md"
+              summary: "etcd database is running out of quota."
+              description: "Member 127.0.0.1:2379 (m1, node 127.0.0.1, cluster prod): the database is at 90% of its quota, and etcd rejects all writes at 100%. Do now: Compact, then defragment one member at a time, the leader last. If the data is needed, raise the quota."
+              runbook_url: "etcd-probe-exporter runbook EtcdDatabaseQuotaLow"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
           - exp_labels: { severity: warning, job: etcd, instance: '10.0.0.3:2379', node: worker-3 }
             exp_annotations:
-              summary: "An etcd database is about to reach its quota."
-              description: "Member 10.0.0.3:2379 on node worker-3 of job etcd: the database fills 90% of its quota; at 100 % etcd refuses all writes. Do now: Compact, and defragment one member after the other, the leader last; if the data are wanted, raise the quota."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdDatabaseQuotaLow.md"
+              summary: "etcd database is running out of quota."
+              description: "Member 10.0.0.3:2379 (node worker-3, job etcd): the database is at 90% of its quota, and etcd rejects all writes at 100%. Do now: Compact, then defragment one member at a time, the leader last. If the data is needed, raise the quota."
+              runbook_url: "etcd-probe-exporter runbook EtcdDatabaseQuotaLow"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster="
-  - name: 'A write that hangs pends before its first timeout; one of an election, of a slow disk, or of a member that hangs altogether does not'
+  - name: 'A blocked write makes the alert pending before it times out; an election, a slow disk or an unresponsive member does not'
     interval: 1s
     input_series:
       - series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="a:2379",source="configured",instance="x:10379",job="any"}'
@@ -351,7 +351,7 @@ tests:
         values: '1x200'
       - series: 'etcd_probe_cluster_writable{etcd_cluster="prod",instance="x:10379",job="any"}'
         values: '1x200'
-      # a hangs in a put with a timeout of 90 s; b has an election of two seconds; c is slow and says so; d answers nothing.
+      # a has a blocked put with a 90s timeout. b has a two-second election. c is in the slow state. d is unresponsive.
       - series: 'etcd_probe_in_flight_seconds{etcd_cluster="prod",etcd_endpoint="a:2379",operation="put",instance="x:10379",job="any"}'
         values: '0x10 1+1x88 0x100'
       - series: 'etcd_probe_in_flight_seconds{etcd_cluster="prod",etcd_endpoint="b:2379",operation="put",instance="x:10379",job="any"}'
@@ -394,9 +394,9 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, etcd_cluster: prod, etcd_endpoint: 'a:2379', node: a }
             exp_annotations:
-              summary: "Writes through one etcd endpoint hang although it answers."
-              description: "Endpoint a:2379 on node a, cluster prod, has ended no writes again and again in the last minutes, and is healthy at this moment: clients that are wired to it lost writes. Do now: Run etcd-probe-exporter check, and do what it says first."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdEndpointWriteStalled.md"
+              summary: "Writes through an etcd endpoint are stalled."
+              description: "Endpoint a:2379 (node a, cluster prod) has had stalled writes in the last few minutes. Do now: Run etcd-probe-exporter check to find the cause."
+              runbook_url: "etcd-probe-exporter runbook EtcdEndpointWriteStalled"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
       - eval_time: 3m45s
         alertname: EtcdEndpointWriteStalled

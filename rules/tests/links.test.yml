@@ -1,8 +1,8 @@
-# Where a site has not said where its own pages are, alerts link to those of an exporter that knows the cluster.
+# Unless runbook_url and dashboard_url are set, alerts link to an exporter that probes the cluster.
 rule_files: [../etcd-probe.rules.yml]
 evaluation_interval: 15s
 tests:
-  - name: 'Links lead to the exporter of the cluster that the alert is about'
+  - name: 'Links point to the exporter that probes the alert''s cluster'
     interval: 15s
     input_series:
       - series: 'etcd_probe_cluster_term_spread{etcd_cluster="prod 1",instance="x:10379",job="any"}'
@@ -17,7 +17,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, etcd_cluster: prod 1 }
             exp_annotations:
-              summary: "Members of the etcd cluster are at different raft terms."
-              description: "Cluster prod 1: the highest and the lowest applied term differ by 1: some member has not applied anything since the last election. Do now: Find the member with the lowest term in etcd-probe-exporter check, and repair its disk or its network, but do not remove it."
+              summary: "etcd members are at different raft terms."
+              description: "Cluster prod 1: the members' raft terms have differed for 2 minutes (currently by 1). Do now: Find the member with the lowest term with etcd-probe-exporter check, and repair its disk or network. Do not remove it."
               runbook_url: "http://x:10379/runbooks/EtcdTermDivergence?cluster=prod+1"
               dashboard_url: "http://x:10379/"

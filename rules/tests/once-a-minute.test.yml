@@ -1,9 +1,9 @@
-# Scraped once a minute, as Prometheus and Alloy do unless they are told otherwise, with the files as they are. A sample then stays in force for
-# longer than the quickest pages wait.
+# The default rules with a 1m scrape interval, which is the default in Prometheus and Alloy. A single sample then outlasts the shortest
+# "for" durations.
 rule_files: [../etcd-probe.rules.yml]
 evaluation_interval: 15s
 tests:
-  - name: 'One scrape that falls into a leader change of seconds pages nobody'
+  - name: 'One scrape during a brief leader change does not page'
     interval: 1m
     input_series:
       - series: 'etcd_probe_cluster_writable{etcd_cluster="prod",instance="x:10379",job="any"}'
@@ -16,7 +16,7 @@ tests:
         values: '1x9 0 1x20'
     promql_expr_test:
       - { expr: 'count_over_time(ALERTS{alertstate="firing",severity="critical"}[30m])', eval_time: 30m, exp_samples: [] }
-  - name: 'One scrape in which a disk hangs pages nobody'
+  - name: 'One scrape during a disk stall does not page'
     interval: 1m
     input_series:
       - series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="a:2379",source="configured",instance="x:10379",job="any"}'
@@ -29,7 +29,7 @@ tests:
         values: '1x30'
     promql_expr_test:
       - { expr: 'count_over_time(ALERTS{alertstate="firing",severity="critical"}[30m])', eval_time: 30m, exp_samples: [] }
-  - name: 'A cluster that is lost pages half a minute after the second scrape'
+  - name: 'A cluster outage pages 30s after the second scrape'
     interval: 1m
     input_series:
       - series: 'etcd_probe_cluster_writable{etcd_cluster="prod",instance="x:10379",job="any"}'
@@ -45,7 +45,7 @@ tests:
           - { labels: '{alertname="EtcdClusterWritesFailing"}', value: 1 }
           - { labels: '{alertname="EtcdClusterReadsFailing"}', value: 1 }
           - { labels: '{alertname="EtcdQuorumLost"}', value: 1 }
-  - name: 'A disk that hangs pages half a minute after the second scrape'
+  - name: 'A stalled disk pages 30s after the second scrape'
     interval: 1m
     input_series:
       - series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="a:2379",source="configured",instance="x:10379",job="any"}'

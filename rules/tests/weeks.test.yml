@@ -1,8 +1,8 @@
-# Made to be read: each test says in its name what it holds. Forecasts by the week: a day is 48 samples.
+# Forecasts based on a week of data. One day is 48 samples.
 rule_files: [../etcd-probe.rules.yml, ../etcd-server.rules.yml, ../etcd-probe-exporter.rules.yml]
 evaluation_interval: 30m
 tests:
-  - name: 'A database that nobody compacts is a ticket a week before it is full, and compaction ends it; one that grows slowly, or grew once, is none'
+  - name: 'An uncompacted database warns a week before it is full and resolves after compaction; slow or one-time growth does not warn'
     interval: 30m
     input_series:
       - series: 'etcd_probe_member_db_quota_bytes{etcd_cluster="prod",etcd_endpoint="a:2379",instance="x:10379",job="any"}'
@@ -29,13 +29,13 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, etcd_cluster: prod }
             exp_annotations:
-              summary: "What an etcd database holds grows steadily and reaches the quota within days."
-              description: "Cluster prod: the database reaches its quota in 4d 19h 54m 4s if it goes on growing as in the last week, by 434.5MiB a day. Most often nothing compacts its history. Do now: Find out whether anything compacts cluster prod, and turn on automatic compaction if nothing does; otherwise find what writes more every day."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdDatabaseGrowing.md"
+              summary: "etcd database is projected to reach its quota within days."
+              description: "Cluster prod: the database will reach its quota in 4d 19h 54m 4s at the last week's growth rate. Do now: Check that compaction is running, and if it is, find the client whose data keeps growing."
+              runbook_url: "etcd-probe-exporter runbook EtcdDatabaseGrowing"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
       - eval_time: 7d6h
         alertname: EtcdDatabaseGrowing
-  - name: 'Where no probe knows the quota, etcd says it itself, with how far its history goes back'
+  - name: 'If the exporter does not report the quota, the forecast uses etcd''s own metrics'
     interval: 30m
     input_series:
       - series: 'etcd_server_quota_backend_bytes{job="etcd",instance="a:2379",etcd_cluster="prod",etcd_endpoint="a:2379",etcd_member="m1"}'
@@ -72,9 +72,9 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, job: etcd, instance: 'a:2379', etcd_cluster: prod, etcd_endpoint: 'a:2379', etcd_member: m1, node: a }
             exp_annotations:
-              summary: "What an etcd database holds grows steadily and reaches the quota within days."
-              description: "Member a:2379 (m1) on node a of cluster prod: the database reaches its quota in 4d 0h 0m 0s if it goes on growing as in the last week. Its history goes back 864000 revisions. Most often nothing compacts it. Do now: Find out whether anything compacts cluster prod, and turn on automatic compaction if nothing does; otherwise find what writes more every day."
-              runbook_url: "https://github.com/etcd-probe-exporter/etcd-probe-exporter/blob/main/rules/runbooks/EtcdDatabaseGrowing.md"
+              summary: "etcd database is projected to reach its quota within days."
+              description: "Member a:2379 (m1, node a, cluster prod): the database will reach its quota in 4d 0h 0m 0s at the last week's growth rate. Do now: Check that compaction is running, and if it is, find the client whose data keeps growing."
+              runbook_url: "etcd-probe-exporter runbook EtcdDatabaseGrowing"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
       - eval_time: 7d6h
         alertname: EtcdDatabaseGrowing

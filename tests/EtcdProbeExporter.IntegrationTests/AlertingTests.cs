@@ -36,7 +36,7 @@ public sealed class AlertingTests(ITestOutputHelper output)
         await stack.ArriveAsync("pager", fault, "EtcdQuorumLost", "EtcdClusterWritesFailing", "EtcdClusterReadsFailing", "EtcdNoLeader");
         await stack.ArriveAsync("tickets", fault, "EtcdEndpointDown");
 
-        stack.Receiver.EverAt("tickets").Should().NotContain("EtcdFaultToleranceExhausted", "the lost quorum says more");
+        stack.Receiver.EverAt("tickets").Should().NotContain("EtcdFaultToleranceExhausted", "EtcdQuorumLost inhibits it");
         killed.ForEach(m => m.Start());
         await stack.ResolveAsync(Stopwatch.GetTimestamp());
     }

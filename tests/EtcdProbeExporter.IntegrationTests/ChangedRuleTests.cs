@@ -51,7 +51,7 @@ internal static partial class ChangedRuleTests
     /// </summary>
     private static RuleTest Doubled(RuleTest test) => test with
     {
-        Name = $"{test.Name}, each series twice",
+        Name = $"{test.Name}, with every series duplicated",
         Series = [.. test.Series.SelectMany(s => new[] { s.With(Copy, "a"), s.With(Copy, "b") })],
         Queries = [.. test.Alerts.Select(a => Same(a, Copy)), .. test.Queries],
     };
@@ -68,7 +68,7 @@ internal static partial class ChangedRuleTests
             .Select(s => (s.Label("job"), s.Label("instance"))).ToHashSet();
         return test with
         {
-            Name = $"{test.Name}, with another exporter from moment {at} on",
+            Name = $"{test.Name}, with the exporter replaced at step {at}",
             Series = [.. test.Series
                 .SelectMany(s => exporters.Contains((s.Label("job"), s.Label("instance"))) ? Successors(s, at) : [s])],
             Queries = [.. test.Alerts.Where(a => !AboutOneExporter.Contains(a.Alert)).Select(a => Same(a, "pod", "instance"))],
@@ -84,7 +84,7 @@ internal static partial class ChangedRuleTests
         var at = test.Alerts.Where(a => a.Firing.Count > 0).Select(a => test.Moment(a.At)).DefaultIfEmpty(-1).Max();
         return test with
         {
-            Name = $"{test.Name}, interrupted after moment {at}",
+            Name = $"{test.Name}, with a gap after step {at}",
             Series = [.. test.Series.Select(s => s with { Values = SampleValues.Without(s.Values, at + 1) })],
             Queries = [.. test.Alerts.Where(a => a.Firing.Count > 0 && test.Moment(a.At) == at && !AboutAbsence.Contains(a.Alert))
                 .Select(a => Same(a with { At = test.Time(at + 1) }, "pod"))],
@@ -125,7 +125,7 @@ internal static partial class ChangedRuleTests
         from none in new[] { 0, -1 }
         select test with
         {
-            Name = $"{test.Name}, {metric} being {none}",
+            Name = $"{test.Name}, with {metric} set to {none}",
             Series = [.. test.Series.Select(s => s.Metric == metric ? s with { Values = SampleValues.Constant(s.Values, none) } : s)],
             Queries = [.. test.Alerts.Select(NothingElse)],
         };

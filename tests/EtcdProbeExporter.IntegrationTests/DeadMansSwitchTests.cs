@@ -38,7 +38,7 @@ public sealed class DeadMansSwitchTests
                     "--cluster.listen-address", "",
                 ]);
             await Condition.EventuallyAsync(
-                async () => await FiresAsync("InfoInhibitor", "none"), TimeSpan.FromSeconds(30), "Alertmanager takes alerts");
+                async () => await FiresAsync("InfoInhibitor", "none"), TimeSpan.FromSeconds(30), "Alertmanager accepts alerts");
 
             await FiresAsync("AnyOther", "info");
             await FiresAsync("EtcdProbeWatchdog", severity);
@@ -46,8 +46,8 @@ public sealed class DeadMansSwitchTests
             await Condition.EventuallyAsync(
                 () => Task.FromResult(receiver.EverAt("watchdog").Contains("EtcdProbeWatchdog")),
                 TimeSpan.FromSeconds(30),
-                "the dead-man's switch hears of the watchdog");
-            receiver.EverAt("watchdog").Should().NotContain("AnyOther", "the stack mutes what is info and alone");
+                "the dead man's switch receives the watchdog alert");
+            receiver.EverAt("watchdog").Should().NotContain("AnyOther", "InfoInhibitor inhibits info alerts while nothing else fires");
 
             async Task<bool> FiresAsync(string name, string severity)
             {

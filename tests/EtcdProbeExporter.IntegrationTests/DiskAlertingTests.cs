@@ -61,9 +61,9 @@ public sealed class DiskAlertingTests(ITestOutputHelper output)
 
         stack.Receiver.EverAt("pager").Should().BeEquivalentTo("EtcdDiskStalled", "EtcdEndpointWriteStalled");
         stack.Receiver.EverAt("tickets").Should()
-            .NotContain("EtcdTermDivergence", "the stale leader says the same").And.NotContain("EtcdSplitBrain");
+            .NotContain("EtcdTermDivergence", "EtcdStaleLeader inhibits it").And.NotContain("EtcdSplitBrain");
         stack.Receiver.Firing("tickets").First(d => d.Name == "EtcdStaleLeader").Annotations["description"].Should()
-            .Contain($"{hung.Endpoint} at term");
+            .StartWith($"Endpoint {hung.Endpoint} (member {hung.Name},").And.Contain("still claims to be the leader");
         stack.Receiver.Firing("tickets").First(d => d.Name == "EtcdStaleLeader").Labels["etcd_member"].Should().Be(hung.Name);
         await hang.DisposeAsync();
         await stack.ResolveAsync(Stopwatch.GetTimestamp());

@@ -99,7 +99,7 @@ internal sealed partial class Alert(string template)
     public string Role { get; } = NameLine().Match(template).Groups[2].Value;
 
     public Severity Severity { get; } = EnumLabels.Find<Severity>(Fact("severity", template))
-        ?? throw new FormatException($"no severity: {template}");
+        ?? throw new FormatException($"rule template has no valid severity: {template}");
 
     /// <summary>The same for all clusters, so that a pager can group by it.</summary>
     public string Summary { get; } = Fact("summary", template)!;
@@ -107,23 +107,17 @@ internal sealed partial class Alert(string template)
     /// <summary>Its series are a target's own: the node is the target's label of that name, or else the host in its instance.</summary>
     public bool NodeInLabel { get; } = Fact("node", template) is not null;
 
-    /// <summary>
-    /// What stands before the sentence of the runbook. Where it sets <c>$case</c>, the section <c>Do now</c> chooses by that; else the
-    /// sentence is the one for all others.
-    /// </summary>
-    public string? Case { get; } = DoNowLine().Match(template).Groups[1] is { Length: > 0 } set ? Spaces().Replace(set.Value, " ") : null;
-
     /// <summary>Null: it fires at once.</summary>
     public RuleSetting? For => Fact("for", template) is not { } lasting ? null
-        : Own("for", "duration", lasting, "how long the condition must hold before the alert fires") with { Limits = "at most 1d" };
+        : Own("for", "duration", lasting, "How long the condition must hold before the alert fires.") with { Limits = "at most 1d" };
 
-    public RuleSetting Enabled => Own("enabled", "switch", "true", "false: the rule is left out");
+    public RuleSetting Enabled => Own("enabled", "switch", "true", "Set to false to omit the rule.");
 
     public RuleSetting SeverityInForce => Own(
         "severity",
         "severity",
         Severity.Label(),
-        "critical pages, warning is a ticket, info is not routed, none is for a dead-man's switch");
+        "Alert severity: critical (page), warning (ticket), info (not routed) or none (dead man's switch).");
 
     /// <summary>What the template names of the thresholds that belong to alerts of this name.</summary>
     public IEnumerable<RuleSetting> Numbers => RuleSettings.All.Where(setting =>
@@ -139,10 +133,4 @@ internal sealed partial class Alert(string template)
 
     [GeneratedRegex(@"^ +- alert: (\w+)(?: # (\w+))?$", RegexOptions.Multiline)]
     private static partial Regex NameLine();
-
-    [GeneratedRegex(@"Do now:\s+(.*?)\$\{do_now\}", RegexOptions.Singleline)]
-    private static partial Regex DoNowLine();
-
-    [GeneratedRegex(@"\s+")]
-    private static partial Regex Spaces();
 }

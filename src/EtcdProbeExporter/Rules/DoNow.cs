@@ -65,23 +65,8 @@ internal sealed partial class DoNow
     public static string Fill(string sentence, Func<string, string> valueOf) =>
         Placeholder().Replace(sentence, found => valueOf(found.Groups[1].Value));
 
-    /// <summary>As the template at the end of a description.</summary>
-    public string TemplateFor(Alert alert)
-    {
-        var labels = alert.NodeInLabel ? LabelsOfTarget : Labels;
-        if (alert.Case?.Contains("$case", StringComparison.Ordinal) != true || Cases.Count < 2)
-        {
-            return alert.Case + Written(Cases[^1]);
-        }
-
-        var choices = Cases.SkipLast(1).Select(
-            (advice, i) => $"{(i == 0 ? "{{ if" : "{{ else if")} {Condition(advice)} }}}}{Written(advice)}");
-        return $"{alert.Case}{string.Concat(choices)}{{{{ else }}}}{Written(Cases[^1])}{{{{ end }}}}";
-
-        string Written(Advice advice) => Fill(advice.Sentence, name => labels[name]);
-    }
-
-    private static string Condition(Advice advice) => $"eq $case {string.Join(' ', advice.When.Select(one => $"\"{one}\""))}";
+    /// <summary>Returns the default sentence as a Prometheus template, for the end of an alert description.</summary>
+    public string TemplateFor(Alert alert) => Fill(Cases[^1].Sentence, name => (alert.NodeInLabel ? LabelsOfTarget : Labels)[name]);
 
     [GeneratedRegex("^- ([a-z_]+(?:, [a-z_]+)*): (.+)$")]
     private static partial Regex Item();

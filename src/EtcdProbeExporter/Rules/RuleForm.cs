@@ -24,7 +24,7 @@ internal sealed partial record RuleForm(Func<string, (double Number, string? Err
     ];
 
     private static readonly string AllEdges =
-        $"an edge of the histogram: {string.Join(", ", Edges.Select(edge => PrometheusDuration.Format(TimeSpan.FromSeconds(edge))))}";
+        $"a histogram bucket boundary: {string.Join(", ", Edges.Select(edge => PrometheusDuration.Format(TimeSpan.FromSeconds(edge))))}";
 
     public static IReadOnlyDictionary<string, RuleForm> ByName { get; } = new Dictionary<string, RuleForm>
     {
@@ -38,28 +38,29 @@ internal sealed partial record RuleForm(Func<string, (double Number, string? Err
         ["switch"] = Words(text => bool.TryParse(text, out _) ? null : "expected true or false"),
         ["severity"] = Words(text => EnumLabels.Find<Severity>(text.ToLowerInvariant()) is not null ? null
             : $"expected one of {string.Join(", ", EnumLabels.All<Severity>().Select(severity => severity.Label()))}"),
-        ["word"] = Words(text => Word().IsMatch(text) ? null : "expected a word of letters, digits, - and _"),
+        ["word"] = Words(text => Word().IsMatch(text) ? null : "must contain only letters, digits, - and _"),
         ["matchers"] = Words(text => Matchers().IsMatch(text) ? null
-            : "expected matchers as in a selector, such as job=\"etcd\",env!=\"test\""),
+            : "expected PromQL label matchers, such as job=\"etcd\",env!=\"test\""),
         ["cluster_labels"] = Words(
-            text => !Names().IsMatch(text) ? "expected names of labels, separated by commas"
-                : !Selection.Split(text).Contains("etcd_cluster") ? "etcd_cluster must be among them"
-                : Selection.Split(text).Intersect(OfMembers).FirstOrDefault() is { } other ? $"{other} tells members apart, not clusters"
+            text => !Names().IsMatch(text) ? "expected a comma-separated list of label names"
+                : !Selection.Split(text).Contains("etcd_cluster") ? "must include etcd_cluster"
+                : Selection.Split(text).Intersect(OfMembers).FirstOrDefault() is { } other
+                    ? $"{other} is reserved by the rules and cannot identify a cluster"
                 : null,
-            "with etcd_cluster, and none that tells members apart"),
+            "no reserved labels, such as instance or node"),
         ["label"] = Words(_ => null),
         ["object_labels"] = Words(text => KubernetesLabels().IsMatch(text) ? null
-            : "expected labels of a Kubernetes object, such as release=prometheus,team=infra"),
+            : "expected Kubernetes labels, such as release=prometheus,team=infra"),
         ["url"] = Words(Url),
         ["runbook_url"] = Words(
             text => Url(text) ?? (text.Length == 0 || text.Contains("{name}", StringComparison.Ordinal) ? null
-                : "must contain {name}, which stands for the alert's name"),
-            "with {name}"),
+                : "must contain {name} as a placeholder for the alert name"),
+            "must contain {name}"),
     };
 
     /// <summary>Why a site cannot have a label of that name on every alert; null: it can.</summary>
-    public static string? ObjectionToLabel(string name) => !Names().IsMatch(name) || name.Contains(',') ? "expected the name of a label"
-        : name == "etcd_cluster" || OfMembers.Contains(name) ? $"{name} is a label that alerts have of their own"
+    public static string? ObjectionToLabel(string name) => !Names().IsMatch(name) || name.Contains(',') ? "invalid label name"
+        : name == "etcd_cluster" || OfMembers.Contains(name) ? $"{name} is reserved by the rules"
         : null;
 
     private static RuleForm Words(Func<string, string?> objection, string? limits = null) => new(text => (0, objection(text)), limits);
@@ -73,7 +74,7 @@ internal sealed partial record RuleForm(Func<string, (double Number, string? Err
     // 14.4 % is 0.144 and not 0.14400000000000002.
     private static (double Number, string? Error) Share(string text) =>
         (text.EndsWith('%') ? Decimal(text[..^1]) / 100 : Decimal(text)) is >= 0 and <= 1 and var share
-            ? (Math.Round(share, 9), null) : (0, "expected a share from 0% to 100%, such as 80% or 0.8");
+            ? (Math.Round(share, 9), null) : (0, "expected a value from 0% to 100%, such as 80% or 0.8");
 
     private static double? Decimal(string text) =>
         double.TryParse(text, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var value) && double.IsFinite(value)
@@ -81,7 +82,7 @@ internal sealed partial record RuleForm(Func<string, (double Number, string? Err
 
     /// <summary>The address of another program's page; may be empty.</summary>
     private static string? Url(string text) =>
-        WebAddress().IsMatch(text) ? null : "expected an http:// or https:// URL without spaces and quotes";
+        WebAddress().IsMatch(text) ? null : "expected an http:// or https:// URL without spaces or quotes";
 
     [GeneratedRegex("""^(?:\s*[a-zA-Z_]\w*\s*(?:=~|!~|!=|=)\s*"(?:[^"\\\n]|\\.)*"\s*(?:,(?=.)|$))*$""")]
     private static partial Regex Matchers();

@@ -50,19 +50,19 @@ internal sealed class RuleValues(IReadOnlyDictionary<string, string> given)
         return PrometheusDuration.Format(span == TimeSpan.Zero || span > twoScrapes ? span : twoScrapes);
     }
 
-    /// <summary>For a sentence: <c>25 ms</c>, <c>80 %</c>, <c>5000</c>.</summary>
+    /// <summary>Formats a value for a description: <c>25ms</c>, <c>80%</c>, <c>5000</c>.</summary>
     public string Words(RuleSetting setting) => setting.Kind switch
     {
         "duration" or "edge" => Words(Print(setting)),
-        "share" => $"{Of(setting) * 100:0.###} %",
+        "share" => $"{Of(setting) * 100:0.###}%",
         _ => Number(setting),
     };
 
     /// <summary>A duration for a sentence: <c>5 minutes</c>.</summary>
     public static string Words(string duration) => Span(duration) switch
     {
-        { TotalSeconds: < 1 } span => Plural(span.TotalMilliseconds, "ms", "ms"),
-        { TotalSeconds: < 60 } span => Plural(span.TotalSeconds, "s", "s"),
+        { TotalSeconds: < 1 } span => $"{span.TotalMilliseconds:0.##}ms",
+        { TotalSeconds: < 60 } span => $"{span.TotalSeconds:0.##}s",
         { TotalMinutes: < 60 } span => Plural(span.TotalMinutes, "minute", "minutes"),
         { TotalHours: < 48 } span => Plural(span.TotalHours, "hour", "hours"),
         var span => Plural(span.TotalDays, "day", "days"),
@@ -71,7 +71,7 @@ internal sealed class RuleValues(IReadOnlyDictionary<string, string> given)
     private TimeSpan Scrape => TimeSpan.FromSeconds(Of("scrape_interval"));
 
     private static TimeSpan Span(string duration) =>
-        PrometheusDuration.Parse(duration) is (var span, null) ? span : throw new FormatException($"no duration: {duration}");
+        PrometheusDuration.Parse(duration) is (var span, null) ? span : throw new FormatException($"invalid duration: {duration}");
 
     private static string Plural(double count, string one, string many) => $"{count:0.##} {(count == 1 ? one : many)}";
 }

@@ -17,7 +17,8 @@ public sealed class DoNowTests
         runbook.Should().StartWith($"# {name}\n\n## Do now\n");
         DoNow.Of(name).Cases.Should().NotBeEmpty().And.AllSatisfy(advice =>
         {
-            advice.Sentence.Should().MatchRegex("^[A-Z].*[^.]\\.$").And.NotContain("`").And.NotContain(". ", "it is one sentence");
+            advice.Sentence.Should().MatchRegex("^[A-Z].*[^.]\\.$").And.NotContain("`");
+            advice.Sentence.Split(". ").Should().HaveCountLessThan(4, "a first step has at most three sentences");
             advice.Sentence.Length.Should().BeLessThan(200, "it is read on a phone");
             Regex.Matches(advice.Sentence, @"\{\w*\}").Select(m => m.Value).Should()
                 .BeSubsetOf(["{endpoint}", "{member}", "{node}", "{cluster}"]);
@@ -32,14 +33,22 @@ public sealed class DoNowTests
     {
         var (before, after) = alert.Annotations["description"].Split(" Do now: ") is [var what, var first] ? (what, first) : ("", "");
 
-        if (!after.Contains("etcd_probe_endpoint_cause_info", StringComparison.Ordinal)) // there the exporter has the last word
-        {
-            after.Should().Contain(DoNow.Of(alert.Alert).Cases[^1].Sentence.Split('{')[0]);
-        }
-
+        after.Should().NotBeEmpty(alert.Alert);
         Regex.Matches(after, @"\$labels\.\w+").Select(m => m.Value).Where(label => !before.Contains(label)).Should().BeEmpty(alert.Alert);
         after.Should().NotMatchRegex(@"\{(endpoint|member|node|cluster)\}");
     });
+
+    [Fact]
+    public void The_do_now_placeholder_expands_to_the_default_sentence_of_the_runbook() => Alerts.All.Zip(RuleFiles.Alerts)
+        .Where(pair => pair.First.Template.Contains("${do_now}", StringComparison.Ordinal)).Should().NotBeEmpty().And.AllSatisfy(pair =>
+            pair.Second.Annotations["description"].Should()
+                .Contain("Do now: " + DoNow.Of(pair.First.Name).Cases[^1].Sentence.Split('{')[0]));
+
+    /// <summary>Only the exporter knows whether the cluster would keep quorum, so only its first step may give this advice.</summary>
+    [Fact]
+    public void No_description_advises_stopping_or_restarting_a_member() => RuleFiles.Alerts.Should().AllSatisfy(alert =>
+        alert.Annotations["description"].Should()
+            .NotMatchRegex(@"(?i)(?<!not |never )\b(stop|restart|kill) (the |that |this )?(member|etcd\b(?!-)|\{\{)", alert.Alert));
 
     [Fact]
     public void Every_place_where_a_member_hangs_has_its_sentence()
@@ -48,7 +57,7 @@ public sealed class DoNowTests
 
         known.For(["disk"]).Should().Be(known.For(["log"])).And.Be(DoNow.Of("EtcdDiskStalled").For([])).And.StartWith("Stop member");
         known.For(["apply"]).Should().StartWith("Wait").And.Contain("do not restart");
-        known.For(["nothing", "cluster"]).Should().StartWith("Wait, and restart nothing");
+        known.For(["nothing", "cluster"]).Should().StartWith("Wait, and do not restart any member");
         known.For(["unclear", "write_stalled"]).Should().Be(known.Cases[^1].Sentence);
     }
 

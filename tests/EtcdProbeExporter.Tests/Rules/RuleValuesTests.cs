@@ -11,17 +11,17 @@ public sealed class SiteTests
 {
     [Theory]
     [InlineData("--set EtcdWalFsyncSlow.page=1s", "wal_fsync_duration_seconds_bucket[5m])) > 1\n")]
-    [InlineData("--set EtcdWalFsyncSlow.page=1s", "above 1 s.")]
+    [InlineData("--set EtcdWalFsyncSlow.page=1s", "1s).")]
     [InlineData("--set EtcdWalFsyncSlow.page_for=3m",
         "for: 3m\n        keep_firing_for: 2m\n        labels:\n          severity: critical\n          node:")]
     [InlineData("--set EtcdProbeSlowWrites.slow=250ms", "le=\"0.25\"}[5m]")]
     [InlineData("--set EtcdWriteErrorBudgetBurn.allowed=1%", "ratio1h > 14.4 * 0.01\n")]
     [InlineData("--set EtcdEndpointDown.severity=critical",
-        "keep_firing_for: 2m\n        labels:\n          severity: critical\n        annotations:\n          summary: An etcd endpoint")]
+        "keep_firing_for: 2m\n        labels:\n          severity: critical\n        annotations:\n          summary: etcd endpoint is")]
     [InlineData("--set severity.critical=page", "labels:\n          severity: page\n")]
     [InlineData("--set scrape_interval=30s", "for: 40s")]
     [InlineData("--set scrape_interval=60s", "wal_fsync_duration_seconds_count[4m]")]
-    [InlineData("--set scrape_interval=60s", "no fdatasync for 4 minutes")]
+    [InlineData("--set scrape_interval=60s", "4 minutes while the cluster keeps committing")]
     [InlineData("--profile slow-disk", "wal_fsync_duration_seconds_bucket[5m])) > 1.25\n")]
     [InlineData("--profile slow-disk --set EtcdWalFsyncSlow.page=2s", "wal_fsync_duration_seconds_bucket[5m])) > 2\n")]
     [InlineData("--set election_timeout=3s", "round_trip_time_seconds_bucket[5m])) > 0.45\n")]
@@ -56,9 +56,9 @@ public sealed class SiteTests
     }
 
     [Theory]
-    [InlineData("severity", "severity is a label that alerts have of their own")]
-    [InlineData("etcd_cluster", "etcd_cluster is a label that alerts have of their own")]
-    [InlineData("on-call", "expected the name of a label")]
+    [InlineData("severity", "severity is reserved by the rules")]
+    [InlineData("etcd_cluster", "etcd_cluster is reserved by the rules")]
+    [InlineData("on-call", "invalid label name")]
     public async Task Labels_that_would_change_what_an_alert_is_about_are_refused(string name, string why) =>
         (await CommandRun.OfAsync($"rules --set labels.{name}=x")).Error.Should().StartWith($"error: --set labels.{name} \"x\": {why}\n");
 
@@ -111,7 +111,7 @@ public sealed class SiteTests
         file.Output.Should().Be(flags.Output);
         both.Output.Should()
             .Be(file.Output.Replace("wal_fsync_duration_seconds_bucket[5m])) > 2\n", "wal_fsync_duration_seconds_bucket[5m])) > 3\n")
-                .Replace("above 2 s.", "above 3 s."));
+                .Replace(" 2s).", " 3s)."));
     }
 
     [Fact]
@@ -130,26 +130,26 @@ public sealed class SiteTests
             """
             error: --wat: unknown flag
             error: --set "nonsense": expected KEY=VALUE, such as EtcdWalFsyncSlow.page=1s
-            error: --profile "slow": unknown profile; known are default, slow-disk
-            error: --set EtcdWalFsyncSlow.page "1": a duration needs a unit: 1s or 1ms
+            error: --profile "slow": unknown profile; expected one of default, slow-disk
+            error: --set EtcdWalFsyncSlow.page "1": the duration has no unit; use 1s or 1ms, for example
             error: --set EtcdWalFsyncSlow.pge: unknown key; did you mean EtcdWalFsyncSlow.page?
-            error: --set EtcdProbeSlowWrites.slow "120ms": must be an edge of the histogram: 5ms, 10ms, 25ms, 50ms, 100ms, 250ms, 500ms, 2s500ms
-            error: --set EtcdQuorumLost.threshold: unknown key; known here: EtcdQuorumLost.for, EtcdQuorumLost.enabled, EtcdQuorumLost.severity
-            error: --set probe_selector "job=": expected matchers as in a selector, such as job="etcd",env!="test"
-            error: --set cluster_labels "a": etcd_cluster must be among them
-            error: --set EtcdBackendCommitSlow.ticket "1s": must be below EtcdBackendCommitSlow.page, which is 250ms
-            error: v.yml:1: scrape_interval "soon": not a duration; write it as 500ms, 5s or 1m30s
+            error: --set EtcdProbeSlowWrites.slow "120ms": must be a histogram bucket boundary: 5ms, 10ms, 25ms, 50ms, 100ms, 250ms, 500ms, 2s500ms
+            error: --set EtcdQuorumLost.threshold: unknown key; expected one of EtcdQuorumLost.for, EtcdQuorumLost.enabled, EtcdQuorumLost.severity
+            error: --set probe_selector "job=": expected PromQL label matchers, such as job="etcd",env!="test"
+            error: --set cluster_labels "a": must include etcd_cluster
+            error: --set EtcdBackendCommitSlow.ticket "1s": must be less than EtcdBackendCommitSlow.page (250ms)
+            error: v.yml:1: scrape_interval "soon": expected a duration such as 500ms, 5s or 1m30s
             error: v.yml:2: EtcdEndpointDown.severity "loud": expected one of critical, warning, info, none
-            error: v.yml:3: ?: unknown key; it is no text
-            See etcd-probe-exporter --help.
+            error: v.yml:3: ?: unknown key; keys must be strings
+            Run 'etcd-probe-exporter --help' for usage.
 
             """);
     }
 
     [Theory]
-    [InlineData("--set", "error: --set: the value is missing\n")]
-    [InlineData("--output", "error: --output: the value is missing\n")]
-    [InlineData("--profile a --profile b", "error: --profile: given more than once\n")]
+    [InlineData("--set", "error: --set: missing value\n")]
+    [InlineData("--output", "error: --output: missing value\n")]
+    [InlineData("--profile a --profile b", "error: --profile: specified more than once\n")]
     [InlineData("--values nowhere.yml", "error: --values \"nowhere.yml\": no such file\n")]
     public async Task Wrong_usage_exits_with_2(string flags, string error)
     {
@@ -160,10 +160,10 @@ public sealed class SiteTests
     }
 
     [Theory]
-    [InlineData("[1, 2]", "error: v.yml:1: (file): expected keys and values, found a list\n")]
+    [InlineData("[1, 2]", "error: v.yml:1: (file): expected a mapping, found a list\n")]
     [InlineData("a: b: c", "error: v.yml:1:5: syntax:")]
     [InlineData("scrape_interval: [1]", "error: v.yml:1: scrape_interval: expected a single value, found a list\n")]
-    [InlineData("scrape_interval: 30s\nscrape_interval: 40s", "error: v.yml:2: scrape_interval: the key is written twice\n")]
+    [InlineData("scrape_interval: 30s\nscrape_interval: 40s", "error: v.yml:2: scrape_interval: duplicate key\n")]
     public async Task A_file_that_is_no_list_of_values_is_refused(string yaml, string error)
     {
         var cli = await CommandRun.OfAsync("rules --values v.yml", null, _ => yaml);
@@ -224,7 +224,7 @@ public sealed class SiteTests
     [InlineData("etcd_endpoint")]
     public async Task Labels_that_tell_members_apart_distinguish_no_clusters(string label) =>
         (await CommandRun.OfAsync($"rules --set cluster_labels=etcd_cluster,{label}")).Error.Should()
-            .StartWith($"error: --set cluster_labels \"etcd_cluster,{label}\": {label} tells members apart, not clusters\n");
+            .StartWith($"error: --set cluster_labels \"etcd_cluster,{label}\": {label} is reserved by the rules and cannot identify a");
 
     [Fact]
     public async Task One_file_that_cannot_be_replaced_leaves_all_others_as_they_were()
@@ -254,7 +254,7 @@ public sealed class SiteTests
         var cli = await CommandRun.OfAsync("rules --output /proc/none");
 
         cli.ExitCode.Should().Be(2);
-        cli.Error.Should().StartWith("error: --output \"/proc/none\": /proc/none/");
+        cli.Error.Should().StartWith("error: --output \"/proc/none\": cannot write /proc/none/");
     }
 
     [Fact]

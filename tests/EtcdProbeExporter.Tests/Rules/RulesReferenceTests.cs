@@ -17,25 +17,29 @@ public sealed class RulesReferenceTests
             File.WriteAllText(path, Reference());
         }
 
-        File.ReadAllText(path).Should().Be(Reference(), "UPDATE_REFERENCE=1 writes it anew");
+        File.ReadAllText(path).Should().Be(Reference(), "UPDATE_REFERENCE=1 regenerates it");
     }
 
     private static string Reference()
     {
         var text = new StringBuilder(
             """
-            # Alerts and their thresholds
+            # Alert reference
 
-            [alerting.md](alerting.md) says what pages, and how to write the rules with other values: with `etcd-probe-exporter rules --set KEY=VALUE`, or in the file of
-            `--values`. The status page and `check` give a finding the severity of its alert and judge by the same numbers; what is only worth knowing is `info` there.
+            This page lists every alert and rule setting. Override a setting with `etcd-probe-exporter rules --set KEY=VALUE` or in the
+            `--values` file. See [alerting.md](alerting.md) for an overview and an example.
 
-            Of a rule that has a twin (a page and a ticket, probes and etcd's own metrics) the keys begin with which of them is meant.
+            The status page and `check` use the default thresholds, and a finding has the severity of its alert. Purely informational
+            findings have severity `info`.
 
-            Made from `src/EtcdProbeExporter/Rules/Templates`; `UPDATE_REFERENCE=1 dotnet test --filter RulesReference` writes it anew.
+            Some alerts have several rules, such as a critical rule (`page`) and a warning rule (`ticket`), or one based on probes and one
+            based on etcd's own metrics. Their settings have a prefix that identifies the rule, as in `EtcdWalFsyncSlow.page_for`.
+
+            This page is generated from `src/EtcdProbeExporter/Rules/Templates` by `UPDATE_REFERENCE=1 dotnet test --filter RulesReference`.
 
             ## Alerts
 
-            | alert and runbook | severity | fires after | thresholds | what |
+            | Alert and runbook | Severity | Fires after | Thresholds | Summary |
             |---|---|---|---|---|
 
             """);
@@ -43,22 +47,26 @@ public sealed class RulesReferenceTests
         {
             var numbers = string
                 .Join(", ", alert.Numbers.Select(n => $"`{n.Key[(alert.Name.Length + 1)..]}` {n.Default}"));
-            var lasting = alert.For is null ? "at once" : alert.For.Default;
+            var lasting = alert.For is null ? "immediately" : alert.For.Default;
             text.Append(
                 $"| [{alert.Name}](../rules/runbooks/{alert.Name}.md) | {alert.Severity.Label()} | {lasting} | {numbers} | "
                     + $"{alert.Summary} |\n");
         }
 
-        text.Append("\n## For all rules\n\n");
+        text.Append("\n## General settings\n\n");
         Append(text, RuleSettings.General);
         text.Append("\n## Thresholds\n\n");
         Append(text, RuleSettings.All.Except(RuleSettings.General));
         text.Append(
             """
 
-            Of every rule: `ALERT.for` (durations, where it does not fire at once), `ALERT.severity` (critical, warning, info, none), `ALERT.enabled` (false leaves it out).
+            ## Per-rule settings
 
-            | rule | keys |
+            - `for`: how long the condition must hold before the alert fires. Rules that always fire immediately do not have this setting.
+            - `enabled`: set to `false` to omit the rule.
+            - `severity`: `critical`, `warning`, `info` or `none`.
+
+            | Rule | Keys |
             |---|---|
 
             """);
@@ -68,7 +76,7 @@ public sealed class RulesReferenceTests
             text.Append($"| {alert.Name}, {alert.Severity.Label()} | {keys} |\n");
         }
 
-        text.Append("\n## Profiles\n\n| profile | sets |\n|---|---|\n");
+        text.Append("\n## Profiles\n\n| Profile | Settings |\n|---|---|\n");
         foreach (var (name, values) in SiteValues.Profiles)
         {
             text.Append($"| `{name}` | {string.Join(", ", values.Select(value => $"`{value}`"))} |\n");
@@ -79,7 +87,7 @@ public sealed class RulesReferenceTests
 
     private static void Append(StringBuilder text, IEnumerable<RuleSetting> settings)
     {
-        text.Append("| key | default and limits | what it is |\n|---|---|---|\n");
+        text.Append("| Key | Default and limits | Description |\n|---|---|---|\n");
         foreach (var setting in settings)
         {
             var preset = setting.Default is { Length: > 0 } value ? $"`{value}`" : "none";

@@ -41,7 +41,7 @@ public sealed class RulesTests
         alert.Annotations["summary"].Should().EndWith(".").And.NotContain("{{", "a summary is the same for all clusters");
         alert.Annotations["description"].Should().NotBeEmpty();
         alert.Annotations["runbook_url"].Should().Contain($"http://{{{{ .Labels.instance }}}}/runbooks/{alert.Alert}").And
-            .Contain(new Finding(Severity.Info, null, "", alert.Alert).RunbookUrl(null).ToString());
+            .EndWith($"{{{{ else }}}}etcd-probe-exporter runbook {alert.Alert}{{{{ end }}}}");
         if (alert.File != "etcd-probe-exporter.rules.yml")
         {
             alert.Labels.Keys.Should().Contain(alert.File == "etcd-server.rules.yml" ? ["severity", "node"] : ["severity"]);
@@ -117,7 +117,7 @@ public sealed class RulesTests
                 exported.Should().Contain("ETCDCTL_ENDPOINTS", alert);
             }
 
-            page.Should().NotContain("--endpoints", "etcdctl refuses the flag beside its variable");
+            page.Should().NotContain("--endpoints", "etcdctl rejects the flag when ETCDCTL_ENDPOINTS is set");
         }
     }
 }

@@ -30,8 +30,7 @@ public sealed class ShippedRulesTests
         foreach (var (path, content) in written)
         {
             content.Should().Be(
-                File.ReadAllText(Path.Combine(RuleFiles.Folder, path)), "{0} is made by the binary: UPDATE_REFERENCE=1 writes it anew",
-                    path);
+                File.ReadAllText(Path.Combine(RuleFiles.Folder, path)), "{0} is generated (UPDATE_REFERENCE=1 regenerates it)", path);
         }
     }
 
@@ -45,7 +44,7 @@ public sealed class ShippedRulesTests
             File.WriteAllText(deployed, written);
         }
 
-        File.ReadAllText(deployed).Should().Be(written, "UPDATE_REFERENCE=1 writes it anew");
+        File.ReadAllText(deployed).Should().Be(written, "UPDATE_REFERENCE=1 regenerates it");
     }
 
     /// <summary>Findings refer to alerts by these names.</summary>
@@ -59,7 +58,7 @@ public sealed class ShippedRulesTests
     public void Every_setting_has_a_key_of_its_own_and_a_default_that_it_allows()
     {
         Alerts.Settings.Select(setting => setting.Key).Should().OnlyHaveUniqueItems().And
-            .Contain(RuleSettings.All.Select(setting => setting.Key), "a threshold that no template names does nothing");
+            .Contain(RuleSettings.All.Select(setting => setting.Key), "a threshold that no template uses has no effect");
         Alerts.Settings.Should().AllSatisfy(setting => setting.Objection(setting.Default).Should().BeNull(setting.Key));
     }
 

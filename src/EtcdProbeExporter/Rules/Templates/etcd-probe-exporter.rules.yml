@@ -1,10 +1,10 @@
-## phrases.yml says how this is read.
-# Alerts about the watcher itself.
+## phrases.yml explains the ${...} placeholders.
+# Alerts about the exporter itself.
 groups:
   - name: etcd-probe-exporter
     rules:
-      # A target that is gone was replaced, as a pod is, if its job has an exporter that came since. Then each member must still be probed
-      # by another one.
+      # A target that disappeared counts as replaced (a rescheduled pod, for example) if its job has gained a new exporter since. Every member
+      # must then still be probed by some exporter.
       - alert: EtcdProbeExporterDown
         expr: |-
           max by (job, instance) (up == 0 and on (job, instance) last_over_time(etcd_probe_exporter_build_info[7d])) == 0
@@ -28,26 +28,26 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: The etcd probe exporter is down.
+          summary: etcd-probe-exporter is down.
           description: >-
-            The exporter {{ with $labels.instance }}{{ . }} (job {{ $labels.job }}){{ else }}is unknown to this Prometheus{{ end }}: no
-            metrics for five minutes, so no probe alert can fire.
+            {{ if $labels.instance }}Exporter {{ $labels.instance }} (job {{ $labels.job }}) has been down for ${for}{{ else }}Prometheus
+            has no metrics from any etcd-probe-exporter{{ end }}, so its probe alerts cannot fire.
             Do now: ${do_now}
           runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-overview
       - alert: EtcdProbeStale
         expr: |-
-          max by (${series}, source) (etcd_probe_endpoint_configured)
-            unless on (${series}) sum by (${series}) (increase(etcd_probe_attempts_total[5m])) > 0
+          max by (${series_labels}, source) (etcd_probe_endpoint_configured)
+            unless on (${series_labels}) sum by (${series_labels}) (increase(etcd_probe_attempts_total[5m])) > 0
         for: 5m
         keep_firing_for: ${keep_firing_for}
         labels:
           severity: warning
         annotations:
-          summary: The exporter runs but does not probe.
+          summary: etcd-probe-exporter has stopped probing an endpoint.
           description: >-
-            Exporter {{ $labels.instance }} has started no probe of endpoint {{ $labels.etcd_endpoint }} of cluster {{ $labels.etcd_cluster
-            }} for five minutes: what its metrics say of that endpoint is old.
+            Exporter {{ $labels.instance }} has not probed endpoint {{ $labels.etcd_endpoint }} (cluster {{ $labels.etcd_cluster }}) for at
+            least ${range_5m}, so that endpoint's metrics are stale.
             Do now: ${do_now}
           runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-overview
@@ -59,10 +59,9 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: The exporter reports internal errors.
+          summary: etcd-probe-exporter is reporting internal errors.
           description: >-
-            Exporter {{ $labels.instance }} reported internal errors in {{ $labels.where }} within the last 15 minutes. They are bugs of the
-            exporter, not faults of etcd; everything else goes on.
+            Exporter {{ $labels.instance }} reported internal errors in the last 15 minutes (component: {{ $labels.where }}).
             Do now: ${do_now}
           runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-overview
@@ -74,14 +73,15 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: The exporter refuses its changed configuration.
+          summary: etcd-probe-exporter failed to reload its configuration.
           description: >-
-            Exporter {{ $labels.instance }} has refused its configuration file for ${for} and goes on with the one before: what was changed
-            is not in force, and at a restart the exporter would not start.
+            Exporter {{ $labels.instance }} kept its previous configuration because the file is invalid, and would fail to restart with that
+            file.
             Do now: ${do_now}
           runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-overview
-      ## One record every ten seconds is too few for a p99: one write in ten that is slow is no chance. A hang is in no bucket until it ends.
+      ## One write every ten seconds is too few samples for a p99, so this uses p90. A blocked write is not in the histogram until it completes,
+      ## so the in-flight gauge is checked too.
       - alert: EtcdProbeDiskSlow
         expr: |-
           histogram_quantile(0.9, sum by (job, instance, le) (rate(etcd_probe_disk_sync_duration_seconds_bucket[30m]))) > ${EtcdWalFsyncSlow.ticket}
@@ -91,14 +91,14 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: The disk beside the exporter, which is etcd's, is slow.
+          summary: Disk probe reports a slow etcd disk.
           description: >-
-            Exporter {{ $labels.instance }} writes to etcd's disk as etcd writes its log, and one write in ten takes {{ $value |
-            humanizeDuration }} or longer, above ${EtcdWalFsyncSlow.ticket}: it is the disk that is slow, and not etcd.
+            Exporter {{ $labels.instance }}: the probe's synced writes to etcd's disk are taking {{ $value | humanizeDuration }} (p90, or a
+            write that is still blocked).
             Do now: ${do_now}
           runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-overview
-      ## Native histograms have series of other names, and VictoriaMetrics knows no function that reads a share from them.
+      ## Native histograms have different series names, and VictoriaMetrics has no function that computes a fraction from them.
       - alert: EtcdProbeBucketsMissing
         expr: |-
           max by (job, instance, version, revision) (etcd_probe_exporter_build_info) unless on (job, instance) etcd_probe_duration_seconds_bucket{le="+Inf"}
@@ -107,10 +107,9 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: Prometheus keeps no classic histograms of the exporter.
+          summary: Classic histogram buckets are missing for etcd-probe-exporter.
           description: >-
-            Exporter {{ $labels.instance }}: its histograms are not stored, or only as native ones, so the alerts about slow probe writes,
-            EtcdProbeSlowWrites and EtcdWriteLatencyBudgetBurn, cannot fire.
+            Exporter {{ $labels.instance }} has no classic histogram buckets in Prometheus, which the write latency alerts need.
             Do now: ${do_now}
           runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-overview
@@ -121,10 +120,9 @@ groups:
         labels:
           severity: none
         annotations:
-          summary: Alerting works.
+          summary: Alerting pipeline is working.
           description: >-
-            This alert always fires. Route it to a service that pages when it stops: only that notices when Prometheus or Alertmanager is
-            down.
-            Do now: ${do_now}
+            This alert always fires to show that Prometheus and Alertmanager are working.
+            Do now: Route it to a dead man's switch that pages when it stops arriving.
           runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-overview

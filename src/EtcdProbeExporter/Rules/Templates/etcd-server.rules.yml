@@ -1,7 +1,7 @@
-## phrases.yml says how this is read.
-# Alerts from etcd's own metrics: complete with etcd scraped alone, directly or through the exporter (/sd/etcd). Nothing is aggregated away:
-# each member is judged by itself. Clusters are distinguished by job, cluster and etcd_cluster, whichever of these labels there are.
-# etcd's disk histograms have edges at 1, 2, 4, 8, 16, 32, ... 512, 1024 ms: a p99 between two edges is interpolated.
+## phrases.yml explains the ${...} placeholders.
+# Alerts based on etcd's own metrics, scraped directly or through the exporter (/sd/etcd). They do not need the probe metrics.
+# Each member is evaluated separately. Clusters are identified by whichever of the job, cluster and etcd_cluster labels exist.
+# etcd's disk histograms have bucket boundaries at 1, 2, 4, 8, ... 512, 1024 ms. A p99 between two boundaries is interpolated.
 groups:
   - name: etcd-server
     rules:
@@ -14,10 +14,10 @@ groups:
           severity: warning
           node: '${node}'
         annotations:
-          summary: Fdatasync of the write-ahead log is slow on an etcd member.
+          summary: etcd member WAL fsync latency is high.
           description: >-
-            ${member}: the 99th percentile of fdatasync of the write-ahead log over ${range_5m} is {{ $value | humanizeDuration }}, above
-            ${EtcdWalFsyncSlow.ticket}.
+            ${member}: p99 WAL fsync latency is {{ $value | humanizeDuration }} over the last ${range_5m} (threshold
+            ${EtcdWalFsyncSlow.ticket}).
             Do now: ${do_now}
           runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}
@@ -30,10 +30,10 @@ groups:
           severity: critical
           node: '${node}'
         annotations:
-          summary: Fdatasync of the write-ahead log is slow on an etcd member.
+          summary: etcd member WAL fsync latency is very high.
           description: >-
-            ${member}: the 99th percentile of fdatasync of the write-ahead log over ${range_5m} is {{ $value | humanizeDuration }}, above
-            ${EtcdWalFsyncSlow.page}. Leaders lose their term over a disk like this.
+            ${member}: p99 WAL fsync latency is {{ $value | humanizeDuration }} over the last ${range_5m} (threshold
+            ${EtcdWalFsyncSlow.page}).
             Do now: ${do_now}
           runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}
@@ -46,10 +46,10 @@ groups:
           severity: warning
           node: '${node}'
         annotations:
-          summary: Commits of the database are slow on an etcd member.
+          summary: etcd member backend commit latency is high.
           description: >-
-            ${member}: the 99th percentile of commits of the database over ${range_5m} is {{ $value | humanizeDuration }}, above
-            ${EtcdBackendCommitSlow.ticket}.
+            ${member}: p99 backend commit latency is {{ $value | humanizeDuration }} over the last ${range_5m} (threshold
+            ${EtcdBackendCommitSlow.ticket}).
             Do now: ${do_now}
           runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}
@@ -62,16 +62,16 @@ groups:
           severity: critical
           node: '${node}'
         annotations:
-          summary: Commits of the database are slow on an etcd member.
+          summary: etcd member backend commit latency is very high.
           description: >-
-            ${member}: the 99th percentile of commits of the database over ${range_5m} is {{ $value | humanizeDuration }}, above
-            ${EtcdBackendCommitSlow.page}. Leaders lose their term over a disk like this.
+            ${member}: p99 backend commit latency is {{ $value | humanizeDuration }} over the last ${range_5m} (threshold
+            ${EtcdBackendCommitSlow.page}).
             Do now: ${do_now}
           runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}
-      ## A leader all the while: a member whose peers come back has one some seconds before it has entries.
-      # With --unsafe-no-fsync a member counts no fsync at all, and its own proposals go on.
-      # Nor does one to which no entries come: where it is probed, the exporter says so, and EtcdEndpointWriteStalled pages.
+      ## The member must have had a leader for the whole range. After a partition heals, it sees the leader a few seconds before entries arrive.
+      # Two cases without fsyncs are excluded. With --unsafe-no-fsync, the member keeps committing proposals. If the exporter reports that the
+      # member receives no entries or is blocked on its log output, EtcdEndpointWriteStalled fires instead.
       - alert: EtcdDiskStalled # fsyncs
         expr: |-
           increase(etcd_disk_wal_fsync_duration_seconds_count[2m]) == 0
@@ -85,14 +85,14 @@ groups:
           severity: critical
           node: '${node}'
         annotations:
-          summary: The disk of one etcd member hangs.
+          summary: etcd member disk is stalled.
           description: >-
-            ${member} has completed no fdatasync for ${range_2m} while the cluster commits, and still says that it has a leader: a write to
-            its disk does not return. Its latency histograms are silent for the same reason.
-            Do now: ${do_now}
+            ${member} has completed no WAL fsync for ${range_2m} while the cluster keeps committing. A disk write is likely blocked, which
+            the latency histograms do not show.
+            Do now: Check the disk and the kernel log on the node, and run etcd-probe-exporter check.
           runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}
-      ## Here, because it needs nothing but etcd's own metrics; the runbook is that of the exporter's buckets.
+      ## This rule is in this file because it needs only etcd's metrics. It shares its runbook with the rule for the exporter's histograms.
       - alert: EtcdProbeBucketsMissing # etcd
         expr: |-
           etcd_server_has_leader unless on (job, instance) etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"}
@@ -102,10 +102,9 @@ groups:
           severity: warning
           node: '${node}'
         annotations:
-          summary: Prometheus keeps no classic histograms of etcd.
+          summary: Classic histogram buckets are missing for an etcd member.
           description: >-
-            ${member}: its histograms are not stored, or only as native ones, so EtcdWalFsyncSlow, EtcdBackendCommitSlow,
-            EtcdPeerNetworkSlow and EtcdDiskStalled cannot fire for it.
+            ${member} has no classic histogram buckets in Prometheus, which the disk and peer RTT alerts need.
             Do now: ${do_now}
           runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}
@@ -118,10 +117,9 @@ groups:
           severity: warning
           node: '${node}'
         annotations:
-          summary: An etcd leader sends its heartbeats late.
+          summary: etcd leader is sending heartbeats late.
           description: >-
-            ${member} failed to send {{ $value | printf "%.0f" }} heartbeats on time in 15 minutes: its disk or its CPU is overloaded, and
-            followers are about to call elections.
+            ${member} sent {{ $value | printf "%.0f" }} heartbeats late in the last 15 minutes.
             Do now: ${do_now}
           runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}
@@ -134,10 +132,10 @@ groups:
           severity: warning
           node: '${node}'
         annotations:
-          summary: The network between two etcd members is slow.
+          summary: etcd peer round-trip time is high.
           description: >-
-            ${member}: the 99th percentile of the round trip to peer {{ $labels.To }} over ${range_5m} is {{ $value | humanizeDuration }},
-            above ${EtcdPeerNetworkSlow.ticket}.
+            ${member}: p99 RTT to peer {{ $labels.To }} is {{ $value | humanizeDuration }} over the last ${range_5m} (threshold
+            ${EtcdPeerNetworkSlow.ticket}).
             Do now: ${do_now}
           runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}
@@ -151,14 +149,13 @@ groups:
           severity: warning
           node: '${node}'
         annotations:
-          summary: Watchers of an etcd member do not keep up.
+          summary: etcd member has slow watchers.
           description: >-
-            ${member}: {{ $value | printf "%.0f" }} watchers that are behind, or events that wait for them, for ${for}. Their clients see an
-            old state of the keys, and the member keeps the events in memory.
+            ${member} has had slow watchers or pending watch events for ${for} (currently {{ $value | printf "%.0f" }}).
             Do now: ${do_now}
           runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}
-      # The series appears with the first failure, and then has not increased yet.
+      # The series is created on the first failure, which increase() cannot detect.
       - alert: EtcdSnapshotSendFailing
         expr: |-
           increase(etcd_network_snapshot_send_failures[15m]) > 0
@@ -168,14 +165,13 @@ groups:
           severity: warning
           node: '${node}'
         annotations:
-          summary: An etcd leader cannot send its snapshot to a member that needs it.
+          summary: etcd leader is failing to send a snapshot.
           description: >-
-            ${member} failed to send a snapshot of the database to peer {{ $labels.To }} within the last 15 minutes: that member is too far
-            behind to follow by the log alone, and cannot take part until it has one.
+            ${member} failed to send a snapshot to peer {{ $labels.To }} in the last 15 minutes.
             Do now: ${do_now}
           runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}
-      ## One quota for each member; none with --quota-backend-bytes=-1, which is no quota (etcd, server/storage/quota.go).
+      ## Each member has its own quota. --quota-backend-bytes=-1 disables it (etcd, server/storage/quota.go).
       - alert: EtcdDatabaseQuotaLow
         expr: |-
           last_over_time(etcd_mvcc_db_total_size_in_bytes[5m])
@@ -186,13 +182,13 @@ groups:
           severity: warning
           node: '${node}'
         annotations:
-          summary: An etcd database is about to reach its quota.
+          summary: etcd database is running out of quota.
           description: >-
-            ${member}: the database fills {{ $value | humanizePercentage }} of its quota; at 100 % etcd refuses all writes.
+            ${member}: the database is at {{ $value | humanizePercentage }} of its quota, and etcd rejects all writes at 100%.
             Do now: ${do_now}
           runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}
-      # Where the probes know the quota, they report it.
+      # Skipped if the exporter reports the quota, because the probe-based rule then covers the member.
       - alert: EtcdDatabaseFillingUp # etcd_page
         expr: |-
           last_over_time(etcd_mvcc_db_total_size_in_bytes[5m])
@@ -204,10 +200,9 @@ groups:
           severity: critical
           node: '${node}'
         annotations:
-          summary: An etcd database is about to reach its quota.
+          summary: etcd database is about to reach its quota.
           description: >-
-            ${member}: the database fills {{ $value | humanizePercentage }} of its quota. At 100 % etcd raises the NOSPACE alarm and the
-            whole cluster refuses writes until an operator frees space and disarms it.
+            ${member}: the database is at {{ $value | humanizePercentage }} of its quota, and etcd rejects all writes at 100%.
             Do now: ${do_now}
           runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}
@@ -224,14 +219,13 @@ groups:
           severity: warning
           node: '${node}'
         annotations:
-          summary: An etcd database grows so fast that it reaches its quota within hours.
+          summary: etcd database is projected to reach its quota within hours.
           description: >-
-            ${member}: the database reaches its quota in {{ $value | humanizeDuration }} if it goes on growing as in the last hour, and it
-            still grew in the last 15 minutes.
+            ${member}: the database will reach its quota in {{ $value | humanizeDuration }} at the last hour's growth rate.
             Do now: ${do_now}
           runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}
-      # Where the probes know the quota, they report it.
+      # Skipped if the exporter reports the quota, because the probe-based rule then covers the member.
       - alert: EtcdDatabaseGrowing # etcd
         expr: |-
           (
@@ -247,13 +241,10 @@ groups:
           severity: warning
           node: '${node}'
         annotations:
-          summary: What an etcd database holds grows steadily and reaches the quota within days.
+          summary: etcd database is projected to reach its quota within days.
           description: >-
-            ${member}: the database reaches its quota in {{ $value | humanizeDuration }} if it goes on growing as in the last week.{{ range
-            printf "max(etcd_debugging_mvcc_current_revision{job=%q,instance=%q} -
-            etcd_debugging_mvcc_compact_revision{job=%q,instance=%q})" $labels.job $labels.instance $labels.job $labels.instance | query }}
-            Its history goes back {{ .Value | printf "%.0f" }} revisions.{{ end }} Most often nothing compacts it.
-            Do now: ${do_now}
+            ${member}: the database will reach its quota in {{ $value | humanizeDuration }} at the last week's growth rate.
+            Do now: Check that compaction is running, and if it is, find the client whose data keeps growing.
           runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}
       - alert: EtcdDatabaseFragmented
@@ -267,10 +258,9 @@ groups:
           severity: warning
           node: '${node}'
         annotations:
-          summary: An etcd database file is mostly empty.
+          summary: etcd database is highly fragmented.
           description: >-
-            ${member}: only {{ $value | humanizePercentage }} of the database file are in use. The rest counts against the quota until an
-            operator defragments the member.
+            ${member}: only {{ $value | humanizePercentage }} of the database file is in use.
             Do now: ${do_now}
           runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}

@@ -1,249 +1,249 @@
-# What a site may set in the rules: --set KEY=VALUE, or the key in the file of --values. Each row says how the value is written, with its default,
-# between which limits it must lie, and what it is. 'below' names another value that it must stay below. A default that grows with election_timeout is
-# written for one second of it.
+# Rule settings, which users override with --set KEY=VALUE or in the --values file. The first key of each entry is the value's type, followed by
+# its default. "limits" is the allowed range, and "below" names a setting that this one must be lower than. A default with "grows_with" is given
+# for an election_timeout of 1s and scales with it.
 
 scrape_interval:
   duration: 15s
   limits: 1s to 2m
-  help: 'how often Prometheus scrapes: no range is shorter than four of it, and no alert fires on one scrape alone'
+  help: Prometheus scrape interval. Range selectors cover at least four scrapes, and a nonzero "for" duration spans more than one.
 
 keep_firing_for:
   duration: 2m
   limits: at most 1h
-  help: 'how long an alert goes on when its condition is gone, so that a restart of the exporter does not end it; 0s: not at all'
+  help: How long an alert keeps firing after its condition clears, so that an exporter restart does not resolve it. 0s disables this.
 
 election_timeout:
   duration: 1s
   limits: 100ms to 50s
-  help: 'etcd''s --election-timeout: what costs a leader its term follows from it'
+  help: The value of etcd's --election-timeout. Defaults that relate to leader elections scale with it.
 
 probe_selector:
   matchers: ''
-  help: matchers that every series of this exporter must meet
+  help: Label matchers added to every selector for the exporter's metrics.
 
 etcd_selector:
   matchers: ''
-  help: matchers that every series of etcd itself must meet
+  help: Label matchers added to every selector for etcd's own metrics.
 
 cluster_labels:
   cluster_labels: etcd_cluster
-  help: labels that distinguish clusters, etcd_cluster among them
+  help: Labels that identify a cluster. Must include etcd_cluster.
 
 object_labels:
   object_labels: ''
-  help: labels of the PrometheusRule object; kube-prometheus-stack takes those with release=NAME only
+  help: Labels for the PrometheusRule object. kube-prometheus-stack selects only objects with release=NAME.
 
 runbook_url:
   runbook_url: ''
-  help: 'where runbooks are, {name} standing for the alert''s; empty: the pages of the exporter, at the address where Prometheus scrapes it'
+  help: Runbook URL, with {name} in place of the alert name. If empty, alerts link to the exporter's runbook pages at its scrape address.
 
 dashboard_url:
   url: ''
-  help: 'Grafana''s address, so that alerts link to its dashboards; empty: they link to the status page of the exporter'
+  help: Grafana base URL for dashboard links. If empty, alerts link to the exporter's status page.
 
 labels.NAME:
   label: ''
-  help: a label of your own on every alert, such as labels.team=platform
+  help: Custom label added to every alert, such as labels.team=platform.
 
 severity.critical:
   word: critical
-  help: value of the label severity where this says critical
+  help: Value of the severity label for critical alerts.
 
 severity.warning:
   word: warning
-  help: value of the label severity where this says warning
+  help: Value of the severity label for warning alerts.
 
 severity.info:
   word: info
-  help: value of the label severity where this says info
+  help: Value of the severity label for info alerts.
 
 severity.none:
   word: none
-  help: value of the label severity where this says none, as EtcdProbeWatchdog does
+  help: Value of the severity label for alerts with severity none, such as EtcdProbeWatchdog.
 
 EtcdEndpointWriteStalled.in_flight:
   duration: 3s
   limits: 500ms to 2m30s
   grows_with: election_timeout
-  help: how long a write has been on its way that counts as hanging before its timeout; three election timeouts
+  help: How long a write may be in flight before it counts as stalled. The default is three election timeouts.
 
 EtcdProbeSlowWrites.slow:
   edge: 100ms
-  help: from which duration on a write is slow, distance not counted; etcd itself warns of requests from 100ms on
+  help: Latency above which a write counts as slow, excluding network RTT. etcd itself warns about requests that take over 100ms.
 
 EtcdProbeSlowWrites.ticket:
   share: 5%
   limits: 0.1% to 99%
-  help: share of slow writes, for ten minutes
+  help: Fraction of slow writes that triggers the alert when exceeded for ten minutes.
 
 EtcdWriteErrorBudgetBurn.allowed:
   share: 0.1%
   limits: 0.001% to 5%
-  help: share of writes that may fail in a month
+  help: Monthly error budget, as the fraction of writes that may fail.
 
 EtcdWriteErrorBudgetBurn.page:
   number: 14.4
   limits: 1 to 1000
-  help: how many times too fast the budget burns, in an hour and in five minutes, that pages
+  help: Burn rate over both 1h and 5m that triggers the critical alert.
 
 EtcdWriteErrorBudgetBurn.page_at_least:
   number: 3
   limits: at least 1
-  help: failures in five minutes below which there is no page
+  help: Minimum number of failed writes in 5m for the critical alert.
 
 EtcdWriteErrorBudgetBurn.ticket:
   number: 6
   limits: 1 to 1000
   below: EtcdWriteErrorBudgetBurn.page
-  help: how many times too fast the budget burns, in six hours and in thirty minutes, that is a ticket
+  help: Burn rate over both 6h and 30m that triggers the warning.
 
 EtcdWriteErrorBudgetBurn.ticket_at_least:
   number: 5
   limits: at least 1
-  help: failures in thirty minutes below which there is no ticket
+  help: Minimum number of failed writes in 30m for the warning.
 
 EtcdWriteLatencyBudgetBurn.slow:
   edge: 500ms
-  help: from which duration on a write of the cluster probe is slow, distance not counted
+  help: Latency above which a cluster probe write counts as slow, excluding network RTT.
 
 EtcdWriteLatencyBudgetBurn.allowed:
   share: 0.1%
   limits: 0.001% to 50%
-  help: share of writes that may be slow in a month
+  help: Monthly latency budget, as the fraction of writes that may be slow.
 
 EtcdWriteLatencyBudgetBurn.page:
   number: 14.4
   limits: 1 to 1000
-  help: how many times too fast the budget burns, in an hour and in five minutes, that pages
+  help: Burn rate over both 1h and 5m that triggers the critical alert.
 
 EtcdWriteLatencyBudgetBurn.page_at_least:
   number: 3
   limits: at least 1
-  help: slow writes in five minutes below which there is no page
+  help: Minimum number of slow writes in 5m for the critical alert.
 
 EtcdWriteLatencyBudgetBurn.ticket:
   number: 6
   limits: 1 to 1000
   below: EtcdWriteLatencyBudgetBurn.page
-  help: how many times too fast the budget burns, in six hours and in thirty minutes, that is a ticket
+  help: Burn rate over both 6h and 30m that triggers the warning.
 
 EtcdWriteLatencyBudgetBurn.ticket_at_least:
   number: 4
   limits: at least 1
-  help: slow writes in thirty minutes below which there is no ticket
+  help: Minimum number of slow writes in 30m for the warning.
 
 EtcdFrequentLeaderChanges.more_than:
   number: 3.5
   limits: at least 0.5
-  help: changes of the leader in a quarter of an hour; a rolling restart of three members makes three
+  help: Maximum number of leader changes in 15m. A rolling restart of three members causes up to three.
 
 EtcdLearnerLagging.more_than:
   number: 5000
   limits: at least 1
-  help: entries that a learner is behind
+  help: Maximum number of entries that a learner may lag behind.
 
 EtcdDatabaseFillingUp.page:
   share: 95%
   limits: 5% to 99%
-  help: share of the quota that the database fills, that pages
+  help: Database size, as a fraction of the quota, that triggers the critical alert.
 
 EtcdDatabaseFillingUp.within:
   duration: 4h
   limits: 30m to 30d
-  help: how soon the database reaches its quota at its present growth, that is a ticket
+  help: Warn if the database will reach its quota within this time at its current growth rate.
 
 EtcdDatabaseGrowing.within:
   duration: 1w
   limits: 1d to 90d
-  help: how soon what the database holds reaches the quota at last week's pace, that is a ticket
+  help: Warn if the in-use size will reach the quota within this time at the last week's growth rate.
 
 EtcdCertificateExpiring.page:
   duration: 1d
   limits: 1m to 30d
-  help: before the end of a certificate, that pages
+  help: Time until certificate expiry below which the critical alert fires.
 
 EtcdCertificateExpiring.page_share:
   share: 10%
   limits: 0.1% to 100%
-  help: of its life that is left at most, for a page
+  help: The critical alert also requires that less than this fraction of the certificate's lifetime remains.
 
 EtcdCertificateExpiring.ticket:
   duration: 30d
   limits: at least 1h
-  help: before the end of a certificate, that is a ticket
+  help: Time until certificate expiry below which the warning fires.
 
 EtcdCertificateExpiring.ticket_share:
   share: 33.3%
   limits: 0.1% to 100%
-  help: of its life that is left at most, for a ticket
+  help: The warning also requires that less than this fraction of the certificate's lifetime remains.
 
 EtcdBackupOld.older_than:
   duration: 1d2h
   limits: 5m to 366d
-  help: age of the newest backup; a daily one may be two hours late
+  help: Maximum age of the newest backup. The default allows a daily backup to be two hours late.
 
 EtcdBackupSmall.less_than:
   share: 50%
   limits: 1% to 99%
-  help: size of the newest backup, as a share of the usual
+  help: Minimum size of the newest backup, as a fraction of the usual size.
 
 EtcdWalFsyncSlow.ticket:
   duration: 25ms
   limits: 1ms to 8s
   below: EtcdWalFsyncSlow.page
-  help: p99 of fdatasync of the log that is a ticket; etcd recommends 10ms
+  help: p99 WAL fsync latency that triggers the warning. etcd recommends less than 10ms.
 
 EtcdWalFsyncSlow.page:
   duration: 500ms
   limits: 1ms to 8s
   grows_with: election_timeout
-  help: 'p99 of fdatasync of the log that pages; half the election timeout: a disk as slow as that costs leaders their terms'
+  help: p99 WAL fsync latency that triggers the critical alert. The default is half the election timeout, which is slow enough to cause elections.
 
 EtcdBackendCommitSlow.ticket:
   duration: 25ms
   limits: 1ms to 8s
   below: EtcdBackendCommitSlow.page
-  help: p99 of commits of the database that is a ticket; etcd recommends 25ms
+  help: p99 backend commit latency that triggers the warning. etcd recommends less than 25ms.
 
 EtcdBackendCommitSlow.page:
   duration: 250ms
   limits: 1ms to 8s
   grows_with: election_timeout
-  help: p99 of commits of the database that pages; a quarter of the election timeout
+  help: p99 backend commit latency that triggers the critical alert. The default is a quarter of the election timeout.
 
 EtcdHeartbeatsLate.more_than:
   number: 3
   limits: at least 0
-  help: heartbeats sent late in a quarter of an hour
+  help: Maximum number of late heartbeats in 15m.
 
 EtcdPeerNetworkSlow.ticket:
   duration: 150ms
   limits: 1ms to 3s
   grows_with: election_timeout
-  help: p99 of the round trip between two members; a good part of the election timeout
+  help: p99 round-trip time between two members that triggers the warning. The default is 15% of the election timeout.
 
 EtcdWatchersSlow.more_than:
   number: 0
   limits: at least 0
-  help: watchers that do not keep up with their events
+  help: Maximum number of slow watchers.
 
 EtcdWatchersSlow.pending_events:
   number: 10000
   limits: at least 1
-  help: events that wait to be sent to watchers
+  help: Maximum number of events waiting to be sent to watchers.
 
 EtcdDatabaseQuotaLow.ticket:
   share: 80%
   limits: 1% to 99%
   below: EtcdDatabaseFillingUp.page
-  help: share of the quota that the database fills, that is a ticket
+  help: Database size, as a fraction of the quota, that triggers the warning.
 
 EtcdDatabaseFragmented.ticket:
   share: 25%
   limits: 0.1% to 90%
-  help: share of the database file that is in use, below which it should be defragmented
+  help: Warn if less than this fraction of the database file is in use.
 
 EtcdDatabaseFragmented.at_least:
   number: 100000000
   limits: at least 0
-  help: bytes below which a file is too small to matter
+  help: Minimum database file size in bytes. Smaller files are ignored.
