@@ -16,9 +16,6 @@ internal static partial class RulesText
     /// <summary>As a template: the target's label node, or else the host in its instance.</summary>
     public static string NodeOfTarget => Phrases["node"];
 
-    /// <summary>The runbooks of an exporter on the local host. They are not published at a public URL.</summary>
-    public static string PublishedRunbooks => "http://localhost:10379/runbooks/";
-
     /// <summary>One file for a site.</summary>
     public static string Of(string template, RuleValues site) =>
         OnlyHere().Replace(Alerts.Rule().Replace(template, rule => Filled(rule.Value, site)), "");
