@@ -1,16 +1,16 @@
 namespace EtcdProbeExporter.Settings;
 
-/// <summary>etcd user. Exactly one of <see cref="Password"/> and <see cref="PasswordFile"/> is set.</summary>
+/// <summary>The credentials of an etcd user. Exactly one of <see cref="Password"/> and <see cref="PasswordFile"/> is set.</summary>
 internal sealed record AuthConfiguration
 {
     public required string Username { get; init; }
 
     public string? Password { get; init; }
 
-    /// <summary>Read again at every login, so that a rotated password needs no reload.</summary>
+    /// <summary>The password file. It is reread at every login, so rotating the password does not require a reload.</summary>
     public string? PasswordFile { get; init; }
 
-    /// <summary>The password that a file holds, or why it holds none. Line breaks around it are no part of it.</summary>
+    /// <summary>Extracts the password from the content of a password file. Leading and trailing line breaks are removed.</summary>
     public static (string? Password, string? Objection) PasswordIn(string text) => text.Trim('\r', '\n') switch
     {
         var blank when string.IsNullOrWhiteSpace(blank) => (null, "the file is empty"),
@@ -19,7 +19,7 @@ internal sealed record AuthConfiguration
         var password => (password, null),
     };
 
-    // A record prints all its members, and configurations end up in logs.
+    // The generated ToString would print the password, and configurations can end up in log output.
     public override string ToString() =>
         $"AuthConfiguration {{ Username = {Username}, Password = <secret>, PasswordFile = {PasswordFile} }}";
 }
@@ -61,14 +61,15 @@ internal static class AuthSettings
     }
 
     /// <summary>
-    /// Takes <c>name:password</c> apart as etcdctl does: only when no password is given beside it, so that a name may hold a colon
-    /// (ctlv3/command/global.go: getAuthCfg). A password that is typed is meant instead of the one in a file.
+    /// Splits <c>name:password</c>. As in etcdctl, the value is split only if no separate password is given, so that a user name can
+    /// contain a colon (ctlv3/command/global.go: getAuthCfg). A password from a flag or an environment variable overrides the password
+    /// file.
     /// </summary>
     public static void SplitUser(WrittenValues typed)
     {
         if (typed[Password] is { Text.Length: 0 })
         {
-            typed.Refuse(Password); // an empty one is none
+            typed.Refuse(Password); // An empty password counts as unset.
         }
 
         if (typed[Password] is null && typed[Username] is { } user && user.Text.Split(':', 2) is [var name, var password])
@@ -83,7 +84,7 @@ internal static class AuthSettings
         }
     }
 
-    /// <summary>The user whose name and password both stand on the command line; null: none does.</summary>
+    /// <summary>Gets the credentials given as flags, or null unless both a user name and a password are given.</summary>
     public static AuthConfiguration? Typed(IReadOnlyDictionary<string, IReadOnlyList<string>> flags, ConfigurationErrors errors)
     {
         var typed = TypedValues.Read([.. Rows.All], flags, _ => null, errors);
@@ -92,7 +93,7 @@ internal static class AuthSettings
             : null;
     }
 
-    /// <summary>What no single row can see. Without a user there is no login.</summary>
+    /// <summary>Validates the authentication settings in combination. Without a user name, authentication is disabled.</summary>
     public static ClusterConfiguration Check(ClusterConfiguration cluster, WrittenValues values, ConfigurationErrors errors)
     {
         var (password, file) = (values[Password], values[PasswordFile]);
@@ -110,7 +111,7 @@ internal static class AuthSettings
             }
             else if (secret is not null)
             {
-                // etcdctl ignores it silently, and ETCDCTL_PASSWORD may just be around.
+                // This is only a warning because etcdctl ignores the password, and ETCDCTL_PASSWORD may be set for other reasons.
                 errors.Warn(secret, "has no effect without --user or ETCDCTL_USER");
             }
 

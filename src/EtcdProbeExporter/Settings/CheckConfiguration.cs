@@ -1,42 +1,42 @@
 namespace EtcdProbeExporter.Settings;
 
-/// <summary>What the verb <c>check</c> is given beside the configuration that all verbs share.</summary>
+/// <summary>The settings that apply only to the <c>check</c> subcommand.</summary>
 internal sealed record CheckConfiguration
 {
     public CheckOutput Output { get; init; }
 
-    /// <summary>For connecting alone; zero: what the timeout of a probe leaves for it.</summary>
+    /// <summary>The connection timeout, or zero to derive it from the probe timeout.</summary>
     public TimeSpan DialTimeout { get; init; }
 
     public FailOn FailOn { get; init; }
 
-    /// <summary>Whether the data of all members is compared.</summary>
+    /// <summary>Whether to compare the data of all members with HashKV.</summary>
     public bool Hash { get; init; }
 
-    /// <summary>Whether the output was asked for by name, and is not only the default.</summary>
+    /// <summary>Whether the output format was set explicitly.</summary>
     internal bool IsOutputChosen { get; init; }
 
-    /// <summary>An exporter that has been watching and knows since when something is wrong; null: none is asked.</summary>
+    /// <summary>The URL of a running exporter to query for the start time of each problem, or null to skip the query.</summary>
     public Uri? Exporter { get; init; }
 
-    /// <summary>How to ask it.</summary>
+    /// <summary>The HTTP client configuration file for connecting to <see cref="Exporter"/>.</summary>
     public string? HttpConfigFile { get; init; }
 
-    /// <summary>The release that etcd is about to be upgraded to; null: that is not the question.</summary>
+    /// <summary>The etcd release to check upgrade readiness for, or null to skip that check.</summary>
     public Version? UpgradeTo { get; init; }
 }
 
-/// <summary>From which findings on <c>check</c> ends with exit code 1.</summary>
+/// <summary>The lowest finding severity that makes <c>check</c> exit with code 1.</summary>
 internal enum FailOn
 {
     /// <summary>Tickets and pages.</summary>
     Warning,
 
-    /// <summary>Pages alone.</summary>
+    /// <summary>Pages only.</summary>
     Critical,
 }
 
-/// <summary>How <c>check</c> reports.</summary>
+/// <summary>The output format of <c>check</c>.</summary>
 internal enum CheckOutput
 {
     Table,
@@ -88,18 +88,18 @@ internal static class CheckSettings
         otherwise: "none");
 }
 
-/// <summary>A release that etcd may be upgraded to, as people write it: <c>3.7</c>, <c>v3.7</c>, or a patch release.</summary>
+/// <summary>Parses the target release of an etcd upgrade, such as <c>3.7</c>, <c>v3.7</c> or <c>3.7.4</c>.</summary>
 internal static class UpgradeTarget
 {
-    /// <summary>The minor versions whose upgrades are known here; their patch releases go on appearing.</summary>
+    /// <summary>The supported minor versions. Any patch number is accepted because new patch releases keep appearing.</summary>
     public static readonly IReadOnlyList<Version> Known = [new(3, 4), new(3, 5), new(3, 6), new(3, 7)];
 
     public static readonly ValueForm<Version?> Form = new("release", Parse);
 
-    /// <summary>Without its patch release.</summary>
+    /// <summary>Removes the patch number from a version.</summary>
     public static Version Minor(Version version) => new(version.Major, version.Minor);
 
-    // Version.TryParse takes blanks, signs and leading zeros as well, which no release has.
+    // The round-trip comparison rejects whitespace, signs and leading zeros, which Version.TryParse accepts.
     private static (Version? Release, string? Objection) Parse(Written written)
     {
         var number = written.Text.StartsWith('v') ? written.Text[1..] : written.Text;

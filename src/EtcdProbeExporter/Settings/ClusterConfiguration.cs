@@ -1,37 +1,39 @@
 namespace EtcdProbeExporter.Settings;
 
-/// <summary>One cluster to probe. Equal by content, so that a reload can leave an unchanged cluster running.</summary>
+/// <summary>The configuration of one cluster. It has value equality, so that a reload can leave an unchanged cluster running.</summary>
 internal sealed record ClusterConfiguration
 {
-    /// <summary>What is probed where nothing is configured.</summary>
+    /// <summary>The cluster that is probed if nothing is configured.</summary>
     public static readonly ClusterConfiguration Default =
         new() { Name = "default", Endpoints = [new EndpointAddress("http", "127.0.0.1", EndpointAddress.DefaultPort)] };
 
-    /// <summary>Value of the <c>etcd_cluster</c> label; unique among the clusters.</summary>
+    /// <summary>The value of the <c>etcd_cluster</c> label. It is unique across clusters.</summary>
     public required string Name { get; init; }
 
-    /// <summary>Labels are unique within the cluster. Empty only before those of <see cref="DiscoverySrv"/> are there.</summary>
+    /// <summary>
+    /// The endpoints, whose labels are unique within the cluster. The list is empty only until <see cref="DiscoverySrv"/> is resolved.
+    /// </summary>
     public required IReadOnlyList<EndpointAddress> Endpoints { get; init; }
 
-    /// <summary>The domain whose SRV records name further endpoints; null: none does.</summary>
+    /// <summary>The domain whose SRV records list additional endpoints, or null if SRV discovery is disabled.</summary>
     public string? DiscoverySrv { get; init; }
 
-    /// <summary>Which of the clusters of that domain; null: the one without a name.</summary>
+    /// <summary>The suffix of the SRV service name, or null for no suffix.</summary>
     public string? DiscoverySrvName { get; init; }
 
     public bool DiscoverySrvInsecure { get; init; } = true;
 
     public bool Discover { get; init; }
 
-    /// <summary>See <see cref="MetricsUrlTemplate"/>; null: the members serve their metrics at their client addresses.</summary>
+    /// <summary>A <see cref="MetricsUrlTemplate"/>, or null if the members serve metrics at their client addresses.</summary>
     public string? MetricsUrl { get; init; }
 
-    /// <summary>Patterns of files, with their folders.</summary>
+    /// <summary>Path patterns that match the cluster's backup files.</summary>
     public IReadOnlyList<string> Backups { get; init; } = [];
 
     public TlsConfiguration Tls { get; init; } = new();
 
-    /// <summary>Absent when the cluster is used without a user.</summary>
+    /// <summary>The credentials, or null if the exporter does not authenticate.</summary>
     public AuthConfiguration? Auth { get; init; }
 
     public ProbeConfiguration Probe { get; init; } = new();
@@ -70,7 +72,7 @@ internal static class ClusterSettings
             + "etcd_endpoint label.")
     {
         IsRepeatable = true,
-        DefaultText = "127.0.0.1:2379", // as for etcdctl
+        DefaultText = "127.0.0.1:2379", // The same default as etcdctl.
     });
 
     public static readonly Setting DiscoverySrv = Rows.Add(
@@ -114,11 +116,11 @@ internal static class ClusterSettings
         DefaultInWords = "none",
     });
 
-    /// <summary>By themselves, or by a domain that does.</summary>
+    /// <summary>Returns whether the values specify endpoints, either directly or through an SRV domain.</summary>
     public static bool NameEndpoints(WrittenValues values) =>
         values.Has(Endpoints.Name) || values.TextsOf(Endpoints).Any() || values[DiscoverySrv] is { Text.Length: > 0 };
 
-    /// <summary>The result means something only when no error was found.</summary>
+    /// <summary>Builds and validates a cluster's configuration. The result is meaningful only if no errors were recorded.</summary>
     public static ClusterConfiguration Build(WrittenValues values, NamedFiles files)
     {
         var cluster = SettingTable.OfCluster.Aggregate(

@@ -2,7 +2,7 @@ using System.Diagnostics.CodeAnalysis;
 
 namespace EtcdProbeExporter.Settings;
 
-/// <summary>Collects everything there is to say about one configuration while it is read.</summary>
+/// <summary>Collects the errors and warnings found while a configuration is loaded.</summary>
 internal sealed class ConfigurationErrors
 {
     private readonly List<ConfigurationError> _errors = [];
@@ -18,7 +18,7 @@ internal sealed class ConfigurationErrors
 
     public void Refuse(Origin place, string objection) => Refuse(new ConfigurationError(place, null, objection));
 
-    /// <summary>Refuses a value if there is an objection, and says whether there is.</summary>
+    /// <summary>Records an error for a value unless the message is null. Returns whether an error was recorded.</summary>
     public bool Refuse(Written written, [NotNullWhen(true)] string? objection)
     {
         Refuse(objection is null ? [] : [written.Error(objection)]);
@@ -35,11 +35,12 @@ internal sealed class ConfigurationErrors
         [.. found.Distinct().OrderBy(finding => finding.File is null ? -1 : finding.Line ?? 0)];
 }
 
-/// <summary>One reason why a configuration is refused.</summary>
-/// <param name="Key">Where it stands: <c>--probe.interval</c>, <c>ETCDCTL_CERT</c> or a path such as
-/// <c>clusters[0].probe.key_prefix</c>.</param>
-/// <param name="Value">The offending text; null when nothing was given or when it may hold a secret.</param>
-/// <param name="Message">What is wrong with it and what would be right.</param>
+/// <summary>One configuration error or warning.</summary>
+/// <param name="Key">
+/// The flag, environment variable or key path, such as <c>--probe.interval</c>, <c>ETCDCTL_CERT</c> or <c>clusters[0].probe.key_prefix</c>.
+/// </param>
+/// <param name="Value">The offending value, or null if there is none or it may contain a secret.</param>
+/// <param name="Message">What is wrong and how to fix it.</param>
 internal sealed record ConfigurationError(string Key, string? Value, string Message)
 {
     public ConfigurationError(Origin place, string? value, string message)
@@ -51,7 +52,7 @@ internal sealed record ConfigurationError(string Key, string? Value, string Mess
 
     public long? Column { get; }
 
-    /// <summary>One line: <c>etcd.yml:7: clusters[0].probe.interval "5": …</c>, a form that editors can jump to.</summary>
+    /// <summary>Formats the error as one line that editors can link to: <c>etcd.yml:7: clusters[0].probe.interval "5": …</c>.</summary>
     public override string ToString()
     {
         var position = string.Concat(new[] { Line, Column }.OfType<long>().Select(number => $"{number}:"));
@@ -59,16 +60,16 @@ internal sealed record ConfigurationError(string Key, string? Value, string Mess
     }
 }
 
-/// <summary>A configuration, or every reason why there is none.</summary>
+/// <summary>The result of loading: either a valid configuration or all of its errors.</summary>
 internal sealed record ConfigurationResult
 {
-    /// <summary>Null exactly when <see cref="Errors"/> is not empty.</summary>
+    /// <summary>The configuration, which is null if and only if <see cref="Errors"/> is not empty.</summary>
     public ExporterConfiguration? Configuration { get; init; }
 
-    /// <summary>Flags and variables first, then the file from top to bottom.</summary>
+    /// <summary>The errors in flags and environment variables, followed by those in files in line order.</summary>
     public IReadOnlyList<ConfigurationError> Errors { get; init; } = [];
 
-    /// <summary>Allowed, but probably a mistake. One line each, without secrets.</summary>
+    /// <summary>Settings that are valid but likely mistakes. Each warning is one line and contains no secrets.</summary>
     public IReadOnlyList<string> Warnings { get; init; } = [];
 
     [MemberNotNullWhen(true, nameof(Configuration))]

@@ -1,12 +1,12 @@
 namespace EtcdProbeExporter.Settings;
 
-/// <summary>The YAML file of <c>--config.file</c>.</summary>
+/// <summary>Reads the YAML file given by <c>--config.file</c>, and declares the flags that control it.</summary>
 internal static class ConfigurationFile
 {
     public static readonly SettingRows<ExporterConfiguration, ExporterConfiguration> Rows = new(
         ExporterConfiguration.Default, exporter => exporter, (_, exporter) => exporter);
 
-    /// <summary>Read by the loader and no part of the configuration.</summary>
+    /// <summary>The path of the file. Only the loader uses it, and it is not stored in the configuration.</summary>
     public static readonly Setting Location = Rows.Add(
         "--config.file", ValueForms.Name with { Name = "file" }, "Configuration file (YAML). Unknown keys are errors.",
         _ => null!, (exporter, _) => exporter, otherwise: "none");
@@ -19,8 +19,8 @@ internal static class ConfigurationFile
     public const string Clusters = "clusters";
 
     /// <summary>
-    /// Without clusters the file is good only where something else names the endpoints: a template that came out empty must not send the
-    /// probes, and their writes, to whatever listens on this machine.
+    /// Parses the file. A file without clusters is valid only if a flag or an environment variable specifies the endpoints. Otherwise, a
+    /// template that rendered empty would send probe writes to whichever etcd listens on localhost.
     /// </summary>
     public static WrittenValues Read(string text, string file, bool mustNameEndpoints, ConfigurationErrors errors)
     {
@@ -40,7 +40,7 @@ internal static class ConfigurationFile
         return values.Checked(SettingTable.OfExporter, errors);
     }
 
-    /// <summary>A list may also be written as a single text, and an endpoint as a mapping.</summary>
+    /// <summary>Gets the key paths that a setting accepts. A list can also be a scalar, and an endpoint can also be a mapping.</summary>
     private static IEnumerable<string> KeysOf(Setting setting) => setting.Path is not { } path ? []
         : !setting.IsRepeatable ? [path]
         : setting != ClusterSettings.Endpoints ? [path, $"{path}[]"]

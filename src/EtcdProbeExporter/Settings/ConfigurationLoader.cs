@@ -1,16 +1,18 @@
 namespace EtcdProbeExporter.Settings;
 
 /// <summary>
-/// Lays flags and variables over the file, and reads the settings from the result. Call <see cref="LoadAgain"/> to reload: the file is read
-/// anew, flags and variables stay what they were at the start of the process. The file reader throws as File.ReadAllText does; flags have
-/// the names of the table (<see cref="SettingTable"/>) and their values in the order in which they were given.
+/// Builds the configuration from flags, environment variables and the configuration file, in that order of precedence.
+/// <see cref="LoadAgain"/> rereads the file. Flags and environment variables keep the values that they had at startup.
 /// </summary>
+/// <param name="flags">The values of each flag in command-line order, keyed by the flag's name in <see cref="SettingTable"/>.</param>
+/// <param name="variable">Returns the value of an environment variable, or null if it is not set.</param>
+/// <param name="readFile">Reads a file, and throws the same exceptions as File.ReadAllText.</param>
 internal sealed class ConfigurationLoader(
     IReadOnlyDictionary<string, IReadOnlyList<string>> flags, Func<string, string?> variable, Func<string, string> readFile)
 {
     private volatile Tuple<ConfigurationResult, NamedFiles>? _accepted;
 
-    /// <summary>Of all variables that there are, so that those which are not read can be told.</summary>
+    /// <summary>The names of all environment variables. They are used to report unsupported <c>ETCDCTL_</c> variables.</summary>
     public IEnumerable<string> VariableNames { get; init; } = [];
 
     /// <inheritdoc cref="NamedFiles.SkipsPem"/>
@@ -19,15 +21,16 @@ internal sealed class ConfigurationLoader(
     public ConfigurationResult Load() => Load(SettingTable.OfExporter, isWhole: true);
 
     /// <summary>
-    /// For a process that runs already: without the web configuration file, which the web side follows by itself. A broken one must not
-    /// keep a changed cluster from being probed. Files that say the same are not parsed again: those of a large fleet hold up its probes.
+    /// Reloads the configuration of a running exporter. The web configuration file is skipped because the web server reloads it separately,
+    /// and an error in it must not block changes to the clusters. If no file has changed, the previous result is returned, because parsing
+    /// the files of a large fleet delays its probes.
     /// </summary>
     public ConfigurationResult LoadAgain() =>
         _accepted is var (result, files) && files.AreUnchanged() ? result : Load(WithoutWebFile, isWhole: true);
 
     /// <summary>
-    /// What flags and variables say of the exporter, for a question to the one that runs. It goes on when its files are broken, or half
-    /// renewed, and a container's health check must not end it then.
+    /// Loads only the exporter settings from flags and environment variables, for subcommands that query a running exporter. That exporter
+    /// keeps working while its files are invalid or partially renewed, so a container health check must not fail on them.
     /// </summary>
     public ConfigurationResult LoadFlags() => Load(WithoutWebFile, isWhole: false);
 
@@ -59,7 +62,7 @@ internal sealed class ConfigurationLoader(
         return result;
     }
 
-    /// <summary>What is written about each cluster; without any in the file, there is the one that flags and variables speak of.</summary>
+    /// <summary>Gets the merged values of each cluster. If the file has no clusters, flags and environment variables define one.</summary>
     private static List<WrittenValues> Clusters(WrittenValues typed, WrittenValues file, ConfigurationErrors errors)
     {
         List<WrittenValues> clusters = [.. file.Items(ConfigurationFile.Clusters).Select(file.Below)];

@@ -4,28 +4,30 @@ namespace EtcdProbeExporter.Settings;
 
 /// <summary>One etcd client address in its canonical form.</summary>
 /// <param name="Scheme"><c>http</c> or <c>https</c>.</param>
-/// <param name="Host">Lower case; an IPv6 address without brackets.</param>
-/// <param name="Port">1 to 65535.</param>
+/// <param name="Host">The host in lowercase. An IPv6 address has no brackets.</param>
+/// <param name="Port">The port, from 1 to 65535.</param>
 internal sealed record EndpointAddress(string Scheme, string Host, int Port)
 {
     public const int DefaultPort = 2379;
 
-    /// <summary>Where this member's own metrics are, if the configuration says so for this endpoint.</summary>
+    /// <summary>The URL of the member's own metrics, or null if none is configured for this endpoint.</summary>
     public Uri? MetricsUrl { get; init; }
 
-    /// <summary>What the configuration calls it, for exporters that all reach their member under the same address; null: nothing
-    /// else.</summary>
+    /// <summary>
+    /// The configured name, or null if there is none. A name distinguishes endpoints when several exporters each reach their member at the
+    /// same address.
+    /// </summary>
     public string? Name { get; init; }
 
-    /// <summary>Value of the <c>etcd_endpoint</c> label: its name, or else host:port.</summary>
+    /// <summary>The value of the <c>etcd_endpoint</c> label: the name if there is one, and otherwise host:port.</summary>
     public string Label => Name ?? Authority;
 
-    /// <summary>host:port, IPv6 in brackets.</summary>
+    /// <summary>The address as host:port, with an IPv6 address in brackets.</summary>
     public string Authority { get; } = $"{HostName.InUrl(Host)}:{Port}";
 
     public bool IsTls => Scheme == "https";
 
-    /// <summary>Whether it leads back to the machine that it is used on, which others cannot use it to speak of.</summary>
+    /// <summary>Whether this is a loopback address, which does not identify the member to other machines.</summary>
     public bool IsLoopback => IsLoopbackHost(Host);
 
     public Uri Uri => new($"{Scheme}://{Authority}/");
@@ -33,7 +35,8 @@ internal sealed record EndpointAddress(string Scheme, string Host, int Port)
     public override string ToString() => $"{Scheme}://{Authority}";
 
     /// <summary>
-    /// Whether a client address of the member list is a loopback address: scheme, host and port, without path (etcd pkg/types/urls.go).
+    /// Returns whether a client URL from the member list is a loopback address. Such a URL has a scheme, host and port, but no path (etcd
+    /// pkg/types/urls.go).
     /// </summary>
     public static bool LeadsBack(string url)
     {
@@ -42,20 +45,20 @@ internal sealed record EndpointAddress(string Scheme, string Host, int Port)
         return IsLoopbackHost(authority[..(port < 0 ? authority.Length : port)].Trim("[]"));
     }
 
-    // Connections to 0.0.0.0 and [::] go to the machine itself.
+    // Connections to 0.0.0.0 and [::] also go to the local machine.
     private static bool IsLoopbackHost(ReadOnlySpan<char> host) => host is "localhost"
         || (IPAddress.TryParse(host, out var ip) && (IPAddress.IsLoopback(ip) || ip.Equals(IPAddress.Any) || ip.Equals(IPAddress.IPv6Any)));
 
     /// <summary>
-    /// Reads <c>host</c>, <c>host:port</c> or an http(s) URL without path. Without a scheme it is http, or https by default when
-    /// the cluster has a certificate option, as in etcdctl. The error never repeats the text, which may hold a password.
+    /// Parses <c>host</c>, <c>host:port</c> or an http(s) URL without a path. As in etcdctl, the default scheme is http, or https if the
+    /// cluster has a TLS option. The error never includes text that may contain a password.
     /// </summary>
     public static (EndpointAddress? Address, string? Objection) Parse(string text, bool tlsByDefault)
     {
         var parts = text.Split("://", 2);
         var scheme = parts.Length == 2 ? parts[0].ToLowerInvariant() : tlsByDefault ? "https" : "http";
 
-        // Other programs print endpoints with a final slash, and it says nothing.
+        // Other tools print endpoints with a trailing slash, which is ignored.
         var authority = parts[^1].EndsWith('/') ? parts[^1][..^1] : parts[^1];
         var (host, port, ofAuthority) = HostAndPort.Parse(authority);
         var objection = scheme is not ("http" or "https") ? "unsupported scheme; use http:// or https://"

@@ -2,11 +2,12 @@ using System.Text.RegularExpressions;
 
 namespace EtcdProbeExporter.Settings;
 
-/// <summary>One endpoint as it was written. Whether it is http or https depends on the TLS settings.</summary>
+/// <summary>An endpoint before parsing. Its default scheme is not known yet because it depends on the TLS settings.</summary>
 internal sealed record WrittenEndpoint(Written Address, Written? Name = null, Written? MetricsUrl = null);
 
 /// <summary>
-/// The row of the endpoints: texts that may hold several, each perhaps with a name, or in the file mappings that say more of one.
+/// The <c>endpoints</c> setting. Each value is a string with one or more endpoints, optionally named. In the configuration file, a value
+/// can also be a mapping that describes one endpoint.
 /// </summary>
 internal sealed partial class EndpointsSetting(string names, string help)
     : Setting<ClusterConfiguration>(names, ValueForms.Text("list") with { SecretMark = '@' }, help)
@@ -14,9 +15,9 @@ internal sealed partial class EndpointsSetting(string names, string help)
     public static readonly string[] KeysOfAnEndpoint = ["url", "name", "metrics_url"];
 
     /// <summary>
-    /// With commas as for etcdctl, and as people, templates and other programs write lists: with blanks, semicolons or line breaks, in
-    /// quotes, in brackets, as a JSON array. No endpoint contains any of these. One at least; an empty one where a separator has nothing
-    /// before or after it. <c>NAME=URL</c> is as in etcd's --initial-cluster.
+    /// Splits a list of endpoints. Besides etcdctl's commas, it accepts whitespace, semicolons, quotes, brackets and JSON arrays, which
+    /// templates and other tools produce. The result has at least one item, and an extra separator yields an empty item. <c>NAME=URL</c>
+    /// names an endpoint, as in etcd's --initial-cluster.
     /// </summary>
     public static IEnumerable<WrittenEndpoint> Split(Written written)
     {
@@ -64,12 +65,12 @@ internal sealed partial class EndpointsSetting(string names, string help)
         {
             if (errors.Refuse(Form.Shown(written), objection) && !written.IsInFile)
             {
-                values.Refuse(this); // what the file says counts then, and its other errors are told
+                values.Refuse(this); // Fall back to the file's endpoints, so that their errors are reported too.
             }
         }
     }
 
-    /// <summary>The addresses, now that it is known whether certificates are in play; refuses the same address twice.</summary>
+    /// <summary>Parses the endpoints with the default scheme that the TLS settings imply, and rejects duplicates.</summary>
     public override ClusterConfiguration Apply(ClusterConfiguration owner, WrittenValues values, NamedFiles files)
     {
         var written = Read(values).ToList();
@@ -88,7 +89,7 @@ internal sealed partial class EndpointsSetting(string names, string help)
                 continue;
             }
 
-            // An endpoint that a flag picks out of those of the file keeps what the file says of it.
+            // An endpoint given by a flag keeps the name and metrics URL that the file defines for the same address.
             var inFile = ofFile[endpoint.Address.Text].ToList();
             var name = endpoint.Name ?? inFile.FindLast(one => one.Name is not null)?.Name;
             var url = endpoint.MetricsUrl ?? inFile.FindLast(one => one.MetricsUrl is not null)?.MetricsUrl;
@@ -122,7 +123,7 @@ internal sealed partial class EndpointsSetting(string names, string help)
             + "use a unique name or omit it (it is only a label and does not have to match the member name)"
         : null;
 
-    /// <summary>Whether the first bracket is closed by the last one: not so in <c>[::1],[::2]</c>.</summary>
+    /// <summary>Returns whether the first bracket is closed by the last one. This is false for <c>[::1],[::2]</c>.</summary>
     private static bool IsBracketed(string text)
     {
         var depth = 0;
@@ -141,7 +142,7 @@ internal sealed partial class EndpointsSetting(string names, string help)
     [GeneratedRegex(@"\s*[,;]\s*|\s+")]
     private static partial Regex Separator();
 
-    /// <summary>It becomes a label, and part of the key that probes write.</summary>
+    /// <summary>Matches a valid endpoint name. The name becomes a label value and part of the probe key.</summary>
     [GeneratedRegex(@"\A[a-zA-Z0-9._:-]{1,64}\z")]
     private static partial Regex GoodName();
 }

@@ -1,9 +1,9 @@
 namespace EtcdProbeExporter.Settings;
 
 /// <summary>
-/// The variables of etcdctl that no setting reads. It takes each of its flags from one (etcd, pkg/flags/flag.go: SetPflagsFromEnv), so an
-/// environment that works there may say what is to be probed in a way that is not supported here. That is refused: another cluster would be
-/// probed, and written to. What changes less is a warning, as in etcdctl.
+/// Checks for etcdctl environment variables that the exporter does not support. etcdctl reads every flag from a variable (etcd,
+/// pkg/flags/flag.go: SetPflagsFromEnv), so an environment that works for etcdctl may select its target in an unsupported way. That is an
+/// error because the exporter could probe, and write to, the wrong cluster. Other unsupported variables cause a warning, as in etcdctl.
 /// </summary>
 internal static class EtcdctlVariables
 {
@@ -14,8 +14,8 @@ internal static class EtcdctlVariables
     private static readonly string[] Known = [.. SettingTable.All.SelectMany(setting => setting.Variables)];
 
     /// <summary>
-    /// What to say of a flag that etcdctl knows and this program does not (etcdctl --help, 3.4 to 3.7, and the flags of its v2 API):
-    /// whoever has a command line that works there should not have to guess. Null: no flag of etcdctl.
+    /// Gets a hint for an etcdctl flag that the exporter does not support, or null if etcdctl has no such flag. The flags are from etcdctl
+    /// --help (3.4 to 3.7) and from its v2 API.
     /// </summary>
     public static string? Hint(string flag) => flag switch
     {
@@ -81,7 +81,9 @@ internal static class EtcdctlVariables
         }
     }
 
-    /// <summary>Not so where a flag says the same in a way that is supported: a flag beats a variable.</summary>
+    /// <summary>
+    /// Returns whether ignoring the variable would change what is probed. It would not if a supported setting overrides it.
+    /// </summary>
     private static bool ChangesWhatIsProbed(string flag, Written set, WrittenValues typed) => flag switch
     {
         Token => typed[AuthSettings.Username] is null,

@@ -3,7 +3,7 @@ using EtcdProbeExporter.Common;
 
 namespace EtcdProbeExporter.Settings;
 
-/// <summary>Everything that is configured: validated, defaults filled in, immutable. A reload builds a new one.</summary>
+/// <summary>The complete, validated configuration with defaults applied. It is immutable, and a reload creates a new instance.</summary>
 internal sealed record ExporterConfiguration
 {
     public static readonly ExporterConfiguration Default = new() { Clusters = [] };
@@ -18,7 +18,7 @@ internal sealed record ExporterConfiguration
 
     public LogConfiguration Log { get; init; } = new();
 
-    /// <summary>Zero: the file is loaded again only when it is asked for.</summary>
+    /// <summary>How often to check the configuration file for changes, or zero to reload only on request.</summary>
     public TimeSpan AutoReloadInterval { get; init; } = TimeSpan.FromSeconds(30);
 
     public CheckConfiguration Check { get; init; } = new();
@@ -41,10 +41,10 @@ internal static class LogSettings
         log => log.Format, (log, format) => log with { Format = format });
 }
 
-/// <summary>The disk beside the exporter that is written to, to see whether it is slow.</summary>
+/// <summary>The settings of the disk probe, which measures the write latency of a local disk.</summary>
 internal sealed record DiskConfiguration
 {
-    /// <summary>A folder on it; null: none is written to.</summary>
+    /// <summary>A directory on the disk, or null if the disk probe is disabled.</summary>
     public string? Path { get; init; }
 
     public TimeSpan Interval { get; init; } = TimeSpan.FromSeconds(10);
@@ -66,13 +66,13 @@ internal static class DiskSettings
         disk => disk.Interval, (disk, interval) => disk with { Interval = interval });
 }
 
-/// <summary>Where events and incidents are written, so that they survive a restart.</summary>
+/// <summary>The settings of the journal, which persists events and incidents across restarts.</summary>
 internal sealed record JournalConfiguration
 {
-    /// <summary>Null: they are kept in memory only.</summary>
+    /// <summary>The path of the journal, or null to keep events and incidents only in memory.</summary>
     public string? File { get; init; }
 
-    /// <summary>In bytes, of the file and the one before it together.</summary>
+    /// <summary>The maximum combined size of the file and its rotated copy, in bytes.</summary>
     public long MaxSize { get; init; } = 64 << 20;
 }
 
@@ -95,7 +95,7 @@ internal static class JournalSettings
         "Maximum combined size of the journal file and its rotated copy. At least the newest half is retained.",
         journal => journal.MaxSize, (journal, size) => journal with { MaxSize = size });
 
-    /// <summary>As Kubernetes and Prometheus write it: a number and a unit, in powers of 1024.</summary>
+    /// <summary>Parses a number with a binary unit (powers of 1024), as in Kubernetes and Prometheus.</summary>
     private static (long Bytes, string? Objection) Size(Written written) =>
         Array.Find(Units, unit => written.Text.EndsWith(unit.Name, StringComparison.Ordinal)) is (string name, var shift)
         && long.TryParse(written.Text[..^name.Length], NumberStyles.None, CultureInfo.InvariantCulture, out var number)

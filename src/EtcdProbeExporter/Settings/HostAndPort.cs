@@ -6,17 +6,17 @@ using System.Text.RegularExpressions;
 namespace EtcdProbeExporter.Settings;
 
 /// <summary>
-/// Takes host and port apart, as people and templates write them. Any host may stand in brackets: a manifest that writes
-/// https://[$(HOST_IP)]:2379 is right on every node, whatever its address is.
+/// Parses a host and an optional port. Any host may be in brackets, so that a manifest with https://[$(HOST_IP)]:2379 works on both IPv4
+/// and IPv6 nodes.
 /// </summary>
 internal static partial class HostAndPort
 {
-    /// <summary>Null: it is no http:// or https:// URL.</summary>
+    /// <summary>Parses an http:// or https:// URL. Returns null for anything else.</summary>
     public static Uri? HttpUrl(string text) =>
         Uri.TryCreate(BracketedIpv4().Replace(text, "://$1", 1), UriKind.Absolute, out var url)
         && url is { Scheme: "http" or "https", Host.Length: > 0 } ? url : null;
 
-    /// <summary>Nothing but a host and perhaps a port.</summary>
+    /// <summary>Parses a host with an optional port. A scheme or path is not allowed.</summary>
     public static (string Host, int Port, string? Objection) Parse(string text)
     {
         if (text.StartsWith('['))
@@ -32,7 +32,7 @@ internal static partial class HostAndPort
             : Refused(parts[0].Length == 0 ? "the host is missing" : "invalid host name or IP address");
     }
 
-    /// <summary>Without brackets the last group of an address may be the port: only what can be read in one way is taken.</summary>
+    /// <summary>Parses an IPv6 address without brackets. The last group could be a port, so ambiguous input is rejected.</summary>
     private static (string, int, string?) BareIpv6(string text)
     {
         var colon = text.LastIndexOf(':');
@@ -61,7 +61,8 @@ internal static partial class HostAndPort
 }
 
 /// <summary>
-/// Brings a host into the one form that names, sockets and labels share: lower case, IDN in ASCII, addresses canonical. Null: it is none.
+/// Normalizes hosts to the form used for DNS, sockets and labels: lowercase, with IDNs in ASCII and IP addresses in canonical form. The
+/// Normalize methods return null for invalid input.
 /// </summary>
 internal static partial class HostName
 {
@@ -79,16 +80,16 @@ internal static partial class HostName
             ? parts["zone"].Success ? $"{address}%{parts["zone"]}" : $"{address}"
             : null;
 
-    /// <summary>A full dotted quad alone: sockets read 10.1 or 0x7f.1 as addresses that were not meant.</summary>
+    /// <summary>Accepts only a full dotted quad. Sockets would interpret 10.1 or 0x7f.1 as an unintended address.</summary>
     public static string? Ipv4(string text) =>
         !text.Contains(':') && IPAddress.TryParse(text, out var address) && address.ToString() == text ? text : null;
 
-    /// <summary>A name, or where its last label is a number an IPv4 address.</summary>
+    /// <summary>Normalizes a DNS name. If the last label is numeric, the text must be an IPv4 address.</summary>
     public static string? Of(string text)
     {
         try
         {
-            // GetAscii is for Unicode alone: it would refuse the underscore of container names.
+            // GetAscii is used only for non-ASCII names because it would reject the underscores in container names.
             var name = (text.All(char.IsAscii) ? text : new IdnMapping().GetAscii(text.ToLowerInvariant())).ToLowerInvariant();
             var last = name.TrimEnd('.').Split('.')[^1];
             return name.Length > LongestName || !Labels().IsMatch(name) ? null
@@ -105,8 +106,8 @@ internal static partial class HostName
     private static partial Regex Labels();
 
     /// <summary>
-    /// The parser of .NET takes brackets and prefix lengths, too. The zone is the interface that leads to a link-local address:
-    /// <c>%eth0</c>, in a URL <c>%25eth0</c> (RFC 6874).
+    /// Restricts IPv6 syntax, because the .NET parser also accepts brackets and prefix lengths. The zone is the interface of a link-local
+    /// address: <c>%eth0</c>, or <c>%25eth0</c> in a URL (RFC 6874).
     /// </summary>
     [GeneratedRegex(@"\A(?<number>[0-9a-fA-F:.]+)(%(25)?(?<zone>[a-zA-Z0-9._-]+))?\z")]
     private static partial Regex Ipv6Form();

@@ -4,8 +4,8 @@ using System.Security.Cryptography.X509Certificates;
 namespace EtcdProbeExporter.Settings;
 
 /// <summary>
-/// How to ask an exporter that has TLS or passwords: the file of <c>--http.config.file</c>, as promtool and amtool read it. Of its keys
-/// those that a web configuration file has a use for.
+/// The client settings for querying an exporter that uses TLS or basic authentication. They are read from <c>--http.config.file</c>, in the
+/// format of promtool and amtool. Only the keys that have a counterpart in the web configuration file are supported.
 /// </summary>
 internal sealed record HttpClientConfiguration
 {
@@ -15,27 +15,30 @@ internal sealed record HttpClientConfiguration
         "tls_config.ca_file", "tls_config.cert_file", "tls_config.key_file", "tls_config.server_name", "tls_config.insecure_skip_verify",
     ];
 
-    /// <summary>Null: no password is sent.</summary>
+    /// <summary>The basic authentication credentials, or null to send none.</summary>
     public (string Name, string Password)? User { get; init; }
 
-    /// <summary>For an exporter that asks for one where none was sent. It may be etcd's, so it crosses no network in the open.</summary>
+    /// <summary>
+    /// The credentials to retry with if an unauthenticated request is rejected. They may be etcd's credentials, so they are never sent
+    /// unencrypted over a network.
+    /// </summary>
     public AuthConfiguration? SpareUser { private get; init; }
 
-    /// <summary>Whom to trust; null: whom the system trusts.</summary>
+    /// <summary>The trusted CAs, or null to use the system trust store.</summary>
     public X509Certificate2Collection? Ca { get; private init; }
 
-    /// <summary>What names them, for objections.</summary>
+    /// <summary>The name of the CA bundle in error messages.</summary>
     public string CaName { get; private init; } = "ca_file";
 
     public SslStreamCertificateContext? Certificate { get; private init; }
 
-    /// <summary>The name to expect instead of the URL's host.</summary>
+    /// <summary>The name to verify the server certificate against, or null to use the URL's host.</summary>
     public string? ServerName { get; private init; }
 
     public bool InsecureSkipVerify { get; init; }
 
-    /// <param name="path">Of the file; paths in it are relative to it. An empty one names none.</param>
-    /// <param name="files">Reads it, and those that it names. What is returned is of no use when it finds errors.</param>
+    /// <param name="path">The path of the file, or an empty value for no file. Paths in the file are relative to its directory.</param>
+    /// <param name="files">Reads the file and the files that it references. The result is meaningless if errors were recorded.</param>
     public static HttpClientConfiguration Read(Written path, NamedFiles files)
     {
         var values = YamlFile.OfPrometheus(path, Keys, files);
@@ -58,7 +61,7 @@ internal sealed record HttpClientConfiguration
         };
     }
 
-    /// <summary>With etcd's certificates, as far as they can be read. Whom the system trusts is trusted, too.</summary>
+    /// <summary>Creates a configuration from those of etcd's TLS files that can be read. The system's root CAs are also trusted.</summary>
     public static HttpClientConfiguration Beside(TlsConfiguration etcd, Func<string, string> readFile)
     {
         var paths = new WrittenValues();
@@ -71,10 +74,10 @@ internal sealed record HttpClientConfiguration
         return client.Ca is null ? client : client with { Ca = [.. client.Ca, .. system.Certificates] };
     }
 
-    /// <summary>The same with the credentials that flags name, as they do for etcd; each beats what is there.</summary>
+    /// <summary>Returns a copy in which the etcdctl-style TLS and authentication flags override the current values.</summary>
     public HttpClientConfiguration With(IReadOnlyDictionary<string, IReadOnlyList<string>> flags, NamedFiles files)
     {
-        // The variables are etcdctl's, and what they hold is meant for etcd.
+        // Environment variables are ignored because the ETCDCTL_ variables hold credentials for etcd.
         var typed = TypedValues.Read([.. TlsSettings.Rows.All, .. AuthSettings.Rows.All], flags, _ => null, files.Errors);
         var client = WithCertificates(typed.Below("tls"), files);
         var (cert, key, user) = (Given(TlsSettings.CertFile), Given(TlsSettings.KeyFile), Given(AuthSettings.Username));
@@ -98,7 +101,9 @@ internal sealed record HttpClientConfiguration
         Written? Given(Setting setting) => typed[setting] is { IsNone: false } written ? written : null;
     }
 
-    /// <summary>The same as the spare user; null: there is none that may be sent there.</summary>
+    /// <summary>
+    /// Returns a copy that uses <see cref="SpareUser"/>, or null if there are no fallback credentials that may be sent to the URL.
+    /// </summary>
     public HttpClientConfiguration? AsSpareUser(Uri url) =>
         User is null && SpareUser is { Password: { } password } && (url.Scheme == Uri.UriSchemeHttps || url.IsLoopback)
             ? this with { User = (SpareUser.Username, password) }

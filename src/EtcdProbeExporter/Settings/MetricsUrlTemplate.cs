@@ -1,23 +1,25 @@
 namespace EtcdProbeExporter.Settings;
 
 /// <summary>
-/// Where the members of a cluster serve their own metrics when that is not the client address: an http(s) URL in which <c>{host}</c> stands
-/// for the endpoint's host (etcd's --listen-metrics-urls).
+/// Builds the URL of a member's own metrics, for members that do not serve them at the client address (etcd's --listen-metrics-urls). A
+/// template is an http(s) URL in which <c>{host}</c> is replaced by the endpoint's host.
 /// </summary>
 internal static class MetricsUrlTemplate
 {
     private const string Host = "{host}";
     private const string DefaultPath = "/metrics";
 
-    /// <summary>That of a whole cluster.</summary>
+    /// <summary>Parses the cluster-wide template, which must contain <c>{host}</c>.</summary>
     public static readonly ValueForm<string?> Form = new("url", written => (written.Text, Objection(written.Text))) { SecretMark = '@' };
 
-    /// <summary>The setting of the endpoint, or else of the cluster, or else <c>/metrics</c> at the client address.</summary>
+    /// <summary>
+    /// Gets the endpoint's own URL, falling back to the cluster's template and then to <c>/metrics</c> at the client address.
+    /// </summary>
     public static Uri Resolve(ClusterConfiguration cluster, EndpointAddress endpoint) =>
         endpoint.MetricsUrl ?? Fill(cluster.MetricsUrl ?? $"{endpoint}", endpoint.Host).Url
         ?? throw new UriFormatException($"metrics_url is not a valid URL for the endpoint {endpoint}");
 
-    /// <param name="host">Null: any, to see whether it makes a URL.</param>
+    /// <param name="host">The host to substitute, or null to use a placeholder when only validating the template.</param>
     public static (Uri? Url, string? Objection) Fill(string template, string? host = null) =>
         HostAndPort.HttpUrl(template.Replace(Host, HostName.InUrl(host ?? "host"), StringComparison.Ordinal)) switch
         {

@@ -2,24 +2,29 @@ using EtcdProbeExporter.Common;
 
 namespace EtcdProbeExporter.Settings;
 
-/// <summary>Reads files that a setting names; a failure is an error at that setting and never shows content.</summary>
+/// <summary>
+/// Reads the files that settings reference. A failure is recorded as an error of that setting and never includes file content.
+/// </summary>
 internal sealed class NamedFiles(Func<string, string> read, ConfigurationErrors errors)
 {
     private readonly HashSet<(string Path, string? Text)> _seen = [];
 
     public ConfigurationErrors Errors => errors;
 
-    /// <summary>Only the paths of certificates and keys are wanted: the files may be for somebody else alone.</summary>
+    /// <summary>
+    /// Whether to skip reading certificates and keys. Set it if only their paths are needed, because the files may be readable only by
+    /// another user.
+    /// </summary>
     public bool SkipsPem { get; init; }
 
-    /// <summary>Whether each file that was asked for says the same, or still cannot be read.</summary>
+    /// <summary>Rereads every requested file, and returns whether each has the same content or is still unreadable.</summary>
     public bool AreUnchanged()
     {
         var now = new NamedFiles(read, new ConfigurationErrors());
         return _seen.All(seen => now.Read(new Written(seen.Path, new Origin(""))) == seen.Text);
     }
 
-    /// <summary>Null: the path is empty, which names none, or, with an error, the file cannot be read.</summary>
+    /// <summary>Reads a file. Returns null if the path is empty. Records an error and returns null if the file cannot be read.</summary>
     public string? Read(Written path)
     {
         try
@@ -38,7 +43,7 @@ internal sealed class NamedFiles(Func<string, string> read, ConfigurationErrors 
         {
             _seen.Add((path.Path, null));
 
-            // A relative path of the file was resolved: say where it was looked for.
+            // If a relative path was resolved, include the full path in the message.
             var resolved = path.Text == path.Path ? "" : $" (resolved to {path.Path})";
             errors.Refuse(path, exception is FileNotFoundException or DirectoryNotFoundException
                 ? $"{RegularFile.Objection(exception)}{resolved}"

@@ -1,9 +1,9 @@
 namespace EtcdProbeExporter.Settings;
 
-/// <summary>Finds what a misspelt name was probably meant to be.</summary>
+/// <summary>Suggests a correction for a misspelled name.</summary>
 internal static class NearestName
 {
-    /// <summary>Null when nothing is close: at most one edit per three letters counts as a slip.</summary>
+    /// <summary>Finds the closest known name. Returns null if it differs by more than one edit per three characters.</summary>
     public static string? Find(string written, IEnumerable<string> known)
     {
         var best = known.Select(name => (Name: name, Edits: Edits(written, name))).OrderBy(candidate => candidate.Edits).FirstOrDefault();

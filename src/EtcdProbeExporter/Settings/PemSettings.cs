@@ -3,8 +3,8 @@ using EtcdProbeExporter.Common;
 namespace EtcdProbeExporter.Settings;
 
 /// <summary>
-/// Certificates and keys as the files of Prometheus name them, and ours: <c>cert_file</c> is a path, relative to the file that says it, and
-/// <c>cert</c> the text itself. They are PEM, the only form that etcd's own tools read.
+/// Reads certificate and key settings that follow the Prometheus convention. <c>cert_file</c> is a path relative to the configuration file,
+/// and <c>cert</c> is inline content. Both must be PEM, the only format that etcd's own tools read.
 /// </summary>
 internal sealed class PemSettings(WrittenValues values, NamedFiles files)
 {
@@ -20,7 +20,9 @@ internal sealed class PemSettings(WrittenValues values, NamedFiles files)
         }
     }
 
-    /// <summary>Each part is null where it is not given or, with an error, not good.</summary>
+    /// <summary>
+    /// Reads the CA bundle, certificate and key. Each is null if it is not set or is invalid, which also records an error.
+    /// </summary>
     public PemIdentity Read(string authority = "ca")
     {
         (Written? Place, PemFile? File)[] read = [Pem(authority), Pem("cert"), Pem("key")];
@@ -28,7 +30,7 @@ internal sealed class PemSettings(WrittenValues values, NamedFiles files)
         foreach (var (file, objection) in objections)
         {
             var place = read.First(one => ReferenceEquals(one.File, file)).Place!;
-            var path = $"{place.Shown}: "; // stands before the objection already
+            var path = $"{place.Shown}: "; // The error already shows the path as the setting's value.
             files.Errors.Refuse(place, objection.StartsWith(path, StringComparison.Ordinal) ? objection[path.Length..] : objection);
         }
 
@@ -44,7 +46,7 @@ internal sealed class PemSettings(WrittenValues values, NamedFiles files)
         }
 
         return files.SkipsPem ? default
-            : values[name] is { } text ? (text with { Shown = null }, new PemFile(name, text.Text)) // may be a secret
+            : values[name] is { } text ? (text with { Shown = null }, new PemFile(name, text.Text)) // It may be a secret.
             : values[$"{name}_file"] is { } path && files.Read(path) is { } content ? (path, new PemFile(path.Path, content))
             : default;
     }

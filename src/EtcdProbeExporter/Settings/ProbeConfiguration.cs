@@ -1,6 +1,6 @@
 namespace EtcdProbeExporter.Settings;
 
-/// <summary>When and what to probe in one cluster.</summary>
+/// <summary>The probe settings of one cluster.</summary>
 internal sealed record ProbeConfiguration
 {
     private const double ConnectShare = 0.8;
@@ -10,7 +10,8 @@ internal sealed record ProbeConfiguration
     public TimeSpan Timeout { get; init; } = TimeSpan.FromSeconds(5);
 
     /// <summary>
-    /// For name, TCP and TLS together; at most a part of the timeout: the phase that hangs must be known before the probe ends.
+    /// The timeout for the DNS lookup, TCP connection and TLS handshake together. It is capped at a fraction of the probe timeout, so that
+    /// the phase that hangs is known before the probe times out.
     /// </summary>
     public TimeSpan ConnectTimeout
     {
@@ -26,29 +27,29 @@ internal sealed record ProbeConfiguration
 
     public bool Lease { get; init; } = true;
 
-    /// <summary>Bytes.</summary>
+    /// <summary>The size of each written value, in bytes.</summary>
     public int ValueSize { get; init; } = 64;
 
-    /// <summary>Of so many puts through an endpoint one carries a large value; 0: none does.</summary>
+    /// <summary>Every Nth put through an endpoint writes a large value. Zero disables this.</summary>
     public int LargeValueEvery { get; init; } = 10;
 
-    /// <summary>What is read once a minute beside a watch; null: nothing.</summary>
+    /// <summary>The key prefix that is read once a minute to measure watch latency under read load, or null to disable this.</summary>
     public string? ReadBesideWatch { get; init; }
 
-    /// <summary>Zero: no hash comparison.</summary>
+    /// <summary>How often to compare the members' hashes, or zero to disable the comparison.</summary>
     public TimeSpan HashCheckInterval { get; init; }
 }
 
-/// <summary>How it is tested whether a cluster accepts writes.</summary>
+/// <summary>How the exporter tests whether a cluster accepts writes.</summary>
 internal enum WriteMode
 {
     /// <summary>Overwrites one small key per endpoint and one per cluster.</summary>
     Put,
 
-    /// <summary>A transaction that crosses raft and the WAL and changes nothing.</summary>
+    /// <summary>Commits a transaction that goes through raft and the WAL but changes nothing.</summary>
     Commit,
 
-    /// <summary>Reads only.</summary>
+    /// <summary>Disables write probes.</summary>
     None,
 }
 
@@ -57,7 +58,7 @@ internal static class ProbeSettings
     public static readonly SettingRows<ClusterConfiguration, ProbeConfiguration> Rows = new(
         new(), cluster => cluster.Probe, (cluster, probe) => cluster with { Probe = probe });
 
-    /// <summary>Shorter ones would be a load of their own; ten of the longest must fit a .NET timer, which ends at 49 days.</summary>
+    /// <summary>A shorter interval would add significant load. Ten times the maximum must fit in a .NET timer (49 days).</summary>
     public static readonly Setting<ClusterConfiguration, TimeSpan> Interval = Rows.Add(
         "probe.interval --probe.interval", ValueForms.Duration.Between(TimeSpan.FromMilliseconds(100), TimeSpan.FromDays(1)),
         "Interval between probes of each endpoint.",
@@ -98,7 +99,7 @@ internal static class ProbeSettings
         "probe.lease", ValueForms.Switch, "Keep a lease alive through every endpoint. Requires write: put.",
         probe => probe.Lease, (probe, lease) => probe with { Lease = lease });
 
-    /// <summary>What a value says takes 54 bytes; more than 64 KiB every few seconds would be a load of its own.</summary>
+    /// <summary>The payload of a probe value needs 54 bytes. More than 64 KiB every few seconds would add significant load.</summary>
     public static readonly Setting ValueSize = Rows.Add(
         "probe.value_size", ValueForms.Number.Between(54, 65536), "Size of each written value, in bytes.",
         probe => probe.ValueSize, (probe, size) => probe with { ValueSize = size });
@@ -114,7 +115,7 @@ internal static class ProbeSettings
             + "read these keys through every endpoint while a watch on the same connection is timed. Disabled by default.",
         probe => probe.ReadBesideWatch, (probe, keys) => probe with { ReadBesideWatch = keys });
 
-    /// <summary>HashKV reads the whole keyspace on every member; 28 days is what fits a .NET timer.</summary>
+    /// <summary>The minimum is high because HashKV scans every member's entire keyspace. The maximum must fit in a .NET timer.</summary>
     public static readonly Setting HashCheckInterval = Rows.Add(
         "probe.hash_check_interval", ValueForms.OffOrBetween(TimeSpan.FromMinutes(1), TimeSpan.FromDays(28)),
         "How often to compare the data of all members with HashKV. Each member scans its entire keyspace. Requires the root role if "
@@ -123,7 +124,7 @@ internal static class ProbeSettings
 
     private const int TimeoutPerInterval = 10;
 
-    /// <summary>What no single row can see.</summary>
+    /// <summary>Validates the timeout against the interval.</summary>
     public static ClusterConfiguration Check(ClusterConfiguration cluster, WrittenValues values, ConfigurationErrors errors)
     {
         var probe = cluster.Probe;
@@ -136,7 +137,7 @@ internal static class ProbeSettings
         var (interval, limit) = (PrometheusDuration.Format(probe.Interval), PrometheusDuration.Format(longest));
         if (values[Timeout] is { } around && around.Origin.Key == Timeout.Variables[0])
         {
-            // It may stand in the environment for the sake of a long etcdctl defrag.
+            // The variable may be set for a long-running etcdctl defrag, so the timeout is capped instead of rejected.
             errors.Warn(around, $"exceeds ten times the probe interval of {interval}; using {limit} instead");
             return cluster with { Probe = probe with { Timeout = longest } };
         }
@@ -148,12 +149,12 @@ internal static class ProbeSettings
     }
 }
 
-/// <summary>Keeps probe writes away from users' data; a wrong prefix here is the one setting that could break a cluster.</summary>
+/// <summary>Keeps probe writes away from application data. The key prefix is the only setting that could damage a cluster.</summary>
 internal static class KeyPrefixRule
 {
     private const string Kubernetes = "/registry";
 
-    /// <summary>Null when the prefix may be written under.</summary>
+    /// <summary>Returns an error message, or null if it is safe to write under the prefix.</summary>
     public static string? Objection(string prefix) => prefix switch
     {
         _ when string.IsNullOrWhiteSpace(prefix) => "the prefix is empty, so probe keys would mix with application keys",

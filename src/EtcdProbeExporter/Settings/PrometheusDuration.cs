@@ -4,13 +4,15 @@ using System.Text.RegularExpressions;
 
 namespace EtcdProbeExporter.Settings;
 
-/// <summary>Durations as Prometheus writes them; follows ParseDuration and Duration.String of prometheus/common/model/time.go.</summary>
+/// <summary>
+/// Parses and formats Prometheus durations, following ParseDuration and Duration.String in prometheus/common/model/time.go.
+/// </summary>
 internal static partial class PrometheusDuration
 {
-    // Prometheus keeps a duration in an int64 of nanoseconds.
+    // Prometheus stores a duration as an int64 of nanoseconds.
     private const long LargestMilliseconds = long.MaxValue / 1_000_000;
 
-    /// <summary>In the order in which they must appear, each at most once.</summary>
+    /// <summary>The units in the order in which they must appear. Each may appear at most once.</summary>
     private static readonly (string Unit, long Milliseconds)[] Units =
     [
         ("y", 365L * 24 * 3600 * 1000), ("w", 7L * 24 * 3600 * 1000), ("d", 24L * 3600 * 1000),
@@ -30,7 +32,7 @@ internal static partial class PrometheusDuration
         return (error is null ? TimeSpan.FromMilliseconds(total) : TimeSpan.Zero, error);
     }
 
-    /// <summary>Whole milliseconds only; what is below is cut off.</summary>
+    /// <summary>Formats a duration, truncated to whole milliseconds.</summary>
     public static string Format(TimeSpan duration)
     {
         var rest = (long)duration.TotalMilliseconds;
@@ -57,8 +59,8 @@ internal static partial class PrometheusDuration
 }
 
 /// <summary>
-/// Durations of etcdctl's flags and variables, which are Go's (time.ParseDuration): beside what Prometheus writes, 1.5s and 250us are good
-/// there.
+/// Parses the Go durations (time.ParseDuration) used by etcdctl's flags and environment variables. Values such as 1.5s and 250us are
+/// accepted in addition to Prometheus durations.
 /// </summary>
 internal static partial class GoDuration
 {

@@ -1,11 +1,11 @@
 namespace EtcdProbeExporter.Settings;
 
-/// <summary>Double quotes with escapes that YAML, JSON and a person read alike; a value never breaks its line.</summary>
+/// <summary>Double-quotes strings with escapes that are valid in both YAML and JSON. The result is always a single line.</summary>
 internal static class QuotedText
 {
     public static string Of(string value) => $"\"{string.Concat(value.Select(Escaped))}\"";
 
-    /// <summary>As a YAML scalar: plain only where no YAML reader could see anything but a string.</summary>
+    /// <summary>Formats a YAML scalar, omitting the quotes only if the value cannot be mistaken for another type.</summary>
     public static string WhereNeeded(string value) =>
         (char.IsAsciiLetter(value[0]) || value[0] == '/')
         && value is not ("null" or "true" or "false" or "yes" or "no")
@@ -19,7 +19,7 @@ internal static class QuotedText
         '"' or '\\' => $"\\{c}",
         '\n' => "\\n",
         '\t' => "\\t",
-        // U+0085, U+2028 and U+2029 are line breaks to YAML.
+        // YAML treats U+0085, U+2028 and U+2029 as line breaks.
         _ when char.IsControl(c) || c is '\u2028' or '\u2029' => $"\\u{(int)c:x4}",
         _ => $"{c}",
     };

@@ -1,54 +1,62 @@
 namespace EtcdProbeExporter.Settings;
 
 /// <summary>
-/// All there is to know about a setting: a row of <see cref="SettingTable"/>, or a flag of one verb. Command line, variables, the file,
-/// the help page, check-config, docs/configuration.md and the tests are made from it.
+/// The definition of a setting in <see cref="SettingTable"/>, or of a subcommand's own flag. Flag parsing, environment variables, the
+/// configuration file, the help page, check-config, docs/configuration.md and the tests are all driven by these definitions.
 /// </summary>
-/// <param name="names">What it is called in the file, as a flag and as a variable, with blanks between them.</param>
+/// <param name="names">The key path, flags and environment variables of the setting, separated by spaces.</param>
 internal abstract class Setting(string names, ValueForm form, string help)
 {
-    /// <summary>Where it stands in the file: <c>probe.interval</c>, within its cluster. Null: it has no place there.</summary>
+    /// <summary>
+    /// The key path in the file, such as <c>probe.interval</c> (relative to its cluster), or null if the file cannot set it.
+    /// </summary>
     public string? Path { get; } = names.Split(' ').FirstOrDefault(name => char.IsAsciiLetterLower(name[0]));
 
-    /// <summary>With their dashes, the one that is shown first.</summary>
+    /// <summary>The flags, including their dashes. The first is the primary name, and the others are aliases.</summary>
     public IReadOnlyList<string> Flags { get; } = [.. names.Split(' ').Where(name => name[0] == '-')];
 
-    /// <summary>Of etcdctl. Those behind the first are what it called it for the v2 API, and are read where the first is not set.</summary>
+    /// <summary>
+    /// The etcdctl environment variables. Any after the first are v2 API names, which are read only if the first is not set.
+    /// </summary>
     public IReadOnlyList<string> Variables { get; } = [.. names.Split(' ').Where(name => char.IsAsciiLetterUpper(name[0]))];
 
     public string? Flag => Flags is [var flag, ..] ? flag : null;
 
     public string? Variable => Variables is [var variable, ..] ? variable : null;
 
-    /// <summary>Its key in <see cref="WrittenValues"/>.</summary>
+    /// <summary>The key of the setting in <see cref="WrittenValues"/>.</summary>
     public string Name => Path ?? Flag!;
 
-    /// <summary>The mapping of the file that holds it: <c>probe</c>; empty: the cluster itself.</summary>
+    /// <summary>
+    /// The mapping that contains the setting in the file, such as <c>probe</c>. It is empty for a direct key of the cluster.
+    /// </summary>
     public string Section => Path?.Split('.') is [var section, _] ? section : "";
 
-    /// <summary>Its key in that mapping.</summary>
+    /// <summary>The key of the setting within its section.</summary>
     public string Key => Name.Split('.')[^1];
 
     public ValueForm Form => form;
 
-    /// <summary>One sentence without default, limits and variable, which are added to it.</summary>
+    /// <summary>The help text. It omits the default, limits and environment variable, which are appended automatically.</summary>
     public string Help => help;
 
-    /// <summary>As it would be written; null: there is none.</summary>
+    /// <summary>The default value as a user would write it, or null if there is none.</summary>
     public string? DefaultText { get; init; }
 
-    /// <summary>Where the default is no value that could be written.</summary>
+    /// <summary>A description of the default, for a default that cannot be written as a value.</summary>
     public string? DefaultInWords { get; init; }
 
-    /// <summary>Its flag is meant for all clusters of the file. Others are refused beside a file with several clusters.</summary>
+    /// <summary>
+    /// Whether the flag applies to every cluster in the file. Other cluster flags are rejected if there are multiple clusters.
+    /// </summary>
     public bool IsForAllClusters { get; init; }
 
-    /// <summary>An option of the verb <c>check</c>: other verbs refuse it.</summary>
+    /// <summary>Whether only the <c>check</c> subcommand accepts the setting.</summary>
     public bool IsOfCheck => CheckSettings.Rows.All.Contains(this);
 
     public bool IsRepeatable { get; init; }
 
-    /// <summary>Takes out what cannot be read, which is then an error, whatever beats it later.</summary>
+    /// <summary>Reports and discards values that cannot be parsed, even if another source would override them.</summary>
     public virtual void Check(WrittenValues values, ConfigurationErrors errors)
     {
         foreach (var written in values.TextsOf(this).ToList())
@@ -61,23 +69,25 @@ internal abstract class Setting(string names, ValueForm form, string help)
     }
 }
 
-/// <typeparam name="TOwner">The part of the configuration that it is a setting of.</typeparam>
+/// <typeparam name="TOwner">The configuration record that contains the setting.</typeparam>
 internal abstract class Setting<TOwner>(string names, ValueForm form, string help) : Setting(names, form, help)
 {
-    /// <summary>Puts what was written into the configuration, and what speaks against it into the errors.</summary>
+    /// <summary>Returns the configuration with the setting's values applied, and records any validation errors.</summary>
     public abstract TOwner Apply(TOwner owner, WrittenValues values, NamedFiles files);
 
-    /// <summary>As it would be written; none: it is not set.</summary>
+    /// <summary>Formats the current values as a user would write them. The result is empty if the setting is not set.</summary>
     public abstract IEnumerable<string> Print(TOwner owner);
 
-    /// <summary>Key and value as lines of YAML; a comment where it has no place in the file.</summary>
+    /// <summary>Formats the key and values as YAML lines. A setting that exists only as a flag is formatted as a comment.</summary>
     public IEnumerable<string> Lines(TOwner owner) =>
         Path is null ? Print(owner).Select(value => $"# {Flag}={value}")
         : IsRepeatable && Print(owner).Any() ? Print(owner).Select(value => $"  - {value}").Prepend($"{Key}:")
         : Print(owner).Select(value => $"{Key}: {value}");
 }
 
-/// <summary>A setting whose values are read one by one. Getter and setter are lambdas: reflection would not survive trimming.</summary>
+/// <summary>
+/// A setting whose values are parsed individually. It uses getter and setter delegates because reflection is not trim-safe.
+/// </summary>
 internal sealed class Setting<TOwner, T>(
     string names, ValueForm<T> form, string help, Func<TOwner, IReadOnlyList<T>> get, Func<TOwner, IReadOnlyList<T>, TOwner> set)
     : Setting<TOwner>(names, form, help)
@@ -104,11 +114,11 @@ internal sealed class Setting<TOwner, T>(
 }
 
 /// <summary>
-/// Collects the rows that a class declares, so that a declared one is in the table. Stands first in its class: static fields are
-/// initialized from top to bottom.
+/// Collects the settings that a class declares, so that each of them appears in <see cref="SettingTable"/>. It must be declared before
+/// those settings because static fields are initialized in textual order.
 /// </summary>
-/// <param name="defaults">What is in force where nothing is written.</param>
-/// <param name="part">The part of the configuration that the rows set.</param>
+/// <param name="defaults">The section's default values.</param>
+/// <param name="part">Gets the section of the configuration that these settings belong to.</param>
 internal sealed class SettingRows<TOwner, TPart>(TPart defaults, Func<TOwner, TPart> part, Func<TOwner, TPart, TOwner> with)
 {
     private readonly List<Setting<TOwner>> _rows = [];
@@ -122,7 +132,7 @@ internal sealed class SettingRows<TOwner, TPart>(TPart defaults, Func<TOwner, TP
         return row;
     }
 
-    /// <summary>A setting with a single value; a null is none.</summary>
+    /// <summary>Adds a single-valued setting. A null value means that it is not set.</summary>
     public Setting<TOwner, T> Add<T>(
         string names,
         ValueForm<T> form,

@@ -1,12 +1,13 @@
 namespace EtcdProbeExporter.Settings;
 
 /// <summary>
-/// The table of settings. A row stands beside the record that it sets (<see cref="ProbeSettings"/> beside
-/// <see cref="ProbeConfiguration"/>); a new setting is a property there, its row, and its use.
+/// The catalog of all settings. Each setting is declared next to the record that it populates, for example in <see cref="ProbeSettings"/>
+/// for <see cref="ProbeConfiguration"/>. To add a setting, add a property to the record and a definition to the corresponding settings
+/// class.
 /// </summary>
 internal static class SettingTable
 {
-    /// <summary>The rows in the order of help, docs/configuration.md and check-config, under the headings of the help.</summary>
+    /// <summary>The settings grouped by help heading, in the order used by the help page, docs/configuration.md and check-config.</summary>
     public static IReadOnlyList<Topic> Topics { get; } =
     [
         new("Endpoints and credentials, as in etcdctl (precedence: flag, environment, file):",
@@ -30,15 +31,16 @@ internal static class SettingTable
     public static IReadOnlyList<Setting<ExporterConfiguration>> OfExporter { get; } = [.. All.OfType<Setting<ExporterConfiguration>>()];
 }
 
-/// <summary>Rows under one heading of the help, and what else there is to say of them.</summary>
+/// <summary>The settings under one heading of the help page, with an optional note.</summary>
 internal sealed record Topic(string Heading, IReadOnlyList<Setting> Rows, string? Note = null);
 
 /// <summary>
-/// The configuration in effect, as a YAML file that loads again; secrets are replaced, flags that have no place in the file are comments.
+/// Formats the effective configuration as YAML that can be loaded again. Secrets are redacted, and settings that exist only as flags become
+/// comments.
 /// </summary>
 internal static class EffectiveConfiguration
 {
-    /// <summary>What stands in place of a secret.</summary>
+    /// <summary>The text that is printed instead of a secret.</summary>
     public const string Secret = "<secret>";
 
     public static string Print(ExporterConfiguration configuration) => string.Concat(

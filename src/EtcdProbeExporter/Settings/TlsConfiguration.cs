@@ -1,16 +1,16 @@
 namespace EtcdProbeExporter.Settings;
 
-/// <summary>The TLS identity of a cluster's client; paths are absolute or relative to the working directory.</summary>
+/// <summary>The client TLS settings of a cluster. Paths are absolute or relative to the working directory.</summary>
 internal sealed record TlsConfiguration
 {
     public string? CaFile { get; init; }
 
-    /// <summary>Set exactly when <see cref="KeyFile"/> is.</summary>
+    /// <summary>The client certificate. It is set if and only if <see cref="KeyFile"/> is set.</summary>
     public string? CertFile { get; init; }
 
     public string? KeyFile { get; init; }
 
-    /// <summary>The name to verify the server's certificate against, when it is not the endpoint's host.</summary>
+    /// <summary>The name to verify the server certificate against, or null to use the endpoint's host.</summary>
     public string? ServerName { get; init; }
 
     public bool InsecureSkipVerify { get; init; }
@@ -44,12 +44,12 @@ internal static class TlsSettings
         tls => tls.InsecureSkipVerify, (tls, value) => tls with { InsecureSkipVerify = value });
 
     /// <summary>
-    /// Whether an endpoint without a scheme is https: where any option is given that only TLS has, as in etcdctl (3.5 and older need more
-    /// than --insecure-skip-tls-verify for it, 3.6 does not).
+    /// Returns whether any TLS option is set, which makes https the default scheme, as in etcdctl. In etcdctl 3.6,
+    /// --insecure-skip-tls-verify alone is enough for that, but in 3.5 and earlier it is not.
     /// </summary>
     public static bool AreGiven(WrittenValues values) => Given(values).Any();
 
-    /// <summary>What no single row can see.</summary>
+    /// <summary>Validates the TLS files, and checks the TLS settings against each other and against the endpoints.</summary>
     public static void Check(ClusterConfiguration cluster, WrittenValues values, NamedFiles files)
     {
         new PemSettings(values.Below("tls"), files).Read();

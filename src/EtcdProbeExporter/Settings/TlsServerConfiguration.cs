@@ -4,10 +4,10 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace EtcdProbeExporter.Settings;
 
-/// <summary>The part <c>tls_server_config</c> of the web configuration file, its certificates read.</summary>
+/// <summary>The <c>tls_server_config</c> section of the web configuration file, with its certificates loaded.</summary>
 internal sealed record TlsServerConfiguration
 {
-    /// <summary>All that exporter-toolkit knows.</summary>
+    /// <summary>All keys that exporter-toolkit accepts in this section.</summary>
     public static readonly IReadOnlyList<string> Keys =
     [
         "cert_file", "key_file", "client_auth_type", "client_ca_file", "client_allowed_sans[]", "min_version", "max_version",
@@ -27,7 +27,9 @@ internal sealed record TlsServerConfiguration
     private static readonly ValueForm<SslProtocols> Versions = ValueForms.OneOf(
         "version", [("TLS12", SslProtocols.Tls12), ("TLS13", SslProtocols.Tls13)]);
 
-    /// <summary>Those of Go's tls.CipherSuites, which are all that exporter-toolkit takes. TLS 1.3 has its own, always.</summary>
+    /// <summary>
+    /// The suites in Go's tls.CipherSuites, the only ones that exporter-toolkit accepts. TLS 1.3 always uses its own suites.
+    /// </summary>
     private static readonly ValueForm<TlsCipherSuite> Suites = ValueForms.OneOf("suite", [.. new[]
     {
         TlsCipherSuite.TLS_AES_128_GCM_SHA256,
@@ -45,23 +47,25 @@ internal sealed record TlsServerConfiguration
         TlsCipherSuite.TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305_SHA256,
     }.Select(suite => (suite.ToString(), suite))]);
 
-    /// <summary>The server's own, with its key and with those of its file that lead from it to a root.</summary>
+    /// <summary>The server certificate, with its private key and the intermediate certificates from the same file.</summary>
     public required SslStreamCertificateContext Certificate { get; init; }
 
     public ClientAuthentication ClientAuthentication { get; private init; }
 
-    /// <summary>Who signs the clients' certificates; null: whom the system trusts.</summary>
+    /// <summary>The CAs that are trusted to sign client certificates, or null to use the system trust store.</summary>
     public X509Certificate2Collection? ClientCa { get; private init; }
 
-    /// <summary>A client's certificate must have one of these; empty: any will do.</summary>
+    /// <summary>A client certificate must have one of these subject alternative names. An empty list allows any name.</summary>
     public IReadOnlyList<string> ClientAllowedNames { get; private init; } = [];
 
     public SslProtocols Protocols { get; private init; }
 
-    /// <summary>Empty: those of the system.</summary>
+    /// <summary>The allowed cipher suites. An empty list selects the system defaults.</summary>
     public IReadOnlyList<TlsCipherSuite> CipherSuites { get; private init; } = [];
 
-    /// <summary>Null when it says nothing or, with errors, something that is wrong.</summary>
+    /// <summary>
+    /// Reads the section. Returns null if TLS is not configured, or if the certificate is invalid, which records an error.
+    /// </summary>
     public static TlsServerConfiguration? Read(WrittenValues values, NamedFiles files)
     {
         var (pem, errors) = (new PemSettings(values, files), files.Errors);
@@ -104,7 +108,8 @@ internal sealed record TlsServerConfiguration
                 "not supported by this exporter; remove it and set Groups in the OpenSSL configuration instead");
         }
 
-        ValueForms.GoYamlSwitch.Read(values["prefer_server_cipher_suites"], true, errors); // Go ignores it since 1.17, and so does this
+        // The value is only validated. Go has ignored this setting since 1.17, and so does the exporter.
+        ValueForms.GoYamlSwitch.Read(values["prefer_server_cipher_suites"], true, errors);
         var suites = Values("cipher_suites", Suites);
         return identity.Context() is not { } pair ? null : new TlsServerConfiguration
         {
@@ -121,7 +126,7 @@ internal sealed record TlsServerConfiguration
     }
 }
 
-/// <summary>Whether clients are asked for a certificate, and what it must be; the names of Go's tls.ClientAuthType.</summary>
+/// <summary>The server's policy for client certificates. The members correspond to Go's tls.ClientAuthType.</summary>
 internal enum ClientAuthentication
 {
     None,

@@ -1,9 +1,9 @@
 namespace EtcdProbeExporter.Settings;
 
-/// <summary>What flags and variables say, as a flat map.</summary>
+/// <summary>Reads the values of flags and environment variables into a flat map.</summary>
 internal static class TypedValues
 {
-    /// <summary>What letters become that are not UTF-8, before this code sees them.</summary>
+    /// <summary>The character that the runtime substitutes for invalid UTF-8 in arguments and environment variables.</summary>
     private const char Lost = '\ufffd';
 
     public static WrittenValues Read(
@@ -34,14 +34,17 @@ internal static class TypedValues
         return typed;
     }
 
-    /// <summary>By its flag, or else by a variable. An empty variable is none (etcd, pkg/flags/flag.go: SetPflagsFromEnv).</summary>
+    /// <summary>
+    /// Gets a setting's values from its flag, or else from an environment variable. An empty variable counts as unset (etcd,
+    /// pkg/flags/flag.go: SetPflagsFromEnv).
+    /// </summary>
     public static IEnumerable<Written> Given(
         Setting setting, IReadOnlyDictionary<string, IReadOnlyList<string>> flags, Func<string, string?> variable) =>
         setting.Flag is { } flag && flags.TryGetValue(flag, out var texts)
             ? texts.Select(text => new Written(text, new Origin(flag)))
             : setting.Variables.Select(name => new Written(variable(name) ?? "", new Origin(name))).Where(set => !set.IsNone).Take(1);
 
-    /// <summary>Its blanks are its own, and quotes that are taken away from it are a warning.</summary>
+    /// <summary>Removes trailing line breaks from a password but keeps its spaces. Surrounding quotes are removed with a warning.</summary>
     private static string Password(Written given, ConfigurationErrors errors)
     {
         var inner = TypedText.InQuotes(given.Text.Trim());
@@ -56,20 +59,20 @@ internal static class TypedValues
 }
 
 /// <summary>
-/// The value of a flag or a variable without what belongs to the way in which it was written: docker run --env-file and the lists of a
-/// manifest keep the quotes that a shell would take away, and a file from Windows leaves its carriage return.
+/// Removes quoting and line-ending artifacts from the value of a flag or an environment variable. docker run --env-file and the argument
+/// lists in manifests keep quotes that a shell would remove, and files from Windows leave a carriage return.
 /// </summary>
 internal static class TypedText
 {
-    // Those of text processors come from instructions that were copied.
+    // Typographic quotes come from instructions that were copied from a word processor.
     private static readonly string[] Quotes = ["\"\"", "''", "\u201c\u201d", "\u201e\u201c", "\u2018\u2019"];
 
     public static bool IsQuote(char c) => Quotes.Any(pair => pair.Contains(c, StringComparison.Ordinal));
 
-    /// <summary>Without line ends, blanks around it, and the quotes that belong together around all of it.</summary>
+    /// <summary>Removes surrounding whitespace and one pair of enclosing quotes.</summary>
     public static string Of(string text) => InQuotes(text.Trim()) ?? text.Trim();
 
-    /// <summary>What is taken as part of a password and probably is none; null: nothing.</summary>
+    /// <summary>Returns a warning if a password has quotes or whitespace that are likely unintended, or null otherwise.</summary>
     public static string? Oddity(string password) =>
         password.Length > 1 && Quotes.Any(pair => password[0] == pair[0] && password[^1] == pair[1])
             ? "begins and ends with a quote; the quotes are treated as part of the password"
@@ -77,7 +80,7 @@ internal static class TypedText
             ? "begins or ends with whitespace, which is treated as part of the password"
         : null;
 
-    /// <summary>Null: there are no quotes around all of it, which <c>"a" "b"</c> has not.</summary>
+    /// <summary>Returns the text inside one pair of enclosing quotes, or null if there is no such pair, as in <c>"a" "b"</c>.</summary>
     public static string? InQuotes(string text) =>
         text.Length > 1 && Quotes.FirstOrDefault(pair => text[0] == pair[0] && text[^1] == pair[1]) is { } quotes
         && text.AsSpan(1, text.Length - 2).IndexOfAny(quotes) < 0

@@ -3,38 +3,41 @@ using EtcdProbeExporter.Common;
 
 namespace EtcdProbeExporter.Settings;
 
-/// <summary>A kind of values. Its name is what the help shows for one: <c>--probe.interval &lt;duration&gt;</c>.</summary>
+/// <summary>
+/// Parses, validates and formats one kind of setting value. Its name is the placeholder on the help page, as in <c>--probe.interval
+/// &lt;duration&gt;</c>.
+/// </summary>
 internal abstract record ValueForm(string Name)
 {
-    /// <summary>Which of those that can be written are allowed, for people: <c>100ms to 1d</c>.</summary>
+    /// <summary>A description of the allowed values, such as <c>100ms to 1d</c>.</summary>
     public string? LimitText { get; init; }
 
-    /// <summary>Its flag needs no value: given alone, it means true.</summary>
+    /// <summary>Whether the flag can be given without a value, which means true.</summary>
     public bool IsSwitch { get; init; }
 
-    /// <summary>Never printed, neither in an error nor by check-config.</summary>
+    /// <summary>Whether the value is a secret, which is never printed in errors or by check-config.</summary>
     public bool IsSecret { get; init; }
 
-    /// <summary>Of a text that holds this letter, a part may be a password: <c>user:password@host</c>.</summary>
+    /// <summary>A character that indicates that the value may contain a password, such as the @ in <c>user:password@host</c>.</summary>
     public char? SecretMark { get; init; }
 
-    /// <summary>The same, without what must not be repeated.</summary>
+    /// <summary>Returns the value with its display text removed if it may contain a secret.</summary>
     public Written Shown(Written written) =>
         IsSecret || (SecretMark is { } mark && written.Shown?.Contains(mark) == true) ? written with { Shown = null } : written;
 
-    /// <summary>Why it cannot be read; null: it can.</summary>
+    /// <summary>Returns the parse error, or null if the value can be parsed.</summary>
     public abstract string? Objection(Written written);
 }
 
-/// <param name="Parse">An objection says what would be right, and the value beside it means nothing.</param>
+/// <param name="Parse">Parses a value. On failure, the error describes the expected input and the returned value is meaningless.</param>
 internal sealed record ValueForm<T>(string Name, Func<Written, (T Value, string? Objection)> Parse) : ValueForm(Name)
 {
     public Func<T, string> Print { get; init; } = value => $"{value}";
 
-    /// <summary>Why a value is not allowed. Asked only about the one that is in force.</summary>
+    /// <summary>Returns an error if a parsed value is not allowed. It is called only for values that take effect.</summary>
     public Func<T, string?> Limit { get; init; } = _ => null;
 
-    /// <summary>Looks into the file that the value names.</summary>
+    /// <summary>Validates the content of the file that the value references.</summary>
     public Action<Written, NamedFiles>? Inspect { get; init; }
 
     public override string? Objection(Written written) => Parse(written).Objection;
@@ -46,24 +49,26 @@ internal sealed record ValueForm<T>(string Name, Func<Written, (T Value, string?
             : $"must be between {Print(least)} and {Print(most)}",
     };
 
-    /// <summary>The preset where nothing is written and, with an error, where it cannot be read.</summary>
+    /// <summary>Parses a value. Returns the default if the value is not set, or if it is invalid, which also records an error.</summary>
     public T Read(Written? written, T preset, ConfigurationErrors errors) =>
         written is null || errors.Refuse(Shown(written), Objection(written)) ? preset : Parse(written).Value;
 }
 
-/// <summary>The forms that several settings share.</summary>
+/// <summary>The parsers that multiple settings share.</summary>
 internal static class ValueForms
 {
     public static readonly ValueForm<TimeSpan> Duration =
         new("duration", written => PrometheusDuration.Parse(written.Text)) { Print = PrometheusDuration.Format };
 
-    /// <summary>Of a flag that etcdctl has, too.</summary>
+    /// <summary>A duration for a flag that etcdctl also has. Flags and environment variables accept Go syntax as well.</summary>
     public static readonly ValueForm<TimeSpan> EtcdctlDuration = Duration with
     {
         Parse = written => written.IsInFile ? Duration.Parse(written) : GoDuration.Parse(written.Text),
     };
 
-    /// <summary>As Go's strconv.ParseBool reads it, and with it etcdctl; in the file as YAML 1.2 does.</summary>
+    /// <summary>
+    /// A Boolean. Flags and environment variables follow Go's strconv.ParseBool, like etcdctl. The file follows YAML 1.2.
+    /// </summary>
     public static readonly ValueForm<bool> Switch = new("true|false", written => written.Text switch
     {
         "true" or "True" or "TRUE" => (true, null),
@@ -77,7 +82,7 @@ internal static class ValueForms
         IsSwitch = true,
     };
 
-    /// <summary>As programs in Go read it in a file (go-yaml): the words of YAML 1.1, too.</summary>
+    /// <summary>A Boolean as Go programs read it from a file (go-yaml), including YAML 1.1 words such as yes and on.</summary>
     public static readonly ValueForm<bool> GoYamlSwitch = new(Switch.Name, written => written.Text switch
     {
         "yes" or "Yes" or "YES" or "on" or "On" or "ON" or "y" or "Y" => (true, null),
@@ -88,14 +93,16 @@ internal static class ValueForms
     public static readonly ValueForm<string> Name = new("name", written =>
         (written.Text, string.IsNullOrWhiteSpace(written.Text) ? "the value is empty" : null));
 
-    /// <summary>The name of a file or a folder.</summary>
+    /// <summary>The path of a file or directory.</summary>
     public static readonly ValueForm<string?> File = new("file", written =>
         written.IsNone ? (null, null) : (written.Path, Name.Objection(written)));
 
     public static readonly ValueForm<int> Number = new("number", written =>
         WholeNumber(written.Text) is { } number ? (number, null) : (0, "expected a whole number"));
 
-    /// <summary>As Prometheus' --web.external-url, always with scheme and host: both stand in the targets of /sd/etcd.</summary>
+    /// <summary>
+    /// A URL like that of Prometheus's --web.external-url. The scheme and host are required because /sd/etcd targets use both.
+    /// </summary>
     public static readonly ValueForm<Uri?> ExporterUrl = new("url", written => HostAndPort.HttpUrl(written.Text) switch
     {
         _ when written.IsNone => (null, null),
@@ -129,7 +136,7 @@ internal static class ValueForms
         Print = value => known.First(one => Equals(one.Value, value)).Word,
     };
 
-    /// <summary>Digits alone, without sign or blanks; null: it is none.</summary>
+    /// <summary>Parses digits without a sign or whitespace. Returns null for anything else.</summary>
     public static int? WholeNumber(string? text) =>
         int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : null;
 }

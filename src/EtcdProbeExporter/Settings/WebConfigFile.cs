@@ -3,15 +3,15 @@ using System.Text.RegularExpressions;
 namespace EtcdProbeExporter.Settings;
 
 /// <summary>
-/// What the file of <c>--web.config.file</c> says: TLS, headers and passwords of the web side, as exporter-toolkit defines them for all
-/// exporters of Prometheus (docs/web-configuration.md and web/tls_config.go there). What that accepts and this exporter cannot do is
-/// refused by name.
+/// The content of <c>--web.config.file</c>: the web server's TLS settings, headers and basic authentication users. The format is that of
+/// the Prometheus exporter-toolkit (docs/web-configuration.md and web/tls_config.go in that project). Keys that the toolkit accepts but
+/// this exporter does not support are rejected with a specific error.
 /// </summary>
 internal sealed partial record WebConfigFile
 {
     private const string RateLimit = "rate_limit";
 
-    /// <summary>The only headers that exporter-toolkit lets be set, with their values where these are limited (web/handler.go).</summary>
+    /// <summary>The headers that exporter-toolkit allows, with their allowed values if those are restricted (web/handler.go).</summary>
     private static readonly Dictionary<string, string[]> KnownHeaders = new()
     {
         ["Content-Security-Policy"] = [],
@@ -31,21 +31,21 @@ internal sealed partial record WebConfigFile
         $"{RateLimit}.*",
     ];
 
-    /// <summary>Null: plain HTTP.</summary>
+    /// <summary>The TLS settings, or null for plain HTTP.</summary>
     public TlsServerConfiguration? Tls { get; private init; }
 
-    /// <summary>Whether HTTP/2 is offered; there is none without TLS.</summary>
+    /// <summary>Whether HTTP/2 is offered. It requires TLS.</summary>
     public bool Http2 { get; private init; } = true;
 
-    /// <summary>For every answer that does not set them itself.</summary>
+    /// <summary>Headers that are added to every response that does not set them itself.</summary>
     public IReadOnlyDictionary<string, string> Headers { get; private init; } = new Dictionary<string, string>();
 
-    /// <summary>User names and the bcrypt hashes of their passwords; empty: no password is asked for.</summary>
+    /// <summary>The bcrypt password hash of each user. If this is empty, authentication is disabled.</summary>
     public IReadOnlyDictionary<string, string> Users { get; private init; } = new Dictionary<string, string>();
 
-    /// <summary>An empty file is a good one, and asks for nothing.</summary>
-    /// <param name="path">Of the file; paths in it are relative to it. An empty one names none.</param>
-    /// <param name="files">Reads it, and those that it names. What is returned is of no use when it finds errors.</param>
+    /// <summary>Reads the file. An empty file is valid and enables neither TLS nor authentication.</summary>
+    /// <param name="path">The path of the file, or an empty value for no file. Paths in the file are relative to its directory.</param>
+    /// <param name="files">Reads the file and the files that it references. The result is meaningless if errors were recorded.</param>
     public static WebConfigFile Read(Written path, NamedFiles files)
     {
         var values = YamlFile.OfPrometheus(path, Keys, files);
@@ -87,7 +87,7 @@ internal sealed partial record WebConfigFile
 
             if (!Bcrypt().IsMatch(hash.Text))
             {
-                // Not shown: this may be the password itself.
+                // The error omits the value because it may be a plaintext password.
                 errors.Refuse(hash.Origin,
                     hash.Text.StartsWith("$$2", StringComparison.Ordinal)
                         ? "invalid bcrypt hash; replace each $$ with $ (only Compose files need $$)"

@@ -2,12 +2,12 @@ using System.Net;
 
 namespace EtcdProbeExporter.Settings;
 
-/// <summary>The HTTP side, set by flags only.</summary>
+/// <summary>The settings of the web server, which can be set only by flags.</summary>
 internal sealed record WebConfiguration
 {
     private static readonly IReadOnlyList<ListenAddress> Everywhere = [new(null, 10379)];
 
-    /// <summary>At least one.</summary>
+    /// <summary>The addresses to listen on. There is at least one.</summary>
     public IReadOnlyList<ListenAddress> ListenAddresses { get; init; } = Everywhere;
 
     public bool SystemdSocket { get; init; }
@@ -16,15 +16,15 @@ internal sealed record WebConfiguration
 
     public bool NativeHistogramsOnly { get; init; }
 
-    /// <summary>Under which address others reach the exporter; null: under the one that they used.</summary>
+    /// <summary>The URL at which the exporter is externally reachable, or null to derive it from each request.</summary>
     public Uri? ExternalUrl { get; init; }
 
-    /// <summary>What stands before every path that is served: <c>/</c>, or <c>/etcd-probe</c>.</summary>
+    /// <summary>The path prefix of all routes, such as <c>/</c> or <c>/etcd-probe</c>.</summary>
     public string RoutePrefix { get; init; } = "/";
 
     public bool EnableLifecycle { get; init; }
 
-    /// <summary>The web configuration file (<see cref="WebConfigFile"/>); null: plain HTTP without passwords.</summary>
+    /// <summary>The path of the <see cref="WebConfigFile"/>, or null for plain HTTP without authentication.</summary>
     public string? ConfigFile { get; init; }
 }
 
@@ -86,7 +86,7 @@ internal static class WebSettings
         web => web.ConfigFile, (web, path) => web with { ConfigFile = path },
         otherwise: "none");
 
-    /// <summary>A path under which nothing else is served; routes ignore case and a slash at the end.</summary>
+    /// <summary>Parses a path that must not conflict with another route. Routing ignores case and a trailing slash.</summary>
     private static (string Path, string? Objection) FreePath(Written written)
     {
         var route = written.Text.TrimEnd('/').ToLowerInvariant();
@@ -97,10 +97,10 @@ internal static class WebSettings
             : Route(written.Text);
     }
 
-    /// <summary>With or without slashes around it, as in Prometheus.</summary>
+    /// <summary>Parses a route prefix. As in Prometheus, leading and trailing slashes are optional.</summary>
     private static (string Path, string? Objection) Prefix(Written written) => Route($"/{written.Text.Trim('/')}");
 
-    // Braces and stars would be placeholders of a route.
+    // The characters are restricted because a route template would treat braces and asterisks as parameters.
     private static (string Path, string? Objection) Route(string path) => (path,
         !path.All(c => char.IsAsciiLetterOrDigit(c) || c is '/' or '-' or '_' or '.')
             ? "the path may contain only letters, digits and \"/-_.\""
@@ -108,17 +108,17 @@ internal static class WebSettings
         : null);
 }
 
-/// <summary>Where HTTP is served.</summary>
-/// <param name="Address">Null: every address of the host, IPv4 and IPv6.</param>
-/// <param name="Port">0 lets the system choose.</param>
+/// <summary>An address on which the web server listens.</summary>
+/// <param name="Address">The IP address, or null for all IPv4 and IPv6 addresses of the host.</param>
+/// <param name="Port">The port, or 0 to let the system choose one.</param>
 internal sealed record ListenAddress(IPAddress? Address, int Port)
 {
-    /// <summary>As it can be written.</summary>
+    /// <summary>Formats the address in the syntax that <see cref="Parse"/> accepts.</summary>
     public override string ToString() => Address is null ? $":{Port}" : new IPEndPoint(Address, Port).ToString();
 
     /// <summary>
-    /// Reads <c>:10379</c>, <c>127.0.0.1:10379</c>, <c>[::1]:10379</c> or <c>localhost:10379</c> (IPv4), and an IPv4 address in brackets,
-    /// for manifests that say [$(HOST_IP)]:10379.
+    /// Parses <c>:10379</c>, <c>127.0.0.1:10379</c>, <c>[::1]:10379</c> or <c>localhost:10379</c> (IPv4). An IPv4 address in brackets is
+    /// also accepted, for manifests that use [$(HOST_IP)]:10379.
     /// </summary>
     public static (ListenAddress? Address, string? Objection) Parse(string text)
     {

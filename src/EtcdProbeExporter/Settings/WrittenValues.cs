@@ -1,17 +1,17 @@
 namespace EtcdProbeExporter.Settings;
 
 /// <summary>
-/// What a source says: from key path, such as <c>clusters[0].probe.interval</c>, to the text and its place. The file, variables and flags
-/// each fill one, and one is laid over the other.
+/// The unparsed values from a configuration source, keyed by path, such as <c>clusters[0].probe.interval</c>. The configuration file
+/// produces one instance, and flags and environment variables produce another that is merged over it.
 /// </summary>
 internal sealed class WrittenValues(params IEnumerable<KeyValuePair<string, Written>> written)
 {
     private readonly Dictionary<string, Written> _written = new(written);
 
-    /// <summary>What this was laid over.</summary>
+    /// <summary>The lower-precedence values that these were merged over, or null if this is not the result of a merge.</summary>
     public WrittenValues? Beaten { get; private init; }
 
-    /// <summary>Null: silence, a mapping, a list, or a value that was refused.</summary>
+    /// <summary>Gets a scalar value. Returns null if the key is not set, holds a mapping or a list, or was discarded.</summary>
     public Written? this[string key] => _written.GetValueOrDefault(key) is { HasText: true } text ? text : null;
 
     /// <inheritdoc cref="this[string]"/>
@@ -21,7 +21,7 @@ internal sealed class WrittenValues(params IEnumerable<KeyValuePair<string, Writ
 
     public void Add(string key, Written written) => _written[key] = written;
 
-    /// <summary>Without what these settings cannot read, which is an error.</summary>
+    /// <summary>Reports and discards the values that the given settings cannot parse. Returns this instance.</summary>
     public WrittenValues Checked(IEnumerable<Setting> settings, ConfigurationErrors errors)
     {
         foreach (var setting in settings)
@@ -32,7 +32,7 @@ internal sealed class WrittenValues(params IEnumerable<KeyValuePair<string, Writ
         return this;
     }
 
-    /// <summary>Takes the text of a setting away. Its place stays: what was refused is not missing.</summary>
+    /// <summary>Discards a setting's values. Their keys remain, so that an invalid value is not also reported as missing.</summary>
     public void Refuse(Setting setting)
     {
         foreach (var key in _written.Keys.Where(key => Root(key) == setting.Name).ToList())
@@ -41,10 +41,10 @@ internal sealed class WrittenValues(params IEnumerable<KeyValuePair<string, Writ
         }
     }
 
-    /// <summary>Whether anything was written there, be it refused.</summary>
+    /// <summary>Returns whether the key is present, even if its value was discarded.</summary>
     public bool Has(string key) => _written.ContainsKey(key);
 
-    /// <summary>Where a key stands, or would stand.</summary>
+    /// <summary>Gets the location of a key. For a missing key, the location is derived from its closest parent.</summary>
     public Origin PlaceOf(string key)
     {
         if (_written.TryGetValue(key, out var written))
@@ -57,20 +57,20 @@ internal sealed class WrittenValues(params IEnumerable<KeyValuePair<string, Writ
         return above with { Key = above.Key.Length == 0 ? key : $"{above.Key}.{key[(dot + 1)..]}" };
     }
 
-    /// <summary>The keys of a list's items. A single text is a list of one.</summary>
+    /// <summary>Gets the keys of a list's items. A scalar counts as a list with one item.</summary>
     public IReadOnlyList<string> Items(string list) => this[list] is not null ? [list]
         : [.. _written.Keys.Where(key => key.StartsWith($"{list}[", StringComparison.Ordinal) && key.IndexOf(']') == key.Length - 1)];
 
-    /// <summary>The texts of a setting; one at most, unless it is a list.</summary>
+    /// <summary>Gets the values of a setting. Only a repeatable setting can have more than one.</summary>
     public IEnumerable<Written> TextsOf(Setting setting) =>
         Items(setting.Name).Select(key => this[key]).OfType<Written>().Select(setting.Form.Shown);
 
-    /// <summary>A part of it, with paths that begin there.</summary>
+    /// <summary>Gets the values under a key, with paths relative to that key.</summary>
     public WrittenValues Below(string key) => new(_written
         .Where(pair => pair.Key.StartsWith(key, StringComparison.Ordinal) && pair.Key.AsSpan(key.Length) is [] or ['.', ..])
         .Select(pair => KeyValuePair.Create(pair.Key == key ? "" : pair.Key[(key.Length + 1)..], pair.Value)));
 
-    /// <summary>This where it speaks, the other where it is silent. Of two lists one counts, and not some items of each.</summary>
+    /// <summary>Merges these values over lower-precedence ones. A list replaces the other list entirely.</summary>
     public WrittenValues Over(WrittenValues lower)
     {
         var spoken = Texts.Select(pair => Root(pair.Key)).ToHashSet();
@@ -84,29 +84,35 @@ internal sealed class WrittenValues(params IEnumerable<KeyValuePair<string, Writ
     private static string Root(string key) => key.Split('[')[0];
 }
 
-/// <summary>A text and the place where it was written, so that a check after the merge still names the right one.</summary>
+/// <summary>An unparsed value and its location, so that errors found after merging still point to the right source.</summary>
 internal sealed record Written(string Text, Origin Origin)
 {
-    /// <summary>False: only the place counts.</summary>
+    /// <summary>Whether there is a scalar value. If false, this instance only records the location of a key.</summary>
     public bool HasText { get; init; } = true;
 
-    /// <summary>What an error repeats of it; null: nothing, because it may hold a secret.</summary>
+    /// <summary>The text to show in error messages, or null if the value may contain a secret.</summary>
     public string? Shown { get; init; } = Text;
 
     public bool IsInFile => Origin.File is not null;
 
-    /// <summary>A path of a file is relative to that file, as in Prometheus, so that it means the same from everywhere.</summary>
+    /// <summary>
+    /// The value as a path. As in Prometheus, a path in a file is resolved against that file's directory, so that it does not depend on the
+    /// working directory.
+    /// </summary>
     public string Path => Origin.File is null || string.IsNullOrWhiteSpace(Text) || Text.Contains('\0') ? Text
         : System.IO.Path.GetFullPath(Text, System.IO.Path.GetDirectoryName(System.IO.Path.GetFullPath(Origin.File)) ?? "/");
 
-    /// <summary>An empty flag is none, and takes a variable's or the file's value away; in the file it would be a slip.</summary>
+    /// <summary>
+    /// Whether this is an empty flag, which clears the value from an environment variable or the file. An empty value in the file is
+    /// treated as a mistake instead.
+    /// </summary>
     public bool IsNone => Text.Length == 0 && !IsInFile;
 
     public ConfigurationError Error(string message) => new(Origin, Shown, message);
 
-    // A record prints all its members, and the text may be a password.
+    // The generated ToString would print Text, which may be a password.
     public override string ToString() => $"{Origin.Key} {Shown}";
 }
 
-/// <summary>Where something was written, in the words of the user.</summary>
+/// <summary>The location of a value: its flag, environment variable or key path, and its position if it is in a file.</summary>
 internal sealed record Origin(string Key, string? File = null, long? Line = null, long? Column = null);

@@ -4,25 +4,25 @@ using YamlDotNet.Core.Events;
 namespace EtcdProbeExporter.Settings;
 
 /// <summary>
-/// A YAML file as a flat map. What is not known, or is no text where one is expected, becomes an error. Read are the parser's events, and
-/// not its document model, which gives up at the first key that is written twice.
+/// Reads a YAML file into a flat map, and records errors for unknown keys and for values of the wrong shape. It uses the parser's event
+/// stream because the document model stops at the first duplicate key.
 /// </summary>
-/// <param name="known">All keys that there are, as paths: <c>clusters[].name</c>; a <c>*</c> stands for a key of any name.</param>
+/// <param name="known">All valid key paths, such as <c>clusters[].name</c>. A <c>*</c> matches any key.</param>
 internal sealed class YamlFile(string file, IReadOnlyCollection<string> known, ConfigurationErrors errors)
 {
-    /// <summary>A configuration has five; with a hundred thousand the parser would not come to an end.</summary>
+    /// <summary>The nesting limit. A configuration needs five levels, and with 100,000 the parser would effectively hang.</summary>
     private const int DeepestLevel = 64;
 
     private readonly WrittenValues _values = new();
     private readonly List<ParsingEvent> _events = [];
 
-    /// <summary>From the event of an alias to that of what it stands for.</summary>
+    /// <summary>Maps the event index of each alias to the event index of its anchor.</summary>
     private readonly Dictionary<int, int> _aliases = [];
 
-    /// <summary>Nothing, an empty text and an empty list are silence, as to programs in Go.</summary>
+    /// <summary>Whether null, an empty string and an empty list count as unset, as they do in Go programs.</summary>
     private bool EmptyIsNone { get; init; }
 
-    /// <summary>A file that the programs of Prometheus read, too. An empty path names none.</summary>
+    /// <summary>Reads a file in a format shared with Prometheus tools. An empty path yields no values.</summary>
     public static WrittenValues OfPrometheus(Written path, IReadOnlyCollection<string> known, NamedFiles files) =>
         new YamlFile(path.Path, known, files.Errors) { EmptyIsNone = true }.Read(files.Read(path) ?? "");
 
@@ -76,24 +76,24 @@ internal sealed class YamlFile(string file, IReadOnlyCollection<string> known, C
         }
         catch (YamlException exception)
         {
-            // The start is where the enclosing block begins; for a tab in the indentation YamlDotNet knows no place at all and says 1:1.
+            // Use End because Start is the beginning of the enclosing block. For a tab in the indentation, YamlDotNet reports 1:1.
             var tab = exception.End.Index == 0 ? YamlHints.LineIndentedByTab(text) : null;
             var place = new Origin("syntax", file, tab ?? exception.End.Line, tab is null ? exception.End.Column : 1);
             errors.Refuse(place, exception.Message + YamlHints.Near(text, exception.End.Line));
         }
         catch (Exception exception)
         {
-            // The parser has defects of its own (fuzzing found an InvalidOperationException of its scanner), and a text that it cannot read
-            // is a bad text, not a reason to crash.
+            // The parser has bugs of its own (fuzzing found an InvalidOperationException in its scanner). Input that triggers one is
+            // reported as invalid YAML instead of crashing the process.
             errors.Refuse(new Origin("syntax", file, parser.Current?.End.Line), $"invalid YAML: {exception.Message}");
         }
 
         return false;
     }
 
-    /// <param name="at">The event with which it begins.</param>
-    /// <param name="place">With its path.</param>
-    /// <param name="form">The same path among the known ones.</param>
+    /// <param name="at">The index of the node's first event.</param>
+    /// <param name="place">The location of the node, including its key path.</param>
+    /// <param name="form">The key path in the notation of the known keys, such as <c>clusters[].name</c>.</param>
     private void Add(int at, Origin place, string form)
     {
         at = _aliases.GetValueOrDefault(at, at);
@@ -130,7 +130,7 @@ internal sealed class YamlFile(string file, IReadOnlyCollection<string> known, C
         {
             _values.Add(place.Key, TextOf(text, place));
         }
-        else if (isText || isList || form.EndsWith(']') || !IsNull(node)) // an empty section says nothing
+        else if (isText || isList || form.EndsWith(']') || !IsNull(node)) // An empty section is allowed.
         {
             var found = form.EndsWith(']') && node is Scalar ? "a single value" : Kind(node);
             errors.Refuse(place.Key.Length == 0 ? place with { Key = "(file)" } : place,
@@ -167,7 +167,7 @@ internal sealed class YamlFile(string file, IReadOnlyCollection<string> known, C
         }
     }
 
-    /// <summary>Where the items of a list begin, or the keys and values of a mapping in turn.</summary>
+    /// <summary>Gets the event indexes of a list's items, or of a mapping's keys and values in alternation.</summary>
     private IEnumerable<int> Children(int parent)
     {
         var depth = 0;
@@ -184,7 +184,7 @@ internal sealed class YamlFile(string file, IReadOnlyCollection<string> known, C
 
     private Written TextOf(Scalar scalar, Origin place)
     {
-        // The quotes of a text processor are letters to YAML, and so is the no-break space of a web page.
+        // YAML treats typographic quotes and non-breaking spaces, which come from pasted text, as ordinary characters.
         var text = scalar.Style == ScalarStyle.Plain ? TypedText.Of(scalar.Value) : scalar.Value;
         if (text.Length < scalar.Value.Trim().Length)
         {
@@ -200,18 +200,18 @@ internal sealed class YamlFile(string file, IReadOnlyCollection<string> known, C
         node is MappingStart ? "a mapping" : node is SequenceStart ? "a list" : IsNull(node) ? "no value" : "a single value";
 }
 
-/// <summary>What people do not see in a text that is no YAML: the parser names the place where it went wrong, and not why.</summary>
+/// <summary>Finds hard-to-see causes of YAML syntax errors. The parser reports where parsing failed, but not why.</summary>
 internal static class YamlHints
 {
-    /// <summary>Null: nowhere.</summary>
+    /// <summary>Finds the number of the first line with a tab in its indentation. Returns null if there is none.</summary>
     public static long? LineIndentedByTab(string text)
     {
         var index = Array.FindIndex(text.Split('\n'), line => line.TakeWhile(char.IsWhiteSpace).Contains('\t'));
         return index < 0 ? null : index + 1;
     }
 
-    /// <summary>Begins with a semicolon; empty: nothing of the kind is near.</summary>
-    /// <param name="wrong">The line where the parser gave up: the cause stands there or in the one before.</param>
+    /// <summary>Gets a hint to append to a syntax error. It starts with a semicolon, or is empty if no known cause was found.</summary>
+    /// <param name="wrong">The line at which parsing failed. This line and the previous one are checked.</param>
     public static string Near(string text, long wrong)
     {
         foreach (var (index, line) in text.Split('\n').Index().Where(line => line.Index + 1 == wrong || line.Index + 2 == wrong))

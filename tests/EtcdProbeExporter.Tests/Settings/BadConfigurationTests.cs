@@ -1,6 +1,6 @@
 namespace EtcdProbeExporter.Tests.Settings;
 
-/// <summary>One file per rule; its leading "# expect:" lines are the whole error report, in order.</summary>
+/// <summary>Each fixture violates one rule. Its leading "# expect:" lines list all expected errors, in order.</summary>
 public sealed class BadConfigurationTests
 {
     private const string Expectation = "# expect: ";

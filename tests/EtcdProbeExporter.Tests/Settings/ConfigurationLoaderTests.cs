@@ -40,7 +40,7 @@ public sealed class ConfigurationLoaderTests
         result.Warnings.Should().BeEmpty();
     }
 
-    /// <summary>A template that rendered nothing: the default endpoint may be an etcd of others, and it would be written to.</summary>
+    /// <summary>If a template renders an empty file, falling back to the default endpoint could write to an unrelated etcd.</summary>
     [Theory]
     [InlineData("", "is empty or contains only comments")]
     [InlineData("\n\n", "is empty or contains only comments")]

@@ -2,7 +2,7 @@ using EtcdProbeExporter.Settings;
 
 namespace EtcdProbeExporter.Tests.Settings;
 
-/// <summary>Lists of endpoints as people, templates and other programs write them.</summary>
+/// <summary>Covers the endpoint list formats that users, templates and other tools produce.</summary>
 public sealed class EndpointListTests
 {
     public static TheoryData<string> Lists { get; } =
@@ -17,7 +17,7 @@ public sealed class EndpointListTests
         "[\"http://a:1\",\"http://[::1]:2\"]",
         "\"[\"http://a:1\", \"http://[::1]:2\"]\"",
         "['a:1', '[::1]:2']",
-        "[http://a:1 http://[::1]:2]", // as Go prints a list
+        "[http://a:1 http://[::1]:2]", // Go's format for a slice.
         "\u201ca:1\u201d \u201c[::1]:2\u201d",
     ];
 
@@ -49,7 +49,7 @@ public sealed class EndpointListTests
     public void Brackets_of_an_address_are_told_from_those_of_a_list(string text, string expected) =>
         string.Join(' ', Loading.Load(new Flags { { "--endpoints", text } }).Only().Endpoints).Should().Be(expected);
 
-    /// <summary>Of two variables one may be empty: nobody knows which endpoint was meant.</summary>
+    /// <summary>An empty entry may come from an unset variable in a template, so the intended endpoint is unknown.</summary>
     [Theory]
     [InlineData("a:1,")]
     [InlineData("a:1,,b:1")]

@@ -3,7 +3,7 @@ using EtcdProbeExporter.Tests.Commands;
 
 namespace EtcdProbeExporter.Tests.Settings;
 
-/// <summary>Endpoints that are called by a name: exporters beside their members all reach theirs under one loopback address.</summary>
+/// <summary>Tests named endpoints. Sidecar exporters need names because they all reach their member at the same loopback address.</summary>
 public sealed class EndpointNameTests
 {
     [Theory]
@@ -65,7 +65,7 @@ public sealed class EndpointNameTests
         address!.IsLoopback.Should().Be(expected);
     }
 
-    /// <summary>Where a member advertises a loopback address itself, nobody is warned of ours.</summary>
+    /// <summary>If a member advertises a loopback address itself, the exporter does not warn about using one.</summary>
     [Theory]
     [InlineData("http://127.0.0.1:2379", true)]
     [InlineData("https://127.3.2.1:2379", true)]

@@ -1,6 +1,6 @@
 namespace EtcdProbeExporter.Tests.Settings;
 
-/// <summary>An environment in which etcdctl works: it means the same here, is refused by name, or is told to have no effect.</summary>
+/// <summary>Each etcdctl environment variable must have the same meaning, be rejected, or cause a warning that it has no effect.</summary>
 public sealed class EtcdctlVariablesTests
 {
     [Fact]
@@ -31,7 +31,7 @@ public sealed class EtcdctlVariablesTests
     [Theory]
     [InlineData("2s", 2000)]
     [InlineData("1.5s", 1500)]
-    [InlineData("1m0s", 50_000)] // ten intervals are the most
+    [InlineData("1m0s", 50_000)] // Capped at ten intervals.
     public void The_timeout_of_a_command_is_that_of_a_probe(string text, int milliseconds) =>
         Loading.Load(variables: new() { ["ETCDCTL_COMMAND_TIMEOUT"] = text }).Only()
             .Probe.Timeout.TotalMilliseconds.Should().Be(milliseconds);

@@ -1,6 +1,6 @@
 namespace EtcdProbeExporter.Tests.Settings;
 
-/// <summary>What web pages, chats and text processors make of a configuration file.</summary>
+/// <summary>Covers configuration files that were pasted from web pages, chat tools or word processors.</summary>
 public sealed class HandWrittenYamlTests
 {
     [Fact]

@@ -4,12 +4,12 @@ using EtcdProbeExporter.Settings;
 
 namespace EtcdProbeExporter.Tests.Settings;
 
-/// <summary>Loads configurations from text: files and variables live in dictionaries.</summary>
+/// <summary>Loads configurations with in-memory files and environment variables.</summary>
 internal static class Loading
 {
     public const string Path = "/conf/etcd.yml";
 
-    /// <summary>A certificate and its key: what every file of TLS may hold.</summary>
+    /// <summary>A certificate and its key, which together are valid content for any TLS file.</summary>
     public static readonly string Pem = SelfSigned();
 
     public static ConfigurationResult Load(
@@ -32,8 +32,8 @@ internal static class Loading
     }
 
     /// <summary>
-    /// The configuration file, these others, PEM files below <c>/pki</c>, passwords below <c>/secret</c> and empty files below
-    /// <c>/empty</c>.
+    /// Creates a file reader that serves the configuration file, the given files, PEM files under <c>/pki</c>, passwords under
+    /// <c>/secret</c> and empty files under <c>/empty</c>.
     /// </summary>
     public static Func<string, string> Files(string? yaml, Dictionary<string, string>? files = null) => path =>
         path == Path && yaml is not null ? yaml
@@ -57,10 +57,10 @@ internal static class Loading
     }
 }
 
-/// <summary>A command line as the parser hands it over: a flag with its values.</summary>
+/// <summary>The parsed flags of a command line, with the values of each flag.</summary>
 internal sealed class Flags : Dictionary<string, IReadOnlyList<string>>
 {
-    /// <summary>A null is a flag that is not given.</summary>
+    /// <summary>Adds a flag. A single null value omits the flag.</summary>
     public void Add(string name, params string?[] values)
     {
         if (values is not [null])

@@ -14,7 +14,7 @@ public sealed class SecretTests
         { "file", "clusters: [{endpoints: [a], auth: {password: hunter2}}]" },
         { "file", "clusters: [{endpoints: ['http://root:hunter2@a']}]" },
         { "file", "clusters: [{endpoints: ['a b/c=root:hunter2@a']}]" },
-        { "file", "clusters: [{endpoints: [a], auth: {username: 'root:hunter2'}}]" }, // as --user has it
+        { "file", "clusters: [{endpoints: [a], auth: {username: 'root:hunter2'}}]" }, // The syntax of --user.
     };
 
     [Theory]

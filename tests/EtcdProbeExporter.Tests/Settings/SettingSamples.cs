@@ -4,12 +4,12 @@ using EtcdProbeExporter.Settings;
 namespace EtcdProbeExporter.Tests.Settings;
 
 /// <summary>
-/// Texts for the walks over all settings: two good ones (null: none is), one that is refused (null: none is), and one that only the file
-/// refuses.
+/// Sample values for the tests that cover every setting: two valid values, an invalid value, and a value that is invalid only in the file.
+/// Each is null if the setting has no such value.
 /// </summary>
 internal sealed record SettingSamples(string? Good, string? Other, string? Bad, string? BadInFile = null)
 {
-    // A file in which every row can be changed alone.
+    // A base configuration in which any one setting can be changed independently.
     private static readonly Dictionary<string, string> Background = new()
     {
         ["endpoints"] = "https://background:1",
@@ -22,7 +22,7 @@ internal sealed record SettingSamples(string? Good, string? Other, string? Bad, 
         ["probe.timeout"] = "1s",
     };
 
-    // A row that is not here is tried with the samples of its form.
+    // A setting that is not listed here uses the samples for its parser.
     private static readonly Dictionary<string, SettingSamples> OfRows = new()
     {
         ["name"] = new("a", "b", ""),
@@ -69,7 +69,7 @@ internal sealed record SettingSamples(string? Good, string? Other, string? Bad, 
 
     public static string NameOf(Setting setting) => setting.Path ?? setting.Flag!;
 
-    /// <summary>What the reference says: a changed cluster acts at the next reload, all else at the next start.</summary>
+    /// <summary>Returns whether the setting is documented as reloadable. Cluster settings are, and all others require a restart.</summary>
     public static bool IsReloadable(Setting setting) => setting is Setting<ClusterConfiguration> { Path: not null };
 
     public static Setting Row(string name) => SettingTable.All.Single(setting => NameOf(setting) == name);
@@ -78,7 +78,7 @@ internal sealed record SettingSamples(string? Good, string? Other, string? Bad, 
         OfRows.GetValueOrDefault(NameOf(setting)) ?? OfForms.GetValueOrDefault(setting.Form.Name)
         ?? throw new InvalidOperationException($"no samples are defined for {NameOf(setting)}; add them to SettingSamples");
 
-    /// <summary>The background with these values instead of its own; a null takes one away.</summary>
+    /// <summary>Builds the base configuration with the given overrides. A null value removes the setting.</summary>
     public static string Yaml(IEnumerable<(Setting Setting, string? Value)> changes)
     {
         List<(Setting Setting, string? Value)> ofFile = [.. changes.Where(change => change.Setting.Path is not null)];
@@ -94,7 +94,7 @@ internal sealed record SettingSamples(string? Good, string? Other, string? Bad, 
         return $"{{ {string.Join(", ", Mapping(ofExporter[true]).Append(clusters))} }}";
     }
 
-    /// <summary>What may not stand beside it.</summary>
+    /// <summary>Gets the setting that is mutually exclusive with the given one, or null if there is none.</summary>
     private static Setting? Beside(Setting setting) => setting == AuthSettings.PasswordFile ? AuthSettings.Password : null;
 
     private static IEnumerable<string> Mapping(IEnumerable<KeyValuePair<string, string>> values) =>

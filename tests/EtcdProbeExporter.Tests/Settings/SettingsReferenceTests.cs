@@ -3,7 +3,7 @@ using EtcdProbeExporter.Settings;
 
 namespace EtcdProbeExporter.Tests.Settings;
 
-/// <summary>What docs/configuration.md says of the settings; run with UPDATE_REFERENCE=1 to write its table anew.</summary>
+/// <summary>Checks docs/configuration.md against the setting definitions. Run with UPDATE_REFERENCE=1 to regenerate its table.</summary>
 public sealed class SettingsReferenceTests
 {
     private const string Begin =
@@ -37,10 +37,10 @@ public sealed class SettingsReferenceTests
 
         var cluster = Loading.Load(yaml: example, files: Files()).Only();
 
-        // A password stands in its file here.
+        // The example uses password_file instead of password.
         SettingTable.OfCluster.Where(setting => setting != AuthSettings.Password && !setting.Lines(cluster).Any()).Should().BeEmpty();
         SettingTable.OfCluster.Where(setting => !example.Contains($"{setting.Key}: ")).Should().BeEquivalentTo([AuthSettings.Password]);
-        cluster.Probe.Should().Be(new ProbeConfiguration { ReadBesideWatch = "/registry/pods/" }); // none by default
+        cluster.Probe.Should().Be(new ProbeConfiguration { ReadBesideWatch = "/registry/pods/" }); // The only non-default value.
         (cluster.Name, cluster.Discover, cluster.Tls.InsecureSkipVerify).Should()
             .Be(("default", false, false));
     }

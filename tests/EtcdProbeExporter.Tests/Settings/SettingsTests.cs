@@ -7,7 +7,7 @@ using EtcdProbeExporter.Tests.Commands;
 
 namespace EtcdProbeExporter.Tests.Settings;
 
-/// <summary>Walks over the whole table: whatever a row says of itself holds.</summary>
+/// <summary>Checks that every setting in the catalog behaves as its definition specifies.</summary>
 public sealed class SettingsTests
 {
     public static TheoryData<string> Rows { get; } = [.. SettingTable.All.Select(SettingSamples.NameOf)];
@@ -44,7 +44,7 @@ public sealed class SettingsTests
         var setting = SettingSamples.Row(name);
         if (SettingSamples.Of(setting) is not { Good: { } good, Other: { } other })
         {
-            return; // no value of it is good, and another walk refuses one
+            return; // The setting has no valid sample. Another test covers its invalid sample.
         }
 
         var expected = Load((setting, SourcesOf(setting)[0], good));
@@ -81,7 +81,7 @@ public sealed class SettingsTests
         {
             if (SettingSamples.Of(setting).BadIn(setting, source) is not { } bad)
             {
-                continue; // every text is a user or a password
+                continue; // The setting, such as a user name or password, accepts any text.
             }
 
             var (arguments, variables, yaml) = Given((setting, source, bad));
@@ -172,14 +172,14 @@ public sealed class SettingsTests
         }));
     }
 
-    /// <summary>Its flags, its variable, its path: whatever can set it, by name.</summary>
+    /// <summary>Gets all names that can set a setting: its flags, environment variables and key path.</summary>
     private static string[] SourcesOf(Setting setting) =>
     [
         .. setting.Flags.Concat(setting.Variables).Append(setting.Path)
             .OfType<string>(),
     ];
 
-    /// <summary>What an error says of where a bad value stands.</summary>
+    /// <summary>Gets the key that an error reports for an invalid value from the given source.</summary>
     private static string KeyOf(Setting setting, string source) =>
         source == setting.Path
             ? (setting is Setting<ClusterConfiguration> ? "clusters[0]." : "") + source + (setting.IsRepeatable ? "[0]" : "")
@@ -190,13 +190,13 @@ public sealed class SettingsTests
     {
         List<string> arguments = [.. given.Where(one => one.Source.StartsWith('-')).Select(one => $"{one.Source}={one.Value}")];
         var variables = given.Where(one => one.Setting.Variables.Contains(one.Source)).ToDictionary(one => one.Source, one => one.Value);
-        // What is set elsewhere must not come from the background.
+        // Settings that come from a flag or an environment variable are removed from the base configuration.
         var elsewhere = given.Where(one => one.Source != one.Setting.Path).Select(one => (one.Setting, (string?)null));
         var inFile = given.Where(one => one.Source == one.Setting.Path).Select(one => (one.Setting, (string?)one.Value));
         return (arguments, variables, SettingSamples.Yaml(elsewhere.Concat(inFile)));
     }
 
-    /// <summary>The verb check takes all flags.</summary>
+    /// <summary>Parses the arguments for the check subcommand, which accepts all flags.</summary>
     private static Flags Parsed(IEnumerable<string> arguments) => [.. new ParsedLine(["check", .. arguments]).Flags];
 
     private static ExporterConfiguration Load(params (Setting Setting, string Source, string Value)[] given)
@@ -214,7 +214,7 @@ public sealed class SettingsTests
         _ => throw new InvalidOperationException("unknown setting owner type"),
     };
 
-    /// <summary>Every property with its value, those of the records within included.</summary>
+    /// <summary>Flattens the configuration, including nested records, into property paths and values.</summary>
     private static Dictionary<string, string> Flat(ExporterConfiguration configuration) => Flat("", configuration).ToDictionary();
 
     private static IEnumerable<KeyValuePair<string, string>> Flat(string path, object? value) => value switch

@@ -2,13 +2,13 @@ using EtcdProbeExporter.Settings;
 
 namespace EtcdProbeExporter.Tests.Settings;
 
-/// <summary>Values as docker run --env-file, systemd, manifests and scripts from Windows hand them over.</summary>
+/// <summary>Covers values as they arrive from docker run --env-file, systemd, manifests and Windows scripts.</summary>
 public sealed class TypedTextTests
 {
     public static TheoryData<string> Rows { get; } =
         [.. SettingTable.All.Where(setting => setting.Flag is not null).Select(SettingSamples.NameOf)];
 
-    /// <summary>Whatever can be set by a flag or a variable can be set so.</summary>
+    /// <summary>Covers every flag and environment variable.</summary>
     [Theory]
     [MemberData(nameof(Rows))]
     public void Quotes_around_a_value_and_a_line_end_are_no_part_of_it(string name)
@@ -16,7 +16,7 @@ public sealed class TypedTextTests
         var setting = SettingSamples.Row(name);
         if (SettingSamples.Of(setting).Good is not { } good)
         {
-            return; // no value of it is good
+            return; // The setting has no valid sample.
         }
 
         foreach (var source in setting.Variables.Prepend(setting.Flag!))
@@ -72,13 +72,13 @@ public sealed class TypedTextTests
         said.Where(text => !text.Contains(why!)).Should().BeEmpty();
     }
 
-    /// <summary>.NET replaces what is not UTF-8 in arguments and variables before the program sees it.</summary>
+    /// <summary>.NET replaces invalid UTF-8 in arguments and environment variables before the application sees them.</summary>
     [Fact]
     public void A_value_with_lost_letters_is_refused() =>
         Loading.Load(variables: new() { ["ETCDCTL_USER"] = "u:p\ufffd" }).Errors.Should().ContainSingle()
             .Which.ToString().Should().StartWith("ETCDCTL_USER: the value is not valid UTF-8");
 
-    /// <summary>The file of the same name as the value, so that what names one finds it.</summary>
+    /// <summary>Loads one value along with the flags that it requires, and formats the resulting configuration for comparison.</summary>
     private static string Print(string source, string value)
     {
         var isFlag = source.StartsWith('-');

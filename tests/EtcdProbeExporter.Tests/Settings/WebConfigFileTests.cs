@@ -8,10 +8,10 @@ using EtcdProbeExporter.Tests.Etcd.Connection;
 
 namespace EtcdProbeExporter.Tests.Settings;
 
-/// <summary>The web configuration file as people write and save it.</summary>
+/// <summary>Tests the parsing and validation of the web configuration file.</summary>
 public sealed class WebConfigFileTests : IDisposable
 {
-    private const string Hash = "$2y$05$abcdefghijklmnopqrstuuOQiyCxlgf/oeuTqixKmWdcYUh4Hjl0a"; // by crypt(3), of "secret"
+    private const string Hash = "$2y$05$abcdefghijklmnopqrstuuOQiyCxlgf/oeuTqixKmWdcYUh4Hjl0a"; // The crypt(3) hash of "secret".
 
     private readonly TestCertificates _certificates = new();
 
@@ -36,7 +36,7 @@ public sealed class WebConfigFileTests : IDisposable
         (file.Tls, file.Users.Count, file.Headers.Count).Should().Be((null, 0, 0));
     }
 
-    /// <summary>The example of exporter-toolkit's documentation, as it is copied for node_exporter.</summary>
+    /// <summary>Uses the example from the exporter-toolkit documentation, which is commonly copied for node_exporter.</summary>
     [Theory]
     [InlineData("\n", false, "\"")]
     [InlineData("\r\n", true, "")]
@@ -162,7 +162,9 @@ public sealed class WebConfigFileTests : IDisposable
         Read($"tls_server_config: {{ {tls} }}").Errors.Should().Contain(error => error.Contains(objection));
     }
 
-    /// <summary>As exporter-toolkit has it (web/tls_config.go: IsEnabled). Nobody is to find out by listening on the wire.</summary>
+    /// <summary>
+    /// This matches exporter-toolkit (web/tls_config.go: IsEnabled). The warning tells operators that traffic is unencrypted.
+    /// </summary>
     [Theory]
     [InlineData("min_version: TLS12")]
     [InlineData("cert_file: '', cipher_suites: [TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256], prefer_server_cipher_suites: true")]
