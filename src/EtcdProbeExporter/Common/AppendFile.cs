@@ -5,23 +5,22 @@ using Microsoft.Win32.SafeHandles;
 namespace EtcdProbeExporter.Common;
 
 /// <summary>
-/// A file that grows by whole lines, and is put aside when it is long enough. Each line is one write(2) at the end of the file: whoever is
-/// killed in the middle of one has written all those before it, and two processes may write to the same file. It is opened for each line:
-/// others move, remove or replace it (logrotate), and a file that is kept open would go on growing where nobody finds it. Throws
-/// <see cref="IOException"/> or <see cref="UnauthorizedAccessException"/>.
+/// An append-only file of lines that is rotated when it reaches a size limit. Each line is a single write(2) at the end of the file, so a
+/// crash can truncate only the last line and two processes can share the file. The file is reopened for every line because tools such as
+/// logrotate may move, delete or replace it. Methods throw <see cref="IOException"/> or <see cref="UnauthorizedAccessException"/>.
 /// </summary>
 internal sealed class AppendFile
 {
     private const byte LineBreak = (byte)'\n';
 
-    // errno(3), which .NET passes on.
+    // errno(3) values, which .NET reports in IOException.HResult.
     private const int NoSpace = 28;
     private const int ReadOnly = 30;
     private const int OverQuota = 122;
 
     /// <summary>
-    /// UTF-8 in which a damaged letter becomes a control character, which no JSON holds: its line is as good as torn, and none is read with
-    /// other letters than were written.
+    /// A UTF-8 decoder that replaces invalid bytes with a control character, which JSON does not allow. A corrupt line then fails to parse,
+    /// like a truncated one, instead of being read with altered text.
     /// </summary>
     private static readonly Encoding Torn = Encoding.GetEncoding(
         "utf-8", EncoderFallback.ReplacementFallback, new DecoderReplacementFallback("\u0001"));
@@ -29,8 +28,8 @@ internal sealed class AppendFile
     private readonly string _path;
     private readonly long _longest;
 
-    /// <param name="path">Made if it is missing; its folder must be there.</param>
-    /// <param name="longest">In bytes, of this file and the one put aside together.</param>
+    /// <param name="path">The file, which is created if it does not exist. Its directory must exist.</param>
+    /// <param name="longest">The maximum combined size of the file and its rotated copy, in bytes.</param>
     public AppendFile(string path, long longest)
     {
         (_path, _longest) = (path, longest / 2);
@@ -40,17 +39,17 @@ internal sealed class AppendFile
         }
         catch (IOException e) when (e.HResult is NoSpace or ReadOnly or OverQuota)
         {
-            Objection = e.Message; // that passes: each line tries again
+            Objection = e.Message; // These errors can be temporary, so every append tries again.
         }
     }
 
-    /// <summary>Why nothing can be written yet, the disk being full or read-only; null: the file can be opened.</summary>
+    /// <summary>The error if the disk was full or read-only at construction, or null if the file could be opened.</summary>
     public string? Objection { get; }
 
-    /// <summary>Where the lines before those of the file are.</summary>
+    /// <summary>Gets the path of the rotated file, which holds the older lines.</summary>
     public static string Aside(string path) => path + ".1";
 
-    /// <summary>Fails as the constructor does, and leaves no file behind that was not there.</summary>
+    /// <summary>Throws if the constructor would throw. If the check creates the file, it deletes the file again.</summary>
     public static void Try(string path)
     {
         var isNew = !File.Exists(path);
@@ -61,9 +60,12 @@ internal sealed class AppendFile
         }
     }
 
-    /// <summary>The lines that there are, oldest first; the first and the last may be torn. None: there is no such file.</summary>
-    /// <param name="path">Of the file that grows.</param>
-    /// <param name="last">So many bytes from the end.</param>
+    /// <summary>
+    /// Reads the lines of the rotated file and then of the current file. The first and last lines may be incomplete. A missing file has no
+    /// lines.
+    /// </summary>
+    /// <param name="path">The path of the current file.</param>
+    /// <param name="last">The maximum number of bytes to read, counted from the end.</param>
     public static IEnumerable<string> ReadLines(string path, long last = long.MaxValue)
     {
         var own = File.Exists(path) ? new FileInfo(path).Length : 0;
@@ -81,11 +83,9 @@ internal sealed class AppendFile
         }
     }
 
-    /// <summary>
-    /// Returns whether it is the first of the file: what was written before is elsewhere then, or gone, whoever moved, removed or emptied
-    /// it.
-    /// </summary>
-    /// <param name="line">With its line break.</param>
+    /// <summary>Appends a line, and rotates the file first if the line does not fit.</summary>
+    /// <param name="line">The line, including its line break.</param>
+    /// <returns>True if this is the first line in the file. Any earlier lines were then rotated, moved or deleted.</returns>
     public bool Append(ReadOnlySpan<byte> line)
     {
         var file = Open(_path);
@@ -106,7 +106,7 @@ internal sealed class AppendFile
         }
     }
 
-    /// <summary>Returns how much was in it before.</summary>
+    /// <summary>Writes a line and returns the length of the file before the write.</summary>
     private static long Write(SafeFileHandle file, ReadOnlySpan<byte> line)
     {
         var length = RandomAccess.GetLength(file);
@@ -148,14 +148,14 @@ internal sealed class AppendFile
         }
     }
 
-    /// <summary>A writer was killed in the middle of the last line: it gets its end, or the next one would be lost with it.</summary>
+    /// <summary>Detects a last line that was cut off by a crash. It must be terminated, or it would corrupt the next line.</summary>
     private static bool EndsTorn(SafeFileHandle file, long length)
     {
         var last = new byte[1];
         return length > 0 && RandomAccess.Read(file, last, length - 1) == 1 && last[0] != LineBreak;
     }
 
-    /// <summary>A disk that ran full in the middle of a line has its beginning, which is of no use.</summary>
+    /// <summary>Removes the partial line that a write leaves behind when the disk fills up.</summary>
     private static void CutBack(SafeFileHandle file, long length, ReadOnlySpan<byte> line)
     {
         try
@@ -168,13 +168,13 @@ internal sealed class AppendFile
         }
         catch (IOException)
         {
-            // The line stays torn, which the next one sees. Why nothing can be written is told by the exception that led here.
+            // The next write will terminate the partial line. The caller rethrows the original write error.
         }
     }
 
     /// <summary>
-    /// .NET writes at an offset, even where it is asked to append; with this flag Linux takes the end of the file instead, whichever
-    /// process moved it (open(2), pwrite(2)). Without it two writers overwrite each other's lines, and one does not care.
+    /// Sets O_APPEND. .NET writes at an explicit offset even in append mode, so two writers would overwrite each other's lines. With this
+    /// flag, Linux ignores the offset and writes at the end of the file (open(2), pwrite(2)). A single writer does not need it.
     /// </summary>
     private static void AppendAlways(SafeFileHandle file)
     {

@@ -2,7 +2,7 @@ namespace EtcdProbeExporter.Common;
 
 internal static class BoundedQueue
 {
-    /// <summary>Adds one at the end; the oldest goes where there would be more than so many.</summary>
+    /// <summary>Enqueues an item. If the queue is at capacity, the oldest item is dropped first.</summary>
     public static void Add<T>(this Queue<T> queue, T newest, int most)
     {
         if (queue.Count >= most)

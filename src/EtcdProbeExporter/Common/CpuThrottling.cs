@@ -5,15 +5,15 @@ using Microsoft.Win32.SafeHandles;
 namespace EtcdProbeExporter.Common;
 
 /// <summary>
-/// When the kernel kept this process from running because its CPU limit was used up: between which looks at the counter it rose. What a
-/// probe took then is our latency and not etcd's. Such a pause is shorter than a period of the limit, 100 ms as a rule, and threads on
-/// other processors may still run. Any thread.
+/// Tracks when the kernel throttled this process for exceeding its CPU limit, by recording the samples between which the throttling counter
+/// increased. Probe latency during those periods reflects the exporter, not etcd. A throttling pause is shorter than one CFS period
+/// (usually 100 ms), and threads on other CPUs may keep running. This class is thread-safe.
 /// </summary>
 internal sealed class CpuThrottling(TimeProvider time)
 {
     private const int Kept = 64;
 
-    /// <summary>The share is that of so much time; of less than a fifth of it nothing is said.</summary>
+    /// <summary>The window over which the throttled fraction is computed.</summary>
     private static readonly TimeSpan Window = TimeSpan.FromMinutes(5);
 
     private readonly Lock _lock = new();
@@ -22,10 +22,10 @@ internal sealed class CpuThrottling(TimeProvider time)
     private (TimeSpan At, TimeSpan Total)? _last;
     private TimeSpan _marked;
 
-    /// <summary>The counter; null: nothing is limited, or the system does not say.</summary>
+    /// <summary>Reads the total throttled time. The function returns null if there is no CPU limit or the counter is unavailable.</summary>
     public Func<TimeSpan?> Read { private get; set; } = static () => null;
 
-    /// <summary>Looks at the counter, and returns it. To know of a span of time, look at its beginning.</summary>
+    /// <summary>Samples the counter and returns its latest known value. Call this at the start of any period to be checked.</summary>
     public TimeSpan? Look()
     {
         lock (_lock)
@@ -39,7 +39,7 @@ internal sealed class CpuThrottling(TimeProvider time)
         }
     }
 
-    /// <summary>Whether it was throttled at some time of a call that has just ended.</summary>
+    /// <summary>Returns whether the process was throttled at any time during a call that has just ended.</summary>
     public bool Touched(TimeSpan sent, TimeSpan ended)
     {
         lock (_lock)
@@ -48,7 +48,9 @@ internal sealed class CpuThrottling(TimeProvider time)
         }
     }
 
-    /// <summary>For how much of the last minutes, 0 to 1.</summary>
+    /// <summary>
+    /// Gets the fraction of the window (0 to 1) spent throttled. Returns 0 until the samples cover a fifth of the window.
+    /// </summary>
     public double Share()
     {
         lock (_lock)
@@ -80,14 +82,14 @@ internal sealed class CpuThrottling(TimeProvider time)
 }
 
 /// <summary>
-/// The counter of this process, in the file <c>cpu.stat</c> of its control group (Linux Documentation/admin-guide/cgroup-v2.rst and
-/// scheduler/sched-bwc.rst). One thread at a time.
+/// Reads the throttled time of this process from the <c>cpu.stat</c> file of its cgroup (Linux Documentation/admin-guide/cgroup-v2.rst and
+/// scheduler/sched-bwc.rst). This class is not thread-safe.
 /// </summary>
 internal sealed class CpuStat(TimeProvider time)
 {
     private const string Root = "/sys/fs/cgroup";
 
-    /// <summary>Where nothing was ever limited the file is left alone for so long: reading it costs the kernel more than us.</summary>
+    /// <summary>The minimum time between reads while the process has never been throttled. Reads are costly for the kernel.</summary>
     private static readonly TimeSpan Rest = TimeSpan.FromSeconds(1);
 
     private readonly SafeFileHandle? _file = Files(RegularFile.TextOrNull("/proc/self/cgroup") ?? "")
@@ -97,10 +99,10 @@ internal sealed class CpuStat(TimeProvider time)
     private TimeSpan? _throttled;
     private TimeSpan _next;
 
-    /// <summary>Where the file of this process may be, by what <c>/proc/self/cgroup</c> says; the likeliest first.</summary>
+    /// <summary>Gets the possible locations of <c>cpu.stat</c> for this process, most likely first.</summary>
     /// <param name="groups">
-    /// <c>0::/path</c> in version 2, <c>4:cpu,cpuacct:/path</c> in version 1. Where a container sees only its own group, that is the root
-    /// of what is mounted there, whatever the path says.
+    /// The content of <c>/proc/self/cgroup</c>: <c>0::/path</c> in cgroup v2, or <c>4:cpu,cpuacct:/path</c> in v1. If a container sees only
+    /// its own cgroup, that cgroup is the root of the mount, regardless of the path.
     /// </param>
     public static IEnumerable<string> Files(string groups) =>
         from line in groups.Split('\n', StringSplitOptions.TrimEntries)
@@ -110,13 +112,13 @@ internal sealed class CpuStat(TimeProvider time)
         from folder in new[] { mounted + fields[2].TrimEnd('/'), mounted }.Distinct()
         select folder + "/cpu.stat";
 
-    /// <summary>The sum over all processors; null where nothing can be limited, or the text is not such a file's.</summary>
+    /// <summary>Parses the throttled time, summed over all CPUs. Returns null if the text has no valid throttling counter.</summary>
     public static TimeSpan? Parse(ReadOnlySpan<byte> stat) =>
         Number(stat, "throttled_usec "u8) is { } microseconds ? TimeSpan.FromMicroseconds(microseconds)
         : Number(stat, "throttled_time "u8) is { } nanoseconds ? TimeSpan.FromMicroseconds(nanoseconds / 1000)
         : null;
 
-    /// <summary>Null: nothing can be limited here, or the system does not say so.</summary>
+    /// <summary>Gets the total throttled time, or null if the cgroup has no CPU controller or the counter is unavailable.</summary>
     public TimeSpan? Throttled()
     {
         if (_file is null || time.Now() < _next)
@@ -131,7 +133,7 @@ internal sealed class CpuStat(TimeProvider time)
         }
         catch (IOException)
         {
-            _throttled = null; // the process was moved, and its old group is gone
+            _throttled = null; // The process was moved to another cgroup, and the old one was removed.
         }
 
         _next = _throttled > TimeSpan.Zero ? TimeSpan.Zero : time.Now() + Rest;

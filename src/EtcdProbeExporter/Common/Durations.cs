@@ -1,11 +1,11 @@
 namespace EtcdProbeExporter.Common;
 
-/// <summary>What the framework lacks for spans of time.</summary>
+/// <summary>Extension methods for <see cref="TimeProvider"/> and <see cref="TimeSpan"/>.</summary>
 internal static class Durations
 {
     /// <summary>
-    /// A moment on the monotonic clock, as time since an arbitrary start: for comparing what was sent and received before what. A wall
-    /// clock may be set back in between.
+    /// Gets the current monotonic time, measured from an arbitrary origin. Use it to order requests and responses, because the wall clock
+    /// can move backward.
     /// </summary>
     public static TimeSpan Now(this TimeProvider time) => time.GetElapsedTime(0);
 

@@ -2,17 +2,17 @@ using System.Text.Json;
 
 namespace EtcdProbeExporter.Common;
 
-/// <summary>The values of labels that form a closed set: each is the snake_case of its enum member.</summary>
+/// <summary>Maps enum members to label values. Each label is the member's name in snake_case.</summary>
 internal static class EnumLabels
 {
     public static string Label<T>(this T member)
         where T : struct, Enum => Set<T>.Labels[member];
 
-    /// <summary>All members, in the order of the enum: series exist for each of them from the start.</summary>
+    /// <summary>Gets all members in enum order, so that a series can be created for each of them at startup.</summary>
     public static IReadOnlyList<T> All<T>()
         where T : struct, Enum => Set<T>.Members;
 
-    /// <summary>The member with that label; null: there is none, as in what a later version has written.</summary>
+    /// <summary>Finds the member with the given label. Returns null for an unknown label, such as one written by a later version.</summary>
     public static T? Find<T>(string? label)
         where T : struct, Enum => label is not null && Set<T>.ByLabel.TryGetValue(label, out var member) ? member : null;
 

@@ -1,23 +1,26 @@
 namespace EtcdProbeExporter.Common;
 
 /// <summary>
-/// Where every unforeseen exception ends. It is a defect of this program, and the failure of one thing only: the probe, round, rotation or
-/// request in which it was thrown. The way of such a failure:
-/// <list type="number">
-/// <item>What is foreseen (a peer that answers nonsense, a file that cannot be read) never throws beyond its edge: it is a value with a
-/// reason. Only what was not foreseen comes here.</item>
-/// <item>A probe's exception becomes the failure <c>internal</c> of that slot (<c>Probes/Probe</c>). What repeats hands anything else to
-/// <see cref="Report"/> and goes on with its next turn (<c>Probes/SlotTimer</c>, <c>Common/LoopGroup</c>); a request is answered with 500
-/// (<c>Web/Routes</c>).</item>
-/// <item><see cref="Report"/> counts it (<c>etcd_probe_exporter_internal_errors_total{where}</c>) and logs it with its stack when it is
-/// new, then once a minute with the number of repetitions. The alert is <c>EtcdProbeInternalError</c>, a ticket.</item>
-/// </list>
-/// What ends the process is all in <c>Host/ExporterHost</c>: a signal (exit code 0), an address that cannot be listened on (1), a
-/// configuration that is refused at start (2). Safe for use by many threads.
+/// Counts and logs unexpected exceptions. Such an exception is a bug in the exporter, and it fails only the probe, evaluation, connection
+/// rotation or request that threw it. This class is thread-safe.
 /// </summary>
+/// <remarks>
+/// Errors are handled as follows:
+/// <list type="number">
+/// <item>Expected failures, such as an invalid response or an unreadable file, are returned as values with a reason. They never reach this
+/// class.</item>
+/// <item>An exception in a probe fails that tick with the reason <c>internal</c> (<c>ScheduledProbe</c>). Other periodic work passes the
+/// exception to <see cref="Report"/> and continues with its next iteration (<c>ProbeScheduler</c>, <see cref="LoopGroup"/>). An HTTP
+/// request gets a 500 response (<c>Routes</c>).</item>
+/// <item><see cref="Report"/> increments <c>etcd_probe_exporter_internal_errors_total{where}</c>. It logs the first occurrence with a stack
+/// trace, and later ones at most once a minute with a repeat count. The <c>EtcdProbeInternalError</c> alert opens a ticket.</item>
+/// </list>
+/// Only these conditions end the process (see <c>ExporterHost</c>): a signal (exit code 0), a listen address that cannot be bound (1), and
+/// an invalid configuration at startup (2).
+/// </remarks>
 internal sealed partial class InternalErrors(TimeProvider time, ILogger logger)
 {
-    /// <summary>Different defects that the log distinguishes; more share one entry per part, so that memory stays bounded.</summary>
+    /// <summary>The number of distinct errors to track. Beyond it, errors share one entry per component to bound memory use.</summary>
     private const int MostKinds = 64;
 
     private static readonly TimeSpan Silence = TimeSpan.FromMinutes(1);
@@ -26,10 +29,11 @@ internal sealed partial class InternalErrors(TimeProvider time, ILogger logger)
     private readonly Dictionary<(ExporterPart, string), (long LoggedAt, long Times)> _known = [];
     private readonly long[] _counts = new long[EnumLabels.All<ExporterPart>().Count];
 
-    /// <summary>How many were reported for this part since the start.</summary>
+    /// <summary>Gets the number of errors reported for a component since startup.</summary>
     public long Count(ExporterPart where) => Volatile.Read(ref _counts[(int)where]);
 
-    /// <param name="what">What it was doing, for people: the endpoint, the path. No secrets.</param>
+    /// <summary>Counts an unexpected exception and logs it, unless the same error was logged within the last minute.</summary>
+    /// <param name="what">A description of the failed operation, such as its endpoint or path. It must not contain secrets.</param>
     public void Report(ExporterPart where, string what, Exception exception)
     {
         Interlocked.Increment(ref _counts[(int)where]);
@@ -57,7 +61,7 @@ internal sealed partial class InternalErrors(TimeProvider time, ILogger logger)
         }
     }
 
-    // Its type and where it was thrown: the message may hold a port or a time and be another every time.
+    // Identifies an error by its type and throw site. The message is excluded because it may contain a port or a timestamp.
     private static string KindOf(Exception exception)
     {
         var stack = exception.StackTrace ?? "";
@@ -75,31 +79,36 @@ internal sealed partial class InternalErrors(TimeProvider time, ILogger logger)
     }
 }
 
-/// <summary>The part of the exporter in which an unforeseen exception was caught; the label <c>where</c>.</summary>
+/// <summary>
+/// The component in which an unexpected exception was caught. The member names are the public values of the <c>where</c> label and must not
+/// change.
+/// </summary>
 internal enum ExporterPart
 {
-    /// <summary>One slot of put, get, get_local or status, of an endpoint or of the cluster, or of the member list.</summary>
+    /// <summary>
+    /// One tick of a put, get, get_local or status probe (of an endpoint or of the cluster), or of the member list probe.
+    /// </summary>
     Probe,
 
-    /// <summary>The watch of an endpoint, or an event that was due on it.</summary>
+    /// <summary>The watch on an endpoint, or the check for an event that it should deliver.</summary>
     Watch,
 
-    /// <summary>Putting together and judging what is known of a cluster.</summary>
+    /// <summary>The evaluation of the cluster state.</summary>
     Round,
 
-    /// <summary>Replacing a connection by a fresh one.</summary>
+    /// <summary>Connection management, such as connection rotation and credential reloads.</summary>
     Link,
 
-    /// <summary>Following the member list.</summary>
+    /// <summary>Member list discovery.</summary>
     Discovery,
 
-    /// <summary>Comparing the members' hashes.</summary>
+    /// <summary>The comparison of the members' hashes.</summary>
     Hash,
 
-    /// <summary>Asking a member that hangs for its own metrics.</summary>
+    /// <summary>A fetch of a member's own metrics, for example to diagnose a stall.</summary>
     Witness,
 
-    /// <summary>Looking at the files of backups.</summary>
+    /// <summary>The listing of backup files.</summary>
     Backup,
 
     /// <summary>A scrape of <c>/metrics</c>.</summary>
@@ -108,21 +117,22 @@ internal enum ExporterPart
     /// <summary>Any other HTTP request.</summary>
     Page,
 
-    /// <summary>Loading the configuration again.</summary>
+    /// <summary>A configuration reload.</summary>
     Reload,
 
-    /// <summary>Following what happens, and writing it down.</summary>
+    /// <summary>Updates of the history and writes to the journal.</summary>
     History,
 }
 
-/// <summary>One thing that may fail by itself: where it counts, and what it is for people.</summary>
+/// <summary>Contains the unexpected exceptions of one unit of work, and reports them with its component and description.</summary>
 internal sealed record SupervisedPart(InternalErrors Errors, ExporterPart Where, string What)
 {
-    /// <summary>An unforeseen exception came out of it.</summary>
+    /// <summary>Reports an unexpected exception that the caller caught.</summary>
     public void Failed(Exception exception) => Errors.Report(Where, What, exception);
 
     /// <summary>
-    /// Runs something whose failure must not stop what comes after it. Cancellation by <paramref name="cancellationToken"/> comes out.
+    /// Runs an operation and reports any exception instead of throwing it. Only cancellation through <paramref name="cancellationToken"/>
+    /// propagates.
     /// </summary>
     public async Task RunAsync(Func<CancellationToken, Task> body, CancellationToken cancellationToken)
     {
@@ -136,7 +146,7 @@ internal sealed record SupervisedPart(InternalErrors Errors, ExporterPart Where,
         }
     }
 
-    /// <summary>The same for something that does not wait.</summary>
+    /// <summary>Runs a synchronous operation and reports any exception instead of throwing it.</summary>
     public void Run(Action body)
     {
         try

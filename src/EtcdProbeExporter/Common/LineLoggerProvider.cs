@@ -1,30 +1,29 @@
 namespace EtcdProbeExporter.Common;
 
-/// <summary>
-/// Writes one line per entry. All loggers share one lock, so lines never mix; a writer that fails never fails the program.
-/// </summary>
+/// <summary>Writes one line per log entry. All loggers share a lock, so lines never interleave. Write errors are ignored.</summary>
 internal sealed class LineLoggerProvider(TextWriter output, LogConfiguration configuration, TimeProvider time) : ILoggerProvider
 {
     private readonly Lock _gate = new();
 
-    /// <summary>Makes these lines the only log. What the framework has to say below a warning is noise to an operator.</summary>
+    /// <summary>Registers this as the only provider. Framework messages below warning level are filtered out as noise.</summary>
     public void AddTo(ILoggingBuilder logging) => logging.ClearProviders()
         .SetMinimumLevel(configuration.Level)
         .AddFilter("Microsoft", configuration.Level > LogLevel.Warning ? configuration.Level : LogLevel.Warning)
-        // What it cannot do it throws as well, and the caller says that in one line: a taken port, a stop while it starts.
+        // The host also throws the failures that it logs (port in use, shutdown during startup), and the caller reports them.
         .AddFilter("Microsoft.Extensions.Hosting.Internal.Host", LogLevel.None)
         .AddProvider(this);
 
     public ILogger CreateLogger(string categoryName) => new LineLogger(categoryName, configuration.Level, this);
 
-    /// <summary>The writer belongs to the caller.</summary>
+    /// <summary>Does nothing, because the caller owns the writer.</summary>
     public void Dispose()
     {
     }
 
     private void Write(LogLevel level, string category, string message, object? state, Exception? exception)
     {
-        var hasStack = configuration.Level <= LogLevel.Debug || level >= LogLevel.Error; // an exception that is an error is a defect
+        // An exception logged at error level indicates a bug, so it always includes the stack trace.
+        var hasStack = configuration.Level <= LogLevel.Debug || level >= LogLevel.Error;
         var fields = LogLine.FieldsOf(level, category, message, state, exception, hasStack);
         var timestamp = LogLine.Text(time.GetUtcNow());
         var line = configuration.Format == LogFormat.Json ? LogLine.Json(timestamp, fields) : LogLine.Logfmt(timestamp, fields);
@@ -37,7 +36,7 @@ internal sealed class LineLoggerProvider(TextWriter output, LogConfiguration con
             }
             catch (Exception e) when (e is IOException or ObjectDisposedException)
             {
-                // Standard error may be a closed pipe; probing goes on, and there is no place left to say so.
+                // Standard error may be a closed pipe. Probing must continue, and the failure cannot be reported anywhere.
             }
         }
     }
@@ -60,7 +59,7 @@ internal sealed class LineLoggerProvider(TextWriter output, LogConfiguration con
     }
 }
 
-/// <summary>What is logged, and how a line looks.</summary>
+/// <summary>The minimum level and the format of the log output.</summary>
 internal sealed record LogConfiguration
 {
     public LogLevel Level { get; init; } = LogLevel.Information;

@@ -5,21 +5,21 @@ using System.Text.Json.Nodes;
 
 namespace EtcdProbeExporter.Common;
 
-/// <summary>One line of the log, in either format. Values may come from peers: none is longer than a log can bear. Pure.</summary>
+/// <summary>Formats a log entry as one logfmt or JSON line. Long values are truncated because they may come from remote peers.</summary>
 internal static class LogLine
 {
     private const string Stack = "stack";
     private const int Longest = 1000;
 
-    /// <summary>A stack is our own and says where to look, at its far end, too.</summary>
+    /// <summary>Stack traces have a higher limit because they are trusted and their last frames are useful too.</summary>
     private const int LongestStack = 16_000;
 
-    // Relaxed: the line goes to a log, never into HTML, and has to stay readable.
+    // Relaxed escaping keeps the line readable. It is safe because log lines are never embedded in HTML.
     private static readonly JsonSerializerOptions Readable = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
     /// <summary>
-    /// Keys and values in the order in which they are written. Template holes become snake_case keys; one that would repeat an earlier key
-    /// is left out. An exception is its types and messages; its stack fills screens and says little to operators.
+    /// Builds the fields of an entry in output order. Parameter names become snake_case keys, and duplicate or reserved keys are dropped.
+    /// An exception is written as its types and messages. The stack trace is optional because it is long and rarely helps operators.
     /// </summary>
     public static OrderedDictionary<string, object?> FieldsOf(
         LogLevel level, string category, string message, object? state, Exception? exception, bool hasStack)
@@ -51,11 +51,11 @@ internal static class LogLine
         return fields;
     }
 
-    /// <summary>Quoted as go-logfmt/logfmt does it, which Loki and promtail read.</summary>
+    /// <summary>Formats a logfmt line. Quoting follows go-logfmt/logfmt, which Loki and Promtail use for parsing.</summary>
     public static string Logfmt(string timestamp, IEnumerable<KeyValuePair<string, object?>> fields) =>
         $"ts={timestamp}" + string.Concat(fields.Select(field => $" {field.Key}={Quoted(Bounded(field))}"));
 
-    /// <summary>The same keys as one object; numbers and truth values keep their type.</summary>
+    /// <summary>Formats the fields as a JSON object. Numbers and Booleans keep their types.</summary>
     public static string Json(string timestamp, IEnumerable<KeyValuePair<string, object?>> fields)
     {
         var line = new JsonObject { ["ts"] = timestamp };
@@ -66,7 +66,7 @@ internal static class LogLine
                 null => null,
                 bool flag => flag,
                 int or long or short or byte => Convert.ToInt64(field.Value),
-                double number when double.IsFinite(number) => number, // JSON has no number for NaN and the infinities
+                double number when double.IsFinite(number) => number, // JSON cannot represent NaN or infinity.
                 _ => Bounded(field),
             };
         }
@@ -106,13 +106,13 @@ internal static class LogLine
         _ => IsLineNoise(c) ? $"\\u{(int)c:x4}" : $"{c}",
     };
 
-    // The two separators break lines in some viewers, which would let a value forge a line of its own.
+    // Some viewers treat U+2028 and U+2029 as line breaks, which would let a value forge a log line.
     private static bool IsLineNoise(char c) => char.IsControl(c) || c is '\u2028' or '\u2029';
 
     private static string Describe(Exception exception) =>
         $"{exception.GetType().Name}: {exception.Message}{(exception.InnerException is { } inner ? $": {Describe(inner)}" : "")}";
 
-    // A key of logfmt ends at a space, "=" or a quote.
+    // A logfmt key cannot contain a space, "=" or a quote.
     private static string Key(string hole)
     {
         var name = JsonNamingPolicy.SnakeCaseLower.ConvertName(hole);

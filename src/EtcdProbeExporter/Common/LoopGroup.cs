@@ -1,23 +1,25 @@
 namespace EtcdProbeExporter.Common;
 
 /// <summary>
-/// Loops that run together, and that may come and go while they do. One that throws is reported and started again after a pause; the others
-/// do not notice.
+/// Runs background loops that share a lifetime. Loops can be added and stopped while the group is running. If a loop throws, the exception
+/// is reported and the loop is restarted after a delay. Other loops are not affected.
 /// </summary>
 internal sealed class LoopGroup(TimeProvider time)
 {
-    /// <summary>Between the end of a loop by a defect and its next start: a defect that is there at once must not spin.</summary>
+    /// <summary>The delay before a failed loop restarts. It prevents a loop that fails immediately from spinning.</summary>
     private static readonly TimeSpan PauseAfterDefect = TimeSpan.FromSeconds(1);
 
     private readonly Lock _lock = new();
     private readonly List<Loop> _loops = [];
     private bool _isRunning;
 
-    /// <summary>Adds a loop; it starts with the group, or at once when that runs already. It may end by itself.</summary>
+    /// <summary>
+    /// Adds a loop, which starts with the group, or immediately if the group is running. The loop may return at any time.
+    /// </summary>
     public Loop Add(SupervisedPart part, Func<CancellationToken, Task> body) => Add(new Loop(part, body, isRestarted: true));
 
-    /// <summary>Adds something that is done again and again, and says each time after how long it is due once more.</summary>
-    /// <param name="after">When it is due first: what many do at the same pace is spread by it.</param>
+    /// <summary>Adds a recurring operation. Each run returns the delay until the next run.</summary>
+    /// <param name="after">The delay before the first run. Use it to stagger operations that have the same interval.</param>
     public Loop Repeat(SupervisedPart part, Func<CancellationToken, Task<TimeSpan>> body, TimeSpan after = default) =>
         Add(part, async cancellationToken =>
         {
@@ -27,7 +29,7 @@ internal sealed class LoopGroup(TimeProvider time)
             }
         });
 
-    /// <summary>Adds something that is done once: a defect ends it.</summary>
+    /// <summary>Adds an operation that runs once and is not restarted if it throws.</summary>
     public Loop AddOnce(SupervisedPart part, Func<CancellationToken, Task> body) => Add(new Loop(part, body, isRestarted: false));
 
     private Loop Add(Loop loop)
@@ -44,7 +46,7 @@ internal sealed class LoopGroup(TimeProvider time)
         return loop;
     }
 
-    /// <summary>Runs until cancelled. All loops have ended then.</summary>
+    /// <summary>Runs until canceled, and then waits for all loops to stop.</summary>
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         lock (_lock)
@@ -56,7 +58,7 @@ internal sealed class LoopGroup(TimeProvider time)
             }
         }
 
-        // Yielding: who cancels has other groups to stop.
+        // ForceYielding returns control to the canceling thread, which may have other groups to stop.
         await Task.Delay(Timeout.InfiniteTimeSpan, time, cancellationToken)
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ForceYielding);
         List<Loop> left;
@@ -73,7 +75,7 @@ internal sealed class LoopGroup(TimeProvider time)
     private async Task RunAsync(Loop loop)
     {
         var stopping = loop.Stopping;
-        await Task.Yield(); // the lock of the caller must not be held by the body
+        await Task.Yield(); // The body must not run under the caller's lock.
         try
         {
             while (!await EndsWellAsync(loop, stopping) && loop.IsRestarted)
@@ -83,7 +85,7 @@ internal sealed class LoopGroup(TimeProvider time)
         }
         catch (OperationCanceledException) when (stopping.IsCancellationRequested)
         {
-            // the group, or this loop, is stopped
+            // The group or this loop was stopped.
         }
         finally
         {
@@ -110,7 +112,7 @@ internal sealed class LoopGroup(TimeProvider time)
         }
     }
 
-    /// <summary>One loop of a group, which disposes it when it has ended.</summary>
+    /// <summary>One loop of a group. The group disposes it when it ends.</summary>
     internal sealed class Loop(SupervisedPart part, Func<CancellationToken, Task> body, bool isRestarted) : IDisposable
     {
         private readonly Lock _lock = new();
@@ -127,7 +129,7 @@ internal sealed class LoopGroup(TimeProvider time)
 
         internal Task Task { get; set; } = Task.CompletedTask;
 
-        /// <summary>Ends this loop alone, and waits for its end.</summary>
+        /// <summary>Stops only this loop and waits for it to end.</summary>
         public Task StopAsync()
         {
             lock (_lock)

@@ -1,31 +1,31 @@
 namespace EtcdProbeExporter.Common;
 
-/// <summary>A file as its folder lists it; nothing of its content is read.</summary>
+/// <summary>The metadata of a file in a directory listing.</summary>
 internal sealed record ListedFile(string Path, DateTimeOffset ModifiedAt, long Size);
 
 /// <summary>
-/// The files that a pattern names, where <c>*</c> and <c>?</c> stand for letters of a name, in folders too. Hidden files are none, as in a
-/// shell, and neither are those that are not finished: copying programs write to them before they rename. May take for ever where a network
-/// file system hangs, see <see cref="BlockingCall"/>.
+/// Finds the files that match a pattern. The wildcards <c>*</c> and <c>?</c> match within a file or directory name. Hidden files are
+/// skipped, as in a shell. So are the temporary files that copy tools write before renaming them. A call can block indefinitely on a hung
+/// network file system; see <see cref="BlockingCall"/>.
 /// </summary>
 internal static class MatchingFiles
 {
     private static readonly char[] Wildcards = ['*', '?'];
 
     /// <summary>
-    /// What a program that was killed leaves: <c>etcdctl snapshot save</c>, and by way of it k3s, the first (etcd,
-    /// client/v3/snapshot/v3_snapshot.go: SaveWithVersion), rclone the second.
+    /// Suffixes of files left by an interrupted copy. <c>etcdctl snapshot save</c>, and therefore k3s, uses <c>.part</c> (etcd,
+    /// client/v3/snapshot/v3_snapshot.go: SaveWithVersion). rclone uses <c>.partial</c>.
     /// </summary>
     private static readonly string[] Unfinished = [".part", ".partial", ".tmp"];
 
     private static readonly EnumerationOptions Named = new() { IgnoreInaccessible = false };
 
-    /// <summary>Below a folder that a wildcard found: lost+found, say, which the pattern was not about.</summary>
+    /// <summary>Used below a wildcard, which may match an unrelated and unreadable directory such as lost+found.</summary>
     private static readonly EnumerationOptions Found = new() { IgnoreInaccessible = true };
 
     /// <summary>
-    /// Throws <see cref="IOException"/> or <see cref="UnauthorizedAccessException"/> where a folder that the pattern names cannot be
-    /// listed.
+    /// Lists the matching files. Throws <see cref="IOException"/> or <see cref="UnauthorizedAccessException"/> if a directory that the
+    /// pattern names explicitly cannot be listed.
     /// </summary>
     /// <param name="pattern">An absolute path.</param>
     public static IReadOnlyList<ListedFile> Of(string pattern)
@@ -52,9 +52,9 @@ internal static class MatchingFiles
             .. folders.SelectMany(folder => Directory.EnumerateFiles(folder, names[^1], options))
                 .Where(path => !Unfinished.Any(end => path.EndsWith(end, StringComparison.OrdinalIgnoreCase)))
                 .Select(path => File.ResolveLinkTarget(path, returnFinalTarget: true)?.FullName ?? path)
-                .Distinct() // a link to the newest is no further file
+                .Distinct() // A symbolic link to the latest backup must not count as a second file.
                 .Select(path => new FileInfo(path))
-                .Where(file => file.Exists) // it may have been deleted meanwhile
+                .Where(file => file.Exists) // The file may have been deleted since it was listed.
                 .Select(file => new ListedFile(file.FullName, new DateTimeOffset(file.LastWriteTimeUtc), file.Length)),
         ];
     }

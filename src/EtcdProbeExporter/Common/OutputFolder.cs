@@ -1,15 +1,15 @@
 namespace EtcdProbeExporter.Common;
 
-/// <summary>Writes files into a folder that an operator named; the exporter itself, while it runs, writes none.</summary>
+/// <summary>Writes the output files of a subcommand to a directory chosen by the operator. The running exporter does not use it.</summary>
 internal static class OutputFolder
 {
     /// <summary>
-    /// Makes the folders that are missing and replaces the files that are there, once all of them are written beside: a full disk, or one
-    /// file that may not be written, leaves everything as it was.
+    /// Writes the files, creating directories as needed. All content is written to temporary files before any existing file is replaced, so
+    /// a full disk or a denied write leaves the existing files unchanged.
     /// </summary>
-    /// <param name="folder">Made if it is missing.</param>
-    /// <param name="files">Paths within it, and contents.</param>
-    /// <returns>What could not be written and why; null: all is there.</returns>
+    /// <param name="folder">The output directory, which is created if it does not exist.</param>
+    /// <param name="files">The relative path and the content of each file.</param>
+    /// <returns>An error message, or null if all files were written.</returns>
     public static string? Write(string folder, IReadOnlyList<(string Path, string Content)> files)
     {
         var written = new List<(string Beside, string Final)>();
@@ -48,7 +48,7 @@ internal static class OutputFolder
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException)
         {
-            // Why it cannot be removed is why it could not be written, which is reported.
+            // The deletion likely failed for the same reason as the write, which the caller reports.
         }
     }
 }

@@ -3,20 +3,19 @@ using System.Runtime.CompilerServices;
 namespace EtcdProbeExporter.Common;
 
 /// <summary>
-/// When this process itself stood still: stopped, throttled, migrated, collecting. A thread that does nothing but sleep says how late it
-/// woke, as jHiccup does. A pause that has just ended and was not noticed yet counts already: the first thread that wakes must know. Any
-/// thread.
+/// Detects when this process was paused, for example by SIGSTOP, CPU throttling, VM migration or garbage collection. As in jHiccup, a
+/// sleeping thread sends heartbeats, and a late heartbeat indicates a pause. An overdue heartbeat also counts, so the first thread to wake
+/// up after a pause already sees it. This class is thread-safe.
 /// </summary>
 internal sealed class Pauses(TimeProvider time)
 {
-    /// <summary>How often the thread beats.</summary>
     public static readonly TimeSpan BeatEvery = TimeSpan.FromMilliseconds(25);
 
-    /// <summary>A beat that is later than this was held up by a pause; less is what a busy machine does.</summary>
+    /// <summary>A heartbeat that is later than this indicates a pause. Shorter delays are normal on a busy machine.</summary>
     public static readonly TimeSpan Tolerated = TimeSpan.FromMilliseconds(100);
 
     private const int Kept = 64;
-    private const int ManyTasks = 300; // forty endpoints have fewer slots than that
+    private const int ManyTasks = 300; // 40 endpoints schedule fewer ticks than this.
 
     private static readonly ConditionalWeakTable<TimeProvider, Pauses> All = [];
 
@@ -25,16 +24,19 @@ internal sealed class Pauses(TimeProvider time)
     private TimeSpan _total;
     private TimeSpan? _lastBeat;
 
-    /// <summary>The pauses by this clock: all of a process share those by the system's.</summary>
+    /// <summary>Gets the detector for a time provider. All users of the same provider share one detector.</summary>
     public static Pauses Of(TimeProvider time) => All.GetValue(time, static t => new Pauses(t));
 
-    /// <summary>How many tasks wait for a thread of the process; 0 by a clock that is not the system's.</summary>
+    /// <summary>Gets the thread pool's queue length. It returns 0 unless <see cref="PreciseTimeProvider"/> sets it.</summary>
     public Func<long> WaitingTasks { get; set; } = static () => 0;
 
-    /// <summary>The pauses that its own CPU limit makes, which are too short for a beat to be late.</summary>
+    /// <summary>Tracks pauses caused by the CPU limit, which are too short to be detected by heartbeats.</summary>
     public CpuThrottling Throttling { get; } = new(time);
 
-    /// <summary>So many tasks wait for a thread that answers wait here. If that lasts it is a pause: no beat counts meanwhile.</summary>
+    /// <summary>
+    /// Whether the thread pool queue is long enough to delay responses. Heartbeats are ignored meanwhile, so a sustained backlog counts as
+    /// a pause.
+    /// </summary>
     public bool IsBacklogged => WaitingTasks() > ManyTasks;
 
     public void Beat()
@@ -57,7 +59,7 @@ internal sealed class Pauses(TimeProvider time)
         }
     }
 
-    /// <summary>For how much of the time between two moments of the monotonic clock the process stood still.</summary>
+    /// <summary>Gets how long the process was paused between two monotonic timestamps.</summary>
     public TimeSpan During(TimeSpan from, TimeSpan to)
     {
         var paused = TimeSpan.Zero;
@@ -84,9 +86,9 @@ internal sealed class Pauses(TimeProvider time)
     }
 
     /// <summary>
-    /// Whether a pause makes it impossible to say how a call went. One that ran out of time was silent all the same when the pause was less
-    /// than a tenth, or less than a third and over in time to read an answer: else an exporter that is throttled without end would be late
-    /// to see a failure, or never see one.
+    /// Returns whether a pause makes the result of a call unreliable. A timeout remains valid if the pause took less than a tenth of the
+    /// call, or less than a third and ended early enough to read a response. Otherwise, a constantly throttled exporter would detect
+    /// failures late or never.
     /// </summary>
     public bool Spoils(TimeSpan began, TimeSpan ended, bool timedOut)
     {
@@ -100,7 +102,7 @@ internal sealed class Pauses(TimeProvider time)
         return paused * 10 >= lasted && (paused * 3 >= lasted || During(ended - Tolerated, ended) > TimeSpan.Zero);
     }
 
-    /// <summary>The moment that is now on a clock that stands still whenever the process does.</summary>
+    /// <summary>Gets the current monotonic time, excluding the time that the process has spent paused.</summary>
     public TimeSpan AwakeNow()
     {
         lock (_lock)
@@ -110,6 +112,6 @@ internal sealed class Pauses(TimeProvider time)
         }
     }
 
-    /// <summary>Since when the beat is overdue, if it is so late that the process must have stood still.</summary>
+    /// <summary>Gets the time at which the heartbeat was due if it is late enough to indicate a pause, or null otherwise.</summary>
     private TimeSpan? Gap(TimeSpan now) => now - _lastBeat > BeatEvery + Tolerated ? _lastBeat + BeatEvery : null;
 }

@@ -4,25 +4,26 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace EtcdProbeExporter.Common;
 
-/// <summary>One PEM file as it was read. Its text may hold a secret: it is never printed.</summary>
+/// <summary>The path and content of a PEM file. The content may be a secret and is never printed.</summary>
 internal sealed record PemFile(string Path, string Text)
 {
     public override string ToString() => Path;
 }
 
-/// <param name="Roots">Null: those of the system.</param>
-/// <param name="Certificate">With its key; null: none is shown.</param>
-/// <param name="Chain">What leads from it to a root.</param>
+/// <summary>The trusted CAs and the local certificate for one side of a TLS connection.</summary>
+/// <param name="Roots">The trusted CAs, or null to use the system trust store.</param>
+/// <param name="Certificate">The certificate with its private key, or null if no certificate is presented.</param>
+/// <param name="Chain">The certificates that link it to a root.</param>
 internal sealed record PemIdentity(X509Certificate2Collection? Roots, X509Certificate2? Certificate, X509Certificate2Collection? Chain)
 {
-    /// <summary>What is shown in a handshake; null: nothing.</summary>
+    /// <summary>Creates the certificate context for a handshake. Returns null if there is no certificate.</summary>
     public SslStreamCertificateContext? Context() =>
         Certificate is null ? null : SslStreamCertificateContext.Create(Certificate, Chain, offline: true);
 }
 
 /// <summary>
-/// Reads PEM as strictly as a renewal needs it: .NET's own reader skips a block that is cut off, so that half a bundle would be taken for a
-/// whole one, and an empty file for "trust no authority". Objections are sentences that name the file.
+/// Parses PEM files strictly, so that a partially written file is rejected during certificate renewal. .NET's parser skips a truncated
+/// block. It would accept half of a bundle as complete and treat an empty file as "trust no CA". Error messages start with the file's path.
 /// </summary>
 internal static class PemText
 {
@@ -30,11 +31,11 @@ internal static class PemText
     private const string Ed25519 = "1.3.101.112"; // RFC 8410 section 3
 
     /// <summary>
-    /// Whom a client trusts and who it is, by its files, or all that is wrong with them. What is judged before a start, at it and at each
-    /// renewal is judged here.
+    /// Parses a CA bundle, certificate and key, and returns all errors found. Configuration checks, startup and certificate reloads all use
+    /// this method.
     /// </summary>
-    /// <param name="ca">Null: the system's roots are trusted.</param>
-    /// <param name="certificate">Null: the client shows none.</param>
+    /// <param name="ca">The CA bundle, or null to use the system trust store.</param>
+    /// <param name="certificate">The certificate, or null if no certificate is presented.</param>
     public static (PemIdentity Identity, IReadOnlyList<(PemFile File, string Text)> Objections) Identity(
         PemFile? ca, PemFile? certificate, PemFile? key)
     {
@@ -55,7 +56,7 @@ internal static class PemText
         }
     }
 
-    /// <summary>All certificates of a file, in order; at least one.</summary>
+    /// <summary>Parses all certificates in a file, in order. A file without certificates is an error.</summary>
     public static (X509Certificate2Collection? Certificates, string? Objection) Certificates(PemFile file)
     {
         var found = new X509Certificate2Collection();
@@ -78,12 +79,12 @@ internal static class PemText
         };
     }
 
-    /// <summary>The first certificate of a file together with its private key.</summary>
+    /// <summary>Loads the first certificate in a file together with its private key.</summary>
     public static (X509Certificate2? Pair, string? Objection) KeyPair(PemFile certificate, PemFile key)
     {
         if (key.Text.Contains("ENCRYPTED", StringComparison.Ordinal))
         {
-            // Go's tls.LoadX509KeyPair, which etcdctl uses, takes no encrypted key either.
+            // Go's tls.LoadX509KeyPair, which etcdctl uses, does not accept encrypted keys either.
             return (
                 null,
                 $"{key.Path}: encrypted private keys are not supported; decrypt the key with openssl pkey "
@@ -119,7 +120,7 @@ internal static class PemText
             : $"the private key is invalid or truncated: {e.Message}";
     }
 
-    /// <summary>It can be read by itself.</summary>
+    /// <summary>Returns whether the text can be imported as an RSA or ECDSA key.</summary>
     private static bool IsKey(string text)
     {
         using var rsa = RSA.Create();
@@ -141,16 +142,16 @@ internal static class PemText
     }
 }
 
-/// <summary>The certificates of a CA file, and whom they vouch for: the same as for programs in Go.</summary>
-/// <param name="certificates">Null: those of the system.</param>
+/// <summary>The trusted certificates of a CA file, with the same trust semantics as Go's crypto/x509.</summary>
+/// <param name="certificates">The trusted certificates, or null to use the system trust store.</param>
 internal sealed class TrustAnchors(X509Certificate2Collection? certificates)
 {
-    /// <summary>How a chain is built from them.</summary>
+    /// <summary>Creates a policy that builds chains to these certificates.</summary>
     public X509ChainPolicy ChainPolicy()
     {
         var policy = new X509ChainPolicy
         {
-            // Go checks no revocation lists, and neither a probe nor a scrape must depend on a third server.
+            // Go does not check revocation lists, and probes and scrapes must not depend on a third-party server.
             RevocationMode = X509RevocationMode.NoCheck,
             DisableCertificateDownloads = true,
         };
@@ -158,15 +159,16 @@ internal sealed class TrustAnchors(X509Certificate2Collection? certificates)
         {
             policy.TrustMode = X509ChainTrustMode.CustomRootTrust;
             policy.CustomTrustStore.AddRange(certificates);
-            policy.ExtraStore.AddRange(certificates); // what is no root of its own is still one of those that lead to the peer's
+            policy.ExtraStore.AddRange(certificates); // Intermediate CAs in the file may be needed to build the peer's chain.
         }
 
         return policy;
     }
 
     /// <summary>
-    /// Go takes each certificate of the CA file for an anchor, be it an intermediate CA or the peer's own (crypto/x509 verify.go: a chain
-    /// ends at any certificate of the pool); .NET only those that are signed by themselves, and calls a chain to another one partial.
+    /// Returns whether a chain reaches a trusted certificate and has no error other than being partial. Go treats every certificate in the
+    /// CA file as a trust anchor, even an intermediate CA or the peer's own certificate (crypto/x509 verify.go: a chain ends at any
+    /// certificate in the pool). .NET accepts only self-signed anchors and reports other chains as partial.
     /// </summary>
     public bool End(X509Chain? chain) =>
         chain is not null && certificates is not null

@@ -4,11 +4,11 @@ using System.Runtime.InteropServices;
 namespace EtcdProbeExporter.Common;
 
 /// <summary>
-/// The system's clock, whose periodic timers are on time. The runtime's timer queue reads a clock that moves every 4 ms on kernels with
-/// HZ=250 (CLOCK_MONOTONIC_COARSE), so its timers ring up to two milliseconds before or after their time. Here one thread for the whole
-/// process sleeps until shortly before the next one is due and then for exactly the rest. It also beats for <see cref="Pauses"/>.
+/// A system time provider with high-resolution periodic timers. The runtime's timer queue uses CLOCK_MONOTONIC_COARSE, which advances every
+/// 4 ms on kernels with HZ=250, so its timers fire up to 2 ms early or late. This provider uses one thread that waits until shortly before
+/// the next timer is due and then sleeps for exactly the remaining time. The same thread sends the heartbeats for <see cref="Pauses"/>.
 /// </summary>
-[SuppressMessage("Design", "CA1001", Justification = "There is one, for as long as the process lives.")]
+[SuppressMessage("Design", "CA1001", Justification = "The singleton lives as long as the process.")]
 internal sealed class PreciseTimeProvider : TimeProvider
 {
     public static readonly PreciseTimeProvider Instance = new();
@@ -30,7 +30,8 @@ internal sealed class PreciseTimeProvider : TimeProvider
     {
         if (period == Timeout.InfiniteTimeSpan)
         {
-            return System.CreateTimer(callback, state, dueTime, period); // a deadline: there are thousands, and hardly one ever rings
+            // One-shot timers are timeouts. There are thousands of them and few ever fire, so they use the system timer queue.
+            return System.CreateTimer(callback, state, dueTime, period);
         }
 
         Start();
@@ -67,7 +68,7 @@ internal sealed class PreciseTimeProvider : TimeProvider
             if (left > Shortly)
             {
                 var most = left < Pauses.BeatEvery ? left - (Shortly / 2) : Pauses.BeatEvery;
-                _changed.WaitOne((int)most.TotalMilliseconds); // whole milliseconds, by a condition variable on CLOCK_MONOTONIC
+                _changed.WaitOne((int)most.TotalMilliseconds); // Waits whole milliseconds on a CLOCK_MONOTONIC condition variable.
             }
             else if (left > TimeSpan.Zero)
             {
@@ -76,7 +77,7 @@ internal sealed class PreciseTimeProvider : TimeProvider
         }
     }
 
-    /// <summary>Returns how long it is until the next timer is due; a second when none is.</summary>
+    /// <summary>Fires all due timers. Returns the time until the next timer is due, or one second if none is scheduled.</summary>
     private TimeSpan RingDue()
     {
         lock (_lock)
@@ -86,7 +87,7 @@ internal sealed class PreciseTimeProvider : TimeProvider
                 var now = GetTimestamp();
                 if (next.Timer.Setting != next.Setting)
                 {
-                    _waiting.Dequeue(); // it was set anew since
+                    _waiting.Dequeue(); // The timer was changed after this entry was queued.
                 }
                 else if (due > now)
                 {
@@ -94,7 +95,7 @@ internal sealed class PreciseTimeProvider : TimeProvider
                 }
                 else
                 {
-                    next.Timer.Due = Math.Max(due + next.Timer.Period, now + 1); // what was missed is not made up for
+                    next.Timer.Due = Math.Max(due + next.Timer.Period, now + 1); // Missed ticks are skipped.
                     _waiting.DequeueEnqueue(next, next.Timer.Due);
                     ThreadPool.UnsafeQueueUserWorkItem(next.Timer, preferLocal: false);
                 }
@@ -105,7 +106,8 @@ internal sealed class PreciseTimeProvider : TimeProvider
     }
 
     /// <summary>
-    /// .NET sleeps in whole milliseconds only; the kernel's high-resolution timers are some 60 µs late (nanosleep(2), timer slack).
+    /// Sleeps with sub-millisecond resolution, which .NET does not offer. The kernel's high-resolution timers are about 60 µs late
+    /// (nanosleep(2), timer slack).
     /// </summary>
     private void Nap(TimeSpan left)
     {
@@ -125,16 +127,16 @@ internal sealed class PreciseTimeProvider : TimeProvider
 
     private readonly record struct TimeSpec(long Seconds, long Nanoseconds);
 
-    /// <summary>Rings in the thread pool, so that no callback holds up the others.</summary>
+    /// <summary>A timer whose callback runs on the thread pool, so that a slow callback does not delay other timers.</summary>
     private sealed class PreciseTimer(PreciseTimeProvider time, TimerCallback callback, object? state) : ITimer, IThreadPoolWorkItem
     {
-        /// <summary>How often it was set: what waits from before counts for nothing.</summary>
+        /// <summary>Incremented whenever the timer is changed. Queue entries with an older version are ignored.</summary>
         public int Setting { get; private set; }
 
-        /// <summary>In units of the clock's timestamp.</summary>
+        /// <summary>The period, in timestamp units.</summary>
         public long Period { get; private set; }
 
-        /// <summary>When it rings next; never is <see cref="long.MaxValue"/>.</summary>
+        /// <summary>The timestamp at which the timer fires next, or <see cref="long.MaxValue"/> if it is stopped.</summary>
         public long Due { get; set; } = long.MaxValue;
 
         public bool Change(TimeSpan dueTime, TimeSpan period)
@@ -145,7 +147,7 @@ internal sealed class PreciseTimeProvider : TimeProvider
                 var due = dueTime == Timeout.InfiniteTimeSpan ? long.MaxValue : time.GetTimestamp() + ToTimestamp(dueTime);
                 if (Period == ToTimestamp(period) && Math.Abs(due - Due) < ToTimestamp(Unnoticed))
                 {
-                    return true; // it rings then anyway
+                    return true; // The timer is already scheduled for that time.
                 }
 
                 Setting++;
@@ -178,7 +180,7 @@ internal sealed class PreciseTimeProvider : TimeProvider
         }
 
         private long ToTimestamp(TimeSpan span) => span == Timeout.InfiniteTimeSpan
-            ? long.MaxValue / 2 // centuries
+            ? long.MaxValue / 2 // More than a century.
             : (long)(span.TotalSeconds * time.TimestampFrequency);
     }
 }

@@ -4,17 +4,18 @@ using System.Text;
 namespace EtcdProbeExporter.Common;
 
 /// <summary>
-/// Reads the files that an operator names: configuration, certificates, keys, passwords. Anything that is no regular file is refused
-/// before it is opened: opening a pipe waits for a writer, for ever, and holds up this reload and every later one. Symbolic links are
-/// followed, since that is what the files of a mounted Kubernetes secret are.
+/// Reads operator-supplied files: configuration, certificates, keys and passwords. Anything other than a regular file is rejected before it
+/// is opened, because opening a FIFO blocks until it has a writer and would hang this and every later reload. Symbolic links are followed
+/// because Kubernetes mounts secrets as symbolic links.
 /// </summary>
 internal static class RegularFile
 {
-    /// <summary>The longest of these files is a CA bundle, some 300 kB; what is longer was named by mistake.</summary>
+    /// <summary>The size limit in bytes. The largest expected file is a CA bundle of about 300 kB, so a larger one is a mistake.</summary>
     public const int LargestSize = 1024 * 1024;
 
     /// <summary>
-    /// Throws <see cref="IOException"/> or <see cref="UnauthorizedAccessException"/> with a plain text, which never holds content.
+    /// Reads and decodes a file. Throws <see cref="IOException"/> or <see cref="UnauthorizedAccessException"/> with a message that never
+    /// includes file content.
     /// </summary>
     public static string ReadAllText(string path)
     {
@@ -31,7 +32,8 @@ internal static class RegularFile
 
         using var stream = new FileStream(
             file.FullName, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete, bufferSize: 0);
-        var bytes = new byte[(int)Math.Min(file.Length, LargestSize) + 1]; // one more than it may have, so that the end shows in one call
+        // The extra byte allows the end of the file to be detected without growing the buffer.
+        var bytes = new byte[(int)Math.Min(file.Length, LargestSize) + 1];
         var length = 0;
         while (stream.Read(bytes, length, bytes.Length - length) is > 0 and var read)
         {
@@ -50,7 +52,7 @@ internal static class RegularFile
         return EncodedText.Decode(bytes.AsSpan(0, length));
     }
 
-    /// <summary>Of what the system may or may not have, such as a file in /proc. Null: it cannot be read.</summary>
+    /// <summary>Reads an optional system file, such as one in /proc. Returns null if the file cannot be read.</summary>
     public static string? TextOrNull(string path)
     {
         try
@@ -63,7 +65,7 @@ internal static class RegularFile
         }
     }
 
-    /// <summary>Why it could not be read, for people.</summary>
+    /// <summary>Converts a read exception to a message for the operator.</summary>
     public static string Objection(Exception exception) => exception switch
     {
         FileNotFoundException or DirectoryNotFoundException => "no such file",
@@ -85,14 +87,14 @@ internal static class RegularFile
 }
 
 /// <summary>
-/// Text as people, Windows and spreadsheets save it: in the encoding that its byte order mark names, in UTF-8 where it has none. What is
-/// neither is refused: a letter that is lost makes another password of a password, without a word.
+/// Decodes text in the encoding indicated by its byte order mark, or as UTF-8 if it has none. Invalid bytes are an error because replacing
+/// them could silently change a password.
 /// </summary>
 internal static class EncodedText
 {
     private const string Cure = "save the file as UTF-8 or convert it with iconv -f WINDOWS-1252 -t UTF-8 FILE";
 
-    // UTF-32 comes first: its mark begins with that of UTF-16.
+    // UTF-32 must come first because its little-endian byte order mark starts with that of UTF-16.
     private static readonly Encoding[] Marked =
     [
         new UTF32Encoding(bigEndian: false, byteOrderMark: true, throwOnInvalidCharacters: true),
@@ -102,8 +104,10 @@ internal static class EncodedText
         new UTF8Encoding(encoderShouldEmitUTF8Identifier: true, throwOnInvalidBytes: true),
     ];
 
-    /// <summary>Without its mark. Throws <see cref="IOException"/> with a plain text, which names the place and never what stands
-    /// there.</summary>
+    /// <summary>
+    /// Decodes the bytes and removes the byte order mark. Throws <see cref="IOException"/> with a message that gives the position of
+    /// invalid data but never its content.
+    /// </summary>
     public static string Decode(ReadOnlySpan<byte> bytes)
     {
         var encoding = Marked[^1];
@@ -125,14 +129,14 @@ internal static class EncodedText
         }
         catch (DecoderFallbackException e)
         {
-            // What stands beside the blocks of a PEM file is for people alone, in old bundles in Latin-1; the blocks are ASCII (RFC 7468).
+            // Old CA bundles have Latin-1 comments between their PEM blocks. The blocks themselves are ASCII (RFC 7468).
             return bytes.IndexOf("-----BEGIN "u8) >= 0 ? Encoding.Latin1.GetString(bytes) : throw new IOException(IsDer(bytes)
                 ? "binary data, likely a DER certificate or key; convert it to PEM with openssl x509 (or pkey) -inform der -in FILE"
                 : $"invalid {encoding.WebName.ToUpperInvariant()} {Place(bytes[..(mark + Math.Max(0, e.Index))])}; {Cure}");
         }
     }
 
-    /// <summary>A sequence with its length, in one byte for a small key (X.690 section 8.1.3).</summary>
+    /// <summary>Detects an ASN.1 SEQUENCE header. A small key uses the one-byte length form (X.690 section 8.1.3).</summary>
     private static bool IsDer(ReadOnlySpan<byte> bytes) =>
         bytes is [0x30, var length, ..] && (length is > 0x80 and < 0x85 || length == bytes.Length - 2);
 
@@ -141,12 +145,12 @@ internal static class EncodedText
 }
 
 /// <summary>
-/// What Linux says of a file without opening it, and .NET does not pass on: that tells directories and links from the rest and no more,
-/// and has no size for a directory.
+/// The type and size of a file, read without opening it. .NET cannot tell regular files from FIFOs, sockets and devices, and it does not
+/// report the size of a directory.
 /// </summary>
 internal readonly partial record struct FileStatus(bool IsRegular, long Size)
 {
-    // All of statx(2), whose structure is the same on every processor.
+    // These values are from statx(2), whose structure has the same layout on every architecture.
     private const int WorkingDirectory = -100;
     private const uint TypeAndSize = 0x201;
     private const int ModeAt = 28;
@@ -154,7 +158,7 @@ internal readonly partial record struct FileStatus(bool IsRegular, long Size)
     private const int TypeBits = 0xf000;
     private const int Regular = 0x8000;
 
-    /// <summary>Links are followed. Null: it is not there, or the system does not say.</summary>
+    /// <summary>Gets the status of a file, following symbolic links. Returns null if it does not exist or statx is unavailable.</summary>
     public static FileStatus? Of(string path)
     {
         Span<byte> status = stackalloc byte[256];

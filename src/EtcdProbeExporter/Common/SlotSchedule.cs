@@ -2,17 +2,20 @@ using System.Text;
 
 namespace EtcdProbeExporter.Common;
 
-/// <param name="Phase">0 to 1: the part of an interval by which the slots lie behind a multiple of the interval.</param>
+/// <summary>The interval and phase of a tick schedule.</summary>
+/// <param name="Phase">The offset of each tick from a multiple of the interval, as a fraction of the interval (0 to 1).</param>
 internal readonly record struct SlotPace(TimeSpan Interval, double Phase);
 
 /// <summary>
-/// Fixed points in time: <c>origin + phase + n * interval</c>, on the monotonic clock. What a slot's probe does, however long it takes,
-/// moves no other slot.
+/// A fixed-rate schedule on the monotonic clock: tick n is due at <c>origin + phase + n * interval</c>. A slow probe does not shift later
+/// ticks.
 /// </summary>
 internal readonly record struct SlotSchedule(TimeSpan First, TimeSpan Interval)
 {
-    /// <param name="time">Its wall clock anchors the slots, so that a restart keeps them; from then on only its monotonic clock
-    /// counts.</param>
+    /// <param name="time">
+    /// The time provider. Its wall clock aligns the schedule so that tick times survive a restart. After that, only its monotonic clock is
+    /// used.
+    /// </param>
     /// <param name="phase">See <see cref="SlotPace.Phase"/>.</param>
     public static SlotSchedule Create(TimeProvider time, TimeSpan interval, double phase)
     {
@@ -30,8 +33,8 @@ internal readonly record struct SlotSchedule(TimeSpan First, TimeSpan Interval)
     public TimeSpan At(long slot) => First + new TimeSpan(slot * Interval.Ticks);
 
     /// <summary>
-    /// A phase in [0, 1) that depends on <paramref name="text"/> only (FNV-1a, 32 bit): the same after every restart and in every exporter
-    /// of the same version, and spread over the interval for different endpoints.
+    /// Computes a phase in [0, 1) from a 32-bit FNV-1a hash of <paramref name="text"/>. The phase is stable across restarts and across
+    /// exporters of the same version, and it spreads different endpoints over the interval.
     /// </summary>
     public static double PhaseOf(string text)
     {
@@ -41,7 +44,7 @@ internal readonly record struct SlotSchedule(TimeSpan First, TimeSpan Interval)
             hash = (hash ^ b) * 16777619u;
         }
 
-        // The last bytes barely reach FNV's high bits, and endpoints differ in their last bytes: finish with murmur3's mixer.
+        // Endpoints differ in their last bytes, which barely affect FNV's high bits, so apply the MurmurHash3 finalizer.
         hash ^= hash >> 16;
         hash *= 0x85ebca6b;
         hash ^= hash >> 13;
@@ -51,5 +54,5 @@ internal readonly record struct SlotSchedule(TimeSpan First, TimeSpan Interval)
     }
 }
 
-/// <summary>One due point in time, on the monotonic clock. <paramref name="Number"/> counts from 0.</summary>
+/// <summary>One tick of a schedule. <paramref name="Number"/> starts at 0, and <paramref name="Due"/> is a monotonic time.</summary>
 internal readonly record struct Slot(long Number, TimeSpan Due);

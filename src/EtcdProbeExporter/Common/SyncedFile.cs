@@ -5,25 +5,25 @@ using Microsoft.Win32.SafeHandles;
 namespace EtcdProbeExporter.Common;
 
 /// <summary>
-/// A file that is written as etcd writes its log: its space is allocated beforehand, records are appended, and each is followed by
-/// fdatasync(2) (etcd, server/storage/wal/wal.go: Create, sync). Every call may take for ever where the disk hangs: see
-/// <see cref="BlockingCall"/>.
+/// A file that is written the way etcd writes its WAL: space is preallocated, and every appended record is followed by fdatasync(2) (etcd,
+/// server/storage/wal/wal.go: Create, sync). Any call can block indefinitely on a hung disk; see <see cref="BlockingCall"/>.
 /// </summary>
 internal sealed class SyncedFile : IDisposable
 {
     /// <summary>
-    /// In bytes. Both etcd's FAQ and its hardware page name fio for judging a disk; the command that goes with them is
-    /// <c>--rw=write --ioengine=sync --fdatasync=1 --size=22m --bs=2300</c>.
+    /// The record size in bytes. etcd's FAQ and hardware guide both recommend fio for benchmarking a disk, and the corresponding command
+    /// uses <c>--rw=write --ioengine=sync --fdatasync=1 --size=22m --bs=2300</c>.
     /// </summary>
     public const int RecordSize = 2300;
 
     /// <summary>
-    /// A disk is fast enough for etcd when 99 of 100 fdatasyncs take less (https://etcd.io/docs/v3.6/faq/, "failed to send out heartbeat on
-    /// time").
+    /// A disk is fast enough for etcd if its p99 fdatasync latency is below this value (https://etcd.io/docs/v3.6/faq/, "failed to send out
+    /// heartbeat on time").
     /// </summary>
     public static readonly TimeSpan Recommended = TimeSpan.FromMilliseconds(10);
 
-    private readonly byte[] _record = RandomNumberGenerator.GetBytes(RecordSize); // a file system that compresses would write no zeros
+    // The record is random because a compressing file system would not write zeros to the disk.
+    private readonly byte[] _record = RandomNumberGenerator.GetBytes(RecordSize);
     private readonly string _path;
     private readonly SafeFileHandle _file;
     private readonly long _size;
@@ -33,12 +33,12 @@ internal sealed class SyncedFile : IDisposable
     private SyncedFile(string path, long size, TimeProvider time)
     {
         (_path, _size, _time) = (path, size, time);
-        File.Delete(path); // of a process that was killed
+        File.Delete(path); // A killed process may have left the file behind.
         _file = File.OpenHandle(
             path, FileMode.CreateNew, FileAccess.Write, FileShare.ReadWrite | FileShare.Delete, preallocationSize: size);
         try
         {
-            RandomAccess.SetLength(_file, size); // .NET allocates and leaves the length as it is, etcd sets both
+            RandomAccess.SetLength(_file, size); // .NET preallocates without changing the length, but etcd does both.
         }
         catch
         {
@@ -47,13 +47,13 @@ internal sealed class SyncedFile : IDisposable
         }
     }
 
-    /// <summary>There is no room for another record.</summary>
+    /// <summary>Whether the file has no room for another record.</summary>
     public bool IsFull => _length + RecordSize > _size;
 
-    /// <summary>The file, or why nothing is to be written in that folder.</summary>
-    /// <param name="folder">Must be there, on a disk with some room, and none that etcd alone writes to.</param>
-    /// <param name="name">Of the file: what has that name is replaced.</param>
-    /// <param name="size">Of the whole file, in bytes.</param>
+    /// <summary>Creates the file, or returns an error if the directory is unsuitable.</summary>
+    /// <param name="folder">An existing directory on a disk with enough free space. It must not be reserved for etcd.</param>
+    /// <param name="name">The file name. An existing file with this name is replaced.</param>
+    /// <param name="size">The total size of the file, in bytes.</param>
     public static (SyncedFile? File, string? Objection) Open(string folder, string name, long size, TimeProvider time)
     {
         try
@@ -71,7 +71,7 @@ internal sealed class SyncedFile : IDisposable
     }
 
     /// <summary>
-    /// Appends a record. Returns how long fdatasync took, which is what etcd measures as well. Throws <see cref="IOException"/>.
+    /// Appends a record and returns the duration of fdatasync, which is also what etcd measures. Throws <see cref="IOException"/>.
     /// </summary>
     public TimeSpan Append()
     {
@@ -82,7 +82,7 @@ internal sealed class SyncedFile : IDisposable
         return _time.GetElapsedTime(began);
     }
 
-    /// <summary>Takes the file away again.</summary>
+    /// <summary>Closes and deletes the file.</summary>
     public void Dispose()
     {
         _file.Dispose();
@@ -92,7 +92,7 @@ internal sealed class SyncedFile : IDisposable
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            // The disk has failed meanwhile, which the write before this has told. The next file replaces what is left.
+            // The disk has failed, which the preceding write already reported. The next Open replaces the leftover file.
         }
     }
 
@@ -107,7 +107,10 @@ internal sealed class SyncedFile : IDisposable
         _ => null,
     };
 
-    /// <summary>.NET has only fsync(2), which also writes the time of the last change: one more write to the disk's journal.</summary>
+    /// <summary>
+    /// Calls fdatasync(2). .NET offers only fsync(2), which also flushes the modification time and costs an extra write to the file system
+    /// journal.
+    /// </summary>
     private void Sync()
     {
         if (!OperatingSystem.IsLinux())
@@ -125,25 +128,29 @@ internal sealed class SyncedFile : IDisposable
     private static extern int DataSync(SafeFileHandle file);
 }
 
-/// <summary>What is left on a file system for those who are not root, and how much there is in all.</summary>
-/// <param name="Inodes">Left and in all, one for each file; null: it has no such limit (btrfs, ZFS), or does not tell.</param>
+/// <summary>The space available to unprivileged users on a file system, and its total size.</summary>
+/// <param name="Inodes">
+/// The free and total inodes, or null if the file system has no inode limit (btrfs, ZFS) or does not report one.
+/// </param>
 internal sealed record DiskSpace(long FreeBytes, long Bytes, (long Free, long All)? Inodes)
 {
     /// <summary>
-    /// Below this nothing is written to a disk that may be etcd's. etcd allocates its log by 64 MB, one file ahead
-    /// (server/storage/wal/wal.go, SegmentSizeBytes), and ends where it finds no room for the next.
+    /// The free space, in bytes, below which the exporter does not write to a disk that etcd may be using. etcd allocates its WAL in 64 MB
+    /// segments, one segment ahead (server/storage/wal/wal.go, SegmentSizeBytes), and exits if the next one does not fit.
     /// </summary>
     public const long Reserve = 256 << 20;
 
-    /// <summary>Of the file system that holds the folder. Throws <see cref="IOException"/>; may take for ever where the disk
-    /// hangs.</summary>
+    /// <summary>
+    /// Gets the space of the file system that contains a directory. Throws <see cref="IOException"/>, and can block indefinitely on a hung
+    /// disk.
+    /// </summary>
     public static DiskSpace Of(string folder)
     {
         var drive = new DriveInfo(folder);
         return new DiskSpace(drive.AvailableFreeSpace, drive.TotalSize, InodesOf(folder));
     }
 
-    // .NET does not tell them. The numbers of the structure are 64 bits wide where the processor is (statvfs(3), glibc and musl).
+    // .NET does not report inodes. The structure's fields are 64 bits wide on 64-bit systems (statvfs(3), glibc and musl).
     private static (long Free, long All)? InodesOf(string folder)
     {
         const int All = 5;
@@ -160,8 +167,8 @@ internal sealed record DiskSpace(long FreeBytes, long Bytes, (long Free, long Al
 }
 
 /// <summary>
-/// A call that may never return, because a disk or a name server hangs: it has a thread of its own, which neither the thread pool nor
-/// the end of the process waits for. Who awaits it sets the deadline.
+/// Runs a call that may never return because a disk or DNS server hangs. The call gets a dedicated background thread, so it blocks neither
+/// the thread pool nor process exit. The caller must apply its own timeout.
 /// </summary>
 internal static class BlockingCall
 {

@@ -2,15 +2,15 @@ using System.Text;
 
 namespace EtcdProbeExporter.Common;
 
-/// <summary>Sentences broken at spaces, for a terminal or a file.</summary>
+/// <summary>Wraps text at spaces, for a terminal or a file.</summary>
 internal static class WrappedText
 {
-    /// <summary>With the end of its last line.</summary>
-    /// <param name="used">So many columns of the first line are taken.</param>
-    /// <param name="indent">What stands before the other lines.</param>
+    /// <summary>Wraps a sentence to the given width. The result ends with a line break.</summary>
+    /// <param name="used">The number of columns already used on the first line.</param>
+    /// <param name="indent">The prefix of every line after the first.</param>
     public static string Of(string sentence, int used, string indent, int width) => Of(sentence.Split(' '), used, indent, width);
 
-    /// <summary>The same of words, which may hold spaces that are no place for a break.</summary>
+    /// <summary>Wraps a sequence of words. A word is never split, even if it contains spaces.</summary>
     public static string Of(IEnumerable<string> words, int used, string indent, int width)
     {
         var (text, column) = (new StringBuilder(), used);

@@ -8,7 +8,7 @@ public sealed class AppendFileTests : IDisposable
 
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
-    /// <summary>A control character makes it no JSON; U+FFFD would make it a cluster of another name.</summary>
+    /// <summary>A control character makes the line invalid JSON, whereas U+FFFD would silently change the cluster name.</summary>
     [Fact]
     public void A_line_with_a_damaged_letter_is_not_read_with_another_one()
     {

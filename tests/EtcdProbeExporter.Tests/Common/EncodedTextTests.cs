@@ -3,7 +3,7 @@ using EtcdProbeExporter.Common;
 
 namespace EtcdProbeExporter.Tests.Common;
 
-/// <summary>Files as people, Windows and spreadsheets save them: the same letters, or a sentence that says why not.</summary>
+/// <summary>A file in any common encoding must either decode to the same text or fail with an explanation.</summary>
 public sealed class EncodedTextTests
 {
     private const string Text = "name: München\r\nπ 😀\n";
@@ -38,7 +38,7 @@ public sealed class EncodedTextTests
         Assert.Throws<IOException>(() => EncodedText.Decode([0xff, 0xfe, (byte)'a', 0, (byte)'b'])).Message
             .Should().StartWith("invalid UTF-16 ");
 
-    /// <summary>Bundles of the authorities of old distributions have their names in Latin-1 above each block.</summary>
+    /// <summary>The CA bundles of old distributions have a Latin-1 name above each block.</summary>
     [Fact]
     public void What_stands_beside_the_blocks_of_a_PEM_file_does_not_matter() =>
         EncodedText.Decode(Encoding.Latin1.GetBytes("F\u0151tan\u00fas\n-----BEGIN CERTIFICATE-----\nMII=\n"))

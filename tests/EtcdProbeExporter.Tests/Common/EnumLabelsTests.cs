@@ -8,7 +8,7 @@ using EtcdProbeExporter.Verdicts.Consensus;
 namespace EtcdProbeExporter.Tests.Common;
 
 /// <summary>
-/// Dashboards, alerts and scripts of users have these values in them: an enum member that is renamed must not change its label.
+/// Pins the label values that users' dashboards, alerts and scripts depend on, so that renaming an enum member cannot change them.
 /// </summary>
 public sealed class EnumLabelsTests
 {

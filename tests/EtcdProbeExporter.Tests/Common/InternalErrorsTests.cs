@@ -89,7 +89,7 @@ public sealed class InternalErrorsTests : IDisposable
         }
     }
 
-    private static InvalidOperationException Thrown() => new($"defect {nameof(Thrown)}");
+    private static InvalidOperationException Thrown() => new($"bug {nameof(Thrown)}");
 
     private sealed class Many<T> : Exception;
 }

@@ -28,7 +28,7 @@ public sealed class MatchingFilesTests : IDisposable
             Write(file);
         }
 
-        Directory.CreateDirectory(Path.Combine(_folder, "etcd-folder.db"));
+        Directory.CreateDirectory(Path.Combine(_folder, "etcd-directory.db"));
         Directory.CreateDirectory(Path.Combine(_folder, "march"));
 
         MatchingFiles.Of(Path.Combine(_folder, pattern)).Select(file => Path.GetRelativePath(_folder, file.Path)).Order()

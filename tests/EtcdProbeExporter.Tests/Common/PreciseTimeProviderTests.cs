@@ -3,7 +3,7 @@ using Xunit.Abstractions;
 
 namespace EtcdProbeExporter.Tests.Common;
 
-/// <summary>How late periodic timers ring. The figures are for people; a busy machine may be late by anything.</summary>
+/// <summary>Tests periodic timers. Lateness is printed but not asserted, because a busy machine can delay a timer arbitrarily.</summary>
 public sealed class PreciseTimeProviderTests(ITestOutputHelper output)
 {
     private static readonly TimeSpan Period = TimeSpan.FromMilliseconds(11.5);
@@ -38,10 +38,10 @@ public sealed class PreciseTimeProviderTests(ITestOutputHelper output)
         timer.Period = TimeSpan.FromMilliseconds(5);
 
         (await waiting.WaitAsync(Long)).Should().BeTrue();
-        (await timer.WaitForNextTickAsync().AsTask().WaitAsync(Long)).Should().BeTrue("it goes on");
+        (await timer.WaitForNextTickAsync().AsTask().WaitAsync(Long)).Should().BeTrue("the timer keeps firing");
         timer.Period = TimeSpan.FromMinutes(1);
         timer.Dispose();
-        (await timer.WaitForNextTickAsync().AsTask().WaitAsync(Long)).Should().BeFalse("it has ended");
+        (await timer.WaitForNextTickAsync().AsTask().WaitAsync(Long)).Should().BeFalse("the timer was disposed");
     }
 
     [Fact]

@@ -4,7 +4,7 @@ using EtcdProbeExporter.Common;
 
 namespace EtcdProbeExporter.Tests.Common;
 
-/// <summary>Against real pipes, sockets and devices: what is refused must be refused without waiting.</summary>
+/// <summary>Uses real FIFOs, sockets and devices, which must be rejected without blocking.</summary>
 public sealed class RegularFileTests : IDisposable
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("regular-file").FullName;

@@ -4,7 +4,7 @@ namespace EtcdProbeExporter.Tests.Common;
 
 public sealed class SyncedFileTests : IDisposable
 {
-    // Beside the tests, because a folder for temporary files may be in memory, which is no disk.
+    // The test output directory is used because the temporary directory may be on tmpfs, which SyncedFile rejects.
     private readonly string _folder = Directory.CreateDirectory(
         Path.Combine(AppContext.BaseDirectory, $"synced-{Guid.NewGuid():N}")).FullName;
 
@@ -14,7 +14,7 @@ public sealed class SyncedFileTests : IDisposable
     public void It_never_grows_beyond_its_size_and_goes_with_its_writer()
     {
         const int Size = 3 * SyncedFile.RecordSize;
-        File.WriteAllText(Path.Combine(_folder, "a"), "of a process that was killed");
+        File.WriteAllText(Path.Combine(_folder, "a"), "left by a killed process");
         var (file, objection) = SyncedFile.Open(_folder, "a", Size, TimeProvider.System);
         objection.Should().BeNull();
 
@@ -27,7 +27,7 @@ public sealed class SyncedFileTests : IDisposable
         file!.IsFull.Should().BeTrue();
         var written = File.ReadAllBytes(Path.Combine(_folder, "a"));
         written.Should().HaveCount(Size);
-        written.AsSpan(^100..).ContainsAnyExcept((byte)0).Should().BeTrue("the last record is there, and not only its space");
+        written.AsSpan(^100..).ContainsAnyExcept((byte)0).Should().BeTrue("the last record was written, not just preallocated");
         file.Dispose();
         Directory.GetFiles(_folder).Should().BeEmpty();
     }

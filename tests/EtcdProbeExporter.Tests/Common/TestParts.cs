@@ -6,14 +6,14 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace EtcdProbeExporter.Tests.Common;
 
-/// <summary>What parts of the exporter are given by whoever starts them, for tests.</summary>
+/// <summary>Creates the dependencies that exporter components need in tests.</summary>
 internal static class TestParts
 {
     public static InternalErrors Errors() => new(TimeProvider.System, NullLogger.Instance);
 
     public static SupervisedPart Part(InternalErrors errors) => new(errors, ExporterPart.Probe, "test");
 
-    /// <summary>Of a cluster that is probed without certificates.</summary>
+    /// <summary>Creates the context of a cluster that is probed without certificates.</summary>
     public static ClusterContext Context(ClusterConfiguration cluster, TimeProvider? time = null, ILoggerFactory? loggers = null) => new()
     {
         Configuration = cluster,

@@ -3,7 +3,7 @@ using EtcdProbeExporter.Web;
 
 namespace EtcdProbeExporter.Tests.Fuzzing;
 
-/// <summary>The text of a scrape lies in pieces that end anywhere.</summary>
+/// <summary>The text of a scrape is written in chunks that can end at any byte.</summary>
 public sealed class CanonicalBoundsFuzzTests
 {
     [Fact]

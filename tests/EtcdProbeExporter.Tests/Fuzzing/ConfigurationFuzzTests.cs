@@ -3,9 +3,7 @@ using EtcdProbeExporter.Tests.Settings;
 
 namespace EtcdProbeExporter.Tests.Fuzzing;
 
-/// <summary>
-/// Whatever stands in the file, it is a configuration or a list of reasons why not; what is printed of it loads as the same.
-/// </summary>
+/// <summary>Any input must produce either a configuration or errors, and a printed configuration must round-trip.</summary>
 public sealed class ConfigurationFuzzTests
 {
     private static readonly string[] Files =
@@ -52,7 +50,7 @@ public sealed class ConfigurationFuzzTests
         }
     });
 
-    /// <summary>Read while requests wait for it, so it must never throw.</summary>
+    /// <summary>The web configuration file is read while requests are waiting, so reading it must never throw.</summary>
     [Fact]
     public void Any_text_is_a_web_configuration_or_has_reasons() => Fuzz.Run(5_000, random =>
     {

@@ -6,8 +6,8 @@ using Protos = EtcdProbeExporter.Metrics.Protos;
 namespace EtcdProbeExporter.Tests.Fuzzing;
 
 /// <summary>
-/// Text is the library's, protobuf our own. Label values come from peers: whatever they are, and whatever was counted, both say exactly
-/// that.
+/// The text format is written by prometheus-net and the protobuf format by the exporter. Both must preserve any sample value and any label
+/// value, because label values come from remote peers.
 /// </summary>
 public sealed class ExpositionFuzzTests
 {
@@ -29,7 +29,7 @@ public sealed class ExpositionFuzzTests
         samples.ForEach(series.Count);
 
         using var stream = new MemoryStream();
-        registry.Library.CollectAndExportAsTextAsync(stream).IsCompletedSuccessfully.Should().BeTrue("memory never waits");
+        registry.Library.CollectAndExportAsTextAsync(stream).IsCompletedSuccessfully.Should().BeTrue("a MemoryStream never blocks");
         var text = ExpositionText.Parse(new UTF8Encoding(false, throwOnInvalidBytes: true).GetString(stream.ToArray()));
         var families = ProtobufWriterTests.Written(registry, classic: true).ToDictionary(
             f => f.Name,
@@ -76,7 +76,7 @@ public sealed class ExpositionFuzzTests
     {
         if (!found.Equals(expected))
         {
-            throw new InvalidOperationException($"{expected:R} came back as {found:R}");
+            throw new InvalidOperationException($"expected {expected:R}, found {found:R}");
         }
     }
 }

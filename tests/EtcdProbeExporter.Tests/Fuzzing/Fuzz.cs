@@ -6,8 +6,8 @@ using System.Text;
 namespace EtcdProbeExporter.Tests.Fuzzing;
 
 /// <summary>
-/// Many random inputs from one seed: the same ones in every run, the first tenth of them in one that is not <see cref="Thorough"/>. A
-/// failure names seed and case; FUZZ_SEED runs another set.
+/// Runs a test with many random inputs from a fixed seed, so that every run uses the same cases. Only the first tenth of the cases run
+/// unless <see cref="Thorough"/> is enabled. A failure reports the seed and the case number. Set FUZZ_SEED to use another seed.
 /// </summary>
 internal static class Fuzz
 {
@@ -31,7 +31,7 @@ internal static class Fuzz
         }
     }
 
-    /// <summary>The same text in pieces that end anywhere.</summary>
+    /// <summary>Splits the bytes into segments of random length.</summary>
     public static ReadOnlySequence<byte> Cut(this Random random, byte[] text)
     {
         var pipe = new Pipe(new PipeOptions(pauseWriterThreshold: 0, minimumSegmentSize: 1));
@@ -48,7 +48,7 @@ internal static class Fuzz
         return read.Buffer;
     }
 
-    /// <summary>Text of up to so many characters: of all planes, with every character that some format gives a meaning.</summary>
+    /// <summary>Generates text from all Unicode planes, biased toward the given special characters.</summary>
     public static string Text(this Random random, int longest, string special)
     {
         var text = new StringBuilder();
@@ -66,7 +66,7 @@ internal static class Fuzz
         return text.ToString();
     }
 
-    /// <summary>The text with a few characters taken away, doubled, changed, or pieces of it and of others put elsewhere.</summary>
+    /// <summary>Applies a few random edits: deleting, duplicating or replacing a range, or inserting a fragment or random text.</summary>
     public static string Mutated(this Random random, string text, string[] pieces)
     {
         for (var times = random.Next(1, 5); times > 0; times--)
@@ -86,6 +86,6 @@ internal static class Fuzz
         return text;
     }
 
-    // Not System.HashCode: that one differs from process to process.
+    // System.HashCode is not used because it is randomized per process.
     private static int HashCode(int seed, int number) => unchecked((seed * 397) ^ (number * (int)2654435761));
 }

@@ -3,7 +3,7 @@ using Microsoft.AspNetCore.Http;
 
 namespace EtcdProbeExporter.Tests.Fuzzing;
 
-/// <summary>What anybody can send: no header makes an exception, and none gets further than it should.</summary>
+/// <summary>Request headers are untrusted. They must never cause an exception or inject text into the response's content type.</summary>
 public sealed class HeaderFuzzTests
 {
     private static readonly string[] Pieces =

@@ -4,7 +4,7 @@ using EtcdProbeExporter.Common;
 
 namespace EtcdProbeExporter.Tests.Fuzzing;
 
-/// <summary>What a peer says stays one value of one line, in both formats.</summary>
+/// <summary>Untrusted text must remain a single value on a single line, in both log formats.</summary>
 public sealed class LogFuzzTests
 {
     private const string Special = "\"\\=\n\r\t\0 \u0085\u2028\u2029\x7f";
@@ -25,7 +25,7 @@ public sealed class LogFuzzTests
         var found = Unquoted(line["ts=t a=".Length..^" b=end".Length]);
         if (found != value)
         {
-            throw new InvalidOperationException($"{value} came back as {found}");
+            throw new InvalidOperationException($"expected {value}, found {found}");
         }
     });
 
@@ -40,11 +40,11 @@ public sealed class LogFuzzTests
         var found = json.RootElement.GetProperty("a").GetString();
         if (line.Contains('\n') || found != (value.EndsWith('\ud800') ? value[..^1] + '\ufffd' : value))
         {
-            throw new InvalidOperationException($"{value} came back as {found}");
+            throw new InvalidOperationException($"expected {value}, found {found}");
         }
     });
 
-    // As go-logfmt/logfmt reads it: a JSON string without the quotes where there is nothing to quote.
+    // Parses a value as go-logfmt/logfmt does: either a JSON string or a bare value that needs no quoting.
     private static string Unquoted(string written)
     {
         if (!written.StartsWith('"'))
@@ -74,7 +74,7 @@ public sealed class LogFuzzTests
                 't' => '\t',
                 'u' => (char)Convert.ToUInt16(written[(i + 1)..(i + 5)], 16),
                 var c and ('"' or '\\') => c,
-                var c => throw new FormatException($"escaped {c}"),
+                var c => throw new FormatException($"invalid escape character {c}"),
             });
             i += written[i] == 'u' ? 4 : 0;
         }

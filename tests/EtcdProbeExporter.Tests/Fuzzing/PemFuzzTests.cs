@@ -4,7 +4,7 @@ using EtcdProbeExporter.Tests.Etcd.Connection;
 
 namespace EtcdProbeExporter.Tests.Fuzzing;
 
-/// <summary>Whatever stands in a certificate, key or CA file: credentials, or a sentence that shows nothing of it.</summary>
+/// <summary>Any certificate, key and CA file must produce either credentials or an error that does not leak the key.</summary>
 public sealed class PemFuzzTests
 {
     private static readonly string[] Pieces =
@@ -20,7 +20,7 @@ public sealed class PemFuzzTests
         using var authority = new TestCertificates();
         var pair = authority.Sign("client");
         var (ca, certificate, key) = (File.ReadAllText(authority.CaFile), File.ReadAllText(pair.CertFile), File.ReadAllText(pair.KeyFile));
-        Fuzz.Run(25_000, random => // the dearest of the fuzzed: keys are parsed
+        Fuzz.Run(25_000, random => // This is the most expensive fuzz test because it parses keys.
         {
             string Near(string good) => random.Next(3) == 0 ? good : random.Mutated(good, Pieces);
             var (credentials, objection) = TlsCredentials.Create(new TlsMaterial

@@ -4,7 +4,7 @@ using EtcdProbeExporter.Views;
 
 namespace EtcdProbeExporter.Tests.Fuzzing;
 
-/// <summary>Whatever stands in a runbook, and whatever members and files are called, a page is made of it whose markup is ours.</summary>
+/// <summary>Runbook text and substituted values must never inject HTML markup or shell syntax.</summary>
 public sealed class RunbookFuzzTests
 {
     private static readonly string[] Runbooks =
@@ -13,7 +13,7 @@ public sealed class RunbookFuzzTests
     private static readonly string[] Pieces =
     [
         "\n", "\n\n", "```", "`", "**", "*", "|", "|---|", "- ", "  ", "# ", "## ", "[", "](", "x.md)", "</p>", "<script>", "\"", "'",
-        "&lt;", "{member}", "{", "export ETCDCTL_ENDPOINTS=a,b", "EtcdNoLeader", "EtcdNobody", "\u2028", "\0", "\r", "\ud83d",
+        "&lt;", "{member}", "{", "export ETCDCTL_ENDPOINTS=a,b", "EtcdNoLeader", "EtcdUnknown", "\u2028", "\0", "\r", "\ud83d",
     ];
 
     [Fact]
@@ -29,11 +29,11 @@ public sealed class RunbookFuzzTests
         WellFormed.Check(html.ToString());
         if (html.ToString().Contains("<script", StringComparison.OrdinalIgnoreCase))
         {
-            throw new InvalidOperationException($"foreign markup from {text}");
+            throw new InvalidOperationException($"markup was injected by {text}");
         }
     });
 
-    /// <summary>A shell reads it as that very word, which is checked by a reader of our own for single quotes.</summary>
+    /// <summary>Checks that a shell would read the quoted value unchanged, using a minimal parser for single quotes.</summary>
     [Fact]
     public void Any_value_is_one_word_of_a_shell() => Fuzz.Run(40_000, random =>
     {
@@ -41,7 +41,7 @@ public sealed class RunbookFuzzTests
 
         if (RunbookValues.Quoted(value) is { } quoted && Word(quoted) != value)
         {
-            throw new InvalidOperationException($"{quoted} is not {value}");
+            throw new InvalidOperationException($"{quoted} does not unquote to {value}");
         }
     });
 
@@ -64,7 +64,7 @@ public sealed class RunbookFuzzTests
             }
             else
             {
-                return null; // a character that means something
+                return null; // An unquoted shell metacharacter.
             }
         }
 
