@@ -5,22 +5,24 @@ using EtcdProbeExporter.Settings;
 
 namespace EtcdProbeExporter.Etcd;
 
-/// <summary>What everything that probes one cluster has in common.</summary>
+/// <summary>The configuration and services shared by all components that probe one cluster.</summary>
 internal sealed record ClusterContext
 {
     public required ClusterConfiguration Configuration { get; init; }
 
     public required ClusterCredentials Credentials { get; init; }
 
-    /// <summary>Number of this process; part of every value written, for people who look at a probe key.</summary>
+    /// <summary>
+    /// The ID of this exporter process. Probe values include it, so that an operator can tell which exporter wrote a key.
+    /// </summary>
     public required uint Exporter { get; init; }
 
     public required TimeProvider Time { get; init; }
 
-    /// <summary>Says when its endpoints make their first calls.</summary>
+    /// <summary>Limits how many endpoints make their first calls concurrently.</summary>
     public FirstCalls FirstCalls { get; init; } = new();
 
-    /// <summary>How names become addresses.</summary>
+    /// <summary>Resolves host names to IP addresses.</summary>
     public NameLookup Lookup { get; init; } = NameLookups.OfTheMachine.LookUpAsync;
 
     /// <summary>Creates the logger of each component; see <see cref="LogCategories"/>.</summary>
@@ -30,33 +32,35 @@ internal sealed record ClusterContext
 
     public string Name => Configuration.Name;
 
-    /// <summary>As configured, unless the exporter has to probe less often.</summary>
+    /// <summary>The probe settings in effect. They equal the configured settings unless the exporter has to probe less often.</summary>
     public ProbeConfiguration Probe { get => field ?? Configuration.Probe; init; }
 
     public ProbeKeys Keys => field ??= new(Probe.KeyPrefix);
 
     public ClusterIdentity Identity { get; } = new();
 
-    /// <summary>A part of the probing of this cluster whose unforeseen exceptions are reported as such.</summary>
+    /// <summary>Creates an error boundary that reports unexpected exceptions from a component of this cluster as internal errors.</summary>
     public SupervisedPart Part(ExporterPart where, string what) => new(Errors, where, $"{what}, cluster {Name}");
 }
 
 /// <summary>
-/// Lets some endpoints at a time open their connections and make their first calls. Hundreds at once take as many of .NET's buffers, which
-/// it keeps for ever after (docs/performance.md). All clusters of a process share it.
+/// Limits how many endpoints open their connections and make their first calls concurrently. Hundreds of concurrent warm-ups allocate as
+/// many pooled buffers, which .NET never releases (docs/performance.md). All clusters in the process share one instance.
 /// </summary>
 [SuppressMessage("Design", "CA1001", Justification = "A semaphore without a wait handle holds nothing to dispose of.")]
 internal sealed class FirstCalls
 {
-    /// <summary>How many endpoints have a turn at a time.</summary>
+    /// <summary>The maximum number of endpoints that warm up concurrently.</summary>
     public const int AtOnce = 8;
 
-    /// <summary>A silent endpoint goes on by itself after this, and the next one has its turn.</summary>
+    /// <summary>
+    /// The maximum time that an endpoint holds a permit. After that, its calls continue but no longer block the next endpoint.
+    /// </summary>
     public static readonly TimeSpan LongestTurn = TimeSpan.FromMilliseconds(100);
 
     private readonly SemaphoreSlim _turns = new(AtOnce);
 
-    /// <summary>Waits for a turn, makes the calls and waits for their end.</summary>
+    /// <summary>Acquires a permit, starts the calls and waits for them to complete.</summary>
     public async Task MakeAsync(Func<Task> calls, TimeProvider time, CancellationToken cancellationToken)
     {
         await _turns.WaitAsync(cancellationToken);

@@ -6,15 +6,15 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace EtcdProbeExporter.Etcd;
 
 /// <summary>
-/// The TLS identity and the password of one cluster as the files say it now. Files that are missing, empty, half-written or do not belong
-/// together for a moment (a secret that is being rotated) change nothing: what was in force stays in force, with one log line and
-/// <see cref="Objections"/> until they are mended. Safe for use by many threads; nothing here throws.
+/// Holds the TLS credentials and password of one cluster and reloads them from their files. While a secret is being rotated, files can be
+/// missing, empty, partially written or mismatched. The previous credentials then stay in effect, and the problem is logged once and listed
+/// in <see cref="Objections"/> until it is fixed. This class is thread-safe and does not throw.
 /// </summary>
 internal sealed partial class ClusterCredentials
 {
     private readonly ClusterConfiguration _cluster;
     private readonly Lock _lock = new();
-    private ILogger _logger = NullLogger.Instance; // the first reading is no change
+    private ILogger _logger = NullLogger.Instance; // The initial load is not logged as a change.
     private volatile TlsCredentials? _tls;
     private volatile string? _tlsObjection;
     private volatile string? _passwordObjection;
@@ -23,18 +23,22 @@ internal sealed partial class ClusterCredentials
 
     private ClusterCredentials(ClusterConfiguration cluster) => _cluster = cluster;
 
-    /// <summary>Counts the changes of what is in force: a connection that was opened with an older version is worth replacing.</summary>
+    /// <summary>Increases whenever the credentials change. A connection opened with an older version should be replaced.</summary>
     public int Version => _version;
 
-    /// <summary>What new connections use. Replaced ones are left to the garbage collector: connections may go on using them.</summary>
+    /// <summary>
+    /// The TLS credentials for new connections. Replaced credentials are not disposed, because open connections may still use them.
+    /// </summary>
     public TlsCredentials Tls => _tls!;
 
     /// <summary>
-    /// Why files cannot be used at present; empty: what is in force is what the files say. Sentences for people, without secrets.
+    /// The reasons why credential files are currently unusable, or an empty list if all are valid. The messages contain no secrets.
     /// </summary>
     public IReadOnlyList<string> Objections => [.. new[] { _tlsObjection, _passwordObjection }.OfType<string>()];
 
-    /// <summary>Reads the files for the first time. They must all be usable then: there is nothing older to go on with.</summary>
+    /// <summary>
+    /// Loads the files for the first time. Every file must be valid, because there are no previous credentials to fall back on.
+    /// </summary>
     public static (ClusterCredentials? Credentials, string? Objection) Open(ClusterConfiguration cluster, ILogger logger)
     {
         var credentials = new ClusterCredentials(cluster);
@@ -43,7 +47,7 @@ internal sealed partial class ClusterCredentials
         return credentials.Objections is [var objection, ..] ? (null, objection) : (credentials, null);
     }
 
-    /// <summary>Reads the files again, and takes over what can be used.</summary>
+    /// <summary>Reloads the files and applies those that are valid.</summary>
     public void Refresh()
     {
         lock (_lock)
@@ -53,7 +57,7 @@ internal sealed partial class ClusterCredentials
         }
     }
 
-    /// <summary>The password as its file says it now, or said it last. For the moment of a login: it is read again each time.</summary>
+    /// <summary>Rereads the password file and returns the last valid password. Call this method for each authentication.</summary>
     public string Password()
     {
         lock (_lock)
@@ -63,7 +67,7 @@ internal sealed partial class ClusterCredentials
         }
     }
 
-    /// <summary>This and the next return why the files are no good; null: what they say is in force.</summary>
+    /// <summary>Reloads the TLS files. Returns an error message, or null if their contents are now in effect.</summary>
     private string? RenewTls(TlsConfiguration tls)
     {
         string? objection = null;
@@ -103,7 +107,7 @@ internal sealed partial class ClusterCredentials
         return wrong is null ? unreadable : $"password_file {path}: {wrong}";
     }
 
-    /// <param name="objection">Of the first file that cannot be read.</param>
+    /// <param name="objection">Receives the error for the first file that cannot be read.</param>
     private static PemFile? Read(string setting, string? path, ref string? objection)
     {
         try

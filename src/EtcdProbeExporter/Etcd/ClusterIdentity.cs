@@ -1,20 +1,22 @@
 namespace EtcdProbeExporter.Etcd;
 
 /// <summary>
-/// Which cluster is meant: the id that most of its endpoints have shown. Once more than half of them have, it is kept: neither silence nor
-/// a lone endpoint of another cluster changes it. It changes only when most of the endpoints that had shown it show one and the same other
-/// id: a cluster that was restored under a new token. Safe for use by many threads.
+/// Determines the ID of the monitored cluster from the IDs that its endpoints report. The ID is settled once more than half of the
+/// endpoints have reported it. After that, neither unresponsive endpoints nor a single endpoint of another cluster can change it. It
+/// changes only when a majority of the endpoints that reported it agree on a different ID, as happens after a restore with a new cluster
+/// token. This class is thread-safe.
 /// </summary>
 internal sealed class ClusterIdentity
 {
     private readonly Lock _lock = new();
-    private readonly List<string> _endpoints = []; // in the order of configuration: it decides between equals
-    private readonly Dictionary<string, ulong> _shown = new(StringComparer.Ordinal); // last, kept while silent
-    private readonly HashSet<string> _belonging = new(StringComparer.Ordinal); // have shown the settled id
+    private readonly List<string> _endpoints = []; // In configuration order, which breaks ties.
+    // The last reported ID is kept while an endpoint is unresponsive.
+    private readonly Dictionary<string, ulong> _shown = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _belonging = new(StringComparer.Ordinal); // Endpoints that have reported the settled ID.
     private bool _isSettled;
     private ulong? _id;
 
-    /// <summary>The id; null while no endpoint has shown any.</summary>
+    /// <summary>The cluster ID, or null until an endpoint reports one.</summary>
     public ulong? Id
     {
         get
@@ -26,7 +28,7 @@ internal sealed class ClusterIdentity
         }
     }
 
-    /// <summary>Whether this id may be that of the cluster that is meant: it is, or one of the two is not known (null, 0).</summary>
+    /// <summary>Returns true if the ID is that of the monitored cluster, or if either ID is unknown (null or 0).</summary>
     public bool Means(ulong? clusterId) => clusterId is null or 0 || Id is not { } id || clusterId == id;
 
     public void Add(string endpoint)
@@ -47,7 +49,8 @@ internal sealed class ClusterIdentity
         }
     }
 
-    /// <param name="clusterId">The id in its answer; 0, the id of no cluster, says nothing.</param>
+    /// <summary>Records the cluster ID that an endpoint reported.</summary>
+    /// <param name="clusterId">The ID from the response. A value of 0 identifies no cluster and is ignored.</param>
     public void Shows(string endpoint, ulong clusterId)
     {
         lock (_lock)
@@ -71,7 +74,7 @@ internal sealed class ClusterIdentity
 
     private void Settle()
     {
-        var most = _endpoints.Where(_shown.ContainsKey).GroupBy(e => _shown[e]).MaxBy(g => g.Count()); // the first of equals
+        var most = _endpoints.Where(_shown.ContainsKey).GroupBy(e => _shown[e]).MaxBy(g => g.Count()); // The first group wins a tie.
         if (most is not null)
         {
             Adopt(most.Key, isSettled: most.Count() > _endpoints.Count / 2);

@@ -1,30 +1,30 @@
 namespace EtcdProbeExporter.Etcd;
 
-/// <summary>What is behind an endpoint; the values of the label <c>kind</c>.</summary>
+/// <summary>The type of server behind an endpoint. The names are the values of the <c>kind</c> label.</summary>
 internal enum EndpointKind
 {
-    /// <summary>One member of an etcd cluster, always the same.</summary>
+    /// <summary>A single etcd member that is the same for every connection.</summary>
     Member,
 
-    /// <summary>A TCP gateway or load balancer: leads to another member from one connection to the next.</summary>
+    /// <summary>A TCP gateway or load balancer. Each connection may reach a different member.</summary>
     Gateway,
 
-    /// <summary>A gRPC proxy: any member may answer any call, and the member list is the proxy's own.</summary>
+    /// <summary>A gRPC proxy. Any member may serve any call, and the member list is the proxy's own.</summary>
     Proxy,
 
-    /// <summary>It speaks etcd's API, and has neither ids nor terms: kine.</summary>
+    /// <summary>A server that implements the etcd API but has no IDs or terms, such as kine.</summary>
     Compatible,
 }
 
 internal static class EndpointKinds
 {
     /// <summary>
-    /// Whether what it says is said by one member: only then does it speak of leaders, quorum, membership and consistency. Until it is
-    /// recognised (null), it is taken for a member.
+    /// Returns whether the endpoint's responses come from a single member. Only such responses are evidence of leadership, quorum,
+    /// membership and consistency. An endpoint whose kind is not yet known (null) is treated as a member.
     /// </summary>
     public static bool SpeaksForAMember(this EndpointKind? kind) => kind is not (EndpointKind.Proxy or EndpointKind.Compatible);
 
-    /// <summary>What it is, and what can be known of it; empty for a member.</summary>
+    /// <summary>Describes the endpoint kind and what can be monitored through it. Returns an empty string for a member.</summary>
     public static string Explain(this EndpointKind kind) => kind switch
     {
         EndpointKind.Gateway =>

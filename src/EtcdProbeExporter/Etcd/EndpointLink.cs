@@ -5,19 +5,20 @@ using EtcdProbeExporter.Settings;
 namespace EtcdProbeExporter.Etcd;
 
 /// <summary>
-/// One connection to one endpoint with everything that belongs to it: credentials as they were when it was made, the auth token, and how
-/// many calls use it. Closed when it is retired and its last call has ended; a call that comes after that fails as on any lost connection.
+/// A reference-counted connection to one endpoint, with its auth token and the TLS credentials that were in effect when it was created. It
+/// closes once it has been retired and its last call has completed. Later calls fail as they would on any lost connection.
 /// </summary>
 internal sealed class EndpointLink : IDisposable
 {
     private readonly CancellationTokenSource _retired = new();
-    private int _uses = 1; // the owner's own use, given back by Retire
+    private int _uses = 1; // The initial reference belongs to the owner and is released by Retire.
 
-    /// <summary>Opens no connection yet.</summary>
+    /// <summary>Creates the client. The network connection is opened on first use.</summary>
     public EndpointLink(
         EndpointAddress address, ClusterContext cluster, Action<ConnectAttempt> onConnectAttempt, bool takesLargeAnswers = false)
     {
-        CredentialsVersion = cluster.Credentials.Version; // before the credentials: if they change in between, the link counts as old
+        // Read the version first, so that a concurrent change marks this connection as outdated.
+        CredentialsVersion = cluster.Credentials.Version;
         var tls = address.IsTls ? cluster.Credentials.Tls : null;
         Certificate = tls?.Certificate;
         Connection = new GrpcConnection(address.Uri, tls, cluster.Probe.ConnectTimeout, onConnectAttempt, cluster.Time)
@@ -38,23 +39,23 @@ internal sealed class EndpointLink : IDisposable
 
     public TimeSpan OpenedAt { get; }
 
-    /// <summary>Which <see cref="ClusterCredentials.Version"/> it was opened with.</summary>
+    /// <summary>The <see cref="ClusterCredentials.Version"/> that this connection was created with.</summary>
     public int CredentialsVersion { get; }
 
-    /// <summary>Our own; null when none is used.</summary>
+    /// <summary>The client certificate, or null if none is used.</summary>
     public ShownCertificate? Certificate { get; }
 
-    /// <summary>Cancelled when the link is replaced: what would run on it without end moves to its successor.</summary>
+    /// <summary>Canceled when this connection is retired, so that long-running streams can move to its replacement.</summary>
     public CancellationToken Retired { get; }
 
-    /// <summary>The owner's last word: the link goes when the calls that use it have ended.</summary>
+    /// <summary>Releases the owner's reference. The connection closes after its pending calls complete.</summary>
     public void Retire()
     {
         _retired.Cancel();
         Dispose();
     }
 
-    /// <summary>Keeps the link alive until <see cref="Dispose"/>. False: it is retired and already gone.</summary>
+    /// <summary>Adds a reference, which <see cref="Dispose"/> releases. Returns false if the connection is already closed.</summary>
     public bool TryUse()
     {
         var uses = Volatile.Read(ref _uses);
@@ -72,7 +73,7 @@ internal sealed class EndpointLink : IDisposable
         return false;
     }
 
-    /// <summary>Ends one use. Of a link that is gone it means nothing.</summary>
+    /// <summary>Releases one reference. It has no effect if the connection is already closed.</summary>
     public void Dispose()
     {
         if (Interlocked.Decrement(ref _uses) == 0)

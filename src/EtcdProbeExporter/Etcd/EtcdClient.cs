@@ -9,26 +9,29 @@ using dotnet_etcd.interfaces;
 namespace EtcdProbeExporter.Etcd;
 
 /// <summary>
-/// The calls of one endpoint, on one connection, each tried once. Failures come back as values; only cancellation by the caller throws.
+/// Calls the etcd API of one endpoint over one connection. Calls are not retried, except once after a rejected auth token. Failures are
+/// returned as results, and cancellation by the caller is thrown.
 /// </summary>
 internal sealed class EtcdClient(GrpcConnection connection, Login? login, TimeProvider time)
 {
     private static readonly Metadata RequiresLeader = new() { { "hasleader", "true" } };
 
-    /// <summary>etcd's Range (etcdserver/etcdserverpb/rpc.proto), whose answer is received to its end and not looked at.</summary>
+    /// <summary>
+    /// The Range method (etcdserver/etcdserverpb/rpc.proto) with a marshaller that receives the full response but does not parse it.
+    /// </summary>
     private static readonly Method<RangeRequest, Empty> DiscardedRange = new(
         MethodType.Unary, "etcdserverpb.KV", "Range", Whole(RangeRequest.Parser), new(static (_, _) => { }, static _ => new Empty()));
 
     /// <summary>
-    /// etcd has a stream for renewals of a lease, and the library a client of it. A stream that ends with its first message is the same on
-    /// the wire as a call with one request, and that leaves in one packet and not in three.
+    /// LeaseKeepAlive as a unary method. etcd and the client library define it as a stream, but a stream that ends after one message is
+    /// identical on the wire. The unary form is sent in one packet instead of three.
     /// </summary>
     private static readonly Method<LeaseKeepAliveRequest, LeaseKeepAliveResponse> OneRenewal = new(
         MethodType.Unary, "etcdserverpb.Lease", "LeaseKeepAlive",
         Whole(LeaseKeepAliveRequest.Parser), Whole(LeaseKeepAliveResponse.Parser));
 
     private readonly IConnection _etcd = new dotnet_etcd.EtcdClient(connection.Invoker).GetConnection();
-    private Metadata? _headers; // of the newest token
+    private Metadata? _headers; // Cached for the latest token.
 
     /// <summary>See <see cref="GrpcConnection.Connections"/>.</summary>
     public int Connections => connection.Connections;
@@ -36,21 +39,26 @@ internal sealed class EtcdClient(GrpcConnection connection, Login? login, TimePr
     /// <inheritdoc cref="Silence.HeardAt"/>
     public TimeSpan? HeardAt => connection.HeardAt;
 
-    /// <summary>The newest connection, by a number that no other connection of the process has; 0 before the first.</summary>
+    /// <summary>A hash that identifies the latest connection within this process, or 0 before the first connection.</summary>
     public int ConnectionNumber =>
         connection.Connections is 0 ? 0 : HashCode.Combine(RuntimeHelpers.GetHashCode(connection), connection.Connections);
 
-    /// <summary>Which cluster was found at the end of which connection, by the newest question; null before that.</summary>
+    /// <summary>
+    /// The result of the latest cluster ID check: the connection number and the ID that it returned. The value is null before the first
+    /// check.
+    /// </summary>
     public (int Connection, ulong ClusterId)? Found { get; set; }
 
-    /// <param name="onlyOn">The connection to write to: on another one nothing is sent, see <see cref="GrpcConnection.NotSent"/>.</param>
+    /// <param name="onlyOn">
+    /// The number of the connection to use. On any other connection, the call fails with <see cref="GrpcConnection.NotSent"/>.
+    /// </param>
     public Task<GrpcCallResult<PutResponse>> PutAsync(
         ByteString key, ByteString value, int onlyOn, TimeSpan timeout, CancellationToken cancellationToken) =>
         CallAsync(_etcd.KVClient.PutAsync, new PutRequest { Key = key, Value = value }, timeout, cancellationToken, onlyOn);
 
     /// <summary>
-    /// A put that is never carried out: a transaction whose comparison is never true (no key has a negative version) and whose success
-    /// branch holds the put. It is proposed, fsynced by a quorum and applied as any write, and changes neither revision nor keyspace.
+    /// Sends a transaction whose put never executes, because its comparison is always false (no key has a negative version). Like any
+    /// write, it is proposed, fsynced by a quorum and applied, but it changes neither the revision nor the keyspace.
     /// </summary>
     public Task<GrpcCallResult<TxnResponse>> CommitNothingAsync(
         ByteString key, ByteString value, int onlyOn, TimeSpan timeout, CancellationToken cancellationToken)
@@ -60,8 +68,9 @@ internal sealed class EtcdClient(GrpcConnection connection, Login? login, TimePr
     }
 
     /// <summary>
-    /// The put of Kubernetes (k8s.io/apiserver pkg/storage/etcd3/store.go): made if the key's last change is at <paramref name="changed"/>
-    /// (0: there is no key), and else answered with the key as it is.
+    /// Performs the conditional put that Kubernetes uses (k8s.io/apiserver pkg/storage/etcd3/store.go). The put executes if the key's mod
+    /// revision equals <paramref name="changed"/>, where 0 means that the key does not exist. Otherwise the response contains the current
+    /// key.
     /// </summary>
     public Task<GrpcCallResult<TxnResponse>> PutIfUnchangedAsync(
         ByteString key, ByteString value, long changed, int onlyOn, TimeSpan timeout, CancellationToken cancellationToken)
@@ -77,7 +86,9 @@ internal sealed class EtcdClient(GrpcConnection connection, Login? login, TimePr
         return CallAsync(_etcd.KVClient.TxnAsync, txn, timeout, cancellationToken, onlyOn);
     }
 
-    /// <param name="serializable">True: this member's own data, perhaps old. False: confirmed with a quorum (ReadIndex).</param>
+    /// <param name="serializable">
+    /// True to read the member's local data, which may be stale. False for a linearizable read (ReadIndex).
+    /// </param>
     public Task<GrpcCallResult<RangeResponse>> GetAsync(
         ByteString key, bool serializable, TimeSpan timeout, CancellationToken cancellationToken) =>
         CallAsync(
@@ -87,8 +98,8 @@ internal sealed class EtcdClient(GrpcConnection connection, Login? login, TimePr
             cancellationToken);
 
     /// <summary>
-    /// Reads keys from one to before another, with their values, out of this member's own data, and keeps nothing of them: dotnet-etcd
-    /// would make an object of each.
+    /// Performs a serializable read of a key range, excluding the end key, and discards the keys and values. dotnet-etcd would allocate an
+    /// object for each key.
     /// </summary>
     public Task<GrpcCallResult<Empty>> ReadRangeAsync(
         ByteString from, ByteString end, int atMost, TimeSpan timeout, CancellationToken cancellationToken) =>
@@ -99,9 +110,9 @@ internal sealed class EtcdClient(GrpcConnection connection, Login? login, TimePr
             cancellationToken);
 
     /// <summary>
-    /// A member that withholds its status from us still says when it sees no leader: a call that requires one is refused for that before
-    /// anything else is looked at (etcd server/etcdserver/api/v3rpc/interceptor.go). Not required at first: a member that shows its status
-    /// shows it without a leader as well.
+    /// Requests the member's status. If access is denied, a second request that requires a leader can still detect leader loss, because
+    /// etcd checks for a leader before anything else (etcd server/etcdserver/api/v3rpc/interceptor.go). The first request does not require
+    /// a leader, so that a member without one still returns its status.
     /// </summary>
     public async Task<GrpcCallResult<StatusResponse>> StatusAsync(TimeSpan timeout, CancellationToken cancellationToken)
     {
@@ -121,7 +132,7 @@ internal sealed class EtcdClient(GrpcConnection connection, Login? login, TimePr
         return !second.IsOk && FailureReasons.Classify(second.Failure) == FailureReason.NoLeader ? second : answer;
     }
 
-    /// <summary>The member list as this member has it, from its memory: no quorum, no disk lock.</summary>
+    /// <summary>Returns the member's in-memory member list, which needs neither a quorum nor a disk lock.</summary>
     public Task<GrpcCallResult<MemberListResponse>> LocalMemberListAsync(TimeSpan timeout, CancellationToken cancellationToken) =>
         CallAsync(
             _etcd.ClusterClient.MemberListAsync,
@@ -130,13 +141,15 @@ internal sealed class EtcdClient(GrpcConnection connection, Login? login, TimePr
             cancellationToken,
             goesWithoutLogin: true);
 
-    /// <summary>Expensive for the member (scans all keys up to <paramref name="revision"/>): rarely, and one member at a time.</summary>
+    /// <summary>
+    /// Hashes all keys up to <paramref name="revision"/>. The scan is expensive, so call this rarely and on one member at a time.
+    /// </summary>
     public Task<GrpcCallResult<HashKVResponse>> HashKVAsync(long revision, TimeSpan timeout, CancellationToken cancellationToken) =>
         CallAsync(_etcd.MaintenanceClient.HashKVAsync, new HashKVRequest { Revision = revision }, timeout, cancellationToken);
 
     /// <summary>
-    /// Opens a watch on one key, from <paramref name="startRevision"/> (0: from now). The first message says whether it was created.
-    /// Further requests are sent as <paramref name="more"/> yields them.
+    /// Opens a watch on one key, starting at <paramref name="startRevision"/> or at the current revision if that is 0. The first response
+    /// reports whether the watch was created. Additional requests are sent as <paramref name="more"/> yields them.
     /// </summary>
     public async Task<GrpcCallResult<GrpcStream<WatchResponse>>> WatchAsync(
         ByteString key, long startRevision, TimeSpan openTimeout, CancellationToken cancellationToken,
@@ -154,7 +167,7 @@ internal sealed class EtcdClient(GrpcConnection connection, Login? login, TimePr
         return await connection.OpenStreamAsync(_etcd.WatchClient.Watch, create, left, headers, cancellationToken, more);
     }
 
-    /// <summary>A lease without keys: one entry in the log, and one when it ends.</summary>
+    /// <summary>Grants a lease without keys. This costs one raft entry now and another when the lease ends.</summary>
     public Task<GrpcCallResult<LeaseGrantResponse>> GrantLeaseAsync(
         TimeSpan life, int onlyOn, TimeSpan timeout, CancellationToken cancellationToken)
     {
@@ -162,7 +175,7 @@ internal sealed class EtcdClient(GrpcConnection connection, Login? login, TimePr
         return CallAsync(_etcd.LeaseClient.LeaseGrantAsync, request, timeout, cancellationToken, onlyOn);
     }
 
-    /// <summary>One renewal. Its TTL is 0 of a lease that is gone.</summary>
+    /// <summary>Renews a lease once. The TTL in the response is 0 if the lease no longer exists.</summary>
     public Task<GrpcCallResult<LeaseKeepAliveResponse>> KeepLeaseAliveAsync(
         long id, TimeSpan timeout, CancellationToken cancellationToken) =>
         CallAsync(
@@ -193,8 +206,9 @@ internal sealed class EtcdClient(GrpcConnection connection, Login? login, TimePr
 
     /// <param name="onlyOn">See <see cref="PutAsync"/>.</param>
     /// <param name="goesWithoutLogin">
-    /// A login is a raft entry: where no quorum is, it hangs as writes do, and a member that answers from its memory would look frozen.
-    /// Such a call waits half of its time for the token and goes without it then. Releases since 2026 refuse it, which is an answer too.
+    /// True to wait only half of the timeout for a token and then send the call without one. Authentication is a raft entry and hangs
+    /// without a quorum, which would make a member that can respond from memory appear frozen. etcd releases since 2026 reject the
+    /// unauthenticated call, but the rejection still shows that the member is responsive.
     /// </param>
     private Task<GrpcCallResult<TResponse>> CallAsync<TRequest, TResponse>(
         Func<TRequest, CallOptions, AsyncUnaryCall<TResponse>> method, TRequest request, TimeSpan timeout,
@@ -231,9 +245,9 @@ internal sealed class EtcdClient(GrpcConnection connection, Login? login, TimePr
                 login.Reject(token.Value);
             }
 
-            // The second is not a retry of the probe: a rejected token means that the member refused to look at the request. JWT tokens
-            // expire every five minutes, and a simple token is lost when its member restarts; etcd's own client logs in again as well
-            // (client/v3/retry_interceptor.go).
+            // The second attempt does not count as a probe retry, because a member does not process a request whose token it rejects. JWT
+            // tokens expire every five minutes, and a simple token is lost when its member restarts. etcd's own client also
+            // re-authenticates (client/v3/retry_interceptor.go).
             if (isSecond)
             {
                 return result;

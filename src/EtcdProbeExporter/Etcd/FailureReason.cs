@@ -5,7 +5,7 @@ using Grpc.Core;
 namespace EtcdProbeExporter.Etcd;
 
 /// <summary>
-/// Why a probe failed: the closed set of the label <c>reason</c>. Order is that of the label values in the documentation.
+/// The reason why a probe failed. The names are the complete set of values of the <c>reason</c> label, in the documented order.
 /// </summary>
 internal enum FailureReason : byte
 {
@@ -25,27 +25,27 @@ internal enum FailureReason : byte
     ClusterMismatch,
     Protocol,
 
-    /// <summary>A defect of this program: the probe failed, nothing is known of etcd.</summary>
+    /// <summary>The probe failed because of a bug in the exporter, so the result says nothing about etcd.</summary>
     Internal,
     Other,
 }
 
-/// <summary>gRPC failure to reason, as a pure table, and the label value of each reason.</summary>
+/// <summary>Maps gRPC failures to failure reasons.</summary>
 internal static class FailureReasons
 {
-    // See EtcdErrors. Matched by the start of the text, because releases append details. First match wins.
+    // See EtcdErrors. Messages are matched by prefix, because etcd releases append details. The first match wins.
     private static readonly (string Text, FailureReason Reason)[] Texts =
     [
         (EtcdErrors.NoLeader, FailureReason.NoLeader),
         ("etcdserver: leader changed", FailureReason.LeaderChanged),
-        ("raft proposal dropped", FailureReason.LeaderChanged), // raft's own text, sent as UNKNOWN during a leader transfer
-        ("etcdserver: request timed out", FailureReason.Timeout), // also the start of its "possibly due to" variants
+        ("raft proposal dropped", FailureReason.LeaderChanged), // This raft error is sent as UNKNOWN during a leader transfer.
+        ("etcdserver: request timed out", FailureReason.Timeout), // This also matches the "possibly due to" variants.
         ("etcdserver: server stopped", FailureReason.Unavailable),
         ("etcdserver: unhealthy cluster", FailureReason.Unavailable),
         ("etcdserver: not capable", FailureReason.Unavailable),
         ("etcdserver: rpc not supported for learner", FailureReason.Learner),
         ("etcdserver: mvcc: database space exceeded", FailureReason.NoSpace),
-        ("etcdserver: too many requests", FailureReason.TooManyRequests), // UNKNOWN on the wire: only the text says so
+        ("etcdserver: too many requests", FailureReason.TooManyRequests), // The code is UNKNOWN, so only the text identifies it.
         ("etcdserver: corrupt cluster", FailureReason.Corrupt),
         (EtcdErrors.PermissionDenied, FailureReason.PermissionDenied),
         (EtcdErrors.AuthFailed, FailureReason.Unauthenticated),
@@ -65,19 +65,19 @@ internal static class FailureReasons
         GrpcFailureKind.Tls => FailureReason.Tls,
         GrpcFailureKind.ConnectionLost => FailureReason.Unavailable,
         GrpcFailureKind.Reset => FromReset(failure.Code),
-        // A proxy's 502, 503 or 504 says that no member was there; any other HTTP answer says that this is not etcd.
+        // HTTP 502, 503 or 504 means that a proxy has no member available. Any other HTTP response means that the server is not etcd.
         GrpcFailureKind.Protocol => failure.Code == StatusCode.Unavailable ? FailureReason.Unavailable : FailureReason.Protocol,
         _ => FromAnswer(failure),
     };
 
     /// <summary>
-    /// Of Status: the member answers, and does not show us its status. That it sees no leader is what it says even then, see
-    /// <see cref="EtcdClient.StatusAsync"/>.
+    /// Returns whether a failed Status call means that the member responded but denied access. NoLeader is included, because Status reports
+    /// it only after a denial; see <see cref="EtcdClient.StatusAsync"/>.
     /// </summary>
     public static bool IsWithheld(this FailureReason? reason) =>
         reason is FailureReason.PermissionDenied or FailureReason.Unauthenticated or FailureReason.NoLeader;
 
-    /// <summary>It shows no life: there was no answer, for whatever reason.</summary>
+    /// <summary>Returns whether the failure means that the member did not respond, whatever the cause.</summary>
     public static bool IsSilence(this FailureReason? reason) =>
         reason is FailureReason.Timeout or FailureReason.Connect or FailureReason.Dns or FailureReason.Tls or FailureReason.Unavailable;
 
@@ -98,7 +98,7 @@ internal static class FailureReasons
             StatusCode.Unauthenticated => FailureReason.Unauthenticated,
             StatusCode.PermissionDenied => FailureReason.PermissionDenied,
             StatusCode.DataLoss => FailureReason.Corrupt,
-            StatusCode.Unimplemented or StatusCode.Internal => FailureReason.Protocol, // an HTTP/2 server that is not etcd
+            StatusCode.Unimplemented or StatusCode.Internal => FailureReason.Protocol, // The server uses HTTP/2 but is not etcd.
             _ => FailureReason.Other,
         };
     }
@@ -112,7 +112,7 @@ internal static class FailureReasons
 }
 
 /// <summary>
-/// Error texts of etcd that are matched. The text is the stable key, the gRPC code moved between releases
+/// The etcd error messages that the exporter recognizes. The messages are stable, whereas the gRPC codes have changed between releases
 /// (etcd-io/etcd api/v3rpc/rpctypes/error.go, 3.4 to 3.6).
 /// </summary>
 internal static class EtcdErrors
@@ -126,14 +126,14 @@ internal static class EtcdErrors
     public const string AuthNotEnabled = "etcdserver: authentication is not enabled";
     public const string Compacted = "etcdserver: mvcc: required revision has been compacted";
 
-    // kine's, which has neither a code nor a prefix in common (k3s-io/kine pkg/server/kv.go and limited.go); the details behind them
-    // repeat the request
+    // These kine errors share neither a status code nor a prefix (k3s-io/kine pkg/server/kv.go and limited.go). The details that follow
+    // them repeat the request.
     private static readonly string[] Unsupported =
         ["put is not supported", "unsupported transaction", "etcdserver: unsupported operations in txn request"];
 
     /// <summary>
-    /// In which words the server says that it does not have what was called; null: it says something else. No release of etcd says so of
-    /// anything that is called here.
+    /// Returns the server's message if it does not support the operation, or null for any other failure. Every etcd release supports all
+    /// operations that the exporter uses.
     /// </summary>
     public static string? UnsupportedBy(GrpcFailure failure) =>
         failure.Kind != GrpcFailureKind.Status ? null
@@ -142,12 +142,12 @@ internal static class EtcdErrors
 }
 
 /// <summary>
-/// Why the server has ended a watch. It says so in a message, not in a status: an error of etcd's with gRPC's words before it, or nothing
-/// but the revision where its history begins.
+/// Converts the server's cancellation of a watch to a failure. etcd reports the cause in a watch response instead of a gRPC status. The
+/// response has either an etcd error, which may have a gRPC prefix, or only the compact revision.
 /// </summary>
 internal static class WatchEnd
 {
-    // Go's status.Error: "rpc error: code = Unauthenticated desc = etcdserver: …"
+    // Go's status.Error has the format "rpc error: code = Unauthenticated desc = etcdserver: …".
     private const string Start = "rpc error: code = ";
     private const string BeforeText = " desc = ";
 

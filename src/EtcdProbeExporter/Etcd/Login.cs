@@ -5,24 +5,27 @@ using Etcdserverpb;
 namespace EtcdProbeExporter.Etcd;
 
 /// <summary>
-/// The auth token of one endpoint: fetched once, shared by all calls, fetched anew when the member rejects it. A login costs etcd a bcrypt
-/// (tens of milliseconds of CPU, seconds where there is none to spare) and a raft entry, so there is one at a time, and after one that etcd
-/// refused a pause, for as long as the password stays the same. One that outlasts the call that wanted it still serves the next.
+/// Obtains and caches the auth token of one endpoint. All calls share the token until the member rejects it. Authentication costs etcd a
+/// raft entry and a bcrypt hash, which takes tens of milliseconds of CPU, or seconds on a busy host. Concurrent callers therefore share one
+/// attempt, and a rejected attempt is followed by a delay unless the password changes. If an attempt outlasts the call that started it, the
+/// next call uses its token.
 /// </summary>
-/// <param name="password">The password at this moment; throws nothing.</param>
+/// <param name="password">Returns the current password. It must not throw.</param>
 internal sealed class Login(string user, Func<string> password, TimeProvider time)
 {
     private static readonly TimeSpan PauseAfterFailure = TimeSpan.FromSeconds(5);
 
-    /// <summary>After an error that may be over at any moment, such as an election.</summary>
+    /// <summary>The delay after a transient error, such as one caused by an election.</summary>
     private static readonly TimeSpan PauseAfterPassingError = TimeSpan.FromSeconds(1);
 
-    /// <summary>What etcd did not answer by then, it will not: it gives a raft entry up after seven seconds.</summary>
+    /// <summary>
+    /// The timeout of one Authenticate call. etcd abandons a proposal after seven seconds, so waiting longer would not help.
+    /// </summary>
     private static readonly TimeSpan Longest = TimeSpan.FromSeconds(10);
 
     /// <summary>
-    /// Not more often is another login begun beside one that is silent: a quorum may have come back since, and etcd forgets what was
-    /// proposed to none.
+    /// The minimum time before a second attempt starts alongside one that is still pending. Quorum may have been restored in the meantime,
+    /// and etcd drops proposals that were made without it.
     /// </summary>
     private static readonly TimeSpan ShortestPatience = TimeSpan.FromSeconds(1);
 
@@ -35,7 +38,9 @@ internal sealed class Login(string user, Func<string> password, TimeProvider tim
     private string? _refused;
     private long _failedAt;
 
-    /// <summary>The token (empty when the cluster has auth switched off) or why there is none.</summary>
+    /// <summary>
+    /// Returns the token, or the failure that prevented authentication. The token is empty if authentication is disabled.
+    /// </summary>
     public async Task<(string? Token, GrpcFailure? Failure)> TokenAsync(
         GrpcConnection connection, TimeSpan timeout, CancellationToken cancellationToken)
     {
@@ -67,11 +72,14 @@ internal sealed class Login(string user, Func<string> password, TimeProvider tim
     }
 
     /// <summary>
-    /// Forgets <paramref name="token"/>, as <see cref="TokenAsync"/> returned it, if it is still the current one: the same object.
+    /// Discards <paramref name="token"/> if it is still the current token. Tokens are compared by reference, so pass the instance that
+    /// <see cref="TokenAsync"/> returned.
     /// </summary>
     public void Reject(string token) => Interlocked.CompareExchange(ref _token, null, token);
 
-    /// <summary>Whether a member refused a call because of its token: nothing was done, and a new login may help.</summary>
+    /// <summary>
+    /// Returns whether the member rejected a call because of its token. The call had no effect, and re-authenticating may help.
+    /// </summary>
     public static bool IsTokenRejected(GrpcFailure failure) =>
         failure.Kind == GrpcFailureKind.Status
         && (failure.Detail.StartsWith(EtcdErrors.InvalidAuthToken, StringComparison.Ordinal)
@@ -83,7 +91,7 @@ internal sealed class Login(string user, Func<string> password, TimeProvider tim
             ? PauseAfterFailure
             : PauseAfterPassingError;
 
-    /// <summary>What the next login that ends brings, or what the last one ended with while its pause lasts.</summary>
+    /// <summary>Returns the result of the next attempt to complete, or the previous failure while its retry delay is in effect.</summary>
     private Task<(string? Token, GrpcFailure? Failure)> LogInAsync(GrpcConnection connection, TimeSpan timeout)
     {
         lock (_lock)
@@ -98,7 +106,7 @@ internal sealed class Login(string user, Func<string> password, TimeProvider tim
                 return _awaited.Task;
             }
 
-            // A new password is worth a try at once.
+            // A changed password skips the retry delay.
             if (_failure is { } recent && _refused == password() && time.GetElapsedTime(_failedAt) < PauseAfter(recent))
             {
                 return Task.FromResult<(string?, GrpcFailure?)>((null, recent));
@@ -111,10 +119,12 @@ internal sealed class Login(string user, Func<string> password, TimeProvider tim
         }
     }
 
-    /// <summary>Whichever login brings a token serves all calls; why there is none, the newest one says.</summary>
+    /// <summary>
+    /// Makes one attempt. A token from any attempt completes all waiting calls, but only the latest attempt reports a failure.
+    /// </summary>
     private async Task AuthenticateAsync(GrpcConnection connection, int number)
     {
-        await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding); // out of the lock
+        await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding); // Continue outside the caller's lock.
         try
         {
             var tried = password();
@@ -125,14 +135,14 @@ internal sealed class Login(string user, Func<string> password, TimeProvider tim
             {
                 if (answer.IsOk || answer.Failure.Detail.StartsWith(EtcdErrors.AuthNotEnabled, StringComparison.Ordinal))
                 {
-                    // As etcd's own client does: a user name is harmless where auth is off.
+                    // As in etcd's own client, a user name is not an error if authentication is disabled.
                     _token = answer.IsOk ? answer.Message.Token : "";
                     _failure = null;
                     End(waiting => waiting.SetResult((_token, null)));
                 }
                 else if (number == _newest)
                 {
-                    // A login without an answer is tried again at once.
+                    // An attempt that received no response can be retried immediately.
                     _failure = answer.Failure.Kind == GrpcFailureKind.Status ? answer.Failure : null;
                     _refused = tried;
                     _failedAt = time.GetTimestamp();
@@ -144,7 +154,7 @@ internal sealed class Login(string user, Func<string> password, TimeProvider tim
         {
             lock (_lock)
             {
-                End(waiting => waiting.SetException(e)); // a defect of ours, for the supervisor of the call
+                End(waiting => waiting.SetException(e)); // This is a bug in the exporter. The caller's error boundary reports it.
             }
         }
     }

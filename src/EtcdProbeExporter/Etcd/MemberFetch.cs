@@ -8,12 +8,14 @@ using EtcdProbeExporter.Settings;
 namespace EtcdProbeExporter.Etcd;
 
 /// <summary>
-/// A member's answer whose headers are here and whose body is still to be read. A connection per fetch: four handshakes a minute cost
-/// nothing, and renewed certificate files always count.
+/// A response from a member's metrics endpoint whose headers have been received and whose body has not been read. Each fetch opens a new
+/// connection. Four handshakes per minute are negligible, and renewed certificates take effect immediately.
 /// </summary>
 internal sealed class MemberFetch : IDisposable
 {
-    /// <summary>etcd's exposition is some 200 kB; what is a hundred times that is not etcd's.</summary>
+    /// <summary>
+    /// The maximum body size, in bytes. etcd's metrics are about 200 kB, so a response about 100 times that size is not from etcd.
+    /// </summary>
     public const int LargestBody = 16 * 1024 * 1024;
 
     private const int LongestType = 256;
@@ -34,27 +36,27 @@ internal sealed class MemberFetch : IDisposable
             : null;
     }
 
-    /// <summary>Why this is no answer that could be passed on; null: it is one.</summary>
+    /// <summary>The reason why the response cannot be forwarded, or null if it is valid.</summary>
     public string? Objection { get; }
 
     public string ContentType { get; }
 
-    /// <summary>gzip is not asked for, and a member that sends it all the same is passed on with that said.</summary>
+    /// <summary>The encoding to forward, or null if there is none. gzip is never requested, but a member may still send it.</summary>
     public string? ContentEncoding { get; }
 
-    /// <summary>Null when the member did not say.</summary>
+    /// <summary>The content length, or null if the member did not send one.</summary>
     public long? Length { get; }
 
     public Stream Body { get; }
 
-    /// <param name="cluster">Says where its members serve their metrics, and has the identity that is shown where that is https.</param>
-    /// <param name="accept">Which formats are wanted; empty: whatever there is.</param>
+    /// <param name="cluster">Provides the metrics URL of the members and the TLS credentials for https.</param>
+    /// <param name="accept">The value of the Accept header, or an empty string to accept any format.</param>
     public static async Task<MemberFetch> StartAsync(
         ClusterContext cluster, EndpointAddress endpoint, string accept, CancellationToken cancellationToken)
     {
         var url = MetricsUrlTemplate.Resolve(cluster.Configuration, endpoint);
         var tls = url.Scheme == Uri.UriSchemeHttps ? cluster.Credentials.Tls.ToOptions(url.Host) : null;
-        tls?.ApplicationProtocols = [SslApplicationProtocol.Http11]; // a plain GET, also where metrics have a listener of their own
+        tls?.ApplicationProtocols = [SslApplicationProtocol.Http11]; // HTTP/1.1 also works with a dedicated metrics listener.
         var http = PlainHttp.Client(tls, Timeout.InfiniteTimeSpan);
         HttpResponseMessage? answer = null;
         try
@@ -82,7 +84,9 @@ internal sealed class MemberFetch : IDisposable
         _http.Dispose();
     }
 
-    /// <summary>What a member may call its metrics. Anything else could make a browser take them for a page of ours.</summary>
+    /// <summary>
+    /// Allows only metrics content types. With any other type, a browser could render the response as one of the exporter's pages.
+    /// </summary>
     private static string TypeOf(MediaTypeHeaderValue? said) =>
         said?.MediaType?.ToLowerInvariant() is "text/plain" or "application/openmetrics-text" or "application/vnd.google.protobuf"
         && said.ToString() is { Length: <= LongestType } text
@@ -90,7 +94,7 @@ internal sealed class MemberFetch : IDisposable
             : "text/plain; charset=utf-8";
 }
 
-/// <summary>The lines of a member's own metrics, one after the other, in a block of fixed size whatever the member sends.</summary>
+/// <summary>Reads a member's metrics line by line, using a fixed-size buffer regardless of what the member sends.</summary>
 internal static class MetricLines
 {
     private const int BlockSize = 64 * 1024;
@@ -99,7 +103,9 @@ internal static class MetricLines
 
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
 
-    /// <summary>Asks the member behind an endpoint. Returns what it said, or why that could not be read.</summary>
+    /// <summary>
+    /// Fetches the metrics of the member behind an endpoint. Returns the sample, or an error message if the fetch failed.
+    /// </summary>
     public static async Task<(MemberReading? Reading, string Objection)> AskAsync(
         ClusterContext cluster, EndpointAddress endpoint, CancellationToken cancellationToken)
     {
@@ -123,13 +129,13 @@ internal static class MetricLines
         }
         catch (Exception e) when (e is HttpRequestException or IOException)
         {
-            var why = (e.InnerException ?? e).Message; // may hold what the peer wrote
+            var why = (e.InnerException ?? e).Message; // This may contain text from the server.
             return (null, why[..Math.Min(why.Length, LongestObjection)]);
         }
     }
 
-    /// <param name="take">Gets each line, without its end.</param>
-    /// <exception cref="IOException">The member broke off, or says more than a member's metrics hold.</exception>
+    /// <param name="take">Receives each line without its line terminator.</param>
+    /// <exception cref="IOException">The response was truncated, or the response or one of its lines exceeds the size limit.</exception>
     public static async Task ReadAsync(Stream body, Action<ReadOnlySpan<byte>> take, CancellationToken cancellationToken)
     {
         using var block = MemoryPool<byte>.Shared.Rent(BlockSize);
@@ -147,7 +153,9 @@ internal static class MetricLines
         take(block.Memory.Span[..kept]);
     }
 
-    /// <summary>Moves what is behind the last line's end to the front. Returns how much that is.</summary>
+    /// <summary>
+    /// Processes the complete lines and moves the remaining bytes to the start of the buffer. Returns the number of remaining bytes.
+    /// </summary>
     private static int Split(Span<byte> block, Action<ReadOnlySpan<byte>> take)
     {
         var rest = block;

@@ -4,39 +4,45 @@ using System.Collections.ObjectModel;
 namespace EtcdProbeExporter.Etcd;
 
 /// <summary>
-/// What a member's own metrics say at one moment; they are answered from memory, also while log, database and Status hang.
+/// A sample of a member's own metrics. etcd serves them from memory, so they are available even when the WAL, the backend or Status hangs.
 /// </summary>
-/// <param name="At">When they were asked for, on the monotonic clock.</param>
-/// <param name="IsDefragmenting"><c>etcd_disk_defrag_inflight</c>.</param>
-/// <param name="LogSyncs"><c>etcd_disk_wal_fsync_duration_seconds_count</c>: syncs of the log that have ended.</param>
+/// <param name="At">The monotonic time at which the metrics were requested.</param>
+/// <param name="IsDefragmenting">The value of <c>etcd_disk_defrag_inflight</c>, or null if the metric is absent.</param>
+/// <param name="LogSyncs">The number of completed WAL fsyncs (<c>etcd_disk_wal_fsync_duration_seconds_count</c>).</param>
 internal sealed record MemberReading(TimeSpan At, bool? IsDefragmenting, double LogSyncs)
 {
-    /// <summary>How far its own log is committed. It goes on where etcd runs with --unsafe-no-fsync, and no sync is counted.</summary>
+    /// <summary>
+    /// The value of <c>etcd_server_proposals_committed_total</c>. It also advances with --unsafe-no-fsync, when no fsyncs are counted.
+    /// </summary>
     public double Committed { get; init; }
 
     /// <summary>
-    /// <c>etcd_server_slow_read_indexes_total</c>: reads that got no answer from the leader. It is counted behind a line of the log, so it
-    /// stands still where nobody takes that (etcd server/etcdserver/v3_server.go, requestCurrentIndex).
+    /// The number of reads that got no response from the leader (<c>etcd_server_slow_read_indexes_total</c>). etcd increments the counter
+    /// after it logs a line, so it stops advancing if log output is blocked (etcd server/etcdserver/v3_server.go, requestCurrentIndex).
     /// </summary>
     public double SlowReads { get; init; }
 
-    /// <summary>Syncs of the log and commits of the database that took more than 64 ms, an edge of both histograms.</summary>
+    /// <summary>
+    /// The number of WAL fsyncs and backend commits that took more than 64 ms, which is a bucket bound in both histograms.
+    /// </summary>
     public double SlowSyncs { get; init; }
 
-    /// <summary><c>etcd_network_peer_sent_bytes_total</c>, for each other member.</summary>
+    /// <summary>The value of <c>etcd_network_peer_sent_bytes_total</c> for each peer.</summary>
     public IReadOnlyList<double> SentToPeers { get; init; } = [];
 
-    /// <summary><c>etcd_network_peer_received_bytes_total</c>, by the id of who sent them.</summary>
+    /// <summary>The values of <c>etcd_network_peer_received_bytes_total</c>, keyed by the member ID of the sender.</summary>
     public IReadOnlyDictionary<ulong, double> ReceivedFromPeers { get; init; } = ReadOnlyDictionary<ulong, double>.Empty;
 
     /// <summary>
-    /// Bytes a second: answers to ten heartbeats are some 400, and what holds connections open differs by 40 at most (measured on 3.6).
+    /// The rate that separates heartbeat traffic from idle traffic. Responses to ten heartbeats per second take about 400 bytes, and
+    /// keepalive traffic differs between peers by at most 40 bytes per second (measured on 3.6).
     /// </summary>
     private const double MoreThanIdle = 60;
 
     /// <summary>
-    /// Whether it answered a leader since the other reading. A follower answers heartbeats only when its log has taken what came before
-    /// (etcd server/etcdserver/raft.go), so one whose disk hangs sends every member the same: the few bytes that hold a connection open.
+    /// Returns whether the member responded to a leader since the other sample. A follower responds to heartbeats only after its WAL has
+    /// accepted the preceding entries (etcd server/etcdserver/raft.go). A member with a hung disk therefore sends only keepalive traffic,
+    /// which is the same for every peer.
     /// </summary>
     public bool HasAnsweredSince(MemberReading other)
     {
@@ -49,15 +55,15 @@ internal sealed record MemberReading(TimeSpan At, bool? IsDefragmenting, double 
         return sent.Max() - sent.Min() > MoreThanIdle * (At - other.At).TotalSeconds;
     }
 
-    /// <summary>Whether the heartbeats of that member have arrived since the other reading, taken in or not.</summary>
+    /// <summary>Returns whether the leader's heartbeats arrived since the other sample, whether or not the member processed them.</summary>
     public bool HasHeardSince(MemberReading other, ulong leader) =>
         ReceivedFromPeers.GetValueOrDefault(leader) - other.ReceivedFromPeers.GetValueOrDefault(leader)
         > MoreThanIdle * (At - other.At).TotalSeconds;
 
-    /// <summary>Whether its log went on since the other reading.</summary>
+    /// <summary>Returns whether the WAL advanced since the other sample.</summary>
     public bool HasWrittenSince(MemberReading other) => LogSyncs > other.LogSyncs || Committed > other.Committed;
 
-    /// <summary>Collects the lines that matter from an exposition in text.</summary>
+    /// <summary>Builds a sample from lines in the Prometheus text format.</summary>
     internal sealed class Reader
     {
         private bool? _defragmenting;
@@ -90,7 +96,7 @@ internal sealed record MemberReading(TimeSpan At, bool? IsDefragmenting, double 
             }
         }
 
-        /// <summary>Null: these are not the metrics of an etcd member.</summary>
+        /// <summary>Returns the sample, or null if the lines are not the metrics of an etcd member.</summary>
         public MemberReading? Read(TimeSpan at) =>
             _logSyncs is { } syncs
                 ? new MemberReading(at, _defragmenting, syncs)
@@ -110,27 +116,28 @@ internal sealed record MemberReading(TimeSpan At, bool? IsDefragmenting, double 
     }
 }
 
-/// <summary>
-/// What asking a member for its storage metrics has brought: the last two readings, oldest first, and why the newest question was not
-/// answered (null: it was).
-/// </summary>
+/// <summary>The results of sampling a stalled member's storage metrics.</summary>
+/// <param name="Readings">The last two samples, oldest first.</param>
+/// <param name="Objection">The reason why the latest fetch failed, or null if it succeeded.</param>
 internal sealed record StorageSight(IReadOnlyList<MemberReading> Readings, string? Objection)
 {
     public static readonly StorageSight None = new([], null);
 
-    /// <summary>Since it hangs.</summary>
+    /// <summary>The first sample taken since the stall began.</summary>
     private MemberReading? First { get; init; }
 
-    /// <summary>More is to come that may show why it hangs.</summary>
+    /// <summary>Whether more samples are expected that may explain the stall.</summary>
     public bool IsOpen => Objection is null && Readings.Count < 2;
 
-    /// <summary>Its log would take entries, and gets none.</summary>
+    /// <summary>
+    /// Whether the member responds to the leader while its WAL does not advance. The WAL could accept entries, but receives none.
+    /// </summary>
     public bool AnswersLeader => Readings is [var before, var now] && now.HasAnsweredSince(before) && !now.HasWrittenSince(before);
 
-    /// <summary>Its reads wait for a leader.</summary>
+    /// <summary>Whether any read has waited for the leader since the first sample.</summary>
     public bool ReadsWait => Readings is [.., var now] && now.SlowReads > First?.SlowReads;
 
-    /// <summary>For how long it has been asked.</summary>
+    /// <summary>The time between the first and the latest sample.</summary>
     public TimeSpan Lasted => Readings is [.., var now] && First is { } first ? now.At - first.At : TimeSpan.Zero;
 
     public StorageSight After(MemberReading reading) => new([.. Readings.TakeLast(1), reading], null) { First = First ?? reading };

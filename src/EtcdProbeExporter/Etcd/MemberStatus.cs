@@ -7,12 +7,13 @@ using Etcdserverpb;
 namespace EtcdProbeExporter.Etcd;
 
 /// <summary>
-/// One member's answer to <c>Status</c>: local knowledge, which may be old. Sizes are bytes; <see cref="DbSizeQuota"/> is null before
-/// etcd 3.6, which does not report it. <see cref="Leader"/> is 0 when the member sees none.
+/// One member's response to <c>Status</c>. It reflects the member's local state, which may be stale. Sizes are in bytes.
+/// <see cref="DbSizeQuota"/> is null before etcd 3.6, which is the first release to report it. <see cref="Leader"/> is 0 if the member has
+/// no leader.
 /// </summary>
 internal sealed record MemberStatus
 {
-    /// <summary>There are two kinds of alarm, each once per member.</summary>
+    /// <summary>The maximum number of alarms kept. There are two alarm types, and each can be raised once per member.</summary>
     public const int MostAlarms = 24;
 
     private const int MostErrors = 32;
@@ -29,7 +30,7 @@ internal sealed record MemberStatus
 
     public required ulong Term { get; init; }
 
-    /// <summary>The commit index this member knows of.</summary>
+    /// <summary>The commit index known to this member.</summary>
     public required ulong RaftIndex { get; init; }
 
     public required ulong RaftAppliedIndex { get; init; }
@@ -40,10 +41,14 @@ internal sealed record MemberStatus
 
     public required long? DbSizeQuota { get; init; }
 
-    /// <summary>Layout of the database file, "3.6.0"; null before etcd 3.6, and where it is not settled yet.</summary>
+    /// <summary>
+    /// The schema version of the database file, such as "3.6.0". It is null before etcd 3.6 and until the version has been determined.
+    /// </summary>
     public string? StorageVersion { get; init; }
 
-    /// <summary>The version that the cluster is being downgraded to; null while no downgrade is under way, and before etcd 3.6.</summary>
+    /// <summary>
+    /// The version that the cluster is being downgraded to. It is null if no downgrade is in progress, and before etcd 3.6.
+    /// </summary>
     public string? DowngradeTarget { get; init; }
 
     public required bool IsLearner { get; init; }
@@ -54,10 +59,12 @@ internal sealed record MemberStatus
 
     public bool HasLeader => Leader != 0;
 
-    /// <summary>The member's own claim. Two members may claim at once: a stalled leader cannot step down.</summary>
+    /// <summary>
+    /// Whether the member reports itself as the leader. Two members can do so at once, because a stalled leader cannot step down.
+    /// </summary>
     public bool ClaimsLeadership => Leader != 0 && Leader == MemberId;
 
-    /// <summary>Null when the answer has no header: then it says not even who gave it.</summary>
+    /// <summary>Converts a response. Returns null if the response has no header, because the member then cannot be identified.</summary>
     public static MemberStatus? From(StatusResponse response)
     {
         if (response.Header is not { } header)
@@ -90,20 +97,22 @@ internal sealed record MemberStatus
 }
 
 /// <summary>
-/// One endpoint's answer to Status, and the span in which it was given: it was true at some instant between <see cref="Sent"/> and
-/// <see cref="Received"/> (on one monotonic clock, from an arbitrary start).
+/// One endpoint's status, which was accurate at some instant between <see cref="Sent"/> and <see cref="Received"/>. Both times are on the
+/// same monotonic clock, which has an arbitrary origin.
 /// </summary>
 internal sealed record MemberSample(string Endpoint, MemberStatus Status, TimeSpan Sent, TimeSpan Received);
 
-/// <summary>An active alarm and the member it names (0 when the alarm names none, as CORRUPT may).</summary>
+/// <summary>
+/// An active alarm and the member that it applies to. The member ID is 0 if the alarm names no member, which can happen with CORRUPT.
+/// </summary>
 internal readonly record struct MemberAlarm(AlarmKind Kind, ulong MemberId)
 {
-    /// <summary>etcd's own word for the alarm.</summary>
+    /// <summary>The name that etcd uses for the alarm.</summary>
     public string Label => Kind == AlarmKind.NoSpace ? "NOSPACE" : "CORRUPT";
 
     /// <summary>
-    /// Reads one line of <c>Status.errors</c>, e.g. <c>memberID:123 alarm:NOSPACE </c>. That is protobuf's text form, whose spacing is
-    /// not stable, so only the alarm's name and the digits after <c>memberID:</c> are looked for. Null: the line names no alarm.
+    /// Parses one entry of <c>Status.errors</c>, such as <c>memberID:123 alarm:NOSPACE </c>. The spacing of the protobuf text format is not
+    /// stable, so only the alarm name and the digits after <c>memberID:</c> are matched. Returns null if the entry is not an alarm.
     /// </summary>
     public static MemberAlarm? Parse(string error)
     {
@@ -131,7 +140,7 @@ internal readonly record struct MemberAlarm(AlarmKind Kind, ulong MemberId)
 }
 
 /// <summary>
-/// etcd's alarms (api/etcdserverpb/rpc.proto, AlarmType). Either one stops all writes to the cluster until disarmed by hand.
+/// The etcd alarm types (api/etcdserverpb/rpc.proto, AlarmType). Either alarm blocks all writes until an operator disarms it.
 /// </summary>
 internal enum AlarmKind
 {
@@ -140,53 +149,56 @@ internal enum AlarmKind
 }
 
 /// <summary>
-/// What every answer says about who gave it. <paramref name="Term"/> is the term of the last entry this member applied, not raft's
-/// current one (etcd server/etcdserver/server.go, setTerm in apply); it stays old on a member that does not apply.
+/// The header fields that identify the sender of a response. <paramref name="Term"/> is the term of the last entry that the member applied,
+/// not the current raft term (etcd server/etcdserver/server.go, setTerm in apply). It is stale on a member that has stopped applying
+/// entries.
 /// </summary>
 internal sealed record ResponseFacts(ulong ClusterId, ulong MemberId, long Revision, ulong Term)
 {
     /// <summary>
-    /// Said of an answer to a put, a transaction, a range or a status call that has no header: every etcd fills it in (server/etcdserver/
-    /// api/v3rpc/header.go, fill, and apply.go before it), and what only resembles etcd (kine) sends an empty one.
+    /// The error for a put, transaction, range or status response without a header. etcd always sets the header
+    /// (server/etcdserver/api/v3rpc/header.go, fill, and earlier in apply.go), and compatible servers such as kine send an empty one.
     /// </summary>
     public const string Missing = "the response has no etcd response header; the server may not be etcd";
 
-    /// <summary>Of a put or a linearizable get that was answered by a member; null: it proves nothing.</summary>
+    /// <summary>The evidence from a put or linearizable read that a member served, or null if the response proves nothing.</summary>
     public KeyEvidence? Evidence { get; init; }
 
-    /// <summary>Null when the answer carried no header, as those about alarms and members may not.</summary>
+    /// <summary>Converts a header. Returns null if there is none, which is possible for alarm and member list responses.</summary>
     public static ResponseFacts? From(ResponseHeader? header, KeyEvidence? evidence = null) => header is null
         ? null
         : new ResponseFacts(header.ClusterId, header.MemberId, header.Revision, header.RaftTerm) { Evidence = evidence };
 
-    /// <summary>The cluster that most members answer for; among equals the first, so that a lone pair does not flip.</summary>
+    /// <summary>
+    /// Returns the cluster ID reported by the most members. The first ID wins a tie, so that the result does not flap between two.
+    /// </summary>
     public static ulong? MostShown(IEnumerable<ResponseFacts> answers) => answers
         .GroupBy(f => f.ClusterId)
         .OrderByDescending(g => g.Select(f => f.MemberId).Distinct().Count())
         .FirstOrDefault()?.Key;
 }
 
-/// <summary>What a successful put or linearizable get lets one demand of later reads.</summary>
-/// <param name="Key">The key that was written or read; null for a write that was never carried out (commit mode).</param>
-/// <param name="ModRevision">Of a read: the revision of the key's last change, null when the key is not there.</param>
+/// <summary>The result of a successful put or linearizable read, which later reads must be consistent with.</summary>
+/// <param name="Key">The key that was written or read, or null for a no-op write (commit mode).</param>
+/// <param name="ModRevision">For a read, the key's mod revision, or null if the key does not exist.</param>
 internal readonly record struct KeyEvidence(string? Key, long? ModRevision);
 
 /// <summary>
-/// One row of a member list. <see cref="Name"/> and <see cref="ClientUrls"/> are empty for a member that was added and never started.
+/// An entry in the member list. <see cref="Name"/> and <see cref="ClientUrls"/> are empty if the member was added but never started.
 /// </summary>
 internal sealed record ClusterMember(ulong Id, string Name, IReadOnlyList<string> ClientUrls, bool IsLearner)
 {
-    /// <summary>Raft clusters have some ten members; etcd advises seven at most.</summary>
+    /// <summary>The maximum number of members kept. Real clusters are far smaller, and etcd recommends at most seven members.</summary>
     public const int MostMembers = 256;
 
     private const int MostUrls = 16;
 
-    /// <summary>Where the other members reach it.</summary>
+    /// <summary>The URLs at which peers reach this member.</summary>
     public IReadOnlyList<string> PeerUrls { get; init; } = [];
 
     public bool NeverStarted => Name.Length == 0 && ClientUrls.Count == 0;
 
-    /// <summary>Whether one of its addresses for clients has this host and port.</summary>
+    /// <summary>Returns whether one of the member's client URLs has the given host and port.</summary>
     public bool Advertises(string authority) => ClientUrls.Any(url =>
         Uri.TryCreate(url, UriKind.Absolute, out var uri) && string.Equals(uri.Authority, authority, StringComparison.OrdinalIgnoreCase));
 
@@ -196,7 +208,7 @@ internal sealed record ClusterMember(ulong Id, string Name, IReadOnlyList<string
         PeerUrls = Bounded(member.PeerURLs),
     };
 
-    /// <summary>What is kept of a member list.</summary>
+    /// <summary>Converts a member list, keeping at most <see cref="MostMembers"/> entries.</summary>
     public static IReadOnlyList<ClusterMember> ListFrom(IEnumerable<Member> members) => [.. members.Take(MostMembers).Select(From)];
 
     private static IReadOnlyList<string> Bounded(IEnumerable<string> urls) =>
@@ -204,8 +216,8 @@ internal sealed record ClusterMember(ulong Id, string Name, IReadOnlyList<string
 }
 
 /// <summary>
-/// A member's or a cluster's id, written as etcd prints it in its logs and metrics: lower-case hex without padding. Never a number in JSON
-/// and never a sample value: a double loses the low bits of a 64-bit id.
+/// A member or cluster ID, formatted as in etcd's logs and metrics: lowercase hexadecimal without padding. It is never used as a JSON
+/// number or a sample value, because a double loses the low bits of a 64-bit ID.
 /// </summary>
 [JsonConverter(typeof(EtcdIdConverter))]
 internal readonly record struct EtcdId(ulong Value)

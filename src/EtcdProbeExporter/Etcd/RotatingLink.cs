@@ -7,18 +7,20 @@ using EtcdProbeExporter.Settings;
 namespace EtcdProbeExporter.Etcd;
 
 /// <summary>
-/// The current connection to one endpoint, replaced from time to time, and soon after the credentials changed, by a fresh one that has
-/// proved itself before any probe uses it. So a renewed certificate on either side, or a name that moved, is seen without a restart, no
-/// probe pays for the new handshake, and a connection that works is never given up for one that does not. One on which nothing has come for
-/// two timeouts while calls were made is replaced as well when a fresh one, to wherever the name leads now, does better: a silent address,
-/// unlike one that refuses, does not make the system look the name up again.
+/// Holds the current connection to one endpoint and replaces it periodically and after the credentials change. This picks up renewed client
+/// and server certificates and DNS changes without a restart. A new connection is validated before any probe uses it, so probes never
+/// include the handshake and a working connection is never replaced by a broken one.
 /// </summary>
+/// <remarks>
+/// A connection whose calls have received no data for two timeouts is also replaced if a new connection responds. An unresponsive address,
+/// unlike one that refuses connections, would otherwise never trigger a new DNS lookup.
+/// </remarks>
 internal sealed partial class RotatingLink : IDisposable
 {
     private static readonly TimeSpan Lifetime = TimeSpan.FromMinutes(10);
     private static readonly TimeSpan LookEvery = TimeSpan.FromSeconds(5);
 
-    /// <summary>After a fresh connection that did not prove itself.</summary>
+    /// <summary>The delay after a new connection fails validation.</summary>
     private static readonly TimeSpan PauseAfterFailure = TimeSpan.FromMinutes(1);
 
     private readonly ILogger _logger;
@@ -29,7 +31,7 @@ internal sealed partial class RotatingLink : IDisposable
     private readonly Lock _attempts = new();
     private readonly double _spread;
     private EndpointLink _current;
-    private TimeSpan _next; // when its age and the credentials are looked at again
+    private TimeSpan _next; // The next time to check the connection's age and credentials.
     private string? _loggedObjection;
     private volatile ShownCertificate? _peerCertificate;
     private (TimeSpan At, bool IsAccepted)? _newestAttempt;
@@ -45,11 +47,12 @@ internal sealed partial class RotatingLink : IDisposable
         _next = cluster.Time.Now() + (LookEvery * _spread);
     }
 
-    /// <summary>What the peer showed on the newest connection; null on plain text or before the first.</summary>
+    /// <summary>The most recent server certificate, or null for plaintext and before the first handshake.</summary>
     public ShownCertificate? PeerCertificate => _peerCertificate;
 
     /// <summary>
-    /// While nothing comes on the connection: whether one that was tried since was accepted. Null: something comes, or none was tried.
+    /// Whether the latest TCP connection attempt succeeded while the current connection has been unresponsive. The value is null if the
+    /// current connection is receiving data, or if no attempt has been made since it stopped.
     /// </summary>
     public bool? AcceptsConnections
     {
@@ -64,19 +67,19 @@ internal sealed partial class RotatingLink : IDisposable
         }
     }
 
-    /// <summary>To be looked at; calls are made by <see cref="Use"/>.</summary>
+    /// <summary>The current connection, for inspection only. Call <see cref="Use"/> to make calls.</summary>
     public EndpointLink Current => Volatile.Read(ref _current);
 
     /// <summary>
-    /// The current connection, to be disposed of when the calls on it have ended: until then it stays open, even if it is replaced. Calls
-    /// on one whose endpoint is no longer probed fail as on a lost connection.
+    /// Adds a reference to the current connection, which keeps it open even if it is replaced. The caller must dispose the result after its
+    /// calls complete. If the endpoint is no longer probed, calls fail as they would on a lost connection.
     /// </summary>
     public EndpointLink Use()
     {
         var link = Current;
         while (!link.TryUse() && link != Current)
         {
-            link = Current; // retired between reading and using it: its successor is already in place
+            link = Current; // The connection was retired concurrently, and its replacement is already in place.
         }
 
         return link;
@@ -89,7 +92,7 @@ internal sealed partial class RotatingLink : IDisposable
         return await calls(link.Client);
     }
 
-    /// <summary>Runs what has no end on the current connection, and on each that replaces it, until cancelled.</summary>
+    /// <summary>Runs a long-lived stream on the current connection and restarts it on each replacement, until canceled.</summary>
     public async Task StreamAsync(Func<EtcdClient, CancellationToken, Task> stream, CancellationToken cancellationToken)
     {
         while (!cancellationToken.IsCancellationRequested)
@@ -102,12 +105,12 @@ internal sealed partial class RotatingLink : IDisposable
             }
             catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
             {
-                // replaced: it goes on on the new one
+                // The connection was replaced. Restart the stream on the new one.
             }
         }
     }
 
-    /// <summary>Runs calls on a further connection, which is closed when they end.</summary>
+    /// <summary>Runs calls on a separate connection, which is closed when they complete.</summary>
     public async Task<T> UseAnotherAsync<T>(Func<EtcdClient, Task<T>> calls, bool takesLargeAnswers = false)
     {
         using var another = new EndpointLink(_address, _cluster, static _ => { }, takesLargeAnswers);
@@ -115,10 +118,12 @@ internal sealed partial class RotatingLink : IDisposable
     }
 
     /// <summary>
-    /// Replaces the connection if it is silent, ten minutes old, spread by up to a tenth over the endpoints, or older than the credentials.
-    /// Returns after how long another look is due.
+    /// Replaces the connection if it is unresponsive, uses outdated credentials or is ten minutes old. Up to 10% of per-endpoint jitter is
+    /// added to that age. Returns the delay until the next check.
     /// </summary>
-    /// <param name="prove">Uses the fresh connection as probes would; returns why it must not replace the old one, or null.</param>
+    /// <param name="prove">
+    /// Exercises the new connection as probes would. Returns an error if it must not be used, or null if it is valid.
+    /// </param>
     public async Task<TimeSpan> LookAsync(Func<EtcdClient, CancellationToken, Task<string?>> prove, CancellationToken cancellationToken)
     {
         await ReplaceSilentAsync(prove, cancellationToken);
@@ -130,7 +135,7 @@ internal sealed partial class RotatingLink : IDisposable
             _next = _cluster.Time.Now() + ((isGood ? LookEvery : PauseAfterFailure) * _spread);
         }
 
-        // A silence that has not begun is long enough two timeouts from now, at the earliest.
+        // If the connection is not idle now, it cannot reach the idle limit for at least two timeouts.
         var (interval, timeout) = (_cluster.Probe.Interval, _cluster.Probe.Timeout);
         var next = _current.Connection.SilentSince is null && timeout > interval ? timeout : interval;
         return next.AtMost(LookEvery) * _spread;
@@ -138,7 +143,10 @@ internal sealed partial class RotatingLink : IDisposable
 
     public void Dispose() => Current.Retire();
 
-    /// <summary>The old connection is probed all the while: a frozen member that thaws is healthy on it at once.</summary>
+    /// <summary>
+    /// Tries to replace an unresponsive connection. Probes keep using the old one meanwhile, so a frozen member that resumes is immediately
+    /// reported as healthy.
+    /// </summary>
     private async Task ReplaceSilentAsync(Func<EtcdClient, CancellationToken, Task<string?>> prove, CancellationToken cancellationToken)
     {
         var link = _current;
@@ -156,8 +164,8 @@ internal sealed partial class RotatingLink : IDisposable
     }
 
     /// <summary>
-    /// What answers only from its memory, because its database hangs, is still more than silence: kept off for not serving, it would look
-    /// frozen in one round and stalled in the next.
+    /// Validates the replacement for an unresponsive connection, and also accepts it if it returns only the member list. A member with a
+    /// hung backend can still respond from memory. Rejecting its connection would make it alternate between frozen and stalled.
     /// </summary>
     private async Task<string?> ProveAliveAsync(
         Func<EtcdClient, CancellationToken, Task<string?>> prove, EtcdClient fresh, CancellationToken cancellationToken)
@@ -175,10 +183,12 @@ internal sealed partial class RotatingLink : IDisposable
         }
 
         var now = _cluster.Time.Now();
-        return now - since - Pauses.Of(_cluster.Time).During(since, now); // what came while we slept is unread
+        return now - since - Pauses.Of(_cluster.Time).During(since, now); // Data that arrived during a process pause has not been read yet.
     }
 
-    /// <summary>Where the name leads now; empty when it is an address, or cannot be looked up.</summary>
+    /// <summary>
+    /// Returns the host's current addresses, sorted and joined. The result is empty if the host is an IP address or the lookup fails.
+    /// </summary>
     private async Task<string> AddressesAsync(CancellationToken cancellationToken)
     {
         if (IPAddress.TryParse(_address.Uri.DnsSafeHost, out _))
@@ -203,7 +213,7 @@ internal sealed partial class RotatingLink : IDisposable
     private async Task<bool> ReplaceAsync(Func<EtcdClient, CancellationToken, Task<string?>> prove, CancellationToken cancellationToken)
     {
         var fresh = Open();
-        var retired = fresh; // whichever is not needed in the end
+        var retired = fresh; // This ends up as whichever connection is no longer needed.
         try
         {
             var objection = await prove(fresh.Client, cancellationToken);
@@ -249,8 +259,9 @@ internal sealed partial class RotatingLink : IDisposable
 }
 
 /// <summary>
-/// When a silent endpoint is tried on a fresh connection: at once, after 1 s, 2 s, 4 s and so on up to 30 s, so that a frozen member is not
-/// hammered; and at once whenever its name leads elsewhere. Used by one loop; no clock of its own.
+/// Schedules reconnect attempts to an unresponsive endpoint, so that a frozen member is not flooded. The first attempt is immediate, and
+/// the delay then doubles from 1 s up to 30 s. A change in the host's DNS addresses allows an immediate attempt. This class is not
+/// thread-safe, and the caller supplies the time.
 /// </summary>
 internal sealed class SilenceBackoff
 {
@@ -261,11 +272,11 @@ internal sealed class SilenceBackoff
     private TimeSpan _notBefore = TimeSpan.MinValue;
     private string? _addresses;
 
-    /// <summary>Something was heard.</summary>
+    /// <summary>Resets the backoff after the endpoint responds.</summary>
     public void Reset() => (_pause, _notBefore) = (TimeSpan.Zero, TimeSpan.MinValue);
 
-    /// <summary>Whether to try now; yes counts as a try.</summary>
-    /// <param name="now">On a monotonic clock.</param>
+    /// <summary>Returns whether an attempt is allowed now, and records the attempt if so.</summary>
+    /// <param name="now">The current monotonic time.</param>
     public bool MayTry(TimeSpan now, string addresses)
     {
         var moved = _addresses is not null && addresses.Length > 0 && addresses != _addresses;

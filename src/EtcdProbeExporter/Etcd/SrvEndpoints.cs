@@ -5,20 +5,21 @@ using EtcdProbeExporter.Settings;
 namespace EtcdProbeExporter.Etcd;
 
 /// <summary>
-/// The endpoints that DNS names for a cluster, found as etcdctl --discovery-srv finds them (etcd client/pkg/srv/srv.go: GetClient,
-/// etcdctl/ctlv3/command/global.go: endpointsFromFlagValue). They become part of the configuration, so that a changed record is a changed
-/// configuration.
+/// Discovers a cluster's endpoints from DNS SRV records, as etcdctl --discovery-srv does (etcd client/pkg/srv/srv.go: GetClient,
+/// etcdctl/ctlv3/command/global.go: endpointsFromFlagValue). The endpoints are merged into the configuration, so a changed record is
+/// handled as a configuration change.
 /// </summary>
 internal sealed class SrvEndpoints(ServiceLookup lookUp)
 {
-    /// <summary>Raft clusters have some ten members; more records than this are a mistake.</summary>
+    /// <summary>The maximum number of discovered endpoints. Real clusters are far smaller, so more records indicate a mistake.</summary>
     public const int Most = 256;
 
-    /// <summary>Records that have named endpoints before.</summary>
+    /// <summary>The names of the records that have returned endpoints before.</summary>
     private readonly ConcurrentDictionary<string, bool> _known = new();
 
     /// <summary>
-    /// The same with what the records name. An error where they name nothing, or cannot be had: then nobody knows what is to be probed.
+    /// Returns the configuration with the discovered endpoints added. The result has an error if the lookup fails or finds no endpoints,
+    /// because the probe targets are then unknown.
     /// </summary>
     public async Task<ConfigurationResult> AddAsync(ConfigurationResult loaded, CancellationToken cancellationToken)
     {
@@ -64,14 +65,16 @@ internal sealed class SrvEndpoints(ServiceLookup lookUp)
         ConfigurationError Finding(string message) => new($"cluster {cluster.Name}: discovery_srv", cluster.DiscoverySrv, message);
     }
 
-    /// <summary>Why nobody knows what is to be probed; null: it is known.</summary>
+    /// <summary>
+    /// Merges the lookup results with the configured endpoints. Returns an error if the endpoints cannot be determined, or null.
+    /// </summary>
     private static string? Objection(
         ClusterConfiguration cluster, Answer secure, Answer plain, out IReadOnlyList<EndpointAddress> endpoints)
     {
         endpoints = cluster.Endpoints;
         var isNothing = secure.Urls.Count + plain.Urls.Count == 0;
 
-        // One of the two is enough, as in etcdctl. But an endpoint that was there is not given up because a server fails to name it.
+        // As in etcdctl, one of the two records is enough. However, a failed lookup must not drop endpoints that were discovered earlier.
         if (new[] { secure, plain }.FirstOrDefault(a => a.Trouble is not null && (isNothing || a.NamedSome)) is { } unknown)
         {
             return $"SRV lookup failed: {unknown.Trouble}";
@@ -86,7 +89,9 @@ internal sealed class SrvEndpoints(ServiceLookup lookUp)
             : With(cluster.Endpoints, urls, out endpoints);
     }
 
-    /// <summary>What is said of endpoints with TLS, and of those without; nothing where no domain is given.</summary>
+    /// <summary>
+    /// Looks up the TLS record and the plaintext record, in that order. Returns an empty array if no domain is configured.
+    /// </summary>
     private Task<Answer[]> LookUpAsync(ClusterConfiguration cluster, CancellationToken cancellationToken)
     {
         var suffix = cluster.DiscoverySrvName is { } name ? $"-{name}" : "";
@@ -115,8 +120,8 @@ internal sealed class SrvEndpoints(ServiceLookup lookUp)
     }
 
     /// <summary>
-    /// Name servers give records in any order, and the same ones are no change. What is configured already stays as it is. Returns what is
-    /// wrong with a record; null: nothing.
+    /// Appends the discovered endpoints that are not already configured. They are sorted, so that a different record order is not treated
+    /// as a change. Returns an error if a target is invalid, or null.
     /// </summary>
     private static string? With(
         IReadOnlyList<EndpointAddress> configured, IEnumerable<string> urls, out IReadOnlyList<EndpointAddress> endpoints)
@@ -143,14 +148,14 @@ internal sealed class SrvEndpoints(ServiceLookup lookUp)
         return null;
     }
 
-    /// <param name="Record">The name that was asked for.</param>
-    /// <param name="Urls">Of the endpoints that it names.</param>
+    /// <param name="Record">The record name that was queried.</param>
+    /// <param name="Urls">The endpoint URLs in the record.</param>
     private sealed record Answer(string Record, IReadOnlyList<string> Urls)
     {
-        /// <summary>Why it is not known what the record says; null: it is.</summary>
+        /// <summary>The reason why the lookup failed, or null if it succeeded.</summary>
         public string? Trouble { get; init; }
 
-        /// <summary>It has named endpoints before.</summary>
+        /// <summary>For a failed lookup, whether the record has returned endpoints before.</summary>
         public bool NamedSome { get; init; }
     }
 }

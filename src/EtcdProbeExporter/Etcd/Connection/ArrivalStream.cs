@@ -5,20 +5,20 @@ using EtcdProbeExporter.Common;
 namespace EtcdProbeExporter.Etcd.Connection;
 
 /// <summary>
-/// A socket's stream that knows when the kernel received what was read. Until it is read, an answer waits for a thread and for the garbage
-/// collector, and that is not etcd's latency. .NET has no way to ask for it: Linux tells it beside the bytes, of the last packet among them
-/// (socket(7), SO_TIMESTAMPNS; net/ipv4/tcp.c, tcp_recvmsg_locked).
+/// A network stream that records when the kernel received the data of each read. A response can wait in the socket for a thread or for the
+/// garbage collector, and that delay must not count as etcd latency. .NET has no API for receive timestamps, so this class calls recvmsg,
+/// which returns the timestamp of the last packet read (socket(7), SO_TIMESTAMPNS; net/ipv4/tcp.c, tcp_recvmsg_locked).
 /// </summary>
 internal partial class ArrivalStream : NetworkStream
 {
-    // The same on x86-64 and arm64 (include/uapi/asm-generic/socket.h).
+    // These values are the same on x86-64 and arm64 (include/uapi/asm-generic/socket.h).
     private const int SocketLevel = 1;
     private const int Timestamps = 35;
     private const int DoNotWait = 0x40;
 
     /// <summary>
-    /// We keep nothing waiting for longer and still count it. What seems to have waited so long did for a packet before it that was lost,
-    /// or was stamped before the wall clock was set.
+    /// Older timestamps are ignored. A longer delay in the exporter counts as a process pause. Otherwise, the data waited for an earlier
+    /// packet to be retransmitted, or the wall clock was adjusted after the timestamp was taken.
     /// </summary>
     private static readonly TimeSpan LongestWait = Pauses.Tolerated;
 
@@ -32,10 +32,13 @@ internal partial class ArrivalStream : NetworkStream
         _isStamped = OperatingSystem.IsLinux() && nint.Size == 8 && AskForStamps(socket);
     }
 
-    /// <summary>Of the last read, on the monotonic clock; null: not known.</summary>
+    /// <summary>The monotonic time at which the data of the last read arrived, or null if it is unknown.</summary>
     public TimeSpan? ArrivedAt { get; private set; }
 
-    /// <summary>The HTTP handler waits by a read without a buffer, so bytes are there when it brings one.</summary>
+    /// <summary>
+    /// Reads with a timestamp if data is available. The HTTP handler waits with a zero-byte read, so data is normally available by the time
+    /// it passes a buffer.
+    /// </summary>
     public override ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
     {
         ArrivedAt = null;
@@ -53,7 +56,7 @@ internal partial class ArrivalStream : NetworkStream
         }
         catch (SocketException)
         {
-            return false; // a sandbox that only resembles Linux
+            return false; // Some sandboxes emulate Linux without this option.
         }
     }
 
@@ -79,7 +82,7 @@ internal partial class ArrivalStream : NetworkStream
     [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
     private static unsafe partial nint Receive(SafeSocketHandle socket, Message* message, int flags);
 
-    // iovec, cmsghdr with a timespec, and msghdr, as recvmsg(2) and cmsg(3) have them with 64 bits.
+    // These structs are the 64-bit layouts of iovec, cmsghdr followed by a timespec, and msghdr (recvmsg(2), cmsg(3)).
     private readonly record struct Piece(nint Bytes, nint Length);
 
     private readonly record struct Stamp(nint Length, int Level, int Type, long Seconds, long Nanoseconds);

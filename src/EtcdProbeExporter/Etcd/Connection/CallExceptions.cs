@@ -7,10 +7,10 @@ using Grpc.Core;
 namespace EtcdProbeExporter.Etcd.Connection;
 
 /// <summary>
-/// Turns what a call throws into a <see cref="GrpcFailure"/>. Pure; the whole chain is read, the outermost type says little. What the
-/// connection is known to have ended of (<see cref="ConnectionTrace"/>) goes before what a torn-down stream throws: that depends on which
-/// call notices first. An exception of another kind is a defect of ours, and comes out as it is: the probe then fails as
-/// <c>internal</c>.
+/// Converts an exception from a gRPC call to a <see cref="GrpcFailure"/>. The whole exception chain is inspected, because the outermost
+/// type says little. A failure recorded in the <see cref="ConnectionTrace"/> takes precedence over the exception from an aborted stream,
+/// which depends on which call notices the failure first. Any other exception is a bug in the exporter and is rethrown, so the probe fails
+/// with reason <c>internal</c>.
 /// </summary>
 internal static class CallExceptions
 {
@@ -19,9 +19,9 @@ internal static class CallExceptions
     private static readonly GrpcFailure Closed =
         GrpcFailure.Unreachable(GrpcFailureKind.ConnectionLost, "the exporter closed the connection");
 
-    /// <param name="exception">What a call threw, other than because its caller gave up.</param>
-    /// <param name="answer">What came of an answer; null when not even its headers did.</param>
-    /// <param name="connection">The connection that the call was sent on; null when there was none.</param>
+    /// <param name="exception">The exception from the call. It must not be the result of cancellation by the caller.</param>
+    /// <param name="answer">The HTTP response, or null if no headers were received.</param>
+    /// <param name="connection">The connection that carried the call, or null if there was none.</param>
     public static GrpcFailure ToFailure(Exception exception, HttpResponseMessage? answer, ConnectionTrace? connection)
     {
         if (exception is not RpcException { Status: var status })
@@ -29,7 +29,7 @@ internal static class CallExceptions
             return exception is ObjectDisposedException ? Closed : FromHttp(exception, connection);
         }
 
-        // The library makes a status of everything; only the headers say which of them are the server's.
+        // Grpc.Net.Client reports every failure as a status. Only the headers show whether the server sent that status.
         var said = StatusSaidIn(answer);
         if (said is not null && !int.TryParse(said, out _))
         {
@@ -41,7 +41,7 @@ internal static class CallExceptions
             null when answer is null => Closed,
             null when said is null or "0" => GrpcFailure.Protocol(status.StatusCode, status.Detail),
             null => GrpcFailure.Answered(status.StatusCode, status.Detail),
-            // Whatever reading an answer throws is the answer's fault: a message that does not parse, a name that no header may have.
+            // A non-network exception while reading means that the response is invalid, such as a malformed message or header name.
             { } cause when answer is not null && (Find<InvalidProtocolBufferException>(cause) is not null || !IsOfTheNetwork(cause)) =>
                 GrpcFailure.Protocol(StatusCode.Internal, "failed to read the response: " + cause.GetBaseException().Message),
             { } cause => FromHttp(cause, connection),
@@ -89,17 +89,16 @@ internal static class CallExceptions
 
         if (!IsOfTheNetwork(exception))
         {
-            ExceptionDispatchInfo.Throw(exception); // nothing that a peer or a network does: a defect of ours, not the peer's protocol
+            ExceptionDispatchInfo.Throw(exception); // Neither the server nor the network caused this, so it is a bug in the exporter.
         }
 
         return connection?.LastWord() ?? GrpcFailure.Unreachable(GrpcFailureKind.ConnectionLost, exception.GetBaseException().Message);
     }
 
-    // ObjectDisposedException: the handler tore the stream down under a read, and gave another call the reason.
-    // OperationCanceledException, when the caller did not give up: the handler cancelled a body that was being sent, because the response
-    // failed.
-    // HPack: headers that cannot be decoded end the connection, and a call that was just being sent gets that exception bare (seen on .NET
-    // 10, in Http2Connection.SendHeadersAsync). Its type is internal.
+    // ObjectDisposedException: the handler disposed the stream during a read and reported the cause to another call.
+    // OperationCanceledException without caller cancellation: the handler canceled the request body because the response failed.
+    // HPack: undecodable headers close the connection, and a call that is being sent gets the unwrapped exception (observed on .NET 10 in
+    // Http2Connection.SendHeadersAsync). The exception type is internal.
     private static bool IsOfTheNetwork(Exception exception) =>
         Find<IOException>(exception) is not null
         || Find<SocketException>(exception) is not null
@@ -115,7 +114,7 @@ internal static class CallExceptions
             return goAway;
         }
 
-        // The handler says "the server closed the connection" of what it found broken itself.
+        // The handler reports "the server closed the connection" even when the handler itself detected the protocol violation.
         return connection is { Meter.AnyReset: false }
             ? GrpcFailure.Protocol(StatusCode.Internal, $"the server violated the HTTP/2 protocol (error {e.ErrorCode})")
             : GrpcFailure.Reset(e.ErrorCode, e.Message);
@@ -125,24 +124,25 @@ internal static class CallExceptions
         where TException : Exception => exception is null ? null : exception as TException ?? Find<TException>(exception.InnerException);
 }
 
-/// <summary>The HTTP handler wanted to send a request a second time: the first connection refused or abandoned it.</summary>
+/// <summary>Thrown when the HTTP handler tries to resend a request that the server refused or abandoned.</summary>
 internal sealed class HiddenRetryException() : IOException("the server dropped the request, and the exporter does not retry");
 
 /// <summary>
-/// Thrown into the HTTP handler by what dials for it and by the stream under it, so that every call on the connection carries the same
-/// reason. That is surer than <see cref="HttpRequestError"/>, which calls a failed handshake with a plain-text port "ConnectionError".
+/// Thrown to the HTTP handler by the connect callback and the underlying stream, so that all calls on a connection fail for the same
+/// reason. This is more reliable than <see cref="HttpRequestError"/>, which reports a TLS handshake with a plaintext port as
+/// "ConnectionError".
 /// </summary>
 internal sealed class ConnectionEndedException(GrpcFailure failure, Exception? inner) : IOException(failure.Detail, inner)
 {
     public GrpcFailure Failure { get; } = failure;
 }
 
-/// <summary>Finds TLS's own refusal in a chain of exceptions and says it in words. Pure.</summary>
+/// <summary>Finds a TLS error in an exception chain and formats it.</summary>
 internal static class TlsAlert
 {
     public const string NoHttp2 = "the server does not offer HTTP/2 (ALPN h2); this may not be an etcd client port";
 
-    /// <summary>Null when the chain holds no refusal.</summary>
+    /// <summary>Returns the message of the TLS error, or null if the chain contains none.</summary>
     public static string? TextOf(Exception exception)
     {
         string? text = null;
@@ -151,7 +151,7 @@ internal static class TlsAlert
             // .NET's OpenSSL binding has no public exception type; its messages carry OpenSSL's "SSL routines" prefix.
             if (e is AuthenticationException || e.Message.Contains("SSL routines", StringComparison.Ordinal))
             {
-                text = e.Message; // the innermost says most
+                text = e.Message; // The innermost exception is the most specific.
             }
         }
 

@@ -5,40 +5,44 @@ using Grpc.Core;
 namespace EtcdProbeExporter.Etcd.Connection;
 
 /// <summary>
-/// Stands between the HTTP handler and a peer. The handler reads as long as there is something to read and believes every frame; this
-/// counts what comes against what the calls expect, cuts the connection when it is too much, and lets other work have the thread in
-/// between. It also settles how a connection ended, once, for all calls on it.
+/// Protects the exporter from a misbehaving server by intercepting the reads and writes of the HTTP handler. The handler alone would read
+/// for as long as data is available. The guard closes the connection if the traffic exceeds what the calls can account for, and it yields
+/// the thread between reads. It also records one failure reason for all calls on the connection.
 /// </summary>
 internal sealed class ConnectionGuard(ConnectionTrace trace, TrafficAllowance allowance, Silence silence, TimeProvider time)
 {
     private static readonly TimeSpan Window = TimeSpan.FromSeconds(1);
 
-    /// <summary>A peer that sends and does not read lets our answers to its frames pile up in the handler.</summary>
+    /// <summary>
+    /// The maximum time that a write may block. If a server sends frames but does not read, the replies accumulate in the handler.
+    /// </summary>
     private static readonly TimeSpan UnreadFor = TimeSpan.FromSeconds(10);
 
-    /// <summary>Reads that may follow each other on one thread while data is there.</summary>
+    /// <summary>The maximum number of consecutive reads that may complete synchronously before the thread is yielded.</summary>
     private const int ReadsInARow = 4;
 
     private long _windowBegan = time.GetTimestamp();
     private int _begunBefore = allowance.Begun;
     private int _calls;
     private int _inARow;
-    private long _writingSince; // 0: nothing is being written
+    private long _writingSince; // 0 when no write is in progress.
     private volatile bool _closed;
 
     public delegate ValueTask<int> Reading(Memory<byte> buffer, CancellationToken cancellationToken);
 
     public delegate ValueTask Writing(ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken);
 
-    /// <summary>Knows when what was read arrived; null: it did just now.</summary>
+    /// <summary>The source of receive timestamps. If it is null, the current time is used.</summary>
     public ArrivalStream? Socket { private get; init; }
 
     /// <summary>
-    /// The handler itself closes the stream: how its pending read ends then, with an exception or with no bytes, is no fault of the peer.
+    /// Records that the handler is closing the stream. The pending read then throws or returns 0, and neither result is blamed on the
+    /// server.
     /// </summary>
     public void Closes() => _closed = true;
 
-    // One read waits on every connection, always: without a pool, thousands of objects would die old, which is dear to collect.
+    // Every connection always has a pending read. Without pooling, thousands of state machines would reach gen2, which is expensive to
+    // collect.
     [AsyncMethodBuilder(typeof(PoolingAsyncValueTaskMethodBuilder<>))]
     public async ValueTask<int> ReadAsync(Reading inner, Memory<byte> buffer, CancellationToken cancellationToken)
     {
@@ -49,7 +53,7 @@ internal sealed class ConnectionGuard(ConnectionTrace trace, TrafficAllowance al
             var read = await reading;
             if (buffer.IsEmpty)
             {
-                _inARow = atOnce ? _inARow : 0; // it has waited: the next read brings what came, and begins a new row
+                _inARow = atOnce ? _inARow : 0; // A zero-byte read that had to wait resets the count.
                 return read;
             }
 
@@ -69,8 +73,8 @@ internal sealed class ConnectionGuard(ConnectionTrace trace, TrafficAllowance al
         }
         catch (Exception) when (buffer.IsEmpty && !cancellationToken.IsCancellationRequested && !_closed)
         {
-            // The handler waits so, without a buffer, for something to come. A reset ends that wait although bytes lie unread before it:
-            // the read with a buffer that follows gets them first.
+            // The handler waits for data with a zero-byte read. A TCP reset fails that read even if unread data precedes the reset.
+            // Returning 0 lets the next read receive that data first.
             return 0;
         }
         catch (Exception e) when (e is not ConnectionEndedException && (e is not OperationCanceledException || _closed))
@@ -80,8 +84,8 @@ internal sealed class ConnectionGuard(ConnectionTrace trace, TrafficAllowance al
     }
 
     /// <summary>
-    /// A write that fails says only that the connection is gone, and says it too early: what the peer sent before it left may be unread.
-    /// The read that is always pending ends as well and knows more.
+    /// Writes to the connection and ignores I/O errors. A failed write shows only that the connection is gone, possibly before the server's
+    /// last data has been read. The pending read also fails and gives a more precise reason.
     /// </summary>
     public async ValueTask WriteAsync(Writing inner, ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken)
     {
@@ -92,7 +96,7 @@ internal sealed class ConnectionGuard(ConnectionTrace trace, TrafficAllowance al
         }
         catch (Exception e) when (e is IOException or ObjectDisposedException or InvalidOperationException)
         {
-            // reported by ReadAsync
+            // ReadAsync reports the failure.
         }
         finally
         {
@@ -135,27 +139,29 @@ internal sealed class ConnectionGuard(ConnectionTrace trace, TrafficAllowance al
 }
 
 /// <summary>
-/// How much a peer may send in one window of time: a little for nothing, and for every call and open stream what its answer may need.
-/// Counts the calls of one <see cref="GrpcConnection"/>; any thread.
+/// Limits how much a server may send in one time window: a small base amount, plus enough for the response to each call and open stream.
+/// Each <see cref="GrpcConnection"/> has one instance. This class is thread-safe.
 /// </summary>
-/// <param name="maxMessageSize">What one answer may have.</param>
+/// <param name="maxMessageSize">The maximum size of a response message, in bytes.</param>
 internal sealed class TrafficAllowance(int maxMessageSize)
 {
-    // etcd's server sends a handful of frames for a call: HEADERS, DATA, trailers, a PING that estimates the bandwidth and one or two
-    // WINDOW_UPDATEs (google.golang.org/grpc internal/transport/http2_server.go). Events of a watch come in one small DATA frame each.
+    // etcd sends a few frames per call: HEADERS, DATA, trailers, a PING that estimates the bandwidth and one or two WINDOW_UPDATEs
+    // (google.golang.org/grpc internal/transport/http2_server.go). Each watch event arrives in one small DATA frame.
     private const int IdleFrames = 500;
     private const int FramesOfCall = 400;
     private const int IdleOther = 256 * 1024;
-    private const int OtherOfCall = 64 * 1024; // the limit for response headers
+    private const int OtherOfCall = 64 * 1024; // This is the size limit for response headers.
     private const int IdleData = 1024 * 1024;
 
-    /// <summary>A stream counts in every second as so many calls: its messages come when others write, not when we ask.</summary>
+    /// <summary>
+    /// The number of calls that an open stream counts as in every window. Its messages are triggered by other writers, not by requests.
+    /// </summary>
     public const int Stream = 2;
 
     private int _inProgress;
     private int _begun;
 
-    /// <param name="weight">1, or <see cref="Stream"/>; the same for <see cref="CallEnds"/>.</param>
+    /// <param name="weight">1 for a unary call, or <see cref="Stream"/>. Pass the same value to <see cref="CallEnds"/>.</param>
     public void CallBegins(int weight = 1)
     {
         Interlocked.Add(ref _inProgress, weight);
@@ -164,15 +170,16 @@ internal sealed class TrafficAllowance(int maxMessageSize)
 
     public void CallEnds(int weight = 1) => Interlocked.Add(ref _inProgress, -weight);
 
-    /// <summary>How many calls have ever been begun, by weight.</summary>
+    /// <summary>The total weight of all calls started so far.</summary>
     public int Begun => Volatile.Read(ref _begun);
 
     /// <summary>
-    /// Calls that a window has to allow for: those under way, and those that were begun since <paramref name="begunBefore"/>.
+    /// Returns the weight of the calls that a window must allow for: those in progress, plus those started since the total was
+    /// <paramref name="begunBefore"/>.
     /// </summary>
     public int CallsSince(int begunBefore) => Volatile.Read(ref _inProgress) + (Begun - begunBefore);
 
-    /// <summary>Whether the counted traffic is more than so many calls explain.</summary>
+    /// <summary>Returns whether the measured traffic exceeds the allowance for the given number of calls.</summary>
     public bool IsExceeded(Http2FrameMeter counted, int calls) =>
         counted.Frames > IdleFrames + ((long)calls * FramesOfCall)
         || counted.OtherBytes > IdleOther + ((long)calls * OtherOfCall)
@@ -180,19 +187,20 @@ internal sealed class TrafficAllowance(int maxMessageSize)
 }
 
 /// <summary>
-/// For how long nothing at all has come while calls were made: the time since the first call after the last byte. Any thread.
+/// Tracks how long calls have been waiting without any data from the server. The idle period starts with the first call after the last byte
+/// received. This class is thread-safe.
 /// </summary>
 internal sealed class Silence(TimeProvider time)
 {
-    private long _since; // ticks; 0: no call waits for an answer
+    private long _since; // In TimeSpan ticks, or 0 if no call has started since data was last received.
     private long _heard;
 
-    /// <summary>When the first call began that nothing came after; null when something has come since the last one.</summary>
+    /// <summary>The start of the idle period, or null if data has been received since the last call started.</summary>
     public TimeSpan? Since => Volatile.Read(ref _since) is not 0 and var since ? new TimeSpan(since) : null;
 
     public void CallBegins() => Interlocked.CompareExchange(ref _since, time.Now().Ticks, 0);
 
-    /// <summary>When the last byte came; null: none has.</summary>
+    /// <summary>The time at which the last byte was received, or null if nothing has been received.</summary>
     public TimeSpan? HeardAt => Volatile.Read(ref _heard) is not 0 and var heard ? new TimeSpan(heard) : null;
 
     public void Broken(TimeSpan at)

@@ -3,11 +3,11 @@ using Grpc.Core;
 namespace EtcdProbeExporter.Etcd.Connection;
 
 /// <summary>
-/// What is known about one established connection: what came on it first, whether it ever answered, and how it ended. Written by the
-/// connection's reader, read by any thread.
+/// Records the history of one established connection: its first bytes, whether a call received a response, and why it ended. The
+/// connection's reader updates it, and any thread may read it.
 /// </summary>
-/// <param name="secured">Whether TLS was agreed on below.</param>
-/// <param name="dialedAt">Timestamp of when it was established.</param>
+/// <param name="secured">Whether the connection uses TLS.</param>
+/// <param name="dialedAt">The timestamp at which the connection was established.</param>
 internal sealed class ConnectionTrace(bool secured, long dialedAt)
 {
     private static readonly GrpcFailure RulesBroken =
@@ -21,35 +21,38 @@ internal sealed class ConnectionTrace(bool secured, long dialedAt)
 
     public long DialedAt => dialedAt;
 
-    /// <summary>Frames of the peer; used by the reader of the connection only, apart from <see cref="GoAwayFailure"/>.</summary>
+    /// <summary>Counts the server's frames. Apart from <see cref="GoAwayFailure"/>, only the connection's reader uses it.</summary>
     public Http2FrameMeter Meter { get; } = new();
 
     /// <summary>See <see cref="TlsCredentials.WhyRefused"/>.</summary>
     public Func<(string Why, Obstacle Obstacle)>? WhyRefused { get; init; }
 
-    /// <summary>Ends when the peer has announced that it will close the connection, once the calls on it are over.</summary>
+    /// <summary>
+    /// Completes when the server sends GOAWAY, which announces that it will close the connection after the pending calls.
+    /// </summary>
     public Task GoingAway => _goingAway.Task;
 
-    /// <summary>A call got an answer on it, be it an error.</summary>
+    /// <summary>Whether any call received a response on this connection, including an error response.</summary>
     public bool Answered => _answered;
 
-    /// <summary>We ended it because of what the peer sent.</summary>
+    /// <summary>Whether the exporter aborted the connection because of what the server sent.</summary>
     public bool WasCutOff => _cutOff;
 
-    /// <summary>
-    /// How it ended, as far as the reader knows; null while it lives, and when the HTTP handler closed it for reasons of its own.
-    /// </summary>
+    /// <summary>The failure that the reader observed, or null if the connection is open or the HTTP handler closed it on its own.</summary>
     public GrpcFailure? Verdict => Volatile.Read(ref _verdict);
 
-    /// <summary>Asked when another one is wanted: the peer has ended nothing, so the handler has, because of what the peer sent.</summary>
+    /// <summary>
+    /// Whether the handler abandoned the connection because of what the server sent. This is inferred from the absence of any other cause,
+    /// so it is valid only once the handler requests a new connection.
+    /// </summary>
     public bool IsGivenUp => Verdict is null && Meter.GoAwayCode is null;
 
     public void MarkAnswered() => _answered = true;
 
-    /// <summary>What to say of it when it is gone and nothing else has said why.</summary>
+    /// <summary>Returns the failure to report for a closed connection when no more specific error is available.</summary>
     public GrpcFailure LastWord() => Verdict ?? GoAwayFailure() ?? RulesBroken;
 
-    /// <summary>What a GOAWAY says, or null when none came.</summary>
+    /// <summary>Returns the failure that corresponds to the server's GOAWAY frame, or null if none was received.</summary>
     public GrpcFailure? GoAwayFailure() => Meter.GoAwayCode switch
     {
         null => null,
@@ -59,7 +62,7 @@ internal sealed class ConnectionTrace(bool secured, long dialedAt)
         { } code => GrpcFailure.Reset(code, $"the server closed the connection (GOAWAY, HTTP/2 error {code})"),
     };
 
-    /// <summary>Takes note of what was read. Not null: the peer is not one to go on with.</summary>
+    /// <summary>Inspects received data. Returns a failure if the connection must be closed, or null if it can continue.</summary>
     public GrpcFailure? Received(ReadOnlySpan<byte> bytes)
     {
         var opened = _first.Length == PeerOpening.Length;
@@ -75,8 +78,8 @@ internal sealed class ConnectionTrace(bool secured, long dialedAt)
             return CutOff(objection);
         }
 
-        // The handler would keep the connection and dial another one for the calls that wait; the reason would depend on which sees it
-        // first.
+        // Fail the connection here. Otherwise the handler would keep it and dial another for the waiting calls, and the failure reason
+        // would depend on a race.
         return !_answered && GoAwayFailure() is { } refusal ? Decide(refusal) : null;
     }
 
@@ -86,7 +89,7 @@ internal sealed class ConnectionTrace(bool secured, long dialedAt)
         return Decide(why);
     }
 
-    /// <summary>The connection ended under us: closed (<paramref name="cause"/> null), reset, or refused by TLS.</summary>
+    /// <summary>Records that the connection was closed (<paramref name="cause"/> is null), was reset, or failed with a TLS alert.</summary>
     public GrpcFailure Ended(Exception? cause)
     {
         if (cause is not null && TlsAlert.TextOf(cause) is { } alert)
@@ -98,8 +101,8 @@ internal sealed class ConnectionTrace(bool secured, long dialedAt)
 
         if (_first.Length == 0)
         {
-            // TLS 1.3 lets a client finish its handshake before the server has looked at the client's certificate (RFC 8446 section
-            // 4.4.2.4), and its alert is lost when our own first frames meet the closed socket.
+            // In TLS 1.3, the client completes its handshake before the server checks the client certificate (RFC 8446 section 4.4.2.4).
+            // The server's alert is lost if the client's first frames reach the closed socket.
             var refused = WhyRefused?.Invoke();
             var detail = $"TLS: the server closed the connection after the handshake without responding ({refused?.Why})";
             return Decide(secured ? GrpcFailure.Unreachable(GrpcFailureKind.Tls, detail, refused?.Obstacle) : Wordless(secured));
@@ -112,7 +115,8 @@ internal sealed class ConnectionTrace(bool secured, long dialedAt)
     }
 
     /// <summary>
-    /// A TCP connection on which nothing ever came. A port of etcd that is asked in the wrong way, plain or TLS, does this too.
+    /// Creates the failure for a TCP connection that closed before any data arrived. An etcd port also behaves this way when the client
+    /// uses the wrong scheme.
     /// </summary>
     public static GrpcFailure Wordless(bool askedInTls) => GrpcFailure.Unreachable(
         GrpcFailureKind.ConnectionLost,
@@ -124,23 +128,23 @@ internal sealed class ConnectionTrace(bool secured, long dialedAt)
 }
 
 /// <summary>
-/// What the first bytes of a peer are. They decide what it is, whatever breaks later: the order in which a socket, TLS and the HTTP handler
-/// notice the end of a connection is a race. Pure.
+/// Identifies the server's protocol from the first bytes that it sends. These bytes take precedence over later errors, because the socket,
+/// TLS and the HTTP handler race to detect the end of a connection.
 /// </summary>
 internal static class PeerOpening
 {
-    /// <summary>As many first bytes as are worth keeping: a banner's first line.</summary>
+    /// <summary>The number of initial bytes to keep, which is enough for the first line of a banner.</summary>
     public const int Length = 64;
 
-    /// <summary>With fewer bytes than this nothing is named yet, unless no more are coming.</summary>
+    /// <summary>The number of bytes needed to identify a protocol while the connection is still open.</summary>
     private const int Nameable = 4;
 
-    /// <summary>The first bytes, when more have come.</summary>
+    /// <summary>Appends received data to the initial bytes, up to <see cref="Length"/>.</summary>
     public static byte[] With(byte[] first, ReadOnlySpan<byte> more) => [.. first, .. more[..Math.Min(more.Length, Length - first.Length)]];
 
     /// <summary>
-    /// Why <paramref name="first"/> cannot open HTTP/2, or null while it can. A server's first frame is SETTINGS on stream 0
-    /// (RFC 9113 section 3.4), at most 2^14 bytes long (section 4.2): 00 xx xx 04 ff 00 00 00 00.
+    /// Returns a failure if <paramref name="first"/> cannot be the start of an HTTP/2 connection, or null otherwise. A server's first frame
+    /// is SETTINGS on stream 0 (RFC 9113 section 3.4) and is at most 2^14 bytes long (section 4.2): 00 xx xx 04 ff 00 00 00 00.
     /// </summary>
     public static GrpcFailure? NotHttp2(ReadOnlySpan<byte> first, bool ended)
     {
@@ -154,7 +158,9 @@ internal static class PeerOpening
             : GrpcFailure.Protocol(StatusCode.Internal, $"the server does not support HTTP/2 on this port: {Describe(first)}");
     }
 
-    /// <summary>Why <paramref name="first"/> cannot answer a TLS handshake, or null when it can.</summary>
+    /// <summary>
+    /// Returns the reason why <paramref name="first"/> cannot be a response to a TLS handshake, or null if it can be one.
+    /// </summary>
     public static (string Why, Obstacle Obstacle)? NotTls(ReadOnlySpan<byte> first)
     {
         if (first.IsEmpty || IsTls(first))
@@ -176,7 +182,7 @@ internal static class PeerOpening
             && (first.Length < 6 || first[5..].StartsWith(stream0[..Math.Min(4, first.Length - 5)]));
     }
 
-    // A record's content type (alert, handshake) and the major version 3 (RFC 8446 section 5.1).
+    // A TLS record starts with its content type (alert or handshake) and the major version 3 (RFC 8446 section 5.1).
     private static bool IsTls(ReadOnlySpan<byte> first) => first.Length >= 2 && first[0] is 0x15 or 0x16 && first[1] == 3;
 
     private static string Describe(ReadOnlySpan<byte> first)

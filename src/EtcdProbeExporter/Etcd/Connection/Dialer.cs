@@ -8,30 +8,32 @@ using EtcdProbeExporter.Common;
 namespace EtcdProbeExporter.Etcd.Connection;
 
 /// <summary>
-/// Opens one connection step by step (name, TCP, TLS), timing each step, so that a failure has a phase and a certificate has an expiry.
-/// TLS is done here: the HTTP handler uses the stream as it is.
+/// Opens a connection in separately timed phases (DNS, TCP, TLS), so that a failure can be attributed to a phase and the server certificate
+/// can be recorded. The dialer performs the TLS handshake, and the HTTP handler uses the resulting stream as is.
 /// </summary>
 internal sealed class Dialer(Uri address, TlsCredentials? tls, TimeSpan timeout, TimeProvider time, Action<ConnectAttempt> onAttempt)
 {
-    // tcp(7): how long sent data may stay unacknowledged before the kernel gives the connection up. By default it goes on for a quarter of
-    // an hour.
+    // TCP_USER_TIMEOUT limits how long sent data may remain unacknowledged before the kernel drops the connection (tcp(7)). The default is
+    // about 15 minutes.
     private const int TcpLevel = 6;
     private const int TcpUserTimeout = 18;
-    private const double UserTimeoutShare = 2.5; // of the connect timeout, which is four fifths of a call's: two timeouts
+    private const double UserTimeoutShare = 2.5; // The connect timeout is 80% of the call timeout, so this gives two call timeouts.
 
     private volatile Progress? _underWay;
 
     /// <summary>
-    /// What a call has waited for that ran out of time before there was a connection: a name, or the answer of the machine. Null: something
-    /// else. Of calls that wait together only one is told how the connection failed.
+    /// The timeout failure for the DNS or TCP phase in progress, or null if neither is running. A call that times out while it waits for a
+    /// connection uses this, because the handler reports a connect failure to only one of the waiting calls.
     /// </summary>
     public GrpcFailure? Awaited => _underWay?.Running is { } phase and not ConnectPhase.Tls ? FailureIn(phase, null) : null;
 
-    /// <summary>How names become addresses.</summary>
+    /// <summary>Resolves host names to IP addresses.</summary>
     public NameLookup Lookup { get; set; } = NameLookups.OfTheMachine.LookUpAsync;
 
-    /// <summary>Throws <see cref="ConnectionEndedException"/>; <see cref="OperationCanceledException"/> if the caller gave up.</summary>
-    /// <returns>What is to be read and written, and the socket below it.</returns>
+    /// <summary>Opens a connection.</summary>
+    /// <returns>The stream to read and write, and the underlying socket stream.</returns>
+    /// <exception cref="ConnectionEndedException">The connection could not be established.</exception>
+    /// <exception cref="OperationCanceledException">The caller canceled the operation.</exception>
     public async ValueTask<(Stream Stream, GuardedSocketStream Socket)> DialAsync(CancellationToken cancellationToken)
     {
         using var deadline = new CancellationTokenSource(timeout, time);
@@ -52,7 +54,7 @@ internal sealed class Dialer(Uri address, TlsCredentials? tls, TimeSpan timeout,
             if (cancellationToken.IsCancellationRequested && !deadline.IsCancellationRequested)
             {
                 _underWay = null;
-                throw; // the caller gave up: nothing is known about the peer
+                throw; // The caller canceled, so the attempt says nothing about the server.
             }
 
             throw new ConnectionEndedException(Failed(e, progress, deadline.IsCancellationRequested), e);
@@ -61,9 +63,9 @@ internal sealed class Dialer(Uri address, TlsCredentials? tls, TimeSpan timeout,
 
     private GrpcFailure Failed(Exception e, Progress progress, bool timedOut)
     {
-        // A peer that accepts and resets at once can be faster than our look at whether the connect succeeded, which then finds a reset,
-        // or nothing that is connected. The same peer would else be "connect" now and "unavailable" then. A port without a listener
-        // refuses instead.
+        // A server that accepts and immediately resets can do so before the connect result is checked. The connect then fails with a reset
+        // or "not connected". Treat that as accepted, or the reason would flap between "connect" and "unavailable". A port without a
+        // listener fails with "connection refused" instead.
         var (phase, cause) = (progress.Phase, e.GetBaseException());
         var error = (cause as SocketException)?.SocketErrorCode;
         var wasAccepted = phase == ConnectPhase.Connect
@@ -74,7 +76,7 @@ internal sealed class Dialer(Uri address, TlsCredentials? tls, TimeSpan timeout,
             : (phase == ConnectPhase.Tls ? InHandshake(progress, e) : null) ?? FailureIn(phase, cause);
     }
 
-    /// <param name="cause">Null: the time is over.</param>
+    /// <param name="cause">The exception, or null if the phase timed out.</param>
     private static GrpcFailure FailureIn(ConnectPhase phase, Exception? cause)
     {
         var (prefix, timedOut) = phase switch
@@ -87,7 +89,7 @@ internal sealed class Dialer(Uri address, TlsCredentials? tls, TimeSpan timeout,
         var error = (cause as SocketException)?.SocketErrorCode;
         return phase switch
         {
-            // getaddrinfo(3) says EAI_AGAIN where no name server answered, and EAI_NONAME where one said that there is no such name.
+            // getaddrinfo(3) returns EAI_AGAIN if no DNS server responded, and EAI_NONAME if the name does not exist.
             ConnectPhase.Dns => GrpcFailure.Unreachable(
                 GrpcFailureKind.Dns,
                 text,
@@ -95,13 +97,13 @@ internal sealed class Dialer(Uri address, TlsCredentials? tls, TimeSpan timeout,
             ConnectPhase.Connect => GrpcFailure.Unreachable(
                 GrpcFailureKind.Connect, text, error == SocketError.ConnectionRefused ? Obstacle.Refused : Obstacle.Unanswered),
 
-            // TCP was accepted and then nothing came: a frozen process looks like this (its kernel accepts for it). That is silence, not a
-            // certificate to look at.
+            // A handshake timeout is not a certificate problem. A frozen process behaves this way, because its kernel still accepts TCP
+            // connections.
             _ => cause is null ? GrpcFailure.DeadlineExceeded(text) : GrpcFailure.Unreachable(GrpcFailureKind.Tls, text),
         };
     }
 
-    /// <summary>What the first bytes say about a handshake that failed; null when the exception knows best.</summary>
+    /// <summary>Classifies a failed handshake by the server's first bytes or the TLS error. Returns null if neither explains it.</summary>
     private static GrpcFailure? InHandshake(Progress progress, Exception e)
     {
         var first = progress.Transport!.First;
@@ -131,13 +133,13 @@ internal sealed class Dialer(Uri address, TlsCredentials? tls, TimeSpan timeout,
         progress.Enter(ConnectPhase.Connect);
         for (var i = 0; ; i++)
         {
-#pragma warning disable RS0030 // the one place that opens connections to etcd
+#pragma warning disable RS0030 // This is the only place that opens gRPC connections to etcd.
             var socket = new Socket(addresses[i].AddressFamily, SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
 #pragma warning restore RS0030
             try
             {
-                // TCP keep-alive frees the socket of a peer that vanished; HTTP/2 pings on idle connections would cost us the
-                // connection: etcd answers them with GOAWAY too_many_pings (embed/etcd.go, PermitWithoutStream=false).
+                // TCP keepalive releases the socket if the server disappears. HTTP/2 pings cannot be used on idle connections, because etcd
+                // responds with GOAWAY too_many_pings (embed/etcd.go, PermitWithoutStream=false).
                 socket.SetSocketOption(SocketOptionLevel.Socket, SocketOptionName.KeepAlive, true);
                 LimitSilence(socket);
                 await socket.ConnectAsync(addresses[i], address.Port, cancellationToken);
@@ -145,7 +147,7 @@ internal sealed class Dialer(Uri address, TlsCredentials? tls, TimeSpan timeout,
             }
             catch (SocketException) when (i + 1 < addresses.Length)
             {
-                socket.Dispose(); // the name has another address: try it within the same deadline
+                socket.Dispose(); // Try the next address within the same deadline.
             }
             catch
             {
@@ -173,7 +175,8 @@ internal sealed class Dialer(Uri address, TlsCredentials? tls, TimeSpan timeout,
         var judge = options.RemoteCertificateValidationCallback!;
         options.RemoteCertificateValidationCallback = (sender, certificate, chain, errors) =>
         {
-            // Also of a handshake that fails: an expired certificate is one of the reasons. The chain is there during the handshake only.
+            // Record the certificate even if the handshake fails, because it may have expired. The chain is available only during the
+            // handshake.
             progress.Certificate = certificate is X509Certificate2 peer ? ShownCertificate.Of(peer, chain) : null;
             try
             {
@@ -181,7 +184,7 @@ internal sealed class Dialer(Uri address, TlsCredentials? tls, TimeSpan timeout,
             }
             catch (CertificateRefusedException refused)
             {
-                progress.Refused = refused.Obstacle; // only its text comes out of the handshake
+                progress.Refused = refused.Obstacle; // The handshake preserves only the exception message.
                 throw;
             }
         };
@@ -195,24 +198,24 @@ internal sealed class Dialer(Uri address, TlsCredentials? tls, TimeSpan timeout,
         return stream;
     }
 
-    /// <summary>Which phase is running and how long the finished ones took.</summary>
+    /// <summary>Tracks the current phase of a connection attempt and the durations of the completed phases.</summary>
     private sealed class Progress(TimeProvider time)
     {
         private readonly TimeSpan?[] _durations = new TimeSpan?[3];
         private TimeSpan _entered;
         private volatile bool _isRunning;
 
-        /// <summary>The one that was entered last.</summary>
+        /// <summary>The most recently started phase.</summary>
         public ConnectPhase Phase { get; private set; }
 
         public ConnectPhase? Running => _isRunning ? Phase : null;
 
         public ShownCertificate? Certificate { get; set; }
 
-        /// <summary>What we object to in the server's certificate.</summary>
+        /// <summary>The reason why the server certificate was rejected, or null if it was not rejected.</summary>
         public Obstacle? Refused { get; set; }
 
-        /// <summary>What TLS is agreed on over; null before it is begun.</summary>
+        /// <summary>The stream that carries the TLS handshake, or null until TCP is connected.</summary>
         public GuardedSocketStream? Transport { get; set; }
 
         public void Enter(ConnectPhase phase)
@@ -223,7 +226,7 @@ internal sealed class Dialer(Uri address, TlsCredentials? tls, TimeSpan timeout,
 
         public ConnectAttempt End(bool isFailed)
         {
-            if (_isRunning && !isFailed) // the failed phase has no duration: it did not happen
+            if (_isRunning && !isFailed) // A failed phase has no duration.
             {
                 _durations[(int)Phase] = time.Now() - _entered;
             }
@@ -235,25 +238,24 @@ internal sealed class Dialer(Uri address, TlsCredentials? tls, TimeSpan timeout,
 }
 
 /// <summary>
-/// Keeps a peer that is good for nothing from being dialed all the time. Every call to it wants a connection, and SocketsHttpHandler dials
-/// by itself again, up to three times for one call, when a connection cannot take the request that waits for it. A call that comes in the
-/// pause fails at once, for the reason that is known.
+/// Limits how often a failing server is redialed. Every call needs a connection, and SocketsHttpHandler redials up to three times per call
+/// when a connection cannot accept the request. During the delay, calls fail immediately with the last known failure.
 /// </summary>
 internal sealed class DialPacing(TimeProvider time)
 {
-    /// <summary>Between dials while connections die without having answered: well below the interval of probes.</summary>
+    /// <summary>The delay after a connection that closed without a response. It is well below the probe interval.</summary>
     public static readonly TimeSpan AfterNoAnswer = TimeSpan.FromMilliseconds(250);
 
-    /// <summary>After a connection on which the peer sent what is none of a server's business.</summary>
+    /// <summary>The delay after a connection that was aborted because the server sent invalid or excessive data.</summary>
     public static readonly TimeSpan AfterCutOff = TimeSpan.FromSeconds(1);
 
     private ConnectionTrace? _last;
     private int _established;
 
-    /// <summary>The connection that was established last; null before the first.</summary>
+    /// <summary>The most recently established connection, or null if there has been none.</summary>
     public ConnectionTrace? Last => Volatile.Read(ref _last);
 
-    /// <summary>How many were established: the number of the newest, from 1.</summary>
+    /// <summary>The number of connections established, which is also the 1-based number of the latest one.</summary>
     public int Count => Volatile.Read(ref _established);
 
     public void Established(ConnectionTrace trace)
@@ -262,7 +264,7 @@ internal sealed class DialPacing(TimeProvider time)
         Interlocked.Increment(ref _established);
     }
 
-    /// <summary>The failure to give to a call instead of dialing now, or null.</summary>
+    /// <summary>Returns the failure to report instead of dialing, or null if dialing is allowed.</summary>
     public GrpcFailure? Refusal()
     {
         if (Last is not { } last)
@@ -276,7 +278,7 @@ internal sealed class DialPacing(TimeProvider time)
 }
 
 /// <summary>
-/// The steps of opening a connection, in order. A numeric address has no <see cref="Dns"/>, plain text no <see cref="Tls"/>.
+/// The phases of opening a connection, in order. An IP address skips <see cref="Dns"/>, and a plaintext connection skips <see cref="Tls"/>.
 /// </summary>
 internal enum ConnectPhase
 {
@@ -286,8 +288,8 @@ internal enum ConnectPhase
 }
 
 /// <summary>
-/// One attempt to open a connection: how long each phase that happened took, which phase failed, and the certificate that the peer
-/// showed. Phases that did not happen are null, never zero.
+/// The result of one connection attempt: the duration of each completed phase, the phase that failed, and the server certificate. The
+/// duration of a skipped or failed phase is null, never zero.
 /// </summary>
 internal sealed record ConnectAttempt(
     TimeSpan? Dns,
@@ -296,13 +298,13 @@ internal sealed record ConnectAttempt(
     ConnectPhase? FailedPhase,
     ShownCertificate? Certificate);
 
-/// <summary>When a certificate that a peer shows, or we do, is valid, and which end comes first of those that it was verified by.</summary>
+/// <summary>The validity period of a server or client certificate, and the earliest expiration in its chain.</summary>
 internal sealed record ShownCertificate(DateTimeOffset NotBefore, DateTimeOffset NotAfter, DateTimeOffset ChainNotAfter)
 {
-    /// <summary>Whose it is, as it says.</summary>
+    /// <summary>The sanitized subject name.</summary>
     public string Subject { get; init; } = "";
 
-    /// <summary>Who signed it.</summary>
+    /// <summary>The sanitized issuer name.</summary>
     public string Issuer { get; init; } = "";
 
     public static ShownCertificate Of(X509Certificate2 certificate, X509Chain? chain)

@@ -3,7 +3,7 @@ using Grpc.Core;
 
 namespace EtcdProbeExporter.Etcd.Connection;
 
-/// <summary>The outcome of one call as a value: a message, or a failure. Never both, never neither.</summary>
+/// <summary>The result of one gRPC call. It holds exactly one of a response message and a failure.</summary>
 internal readonly record struct GrpcCallResult<TResponse>
     where TResponse : class
 {
@@ -18,8 +18,8 @@ internal readonly record struct GrpcCallResult<TResponse>
     public GrpcFailure? Failure { get; }
 
     /// <summary>
-    /// On the monotonic clock: when the request was handed to a connection, and when its answer was complete or was given up. Null: it
-    /// never was.
+    /// The monotonic times at which the request was passed to the HTTP handler and at which the call completed or was abandoned. The value
+    /// is null if the request never reached the handler.
     /// </summary>
     public (TimeSpan Sent, TimeSpan Ended)? Span { get; init; }
 
@@ -32,13 +32,15 @@ internal readonly record struct GrpcCallResult<TResponse>
     public static implicit operator GrpcCallResult<TResponse>(GrpcFailure failure) => new(null, failure);
 }
 
-/// <summary>Why a call failed: where, the status that was sent or stands for it, and a sentence for people.</summary>
+/// <summary>
+/// Describes a failed call: the kind of failure, the received or equivalent gRPC status code, and a human-readable message.
+/// </summary>
 internal sealed record GrpcFailure(GrpcFailureKind Kind, StatusCode Code, string Detail)
 {
-    /// <summary>Cut and cleaned: see <see cref="PeerText"/>.</summary>
+    /// <summary>The message, truncated and sanitized by <see cref="PeerText"/>.</summary>
     public string Detail { get; } = PeerText.Clean(Detail);
 
-    /// <summary>What stands in the way, where that is known; null: only that it failed.</summary>
+    /// <summary>The specific connection problem, or null if none was identified.</summary>
     public Obstacle? Obstacle { get => field ?? ObstacleOf(Kind, Code); init; }
 
     public static GrpcFailure Answered(StatusCode code, string message) => new(GrpcFailureKind.Status, code, message);
@@ -50,7 +52,9 @@ internal sealed record GrpcFailure(GrpcFailureKind Kind, StatusCode Code, string
 
     public static GrpcFailure DeadlineExceeded(string detail) => new(GrpcFailureKind.Deadline, StatusCode.DeadlineExceeded, detail);
 
-    /// <summary>An HTTP/2 error code of a RST_STREAM or GOAWAY (PROTOCOL-HTTP2.md, "HTTP2 Transport Mapping").</summary>
+    /// <summary>
+    /// Creates a failure from the error code of an RST_STREAM or GOAWAY frame (PROTOCOL-HTTP2.md, "HTTP2 Transport Mapping").
+    /// </summary>
     public static GrpcFailure Reset(long errorCode, string detail) => new(GrpcFailureKind.Reset, errorCode switch
     {
         7 => StatusCode.Unavailable,        // REFUSED_STREAM
@@ -60,7 +64,7 @@ internal sealed record GrpcFailure(GrpcFailureKind Kind, StatusCode Code, string
         _ => StatusCode.Internal,
     }, detail);
 
-    // A proxy's 502, 503 or 504 says that no member was there; any other HTTP answer says that this is not etcd.
+    // HTTP 502, 503 or 504 means that a proxy has no member available. Any other HTTP response means that the server is not etcd.
     private static Obstacle? ObstacleOf(GrpcFailureKind kind, StatusCode code) =>
         kind != GrpcFailureKind.Protocol ? null
         : code == StatusCode.Unavailable ? Connection.Obstacle.NoBackend
@@ -68,82 +72,86 @@ internal sealed record GrpcFailure(GrpcFailureKind Kind, StatusCode Code, string
 }
 
 /// <summary>
-/// What stands between a client and etcd, as the connection itself shows it. The reason of a failure says where it ended; this says what is
-/// to be mended, and whose it is.
+/// A problem between a client and etcd that is evident from the connection itself. A failure reason identifies the step that failed. This
+/// value identifies what needs to be fixed, and on which side.
 /// </summary>
 internal enum Obstacle : byte
 {
-    /// <summary>There is no such name, or it has no address.</summary>
+    /// <summary>The host name does not exist or has no address.</summary>
     NameUnknown,
 
-    /// <summary>Nobody says whether there is.</summary>
+    /// <summary>No DNS server responded.</summary>
     NameServerSilent,
 
-    /// <summary>The machine answers, and nobody listens there.</summary>
+    /// <summary>The host is reachable, but nothing is listening on the port.</summary>
     Refused,
 
-    /// <summary>Nothing answers to a new connection, or there is no way to the address.</summary>
+    /// <summary>The TCP connection timed out, or there is no route to the address.</summary>
     Unanswered,
 
-    /// <summary>Connections are taken and closed without a word: no backend, or the port has TLS where it was asked in plain text, or the
-    /// other way round.</summary>
+    /// <summary>
+    /// The connection was accepted and closed without a response. Either a load balancer has no backend, or the client and server disagree
+    /// about using TLS.
+    /// </summary>
     Wordless,
 
-    /// <summary>It was asked in plain text, and has TLS.</summary>
+    /// <summary>The client used plaintext, but the port requires TLS.</summary>
     NeedsTls,
 
-    /// <summary>It was asked in TLS, and has none.</summary>
+    /// <summary>The client used TLS, but the port serves plaintext.</summary>
     NeedsPlainText,
 
-    /// <summary>Something else is served there.</summary>
+    /// <summary>The port serves something other than etcd.</summary>
     NotEtcd,
 
-    /// <summary>A proxy says that no member is behind it.</summary>
+    /// <summary>A proxy reported that no member is available.</summary>
     NoBackend,
 
-    /// <summary>The server wants a certificate of its clients, and we have none.</summary>
+    /// <summary>The server appears to require a client certificate, but none is configured.</summary>
     NoClientCertificate,
 
-    /// <summary>Ours is not valid now.</summary>
+    /// <summary>The client certificate has expired or is not yet valid.</summary>
     ClientCertificateExpired,
 
-    /// <summary>Ours is refused for another reason.</summary>
+    /// <summary>The server rejected the client certificate for another reason.</summary>
     ClientCertificateRefused,
 
-    /// <summary>The server's certificate, or one that vouches for it, is not valid now.</summary>
+    /// <summary>The server certificate, or a certificate in its chain, has expired or is not yet valid.</summary>
     CertificateExpired,
 
-    /// <summary>The server's certificate is for another name.</summary>
+    /// <summary>The server certificate does not match the host name.</summary>
     CertificateOfAnotherName,
 
-    /// <summary>Nobody whom we trust vouches for the server's certificate.</summary>
+    /// <summary>The server certificate does not chain to a trusted CA.</summary>
     CertificateUntrusted,
 }
 
-/// <summary>Where a call ended when it did not end well. Told apart here because the status code alone hides it.</summary>
+/// <summary>The stage at which a call failed. The gRPC status code alone does not distinguish these cases.</summary>
 internal enum GrpcFailureKind
 {
-    /// <summary>The server answered, with a status other than OK.</summary>
+    /// <summary>The server responded with a status other than OK.</summary>
     Status,
 
-    /// <summary>Our own deadline passed first, or the peer accepted the connection and then said nothing.</summary>
+    /// <summary>The client's deadline expired, or the server accepted the connection and then sent nothing.</summary>
     Deadline,
 
     /// <summary>The host name could not be resolved.</summary>
     Dns,
 
-    /// <summary>No TCP connection: refused, unreachable, or not established in time.</summary>
+    /// <summary>The TCP connection was refused or timed out, or the address is unreachable.</summary>
     Connect,
 
-    /// <summary>TLS was refused by either side.</summary>
+    /// <summary>Either side rejected the TLS handshake.</summary>
     Tls,
 
-    /// <summary>An established connection broke before the answer was complete.</summary>
+    /// <summary>An established connection closed before the response was complete.</summary>
     ConnectionLost,
 
-    /// <summary>The server reset this stream, or said GOAWAY, without a gRPC status.</summary>
+    /// <summary>The server reset the stream or sent GOAWAY without a gRPC status.</summary>
     Reset,
 
-    /// <summary>The peer does not speak gRPC as specified: wrong content type, truncated message, HTTP error.</summary>
+    /// <summary>
+    /// The server violated the gRPC protocol, for example with a wrong content type, a truncated message or an HTTP error.
+    /// </summary>
     Protocol,
 }

@@ -6,24 +6,26 @@ using Grpc.Net.Client;
 namespace EtcdProbeExporter.Etcd.Connection;
 
 /// <summary>
-/// One HTTP/2 connection to one address, opened when first used and opened again after it broke. Nothing is retried, balanced or pooled:
-/// what a call says, this peer said.
+/// A single HTTP/2 connection to one address. It opens on first use and reopens after a failure. There are no retries, load balancing or
+/// pooling, so every result describes this server.
 /// </summary>
 internal sealed class GrpcConnection : IDisposable
 {
-    /// <summary>The failure of a call that was for one connection only, which was gone: nothing of it was sent.</summary>
+    /// <summary>The failure of a call that was pinned to a connection that has since been replaced. The request was not sent.</summary>
     public static readonly GrpcFailure NotSent = GrpcFailure.Unreachable(
         GrpcFailureKind.ConnectionLost,
         "the connection was lost before the request was sent; a new connection is not used until its cluster ID is verified");
 
-    /// <summary>gRPC's usual limit for a received message. Checked before anything is allocated for it.</summary>
+    /// <summary>
+    /// The default gRPC limit for a received message, in bytes. It is checked before memory is allocated for the message.
+    /// </summary>
     public const int LongestMessage = 4 * 1024 * 1024;
 
     /// <summary>
-    /// One for all: each call is noted in its client, and what is noted in a thousand old objects costs the garbage collector more than
-    /// what is noted in one.
+    /// The client shared by all connections. Every call registers with its HttpClient, which creates gen2-to-gen0 references. One
+    /// long-lived client costs the garbage collector less than a thousand would.
     /// </summary>
-#pragma warning disable RS0030 // with every default that matters to a prober set
+#pragma warning disable RS0030 // Every default that affects probing is overridden.
     private static readonly HttpClient Client = new(new Sending.Handler()) { Timeout = Timeout.InfiniteTimeSpan };
 #pragma warning restore RS0030
 
@@ -39,11 +41,11 @@ internal sealed class GrpcConnection : IDisposable
     private readonly Silence _silence;
     private volatile string? _whyGivenUp;
 
-    /// <param name="address">Scheme <c>http</c> (prior-knowledge HTTP/2) or <c>https</c>, host and port.</param>
-    /// <param name="tls">Needed for <c>https</c>, ignored otherwise. Not owned.</param>
-    /// <param name="connectTimeout">For name, TCP and TLS together; set it below the timeout of the calls.</param>
-    /// <param name="onConnectAttempt">Called once for every attempt to open the connection, on any thread.</param>
-    /// <param name="time">The clock of deadlines and connect phases.</param>
+    /// <param name="address">The scheme, host and port. The scheme is <c>http</c> (HTTP/2 with prior knowledge) or <c>https</c>.</param>
+    /// <param name="tls">Required for <c>https</c> and ignored otherwise. The caller retains ownership.</param>
+    /// <param name="connectTimeout">The time limit for DNS, TCP and TLS combined. It should be shorter than the call timeout.</param>
+    /// <param name="onConnectAttempt">Called once per connection attempt, on any thread.</param>
+    /// <param name="time">The clock for deadlines and connect phases.</param>
     public GrpcConnection(
         Uri address,
         TlsCredentials? tls,
@@ -62,30 +64,30 @@ internal sealed class GrpcConnection : IDisposable
         }
 
         _dialer = new Dialer(address, _secured ? tls : null, connectTimeout, time, onConnectAttempt);
-#pragma warning disable RS0030 // with every default that matters to a prober set
+#pragma warning disable RS0030 // Every default that affects probing is overridden.
         _handler = new SocketsHttpHandler
         {
-            UseProxy = false, // HTTP(S)_PROXY would silently redirect probes
+            UseProxy = false, // HTTP(S)_PROXY would silently redirect probes.
             UseCookies = false,
             AllowAutoRedirect = false,
             AutomaticDecompression = DecompressionMethods.None,
             ActivityHeadersPropagator = null,
-            EnableMultipleHttp2Connections = false, // one connection: timing stays unambiguous, and etcd allows 2^32-1 streams on it
-            ConnectTimeout = connectTimeout + TimeSpan.FromSeconds(1), // the dialer's own deadline comes first and knows the phase
-            // The owner replaces the whole connection when it is old, outside any measured call; the handler must not do it inside one.
+            EnableMultipleHttp2Connections = false, // One connection keeps timing unambiguous, and etcd allows 2^32-1 streams on it.
+            ConnectTimeout = connectTimeout + TimeSpan.FromSeconds(1), // The dialer must time out first, because it knows the phase.
+            // The owner replaces old connections outside of measured calls. The handler must not reconnect during a measured call.
             PooledConnectionLifetime = Timeout.InfiniteTimeSpan,
             PooledConnectionIdleTimeout = Timeout.InfiniteTimeSpan,
-            // No HTTP/2 pings: etcd closes a client that pings without an open stream, and a hung disk answers them anyway.
+            // etcd disconnects a client that pings without an open stream. A member with a hung disk would still respond to pings.
             KeepAlivePingDelay = Timeout.InfiniteTimeSpan,
             RequestHeaderEncodingSelector = Sending.RefuseSecond,
             ConnectCallback = (_, cancellationToken) => ConnectAsync(cancellationToken),
         };
         _channel = GrpcChannel.ForAddress(address, new GrpcChannelOptions
         {
-            // A client, not its handler: that would be put behind the channel's balancer, which has states and a back-off of its own.
+            // A handler passed as HttpHandler would be wrapped in the channel's load balancer, which has its own state and backoff.
             HttpClient = Client,
             MaxReceiveMessageSize = LongestMessage,
-            CompressionProviders = [], // no answer may be larger than what was sent of it
+            CompressionProviders = [], // Without compression, a response cannot be larger than the bytes received.
         });
 #pragma warning restore RS0030
         _connections = new HttpMessageInvoker(_handler);
@@ -93,15 +95,17 @@ internal sealed class GrpcConnection : IDisposable
     }
 
     /// <summary>
-    /// The peer may send a whole answer before any of it was read, and not 64 KiB: as clients in Go let it where the way is fast (grpc-go
-    /// internal/transport/bdp_estimator.go).
+    /// Raises the HTTP/2 stream window from 64 KiB to the maximum message size, so that the server can send a whole response without
+    /// waiting. Go clients also grow their window on a fast network (grpc-go internal/transport/bdp_estimator.go).
     /// </summary>
     public bool TakesLargeAnswers
     {
         init => _handler.InitialHttp2StreamWindowSize = value ? LongestMessage : _handler.InitialHttp2StreamWindowSize;
     }
 
-    /// <summary>For generated clients, whose methods <see cref="UnaryAsync"/> and <see cref="OpenStreamAsync"/> call.</summary>
+    /// <summary>
+    /// The invoker for generated clients. Pass their methods to <see cref="UnaryAsync"/> or <see cref="OpenStreamAsync"/>.
+    /// </summary>
     public CallInvoker Invoker { get; }
 
     /// <summary>See <see cref="Dialer.Lookup"/>.</summary>
@@ -111,16 +115,16 @@ internal sealed class GrpcConnection : IDisposable
         set => _dialer.Lookup = value;
     }
 
-    /// <summary>See <see cref="Silence.Since"/>; connections that were opened one after the other count as one.</summary>
+    /// <summary>See <see cref="Silence.Since"/>. The idle period continues across reconnects.</summary>
     public TimeSpan? SilentSince => _silence.Since;
 
     /// <summary>See <see cref="Silence.HeardAt"/>.</summary>
     public TimeSpan? HeardAt => _silence.HeardAt;
 
-    /// <summary>How many connections were opened: the number of the one in use, from 1; 0 before the first.</summary>
+    /// <summary>The number of connections opened so far, which is also the 1-based number of the current one.</summary>
     public int Connections => _pacing.Count;
 
-    /// <summary>Ends the calls that are under way, as calls that ran out of time.</summary>
+    /// <summary>Closes the connection and fails all pending calls as timeouts with the given message.</summary>
     public void GiveUp(string why)
     {
         _whyGivenUp = why;
@@ -128,8 +132,8 @@ internal sealed class GrpcConnection : IDisposable
     }
 
     /// <summary>
-    /// One request, one response. Ends at the latest after <paramref name="timeout"/>. Throws only
-    /// <see cref="OperationCanceledException"/>, and only when <paramref name="cancellationToken"/> was cancelled.
+    /// Makes a unary call that completes within <paramref name="timeout"/>. Failures are returned as results.
+    /// <see cref="OperationCanceledException"/> is thrown only if <paramref name="cancellationToken"/> is canceled.
     /// </summary>
     public async Task<GrpcCallResult<TResponse>> UnaryAsync<TRequest, TResponse>(
         Func<TRequest, CallOptions, AsyncUnaryCall<TResponse>> method,
@@ -166,7 +170,7 @@ internal sealed class GrpcConnection : IDisposable
         }
         finally
         {
-            call?.Dispose(); // one that is not over is reset, which is what an abandoned call owes the server
+            call?.Dispose(); // Disposing an incomplete call resets its stream, so that the server stops processing it.
             _allowance.CallEnds();
         }
 
@@ -174,14 +178,15 @@ internal sealed class GrpcConnection : IDisposable
     }
 
     /// <summary>
-    /// When an answer that has just been decoded was here: with the last bytes that arrived, at the latest. Since then it has waited for
-    /// us, which is not the peer's time.
+    /// Returns when the response that was just decoded arrived, using the time of the last bytes received as an upper bound. Any later
+    /// delay occurred in the exporter and is not server latency.
     /// </summary>
     private TimeSpan AnsweredAt(TimeSpan sent) => HeardAt is { } heard && heard > sent ? heard : _time.Now();
 
     /// <summary>
-    /// Sends one message, and <paramref name="more"/> as they come, and leaves the request open: a bidirectional stream. The headers must
-    /// come within <paramref name="openTimeout"/>; the stream itself has no deadline. Throws as <see cref="UnaryAsync"/> does.
+    /// Opens a bidirectional stream, sends <paramref name="message"/>, and then sends the items of <paramref name="more"/> as they become
+    /// available. The response headers must arrive within <paramref name="openTimeout"/>, but the stream itself has no deadline. Exceptions
+    /// are the same as for <see cref="UnaryAsync"/>.
     /// </summary>
     public async Task<GrpcCallResult<GrpcStream<TResponse>>> OpenStreamAsync<TRequest, TResponse>(
         Func<CallOptions, AsyncDuplexStreamingCall<TRequest, TResponse>> method,
@@ -218,14 +223,14 @@ internal sealed class GrpcConnection : IDisposable
         }
     }
 
-    /// <summary>Ends everything that still runs on the connection.</summary>
+    /// <summary>Closes the connection and ends all calls and streams on it.</summary>
     public void Dispose()
     {
         _channel.Dispose();
         _connections.Dispose();
     }
 
-    // What keeps a message from being written ends the call as well, and the answer says why.
+    // Write errors are ignored, because they also fail the call and the response side reports the reason.
     private static async Task WriteAsync<TRequest>(IClientStreamWriter<TRequest> requests, TRequest first, IAsyncEnumerable<TRequest>? more)
     {
         await WriteAllAsync().ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
@@ -242,14 +247,14 @@ internal sealed class GrpcConnection : IDisposable
 
     private GrpcFailure FailureOf(Exception e, Sending sending, TimeSpan timeout)
     {
-        // A reset or a CANCELLED that arrives when our deadline has passed is the deadline, seen from the other side.
+        // A reset or CANCELLED status that arrives after the deadline is also a timeout.
         var isLate = e is TimeoutException
             || (e is RpcException { StatusCode: StatusCode.Cancelled } && sending.HandedOver is { } sent
                 && _time.Now() - sent >= timeout);
         return isLate && sending.Connection is null && _dialer.Awaited is { } awaited ? awaited
             : isLate ? GrpcFailure.DeadlineExceeded($"no response within {timeout.TotalSeconds:0.###}s")
             : _whyGivenUp is { } why ? GrpcFailure.DeadlineExceeded(why)
-            // A request that waited for a connection which then broke was never written to one.
+            // A request that was still waiting when the connection failed has no connection of its own, so use the latest one.
             : CallExceptions.ToFailure(e, sending.Answer, sending.Connection ?? _pacing.Last);
     }
 

@@ -4,7 +4,8 @@ using Grpc.Core;
 namespace EtcdProbeExporter.Etcd.Connection;
 
 /// <summary>
-/// The server's side of an open stream. Read by one reader at a time; disposing it resets the stream and leaves the connection usable.
+/// Reads the responses of an open gRPC stream. It supports one reader at a time. Disposing it resets the stream and leaves the connection
+/// usable.
 /// </summary>
 internal sealed class GrpcStream<TResponse> : IDisposable
     where TResponse : class
@@ -19,8 +20,8 @@ internal sealed class GrpcStream<TResponse> : IDisposable
     private int _disposed;
     private volatile bool _left;
 
-    /// <param name="call">Resets the stream when it is disposed.</param>
-    /// <param name="allowance">Of the connection: the peer may send more from now on.</param>
+    /// <param name="call">The call, which resets the stream when disposed.</param>
+    /// <param name="allowance">The connection's traffic allowance, which is raised while the stream is open.</param>
     public GrpcStream(IAsyncStreamReader<TResponse> answers, IDisposable call, Sending sending, TrafficAllowance allowance)
     {
         (_answers, _call, _sending, _allowance) = (answers, call, sending, allowance);
@@ -28,8 +29,8 @@ internal sealed class GrpcStream<TResponse> : IDisposable
     }
 
     /// <summary>
-    /// Ends the stream when the peer announces that it closes the connection: a member that stops waits up to seven seconds for open
-    /// streams, and hands its leadership over only after that (etcd server/embed/etcd.go, stopServers; seen on 3.5 and 3.6).
+    /// Closes the stream when the server sends GOAWAY. A member that is shutting down waits up to seven seconds for open streams before it
+    /// transfers leadership (etcd server/embed/etcd.go, stopServers; observed on 3.5 and 3.6).
     /// </summary>
     public async Task LeaveWithAsync(Task goingAway)
     {
@@ -39,10 +40,10 @@ internal sealed class GrpcStream<TResponse> : IDisposable
     }
 
     /// <summary>
-    /// The next message, or the failure that ended the stream (a clean end is a failure too: OK, "the server ended the stream").
-    /// Throws <see cref="OperationCanceledException"/> only when <paramref name="cancellationToken"/> was cancelled.
+    /// Returns the next message, or the failure that ended the stream. A normal end is also returned as a failure, with status OK.
+    /// <see cref="OperationCanceledException"/> is thrown only if <paramref name="cancellationToken"/> is canceled.
     /// </summary>
-    [AsyncMethodBuilder(typeof(PoolingAsyncValueTaskMethodBuilder<>))] // as in ConnectionGuard: every watch waits here
+    [AsyncMethodBuilder(typeof(PoolingAsyncValueTaskMethodBuilder<>))] // Every watch has a pending read; see ConnectionGuard.
     public async ValueTask<GrpcCallResult<TResponse>> ReadAsync(CancellationToken cancellationToken)
     {
         try
@@ -66,7 +67,7 @@ internal sealed class GrpcStream<TResponse> : IDisposable
         if (Interlocked.Exchange(ref _disposed, 1) == 0)
         {
             _allowance.CallEnds(TrafficAllowance.Stream);
-            _call.Dispose(); // half-closing alone does not end a watch (seen on 3.4 and 3.5): the reset that this sends does
+            _call.Dispose(); // This resets the stream. A half-close alone does not end a watch (observed on 3.4 and 3.5).
         }
     }
 }

@@ -3,7 +3,10 @@ using System.Net.Sockets;
 
 namespace EtcdProbeExporter.Etcd.Connection;
 
-/// <summary>A plain connection behind a <see cref="ConnectionGuard"/>. Under TLS it has none, and keeps the first bytes.</summary>
+/// <summary>
+/// A socket stream that passes I/O through a <see cref="ConnectionGuard"/>. When it is the transport for TLS, it has no guard and records
+/// the first bytes instead.
+/// </summary>
 internal sealed class GuardedSocketStream : ArrivalStream
 {
     private readonly ConnectionGuard.Reading _read;
@@ -15,14 +18,15 @@ internal sealed class GuardedSocketStream : ArrivalStream
     {
         (_read, _write) = (base.ReadAsync, base.WriteAsync);
 
-        // The HTTP handler asks a NetworkStream for it, which throws once the peer has reset, unless the socket remembers it from now.
+        // Cache the remote endpoint now. The HTTP handler reads it later, and an uncached read throws if the server has reset the
+        // connection.
         _ = socket.RemoteEndPoint;
     }
 
-    /// <summary>Set before the first read.</summary>
+    /// <summary>The guard for a plaintext connection. It must be set before the first read.</summary>
     public ConnectionGuard? Guard { get; set; }
 
-    /// <summary>Empty: nothing came at all.</summary>
+    /// <summary>The first bytes received without a guard, or an empty span if there were none.</summary>
     public ReadOnlySpan<byte> First => _first;
 
     public override ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default) =>
@@ -47,9 +51,9 @@ internal sealed class GuardedSocketStream : ArrivalStream
 }
 
 /// <summary>
-/// A TLS connection behind a <see cref="ConnectionGuard"/>. It has to be an <see cref="SslStream"/>: over any other stream the HTTP handler
-/// agrees on TLS of its own for https, and http would change the <c>:scheme</c>, by which Go's server decides whether a request has a
-/// client certificate.
+/// A TLS stream that passes I/O through a <see cref="ConnectionGuard"/>. It must derive from <see cref="SslStream"/>, or the HTTP handler
+/// would start its own TLS handshake for an https address. Using an http address instead would change <c>:scheme</c>, which Go's server
+/// uses to decide whether a request has a client certificate.
 /// </summary>
 internal sealed class GuardedSslStream : SslStream
 {
@@ -59,7 +63,7 @@ internal sealed class GuardedSslStream : SslStream
     public GuardedSslStream(Stream transport)
         : base(transport) => (_read, _write) = (base.ReadAsync, base.WriteAsync);
 
-    /// <summary>Set when TLS is agreed on and before the first read.</summary>
+    /// <summary>The guard. It must be set after the handshake and before the first read.</summary>
     public ConnectionGuard? Guard { get; set; }
 
     public override ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default) =>

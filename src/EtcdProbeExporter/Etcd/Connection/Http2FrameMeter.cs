@@ -3,13 +3,13 @@ using System.Buffers.Binary;
 namespace EtcdProbeExporter.Etcd.Connection;
 
 /// <summary>
-/// Counts the HTTP/2 frames in bytes that pass in pieces of any size (RFC 9113 section 4.1: 24 bits length, type, flags, 31 bits stream).
-/// Knows frames, not their meaning: what they mean and whether they are allowed is the HTTP handler's affair.
+/// Counts the HTTP/2 frames in a byte stream that arrives in chunks of any size. A frame header has a 24-bit length, a type, flags and a
+/// 31-bit stream ID (RFC 9113 section 4.1). Interpreting and validating the frames is left to the HTTP handler.
 /// </summary>
 internal sealed class Http2FrameMeter
 {
     private const int HeaderSize = 9;
-    private const int GoAwaySize = HeaderSize + 8; // with last stream and error code
+    private const int GoAwaySize = HeaderSize + 8; // The payload starts with the last stream ID and the error code.
     private const int UsefulData = 256;
     private const byte Data = 0;
     private const byte Reset = 3;
@@ -21,26 +21,28 @@ internal sealed class Http2FrameMeter
         "of unknown type",
     ];
 
-    private readonly byte[] _frame = new byte[GoAwaySize]; // the beginning of the one that passes
+    private readonly byte[] _frame = new byte[GoAwaySize]; // The first bytes of the current frame.
     private readonly long[] _byType = new long[Names.Length];
-    private long _goAway = -1; // read by other threads than the reader's
-    private int _passed; // so many bytes of the frame
+    private long _goAway = -1; // Threads other than the reader also read this field.
+    private int _passed; // The number of bytes of the current frame consumed so far.
 
-    /// <summary>Frames since the last <see cref="Restart"/>, without DATA frames that carry a useful amount of data.</summary>
+    /// <summary>
+    /// The number of frames since the last <see cref="Restart"/>, excluding DATA frames of at least <see cref="UsefulData"/> bytes.
+    /// </summary>
     public long Frames { get; private set; }
 
-    /// <summary>Payload of DATA frames since the last <see cref="Restart"/>.</summary>
+    /// <summary>The number of DATA payload bytes since the last <see cref="Restart"/>.</summary>
     public long DataBytes { get; private set; }
 
-    /// <summary>Bytes of anything else.</summary>
+    /// <summary>The number of all other bytes since the last <see cref="Restart"/>.</summary>
     public long OtherBytes { get; private set; }
 
     public long Bytes => DataBytes + OtherBytes;
 
-    /// <summary>The error code of the last GOAWAY; null when none came.</summary>
+    /// <summary>The error code of the last GOAWAY frame, or null if none was received.</summary>
     public uint? GoAwayCode => Volatile.Read(ref _goAway) is >= 0 and var code ? (uint)code : null;
 
-    /// <summary>Whether the peer ever reset a stream.</summary>
+    /// <summary>Whether the server has ever reset a stream.</summary>
     public bool AnyReset { get; private set; }
 
     private byte Type => _frame[3];
@@ -68,7 +70,7 @@ internal sealed class Http2FrameMeter
                 AnyReset |= Type == Reset;
                 _byType[Math.Min(Type, Names.Length - 1)]++;
             }
-            else if (Type == GoAway && before < GoAwaySize && _passed >= GoAwaySize) // of a shorter one the handler will speak
+            else if (Type == GoAway && before < GoAwaySize && _passed >= GoAwaySize) // The handler reports a truncated GOAWAY.
             {
                 Volatile.Write(ref _goAway, BinaryPrimitives.ReadUInt32BigEndian(_frame.AsSpan(GoAwaySize - 4)));
             }
@@ -77,14 +79,14 @@ internal sealed class Http2FrameMeter
         }
     }
 
-    /// <summary>Begins a new count. What is known of the connection stays.</summary>
+    /// <summary>Resets the counters. <see cref="GoAwayCode"/> and <see cref="AnyReset"/> keep their values.</summary>
     public void Restart()
     {
         Frames = DataBytes = OtherBytes = 0;
         Array.Clear(_byType);
     }
 
-    /// <summary>The counted frames by type, most first.</summary>
+    /// <summary>Lists the three most frequent frame types with their counts.</summary>
     public string Describe() => string.Join(
         ", ", Names.Zip(_byType).Where(n => n.Second > 0).OrderByDescending(n => n.Second).Take(3).Select(n => $"{n.Second} {n.First}"));
 }

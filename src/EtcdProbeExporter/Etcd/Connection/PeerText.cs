@@ -1,28 +1,31 @@
 namespace EtcdProbeExporter.Etcd.Connection;
 
 /// <summary>
-/// Text that a peer chose. It ends up in labels, log lines and pages, so it is bounded and one line of plain characters from where it
-/// enters: etcd keeps these bounds by far; a server that answers in its place need not, and one label of a megabyte makes Prometheus drop
-/// the whole scrape.
+/// Sanitizes text received from a server. The text appears in labels, log lines and web pages, so it is truncated and reduced to one line
+/// on receipt. etcd stays well within these limits, but another server at the same address may not. A single 1 MB label makes Prometheus
+/// drop the whole scrape.
 /// </summary>
 internal static class PeerText
 {
-    /// <summary>A line for people.</summary>
+    /// <summary>The maximum length of a message.</summary>
     public const int MaxLength = 300;
 
-    /// <summary>A name or a version. A name is mostly a host name, at most 63 characters in its first label.</summary>
+    /// <summary>
+    /// The maximum length of a name or version. A name is usually a host name, whose first label has at most 63 characters.
+    /// </summary>
     public const int LongestName = 128;
 
     /// <summary>
-    /// A URL: scheme, a host name of 253 characters, a port. A longer one is left out, since a part of it would be another address.
+    /// The maximum length of a URL, which allows for a scheme, a 253-character host name and a port. Longer URLs are dropped, because a
+    /// truncated URL would be a different address.
     /// </summary>
     public const int LongestUrl = 300;
 
     private const char Cut = '…';
 
     /// <summary>
-    /// Control characters, line separators and halves of characters become a blank; what is over the length is cut off, with an ellipsis
-    /// that is within the length.
+    /// Replaces control characters, line separators and unpaired surrogates with spaces. Text over the maximum length is truncated, and the
+    /// ellipsis counts toward that length.
     /// </summary>
     public static string Clean(string text, int longest = MaxLength)
     {
@@ -33,7 +36,7 @@ internal static class PeerText
             : clean;
     }
 
-    /// <summary>The first line of bytes that should have been something else, as ASCII.</summary>
+    /// <summary>Formats the first line of unexpected data as printable ASCII.</summary>
     public static string Quote(ReadOnlySpan<byte> bytes)
     {
         var end = bytes.IndexOfAny((byte)'\r', (byte)'\n');

@@ -4,28 +4,28 @@ using System.Net.Sockets;
 
 namespace EtcdProbeExporter.Etcd.Connection;
 
-#pragma warning disable RS0030 // the one place that makes clients for a GET, with every default that matters set
+#pragma warning disable RS0030 // This is the only place that creates non-gRPC clients, and it overrides every relevant default.
 
-/// <summary>HTTP that is no gRPC: to a member for its metrics, and to a running exporter.</summary>
+/// <summary>Creates HTTP clients for non-gRPC requests, such as fetching a member's metrics or querying a running exporter.</summary>
 internal static class PlainHttp
 {
-    /// <param name="tls">Null: the address is no https.</param>
+    /// <param name="tls">The TLS options, or null if the address does not use https.</param>
     public static HttpClient Client(SslClientAuthenticationOptions? tls, TimeSpan timeout)
     {
         var handler = new SocketsHttpHandler
         {
             UseProxy = false,
             UseCookies = false,
-            AllowAutoRedirect = false, // a redirect could lead anywhere, with our certificate
-            ActivityHeadersPropagator = null, // no traceparent: the peer has no part in a trace
-            MaxResponseDrainSize = 0, // what is not wanted is not waited for
+            AllowAutoRedirect = false, // A redirect could present the client certificate to any host.
+            ActivityHeadersPropagator = null, // Do not send traceparent, because the server is not part of a trace.
+            MaxResponseDrainSize = 0, // Do not wait for an unwanted response body.
             SslOptions = tls ?? new(),
             ConnectCallback = ConnectAsync,
         };
         return new HttpClient(handler) { Timeout = timeout };
     }
 
-    /// <summary>As the handler would by itself, but for the name, which it would look up on a thread of the pool.</summary>
+    /// <summary>Connects like the default handler, except that the DNS lookup does not block a thread pool thread.</summary>
     private static async ValueTask<Stream> ConnectAsync(SocketsHttpConnectionContext context, CancellationToken cancellationToken)
     {
         var (host, port) = (context.DnsEndPoint.Host, context.DnsEndPoint.Port);

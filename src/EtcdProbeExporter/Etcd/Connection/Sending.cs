@@ -4,19 +4,20 @@ using EtcdProbeExporter.Common;
 namespace EtcdProbeExporter.Etcd.Connection;
 
 /// <summary>
-/// What is known of one call only where HTTP is spoken: when it was handed over, which connection took it, and the headers of its answer.
+/// Holds the HTTP-level state of one gRPC call, which the gRPC client does not expose: when the request was sent, which connection carried
+/// it, and the response headers.
 /// </summary>
 internal sealed class Sending(HttpMessageInvoker connections, DialPacing pacing, TimeProvider time)
 {
     /// <summary>
-    /// How much longer than our own deadline the server may work. With equal deadlines the two race, and one cause is filed under two
-    /// names: etcd answers UNAVAILABLE "etcdserver: request timed out" a moment before our own timer would have said "timeout".
+    /// The amount by which the server's deadline exceeds the client's. Equal deadlines would race and report one cause in two ways, because
+    /// etcd can return UNAVAILABLE "etcdserver: request timed out" just before the client's timer fires.
     /// </summary>
     private static readonly TimeSpan Slack = TimeSpan.FromSeconds(1);
 
     private const string OncePerSending = "te";
 
-    private const long MostMilliseconds = 99_999_999; // eight digits (PROTOCOL-HTTP2.md, "Timeout")
+    private const long MostMilliseconds = 99_999_999; // The value is limited to eight digits (PROTOCOL-HTTP2.md, "Timeout").
 
     private static readonly HttpRequestOptionsKey<Sending> Note = new("sending");
 
@@ -26,34 +27,37 @@ internal sealed class Sending(HttpMessageInvoker connections, DialPacing pacing,
     private int _count;
     private ConnectionTrace? _connection;
 
-    /// <summary>Number of the connection that it may be sent on; null: any.</summary>
+    /// <summary>The number of the only connection that may carry the call, or null to allow any connection.</summary>
     public int? OnlyOn { get; init; }
 
     /// <summary>
-    /// How long it is waited for; null: without end. The server is told here, and not by a deadline in the options of the call: that would
-    /// be a second timer for every call, on the wall clock.
+    /// The call timeout, or null if there is none. This class sets the grpc-timeout header itself, because a deadline in CallOptions would
+    /// add a second, wall-clock timer to every call.
     /// </summary>
     public TimeSpan? Timeout { get; init; }
 
-    /// <summary>Timestamp; null while it was not.</summary>
+    /// <summary>The monotonic time at which the request was passed to the HTTP handler, or null if that has not happened yet.</summary>
     public TimeSpan? HandedOver { get; private set; }
 
-    /// <summary>Null while it was written to none.</summary>
+    /// <summary>The connection that the request was written to, or null if it has not been written.</summary>
     public ConnectionTrace? Connection => Volatile.Read(ref _connection);
 
-    /// <summary>Null before its headers have come. Disposed of when the call ends; its headers and trailers stay.</summary>
+    /// <summary>
+    /// The response, or null until its headers arrive. It is disposed when the call ends, but its headers and trailers remain readable.
+    /// </summary>
     public HttpResponseMessage? Answer { get; private set; }
 
     /// <summary>
-    /// The next request of this thread is that of this call. gRPC's client hands it to its <see cref="HttpClient"/> before the method that
-    /// begins a call returns (Grpc.Net.Client GrpcCall.cs, RunCall; only call credentials, which are not used here, come before).
+    /// Associates the next HTTP request on this thread with this call. The gRPC client passes the request to its <see cref="HttpClient"/>
+    /// before the method that starts the call returns (Grpc.Net.Client GrpcCall.cs, RunCall). Only call credentials could delay that, and
+    /// they are not used.
     /// </summary>
     public void Begin() => _beginning = this;
 
     /// <summary>
-    /// SocketsHttpHandler sends a request again by itself, up to three times, after REFUSED_STREAM or a GOAWAY. A prober must see those
-    /// faults, and a put must not be repeated behind its back. Nothing notices a second sending but this selector, which the handler asks
-    /// for every header it writes; refusing here turns the repetition off, and the connection stays whole.
+    /// Prevents SocketsHttpHandler from resending a request, which it does up to three times after REFUSED_STREAM or GOAWAY. A prober must
+    /// observe those faults, and a put must not be repeated silently. The header encoding selector is the only hook that sees a resend,
+    /// because the handler calls it for every header that it writes. Throwing here stops the retry and leaves the connection intact.
     /// </summary>
     public static Encoding? RefuseSecond(string header, HttpRequestMessage request)
     {
@@ -62,7 +66,7 @@ internal sealed class Sending(HttpMessageInvoker connections, DialPacing pacing,
             sending.IsWritten();
         }
 
-        return null; // the default encoding
+        return null; // Use the default encoding.
     }
 
     private void HandOver(HttpRequestMessage request)
@@ -97,10 +101,10 @@ internal sealed class Sending(HttpMessageInvoker connections, DialPacing pacing,
             throw new ConnectionEndedException(GrpcConnection.NotSent, null);
         }
 
-        Volatile.Write(ref _connection, pacing.Last); // the handler keeps one connection at a time: it is the newest
+        Volatile.Write(ref _connection, pacing.Last); // The handler uses one connection at a time, which is always the latest.
     }
 
-    /// <summary>Sends each request on the connection of the call that it belongs to.</summary>
+    /// <summary>Routes each request to the connection of the call that it belongs to.</summary>
     internal sealed class Handler : HttpMessageHandler
     {
         protected override Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)

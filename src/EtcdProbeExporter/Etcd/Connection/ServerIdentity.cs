@@ -6,22 +6,24 @@ using EtcdProbeExporter.Common;
 namespace EtcdProbeExporter.Etcd.Connection;
 
 /// <summary>
-/// Judges a server's certificate as Go's clients do, and says what is wrong with it in words that name whose it is. .NET takes the common
-/// name where a subject alternative name is missing; Go does not.
+/// Validates a server certificate with the same rules as Go clients, and produces errors that identify the certificate. Unlike Go, .NET
+/// falls back to the common name if the certificate has no subject alternative name.
 /// </summary>
-/// <param name="host">The name or address that it must be for.</param>
-/// <param name="caFile">Whose certificates are trusted; null: those of the system.</param>
+/// <param name="host">The host name or IP address that the certificate must match.</param>
+/// <param name="caFile">The path of the CA file, or null if the system trust store is used.</param>
 internal sealed class ServerIdentity(string host, string? caFile, TrustAnchors anchors)
 {
     public const string NoAlternativeName = "the certificate has no subject alternative name; Go clients such as etcdctl also reject it";
 
     private const string SubjectAlternativeName = "2.5.29.17";
 
-    private const int LongestName = 60; // of several in one sentence
+    private const int LongestName = 60; // The limit is low because one message contains several names.
 
     private const int MostNames = 3;
 
-    /// <summary>Throws <see cref="AuthenticationException"/> with the objection: its text is all that comes out of a handshake.</summary>
+    /// <summary>
+    /// Returns true, or throws <see cref="AuthenticationException"/> with the reason. The handshake preserves only the exception message.
+    /// </summary>
     public bool Accept(object sender, X509Certificate? certificate, X509Chain? chain, SslPolicyErrors errors)
     {
         var shown = certificate as X509Certificate2;
@@ -29,7 +31,7 @@ internal sealed class ServerIdentity(string host, string? caFile, TrustAnchors a
         if (errors is SslPolicyErrors.None or SslPolicyErrors.RemoteCertificateNameMismatch
             && shown is not null && !shown.Extensions.Any(e => e.Oid?.Value == SubjectAlternativeName))
         {
-            // crypto/x509 verify.go, since Go 1.15: "relies on legacy Common Name field"
+            // Go has rejected these certificates since 1.15: "relies on legacy Common Name field" (crypto/x509 verify.go).
             throw new CertificateRefusedException(NoAlternativeName, Obstacle.CertificateOfAnotherName);
         }
 
@@ -83,7 +85,7 @@ internal sealed class ServerIdentity(string host, string? caFile, TrustAnchors a
     private static string Moment(DateTime at) => at.ToUniversalTime().ToString("yyyy-MM-dd HH:mm 'UTC'");
 }
 
-/// <summary>We refuse the server's certificate.</summary>
+/// <summary>Thrown when the exporter rejects the server certificate.</summary>
 internal sealed class CertificateRefusedException(string why, Obstacle? obstacle) : AuthenticationException(why)
 {
     public Obstacle? Obstacle { get; } = obstacle;

@@ -6,23 +6,25 @@ using EtcdProbeExporter.Common;
 namespace EtcdProbeExporter.Etcd.Connection;
 
 /// <summary>
-/// SRV records, which the framework cannot ask for. Names and servers are tried as Go's resolver tries them (go,
-/// src/net/dnsclient_unix.go: lookup, tryOneName). DnsClient asks one server at a time here: given several, it takes "no such name" for a
-/// reason to ask the next, and fails beside one that is dead, since one of the two names of a cluster is normally missing. Nothing is kept:
-/// a record that changed is to be seen.
+/// Looks up DNS SRV records, for which .NET has no API. Names and servers are tried in the same order as in Go's resolver (go,
+/// src/net/dnsclient_unix.go: lookup, tryOneName). Results are not cached, so that changed records are detected.
 /// </summary>
+/// <remarks>
+/// DnsClient is given one server at a time. With several servers, it moves on to the next after NXDOMAIN and fails if that server is down.
+/// NXDOMAIN is routine here, because one of a cluster's two SRV names normally does not exist.
+/// </remarks>
 internal static class SrvRecords
 {
-    /// <summary>For all servers and names together; where nobody answers, Go tries for minutes.</summary>
+    /// <summary>The time limit for all servers and names combined. Go keeps trying for minutes if no server responds.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
 
-    /// <summary>By the name servers that the machine is set up with.</summary>
+    /// <summary>Looks up SRV records with the system's resolver settings.</summary>
     public static Task<IReadOnlyList<ServiceTarget>> LookUpAsync(string name, CancellationToken cancellationToken) =>
         LookUpAsync(ResolverSettings.OfTheMachine(), name, cancellationToken);
 
-    /// <param name="name">Of the records: <c>_etcd-client._tcp.example.com</c>.</param>
-    /// <returns>Nothing where there is no such record.</returns>
-    /// <exception cref="ServiceLookupException">It is not known whether there is one.</exception>
+    /// <param name="name">The record name, such as <c>_etcd-client._tcp.example.com</c>.</param>
+    /// <returns>The targets, or an empty list if no such record exists.</returns>
+    /// <exception cref="ServiceLookupException">The lookup failed, so it is unknown whether a record exists.</exception>
     public static async Task<IReadOnlyList<ServiceTarget>> LookUpAsync(
         ResolverSettings resolver, string name, CancellationToken cancellationToken)
     {
@@ -46,11 +48,11 @@ internal static class SrvRecords
                     if (objection is not null)
                     {
                         objection = $"{servers[0]}: {objection}";
-                        servers = [.. servers[1..], servers[0]]; // the next name is asked of one that answers
+                        servers = [.. servers[1..], servers[0]]; // Rotate, so that later queries start with a working server.
                     }
                 }
 
-                trouble = objection ?? trouble; // null: there is no such name, and no other server knows better
+                trouble = objection ?? trouble; // No error means that the name does not exist, which is a final result.
             }
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
@@ -61,7 +63,7 @@ internal static class SrvRecords
         return trouble.Length == 0 ? [] : throw new ServiceLookupException(trouble);
     }
 
-    /// <summary>What one server says; an objection where that is no answer.</summary>
+    /// <summary>Queries one server. Returns an error if the server gave no usable response.</summary>
     private static async Task<(IReadOnlyList<ServiceTarget> Targets, string? Objection)> AskAsync(
         IPEndPoint server, TimeSpan timeout, string name, CancellationToken cancellationToken)
     {
@@ -81,26 +83,27 @@ internal static class SrvRecords
         }
         catch (Exception e) when (e is not OperationCanceledException)
         {
-            // Silence, an answer that cannot be read, a network that is unreachable: the library has an exception of another kind for each.
+            // DnsClient throws different exception types for timeouts, malformed responses and unreachable networks.
             cancellationToken.ThrowIfCancellationRequested();
             return ([], e is DnsResponseException { InnerException: OperationCanceledException } ? "no response" : e.Message);
         }
     }
 }
 
-/// <param name="Host">Empty where the record says that there is no such service (RFC 2782).</param>
-/// <param name="Port">From 0 to 65535.</param>
+/// <param name="Host">The target host, or an empty string if the record states that the service is unavailable (RFC 2782).</param>
+/// <param name="Port">The target port, from 0 to 65535.</param>
 internal readonly record struct ServiceTarget(string Host, int Port);
 
-/// <summary>What the SRV records of a name lead to, see <see cref="SrvRecords"/>.</summary>
+/// <summary>Returns the targets of the SRV records with the given name. See <see cref="SrvRecords"/>.</summary>
 internal delegate Task<IReadOnlyList<ServiceTarget>> ServiceLookup(string name, CancellationToken cancellationToken);
 
-/// <summary>The name servers did not answer, or not the question.</summary>
+/// <summary>Thrown when no DNS server returns a usable response.</summary>
 internal sealed class ServiceLookupException(string message) : Exception(message);
 
 /// <summary>
-/// How this machine looks up names: resolv.conf(5) as Go's resolver reads it, and by way of it etcdctl (go, src/net/dnsconfig_unix.go:
-/// dnsReadConfig, and dnsclient_unix.go: nameList). DnsClient finds no name server where only loopback is up, and knows no search domains.
+/// The system's DNS settings, parsed from resolv.conf(5) the same way as in Go's resolver and therefore etcdctl (go,
+/// src/net/dnsconfig_unix.go: dnsReadConfig, and dnsclient_unix.go: nameList). DnsClient's own detection finds no DNS server if only the
+/// loopback interface is up, and it ignores search domains.
 /// </summary>
 internal sealed record ResolverSettings
 {
@@ -112,21 +115,21 @@ internal sealed record ResolverSettings
 
     public IReadOnlyList<string> Search { get; init; } = [];
 
-    /// <summary>A name with so many dots is tried as it is before it is completed.</summary>
+    /// <summary>The ndots option. A name with at least this many dots is tried as is before search domains are appended.</summary>
     public int Dots { get; init; } = 1;
 
-    /// <summary>For one answer of one server.</summary>
+    /// <summary>The timeout for one query to one server.</summary>
     public TimeSpan Timeout { get; init; } = TimeSpan.FromSeconds(5);
 
-    /// <summary>How often every server is asked.</summary>
+    /// <summary>The number of times that each server is tried.</summary>
     public int Attempts { get; init; } = 2;
 
-    /// <summary>As the files say it now.</summary>
+    /// <summary>Reads the current settings from the system's files.</summary>
     public static ResolverSettings OfTheMachine() =>
         Parse(RegularFile.TextOrNull("/etc/resolv.conf") ?? "", RegularFile.TextOrNull("/proc/sys/kernel/hostname")?.Trim() ?? "");
 
-    /// <param name="text">Of resolv.conf; empty: there is none.</param>
-    /// <param name="hostName">Its domain is searched where the file names none.</param>
+    /// <param name="text">The contents of resolv.conf, or an empty string if the file does not exist.</param>
+    /// <param name="hostName">The local host name. Its domain is searched if the file specifies no search domain.</param>
     public static ResolverSettings Parse(string text, string hostName)
     {
         var servers = new List<IPEndPoint>();
@@ -157,7 +160,7 @@ internal sealed record ResolverSettings
         };
     }
 
-    /// <summary>What is asked for in turn until one of them is there.</summary>
+    /// <summary>Returns the names to query, in order, until one exists.</summary>
     public IEnumerable<string> NamesFor(string name)
     {
         var completed = Search.Select(domain => $"{name}.{domain.Trim('.')}").Where(full => full.Length < LongestName && full[^1] != '.');
@@ -172,7 +175,7 @@ internal sealed record ResolverSettings
         _ => settings,
     };
 
-    /// <summary>resolv.conf(5) has no limit above 30 for any of them.</summary>
+    /// <summary>Parses an option value. resolv.conf(5) allows no more than 30 for any of these options.</summary>
     private static int Number(string text, int least) =>
         int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? Math.Clamp(number, least, 30) : least;
 }

@@ -7,8 +7,8 @@ using EtcdProbeExporter.Common;
 namespace EtcdProbeExporter.Etcd.Connection;
 
 /// <summary>
-/// What a client needs for TLS: whom to trust, who it is, and which name to expect. Immutable, and shared by all connections that were
-/// opened with it; renewed files make new credentials.
+/// The client's TLS configuration: trusted CAs, the client certificate and the expected server name. Instances are immutable and shared
+/// between connections. Changed files produce a new instance.
 /// </summary>
 internal sealed class TlsCredentials(TlsMaterial material, PemIdentity identity)
 {
@@ -18,14 +18,13 @@ internal sealed class TlsCredentials(TlsMaterial material, PemIdentity identity)
     private readonly TrustAnchors _anchors = new(identity.Roots);
     private readonly SslStreamCertificateContext? _context = identity.Context();
 
-    /// <summary>What we show; null: none is used.</summary>
+    /// <summary>The client certificate, or null if none is configured.</summary>
     public ShownCertificate? Certificate { get; } = identity.Certificate is { } own ? ShownCertificate.Of(own, chain: null) : null;
 
-    /// <summary>What they were made of.</summary>
+    /// <summary>The files and settings that these credentials were created from.</summary>
     public TlsMaterial Material => material;
 
-    /// <summary>Credentials from PEM texts, or why they cannot be used: a sentence that names the file, and never shows what is in
-    /// it.</summary>
+    /// <summary>Creates credentials from PEM text, or returns an error. The error names the file but never includes its contents.</summary>
     public static (TlsCredentials? Credentials, string? Objection) Create(TlsMaterial material)
     {
         var (identity, objections) = PemText.Identity(material.Ca, material.Certificate, material.Key);
@@ -34,7 +33,9 @@ internal sealed class TlsCredentials(TlsMaterial material, PemIdentity identity)
             : (new TlsCredentials(material, identity), null);
     }
 
-    /// <summary>Why a server may refuse who we are, for people; it says nothing itself, or that a certificate is bad.</summary>
+    /// <summary>
+    /// Explains why a server likely rejected the client. The server itself gives no reason, or reports only a bad certificate.
+    /// </summary>
     public (string Why, Obstacle Obstacle) WhyRefused(DateTimeOffset now) => identity.Certificate is not { } own
         ? ("no client certificate is configured; set --cert and --key, or cert_file and key_file", Obstacle.NoClientCertificate)
         : own.NotBefore.ToUniversalTime() > now || own.NotAfter.ToUniversalTime() < now
@@ -47,7 +48,9 @@ internal sealed class TlsCredentials(TlsMaterial material, PemIdentity identity)
                 Obstacle.ClientCertificateRefused)
         : ($"the server likely rejected the client certificate {material.Certificate}", Obstacle.ClientCertificateRefused);
 
-    /// <summary>Options for one handshake. ALPN offers only h2: etcd's port must answer gRPC or be named as something else.</summary>
+    /// <summary>
+    /// Creates the options for one handshake. ALPN offers only h2, so that a port without HTTP/2 is detected during the handshake.
+    /// </summary>
     public SslClientAuthenticationOptions ToOptions(string host)
     {
         var name = material.ServerName ?? host;
@@ -55,13 +58,13 @@ internal sealed class TlsCredentials(TlsMaterial material, PemIdentity identity)
         {
             TargetHost = name,
             ApplicationProtocols = [SslApplicationProtocol.Http2],
-            EnabledSslProtocols = SslProtocols.Tls12 | SslProtocols.Tls13, // etcd serves nothing older than 1.2
+            EnabledSslProtocols = SslProtocols.Tls12 | SslProtocols.Tls13, // etcd supports nothing older than TLS 1.2.
             ClientCertificateContext = _context,
             CertificateChainPolicy = _anchors.ChainPolicy(),
         };
         if (material.InsecureSkipVerify)
         {
-#pragma warning disable CA5359 // What --insecure-skip-tls-verify asks for, as in etcdctl.
+#pragma warning disable CA5359 // The user requested this with --insecure-skip-tls-verify, as in etcdctl.
             options.RemoteCertificateValidationCallback = static (_, _, _, _) => true;
 #pragma warning restore CA5359
         }
@@ -75,12 +78,12 @@ internal sealed class TlsCredentials(TlsMaterial material, PemIdentity identity)
 }
 
 /// <summary>
-/// What TLS credentials are made of: files as they were read, and settings. Equal by content, so that what has not changed is not made
-/// again. <see cref="Certificate"/> is set exactly when <see cref="Key"/> is.
+/// The file contents and settings from which TLS credentials are created. Value equality lets callers skip re-creating unchanged
+/// credentials. <see cref="Certificate"/> and <see cref="Key"/> are either both set or both null.
 /// </summary>
 internal sealed record TlsMaterial
 {
-    /// <summary>Null: the system's roots are trusted.</summary>
+    /// <summary>The CA file, or null to use the system trust store.</summary>
     public PemFile? Ca { get; init; }
 
     public PemFile? Certificate { get; init; }
