@@ -7,7 +7,9 @@ namespace EtcdProbeExporter.Tests.Etcd;
 
 public sealed class CalledMethodsTests
 {
-    /// <summary>The library can do anything to a cluster. What of it the program refers to is all that it can call.</summary>
+    /// <summary>
+    /// The client library can perform any operation on a cluster, but the exporter can call only the methods that its assembly references.
+    /// </summary>
     [Fact]
     public void Nothing_that_could_change_a_cluster_can_be_called()
     {
@@ -36,7 +38,7 @@ public sealed class CalledMethodsTests
             "MaintenanceClient.StatusAsync",
             "LeaseClient.LeaseGrantAsync",
             "LeaseClient.LeaseTimeToLiveAsync",
-            "LeaseClient.LeaseRevokeAsync", // of its own, which has no keys
+            "LeaseClient.LeaseRevokeAsync", // The exporter revokes only its own lease, which has no keys.
             "WatchClient.Watch");
     }
 }

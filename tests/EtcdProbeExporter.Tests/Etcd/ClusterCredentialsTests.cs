@@ -6,7 +6,7 @@ using EtcdProbeExporter.Tests.Settings;
 
 namespace EtcdProbeExporter.Tests.Etcd;
 
-/// <summary>Files that are rotated while we run: what cannot be used never replaces what can.</summary>
+/// <summary>Tests credential rotation at run time. Invalid files must never replace valid credentials.</summary>
 public sealed class ClusterCredentialsTests : IDisposable
 {
     private readonly TestCertificates _authority = new();
@@ -59,21 +59,21 @@ public sealed class ClusterCredentialsTests : IDisposable
     }
 
     [Theory]
-    [InlineData("password", "gone", "no such file")]
+    [InlineData("password", "missing", "no such file")]
     [InlineData("password", "empty", "the file is empty")]
     [InlineData("password", "line break", "the file is empty")]
     [InlineData("password", "lines", "the file holds more than one line")]
-    [InlineData("password", "folder", "a directory, not a regular file")]
-    [InlineData("ca", "gone", "no such file")]
+    [InlineData("password", "directory", "a directory, not a regular file")]
+    [InlineData("ca", "missing", "no such file")]
     [InlineData("ca", "empty", "holds no certificate")]
     [InlineData("ca", "half", "is cut off or damaged")]
     [InlineData("ca", "bundle and a half", "is cut off or damaged: 2 certificates begin in it, 1 can be read")]
     [InlineData("ca", "junk", "cannot be read")]
-    [InlineData("cert", "gone", "no such file")]
+    [InlineData("cert", "missing", "no such file")]
     [InlineData("cert", "empty", "holds no certificate")]
     [InlineData("cert", "half", "is cut off or damaged")]
     [InlineData("cert", "other", "this key does not belong to the certificate")]
-    [InlineData("key", "gone", "no such file")]
+    [InlineData("key", "missing", "no such file")]
     [InlineData("key", "empty", "holds no private key")]
     [InlineData("key", "half", "is cut off")]
     [InlineData("key", "other", "this key does not belong to the certificate")]
@@ -108,7 +108,7 @@ public sealed class ClusterCredentialsTests : IDisposable
         Lines.Should().HaveCount(2).And.Subject.Last().Should().Contain("credential files are valid again");
     }
 
-    /// <summary>And whoever asks before the start, by check-config, hears the same, with the setting that it is about.</summary>
+    /// <summary>check-config reports the same error and names the setting.</summary>
     [Theory]
     [InlineData("password", "empty", "the file is empty")]
     [InlineData("password", "lines", "the file holds more than one line")]
@@ -119,7 +119,7 @@ public sealed class ClusterCredentialsTests : IDisposable
     [InlineData("key", "half", "is cut off")]
     [InlineData("key", "encrypted", "the key is encrypted")]
     [InlineData("cert", "half", "is cut off or damaged")]
-    [InlineData("cert", "gone", "no such file")]
+    [InlineData("cert", "missing", "no such file")]
     public void At_the_start_they_must_be_usable(string file, string fault, string objection)
     {
         Check().Should().BeEmpty();
@@ -159,9 +159,9 @@ public sealed class ClusterCredentialsTests : IDisposable
         File.Delete(path);
         switch (fault)
         {
-            case "gone":
+            case "missing":
                 break;
-            case "folder":
+            case "directory":
                 Directory.CreateDirectory(path);
                 break;
             default:
@@ -175,7 +175,7 @@ public sealed class ClusterCredentialsTests : IDisposable
                     "junk" => "-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n",
                     "encrypted" => "-----BEGIN ENCRYPTED PRIVATE KEY-----\nAAAA\n-----END ENCRYPTED PRIVATE KEY-----\n",
                     "other" => File.ReadAllText(file == "key" ? _authority.Sign("other").KeyFile : _authority.Sign("other").CertFile),
-                    _ => throw new ArgumentOutOfRangeException(nameof(fault), fault, "not a fault"),
+                    _ => throw new ArgumentOutOfRangeException(nameof(fault), fault, "unknown fault"),
                 });
                 break;
         }

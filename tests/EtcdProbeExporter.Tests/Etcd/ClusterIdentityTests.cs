@@ -13,9 +13,9 @@ public sealed class ClusterIdentityTests
         _identity.Id.Should().BeNull();
 
         _identity.Shows("x", 9);
-        _identity.Id.Should().Be(9, "nobody else has said anything");
+        _identity.Id.Should().Be(9, "no other endpoint has reported an ID");
         _identity.Shows("a", 1);
-        _identity.Id.Should().Be(1, "of equals the one configured first");
+        _identity.Id.Should().Be(1, "the endpoint configured first wins a tie");
         _identity.Shows("b", 1);
         _identity.Shows("c", 1);
         _identity.Id.Should().Be(1);
@@ -34,7 +34,7 @@ public sealed class ClusterIdentityTests
         _identity.Means(9).Should().BeFalse();
         _identity.Means(1).Should().BeTrue();
         _identity.Means(null).Should().BeTrue();
-        _identity.Means(0).Should().BeTrue("a server without an id says nothing of its cluster");
+        _identity.Means(0).Should().BeTrue("an ID of 0 does not identify a cluster");
     }
 
     [Fact]
@@ -46,7 +46,7 @@ public sealed class ClusterIdentityTests
         _identity.Shows("a", 2);
         _identity.Id.Should().Be(1);
         _identity.Shows("b", 3);
-        _identity.Id.Should().Be(1, "two that differ are no majority");
+        _identity.Id.Should().Be(1, "two different IDs do not form a majority");
         _identity.Shows("b", 2);
         _identity.Id.Should().Be(2);
         _identity.Shows("c", 2);
@@ -64,7 +64,7 @@ public sealed class ClusterIdentityTests
 
         _identity.Shows("a", 9);
 
-        _identity.Id.Should().Be(1, "one of its own and three others are not most of its own");
+        _identity.Id.Should().Be(1, "only two of the four endpoints that reported the ID have changed");
     }
 
     [Fact]

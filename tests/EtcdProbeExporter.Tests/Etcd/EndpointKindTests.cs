@@ -4,7 +4,7 @@ using EtcdProbeExporter.Verdicts;
 
 namespace EtcdProbeExporter.Tests.Etcd;
 
-/// <summary>The words for what is behind an endpoint, and for where a member hangs.</summary>
+/// <summary>Tests the labels and descriptions of endpoint kinds, and the classification of stall locations.</summary>
 public sealed class EndpointKindTests
 {
     [Theory]
@@ -17,7 +17,7 @@ public sealed class EndpointKindTests
     {
         (kind.Label(), ((EndpointKind?)kind).SpeaksForAMember()).Should().Be((label, speaks));
         kind.Explain().Should().StartWith(explanation);
-        (kind.Explain().Length == 0).Should().Be(kind == EndpointKind.Member, "of a member there is nothing to explain");
+        (kind.Explain().Length == 0).Should().Be(kind == EndpointKind.Member, "only a member needs no explanation");
     }
 
     [Fact]

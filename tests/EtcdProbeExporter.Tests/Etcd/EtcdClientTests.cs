@@ -5,7 +5,7 @@ using Google.Protobuf;
 
 namespace EtcdProbeExporter.Tests.Etcd;
 
-/// <summary>What each call puts on the wire, and what it does when its token is refused.</summary>
+/// <summary>Tests the request that each call sends and the handling of rejected tokens.</summary>
 public sealed class EtcdClientTests
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(10);
@@ -43,7 +43,7 @@ public sealed class EtcdClientTests
         (await client.WatchAsync(Key, 7, Timeout, default)).Message!.Dispose();
 
         peer.Methods.Should().Equal("Status", "Put", "Txn", "Txn", "Range", "Range", "MemberList", "HashKV", "Watch");
-        peer.Requests.Select(r => r.Token).Should().OnlyContain(token => token == null, "there is no login");
+        peer.Requests.Select(r => r.Token).Should().OnlyContain(token => token == null, "authentication is not configured");
         IMessage[] expected =
         [
             new StatusRequest(),
@@ -120,7 +120,7 @@ public sealed class EtcdClientTests
 
         await peer.Client.PutAsync(Key, Value, 1, Timeout, default);
 
-        peer.Requests.Select(r => r.Timeout).Should().Equal(["11000m", "8000m"], "a second more is told to the server than is waited");
+        peer.Requests.Select(r => r.Timeout).Should().Equal(["11000m", "8000m"], "the server's deadline is one second longer");
     }
 
     [Theory]
@@ -163,7 +163,7 @@ public sealed class EtcdClientTests
         peer.Methods.Should().Equal("Authenticate", "Range", "Put");
     }
 
-    /// <summary>Etcd looks at that before it looks at who asks.</summary>
+    /// <summary>etcd checks for a leader before it checks the caller's permissions.</summary>
     [Theory]
     [InlineData(EtcdErrors.PermissionDenied, true)]
     [InlineData(EtcdErrors.PermissionDenied, false)]
@@ -175,7 +175,7 @@ public sealed class EtcdClientTests
 
         (await peer.Client.StatusAsync(Timeout, default)).Failure!.Detail.Should().Be(hasLeader ? refusal : EtcdErrors.NoLeader);
 
-        peer.Requests.Select(r => r.RequiresLeader).Should().Equal([false, true], "who shows its status shows it without a leader too");
+        peer.Requests.Select(r => r.RequiresLeader).Should().Equal([false, true], "the first request must also succeed without a leader");
     }
 
     [Fact]
@@ -205,15 +205,15 @@ public sealed class EtcdClientTests
     public async Task What_a_member_answers_from_its_memory_is_asked_without_a_token_where_the_login_hangs()
     {
         await using var peer = await RecordingPeer.StartAsync(_time, NewLogin());
-        peer.Answers["Authenticate"] = _ => null; // where no quorum is: a login is a raft entry
+        peer.Answers["Authenticate"] = _ => null; // Authentication is a raft entry, so it hangs without a quorum.
 
         var status = peer.Client.StatusAsync(Timeout, default);
-        await Condition.EventuallyAsync(() => peer.Methods.Contains("Authenticate") && _time.Waiting > 0, "it logs in");
+        await Condition.EventuallyAsync(() => peer.Methods.Contains("Authenticate") && _time.Waiting > 0, "authentication has started");
         _time.Advance(Timeout / 2);
         (await status).IsOk.Should().BeTrue();
         var put = peer.Client.PutAsync(Key, Value, 1, Timeout, default);
         _time.Advance(Timeout / 2);
-        await Condition.EventuallyAsync(() => peer.Methods.Count() == 3, "it logs in again");
+        await Condition.EventuallyAsync(() => peer.Methods.Count() == 3, "a second authentication has started");
         _time.Advance(Timeout / 2);
 
         (await put).Failure!.Detail.Should().Be("authentication timed out after 10s", "a write waits for its token");
@@ -229,7 +229,7 @@ public sealed class EtcdClientTests
         peer.Answers["MemberList"] = _ => new MemberListResponse();
 
         var list = peer.Client.LocalMemberListAsync(Timeout, default);
-        await Condition.EventuallyAsync(() => peer.Methods.Contains("Authenticate") && _time.Waiting > 0, "it logs in");
+        await Condition.EventuallyAsync(() => peer.Methods.Contains("Authenticate") && _time.Waiting > 0, "authentication has started");
         _time.Advance(Timeout / 2);
 
         (await list).IsOk.Should().BeTrue();
@@ -244,7 +244,7 @@ public sealed class EtcdClientTests
         peer.Answers["Watch"] = _ => null;
 
         var opening = peer.Client.WatchAsync(Key, 0, Timeout, default);
-        await Condition.EventuallyAsync(() => peer.Methods.Contains("Watch") && _time.Waiting > 0, "the watch is waited for");
+        await Condition.EventuallyAsync(() => peer.Methods.Contains("Watch") && _time.Waiting > 0, "the watch is opening");
         _time.Advance(TimeSpan.FromSeconds(7));
 
         (await opening).Failure!.Detail.Should().Be("no response within 7s");

@@ -7,7 +7,7 @@ namespace EtcdProbeExporter.Tests.Etcd;
 
 public sealed class FailureReasonsTests
 {
-    // One row for every error that etcd's client API defines (api/v3rpc/rpctypes/error.go), and for raft's texts that it does not map.
+    // These cases cover the errors of etcd's client API (api/v3rpc/rpctypes/error.go) and the raft errors that etcd does not map.
     [Theory]
     [InlineData(StatusCode.Unavailable, "etcdserver: no leader", "no_leader")]
     [InlineData(StatusCode.Unavailable, "etcdserver: leader changed", "leader_changed")]

@@ -2,7 +2,7 @@ using EtcdProbeExporter.Etcd;
 
 namespace EtcdProbeExporter.Tests.Etcd;
 
-/// <summary>Who may make first calls when.</summary>
+/// <summary>Tests when endpoints are allowed to make their first calls.</summary>
 public sealed class FirstCallsTests
 {
     private readonly ManualTime _time = new();
@@ -15,11 +15,11 @@ public sealed class FirstCallsTests
     {
         var first = new TaskCompletionSource();
         List<Task> all = [MakeAsync(first.Task), .. Enumerable.Range(0, FirstCalls.AtOnce).Select(_ => MakeAsync(_answers.Task))];
-        _begun.Should().Be(FirstCalls.AtOnce, "the last one waits");
+        _begun.Should().Be(FirstCalls.AtOnce, "the last endpoint is waiting for a permit");
 
         first.SetResult();
 
-        await Condition.EventuallyAsync(() => _begun > FirstCalls.AtOnce, "the last one begins");
+        await Condition.EventuallyAsync(() => _begun > FirstCalls.AtOnce, "the last endpoint has started");
         _answers.SetResult();
         await Task.WhenAll(all);
     }
@@ -31,8 +31,8 @@ public sealed class FirstCallsTests
 
         _time.Advance(FirstCalls.LongestTurn);
 
-        await Condition.EventuallyAsync(() => _begun > FirstCalls.AtOnce, "the last one begins");
-        all.Should().OnlyContain(made => !made.IsCompleted, "each still waits for its own answers");
+        await Condition.EventuallyAsync(() => _begun > FirstCalls.AtOnce, "the last endpoint has started");
+        all.Should().OnlyContain(made => !made.IsCompleted, "each endpoint is still waiting for its responses");
         _answers.SetResult();
         await Task.WhenAll(all);
     }

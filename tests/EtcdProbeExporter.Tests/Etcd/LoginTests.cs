@@ -5,7 +5,9 @@ using Grpc.Core;
 
 namespace EtcdProbeExporter.Tests.Etcd;
 
-/// <summary>A login is dear to etcd: as few as possible, one at a time, and a pause after one that failed.</summary>
+/// <summary>
+/// Authentication is expensive for etcd, so tokens are cached, attempts are shared, and failures are followed by a delay.
+/// </summary>
 public sealed class LoginTests
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(10);
@@ -25,7 +27,7 @@ public sealed class LoginTests
         peer.Answers["Authenticate"] = _ => new AuthenticateResponse { Token = "good" };
 
         _time.Advance(TimeSpan.FromSeconds(4.9));
-        (await TokenAsync(peer)).Failure!.Detail.Should().Be(EtcdErrors.AuthFailed, "nobody is asked");
+        (await TokenAsync(peer)).Failure!.Detail.Should().Be(EtcdErrors.AuthFailed, "no request is sent during the delay");
         _time.Advance(TimeSpan.FromSeconds(0.1));
         (await TokenAsync(peer)).Should().Be(("good", null));
 
@@ -52,7 +54,7 @@ public sealed class LoginTests
         await using var peer = await RecordingPeer.StartAsync(_time);
         peer.Answers["Authenticate"] = _ => null;
         var silent = _login.TokenAsync(peer.Connection, TimeSpan.FromSeconds(3), default);
-        await Condition.EventuallyAsync(() => peer.Methods.Any(), "it is asked");
+        await Condition.EventuallyAsync(() => peer.Methods.Any(), "the server has received the request");
         _time.Advance(TimeSpan.FromSeconds(3));
         (await silent).Failure!.Kind.Should().Be(GrpcFailureKind.Deadline);
         peer.Answers["Authenticate"] = _ => new AuthenticateResponse { Token = "good" };
@@ -98,7 +100,7 @@ public sealed class LoginTests
 
         _login.Reject(token!);
 
-        (await TokenAsync(peer)).Should().Be(("good", null), "the old failure is forgotten");
+        (await TokenAsync(peer)).Should().Be(("good", null), "the earlier failure has been cleared");
         peer.Methods.Should().HaveCount(3);
     }
 
@@ -125,7 +127,7 @@ public sealed class LoginTests
 
         _login.Reject(first!);
 
-        (await TokenAsync(peer)).Token.Should().BeSameAs(second, "the refusal was of the login before, though the words are the same");
+        (await TokenAsync(peer)).Token.Should().BeSameAs(second, "the rejection was for the previous token, although the text is equal");
         peer.Methods.Should().HaveCount(2);
     }
 
@@ -158,7 +160,7 @@ public sealed class LoginTests
             return new AuthenticateResponse { Token = "first" };
         };
         var call = _login.TokenAsync(peer.Connection, TimeSpan.FromSeconds(4), default);
-        await Condition.EventuallyAsync(() => peer.Methods.Any(), "it asks");
+        await Condition.EventuallyAsync(() => peer.Methods.Any(), "the server has received the request");
 
         _time.Advance(TimeSpan.FromSeconds(4));
         var (token, failure) = await call;
@@ -182,7 +184,7 @@ public sealed class LoginTests
         };
         using var stop = new CancellationTokenSource();
         var first = _login.TokenAsync(peer.Connection, Timeout, stop.Token);
-        await Condition.EventuallyAsync(() => peer.Methods.Any(), "the first one asks");
+        await Condition.EventuallyAsync(() => peer.Methods.Any(), "the server has received the first request");
         var second = TokenAsync(peer);
 
         await stop.CancelAsync();
@@ -200,7 +202,7 @@ public sealed class LoginTests
         peer.Answers["Authenticate"] = _ => null;
         using var stop = new CancellationTokenSource();
         var first = TokenAsync(peer);
-        await Condition.EventuallyAsync(() => peer.Methods.Any(), "the first one asks");
+        await Condition.EventuallyAsync(() => peer.Methods.Any(), "the server has received the first request");
         var second = _login.TokenAsync(peer.Connection, Timeout, stop.Token);
 
         await stop.CancelAsync();

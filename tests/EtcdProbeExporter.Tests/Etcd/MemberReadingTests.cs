@@ -12,7 +12,8 @@ public sealed class MemberReadingTests
     [InlineData("etcd_disk_wal_fsync_duration_seconds_count 7\netcd_disk_wal_fsync_duration_seconds_sum 9\n", null, 7)]
     public async Task The_lines_that_matter_are_found(string text, bool? defragmenting, double syncs) =>
         (await ReadAsync(text)).Should().BeEquivalentTo(
-            new MemberReading(TimeSpan.FromSeconds(3), defragmenting, syncs) { SlowSyncs = syncs }); // none is shown to be quick
+            // Without buckets, every fsync counts as slow.
+            new MemberReading(TimeSpan.FromSeconds(3), defragmenting, syncs) { SlowSyncs = syncs });
 
     [Fact]
     public async Task Slow_syncs_are_those_above_one_edge_of_both_histograms() => (await ReadAsync("""
@@ -55,7 +56,7 @@ public sealed class MemberReadingTests
         (reading!.SlowReads, reading.SentToPeers[0], reading.SentToPeers[1], reading.SentToPeers.Count).Should().Be((3, 1230, 40, 2));
     }
 
-    /// <summary>Whose log goes on gets its entries, whatever else hangs there.</summary>
+    /// <summary>A member whose WAL advances is receiving entries, even if something else on it hangs.</summary>
     [Theory]
     [InlineData(7, 900, true)]
     [InlineData(8, 900, false)]

@@ -155,9 +155,9 @@ public sealed class MemberStatusTests
 
         member.Name.Length.Should().BeLessThanOrEqualTo(128);
         System.Text.Encoding.UTF8.GetString(System.Text.Encoding.UTF8.GetBytes(member.Name)).Should()
-            .Be(member.Name, "no character is cut in half");
+            .Be(member.Name, "no surrogate pair is split");
         member.ClientUrls.Should()
-            .HaveCountLessThan(20).And.OnlyContain(url => url == "http://a:1", "a part of an address would be another one");
+            .HaveCountLessThan(20).And.OnlyContain(url => url == "http://a:1", "a truncated URL would be a different address");
         ClusterMember.ListFrom(Enumerable.Repeat(row, 2000)).Should().HaveCount(ClusterMember.MostMembers);
     }
 }

@@ -9,7 +9,7 @@ using Microsoft.AspNetCore.Http;
 namespace EtcdProbeExporter.Tests.Etcd;
 
 /// <summary>
-/// Takes down what is sent, and answers as a test tells it to: for what a client puts on the wire, not for what etcd does with it.
+/// A gRPC server that records requests and returns test-defined responses. It is for testing what a client sends and does not emulate etcd.
 /// </summary>
 internal sealed class RecordingPeer : IAsyncDisposable
 {
@@ -28,7 +28,7 @@ internal sealed class RecordingPeer : IAsyncDisposable
 
     public EtcdClient Client { get; }
 
-    /// <summary>For whoever brings a client of its own.</summary>
+    /// <summary>The server address, for tests that create their own client.</summary>
     public Uri Address => _server.Address;
 
     public GrpcConnection Connection => _connection;
@@ -36,7 +36,7 @@ internal sealed class RecordingPeer : IAsyncDisposable
     public IReadOnlyList<Request> Requests => [.. _requests];
 
     /// <summary>
-    /// By method: what to answer, a message, a stream of messages or the text of an error; null: it is never answered.
+    /// The handlers by method name. A handler returns a message, a stream of messages, an error string, or null to never respond.
     /// </summary>
     public Dictionary<string, Func<Request, object?>> Answers { get; } = new(StringComparer.Ordinal)
     {
@@ -52,7 +52,7 @@ internal sealed class RecordingPeer : IAsyncDisposable
         return peer = new RecordingPeer(server, login, time);
     }
 
-    /// <summary>The methods that were called, in their order.</summary>
+    /// <summary>The names of the called methods, in order.</summary>
     public IEnumerable<string> Methods => _requests.Select(r => r.Method);
 
     public async ValueTask DisposeAsync()
@@ -101,12 +101,12 @@ internal sealed class RecordingPeer : IAsyncDisposable
         }
     }
 
-    /// <param name="Method">Without its service.</param>
-    /// <param name="Message">As it was on the wire.</param>
-    /// <param name="Token">The header; null when there was none.</param>
-    /// <param name="Timeout">What <c>grpc-timeout</c> said.</param>
-    /// <param name="Connection">On which it came.</param>
-    /// <param name="RequiresLeader">Whether it is to be refused while the member sees no leader.</param>
+    /// <param name="Method">The method name without the service name.</param>
+    /// <param name="Message">The serialized request.</param>
+    /// <param name="Token">The token header, or null if it was absent.</param>
+    /// <param name="Timeout">The <c>grpc-timeout</c> header, or null if it was absent.</param>
+    /// <param name="Connection">The ID of the connection that carried the request.</param>
+    /// <param name="RequiresLeader">Whether a member without a leader must reject the request.</param>
     internal sealed record Request(
         string Method, byte[] Message, string? Token, string? Timeout, string Connection, bool RequiresLeader);
 }

@@ -5,7 +5,7 @@ using EtcdProbeExporter.Tests.Settings;
 
 namespace EtcdProbeExporter.Tests.Etcd;
 
-/// <summary>What a domain names is probed as if it had been written down.</summary>
+/// <summary>Endpoints discovered from SRV records are treated like configured endpoints.</summary>
 public sealed class SrvEndpointsTests
 {
     private readonly Dictionary<string, ServiceTarget[]> _records = new()
@@ -16,7 +16,7 @@ public sealed class SrvEndpointsTests
     };
 
     private readonly HashSet<string> _failing =
-        ["_etcd-client-ssl._tcp.silent.example", "_etcd-client._tcp.silent.example", "_etcd-client-ssl._tcp.half-silent.example"];
+        ["_etcd-client-ssl._tcp.failing.example", "_etcd-client._tcp.failing.example", "_etcd-client-ssl._tcp.half-failing.example"];
 
     private readonly SrvEndpoints _known;
 
@@ -35,7 +35,7 @@ public sealed class SrvEndpointsTests
 
         first.Only().Endpoints.Select(endpoint => endpoint.ToString()).Should().Equal(
             "https://m1.example.com:2379", "https://m2.example.com:2379", "http://plain.example.com:2380");
-        (await AddAsync("{discovery_srv: example.com}")).Only().Should().Be(first.Only(), "name servers take turns");
+        (await AddAsync("{discovery_srv: example.com}")).Only().Should().Be(first.Only(), "DNS servers rotate the record order");
     }
 
     [Fact]
@@ -58,11 +58,11 @@ public sealed class SrvEndpointsTests
     [InlineData("gone.example", "no endpoints found in SRV records")]
     [InlineData("many.example", "list 300 endpoints; the maximum is 256")]
     [InlineData("bad.example", "invalid SRV target http://m1:0: ")]
-    [InlineData("silent.example", "SRV lookup failed: Connection Timeout")]
-    [InlineData("half-silent.example", "SRV lookup failed: Connection Timeout")]
+    [InlineData("failing.example", "SRV lookup failed: Connection Timeout")]
+    [InlineData("half-failing.example", "SRV lookup failed: Connection Timeout")]
     public async Task What_names_nothing_is_an_error_and_not_an_empty_cluster(string domain, string error)
     {
-        _records["_etcd-client._tcp.gone.example"] = [new("", 0)]; // RFC 2782: there is decidedly no such service
+        _records["_etcd-client._tcp.gone.example"] = [new("", 0)]; // This record states that the service is not available (RFC 2782).
         _records["_etcd-client._tcp.many.example"] = [.. Enumerable.Range(1, 300).Select(port => new ServiceTarget("m", port))];
         _records["_etcd-client._tcp.bad.example"] = [new("m1", 0)];
 
@@ -73,7 +73,7 @@ public sealed class SrvEndpointsTests
             .StartWith($"cluster default: discovery_srv \"{domain}\": ").And.Contain(error);
     }
 
-    /// <summary>As in etcdctl. Some name servers fail for a name that they do not have.</summary>
+    /// <summary>etcdctl behaves the same way. Some DNS servers return an error for a name that does not exist.</summary>
     [Fact]
     public async Task One_of_the_two_records_is_enough_where_the_other_cannot_be_had()
     {
@@ -83,7 +83,7 @@ public sealed class SrvEndpointsTests
         (await AddAsync("{discovery_srv: half.example}")).Only().Endpoints.Should().ContainSingle();
     }
 
-    /// <summary>Half of a cluster would go, and with it its series and its incidents.</summary>
+    /// <summary>Otherwise, part of the cluster would be dropped along with its time series and incidents.</summary>
     [Fact]
     public async Task Endpoints_that_were_there_are_not_given_up_for_a_record_that_cannot_be_had()
     {
@@ -97,7 +97,9 @@ public sealed class SrvEndpointsTests
         (await AddAsync("{discovery_srv: example.com}")).Only().Endpoints.Should().HaveCount(3);
     }
 
-    /// <summary>ETCDCTL_INSECURE_DISCOVERY=false: whoever answers for the domain could have the password sent in the open.</summary>
+    /// <summary>
+    /// This matches ETCDCTL_INSECURE_DISCOVERY=false. A spoofed DNS response could otherwise cause the password to be sent unencrypted.
+    /// </summary>
     [Fact]
     public async Task Endpoints_without_TLS_are_left_out_where_that_is_asked_for()
     {

@@ -4,7 +4,7 @@ using Etcdserverpb;
 
 namespace EtcdProbeExporter.Tests.Etcd;
 
-/// <summary>What etcd 3.4 and 3.5 wrote into the last message of a watch, as seen on real ones.</summary>
+/// <summary>The test data is based on the final watch responses observed from etcd 3.4 and 3.5.</summary>
 public sealed class WatchEndTests
 {
     [Theory]

@@ -6,7 +6,7 @@ using EtcdProbeExporter.Tests.Metrics;
 
 namespace EtcdProbeExporter.Tests.Etcd.Connection;
 
-/// <summary>On real sockets. Only the order of moments is looked at.</summary>
+/// <summary>These tests use real sockets and check only the order of timestamps.</summary>
 public sealed class ArrivalStreamTests : IDisposable
 {
     private static readonly TimeProvider Time = TimeProvider.System;
@@ -23,7 +23,9 @@ public sealed class ArrivalStreamTests : IDisposable
         _peer.NoDelay = true;
     }
 
-    /// <summary>Linux begins to stamp a moment after it was first asked to, and a busy machine may keep us from reading for long.</summary>
+    /// <summary>
+    /// The test retries, because Linux enables timestamps with a short delay and a busy machine can delay the read for too long.
+    /// </summary>
     [Fact]
     public async Task Bytes_have_arrived_when_the_last_of_them_did_and_not_when_they_are_read()
     {
@@ -78,10 +80,10 @@ public sealed class ArrivalStreamTests : IDisposable
         _peer.Dispose();
     }
 
-    /// <summary>Ends when it is in our socket, unread.</summary>
+    /// <summary>Sends one byte and waits until it is available, unread, in the client socket.</summary>
     private async Task SendAsync(byte number)
     {
         await _peer.SendAsync(new[] { number });
-        await Condition.EventuallyAsync(() => _ours.Available == number, "it has arrived");
+        await Condition.EventuallyAsync(() => _ours.Available == number, "the byte has arrived");
     }
 }

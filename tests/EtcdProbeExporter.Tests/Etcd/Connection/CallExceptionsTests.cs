@@ -7,9 +7,9 @@ public sealed class CallExceptionsTests
     [Fact]
     public void A_defect_of_ours_is_not_told_as_the_peers_protocol()
     {
-        var act = () => CallExceptions.ToFailure(new InvalidOperationException("defect"), answer: null, connection: null);
+        var act = () => CallExceptions.ToFailure(new InvalidOperationException("bug"), answer: null, connection: null);
 
-        act.Should().Throw<InvalidOperationException>().WithMessage("defect");
+        act.Should().Throw<InvalidOperationException>().WithMessage("bug");
     }
 
     [Fact]

@@ -4,7 +4,7 @@ using Grpc.Core;
 
 namespace EtcdProbeExporter.Tests.Etcd.Connection;
 
-/// <summary>The two calls that are made where it does not matter which: one with an answer, and one whose answers go on.</summary>
+/// <summary>A unary call and a streaming call for tests in which the method does not matter.</summary>
 internal static class Calls
 {
     public static Task<GrpcCallResult<StatusResponse>> StatusAsync(

@@ -10,7 +10,7 @@ using Microsoft.AspNetCore.Server.Kestrel.Core;
 
 namespace EtcdProbeExporter.Tests.Etcd.Connection;
 
-/// <summary>Every way in which no connection comes about, against real sockets and real TLS, down to the reason that users see.</summary>
+/// <summary>Tests the failure reason for each kind of connection failure, using real sockets and TLS.</summary>
 public sealed class ConnectFailureTests : IDisposable
 {
     private static readonly TimeSpan Long = TimeSpan.FromSeconds(20);
@@ -38,7 +38,7 @@ public sealed class ConnectFailureTests : IDisposable
         reason.Should().BeNull();
         seen.Should().Be("CN=client");
         var attempt = _attempts.Should().ContainSingle().Subject;
-        attempt.Dns.Should().BeNull("the address is a number");
+        attempt.Dns.Should().BeNull("an IP address needs no DNS lookup");
         attempt.Connect.Should().NotBeNull();
         attempt.Tls.Should().NotBeNull();
         attempt.FailedPhase.Should().BeNull();
@@ -94,7 +94,9 @@ public sealed class ConnectFailureTests : IDisposable
         (await ReasonAsync(peer.Address, Load(_authority.CaFile, serverName: "10.1.2.3"))).Should().BeNull();
     }
 
-    /// <summary>.NET alone takes the common name then: the exporter called a member healthy that no etcdctl would talk to.</summary>
+    /// <summary>
+    /// By default, .NET falls back to the common name. The exporter would then report a member as healthy that etcdctl rejects.
+    /// </summary>
     [Fact]
     public async Task A_server_with_a_common_name_only_is_tls_unless_verification_is_off()
     {
@@ -110,8 +112,8 @@ public sealed class ConnectFailureTests : IDisposable
     }
 
     [Theory]
-    [InlineData(true)] // ends the handshake with no_application_protocol
-    [InlineData(false)] // ignores ALPN
+    [InlineData(true)] // The server aborts the handshake with no_application_protocol.
+    [InlineData(false)] // The server ignores ALPN.
     public async Task A_tls_port_without_http_2_is_told_as_that(bool knowsAlpn)
     {
         var certificate = _authority.Sign("server").Certificate;
@@ -177,7 +179,7 @@ public sealed class ConnectFailureTests : IDisposable
     public async Task A_port_that_accepts_and_says_nothing_is_timeout(string scheme)
     {
         using var silent = new TcpListener(IPAddress.Loopback, 0);
-        silent.Start(); // the kernel accepts, as it does for a stopped process
+        silent.Start(); // The kernel accepts connections, as it does for a stopped process.
 
         var reason = await ReasonAsync(
             new Uri($"{scheme}://127.0.0.1:{((IPEndPoint)silent.LocalEndpoint).Port}"),

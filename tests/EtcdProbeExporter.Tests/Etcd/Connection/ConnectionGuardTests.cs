@@ -2,7 +2,7 @@ using EtcdProbeExporter.Etcd.Connection;
 
 namespace EtcdProbeExporter.Tests.Etcd.Connection;
 
-/// <summary>How a connection ended is settled by whoever ended it.</summary>
+/// <summary>Tests how the guard attributes a closed connection and when it yields the thread.</summary>
 public sealed class ConnectionGuardTests
 {
     private static readonly byte[] Settings = [0, 0, 0, 4, 0, 0, 0, 0, 0];
@@ -10,7 +10,7 @@ public sealed class ConnectionGuardTests
     private readonly ConnectionGuard _guard = new(
         new ConnectionTrace(secured: false, 0), new TrafficAllowance(1000), new Silence(TimeProvider.System), TimeProvider.System);
 
-    /// <summary>A socket that is shut down and then closed gives its pending read no bytes, or an exception: a race of the two.</summary>
+    /// <summary>When a socket is shut down and then closed, a race decides whether its pending read returns 0 or throws.</summary>
     [Theory]
     [InlineData(true, true, "the server violated the HTTP/2 protocol")]
     [InlineData(true, false, "the server violated the HTTP/2 protocol")]
@@ -37,7 +37,7 @@ public sealed class ConnectionGuardTests
         (await reading.Should().ThrowAsync<ConnectionEndedException>()).Which.Failure.Detail.Should().Be(why);
     }
 
-    /// <summary>The handler waits for something to come with a read without a buffer, and then reads it.</summary>
+    /// <summary>The handler waits for data with a zero-byte read and then reads into a buffer.</summary>
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
@@ -63,7 +63,7 @@ public sealed class ConnectionGuardTests
         (turns.GivenUp > 0).Should().Be(isBusy);
     }
 
-    /// <summary>Counts what is put off until another thread, or this one, is free.</summary>
+    /// <summary>Counts the continuations that are posted instead of running inline.</summary>
     private sealed class Turns : SynchronizationContext
     {
         public int GivenUp { get; private set; }

@@ -5,15 +5,15 @@ using EtcdProbeExporter.Tests.Etcd.Connection.Hostile;
 
 namespace EtcdProbeExporter.Tests.Etcd.Connection;
 
-/// <summary>What a connection is said to have ended of, without any socket.</summary>
+/// <summary>Tests how the end of a connection is classified, without sockets.</summary>
 public sealed class ConnectionTraceTests
 {
     [Theory]
     [InlineData(false, "", "unavailable")]
-    [InlineData(true, "", "tls")] // a client certificate that is refused in TLS 1.3
+    [InlineData(true, "", "tls")] // The client certificate was rejected in TLS 1.3.
     [InlineData(false, "5353", "protocol")]
     [InlineData(false, "000000040000000000", "unavailable")]
-    [InlineData(true, "000000040000000000", "unavailable")] // it has let us in: not the certificate
+    [InlineData(true, "000000040000000000", "unavailable")] // The server sent SETTINGS, so it accepted the certificate.
     [InlineData(false, "000000040000000000" + "0000080700000000000000000000000000", "unavailable")] // GOAWAY, no error
     [InlineData(false, "000000040000000000" + "000008070000000000000000000000000b", "too_many_requests")] // ENHANCE_YOUR_CALM
     [InlineData(false, "000000040000000000" + "0000080700000000000000000000000002", "protocol")] // INTERNAL_ERROR
@@ -25,7 +25,7 @@ public sealed class ConnectionTraceTests
             trace.Received(Convert.FromHexString(hex));
 
             FailureReasons.Classify(trace.Ended(cause)).Label().Should().Be(reason);
-            trace.LastWord().Should().BeSameAs(trace.Verdict, "the first verdict stays");
+            trace.LastWord().Should().BeSameAs(trace.Verdict, "the first recorded failure is kept");
         }
     }
 
@@ -51,9 +51,9 @@ public sealed class ConnectionTraceTests
 
         allowance.IsExceeded(meter, allowance.CallsSince(0)).Should().BeTrue();
         allowance.CallBegins();
-        allowance.IsExceeded(meter, allowance.CallsSince(0)).Should().BeFalse("a call is under way");
+        allowance.IsExceeded(meter, allowance.CallsSince(0)).Should().BeFalse("a call is in progress");
         allowance.CallEnds();
-        allowance.IsExceeded(meter, allowance.CallsSince(0)).Should().BeFalse("it was, in this second");
-        allowance.IsExceeded(meter, allowance.CallsSince(allowance.Begun)).Should().BeTrue("the next second knows of none");
+        allowance.IsExceeded(meter, allowance.CallsSince(0)).Should().BeFalse("a call started in this window");
+        allowance.IsExceeded(meter, allowance.CallsSince(allowance.Begun)).Should().BeTrue("the next window has no calls");
     }
 }

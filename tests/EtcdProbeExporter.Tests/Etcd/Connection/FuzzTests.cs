@@ -10,8 +10,8 @@ using Grpc.Core;
 namespace EtcdProbeExporter.Tests.Etcd.Connection;
 
 /// <summary>
-/// What a peer can send, through everything that reads it: no exception but the documented ones, and no memory but what is announced and
-/// allowed. About 400,000 cases; the seed is fixed, so that a failure is found again.
+/// Feeds random server data to all code that parses it. Only documented exceptions may be thrown, and memory use must stay within the
+/// declared and allowed sizes. A fixed seed makes failures reproducible.
 /// </summary>
 public sealed class FuzzTests
 {
@@ -20,7 +20,7 @@ public sealed class FuzzTests
 
     private static readonly TimeSpan Long = TimeSpan.FromSeconds(20);
 
-    /// <summary>Whatever gRPC's client makes of an answer: it is a message, or a failure that is the peer's and has a plain text.</summary>
+    /// <summary>Every response must produce either a message or a sanitized failure that is attributed to the server.</summary>
     [Fact]
     public async Task Any_answer_to_a_call()
     {
@@ -51,8 +51,8 @@ public sealed class FuzzTests
             }
         }
 
-        messages.Should().BeGreaterThan(100, "not all of it is garbage");
-        peer.Accepted.Should().Be(1, "no answer costs the connection");
+        messages.Should().BeGreaterThan(100, "some of the responses are valid");
+        peer.Accepted.Should().Be(1, "no response closes the connection");
     }
 
     [Fact]
@@ -172,12 +172,12 @@ public sealed class FuzzTests
             0 => ("grpc-status", $"{random.Next(-3, 20)}"),
             1 => ("grpc-status", Short(random)),
             2 => ("grpc-encoding", random.Next(2) == 0 ? "gzip" : "identity"),
-            3 => ("x-bin", Short(random)), // to be base64
-            4 => ("x$y", "a name that no metadata may have"),
+            3 => ("x-bin", Short(random)), // The value of a -bin header must be base64.
+            4 => ("x$y", "the name is not a valid metadata key"),
             _ => ("grpc-message", Short(random)),
         });
 
-    // Several of them fit into one frame.
+    // Limit the length so that several values fit in one frame.
     private static string Short(Random random) => EncodedText(random) is var text && text.Length > 4_000 ? text[..4_000] : text;
 
     private static string EncodedText(Random random) =>

@@ -12,7 +12,7 @@ using Microsoft.AspNetCore.Http.Features;
 
 namespace EtcdProbeExporter.Tests.Etcd.Connection;
 
-/// <summary>What is made of each answer that a peer may give: a message, a status, or a failure that says why.</summary>
+/// <summary>Tests how each kind of server response is converted to a message, a status or a failure.</summary>
 public sealed class GrpcAnswerTests
 {
     [Fact]
@@ -169,7 +169,7 @@ public sealed class GrpcAnswerTests
         (GC.GetTotalAllocatedBytes(precise: true) - before).Should().BeLessThan(500_000_000);
     }
 
-    /// <summary>A few kilobytes may unpack to gigabytes: the limit for a message would hold for what is sent of it only.</summary>
+    /// <summary>A few kilobytes can decompress to gigabytes, and the message size limit would apply only to the compressed size.</summary>
     [Fact]
     public async Task A_compressed_answer_is_refused_and_not_unpacked()
     {
@@ -192,7 +192,7 @@ public sealed class GrpcAnswerTests
     }
 
     [Theory]
-    [InlineData(7, "unavailable")] // REFUSED_STREAM: the HTTP handler would repeat it up to three times
+    [InlineData(7, "unavailable")] // The HTTP handler would retry REFUSED_STREAM up to three times.
     [InlineData(8, "unavailable")]
     [InlineData(11, "too_many_requests")]
     [InlineData(2, "protocol")]

@@ -7,7 +7,7 @@ using Microsoft.AspNetCore.Server.Kestrel.Core;
 
 namespace EtcdProbeExporter.Tests.Etcd.Connection;
 
-/// <summary>What a call is on the wire, and what a connection survives.</summary>
+/// <summary>Tests the wire format of calls and how a connection recovers from failures.</summary>
 public sealed class GrpcConnectionTests
 {
     private static readonly TimeSpan Long = TimeSpan.FromSeconds(20);
@@ -41,7 +41,7 @@ public sealed class GrpcConnectionTests
         seen.Should().NotContainKey("traceparent").And.NotContainKey("content-length").And.NotContainKey("accept-encoding");
     }
 
-    /// <summary>The largest answers that are legitimate, one after the other and together, are no flood.</summary>
+    /// <summary>Sequential and concurrent responses of the maximum size must not be mistaken for a flood.</summary>
     [Fact]
     public async Task Full_sized_answers_are_not_cut_off()
     {
@@ -111,7 +111,7 @@ public sealed class GrpcConnectionTests
         await act.Should().ThrowAsync<OperationCanceledException>();
     }
 
-    /// <summary>An endpoint is removed or its connection replaced while somebody still holds it.</summary>
+    /// <summary>An endpoint can be removed, or its connection replaced, while a caller still holds the connection.</summary>
     [Fact]
     public async Task A_call_on_a_connection_that_we_closed_fails_as_on_a_lost_one()
     {

@@ -5,7 +5,7 @@ using Microsoft.AspNetCore.Http;
 
 namespace EtcdProbeExporter.Tests.Etcd.Connection;
 
-/// <summary>A call whose answers go on: a watch.</summary>
+/// <summary>Tests streaming calls, using a watch.</summary>
 public sealed class GrpcStreamTests
 {
     private static readonly TimeSpan Long = TimeSpan.FromSeconds(20);
@@ -41,7 +41,7 @@ public sealed class GrpcStreamTests
         FailureReasons.Classify(end.Failure!).Should().Be(FailureReason.NoLeader);
     }
 
-    /// <summary>A watch on a key that is written as fast as etcd can.</summary>
+    /// <summary>Simulates a watch on a key that is written at etcd's maximum rate.</summary>
     [Fact]
     public async Task A_busy_watch_is_not_cut_off()
     {
@@ -68,10 +68,10 @@ public sealed class GrpcStreamTests
             read++;
         }
 
-        read.Should().Be(Events, "it ended with {0}", last.Failure);
+        read.Should().Be(Events, "the stream ended with {0}", last.Failure);
     }
 
-    /// <summary>A login may have taken all of the time: that is no defect of ours.</summary>
+    /// <summary>Authentication can use up the whole timeout, which must not be reported as an internal error.</summary>
     [Theory]
     [InlineData(0)]
     [InlineData(-1)]

@@ -17,9 +17,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace EtcdProbeExporter.Tests.Etcd.Connection;
 
-/// <summary>
-/// A real HTTP/2 server in this process that misbehaves as a test tells it to: for faults that etcd itself does not produce.
-/// </summary>
+/// <summary>An in-process HTTP/2 server with a test-defined handler, for faults that etcd itself does not produce.</summary>
 internal sealed class GrpcTestServer : IAsyncDisposable
 {
     private readonly WebApplication _app;
@@ -30,7 +28,9 @@ internal sealed class GrpcTestServer : IAsyncDisposable
         Address = address;
     }
 
-    /// <summary>Of a message in a body: a flag and the length (PROTOCOL-HTTP2.md, "Length-Prefixed-Message").</summary>
+    /// <summary>
+    /// The size of a gRPC message prefix, which holds a flag and the length (PROTOCOL-HTTP2.md, "Length-Prefixed-Message").
+    /// </summary>
     public const int FrameHeader = 5;
 
     public Uri Address { get; }
@@ -70,7 +70,7 @@ internal sealed class GrpcTestServer : IAsyncDisposable
         return new GrpcTestServer(app, bound);
     }
 
-    /// <summary>One call to a server that answers with <paramref name="handler"/>.</summary>
+    /// <summary>Starts a server with <paramref name="handler"/> and makes one call to it.</summary>
     public static async Task<GrpcCallResult<StatusResponse>> CallAsync(
         RequestDelegate handler, HttpProtocols protocols = HttpProtocols.Http2, Metadata? headers = null)
     {
@@ -80,7 +80,7 @@ internal sealed class GrpcTestServer : IAsyncDisposable
         return await connection.StatusAsync(timeout, headers: headers);
     }
 
-    /// <summary>Answers as a well-behaved gRPC server does.</summary>
+    /// <summary>Writes a valid gRPC response.</summary>
     public static async Task AnswerAsync(HttpContext context, IMessage message)
     {
         context.Response.ContentType = "application/grpc";
@@ -92,7 +92,7 @@ internal sealed class GrpcTestServer : IAsyncDisposable
     {
         using var now = new CancellationTokenSource();
         await now.CancelAsync();
-        await _app.StopAsync(now.Token); // a hanging request of a test must not hold the next one up
+        await _app.StopAsync(now.Token); // A hung request must not delay the next test.
         await _app.DisposeAsync();
     }
 }

@@ -30,7 +30,7 @@ public sealed class Http2FrameMeterTests
             meter.Feed(piece);
         }
 
-        meter.Frames.Should().Be(6, "a DATA frame with data in it is what a call is for");
+        meter.Frames.Should().Be(6, "a DATA frame with a large payload is not counted");
         meter.DataBytes.Should().Be(1003);
         meter.Bytes.Should().Be(Traffic.Length);
         meter.GoAwayCode.Should().Be(11);

@@ -4,7 +4,7 @@ using EtcdProbeExporter.Etcd.Connection;
 
 namespace EtcdProbeExporter.Tests.Etcd.Connection;
 
-/// <summary>A name server that keeps silent holds a thread for each name, and nobody else.</summary>
+/// <summary>An unresponsive DNS server must block only one dedicated thread per name.</summary>
 public sealed class NameLookupsTests : IDisposable
 {
     private readonly ManualResetEventSlim _answer = new();
@@ -53,7 +53,7 @@ public sealed class NameLookupsTests : IDisposable
 
         var impatient = lookups.LookUpAsync("0", patience.Token);
         var others = Enumerable.Range(1, NameLookups.AtOnce).Select(i => lookups.LookUpAsync($"{i}", CancellationToken.None)).ToList();
-        await Condition.EventuallyAsync(() => _asked == NameLookups.AtOnce, "all but one are asked for");
+        await Condition.EventuallyAsync(() => _asked == NameLookups.AtOnce, "all lookups but one have started");
         await patience.CancelAsync();
 
         await impatient.Awaiting(t => t).Should().ThrowAsync<OperationCanceledException>();
@@ -65,7 +65,7 @@ public sealed class NameLookupsTests : IDisposable
 
     public void Dispose() => _answer.Dispose();
 
-    /// <summary>A name server that answers when the test says so.</summary>
+    /// <summary>Simulates a DNS server that responds only when the test releases it.</summary>
     private IPAddress[] AskSilent(string host)
     {
         Interlocked.Increment(ref _asked);

@@ -6,7 +6,7 @@ namespace EtcdProbeExporter.Tests.Etcd.Connection;
 public sealed class PeerOpeningTests
 {
     [Theory]
-    [InlineData("000000040000000000")] // SETTINGS, empty
+    [InlineData("000000040000000000")] // An empty SETTINGS frame
     [InlineData("00000c040000000000000300000064")]
     [InlineData("0000")]
     [InlineData("")]
@@ -17,7 +17,7 @@ public sealed class PeerOpeningTests
 
     [Theory]
     [InlineData("000000060000000000")] // PING
-    [InlineData("000000040000000001")] // SETTINGS of a stream
+    [InlineData("000000040000000001")] // SETTINGS on a nonzero stream
     [InlineData("ff0000040000000000")]
     public void Another_frame_does_not(string hex)
     {

@@ -4,7 +4,7 @@ using EtcdProbeExporter.Harness;
 
 namespace EtcdProbeExporter.Tests.Etcd.Connection;
 
-/// <summary>Against name servers of our own, on loopback.</summary>
+/// <summary>These tests use in-process DNS servers on the loopback interface.</summary>
 public sealed class SrvRecordsTests : IAsyncDisposable
 {
     private const string Name = "_etcd-client._tcp.example.com";
@@ -25,7 +25,7 @@ public sealed class SrvRecordsTests : IAsyncDisposable
     public async Task A_name_that_is_not_there_has_no_targets() =>
         (await LookUpAsync("_etcd-client-ssl._tcp.example.com")).Should().BeEmpty();
 
-    /// <summary>It must not be taken for a name without records: what is probed would be dropped.</summary>
+    /// <summary>A failed lookup must not be treated as an empty result, which would drop the probed endpoints.</summary>
     [Theory]
     [InlineData(2)]
     [InlineData(5)]
@@ -38,7 +38,7 @@ public sealed class SrvRecordsTests : IAsyncDisposable
             .WithMessage($"{_server.Address}: *");
     }
 
-    /// <summary>One of the two names of a cluster is normally missing.</summary>
+    /// <summary>One of a cluster's two SRV names normally does not exist.</summary>
     [Theory]
     [InlineData(2, true)]
     [InlineData(2, false)]
@@ -51,7 +51,7 @@ public sealed class SrvRecordsTests : IAsyncDisposable
 
         (await SrvRecords.LookUpAsync(settings, Name, default)).Should().HaveCount(2);
         (await SrvRecords.LookUpAsync(settings, "_etcd-client-ssl._tcp.example.com", default)).Should().BeEmpty();
-        _other.Asked.Should().HaveCountLessThanOrEqualTo(2, "one that is dead is not waited for twice");
+        _other.Asked.Should().HaveCountLessThanOrEqualTo(2, "a failing server is queried at most once per lookup");
     }
 
     [Fact]
@@ -99,7 +99,7 @@ public sealed class ResolverSettingsTests
         settings.NamesFor("_x._tcp.etcd").Should().Equal("_x._tcp.etcd.a.example", "_x._tcp.etcd.b.example", "_x._tcp.etcd");
     }
 
-    /// <summary>A name server on this machine, and the domain of its own name.</summary>
+    /// <summary>The defaults are a DNS server on loopback and the domain of the local host name.</summary>
     [Theory]
     [InlineData("", "node1.host.example", "x.y x.y.host.example")]
     [InlineData("search .", "node1", "x.y")]

@@ -4,14 +4,18 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace EtcdProbeExporter.Tests.Etcd.Connection;
 
-/// <summary>A certificate authority made for one test, and what it signed, as PEM files in a folder that is removed at the end.</summary>
+/// <summary>
+/// A CA for one test. It writes its certificates and keys as PEM files to a temporary directory that is deleted on disposal.
+/// </summary>
 internal sealed class TestCertificates : IDisposable
 {
     private readonly X509Certificate2 _ca;
     private int _serial;
 
-    /// <param name="isIssuedByAnother">The CA that signs is not self-signed; <see cref="CaFile"/> holds it alone, as many companies hand it
-    /// out.</param>
+    /// <param name="isIssuedByAnother">
+    /// True to sign with an intermediate CA. <see cref="CaFile"/> then contains only the intermediate certificate, which is how many
+    /// companies distribute it.
+    /// </param>
     public TestCertificates(bool isIssuedByAnother = false)
     {
         Folder = Directory.CreateTempSubdirectory("etcd-probe-tls-").FullName;
@@ -34,12 +38,14 @@ internal sealed class TestCertificates : IDisposable
 
     public string Folder { get; }
 
-    /// <summary>Where every chain ends.</summary>
+    /// <summary>The root certificate of every chain.</summary>
     public X509Certificate2 Root { get; }
 
     public string CaFile { get; }
 
-    /// <summary>A certificate for 127.0.0.1 (or another address, or none), good for both sides of a connection.</summary>
+    /// <summary>
+    /// Issues a certificate for client and server authentication. If the address is null, it has no subject alternative name.
+    /// </summary>
     public (X509Certificate2 Certificate, string CertFile, string KeyFile) Sign(
         string name, string? address = "127.0.0.1", DateTimeOffset? notAfter = null)
     {

@@ -10,8 +10,8 @@ using EtcdProbeExporter.Etcd.Connection;
 namespace EtcdProbeExporter.Tests.Etcd.Connection;
 
 /// <summary>
-/// Which servers a CA file vouches for: the same as for etcdctl, which takes each certificate in it for an anchor. Vault and company PKIs
-/// hand out the issuing CA, and not the root.
+/// As in etcdctl, every certificate in the CA file is a trust anchor. Vault and corporate PKIs distribute the issuing CA instead of the
+/// root.
 /// </summary>
 public sealed class TrustedCertificatesTests
 {
@@ -70,7 +70,7 @@ public sealed class TrustedCertificatesTests
         return X509CertificateLoader.LoadPkcs12(signed.Export(X509ContentType.Pkcs12), null, X509KeyStorageFlags.Exportable);
     }
 
-    /// <summary>Returns why the client refuses; null: it does not.</summary>
+    /// <summary>Returns the reason why the client rejected the server, or null if the handshake succeeded.</summary>
     private static async Task<string?> HandshakeAsync(TlsCredentials credentials, SslStreamCertificateContext server)
     {
         using var listener = new TcpListener(IPAddress.Loopback, 0);

@@ -3,7 +3,7 @@ using static EtcdProbeExporter.Tests.Etcd.Connection.Hostile.RawFrames;
 
 namespace EtcdProbeExporter.Tests.Etcd.Connection.Hostile;
 
-/// <summary>Peers that answer wrongly, partly, or not at all, and peers that are something else.</summary>
+/// <summary>Servers that send invalid, partial or no responses, or that use a different protocol.</summary>
 internal static class BrokenAnswers
 {
     public static IEnumerable<HostilePeer> All => [.. Leaving, .. Strangers, .. Silent, .. Wrong];
@@ -21,13 +21,13 @@ internal static class BrokenAnswers
         }),
         new("closes inside its first frame", ["unavailable"], peer => peer.Send([0, 0, 6, 4])),
         new("sends GOAWAY with its SETTINGS", ["unavailable"], peer => peer.Send(EmptySettings, Leave(0, 0))),
-        new("sends GOAWAY with its SETTINGS and stays", ["unavailable"], peer =>
+        new("sends GOAWAY with its SETTINGS and stays open", ["unavailable"], peer =>
         {
             peer.Send(EmptySettings, Leave(0, 0));
             peer.Hang();
         }),
-        new("answers every request with GOAWAY", ["unavailable"], peer => peer.Serve(_ => peer.Send(Leave(0, 0)))),
-        new("answers with GOAWAY and an error", ["protocol"], peer => peer.Serve(_ => peer.Send(Leave(0, 2)))),
+        new("responds to every request with GOAWAY", ["unavailable"], peer => peer.Serve(_ => peer.Send(Leave(0, 0)))),
+        new("responds with GOAWAY and an error", ["protocol"], peer => peer.Serve(_ => peer.Send(Leave(0, 2)))),
         new("closes inside its headers", ["unavailable"], peer => peer.Send([.. Frame(Headers, EndHeaders, peer.Open(), OkHeaders)[..15]])),
         new("closes inside its data", ["unavailable"], peer =>
         {
@@ -48,7 +48,7 @@ internal static class BrokenAnswers
         Banner("an SSH server", "SSH-2.0-OpenSSH_9.6\r\n"),
         Banner("a mail server", "220 mail.example ESMTP\r\n"),
         Banner("an HTTP/1.1 server", "HTTP/1.1 400 Bad Request\r\nContent-Length: 0\r\n\r\n"),
-        new("an SSH server that stays", ["protocol"], peer =>
+        new("an SSH server that stays open", ["protocol"], peer =>
         {
             peer.Send(Encoding.ASCII.GetBytes("SSH-2.0-OpenSSH_9.6\r\n"));
             peer.Hang();
@@ -63,8 +63,8 @@ internal static class BrokenAnswers
 
     private static IEnumerable<HostilePeer> Silent =>
     [
-        new("says nothing", ["timeout"], peer => peer.Hang()),
-        new("reads and says nothing", ["timeout"], peer => peer.Serve(_ => { })),
+        new("sends nothing", ["timeout"], peer => peer.Hang()),
+        new("reads but sends nothing", ["timeout"], peer => peer.Serve(_ => { })),
         new("drips its SETTINGS", ["timeout"], peer => peer.Drip(Setting(3, 100))),
         new("drips its headers", ["timeout", "unavailable"], peer => peer.Drip(Frame(Headers, EndHeaders, peer.Open(), OkHeaders))),
         new("drips its data", ["timeout", "unavailable"], peer =>
@@ -78,7 +78,7 @@ internal static class BrokenAnswers
             peer.Send(Setting(4, 0));
             peer.Serve(_ => { });
         }),
-        // SocketsHttpHandler waits for a stream, or gives the connection up and wants another one: which of them is its own race.
+        // A race in SocketsHttpHandler decides whether it waits for a stream or abandons the connection and dials again.
         new("allows no streams", ["timeout", "protocol"], peer =>
         {
             peer.Send(Setting(3, 0));
@@ -89,20 +89,20 @@ internal static class BrokenAnswers
     private static IEnumerable<HostilePeer> Wrong =>
     [
         Answers("a frame that is too long", _ => [Frame(0xBA, length: 0xFFFFFF)]),
-        Answers("a stream that nobody opened", _ => [Frame(Headers, EndHeaders, 9999, OkHeaders)]),
-        Answers("a stream of its own", _ => [Frame(Headers, EndHeaders, 2, OkHeaders)], "timeout"), // SocketsHttpHandler takes no notice
+        Answers("an unopened stream", _ => [Frame(Headers, EndHeaders, 9999, OkHeaders)]),
+        Answers("a server-initiated stream", _ => [Frame(Headers, EndHeaders, 2, OkHeaders)], "timeout"), // The handler ignores it.
         Answers("headers on stream 0", _ => [Frame(Headers, EndHeaders, 0, OkHeaders)]),
-        Answers("headers that are no HPACK", stream => [Frame(Headers, EndHeaders, stream, [0xFF, 0xFF, 0xFF, 0xFF, 0xFF])]),
+        Answers("invalid HPACK", stream => [Frame(Headers, EndHeaders, stream, [0xFF, 0xFF, 0xFF, 0xFF, 0xFF])]),
         Answers("headers over the limit", stream =>
             [Frame(Headers, 0, stream, OkHeaders), .. Enumerable.Range(0, 8).Select(i =>
                 Frame(Continuation, (byte)(i == 7 ? EndHeaders : 0), stream, Literals(("x", new string('y', 16_000)))))]),
-        Answers("SETTINGS that are none", _ => [Frame(RawFrames.Settings, payload: [1, 2, 3])]),
-        Answers("SETTINGS with a window too large", _ => [Setting(4, uint.MaxValue)]),
+        Answers("malformed SETTINGS", _ => [Frame(RawFrames.Settings, payload: [1, 2, 3])]),
+        Answers("SETTINGS with an oversized window", _ => [Setting(4, uint.MaxValue)]),
         Answers("no status", stream => Unary(stream, [])),
-        Answers("a status that is no number", stream => Unary(stream, Message([]), ("grpc-status", "abc")), "other"),
-        Answers("a status that nobody knows", stream => Unary(stream, Message([]), ("grpc-status", "4711")), "other"),
+        Answers("a non-numeric status", stream => Unary(stream, Message([]), ("grpc-status", "abc")), "other"),
+        Answers("an unknown status", stream => Unary(stream, Message([]), ("grpc-status", "4711")), "other"),
         Answers(
-            "a very long text",
+            "a very long status message",
             stream => Unary(stream, [], ("grpc-status", "14"), ("grpc-message", new string('x', 15_000))),
             "unavailable"),
         Answers("status OK alone", stream => [Frame(Headers, EndHeaders | EndStream, stream, [.. OkHeaders, .. OkTrailers])]),
@@ -120,7 +120,7 @@ internal static class BrokenAnswers
         new(name, ["protocol"], peer => peer.Send(Encoding.ASCII.GetBytes(banner)));
 
     private static HostilePeer Answers(string what, Func<int, byte[][]> answer, string reason = "protocol") =>
-        new($"answers with {what}", [reason], peer => peer.Serve(stream => peer.Send(answer(stream))));
+        new($"responds with {what}", [reason], peer => peer.Serve(stream => peer.Send(answer(stream))));
 
     private static byte[][] Unary(int stream, byte[] body, params (string Name, string Value)[] trailers) =>
     [

@@ -4,16 +4,16 @@ using Etcdserverpb;
 
 namespace EtcdProbeExporter.Tests.Etcd.Connection.Hostile;
 
-/// <summary>Nothing else runs at the same time: what is metered is the process.</summary>
+/// <summary>Disables parallel execution for tests that measure the whole process.</summary>
 [CollectionDefinition(nameof(RunsAlone), DisableParallelization = true)]
 public sealed class RunsAlone;
 
-/// <summary>A good member, and what it and its probing take when nobody disturbs.</summary>
+/// <summary>Runs a healthy server and measures the baseline latency and resource usage of probing it.</summary>
 public sealed class CalmMember : IAsyncLifetime
 {
     private static readonly TimeSpan Span = TimeSpan.FromMilliseconds(Thorough.IsRun ? 500 : 250);
 
-    /// <summary>Of calls to the hostile peer: long enough for a machine that is busy with other things.</summary>
+    /// <summary>The timeout for calls to the hostile server. It is long enough for a busy machine.</summary>
     internal static readonly TimeSpan HostileTimeout = TimeSpan.FromSeconds(1.2);
 
     private GrpcTestServer? _server;
@@ -41,7 +41,7 @@ public sealed class CalmMember : IAsyncLifetime
         });
         foreach (var peer in BrokenAnswers.All.Where((_, i) => i % 9 == 0).Concat(FrameStorms.All.Where((_, i) => i % 9 == 0)))
         {
-            await MeasureAsync(peer); // the JIT's part
+            await MeasureAsync(peer); // Warm up the JIT.
         }
 
         Baseline = (await MeasureAsync(null)).Good;
@@ -51,7 +51,7 @@ public sealed class CalmMember : IAsyncLifetime
 
     public async Task DisposeAsync() => await _server!.DisposeAsync();
 
-    /// <summary>Probes the good member for a while, and the other one beside it over three connections.</summary>
+    /// <summary>Probes the healthy server for a fixed time while probing the hostile server, if any, over three connections.</summary>
     internal async Task<Beside> MeasureAsync(HostilePeer? hostile)
     {
         using var peer = hostile is null ? null : new RawPeer(hostile.Script, hostile.Scheme);
@@ -74,19 +74,19 @@ public sealed class CalmMember : IAsyncLifetime
         return new Beside(good, [.. bad.SelectMany(b => b.Results)], peer?.Accepted ?? 0, (good.Cpu - Baseline.Cpu) / elapsed);
     }
 
-    /// <param name="Failures">Of the good member's calls.</param>
-    /// <param name="Median">Latency.</param>
-    /// <param name="Slowest">The worst latency.</param>
-    /// <param name="Cpu">Of the process, without the threads of the hostile peer.</param>
+    /// <param name="Failures">The failed calls to the healthy server.</param>
+    /// <param name="Median">The median latency.</param>
+    /// <param name="Slowest">The maximum latency.</param>
+    /// <param name="Cpu">The CPU time of the process, excluding the threads of the hostile server.</param>
     internal sealed record Measured(IReadOnlyList<GrpcFailure> Failures, TimeSpan Median, TimeSpan Slowest, TimeSpan Cpu)
     {
         public override string ToString() => FormattableString.Invariant(
             $"median {Median.TotalMilliseconds:0.0} ms, slowest {Slowest.TotalMilliseconds:0} ms");
     }
 
-    /// <param name="Good">The good member.</param>
-    /// <param name="Hostile">Calls of the other one.</param>
-    /// <param name="Dialed">How often the other one was dialed.</param>
-    /// <param name="Cpu">Part of one core that probing the other one cost.</param>
+    /// <param name="Good">The measurements for the healthy server.</param>
+    /// <param name="Hostile">The results of the calls to the hostile server.</param>
+    /// <param name="Dialed">The number of connections that the hostile server accepted.</param>
+    /// <param name="Cpu">The fraction of one core spent probing the hostile server.</param>
     internal sealed record Beside(Measured Good, IReadOnlyList<(GrpcFailure? Failure, TimeSpan Took)> Hostile, int Dialed, double Cpu);
 }

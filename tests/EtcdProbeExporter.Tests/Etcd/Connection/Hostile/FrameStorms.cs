@@ -2,7 +2,7 @@ using static EtcdProbeExporter.Tests.Etcd.Connection.Hostile.RawFrames;
 
 namespace EtcdProbeExporter.Tests.Etcd.Connection.Hostile;
 
-/// <summary>More of every type of frame than any call explains.</summary>
+/// <summary>Servers that flood the connection with each frame type, beyond what any call could account for.</summary>
 internal static class FrameStorms
 {
     public static IEnumerable<HostilePeer> All =>
@@ -12,7 +12,7 @@ internal static class FrameStorms
         Idle("SETTINGS acknowledgements", Frame(RawFrames.Settings, Ack)),
         Idle("PING", Frame(Ping, payload: new byte[8])),
         Idle("PING acknowledgements", Frame(Ping, Ack, payload: new byte[8])),
-        Idle("GOAWAY for streams far away", Leave(int.MaxValue, 0)),
+        Idle("GOAWAY with the maximum stream ID", Leave(int.MaxValue, 0)),
         Idle("WINDOW_UPDATE of the connection", Frame(WindowUpdate, payload: Number(1))),
         Idle("PRIORITY", Frame(Priority, 0, 1, [0, 0, 0, 0, 1])),
         Idle("frames of unknown type", Frame(0xBA)),
@@ -22,7 +22,7 @@ internal static class FrameStorms
         Asked("empty DATA", stream => [Frame(Headers, EndHeaders, stream, OkHeaders)], stream => Frame(Data, 0, stream)),
         Asked("DATA of one byte", stream => [Frame(Headers, EndHeaders, stream, OkHeaders)], stream => Frame(Data, 0, stream, [0])),
         Asked(
-            "DATA without end",
+            "endless DATA",
             stream => [Frame(Headers, EndHeaders, stream, OkHeaders)],
             stream => Frame(Data, 0, stream, new byte[16_384])),
         Asked("DATA for a stream that is closed", stream => [Reset(stream, 8)], stream => Frame(Data, 0, stream, new byte[300])),
@@ -43,23 +43,23 @@ internal static class FrameStorms
         Asked("WINDOW_UPDATE of a stream", _ => [], stream => Frame(WindowUpdate, 0, stream, Number(1))),
         Asked("HPACK bombs", _ => [], stream => Frame(Headers, EndHeaders, stream, HpackBomb())),
         Answered("GOAWAY", Leave(0, 0)),
-        Answered("GOAWAY for streams far away", Leave(int.MaxValue, 0)),
+        Answered("GOAWAY with the maximum stream ID", Leave(int.MaxValue, 0)),
         Answered("WINDOW_UPDATE", Frame(WindowUpdate, payload: Number(1))),
         Answered("PING", Frame(Ping, payload: new byte[8])),
     ];
 
-    // What a storm ends in depends on what the handler thinks of the first frame of it: it is refused as a protocol error, by us or by the
-    // handler. A deadline may be there first where a peer does not even let the handler come to a verdict.
-    private static HostilePeer Idle(string what, byte[] unit) => new($"storm of {what}", ["protocol", "unavailable"], peer =>
+    // The failure reason depends on how the handler treats the first frame of the flood. Either the guard or the handler rejects the flood
+    // as a protocol error. A deadline can expire first if the server keeps the handler from detecting the error.
+    private static HostilePeer Idle(string what, byte[] unit) => new($"flood of {what}", ["protocol", "unavailable"], peer =>
     {
         peer.ReadPreface();
         peer.Send(EmptySettings);
         peer.Storm(unit);
     });
 
-    // A connection that has answered may be dialed again at once; one that was cut off may not.
+    // A server that has responded may be redialed immediately, unless its connection was aborted.
     private static HostilePeer Answered(string what, byte[] unit) =>
-        new($"storm of {what} after an answer", ["ok", "protocol", "unavailable"], peer =>
+        new($"flood of {what} after a response", ["ok", "protocol", "unavailable"], peer =>
     {
         var stream = peer.Open();
         peer.Send(
@@ -70,7 +70,7 @@ internal static class FrameStorms
     });
 
     private static HostilePeer Asked(string what, Func<int, byte[][]> first, Func<int, byte[]> unit) =>
-        new($"storm of {what} after a request", ["protocol", "unavailable"], peer =>
+        new($"flood of {what} after a request", ["protocol", "unavailable"], peer =>
         {
             var stream = peer.Open();
             peer.Send(first(stream));

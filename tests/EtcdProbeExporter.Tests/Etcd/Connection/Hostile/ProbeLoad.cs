@@ -4,7 +4,7 @@ using EtcdProbeExporter.Etcd.Connection;
 
 namespace EtcdProbeExporter.Tests.Etcd.Connection.Hostile;
 
-/// <summary>Calls and a watch on one connection, as the probing of one endpoint makes them, only closer together.</summary>
+/// <summary>Runs calls and a watch on one connection, like the probes of one endpoint but at a shorter interval.</summary>
 internal sealed class ProbeLoad(Uri address, TlsCredentials? tls, TimeSpan interval, TimeSpan timeout) : IDisposable
 {
     private const int Operations = 3;
@@ -13,7 +13,7 @@ internal sealed class ProbeLoad(Uri address, TlsCredentials? tls, TimeSpan inter
 
     public ConcurrentQueue<(GrpcFailure? Failure, TimeSpan Took)> Results { get; } = [];
 
-    /// <summary>Runs until stopped; throws what a call throws.</summary>
+    /// <summary>Runs until stopped and propagates any exception from a call.</summary>
     public Task RunAsync(CancellationToken stop) =>
         Task.WhenAll([WatchAsync(stop), .. Enumerable.Range(0, Operations).Select(_ => CallAsync(stop))]);
 

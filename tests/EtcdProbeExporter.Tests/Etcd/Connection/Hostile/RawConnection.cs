@@ -4,14 +4,14 @@ using System.Net.Sockets;
 namespace EtcdProbeExporter.Tests.Etcd.Connection.Hostile;
 
 /// <summary>
-/// A peer's side of one connection, blocking: a script says what it does. Every member throws when the other side is gone or the peer is
-/// stopped.
+/// The server side of one connection, with blocking operations for use in scripts. Reads and writes throw after the client disconnects or
+/// the server stops.
 /// </summary>
 internal sealed class RawConnection(Socket socket, CancellationToken stop)
 {
     private const int PrefaceLength = 24;
 
-    /// <summary>Sends now.</summary>
+    /// <summary>Sends the data immediately.</summary>
     public void Send(params byte[][] parts)
     {
         foreach (var part in parts)
@@ -24,7 +24,7 @@ internal sealed class RawConnection(Socket socket, CancellationToken stop)
         }
     }
 
-    /// <summary>Sends one thing again and again, as fast as it is taken.</summary>
+    /// <summary>Sends the same data repeatedly, as fast as the client reads it.</summary>
     public void Storm(byte[] unit)
     {
         var block = Enumerable.Repeat(unit, Math.Max(1, 32_768 / unit.Length)).SelectMany(b => b).ToArray();
@@ -34,7 +34,7 @@ internal sealed class RawConnection(Socket socket, CancellationToken stop)
         }
     }
 
-    /// <summary>Sends byte after byte, slowly.</summary>
+    /// <summary>Sends one byte every 100 ms.</summary>
     public void Drip(byte[] bytes)
     {
         foreach (var b in bytes)
@@ -56,7 +56,7 @@ internal sealed class RawConnection(Socket socket, CancellationToken stop)
 
     public void ReadPreface() => ReadExactly(PrefaceLength);
 
-    /// <summary>Reads frames until a request has begun; its stream.</summary>
+    /// <summary>Reads frames until a request starts, and returns its stream ID.</summary>
     public int AwaitRequest()
     {
         while (true)
@@ -76,7 +76,7 @@ internal sealed class RawConnection(Socket socket, CancellationToken stop)
         }
     }
 
-    /// <summary>Opens HTTP/2 as a server does, and waits for the first request.</summary>
+    /// <summary>Performs the server's HTTP/2 handshake, waits for the first request and returns its stream ID.</summary>
     public int Open()
     {
         ReadPreface();
@@ -84,7 +84,7 @@ internal sealed class RawConnection(Socket socket, CancellationToken stop)
         return AwaitRequest();
     }
 
-    /// <summary>Opens HTTP/2 and answers every request in the same way.</summary>
+    /// <summary>Performs the HTTP/2 handshake and calls the handler for every request.</summary>
     public void Serve(Action<int> answer)
     {
         for (var stream = Open(); ; stream = AwaitRequest())

@@ -3,7 +3,7 @@ using System.Text;
 
 namespace EtcdProbeExporter.Tests.Etcd.Connection.Hostile;
 
-/// <summary>HTTP/2 frames made by hand (RFC 9113 section 6), right and wrong ones.</summary>
+/// <summary>Builds valid and invalid HTTP/2 frames (RFC 9113 section 6).</summary>
 internal static class RawFrames
 {
     public const byte Data =
@@ -47,7 +47,7 @@ internal static class RawFrames
 
     public static byte[] Leave(uint lastStream, uint code) => Frame(GoAway, payload: Number(lastStream, code));
 
-    /// <summary>Header fields without indexing and with new names (RFC 7541 section 6.2.2).</summary>
+    /// <summary>Encodes header fields as literals with new names and without indexing (RFC 7541 section 6.2.2).</summary>
     public static byte[] Literals(params (string Name, string Value)[] fields)
     {
         var block = new List<byte>();
@@ -61,7 +61,9 @@ internal static class RawFrames
         return [.. block];
     }
 
-    /// <summary>A field that goes into the dynamic table, and many references to it: little to send, much to decode.</summary>
+    /// <summary>
+    /// Encodes one large dynamic table entry and many references to it, so that a small block decodes to a very large one.
+    /// </summary>
     public static byte[] HpackBomb()
     {
         var block = new List<byte>(OkHeaders) { 0x40 };

@@ -6,8 +6,8 @@ using System.Runtime.InteropServices;
 namespace EtcdProbeExporter.Tests.Etcd.Connection.Hostile;
 
 /// <summary>
-/// A listener that gives every connection to a script. It has threads of its own, so that it takes nothing from the pool of the code under
-/// test, and knows how much processor time they used.
+/// A TCP server that runs a script for each connection. It uses dedicated threads, so that it does not compete with the code under test for
+/// the thread pool, and it records their CPU time.
 /// </summary>
 internal sealed class RawPeer : IDisposable
 {
@@ -34,13 +34,13 @@ internal sealed class RawPeer : IDisposable
 
     public Uri Address { get; }
 
-    /// <summary>How often it was dialed.</summary>
+    /// <summary>The number of connections accepted.</summary>
     public int Accepted => Volatile.Read(ref _accepted);
 
-    /// <summary>What its threads used; complete when it is disposed.</summary>
+    /// <summary>The CPU time of the server's threads. The value is final after disposal.</summary>
     public TimeSpan Cpu => TimeSpan.FromMicroseconds(Volatile.Read(ref _cpuNanoseconds) / 1000.0);
 
-    /// <summary>Ends every connection; throws when a script failed by itself.</summary>
+    /// <summary>Closes all connections and throws if a script failed unexpectedly.</summary>
     public void Dispose()
     {
         if (_stop.IsCancellationRequested)
@@ -50,7 +50,7 @@ internal sealed class RawPeer : IDisposable
 
         _stop.Cancel();
         _listener.Dispose();
-        _accepting.Join(); // after that there are no more connections and threads than are known here
+        _accepting.Join(); // No connections or threads are added after this point.
         foreach (var socket in _sockets)
         {
             socket.Dispose();
@@ -63,7 +63,7 @@ internal sealed class RawPeer : IDisposable
 
         if (_failure is not null)
         {
-            throw new InvalidOperationException("The script of a peer failed.", _failure);
+            throw new InvalidOperationException("A server script failed.", _failure);
         }
     }
 
@@ -72,7 +72,7 @@ internal sealed class RawPeer : IDisposable
         while (true)
         {
             var socket = _listener.Accept();
-            socket.NoDelay = true; // what Nagle holds back is lost when the script ends with something of the other side unread
+            socket.NoDelay = true; // Data delayed by Nagle's algorithm is lost if the script ends with client data unread.
             Interlocked.Increment(ref _accepted);
             _sockets.Add(socket);
             _threads.Add(Start(() =>
@@ -100,11 +100,11 @@ internal sealed class RawPeer : IDisposable
         }
         catch (Exception e) when (e is SocketException or ObjectDisposedException or EndOfStreamException or OperationCanceledException)
         {
-            // the other side left, or the test is over
+            // The client disconnected, or the test has finished.
         }
         catch (Exception e)
         {
-            _failure = e; // thrown here, it would end the process and every other test with it
+            _failure = e; // Rethrowing here would terminate the test process.
         }
         finally
         {

@@ -3,7 +3,7 @@ using System.Net.Sockets;
 
 namespace EtcdProbeExporter.Tests.Etcd.Connection.Hostile;
 
-/// <summary>The peer itself: a test that waits for its end would hold up all others.</summary>
+/// <summary>Tests the raw server itself, because a hang during its disposal would block all other tests.</summary>
 public sealed class RawPeerTests
 {
     [Fact]
@@ -46,7 +46,7 @@ public sealed class RawPeerTests
             }
             catch (SocketException)
             {
-                return; // it has ended
+                return; // The server has stopped.
             }
         }
     }

@@ -7,7 +7,8 @@ using static EtcdProbeExporter.Tests.Etcd.Connection.Hostile.RawFrames;
 namespace EtcdProbeExporter.Tests.Etcd.Connection.Hostile;
 
 /// <summary>
-/// One peer has one reason, whoever notices first that the connection is gone: a reason that flaps is a log line and a series each time.
+/// The same server behavior must always produce the same failure reason, whichever layer detects the closed connection first. A flapping
+/// reason would add log lines and time series.
 /// </summary>
 [Collection(nameof(RunsAlone))]
 public sealed class SteadyReasonTests
@@ -29,7 +30,7 @@ public sealed class SteadyReasonTests
         ["closes after its SETTINGS"] = (peer => peer.Send(EmptySettings), "unavailable", "closed the connection"),
         ["closes after a request"] = (peer => peer.Open(), "unavailable", "closed the connection"),
         ["sends GOAWAY and closes"] = (peer => peer.Send(EmptySettings, Leave(0, 0)), "unavailable", "GOAWAY"),
-        ["sends GOAWAY and stays"] = (peer =>
+        ["sends GOAWAY and stays open"] = (peer =>
             {
                 peer.Send(EmptySettings, Leave(0, 0));
                 peer.Hang();
@@ -90,7 +91,7 @@ public sealed class SteadyReasonTests
             .OnlyContain(f => f.StartsWith(reason + ": ") && f.Contains(text));
     }
 
-    /// <summary>The handler's pool dials again for a request that a connection did not take: three times for each call.</summary>
+    /// <summary>By default, the handler's pool redials up to three times per call when a connection does not accept the request.</summary>
     [Fact]
     public async Task A_peer_that_says_GOAWAY_first_is_dialed_once_for_a_call()
     {
@@ -105,7 +106,7 @@ public sealed class SteadyReasonTests
         var again = await CallAsync(connection, TimeSpan.FromSeconds(2));
 
         failure.Kind.Should().Be(GrpcFailureKind.ConnectionLost);
-        again.Detail.Should().Be(failure.Detail, "it fails at once, for the reason that is known");
+        again.Detail.Should().Be(failure.Detail, "the second call fails immediately with the known failure");
         peer.Accepted.Should().Be(1);
     }
 
