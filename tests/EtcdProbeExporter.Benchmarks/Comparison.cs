@@ -8,8 +8,9 @@ using static System.FormattableString;
 namespace EtcdProbeExporter.Benchmarks;
 
 /// <summary>
-/// Exporters, and a prober in Go, in turns on the same cluster: how long the calls are and how late they begin, what a round and a scrape
-/// cost, and what they take in memory. Ratios hold; absolute figures are the machine's. eng/benchmark.sh explains the variables.
+/// Runs exporter builds, a Go prober and the baselines in turn against the same cluster. It compares request latency, scheduler lag, CPU
+/// time per probe interval and per scrape, and memory. Absolute numbers depend on the machine, so compare the ratios. eng/benchmark.sh
+/// documents the environment variables.
 /// </summary>
 internal sealed class Comparison(Fleet fleet, TimeSpan interval)
 {
@@ -26,7 +27,7 @@ internal sealed class Comparison(Fleet fleet, TimeSpan interval)
     private static readonly string[] Flags =
         (Environment.GetEnvironmentVariable("BENCHMARK_FLAGS") ?? "").Split(' ', StringSplitOptions.RemoveEmptyEntries);
 
-    private string _scraped = ""; // of the last exporter: the floors serve the same
+    private string _scraped = ""; // The baselines serve the same series as the last exporter.
 
     private double RoundsPerSecond => fleet.Endpoints.Count / interval.TotalSeconds;
 
@@ -51,7 +52,7 @@ internal sealed class Comparison(Fleet fleet, TimeSpan interval)
 
             if (Members > 0)
             {
-                continue; // the others know of one cluster only
+                continue; // The Go prober and the baselines support only one cluster.
             }
 
             using var measuring = new CancellationTokenSource();
@@ -84,7 +85,7 @@ internal sealed class Comparison(Fleet fleet, TimeSpan interval)
     private async Task<Figures> MeasureAsync(string program)
     {
         var port = Ports.Next();
-        var timeout = TimeSpan.FromSeconds(Math.Min(5, interval.TotalSeconds * 10)); // ten intervals at most
+        var timeout = TimeSpan.FromSeconds(Math.Min(5, interval.TotalSeconds * 10)); // The timeout is at most ten intervals.
         await using var file = new ConfigurationFile(Members == 0 ? "" : ClustersOf(fleet.Endpoints));
         await using var process = RunningProcess.Start(program,
         [
@@ -99,7 +100,8 @@ internal sealed class Comparison(Fleet fleet, TimeSpan interval)
         await exporter.ScrapeAsync(ScrapedProcess.Text, Scrapes);
         var scraped = exporter.Memory;
 
-        // Nobody asks it anything in between, as nobody asks the peer. The first scrape in protobuf is longer than all later ones.
+        // Like the Go prober, the exporter gets no requests during the measurement. The first protobuf scrape takes longer than later ones,
+        // so scrape twice.
         var first = await exporter.ScrapeAsync(ScrapedProcess.Protobuf, times: 2);
         var before = exporter.Cpu;
         await Task.Delay(Span);
@@ -178,7 +180,7 @@ internal sealed class Comparison(Fleet fleet, TimeSpan interval)
     private string[] Calls(string client) =>
         [client, string.Join(',', fleet.Endpoints), Invariant($"{interval.TotalSeconds}"), Invariant($"{Span.TotalSeconds}")];
 
-    /// <summary>What <see cref="Rounds.RunAsync"/> prints.</summary>
+    /// <summary>Parses the output of <see cref="Rounds.RunAsync"/>.</summary>
     private static Figures FiguresOf(string output)
     {
         var all = Array.ConvertAll(output.Split(' '), figure => double.Parse(figure, CultureInfo.InvariantCulture));
@@ -188,7 +190,7 @@ internal sealed class Comparison(Fleet fleet, TimeSpan interval)
     private static string ClustersOf(IReadOnlyList<string> endpoints) => "clusters:\n" + string.Concat(endpoints.Chunk(Members).Select(
         (members, i) => Invariant($"  - {{ name: c{i}, endpoints: [{string.Join(", ", members)}], probe: {{ key_prefix: /c{i}/ }} }}\n")));
 
-    /// <summary>A line for each series: a histogram's buckets are one.</summary>
+    /// <summary>Formats one line per series. All buckets of a histogram count as one series.</summary>
     private static IEnumerable<string> LinesOf(ExpositionText.Family family) => family.Samples
         .GroupBy(sample => string.Join('|', sample.Labels.Where(label => label.Key != "le").Select(label => label.Value)))
         .Select(series => string.Join(

@@ -2,7 +2,9 @@ using System.Globalization;
 
 namespace EtcdProbeExporter.Benchmarks;
 
-/// <summary>What was measured of one prober in one turn; null: it has no such figure. Times of calls are in milliseconds.</summary>
+/// <summary>
+/// The measurements of one prober in one run. Latencies are in milliseconds, and null means that the prober has no such measurement.
+/// </summary>
 internal sealed record Figures(double CpuOfRound, double Memory, double PutP50, double PutP99, double GetP50, double GetP99, double LagP99)
 {
     private static readonly (string Name, Func<Figures, double?> Of)[] Rows =
@@ -34,7 +36,9 @@ internal sealed record Figures(double CpuOfRound, double Memory, double PutP50, 
 
     public double? CpuOfProtobuf { get; init; }
 
-    /// <summary>Markdown: the median of each one's turns, and in brackets its ratio to that of <paramref name="peer"/>.</summary>
+    /// <summary>
+    /// Formats a Markdown table with the median of each prober's runs, followed in parentheses by its ratio to <paramref name="peer"/>.
+    /// </summary>
     public static IEnumerable<string> Table(ILookup<string, Figures> turns, string peer)
     {
         yield return $"| | {string.Join(" | ", turns.Select(who => who.Key))} |";
@@ -50,7 +54,7 @@ internal sealed record Figures(double CpuOfRound, double Memory, double PutP50, 
         }
     }
 
-    /// <summary>In the order of the table's rows.</summary>
+    /// <summary>Formats the values in the order of the table rows.</summary>
     public override string ToString() => string.Join(' ', Rows.Select(row => Text(row.Of(this))));
 
     private static double? Median(IEnumerable<double?> values) =>

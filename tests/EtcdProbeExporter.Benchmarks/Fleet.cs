@@ -3,7 +3,7 @@ using EtcdProbeExporter.Harness;
 
 namespace EtcdProbeExporter.Benchmarks;
 
-/// <summary>Three real members that answer under as many addresses as are wanted: all of 127.0.0.0/8 is this machine.</summary>
+/// <summary>Runs three real members that serve any number of endpoints by using different loopback addresses in 127.0.0.0/8.</summary>
 internal sealed class Fleet : IAsyncDisposable
 {
     private const string Table = "etcd_probe_benchmark";
@@ -55,7 +55,7 @@ internal sealed class Fleet : IAsyncDisposable
         return fleet;
     }
 
-    /// <summary>Nothing that is sent to the first endpoints arrives any more. Needs root and nftables.</summary>
+    /// <summary>Drops all packets sent to the first <paramref name="endpoints"/> endpoints. Requires root and nftables.</summary>
     public Task SilenceAsync(int endpoints) => RunningProcess.RunAsync("nft",
     [
         $"add table ip {Table}; add chain ip {Table} in {{ type filter hook input priority 0; }}; add rule ip {Table} in ip daddr {{ "

@@ -2,7 +2,9 @@ using EtcdProbeExporter.Metrics.Protos;
 
 namespace EtcdProbeExporter.Benchmarks;
 
-/// <summary>What was counted between two scrapes in protobuf: all calls of that time, as a user's Prometheus gets them.</summary>
+/// <summary>
+/// Computes the increase between two protobuf scrapes. It covers every request in that period, as Prometheus would see them.
+/// </summary>
 internal sealed class Increase(Stream first, Stream second)
 {
     private readonly ILookup<string, Metric> _before = Read(first);
@@ -10,7 +12,10 @@ internal sealed class Increase(Stream first, Stream second)
 
     public double Of(string counter) => _after[counter].Sum(m => m.Counter.Value) - _before[counter].Sum(m => m.Counter.Value);
 
-    /// <summary>Milliseconds, over all series of a native histogram. In a bucket, 9 % wide, values count as evenly spread.</summary>
+    /// <summary>
+    /// Returns a quantile in milliseconds across all series of a native histogram. Buckets are 9% wide, and values are interpolated
+    /// linearly within a bucket.
+    /// </summary>
     public double Quantile(double quantile, string histogram, string? operation = null)
     {
         var buckets = Buckets(_after, 1).Concat(Buckets(_before, -1))

@@ -3,8 +3,8 @@ using BenchmarkDotNet.Running;
 using EtcdProbeExporter.Benchmarks;
 using EtcdProbeExporter.Settings;
 
-// parts: the parts that are measured by themselves. whole: the exporter against real etcd, beside a peer and the floor where they are
-// given.
+// "parts" runs the microbenchmarks. "whole" runs the exporter against real etcd, along with the Go prober and the baselines if they are
+// specified.
 switch (args)
 {
     case ["parts", .. var rest]:

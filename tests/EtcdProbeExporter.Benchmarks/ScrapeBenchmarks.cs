@@ -8,7 +8,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace EtcdProbeExporter.Benchmarks;
 
-/// <summary>A scrape of a hundred quiet endpoints without the network.</summary>
+/// <summary>Measures a scrape of 100 idle endpoints, without network I/O.</summary>
 [MemoryDiagnoser]
 public class ScrapeBenchmarks : IDisposable
 {
@@ -36,7 +36,10 @@ public class ScrapeBenchmarks : IDisposable
         _protobuf = new ProtobufWriter(_registry, classic: true);
     }
 
-    /// <summary>Samples in the text, as a column beside the time: what a series costs is their ratio.</summary>
+    /// <summary>
+    /// The number of samples in the text format. It is a parameter so that the results show it next to the time, which gives the cost per
+    /// series.
+    /// </summary>
     [ParamsSource(nameof(Counted))]
     public int Series { get; set; }
 
@@ -44,7 +47,7 @@ public class ScrapeBenchmarks : IDisposable
     {
         get
         {
-            Text().GetAwaiter().GetResult(); // memory never waits
+            Text().GetAwaiter().GetResult(); // Writes to a MemoryStream complete synchronously.
             return [Encoding.UTF8.GetString(_text.ToArray()).Split('\n').Count(l => l.Length > 0 && l[0] != '#')];
         }
     }

@@ -5,13 +5,16 @@ using EtcdProbeExporter.Metrics;
 
 namespace EtcdProbeExporter.Benchmarks;
 
-/// <summary>A process that serves metrics: it is scraped as Prometheus does, with gzip, and the kernel tells what it costs.</summary>
+/// <summary>Scrapes a process with gzip, as Prometheus does, and reads its CPU time and memory usage from the kernel.</summary>
 internal sealed class ScrapedProcess(int id, int port) : IDisposable
 {
     public const string Text = "application/openmetrics-text;version=1.0.0";
     public const string Protobuf = ProtobufWriter.ContentType;
 
-    /// <summary>The kernel tells CPU in steps of 10 ms: so many series take fifty of them.</summary>
+    /// <summary>
+    /// The number of series to scrape per measurement. The kernel reports CPU time in 10 ms steps, and this many series take about 50
+    /// steps.
+    /// </summary>
     private const int EnoughSeries = 2_000_000;
 
     private readonly Process _process = Process.GetProcessById(id);
@@ -19,7 +22,7 @@ internal sealed class ScrapedProcess(int id, int port) : IDisposable
 
     public TimeSpan Cpu => Now.TotalProcessorTime;
 
-    /// <summary>Resident, in thousands of KiB, as the peer counts.</summary>
+    /// <summary>The resident memory in thousands of KiB, the unit that the Go prober uses.</summary>
     public double Memory => Now.WorkingSet64 / 1024 / 1000.0;
 
     private Process Now
@@ -44,7 +47,10 @@ internal sealed class ScrapedProcess(int id, int port) : IDisposable
 
     public Task<string> ReadAsync() => _http.GetStringAsync("/metrics");
 
-    /// <summary>The last of so many, still packed: reading it would take the processors from what is being measured.</summary>
+    /// <summary>
+    /// Scrapes the given number of times and returns the last response. The response stays compressed, because decompressing it would take
+    /// CPU from the measured process.
+    /// </summary>
     public async Task<byte[]> ScrapeAsync(string format, int times = 1)
     {
         byte[] body = [];
@@ -60,12 +66,12 @@ internal sealed class ScrapedProcess(int id, int port) : IDisposable
         return body;
     }
 
-    /// <summary>Microseconds of CPU for each series of a scrape.</summary>
-    /// <param name="busy">The part of a core that it takes for something else meanwhile.</param>
+    /// <summary>Returns the CPU time per scraped series in microseconds.</summary>
+    /// <param name="busy">The fraction of a core that the process spends on other work during the measurement.</param>
     public async Task<double> CostAsync(string format, int series, double busy)
     {
         var times = (EnoughSeries / series) + 1;
-        await ScrapeAsync(format); // the first one makes the labels of all series
+        await ScrapeAsync(format); // The first scrape builds the labels of all series.
         var (before, began) = (Cpu, Stopwatch.GetTimestamp());
         await ScrapeAsync(format, times);
         return (Cpu - before - (busy * Stopwatch.GetElapsedTime(began))).TotalMicroseconds / times / series;

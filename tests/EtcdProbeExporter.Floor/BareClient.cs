@@ -4,25 +4,27 @@ using System.Text;
 namespace EtcdProbeExporter.Floor;
 
 /// <summary>
-/// The floor under what a round can cost, and under how long its calls take: the calls that the exporter makes and the event that it gets,
-/// on the HTTP/2 client of .NET alone. Nothing is encoded, judged or published.
+/// The baseline for CPU cost and request latency. It sends the same requests and receives the same watch events as the exporter, using only
+/// the .NET HTTP/2 client. It does not encode messages, evaluate results or publish metrics.
 /// </summary>
 internal static class BareClient
 {
-    /// <summary>Method and message (etcd api/etcdserverpb/rpc.proto), in the order of <see cref="IEndpointCaller.CallAsync"/>.</summary>
+    /// <summary>
+    /// The methods and encoded requests (etcd api/etcdserverpb/rpc.proto), in the order that <see cref="IEndpointCaller.CallAsync"/> uses.
+    /// </summary>
     private static readonly (string Method, byte[] Message)[] Calls =
     [
         ("KV/Put", [0x0a, 0x01, (byte)'k', 0x12, 0x01, (byte)'v']),
         ("KV/Range", [0x0a, 0x01, (byte)'k']),
-        ("KV/Range", [0x0a, 0x01, (byte)'k', 0x38, 0x01]), // serializable
+        ("KV/Range", [0x0a, 0x01, (byte)'k', 0x38, 0x01]), // This is a serializable read.
         ("Maintenance/Status", []),
         ("Cluster/MemberList", []),
-        ("Lease/LeaseKeepAlive", [0x08, 0x01]), // of a lease that there is not
+        ("Lease/LeaseKeepAlive", [0x08, 0x01]), // The lease does not exist.
     ];
 
     private static readonly byte[] WatchedKey = [0x0a, (byte)Rounds.WatchedKey.Length, .. Encoding.ASCII.GetBytes(Rounds.WatchedKey)];
 
-    /// <summary>Makes one event for each watch in every interval, as the exporter's own probe of the cluster does.</summary>
+    /// <summary>Generates one event per interval for every watch, as the exporter's cluster probe does.</summary>
     public static async Task MakeEventsAsync(string endpoint, TimeSpan interval, CancellationToken ended)
     {
         using var client = Client();
@@ -36,11 +38,11 @@ internal static class BareClient
         }
         catch (OperationCanceledException)
         {
-            // measured
+            // The measurement has ended.
         }
     }
 
-    /// <summary>The calls on HTTP/2 alone.</summary>
+    /// <summary>Creates a client that uses plain HTTP/2.</summary>
     public static IEndpointCaller Open(string endpoint) => new HttpCaller(endpoint);
 
     private static async Task WatchAsync(HttpMessageInvoker client, Uri url, CancellationToken ended)
@@ -53,7 +55,7 @@ internal static class BareClient
         {
             while (await events.ReadAsync(buffer, ended) > 0)
             {
-                // an event is here
+                // Discard the event.
             }
         }
         catch (Exception e) when (e is OperationCanceledException or HttpRequestException or IOException && ended.IsCancellationRequested)
@@ -107,7 +109,7 @@ internal static class BareClient
         public void Dispose() => _client.Dispose();
     }
 
-    /// <summary>One message on a stream that stays open: etcd ends a watch whose client has nothing more to say.</summary>
+    /// <summary>Sends one message and keeps the request stream open, because etcd ends a watch when the client closes its side.</summary>
     private sealed class OpenContent(byte[] message, CancellationToken ended) : HttpContent
     {
         protected override async Task SerializeToStreamAsync(Stream stream, TransportContext? context)

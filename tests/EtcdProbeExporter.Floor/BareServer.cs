@@ -5,12 +5,12 @@ using Microsoft.Extensions.Logging;
 
 namespace EtcdProbeExporter.Floor;
 
-/// <summary>The floor under what a scrape can cost: Kestrel sends the text of one, which it has in memory, in blocks.</summary>
+/// <summary>The baseline for scrape cost. Kestrel sends a prerecorded scrape from memory in blocks.</summary>
 internal static class BareServer
 {
     private const int Block = 64 * 1024;
 
-    /// <summary>Serves a file on loopback until somebody ends the process.</summary>
+    /// <summary>Serves a file on loopback until the process is terminated.</summary>
     public static async Task RunAsync(string path, int port)
     {
         var text = await File.ReadAllBytesAsync(path);
@@ -25,7 +25,7 @@ internal static class BareServer
         await app.RunAsync();
     }
 
-    /// <summary>A server on loopback that has nothing to say yet.</summary>
+    /// <summary>Builds a loopback server with no routes.</summary>
     public static WebApplication Build(int port)
     {
         var builder = WebApplication.CreateSlimBuilder();

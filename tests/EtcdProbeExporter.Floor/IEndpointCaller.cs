@@ -1,14 +1,16 @@
 namespace EtcdProbeExporter.Floor;
 
-/// <summary>Makes the exporter's calls through one endpoint: on HTTP/2 alone, or with the packages that the exporter is built on.</summary>
+/// <summary>Sends the exporter's requests to one endpoint, using either plain HTTP/2 or the exporter's libraries.</summary>
 internal interface IEndpointCaller : IDisposable
 {
-    /// <summary>How many make a round.</summary>
+    /// <summary>The number of requests per probe interval.</summary>
     const int Calls = 6;
 
-    /// <param name="call">0: put, 1: get, 2: get_local, 3: status, 4: member list, 5: renewal of a lease.</param>
+    /// <param name="call">
+    /// The request index: 0 is put, 1 is get, 2 is get_local, 3 is status, 4 is member list and 5 is lease renewal.
+    /// </param>
     Task CallAsync(int call);
 
-    /// <summary>Takes in events of <see cref="Rounds.WatchedKey"/> until it is cancelled.</summary>
+    /// <summary>Receives events for <see cref="Rounds.WatchedKey"/> until canceled.</summary>
     Task WatchAsync(CancellationToken ended);
 }

@@ -4,15 +4,15 @@ using Prometheus;
 namespace EtcdProbeExporter.Floor;
 
 /// <summary>
-/// The floor under what series take in memory and what a scrape costs: prometheus-net keeps and serves them, and nothing counts.
+/// The baseline for the memory and scrape cost of series. prometheus-net stores and serves the series, and their values never change.
 /// </summary>
 internal static class KeptSeries
 {
-    /// <summary>Serves them on loopback, whatever the path is, until somebody ends the process.</summary>
+    /// <summary>Serves the series at every path on loopback until the process is terminated.</summary>
     /// <param name="path">
-    /// A file with a line for each series: type, name, labels, their values and the bounds of its buckets, with tabs between them.
+    /// A file with one line per series. The tab-separated fields are the type, name, label names, label values and bucket bounds.
     /// </param>
-    /// <param name="port">Where.</param>
+    /// <param name="port">The port to listen on.</param>
     public static async Task ServeAsync(string path, int port)
     {
         var registry = Prometheus.Metrics.NewCustomRegistry();
@@ -30,7 +30,8 @@ internal static class KeptSeries
     private static void Add(MetricFactory factory, string[] series)
     {
         var (type, name, labels) = (series[0], series[1], Texts(series[2]));
-        string[] values = labels is [] ? [] : [.. series[3].Split('|').Select(string.Intern)]; // each text once, as the exporter has it
+        // The exporter also stores each label value only once.
+        string[] values = labels is [] ? [] : [.. series[3].Split('|').Select(string.Intern)];
         switch (type)
         {
             case "gauge":

@@ -7,14 +7,13 @@ using Grpc.Net.Client;
 namespace EtcdProbeExporter.Floor;
 
 /// <summary>
-/// The floor under what a round can cost on the packages that the exporter is built on: the same calls by dotnet-etcd, and nothing is done
-/// with the answers.
+/// The baseline for CPU cost with the exporter's libraries. It sends the same requests through dotnet-etcd and discards the responses.
 /// </summary>
 internal sealed class PackagedClient : IEndpointCaller
 {
     private static readonly ByteString Key = ByteString.CopyFromUtf8("k");
 
-    /// <summary>One renewal of a lease as the exporter sends it: a call in place of a stream with one message.</summary>
+    /// <summary>The lease renewal method. Like the exporter, this client uses a unary call instead of a stream with one message.</summary>
     private static readonly Method<LeaseKeepAliveRequest, LeaseKeepAliveResponse> Renewal = new(
         MethodType.Unary,
         "etcdserverpb.Lease",
@@ -54,7 +53,7 @@ internal sealed class PackagedClient : IEndpointCaller
                 await _etcd.ClusterClient.MemberListAsync(new MemberListRequest());
                 break;
             default:
-                await _calls.AsyncUnaryCall(Renewal, null, default, new LeaseKeepAliveRequest { ID = 1 }); // that there is none
+                await _calls.AsyncUnaryCall(Renewal, null, default, new LeaseKeepAliveRequest { ID = 1 }); // The lease does not exist.
                 break;
         }
     }
@@ -68,12 +67,12 @@ internal sealed class PackagedClient : IEndpointCaller
             await watch.RequestStream.WriteAsync(new WatchRequest { CreateRequest = create }, ended);
             while (await watch.ResponseStream.MoveNext(ended))
             {
-                // an event is here
+                // Discard the event.
             }
         }
         catch (RpcException) when (ended.IsCancellationRequested)
         {
-            // measured
+            // The measurement has ended.
         }
     }
 

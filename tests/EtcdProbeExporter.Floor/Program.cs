@@ -1,7 +1,8 @@
 using System.Globalization;
 using EtcdProbeExporter.Floor;
 
-// What the benchmarks run as processes of their own: the exporter's calls by HTTP/2 alone or by the packages, and the answer to a scrape.
+// The benchmarks run this baseline as a separate process. It sends the exporter's requests with plain HTTP/2 or the exporter's libraries,
+// or it serves a scrape.
 var series = Task.CompletedTask;
 if (args is [.. var calls, "keep", var kept, var at])
 {

@@ -1,6 +1,6 @@
 namespace EtcdProbeExporter.Floor;
 
-/// <summary>Quantiles of exact values.</summary>
+/// <summary>Computes exact quantiles from individual samples.</summary>
 internal static class Quantiles
 {
     public static double Of(IEnumerable<double> values, double quantile)

@@ -6,21 +6,23 @@ using EtcdProbeExporter.Common;
 
 namespace EtcdProbeExporter.Floor;
 
-/// <summary>What the exporter's calls cost at least, by a client that does nothing with the answers.</summary>
+/// <summary>Measures the minimum cost of the exporter's requests by using a client that discards the responses.</summary>
 internal static class Rounds
 {
-    /// <summary>What is watched through every endpoint, here and by the Go prober: its prefix, and "cluster".</summary>
+    /// <summary>
+    /// The key that this baseline and the Go prober watch on every endpoint. It is the Go prober's prefix followed by "cluster".
+    /// </summary>
     public const string WatchedKey = "/go/cluster";
 
     /// <summary>
-    /// Prints, after <paramref name="span"/> twice over, the milliseconds of CPU per round, the megabytes in use, and in milliseconds p50
-    /// and p99 of put and of get, and how late the latest hundredth of all calls began.
+    /// Warms up, measures, and prints one line of results. The values are the CPU time per endpoint and interval, the memory in MB, the p50
+    /// and p99 latency of put and of get, and the p99 scheduler lag. Times are in milliseconds.
     /// </summary>
-    /// <param name="endpoints">Who is asked.</param>
-    /// <param name="interval">For one round of all calls.</param>
-    /// <param name="span">See above.</param>
-    /// <param name="open">Makes the client of one endpoint.</param>
-    /// <param name="goesOn">The calls go on until this has ended as well.</param>
+    /// <param name="endpoints">The endpoints to probe.</param>
+    /// <param name="interval">The interval in which each request is sent once.</param>
+    /// <param name="span">The duration of the warm-up and of the measurement.</param>
+    /// <param name="open">Creates the client for an endpoint.</param>
+    /// <param name="goesOn">After the measurement, requests continue until this task completes.</param>
     public static async Task RunAsync(
         IReadOnlyList<string> endpoints, TimeSpan interval, TimeSpan span, Func<string, IEndpointCaller> open, Task goesOn)
     {
@@ -52,7 +54,9 @@ internal static class Rounds
         await Task.WhenAll(clients);
     }
 
-    /// <summary>Each call has a moment of its own, as in the exporter: those that begin together wait for each other.</summary>
+    /// <summary>
+    /// Sends each request at its own offset, as the exporter does, because requests that start together delay each other.
+    /// </summary>
     private static async Task AskAsync(
         IEndpointCaller caller, int place, TimeSpan step, double phase, ConcurrentBag<(int Call, double Lag, double Took)> made,
         CancellationToken ended)
@@ -68,7 +72,7 @@ internal static class Rounds
             for (var number = 0; await due.Reader.ReadAsync(ended); number++)
             {
                 var call = (place + number) % IEndpointCaller.Calls;
-                var lag = TimeSpan.FromTicks((time.Now() - slots.First).Ticks % step.Ticks); // what is missed is not made up for
+                var lag = TimeSpan.FromTicks((time.Now() - slots.First).Ticks % step.Ticks); // Missed ticks do not add to the lag.
                 var sent = Stopwatch.GetTimestamp();
                 await caller.CallAsync(call);
                 made.Add((call, lag.TotalMilliseconds, Stopwatch.GetElapsedTime(sent).TotalMilliseconds));
@@ -76,7 +80,7 @@ internal static class Rounds
         }
         catch (OperationCanceledException)
         {
-            await watch; // measured
+            await watch; // The measurement has ended.
         }
     }
 }

@@ -3,8 +3,8 @@ using System.Diagnostics;
 namespace EtcdProbeExporter.Harness;
 
 /// <summary>
-/// Everything that an operator runs: three etcd members, the exporter, Prometheus with the shipped rules (time shortened), Alertmanager
-/// with the shipped configuration, and a receiver. Ready when the watchdog alert has come through all of it.
+/// Runs a complete alerting pipeline: three etcd members, the exporter, Prometheus with accelerated versions of the shipped rules,
+/// Alertmanager with the shipped configuration, and a webhook receiver. The stack is ready once the watchdog alert reaches the receiver.
 /// </summary>
 internal sealed class AlertingStack : IAsyncDisposable
 {
@@ -21,7 +21,7 @@ internal sealed class AlertingStack : IAsyncDisposable
         _parts.Add(etcd);
     }
 
-    /// <summary>Where a test writes what it measured.</summary>
+    /// <summary>Writes a measurement to the test output.</summary>
     public delegate void Report(string line);
 
     public EtcdCluster Etcd { get; }
@@ -30,15 +30,15 @@ internal sealed class AlertingStack : IAsyncDisposable
 
     public PrometheusProcess Prometheus { get; private set; } = null!;
 
-    /// <param name="output">Where measured times are written.</param>
-    /// <param name="timeout">Of the exporter's probes.</param>
-    /// <param name="etcdArguments">Further arguments of every member.</param>
+    /// <param name="output">Receives the measured times.</param>
+    /// <param name="timeout">The probe timeout of the exporter.</param>
+    /// <param name="etcdArguments">Additional arguments for every member.</param>
     public static async Task<AlertingStack> StartAsync(Report output, string timeout, params string[] etcdArguments) =>
         await StartAsync(await EtcdCluster.StartAsync(arguments: etcdArguments), output, new AlertingOptions { Timeout = timeout });
 
-    /// <param name="etcd">Disposed with the stack.</param>
-    /// <param name="output">Where measured times are written.</param>
-    /// <param name="options">What is not as usual.</param>
+    /// <param name="etcd">The cluster to monitor. It is disposed with the stack.</param>
+    /// <param name="output">Receives the measured times.</param>
+    /// <param name="options">The settings that differ from the defaults.</param>
     public static async Task<AlertingStack> StartAsync(EtcdCluster etcd, Report output, AlertingOptions options)
     {
         var stack = new AlertingStack(etcd, output);
@@ -55,7 +55,7 @@ internal sealed class AlertingStack : IAsyncDisposable
     }
 
     /// <summary>
-    /// Waits until exactly these alerts have reached a receiver and are not resolved; tells how long each took since the fault.
+    /// Waits until all of the given alerts are firing at the receiver, and reports how long after the fault each one arrived.
     /// </summary>
     public async Task ArriveAsync(string receiver, long fault, params string[] alerts)
     {
@@ -73,7 +73,7 @@ internal sealed class AlertingStack : IAsyncDisposable
         }
     }
 
-    /// <summary>Waits until nothing fires any more but the watchdog.</summary>
+    /// <summary>Waits until no alert other than the watchdog is firing.</summary>
     public async Task ResolveAsync(long repair)
     {
         await Condition.EventuallyAsync(
@@ -127,12 +127,12 @@ internal sealed class AlertingStack : IAsyncDisposable
             () => Task.FromResult(Receiver.EverAt("watchdog")),
             names => names.Contains("EtcdProbeWatchdog"),
             Patience,
-            "the watchdog comes through");
+            "the watchdog alert is delivered");
         await Condition.EventuallyAsync(
             () => Prometheus.QueryAsync("count_over_time(etcd_disk_wal_fsync_duration_seconds_count[20s]) > 12"),
             members => members.Count == Etcd.Members.Count + options.Learners.Count,
             Patience,
-            "enough samples of every member for the rules to judge it");
+            "every member has enough samples for the rules to evaluate");
     }
 
     private T Add<T>(T part)
@@ -145,18 +145,18 @@ internal sealed class AlertingStack : IAsyncDisposable
 
 internal sealed record AlertingOptions
 {
-    /// <summary>Of the exporter's probes.</summary>
+    /// <summary>The probe timeout of the exporter.</summary>
     public string Timeout { get; init; } = "3s";
 
-    /// <summary>VictoriaMetrics and vmalert in the place of Prometheus.</summary>
+    /// <summary>Whether to run VictoriaMetrics and vmalert instead of Prometheus.</summary>
     public bool OnVictoriaMetrics { get; init; }
 
-    /// <summary>How much faster than as shipped the rules are.</summary>
+    /// <summary>The factor by which the durations in the shipped rules are divided.</summary>
     public int Factor { get; init; } = ShortenedRules.Factor;
 
-    /// <summary>See <see cref="ShortenedRules.Write"/>.</summary>
+    /// <summary>The minimum <c>for:</c> duration. See <see cref="ShortenedRules.Write"/>.</summary>
     public TimeSpan Least { get; init; }
 
-    /// <summary>Probed as well.</summary>
+    /// <summary>The learners to probe in addition to the voting members.</summary>
     public IReadOnlyList<EtcdMember> Learners { get; init; } = [];
 }

@@ -3,15 +3,15 @@ using System.Text;
 
 namespace EtcdProbeExporter.Harness;
 
-/// <summary>Many keys at once, through etcd's JSON gateway.</summary>
+/// <summary>Writes and deletes large numbers of keys through etcd's JSON gateway.</summary>
 internal static class BulkKeys
 {
     private const int PerTransaction = 5000;
 
-    /// <summary>What members need to take such transactions.</summary>
+    /// <summary>The etcd flags that members need to accept transactions of this size.</summary>
     public static readonly string[] Arguments = ["--max-txn-ops=10000", "--max-request-bytes=10485760", "--quota-backend-bytes=8589934592"];
 
-    /// <summary>Puts that many keys under <c>bulk/</c>.</summary>
+    /// <summary>Puts the given number of keys under <c>bulk/</c>.</summary>
     public static async Task PutAsync(EtcdMember member, int keys)
     {
         using var http = Client(member);
@@ -24,7 +24,7 @@ internal static class BulkKeys
         }
     }
 
-    /// <summary>Puts that many keys under <c>bulk/</c> with values of a megabyte, one by one.</summary>
+    /// <summary>Puts the given number of keys under <c>bulk/</c>, one per request, each with a 1 MB value.</summary>
     public static async Task PutLargeAsync(EtcdMember member, int keys)
     {
         using var http = Client(member);
@@ -36,7 +36,7 @@ internal static class BulkKeys
         }
     }
 
-    /// <summary>Writes one key again and again, a revision each.</summary>
+    /// <summary>Writes the same key repeatedly. Each write creates a revision.</summary>
     public static async Task PutAgainAsync(EtcdMember member, string key, int times, string value = "value")
     {
         using var http = Client(member);
@@ -47,8 +47,8 @@ internal static class BulkKeys
     }
 
     /// <summary>
-    /// Writes one key again and again until the quota is reached, in steps so small that the database is full then. A compaction and a
-    /// defragmentation free it.
+    /// Overwrites one key until the backend quota is exceeded. The writes are small enough that the database is actually full at that
+    /// point. Compaction followed by defragmentation frees the space.
     /// </summary>
     public static async Task FillAsync(EtcdMember member)
     {
@@ -64,7 +64,9 @@ internal static class BulkKeys
         throw new InvalidOperationException("the quota was never reached");
     }
 
-    /// <summary>Deletes them all with one request; returns when it is answered, which may be before it is done, or with an error.</summary>
+    /// <summary>
+    /// Deletes all keys under <c>bulk/</c> in one request. The response may be an error, and it may arrive before the deletion completes.
+    /// </summary>
     public static async Task DeleteAsync(EtcdMember member)
     {
         using var http = Client(member);

@@ -2,11 +2,14 @@ using System.Diagnostics;
 
 namespace EtcdProbeExporter.Harness;
 
+/// <summary>Polling helpers for tests that run real processes.</summary>
 internal static class Condition
 {
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
 
-    /// <summary>Looks again and again until <paramref name="holds"/>; returns what was seen then. Fails with what was seen last.</summary>
+    /// <summary>
+    /// Polls until <paramref name="holds"/> is true and returns the matching value. On timeout, the exception includes the last value.
+    /// </summary>
     public static async Task<T> EventuallyAsync<T>(Func<Task<T>> look, Func<T, bool> holds, TimeSpan deadline, string what)
     {
         var waited = Stopwatch.StartNew();
@@ -20,7 +23,7 @@ internal static class Condition
 
             if (waited.Elapsed > deadline)
             {
-                throw new TimeoutException($"not within {deadline.TotalSeconds} s: {what}. Last seen: {seen}");
+                throw new TimeoutException($"Condition not met within {deadline.TotalSeconds} s: {what}. Last value: {seen}");
             }
 
             await Task.Delay(Pause);
@@ -30,7 +33,7 @@ internal static class Condition
     public static Task EventuallyAsync(Func<Task<bool>> holds, TimeSpan deadline, string what) =>
         EventuallyAsync(holds, h => h, deadline, what);
 
-    /// <summary>Looks again and again for a while and asserts each time.</summary>
+    /// <summary>Runs the assertion repeatedly for the given duration.</summary>
     public static async Task ThroughoutAsync(TimeSpan duration, Func<Task> assert)
     {
         var waited = Stopwatch.StartNew();

@@ -1,6 +1,6 @@
 namespace EtcdProbeExporter.Harness;
 
-/// <summary>A configuration file for one test.</summary>
+/// <summary>A temporary configuration file that is deleted on disposal.</summary>
 internal sealed class ConfigurationFile : IAsyncDisposable
 {
     public ConfigurationFile(string text)

@@ -8,8 +8,8 @@ using Microsoft.AspNetCore.Server.Kestrel.Core;
 namespace EtcdProbeExporter.Harness;
 
 /// <summary>
-/// Stands before a real member and passes every call through, but for watches while it is deaf: these are accepted and get nothing. etcd
-/// itself cannot be made to do that without its failpoints.
+/// A gRPC proxy in front of a real member that can drop watch responses while it forwards all other calls. Affected watches are accepted
+/// but receive nothing. etcd itself can only be made to behave this way with failpoints.
 /// </summary>
 internal sealed class DeafProxy : IAsyncDisposable
 {
@@ -23,7 +23,7 @@ internal sealed class DeafProxy : IAsyncDisposable
         Endpoint = string.Create(CultureInfo.InvariantCulture, $"127.0.0.1:{port}");
     }
 
-    /// <summary>host:port, the label of the endpoint.</summary>
+    /// <summary>The address as host:port, which is also the endpoint label.</summary>
     public string Endpoint { get; }
 
     public static async Task<DeafProxy> StartAsync(EtcdMember member)
@@ -39,10 +39,10 @@ internal sealed class DeafProxy : IAsyncDisposable
         return proxy;
     }
 
-    /// <summary>From now on watches get nothing more.</summary>
+    /// <summary>Stops forwarding watch responses.</summary>
     public void BeDeaf() => _deaf = new CancellationTokenSource();
 
-    /// <summary>Ends the silent watches; new ones are passed through.</summary>
+    /// <summary>Aborts the blocked watches and forwards new ones again.</summary>
     public void Hear() => Interlocked.Exchange(ref _deaf, null)?.Cancel();
 
     public async ValueTask DisposeAsync()
@@ -68,7 +68,7 @@ internal sealed class DeafProxy : IAsyncDisposable
         context.Response.ContentType = "application/grpc";
         foreach (var (name, values) in answer.Headers.Where(h => h.Key.StartsWith("grpc-", StringComparison.OrdinalIgnoreCase)))
         {
-            context.Response.Headers[name] = values.ToArray(); // an answer of trailers only
+            context.Response.Headers[name] = values.ToArray(); // This handles a trailers-only response.
         }
 
         var watch = context.Request.Path.Value!.EndsWith("/Watch", StringComparison.Ordinal);
@@ -93,7 +93,7 @@ internal sealed class DeafProxy : IAsyncDisposable
         }
     }
 
-    /// <summary>Sends on what comes as soon as it comes: a watch goes on asking while it is answered.</summary>
+    /// <summary>Forwards request data as soon as it arrives, because a watch is a bidirectional stream.</summary>
     private sealed class Passed(Stream body) : HttpContent
     {
         protected override async Task SerializeToStreamAsync(Stream stream, TransportContext? context)

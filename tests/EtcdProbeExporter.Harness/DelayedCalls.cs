@@ -2,14 +2,14 @@ using System.Globalization;
 
 namespace EtcdProbeExporter.Harness;
 
-/// <summary>System calls of a running process that take longer: how a slow disk, and one that hangs, are made.</summary>
+/// <summary>Uses strace to delay system calls of a running process, which simulates a slow or hung disk.</summary>
 internal static class DelayedCalls
 {
-    /// <summary>Delays them until disposed. Returns when every thread is traced.</summary>
-    /// <param name="id">Of the process.</param>
-    /// <param name="calls">Names of system calls, separated by commas.</param>
-    /// <param name="delay">Before each.</param>
-    /// <param name="filter">Further arguments of strace, which say which of the calls are meant.</param>
+    /// <summary>Delays the system calls until the result is disposed. Returns once every thread is traced.</summary>
+    /// <param name="id">The ID of the target process.</param>
+    /// <param name="calls">A comma-separated list of system call names.</param>
+    /// <param name="delay">The delay before each call.</param>
+    /// <param name="filter">Additional strace arguments that select which calls are delayed.</param>
     public static async Task<IAsyncDisposable> StartAsync(int id, string calls, TimeSpan delay, params IEnumerable<string> filter)
     {
         var microseconds = (long)delay.TotalMicroseconds;
@@ -24,13 +24,13 @@ internal static class DelayedCalls
             await Condition.EventuallyAsync(
                 () =>
                     Task.FromResult(
-                        strace.HasExited ? throw new InvalidOperationException($"strace ended: {strace.Errors}") : IsTraced(id)),
+                        strace.HasExited ? throw new InvalidOperationException($"strace exited: {strace.Errors}") : IsTraced(id)),
                 TimeSpan.FromSeconds(10),
                 "strace attached to every thread");
         }
         catch
         {
-            await new Trace(id, strace).DisposeAsync(); // or the delay would stay for good
+            await new Trace(id, strace).DisposeAsync(); // Otherwise the delay would remain in effect.
             throw;
         }
 
@@ -46,11 +46,11 @@ internal static class DelayedCalls
         }
         catch (IOException)
         {
-            return false; // a thread ended between the listing and the reading: look again
+            return false; // A thread exited after the directory was listed. The caller polls again.
         }
     }
 
-    /// <summary>Only threads that are traced may be left of it.</summary>
+    /// <summary>Returns whether the process is gone or is a zombie whose only remaining threads are traced.</summary>
     private static bool HasEnded(int id)
     {
         try
@@ -71,16 +71,16 @@ internal static class DelayedCalls
             {
                 if (!strace.HasExited)
                 {
-                    // It detaches. Killed, it would take the delay away as well, but leave threads stopped.
+                    // SIGINT makes strace detach. SIGKILL would also remove the delay, but it would leave threads stopped.
                     await strace.SignalAsync("INT");
                 }
             }
             catch (InvalidOperationException) when (strace.HasExited)
             {
-                // it ended with the process that it traced, a moment before the signal
+                // strace exited with the traced process just before the signal was sent.
             }
 
-            // Of a process that ended in the middle of a delayed call it would wait for the rest of the delay.
+            // If the process exited during a delayed call, strace would wait for the rest of the delay.
             await Condition.EventuallyAsync(
                 () => Task.FromResult(strace.HasExited || HasEnded(id)), TimeSpan.FromSeconds(20), "strace has detached");
             await strace.DisposeAsync();

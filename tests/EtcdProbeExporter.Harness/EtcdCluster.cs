@@ -3,7 +3,7 @@ using System.Text.Json;
 
 namespace EtcdProbeExporter.Harness;
 
-/// <summary>A real etcd cluster on loopback with throw-away data.</summary>
+/// <summary>Runs a real etcd cluster on loopback with temporary data directories.</summary>
 internal sealed class EtcdCluster : IAsyncDisposable
 {
     private static readonly TimeSpan StartDeadline = TimeSpan.FromSeconds(30);
@@ -19,17 +19,17 @@ internal sealed class EtcdCluster : IAsyncDisposable
 
     public EtcdRelease Release { get; }
 
-    /// <summary>Holds one folder per member, named as it is.</summary>
+    /// <summary>The directory that contains one data directory per member, named after the member.</summary>
     public string DataFolder => _data;
 
     public IReadOnlyList<EtcdMember> Members => _members;
 
     public string Endpoints => string.Join(',', _members.Select(m => m.Endpoint));
 
-    /// <param name="members">How many.</param>
-    /// <param name="arguments">Further arguments of every member.</param>
-    /// <param name="scheme">http or https (then the arguments name the certificates).</param>
-    /// <param name="release">Name of the release; null: the one under test.</param>
+    /// <param name="members">The number of members.</param>
+    /// <param name="arguments">Additional arguments for every member.</param>
+    /// <param name="scheme">The client URL scheme, http or https. For https, the arguments must specify the certificates.</param>
+    /// <param name="release">The name of the release, or null for the release under test.</param>
     public static async Task<EtcdCluster> StartAsync(
         int members = 3, IReadOnlyList<string>? arguments = null, string scheme = "http", string? release = null)
     {
@@ -63,7 +63,8 @@ internal sealed class EtcdCluster : IAsyncDisposable
             }
             else
             {
-                // Without a certificate nobody can ask it; a member that is frozen before it listens would refuse connections.
+                // Status cannot be queried without a certificate, so wait for the log message instead. A member that is frozen before it
+                // listens would refuse connections.
                 await Condition.EventuallyAsync(
                     () => Task.FromResult(cluster._members.All(m => m.Log.Contains("serving client traffic", StringComparison.Ordinal))),
                     StartDeadline,
@@ -80,7 +81,7 @@ internal sealed class EtcdCluster : IAsyncDisposable
         }
     }
 
-    /// <summary>Waits for the member that leads by its own word, one that others follow.</summary>
+    /// <summary>Waits until a quorum agrees on a leader that also responds to status requests, and returns that member.</summary>
     public async Task<EtcdMember> LeaderAsync()
     {
         var found = await Condition.EventuallyAsync(
@@ -94,7 +95,7 @@ internal sealed class EtcdCluster : IAsyncDisposable
             },
             m => m is not null,
             StartDeadline,
-            "a quorum follows a leader");
+            "a quorum agrees on a leader");
         return found!;
     }
 
@@ -112,7 +113,7 @@ internal sealed class EtcdCluster : IAsyncDisposable
         return await JoinAsync(name, Ports.Next(), Ports.Next(), peers, "--learner");
     }
 
-    /// <summary>Removes a member that does not run and starts one of its name and addresses with an empty disk.</summary>
+    /// <summary>Removes a stopped member and starts a new one with the same name and addresses and an empty data directory.</summary>
     public async Task<EtcdMember> ReplaceAsync(EtcdMember member)
     {
         var others = _members.Where(m => m != member).ToList();
@@ -144,11 +145,11 @@ internal sealed class EtcdCluster : IAsyncDisposable
                 }
                 catch (InvalidOperationException)
                 {
-                    return false; // for some seconds after the start etcd answers "unhealthy cluster"
+                    return false; // etcd returns "unhealthy cluster" for a few seconds after startup.
                 }
             },
             StartDeadline,
-            $"the cluster takes {name}");
+            $"{name} is added to the cluster");
         using var json = JsonDocument.Parse(added);
         var id = json.RootElement.GetProperty("member").GetProperty("ID").GetUInt64();
         var peers = string.Join(',', others.Select(m => $"{m.Name}=http://127.0.0.1:{m.PeerPort}").Append($"{name}={peer}"));
@@ -164,32 +165,34 @@ internal sealed class EtcdCluster : IAsyncDisposable
         return member;
     }
 
-    /// <summary>Runs etcdctl of the same release against all members, or those given.</summary>
+    /// <summary>Runs the etcdctl of the same release against the given endpoints, or against all members by default.</summary>
     public Task<string> EtcdctlAsync(IReadOnlyList<string> arguments, string? endpoints = null) => RunningProcess.RunAsync(
         Release.Etcdctl, ["--endpoints", endpoints ?? Endpoints, .. arguments], new Dictionary<string, string> { ["ETCDCTL_API"] = "3" });
 
-    /// <summary>Asks one member for its status through etcd's JSON gateway; null when it does not answer within a second.</summary>
+    /// <summary>
+    /// Returns the revision that a member reports through the JSON gateway, or null if it does not respond within one second.
+    /// </summary>
     public static async Task<long?> AnswersStatusAsync(EtcdMember member)
     {
         var status = await StatusAsync(member);
         return status.Id is null ? null : status.Revision;
     }
 
-    /// <summary>The id by which a member calls itself, in decimal; null when it does not answer within a second.</summary>
+    /// <summary>Returns the decimal ID that a member reports for itself, or null if it does not respond within one second.</summary>
     public static async Task<string?> MemberIdAsync(EtcdMember member)
     {
         var status = await StatusAsync(member);
         return status.Id;
     }
 
-    /// <summary>Revision of the store, as the leader has it.</summary>
+    /// <summary>Returns the store revision that the leader reports.</summary>
     public async Task<long> RevisionAsync()
     {
         var status = await StatusAsync(await LeaderAsync());
         return status.Revision;
     }
 
-    /// <summary>The leader's term: who was elected, or had to be elected again, has a higher one than before.</summary>
+    /// <summary>Returns the leader's term. The term increases with every election, even if the same member wins.</summary>
     public async Task<long> TermAsync()
     {
         var status = await StatusAsync(await LeaderAsync());
@@ -222,7 +225,7 @@ internal sealed class EtcdCluster : IAsyncDisposable
         }
         catch (Exception e) when (e is HttpRequestException or OperationCanceledException or JsonException or KeyNotFoundException)
         {
-            return (member, null, null, 0, 0); // not up yet, or made ill on purpose
+            return (member, null, null, 0, 0); // The member is still starting, or a fault has been injected.
         }
     }
 }

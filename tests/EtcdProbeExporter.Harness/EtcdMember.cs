@@ -3,7 +3,7 @@ using System.Runtime.InteropServices;
 
 namespace EtcdProbeExporter.Harness;
 
-/// <summary>One real etcd process, and the ways to make it ill.</summary>
+/// <summary>Controls one real etcd process and injects faults into it.</summary>
 internal sealed class EtcdMember(
     EtcdRelease release, string name, int clientPort, int peerPort, string data, IReadOnlyList<string> arguments) : IAsyncDisposable
 {
@@ -15,31 +15,31 @@ internal sealed class EtcdMember(
 
     public int PeerPort => peerPort;
 
-    /// <summary>Address that it serves clients at.</summary>
+    /// <summary>The host on which the member serves clients.</summary>
     public string Host { get; init; } = "127.0.0.1";
 
-    /// <summary>The network namespace that it runs in; null: that of the test.</summary>
+    /// <summary>The network namespace of the member, or null for the namespace of the test process.</summary>
     public string? Namespace { get; init; }
 
-    /// <summary>The release that the next start is made with.</summary>
+    /// <summary>The release to use for the next start.</summary>
     public EtcdRelease Release { get; set; } = release;
 
-    /// <summary>host:port, the label of the endpoint.</summary>
+    /// <summary>The address as host:port, which is also the endpoint label.</summary>
     public string Endpoint => string.Create(CultureInfo.InvariantCulture, $"{Host}:{clientPort}");
 
-    /// <summary>In hexadecimal; known of members that joined a running cluster.</summary>
+    /// <summary>The member ID in hexadecimal, or null unless the member was added to a running cluster.</summary>
     public string? MemberId { get; init; }
 
-    /// <summary>Process id while it runs.</summary>
+    /// <summary>The ID of the running process.</summary>
     public int Id => Process.Id;
 
     public string Log => _process?.Errors ?? "";
 
     public bool Runs => _process is { HasExited: false };
 
-    private RunningProcess Process => _process ?? throw new InvalidOperationException($"{name} does not run");
+    private RunningProcess Process => _process ?? throw new InvalidOperationException($"{name} is not running");
 
-    // etcd 3.4 refuses to start on arm64 unless it is told that this is meant.
+    // etcd 3.4 refuses to start on arm64 unless ETCD_UNSUPPORTED_ARCH is set.
     public void Start(IReadOnlyDictionary<string, string>? environment = null) => _process = RunningProcess.Start(
         Namespace is null ? Release.Etcd : Tools.Find("ip")!,
         Namespace is null ? arguments : ["netns", "exec", Namespace, Release.Etcd, .. arguments],
@@ -47,33 +47,43 @@ internal sealed class EtcdMember(
             ? new Dictionary<string, string>(environment ?? new Dictionary<string, string>()) { ["ETCD_UNSUPPORTED_ARCH"] = "arm64" }
             : environment);
 
-    /// <summary>SIGSTOP: the kernel goes on accepting connections for it, nothing answers. Returns when every thread has stopped.</summary>
+    /// <summary>
+    /// Sends SIGSTOP and waits until every thread has stopped. The kernel still accepts connections, but the member does not respond.
+    /// </summary>
     public async Task FreezeAsync()
     {
         await Process.SignalAsync("STOP");
         await Condition.EventuallyAsync(
             () => Task.FromResult(EveryTask(Process.Id, status => status.Contains("State:\tT (stopped)", StringComparer.Ordinal))),
-            TimeSpan.FromSeconds(10), "every thread has stopped"); // kill(2) returns before threads that run on another core notice
+            TimeSpan.FromSeconds(10), "every thread has stopped"); // kill(2) can return before threads on other cores have stopped.
     }
 
-    /// <summary>Freezes members for a time that a busy machine makes little longer: an election would begin after a second.</summary>
+    /// <summary>
+    /// Freezes members for the given duration. A single shell sends both signals so that a busy machine adds little to the pause, because
+    /// an election would start after one second.
+    /// </summary>
     public static Task FreezeForAsync(TimeSpan time, IEnumerable<EtcdMember> members) => RunningProcess.RunAsync(
         "bash", ["-c", "time=$0; kill -STOP $@; sleep $time; kill -CONT $@",
             time.TotalSeconds.ToString(CultureInfo.InvariantCulture), .. members.Select(m => m.Id.ToString(CultureInfo.InvariantCulture))]);
 
     public Task ThawAsync() => Process.SignalAsync("CONT");
 
-    /// <summary>Nobody takes its log any more: its next line waits for good. Or somebody does again.</summary>
+    /// <summary>
+    /// Stops or resumes reading the member's stderr. While it is not read, the member blocks when it next writes log output.
+    /// </summary>
     public Task ReadLogAsync(bool read) => Process.ReadErrorsAsync(read);
 
-    /// <summary>SIGKILL.</summary>
+    /// <summary>Sends SIGKILL and waits for the process to exit.</summary>
     public async Task KillAsync()
     {
         await Process.DisposeAsync();
         _process = null;
     }
 
-    /// <summary>SIGTERM, and SIGKILL where it has not ended in time: a frozen process never does. Returns when that is sent.</summary>
+    /// <summary>
+    /// Sends SIGTERM, followed by SIGKILL if the process does not exit within the grace period, as is the case for a frozen process. Does
+    /// not wait after sending SIGKILL.
+    /// </summary>
     public async Task EndAsync(TimeSpan patience)
     {
         await Process.SignalAsync("TERM");
@@ -87,7 +97,7 @@ internal sealed class EtcdMember(
         }
     }
 
-    /// <summary>SIGTERM, and waits for the end.</summary>
+    /// <summary>Sends SIGTERM and waits for the process to exit.</summary>
     public async Task StopAsync()
     {
         await Process.SignalAsync("TERM");
@@ -96,22 +106,22 @@ internal sealed class EtcdMember(
     }
 
     /// <summary>
-    /// Delays every fdatasync of the process until disposed: of the log and of the database. Returns when every thread is traced.
+    /// Delays every fdatasync, of both the WAL and the backend, until the result is disposed. Returns once every thread is traced.
     /// </summary>
     public Task<IAsyncDisposable> DelayFdatasyncAsync(TimeSpan delay) => DelayFdatasyncAsync(delay, []);
 
     /// <summary>
-    /// Delays only the fdatasync of the write-ahead log. With both delayed it is chance which hangs first, and a commit of the database
-    /// that hangs holds a lock that status and local reads wait for; with the log alone they always answer.
+    /// Delays only the WAL fdatasync, so that status requests and serializable reads keep working. If the backend is delayed too, either
+    /// sync may hang first, and a hung backend commit holds a lock that those requests need.
     /// </summary>
     public Task<IAsyncDisposable> DelayLogSyncAsync(TimeSpan delay) =>
         DelayFdatasyncAsync(delay, Directory.GetFiles(Path.Combine(data, "member/wal"), "*.wal").SelectMany(f => new[] { "-P", f }));
 
-    /// <summary>Delays only the fdatasync of the database, which its commit waits for while it holds what everything else needs.</summary>
+    /// <summary>Delays only the backend fdatasync. The commit waits for it while holding the lock that all other operations need.</summary>
     public Task<IAsyncDisposable> DelayDatabaseSyncAsync(TimeSpan delay) =>
         DelayFdatasyncAsync(delay, ["-P", Path.Combine(data, "member/snap/db")]);
 
-    /// <summary>Delays every rename. A defragmentation ends with one, and holds the database until it is done.</summary>
+    /// <summary>Delays every rename. Defragmentation ends with a rename and locks the backend until it completes.</summary>
     public Task<IAsyncDisposable> DelayRenamesAsync(TimeSpan delay) =>
         DelayedCalls.StartAsync(Process.Id, "rename,renameat,renameat2", delay);
 
@@ -134,7 +144,7 @@ internal sealed class EtcdMember(
         }
         catch (IOException)
         {
-            return false; // a thread ended between the listing and the reading: look again
+            return false; // A thread exited after the directory was listed. The caller polls again.
         }
     }
 }

@@ -4,41 +4,41 @@ using EtcdProbeExporter.Tests;
 
 namespace EtcdProbeExporter.Harness;
 
-/// <summary>One release of etcd to test against, named by its first two numbers.</summary>
+/// <summary>An etcd release to test against, named by its major and minor version.</summary>
 public sealed partial record EtcdRelease(string Name, string Etcd, string Etcdctl)
 {
-    /// <summary>A release that gives Status to root only, under auth.</summary>
+    /// <summary>The name of a release that allows only root to call Status when authentication is enabled.</summary>
     public const string StatusForRoot = "3.5-root";
 
-    /// <summary>By this name a test says that it needs kine.</summary>
+    /// <summary>The tool name that a test specifies to require kine.</summary>
     public const string Kine = "kine";
 
-    /// <summary>kine, from a folder of ETCD_RELEASES; null where none has it.</summary>
+    /// <summary>The path of the kine binary in an ETCD_RELEASES directory, or null if there is none.</summary>
     public static string? KineProgram { get; } = Folders().Select(f => Path.Combine(f, "kine")).FirstOrDefault(File.Exists);
 
-    /// <summary>What every test may count on.</summary>
+    /// <summary>The releases that every test can assume are installed.</summary>
     public static IReadOnlyList<string> Needed { get; } = ["3.4", "3.5"];
 
     /// <summary>
-    /// 3.4 as Debian installs it, those of 3.5 that eng/fetch-newer.sh unpacks, and every release in the folders that ETCD_RELEASES names
-    /// (separated by colons; each holds etcd and etcdctl, or folders that do).
+    /// The installed releases: 3.4 from Debian, the 3.5 releases that eng/fetch-newer.sh unpacks, and those in ETCD_RELEASES. That variable
+    /// is a colon-separated list of directories that contain etcd and etcdctl, either directly or in subdirectories.
     /// </summary>
     public static IReadOnlyList<EtcdRelease> All { get; } = Discover();
 
-    /// <summary>What a test that names no release runs on: that of ETCD_TEST_RELEASE, or 3.5.</summary>
+    /// <summary>The release for tests that do not specify one. It is set by ETCD_TEST_RELEASE and defaults to 3.5.</summary>
     public static EtcdRelease UnderTest => Of(NameUnderTest);
 
-    /// <summary>Whether the release under test is older than another, "3.5". Also where it is not at hand.</summary>
+    /// <summary>Returns whether the release under test is older than a version such as "3.5". The release need not be installed.</summary>
     public static bool IsBefore(string other) => Version.Parse(NameUnderTest) < Version.Parse(other);
 
     internal static string NameUnderTest => Environment.GetEnvironmentVariable("ETCD_TEST_RELEASE") is { Length: > 0 } name ? name : "3.5";
 
-    /// <summary>Restores snapshots: etcdutl where there is one, etcdctl of 3.4.</summary>
+    /// <summary>The binary that restores snapshots: etcdutl if the release has it, or etcdctl for 3.4.</summary>
     public string RestoreTool => Path.Combine(Path.GetDirectoryName(Etcdctl)!, "etcdutl") is var tool && File.Exists(tool) ? tool : Etcdctl;
 
     public static EtcdRelease Of(string name) => All.FirstOrDefault(r => r.Name == name)
         ?? throw new InvalidOperationException(
-            $"etcd {name} is not here: run ./eng/install-test-tools.sh, or name its folder in ETCD_RELEASES");
+            $"etcd {name} is not installed: run ./eng/install-test-tools.sh, or add its directory to ETCD_RELEASES");
 
     public override string ToString() => "etcd " + Name;
 
@@ -68,7 +68,7 @@ public sealed partial record EtcdRelease(string Name, string Etcd, string Etcdct
         var told = process.StandardOutput.ReadToEnd();
         return FirstTwoNumbers().Match(told) is { Success: true } match
             ? match.Groups[1].Value
-            : throw new InvalidOperationException($"{etcd} --version says no version: {told}");
+            : throw new InvalidOperationException($"{etcd} --version printed no version: {told}");
     }
 
     [GeneratedRegex(@"etcd Version: (\d+\.\d+)\.")]

@@ -3,7 +3,7 @@ using EtcdProbeExporter.Tests.Metrics;
 
 namespace EtcdProbeExporter.Harness;
 
-/// <summary>The exporter as users run it: its own process, asked over HTTP.</summary>
+/// <summary>Runs the exporter as a separate process and queries it over HTTP, as users do.</summary>
 internal sealed class ExporterProcess : IAsyncDisposable
 {
     private readonly RunningProcess _process;
@@ -24,14 +24,14 @@ internal sealed class ExporterProcess : IAsyncDisposable
 
     public string Log => _process.Errors;
 
-    /// <summary>Starts it against a cluster with a probe every second, and waits until one round is done.</summary>
+    /// <summary>Starts the exporter against a cluster with a 1s probe interval and waits until it is ready.</summary>
     public static Task<ExporterProcess> StartAsync(EtcdCluster cluster, string timeout = "3s", params string[] arguments) =>
         StartAsync(["--endpoints", cluster.Endpoints, "--probe.interval", "1s", "--probe.timeout", timeout, .. arguments]);
 
-    /// <param name="arguments">All but the address it listens on.</param>
-    /// <param name="environment">Further variables.</param>
-    /// <param name="hosts">Stands in for /etc/hosts: names that lead elsewhere when it is rewritten. Needs root.</param>
-    /// <param name="listen">The port; null: a free one.</param>
+    /// <param name="arguments">All arguments except the listen address.</param>
+    /// <param name="environment">Additional environment variables.</param>
+    /// <param name="hosts">A file to mount over /etc/hosts, so that a test can change how names resolve. Requires root.</param>
+    /// <param name="listen">The port to listen on, or null to pick a free port.</param>
     public static async Task<ExporterProcess> StartAsync(
         IReadOnlyList<string> arguments, IReadOnlyDictionary<string, string>? environment = null, string? hosts = null, int? listen = null)
     {
@@ -55,7 +55,7 @@ internal sealed class ExporterProcess : IAsyncDisposable
         }
     }
 
-    /// <summary>Runs the exporter to its end, for verbs and for refused configurations.</summary>
+    /// <summary>Runs the exporter until it exits. Use this for subcommands and invalid configurations.</summary>
     public static async Task<(int ExitCode, string Output, string Errors)> RunAsync(
         IReadOnlyList<string> arguments, IReadOnlyDictionary<string, string>? environment = null)
     {
@@ -66,7 +66,7 @@ internal sealed class ExporterProcess : IAsyncDisposable
 
     public async Task<Scrape> ScrapeAsync() => new(ExpositionText.Parse(await _http.GetStringAsync("/metrics")));
 
-    /// <summary>What is said on the page, of everything: level, runbook and sentence.</summary>
+    /// <summary>Returns the level, runbook and text of each finding in all clusters.</summary>
     public async Task<IReadOnlyList<string>> FindingsAsync()
     {
         using var status = JsonDocument.Parse(await _http.GetStringAsync("/api/v1/status"));
@@ -76,7 +76,7 @@ internal sealed class ExporterProcess : IAsyncDisposable
 
     public Task<HttpResponseMessage> GetAsync(string path) => _http.GetAsync(path);
 
-    /// <summary>In which format a scraper that accepts this gets the metrics.</summary>
+    /// <summary>Returns the content type of the /metrics response for the given Accept header.</summary>
     public async Task<string> ContentTypeAsync(string accept)
     {
         using var request = new HttpRequestMessage(HttpMethod.Get, "/metrics");
@@ -85,7 +85,7 @@ internal sealed class ExporterProcess : IAsyncDisposable
         return answer.Content.Headers.ContentType!.ToString();
     }
 
-    /// <summary>What a browser gets.</summary>
+    /// <summary>Requests a page as a browser does and returns the body.</summary>
     public async Task<string> GetPageAsync(string path)
     {
         using var request = new HttpRequestMessage(HttpMethod.Get, path);
@@ -98,21 +98,21 @@ internal sealed class ExporterProcess : IAsyncDisposable
 
     public Task SignalAsync(string signal) => _process.SignalAsync(signal);
 
-    /// <summary>SIGTERM; returns the exit code.</summary>
+    /// <summary>Sends SIGTERM and returns the exit code.</summary>
     public async Task<int> StopAsync()
     {
         await _process.SignalAsync("TERM");
         return await EndAsync();
     }
 
-    /// <summary>Waits for the end of one that was told to stop; returns the exit code.</summary>
+    /// <summary>Waits for an exporter that is already shutting down and returns its exit code.</summary>
     public async Task<int> EndAsync()
     {
         await _process.WaitAsync(TimeSpan.FromSeconds(15));
         return _process.ExitCode;
     }
 
-    /// <summary>Scrapes until something holds.</summary>
+    /// <summary>Scrapes until the predicate is true.</summary>
     public Task<Scrape> EventuallyAsync(Func<Scrape, bool> holds, string what, int seconds = 20) =>
         Condition.EventuallyAsync(ScrapeAsync, holds, TimeSpan.FromSeconds(seconds), what);
 
@@ -123,8 +123,8 @@ internal sealed class ExporterProcess : IAsyncDisposable
     }
 
     /// <summary>
-    /// How it is started: the program that EXPORTER_PROGRAM names, the published one where eng/test.sh runs all tests; else what was built
-    /// beside them.
+    /// The command that starts the exporter. This is the binary in EXPORTER_PROGRAM if set, or the assembly built alongside the tests.
+    /// eng/test.sh sets the variable to the published binary when it runs all tests.
     /// </summary>
     public static IReadOnlyList<string> Command { get; } = Environment.GetEnvironmentVariable("EXPORTER_PROGRAM") is { Length: > 0 } program
         ? [program]
@@ -134,7 +134,7 @@ internal sealed class ExporterProcess : IAsyncDisposable
     {
         if (_process.HasExited)
         {
-            throw new InvalidOperationException($"the exporter ended with {_process.ExitCode}: {_process.Errors}");
+            throw new InvalidOperationException($"the exporter exited with code {_process.ExitCode}: {_process.Errors}");
         }
 
         try
@@ -144,7 +144,7 @@ internal sealed class ExporterProcess : IAsyncDisposable
         }
         catch (Exception e) when (e is HttpRequestException or OperationCanceledException)
         {
-            return false; // not listening yet
+            return false; // The exporter is not listening yet.
         }
     }
 }

@@ -3,13 +3,13 @@ using System.Text.RegularExpressions;
 namespace EtcdProbeExporter.Harness;
 
 /// <summary>
-/// What a traced program did to files after it had been started: the lines of strace behind the last execve that succeeded.
+/// Reads the file operations of a traced process from strace output. Only lines after the last successful execve are considered.
 /// </summary>
 internal static partial class FileTrace
 {
     /// <summary>
-    /// Each call that could have changed a file system: opened for writing, created, removed, renamed, linked. The name of a thread is set
-    /// by writing to the process's own entry in /proc, which is no file.
+    /// Returns each call that could have modified a file system, such as an open for writing, create, remove, rename or link. Writes to
+    /// /dev/null and to the /proc entries that set thread names are excluded.
     /// </summary>
     public static async Task<IReadOnlyList<string>> ChangesAsync(string file)
     {

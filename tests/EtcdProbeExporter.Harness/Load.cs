@@ -3,7 +3,10 @@ using System.Text;
 
 namespace EtcdProbeExporter.Harness;
 
-/// <summary>Clients that read and write whole ranges through etcd's JSON gateway, spread over the members, until disposed.</summary>
+/// <summary>
+/// Runs clients that write keys and read whole ranges through etcd's JSON gateway until disposed. The clients are spread across the
+/// members.
+/// </summary>
 internal sealed class Load : IAsyncDisposable
 {
     private readonly CancellationTokenSource _stop = new();
@@ -18,7 +21,7 @@ internal sealed class Load : IAsyncDisposable
         _clients = Task.WhenAll(Enumerable.Range(0, clients).Select(i => Task.Run(() => CallAsync(i))));
     }
 
-    /// <summary>Calls that etcd has served so far.</summary>
+    /// <summary>The number of requests that have succeeded so far.</summary>
     public int Served => Volatile.Read(ref _served);
 
     public static Load Start(EtcdCluster etcd, int clients) => new(etcd, clients);
@@ -36,7 +39,7 @@ internal sealed class Load : IAsyncDisposable
         var http = _members[client % _members.Count];
         for (var call = 0; !_stop.IsCancellationRequested; call++)
         {
-            // Every fourth call writes, the others read all that there is.
+            // Every fourth request is a write. The others read all keys under bulk/.
             var (path, json) = call % 4 == 0
                 ? (
                     "/v3/kv/put",
@@ -50,7 +53,7 @@ internal sealed class Load : IAsyncDisposable
             }
             catch (Exception e) when (e is HttpRequestException or OperationCanceledException)
             {
-                // overloaded is what the members are meant to be
+                // Failures are expected, because the goal is to overload the members.
             }
         }
     }

@@ -7,8 +7,8 @@ using System.Text;
 namespace EtcdProbeExporter.Harness;
 
 /// <summary>
-/// A small name server on loopback. It knows the SRV records it is given; every other name is missing, but for hosts, which are all
-/// 127.0.0.1.
+/// A minimal DNS server on loopback. It serves the configured SRV records and returns NXDOMAIN for other SRV names. Every A query resolves
+/// to 127.0.0.1.
 /// </summary>
 public sealed class NameServer : IAsyncDisposable
 {
@@ -19,7 +19,7 @@ public sealed class NameServer : IAsyncDisposable
     private readonly UdpClient _socket;
     private readonly Task _answering;
 
-    /// <param name="at">Null: a port of its own.</param>
+    /// <param name="at">The address to listen on, or null to pick a free loopback port.</param>
     public NameServer(IPEndPoint? at = null)
     {
         _socket = new UdpClient(at ?? new IPEndPoint(IPAddress.Loopback, 0));
@@ -30,13 +30,13 @@ public sealed class NameServer : IAsyncDisposable
 
     public ConcurrentDictionary<string, (string Host, int Port)[]> Services { get; } = new();
 
-    /// <summary>Response codes (RFC 1035 section 4.1.1) by name; "" stands for all names.</summary>
+    /// <summary>Response codes (RFC 1035 section 4.1.1) by name. The empty string matches all names.</summary>
     public ConcurrentDictionary<string, int> Failures { get; } = new();
 
-    /// <summary>It takes questions and says nothing.</summary>
+    /// <summary>Whether the server receives queries without responding.</summary>
     public bool IsSilent { get; set; }
 
-    /// <summary>The names that SRV records were asked for.</summary>
+    /// <summary>The names of all SRV queries received.</summary>
     public ConcurrentQueue<string> Asked { get; } = new();
 
     public async ValueTask DisposeAsync()
@@ -64,7 +64,7 @@ public sealed class NameServer : IAsyncDisposable
         }
     }
 
-    /// <summary>As RFC 1035 section 4 and RFC 2782 lay it out.</summary>
+    /// <summary>Builds a response as specified by RFC 1035 section 4 and RFC 2782.</summary>
     private byte[] Answer(byte[] question, string name, int type)
     {
         var services = type == Service ? Services.GetValueOrDefault(name) : null;
@@ -87,21 +87,21 @@ public sealed class NameServer : IAsyncDisposable
 
     private static byte[] Record(string host, int port)
     {
-        var numbers = new byte[6]; // priority and weight are 0
+        var numbers = new byte[6]; // The priority and weight are 0.
         BinaryPrimitives.WriteUInt16BigEndian(numbers.AsSpan(4), (ushort)port);
         return [.. numbers, .. host.Split('.').SelectMany(label => Encoding.ASCII.GetBytes(label).Prepend((byte)label.Length)), 0];
     }
 
-    /// <summary>The name in a question, and where the question ends.</summary>
+    /// <summary>Returns the queried name and the offset at which the question section ends.</summary>
     private static (string Name, int End) NameIn(byte[] message)
     {
-        var end = 12; // behind the header
+        var end = 12; // Skip the header.
         var labels = new List<string>();
         for (; message[end] > 0; end += message[end] + 1)
         {
             labels.Add(Encoding.ASCII.GetString(message, end + 1, message[end]).ToLowerInvariant());
         }
 
-        return (string.Join('.', labels), end + 5); // the root, type and class
+        return (string.Join('.', labels), end + 5); // Skip the root label, type and class.
     }
 }

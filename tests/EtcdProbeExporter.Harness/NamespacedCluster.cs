@@ -5,21 +5,21 @@ using System.Text.Json;
 namespace EtcdProbeExporter.Harness;
 
 /// <summary>
-/// Three members, each in a network namespace of its own with two ways out: one to clients (the test's own namespace) and one to its peers,
-/// over a bridge in a fourth namespace. Taking a member's port off that bridge cuts it from its peers alone, without an error on either
-/// side. Needs root.
+/// Runs three members in separate network namespaces to test network faults. Each member has one link to clients in the test's namespace
+/// and one link to its peers through a bridge in a fourth namespace. Removing a member's port from the bridge partitions it from its peers
+/// only, without an error on either side. Requires root.
 /// </summary>
 internal sealed class NamespacedCluster : IAsyncDisposable
 {
     /// <summary>
-    /// In nft's words, what followers ask the leader for by HTTP, beside raft: what begins with <c>POST /leases</c>, behind a TCP header of
-    /// 32 bytes (as Linux sends it, with timestamps).
+    /// An nftables expression that matches the lease renewals that followers forward to the leader over HTTP, outside raft. It matches a
+    /// payload that starts with <c>POST /leases</c> after a 32-byte TCP header, the size that Linux sends with timestamps enabled.
     /// </summary>
     public const string LeaseRenewals = "tcp dport 2380 @th,256,64 0x504f5354202f6c65";
 
     private static int _next;
 
-    // The kernel takes the links of a deleted namespace away in its own time: every cluster has names and addresses of its own.
+    // The kernel removes the links of a deleted namespace asynchronously, so each cluster uses unique names and addresses.
     private readonly int _instance = Interlocked.Increment(ref _next);
     private readonly int _net = Environment.ProcessId % 200;
     private readonly string _data;
@@ -48,7 +48,7 @@ internal sealed class NamespacedCluster : IAsyncDisposable
         }
     }
 
-    /// <summary>Number of the member that a quorum follows.</summary>
+    /// <summary>Waits until exactly one member reports itself as the leader, and returns its index.</summary>
     public async Task<int> LeaderAsync() => await Condition.EventuallyAsync(
         async () =>
         {
@@ -57,29 +57,29 @@ internal sealed class NamespacedCluster : IAsyncDisposable
         },
         leader => leader >= 0,
         TimeSpan.FromSeconds(30),
-        "one member leads");
+        "exactly one member is the leader");
 
-    /// <summary>Cuts a member from its peers; clients still reach it.</summary>
+    /// <summary>Partitions a member from its peers. Clients can still reach it.</summary>
     public Task CutAsync(int member) => IpAsync("-n", Switch, "link", "set", $"{Prefix}p{member}", "nomaster");
 
     public Task HealAsync(int member) => IpAsync("-n", Switch, "link", "set", $"{Prefix}p{member}", "master", "br0");
 
-    /// <summary>Takes away what followers send to the member to renew leases, and nothing else.</summary>
+    /// <summary>Drops only the lease renewals that followers forward to the member.</summary>
     public Task DropLeaseRenewalsAsync(int member) => InsideAsync(
         member, "nft", "add table inet fault; add chain inet fault in { type filter hook input priority 0; }; "
             + $"add rule inet fault in {LeaseRenewals} drop");
 
-    /// <summary>A part of what the member and its peers send each other.</summary>
+    /// <summary>Drops a percentage of the packets between the member and its peers.</summary>
     public Task DropPeerPacketsAsync(int member, int percent) => InsideAsync(
         member, "nft", "add table inet fault; add chain inet fault in { type filter hook input priority 0; }; "
             + "add chain inet fault out { type filter hook output priority 0; }; "
             + $"add rule inet fault in iifname != client0 numgen random mod 100 < {percent} drop; "
             + $"add rule inet fault out oifname != client0 numgen random mod 100 < {percent} drop");
 
-    /// <summary>Ends what was taken away.</summary>
+    /// <summary>Removes the packet filter rules of the member.</summary>
     public Task LetPassAsync(int member) => InsideAsync(member, "nft", "delete table inet fault");
 
-    /// <summary>As a way with a smaller MTU does that tells nobody: between the member and its clients, in both directions.</summary>
+    /// <summary>Simulates an MTU black hole between the member and its clients, in both directions.</summary>
     public Task DropLargePacketsAsync(int member) => InsideAsync(
         member, "nft", "add table inet fault; add chain inet fault in { type filter hook input priority 0; }; "
             + "add chain inet fault out { type filter hook output priority 0; }; "
@@ -95,7 +95,7 @@ internal sealed class NamespacedCluster : IAsyncDisposable
 
         foreach (var name in Enumerable.Range(0, 3).Select(Namespace).Append(Switch))
         {
-            await RunningProcess.RunAsync("sh", ["-c", $"ip netns del {name} 2>/dev/null || true"]); // its links go with it
+            await RunningProcess.RunAsync("sh", ["-c", $"ip netns del {name} 2>/dev/null || true"]); // This also deletes its links.
         }
 
         Directory.Delete(_data, recursive: true);
@@ -165,7 +165,7 @@ internal sealed class NamespacedCluster : IAsyncDisposable
         }
         catch (Exception e) when (e is HttpRequestException or OperationCanceledException or JsonException or KeyNotFoundException)
         {
-            return false; // not up yet, or without a leader
+            return false; // The member is still starting or has no leader.
         }
     }
 

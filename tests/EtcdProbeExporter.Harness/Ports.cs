@@ -6,9 +6,9 @@ using System.Net.Sockets;
 namespace EtcdProbeExporter.Harness;
 
 /// <summary>
-/// Hands out listening ports below the range that the kernel takes outgoing ports from (32768 on): a peer's own connection has taken a
-/// member's port before. A lock file per port, held until the test process ends, keeps two test runs on one machine apart in the time
-/// between the choice of a port and the moment its process listens.
+/// Allocates listening ports below the kernel's ephemeral range, which starts at 32768, so that an outgoing peer connection cannot take a
+/// member's port. Each port has a lock file that is held until the test process exits. This keeps concurrent test runs from picking a port
+/// that has been allocated but is not bound yet.
 /// </summary>
 internal static class Ports
 {
@@ -40,7 +40,7 @@ internal static class Ports
             }
             catch (Exception e) when (e is SocketException or IOException or UnauthorizedAccessException)
             {
-                // taken, by a listener or by another test run: the next one
+                // The port is in use by a listener or another test run. Try the next one.
             }
         }
     }

@@ -2,7 +2,7 @@ using System.Text.Json;
 
 namespace EtcdProbeExporter.Harness;
 
-/// <summary>A real Prometheus, or VictoriaMetrics with its vmalert, which answers the same queries.</summary>
+/// <summary>Runs a real Prometheus server, or VictoriaMetrics with vmalert, which serves the same query API.</summary>
 internal sealed class PrometheusProcess : IAsyncDisposable
 {
     private readonly IReadOnlyList<RunningProcess> _processes;
@@ -19,9 +19,9 @@ internal sealed class PrometheusProcess : IAsyncDisposable
     public static Task<PrometheusProcess> StartAsync(ExporterProcess exporter, params string[] arguments) =>
         StartAsync(exporter, "prometheus", arguments);
 
-    /// <param name="exporter">What it scrapes, every second.</param>
-    /// <param name="program">That of the system, or <see cref="Tools.NewerPrometheus"/>.</param>
-    /// <param name="arguments">Further ones.</param>
+    /// <param name="exporter">The exporter to scrape every second.</param>
+    /// <param name="program">The name of the system's Prometheus binary, or <see cref="Tools.NewerPrometheus"/>.</param>
+    /// <param name="arguments">Additional arguments.</param>
     public static Task<PrometheusProcess> StartAsync(ExporterProcess exporter, string program, IReadOnlyList<string> arguments) =>
         StartAsync($$"""
         global: { scrape_interval: 1s, scrape_timeout: 1s }
@@ -30,7 +30,7 @@ internal sealed class PrometheusProcess : IAsyncDisposable
             static_configs: [{ targets: ['127.0.0.1:{{exporter.Port}}'] }]
         """, program, arguments);
 
-    /// <summary>Starts it with the text of a configuration file and further arguments.</summary>
+    /// <summary>Starts Prometheus with the given configuration file contents and additional arguments.</summary>
     public static Task<PrometheusProcess> StartAsync(string configuration, params string[] arguments) =>
         StartAsync(configuration, "prometheus", arguments);
 
@@ -44,15 +44,15 @@ internal sealed class PrometheusProcess : IAsyncDisposable
             program == Tools.NewerPrometheus ? Tools.Unpacked(program) : Tools.Find(program)!,
             [
                 "--config.file", file, "--storage.tsdb.path", Path.Combine(folder, "data"), "--web.listen-address", $"127.0.0.1:{port}",
-                "--rules.alert.resend-delay", "1s", // what fires before Alertmanager is discovered is dropped, and sent again only then
+                "--rules.alert.resend-delay", "1s", // Alerts that fire before Alertmanager is discovered are dropped until the next resend.
                 .. arguments,
             ]);
         return new PrometheusProcess([process], folder, port);
     }
 
-    /// <param name="configuration">As for Prometheus; what is not about scraping is passed over.</param>
-    /// <param name="rules">Pattern of the files that vmalert evaluates every second.</param>
-    /// <param name="alertmanager">Its address.</param>
+    /// <param name="configuration">A Prometheus configuration. Settings other than those for scraping are ignored.</param>
+    /// <param name="rules">A glob for the rule files that vmalert evaluates every second.</param>
+    /// <param name="alertmanager">The URL of Alertmanager.</param>
     public static async Task<PrometheusProcess> StartVictoriaMetricsAsync(string configuration, string rules, string alertmanager)
     {
         var folder = Directory.CreateTempSubdirectory("etcd-probe-victoria-").FullName;
@@ -64,7 +64,7 @@ internal sealed class PrometheusProcess : IAsyncDisposable
             [
                 $"-promscrape.config={file}", "-promscrape.config.strictParse=false", $"-storageDataPath={folder}/data",
                 $"-httpListenAddr=127.0.0.1:{port}",
-                "-search.latencyOffset=0s", // by default the newest 30 s are not looked at
+                "-search.latencyOffset=0s", // By default, queries ignore the most recent 30 seconds.
             ]);
         var alert = RunningProcess.Start(
             Tools.Unpacked("vmalert"),
@@ -76,7 +76,7 @@ internal sealed class PrometheusProcess : IAsyncDisposable
         return new PrometheusProcess([alert, store], folder, port);
     }
 
-    /// <summary>The value of each series that a query answers with; empty while Prometheus is not up or has no data.</summary>
+    /// <summary>Returns the value of each series in the query result. The list is empty if Prometheus is not up or has no data.</summary>
     public async Task<IReadOnlyList<double>> QueryAsync(string query)
     {
         try
@@ -91,7 +91,7 @@ internal sealed class PrometheusProcess : IAsyncDisposable
         }
     }
 
-    /// <summary>One label of each series that a query answers with. Throws where Prometheus does not answer.</summary>
+    /// <summary>Returns one label value from each series in the query result. Throws if Prometheus does not respond.</summary>
     public async Task<IReadOnlyList<string>> LabelsAsync(string query, string label)
     {
         using var json = JsonDocument.Parse(await _http.GetStringAsync("/api/v1/query?query=" + Uri.EscapeDataString(query)));
@@ -99,7 +99,9 @@ internal sealed class PrometheusProcess : IAsyncDisposable
             r.GetProperty("metric").GetProperty(label).GetString()!)];
     }
 
-    /// <summary>What a dashboard would get: the error, or how many series there are, now or over the last two minutes.</summary>
+    /// <summary>
+    /// Runs an instant query, or a range query over the last two minutes, as a dashboard does. Returns the error or the series count.
+    /// </summary>
     public async Task<(string? Error, int Series)> AskAsync(string query, bool instant)
     {
         var now = DateTimeOffset.UtcNow.ToUnixTimeSeconds();

@@ -4,24 +4,22 @@ using System.Threading.Channels;
 
 namespace EtcdProbeExporter.Harness;
 
-/// <summary>How a relay treats connections.</summary>
+/// <summary>Specifies how a relay handles connections.</summary>
 internal enum RelayMode
 {
     Forward,
 
-    /// <summary>Nobody listens.</summary>
+    /// <summary>The relay does not listen, so connections are refused.</summary>
     Refuse,
 
-    /// <summary>Accepted, and closed at once.</summary>
+    /// <summary>Connections are accepted and closed immediately.</summary>
     Close,
 
-    /// <summary>Accepted, and never answered; what was open says nothing more.</summary>
+    /// <summary>Connections are accepted, but all data is dropped, including on existing connections.</summary>
     Silent,
 }
 
-/// <summary>
-/// A listener in this process, in front of a member or of nothing: a way that can be long, broken, silent, or lead elsewhere.
-/// </summary>
+/// <summary>An in-process TCP proxy that simulates a slow, broken, blackholed or redirected network path to a member.</summary>
 internal sealed class Relay : IAsyncDisposable
 {
     private readonly IPEndPoint _address;
@@ -29,28 +27,28 @@ internal sealed class Relay : IAsyncDisposable
     private Task _running = Task.CompletedTask;
     private volatile bool _silent;
 
-    /// <param name="mode">The first mode.</param>
-    /// <param name="target">Port on 127.0.0.1 that it forwards to; null: none, all connections are silent.</param>
-    /// <param name="address">Where it listens; null: at a free port of 127.0.0.1.</param>
+    /// <param name="mode">The initial mode.</param>
+    /// <param name="target">The port on 127.0.0.1 to forward to, or null to discard the data of all connections.</param>
+    /// <param name="address">The address to listen on, or null to pick a free port on 127.0.0.1.</param>
     public Relay(RelayMode mode, int? target = null, IPEndPoint? address = null)
     {
         (_address, Target) = (address ?? new IPEndPoint(IPAddress.Loopback, Ports.Next()), target);
         Begin(mode);
     }
 
-    /// <summary>host:port, the label of the endpoint.</summary>
+    /// <summary>The address as host:port, which is also the endpoint label.</summary>
     public string Endpoint => _address.ToString();
 
-    /// <summary>Where connections that are accepted from now on lead.</summary>
+    /// <summary>The port to which new connections are forwarded.</summary>
     public int? Target { get; set; }
 
-    /// <summary>How long each chunk is held back, each way, on connections open and new.</summary>
+    /// <summary>The delay added to each chunk in each direction, on both existing and new connections.</summary>
     public TimeSpan Delay { get; set; }
 
-    /// <summary>How much each connection lets through in a second, each way; null: as much as comes.</summary>
+    /// <summary>The bandwidth limit per connection and direction, or null for no limit.</summary>
     public int? BytesPerSecond { get; set; }
 
-    /// <summary>Ends all connections, except when it falls silent: then those that are open stay so.</summary>
+    /// <summary>Changes the mode. Existing connections are closed unless the new mode is <see cref="RelayMode.Silent"/>.</summary>
     public async Task SwitchAsync(RelayMode mode)
     {
         if (mode == RelayMode.Silent)
@@ -113,7 +111,7 @@ internal sealed class Relay : IAsyncDisposable
         {
             if (Target is not { } target)
             {
-                // Until the other side gives up: a connection that it has closed must not be held, or descriptors would pile up here.
+                // Read until the client closes the connection and then release it, so that file descriptors do not leak.
                 await accepted.GetStream().CopyToAsync(Stream.Null, ended);
                 return;
             }
@@ -121,15 +119,15 @@ internal sealed class Relay : IAsyncDisposable
             await member.ConnectAsync(IPAddress.Loopback, target, ended);
             var (near, far) = (accepted.GetStream(), member.GetStream());
             await Task.WhenAny(PumpAsync(near, far, either.Token), PumpAsync(far, near, either.Token));
-            await either.CancelAsync(); // one side has closed
+            await either.CancelAsync(); // One side has closed the connection.
         }
         catch (Exception e) when (e is IOException or SocketException or OperationCanceledException)
         {
-            // the member is down, or the era is over
+            // The member is down, the mode has changed, or the relay was disposed.
         }
     }
 
-    // Chunks wait in a queue, each for its own time: a delay takes nothing from the bandwidth.
+    // Each chunk is queued with its own due time, so the delay does not reduce bandwidth.
     private async Task PumpAsync(NetworkStream from, NetworkStream to, CancellationToken ended)
     {
         var queue = Channel.CreateUnbounded<(byte[] Chunk, long Due)>();
@@ -154,7 +152,7 @@ internal sealed class Relay : IAsyncDisposable
         }
         catch (Exception e) when (e is IOException or OperationCanceledException)
         {
-            // one side has broken the connection, or the era is over
+            // One side reset the connection, the mode has changed, or the relay was disposed.
         }
 
         queue.Writer.Complete();
@@ -180,7 +178,7 @@ internal sealed class Relay : IAsyncDisposable
         }
         catch (Exception e) when (e is IOException or OperationCanceledException)
         {
-            // as above
+            // One side reset the connection, the mode has changed, or the relay was disposed.
         }
     }
 }

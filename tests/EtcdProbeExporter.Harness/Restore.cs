@@ -2,10 +2,10 @@ using System.Globalization;
 
 namespace EtcdProbeExporter.Harness;
 
-/// <summary>Puts a whole cluster back to a snapshot, in place: same addresses, names and token, as disaster recovery does it.</summary>
+/// <summary>Restores a whole cluster from a snapshot with the same addresses, names and token, as in disaster recovery.</summary>
 internal static class Restore
 {
-    /// <summary>Saves what one member has.</summary>
+    /// <summary>Saves a snapshot of the first member and returns its path.</summary>
     public static async Task<string> SnapshotAsync(EtcdCluster etcd)
     {
         var file = Path.Combine(etcd.DataFolder, $"snapshot-{Guid.NewGuid():N}.db");
@@ -13,13 +13,11 @@ internal static class Restore
         return file;
     }
 
-    /// <summary>
-    /// Stops all members, restores each from the snapshot, one after the other, and starts them, with a pause between them or none.
-    /// </summary>
-    /// <param name="etcd">The cluster.</param>
-    /// <param name="snapshot">See <see cref="SnapshotAsync"/>.</param>
-    /// <param name="bump">By how many revisions, as advised for Kubernetes; 0: not at all. Needs etcd 3.5.</param>
-    /// <param name="between">Awaited after each start but the last.</param>
+    /// <summary>Stops all members, restores each one from the snapshot, and starts them in order.</summary>
+    /// <param name="etcd">The cluster to restore.</param>
+    /// <param name="snapshot">The path returned by <see cref="SnapshotAsync"/>.</param>
+    /// <param name="bump">The number of revisions to add, as recommended for Kubernetes, or 0 for none. A bump requires etcd 3.5.</param>
+    /// <param name="between">An optional callback that is awaited between member starts.</param>
     public static async Task RestoreAsync(EtcdCluster etcd, string snapshot, long bump = 0, Func<Task>? between = null)
     {
         await Task.WhenAll(etcd.Members.Select(m => m.KillAsync()));

@@ -3,7 +3,7 @@ using System.Text;
 
 namespace EtcdProbeExporter.Harness;
 
-/// <summary>A child process with its output, that does not outlive the test run.</summary>
+/// <summary>A child process whose output is captured. The process does not outlive the test run.</summary>
 internal sealed class RunningProcess : IAsyncDisposable
 {
     private readonly Process _process;
@@ -53,7 +53,7 @@ internal sealed class RunningProcess : IAsyncDisposable
         {
             if (!running._readsErrors.IsSet)
             {
-                running._waits.TrySetResult(); // nothing more is taken from the pipe now
+                running._waits.TrySetResult(); // The reader is paused and no longer drains the pipe.
                 running._readsErrors.Wait();
             }
 
@@ -67,8 +67,8 @@ internal sealed class RunningProcess : IAsyncDisposable
     }
 
     /// <summary>
-    /// Runs a tool to its end and returns what it printed; throws when it fails or takes longer than the deadline, five minutes as
-    /// a rule: promtool runs all rules for 20 s of CPU, beside whatever else is tested.
+    /// Runs a tool to completion and returns its stdout. Throws if the tool fails or times out. The default timeout is five minutes,
+    /// because promtool needs 20 seconds of CPU time for all rules and competes with other tests.
     /// </summary>
     public static async Task<string> RunAsync(
         string file, IEnumerable<string> arguments, IReadOnlyDictionary<string, string>? environment = null, TimeSpan? deadline = null)
@@ -78,7 +78,7 @@ internal sealed class RunningProcess : IAsyncDisposable
         return process.ExitCode == 0
             ? process.Output
             : throw new InvalidOperationException(
-                $"{file} {string.Join(' ', arguments)} ended with {process.ExitCode}: {process.Output}{process.Errors}");
+                $"{file} {string.Join(' ', arguments)} exited with code {process.ExitCode}: {process.Output}{process.Errors}");
     }
 
     public async Task WaitAsync(TimeSpan deadline)
@@ -87,7 +87,7 @@ internal sealed class RunningProcess : IAsyncDisposable
         await _process.WaitForExitAsync(limit.Token);
     }
 
-    /// <summary>Leaves what it writes to standard error in the pipe, or takes it again. The pipe is full when this returns.</summary>
+    /// <summary>Stops or resumes reading stderr. When reading is stopped, the pipe is full by the time this method returns.</summary>
     public async Task ReadErrorsAsync(bool read)
     {
         if (read)
@@ -99,10 +99,10 @@ internal sealed class RunningProcess : IAsyncDisposable
         _waits = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         _readsErrors.Reset();
         var pipe = $"/proc/{Id}/fd/2";
-        await RunAsync("bash", ["-c", "echo >$0", pipe]); // a line for the reader to stop at
+        await RunAsync("bash", ["-c", "echo >$0", pipe]); // The reader pauses when it receives this line.
         await _waits.Task.WaitAsync(TimeSpan.FromSeconds(20));
 
-        // What the pipe holds: dd ends with an error when there is no more room.
+        // Fill the pipe. dd fails once the pipe is full.
         await RunAsync(
             "bash", ["-c", "for size in 4096 1; do dd if=/dev/zero of=$0 bs=$size oflag=nonblock status=none; done; true", pipe]);
     }
@@ -120,7 +120,7 @@ internal sealed class RunningProcess : IAsyncDisposable
         }
         catch (InvalidOperationException)
         {
-            // it has exited already
+            // The process has already exited.
         }
     }
 

@@ -2,7 +2,7 @@ using EtcdProbeExporter.Tests.Metrics;
 
 namespace EtcdProbeExporter.Harness;
 
-/// <summary>One scrape of the exporter, asked in the words of the contract.</summary>
+/// <summary>Provides typed access to the public metrics in one scrape of the exporter.</summary>
 internal sealed class Scrape(ExpositionText text)
 {
     public ExpositionText Text => text;
@@ -19,7 +19,9 @@ internal sealed class Scrape(ExpositionText text)
     public double AllFailures(EtcdMember member) =>
         text.Samples("etcd_probe_failures_total").Where(s => s.Has(("etcd_endpoint", member.Endpoint))).Sum(s => s.Value);
 
-    /// <summary>But for pauses of the exporter itself, which a busy machine brings.</summary>
+    /// <summary>
+    /// Returns the number of skipped ticks. Ticks skipped because the exporter was paused are excluded, since a busy machine causes those.
+    /// </summary>
     public double Skipped(EtcdMember member) =>
         text.Samples("etcd_probe_skipped_total")
             .Where(s => s.Has(("etcd_endpoint", member.Endpoint)) && s.Labels["reason"] != "paused").Sum(s => s.Value);
@@ -35,27 +37,27 @@ internal sealed class Scrape(ExpositionText text)
     public double ClusterFailures(string operation) =>
         text.Samples("etcd_probe_cluster_failures_total").Where(s => s.Has(("operation", operation))).Sum(s => s.Value);
 
-    /// <summary>The one state of the endpoint that is 1.</summary>
+    /// <summary>Returns the current state of the endpoint, which is the state whose series is 1.</summary>
     public string State(EtcdMember member) => State(member.Endpoint);
 
     public string State(string endpoint) => OneOf("etcd_probe_endpoint_state", ("etcd_endpoint", endpoint));
 
-    /// <summary>Where the member behind the endpoint hangs; null: it does not.</summary>
+    /// <summary>Returns the stall location of the member, or null if it is not stalled.</summary>
     public string? Stall(EtcdMember member) => text.Samples("etcd_probe_endpoint_stall_info")
         .SingleOrDefault(s => s.Has(("etcd_endpoint", member.Endpoint)))?.Labels["where"];
 
-    /// <summary>The split-brain verdict.</summary>
+    /// <summary>The split-brain state of the cluster.</summary>
     public string Verdict => OneOf("etcd_probe_cluster_split_brain");
 
     public double Violations => text.Samples("etcd_probe_consistency_violations_total").Sum(s => s.Value);
 
-    /// <summary>Name and labels of every series, without values.</summary>
+    /// <summary>The name and labels of every series, without values.</summary>
     public ISet<string> Series => text.Families.SelectMany(f => f.Samples)
         .Select(s =>
             s.Name + "{" + string.Join(',', s.Labels.OrderBy(l => l.Key, StringComparer.Ordinal).Select(l => $"{l.Key}={l.Value}")) + "}")
         .ToHashSet();
 
-    /// <summary>What a failing test prints: what is not well.</summary>
+    /// <summary>Summarizes the health metrics for test failure messages.</summary>
     public override string ToString() => string.Join("; ", text.Families
         .Where(f =>
             f.Name is "etcd_probe_success" or "etcd_probe_endpoint_state" or "etcd_probe_cluster_split_brain"

@@ -6,17 +6,18 @@ using EtcdProbeExporter.Tests;
 namespace EtcdProbeExporter.Harness;
 
 /// <summary>
-/// The published program as the image and the manifests run it, without a container engine: a root file system of its own that is read-only
-/// throughout, no place that could be written, no /tmp, no HOME, the unprivileged user of the image, no capabilities, the image's
-/// environment and entry point (read from the Dockerfile), the manifest's arguments, its files under /config and /tls, and a working
-/// directory that the program may not enter. Needs root. Where no published program is named, see
-/// <see cref="ExporterProcess.Command"/>, the one that was built takes its place, with .NET beside it.
+/// Runs the published binary as the image and the manifests do, but without a container engine. The process gets its own read-only root
+/// file system, no writable /tmp, no HOME, the image's unprivileged user, no capabilities, and a working directory that it cannot access.
+/// The environment and entry point come from the Dockerfile. As in the manifests, files are mounted at /config and /tls. Requires root. If
+/// no published binary is specified (see <see cref="ExporterProcess.Command"/>), the build output is used and the .NET runtime is mounted
+/// alongside it.
 /// </summary>
 internal sealed partial class ShippedContainer : IAsyncDisposable
 {
-    private const string User = "1654"; // APP_UID of the base image
+    private const string User = "1654"; // This is APP_UID in the base image.
 
-    // $1 the new root, $2 the program's folder, $3 configuration, $4 secrets, $5 .NET or nothing, then the user and the command
+    // The arguments are the new root ($1), the binary's directory ($2), the configuration directory ($3), the secrets directory ($4), the
+    // .NET directory or an empty string ($5), the user, and the command.
     private const string Script = """
         set -e
         root=$1 app=$2 config=$3 secrets=$4 dotnet=$5; shift 5
@@ -50,7 +51,10 @@ internal sealed partial class ShippedContainer : IAsyncDisposable
         Secrets = _folder.CreateSubdirectory("tls").FullName;
     }
 
-    /// <summary>What is mounted at /config and /tls; may be changed from outside while it runs, as kubelet does.</summary>
+    /// <summary>
+    /// The directory mounted at /config. Like <see cref="Secrets"/>, which is mounted at /tls, it can be updated while the exporter runs,
+    /// as the kubelet does.
+    /// </summary>
     public string Config { get; }
 
     public string Secrets { get; }
@@ -62,16 +66,17 @@ internal sealed partial class ShippedContainer : IAsyncDisposable
     public static async Task<ShippedContainer> CreateAsync()
     {
         var container = new ShippedContainer(await Installed.Value);
-        await RunningProcess.RunAsync("chmod", ["-R", "a+rX", container._folder.FullName]); // the test's own umask is not the image's
+        await RunningProcess.RunAsync("chmod", ["-R", "a+rX", container._folder.FullName]); // The test's umask may differ from the image's.
         return container;
     }
 
-    /// <summary>Starts the program with these arguments, under a tracer that writes system calls to a file where one is named.</summary>
+    /// <summary>Starts the exporter. If <paramref name="traceTo"/> is set, strace writes the system calls to that file.</summary>
     public RunningProcess Start(IEnumerable<string> arguments, string? traceTo = null)
     {
         var root = Path.Combine(Root, Interlocked.Increment(ref _next).ToString(CultureInfo.InvariantCulture));
         Directory.CreateDirectory(root);
-        string[] runtime = IsPublished ? [] : ["DOTNET_ROOT=/dotnet", "DOTNET_EnableDiagnostics=0"]; // which make files in /tmp
+        // Runtime diagnostics would create files in /tmp.
+        string[] runtime = IsPublished ? [] : ["DOTNET_ROOT=/dotnet", "DOTNET_EnableDiagnostics=0"];
         string[] command =
         [
             "unshare", "-m", "sh", "-c", Script, "sh", root, Program, Config, Secrets, IsPublished ? "" : DotNet,
@@ -91,7 +96,7 @@ internal sealed partial class ShippedContainer : IAsyncDisposable
         return (process.ExitCode, process.Output, process.Errors);
     }
 
-    /// <summary>SIGTERM to the program that a tracer started, and waits for the end of both.</summary>
+    /// <summary>Sends SIGTERM to the process that strace started and waits for both to exit.</summary>
     public static async Task StopTracedAsync(RunningProcess tracer)
     {
         var id = tracer.Id.ToString(CultureInfo.InvariantCulture);
@@ -108,7 +113,7 @@ internal sealed partial class ShippedContainer : IAsyncDisposable
 
     private static bool IsPublished => ExporterProcess.Command is [_];
 
-    // The runtime lies in shared/Microsoft.NETCore.App/VERSION below it.
+    // The runtime directory is shared/Microsoft.NETCore.App/VERSION under the .NET root.
     private static string DotNet => Path.GetFullPath("../../..", RuntimeEnvironment.GetRuntimeDirectory());
 
     private static string Dockerfile => File.ReadAllText(Path.Combine(Repository.Root, "Dockerfile"));

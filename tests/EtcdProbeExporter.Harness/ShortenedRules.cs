@@ -5,11 +5,10 @@ using EtcdProbeExporter.Tests;
 namespace EtcdProbeExporter.Harness;
 
 /// <summary>
-/// The shipped rules and the shipped Alertmanager configuration with time running faster, and nothing else changed: every
-/// <c>for:</c>, every range in brackets up to six hours, every offset and every interval of Alertmanager is divided by a factor;
-/// receivers' addresses are the test's. Forecasts by the week look at one value in a quarter of a second in place of one an hour.
-/// Thresholds, labels, grouping and inhibition are those that users get. Left out is what says that the machine is busy: that of the
-/// tests is.
+/// Produces accelerated copies of the shipped rules and Alertmanager configuration. Every <c>for:</c> duration, range of up to six hours,
+/// offset and Alertmanager group interval is divided by a factor. Multi-day forecasts use a 250ms step instead of 1h, and receivers point
+/// to the test. Thresholds, labels, grouping and inhibition are unchanged. EtcdHeartbeatsLate is removed, because it fires on a busy test
+/// machine.
 /// </summary>
 internal static partial class ShortenedRules
 {
@@ -17,13 +16,13 @@ internal static partial class ShortenedRules
 
     private static readonly string Folder = Path.Combine(Repository.Root, "rules");
 
-    /// <summary>Writes the rules into a folder and returns the pattern under which Prometheus finds them.</summary>
-    /// <param name="folder">Where to.</param>
+    /// <summary>Writes the rules to a directory and returns the glob for Prometheus to load them.</summary>
+    /// <param name="folder">The output directory.</param>
     /// <param name="least">
-    /// No <c>for:</c> gets shorter than this. Only the rules run faster, not etcd and not the probes: what may be seen for a moment after a
-    /// fault, such as a log that stands still before an election shows why, must not page because of that. Offsets stay as they are then.
+    /// The minimum <c>for:</c> duration. Only the rules are accelerated, not etcd or the probes, so without a minimum a transient symptom
+    /// could page. An example is a raft index that stops advancing just before an election. If a minimum is set, offsets are not changed.
     /// </param>
-    /// <param name="factor">How much faster.</param>
+    /// <param name="factor">The factor by which durations are divided.</param>
     public static string Write(string folder, TimeSpan least = default, int factor = Factor)
     {
         foreach (var file in Directory.GetFiles(Folder, "*.rules.yml"))

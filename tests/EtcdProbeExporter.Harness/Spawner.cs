@@ -4,9 +4,9 @@ using System.Diagnostics;
 namespace EtcdProbeExporter.Harness;
 
 /// <summary>
-/// Starts child processes that die with the test process, however that ends (a hang dump's SIGKILL runs no handler). The kernel sends the
-/// parent-death signal when the thread that forked ends, not the process (prctl(2), PR_SET_PDEATHSIG), and threads of the pool come and go:
-/// so one thread that lives as long as the test run forks them all.
+/// Starts child processes that are killed when the test process exits, even if it gets SIGKILL after a hang dump and runs no handlers. The
+/// kernel sends the parent-death signal when the forking thread exits, not the process (prctl(2), PR_SET_PDEATHSIG). Thread pool threads
+/// can exit at any time, so one dedicated thread forks all children.
 /// </summary>
 internal static class Spawner
 {
@@ -19,9 +19,9 @@ internal static class Spawner
     private static readonly string? Env = Tools.Find("env");
 
     /// <summary>
-    /// What to run instead of a program so that it dies with its parent and has a session of its own: a Ctrl-C or the end of a tracer never
-    /// takes it along. And it hears its signals, also where the tests run in the background or under nohup, which ignore some for all that
-    /// they start. The tools replace themselves by what they run, so the process id is the program's.
+    /// Returns a command line that runs the binary with a parent-death signal and in its own session, so that Ctrl+C or an exiting tracer
+    /// does not terminate it. The command also restores default signal handling, because children of a background job or nohup inherit
+    /// ignored signals. Each wrapper calls exec, so the process ID is that of the binary.
     /// </summary>
     public static IEnumerable<string> Wrap(string file) =>
     [

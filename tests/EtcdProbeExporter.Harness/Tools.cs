@@ -2,7 +2,7 @@ using EtcdProbeExporter.Tests;
 
 namespace EtcdProbeExporter.Harness;
 
-/// <summary>Which programs are at hand. A test that needs one that is not skips at a desk and fails in continuous integration.</summary>
+/// <summary>Locates the external tools that tests need. A test whose tool is missing is skipped locally and fails in CI.</summary>
 internal static class Tools
 {
     public static bool InContinuousIntegration => Environment.GetEnvironmentVariable("CI") == "true";
@@ -13,25 +13,25 @@ internal static class Tools
         .Select(folder => Path.Combine(folder, tool))
         .FirstOrDefault(File.Exists);
 
-    /// <summary>Prometheus 3, beside the system's own.</summary>
+    /// <summary>The tool name for Prometheus 3, which is installed alongside the system's Prometheus.</summary>
     public const string NewerPrometheus = "prometheus-new";
 
-    /// <summary>A program that eng/fetch-newer.sh unpacks: Prometheus 3, or one of VictoriaMetrics.</summary>
+    /// <summary>Returns the path of a Prometheus 3 or VictoriaMetrics binary that eng/fetch-newer.sh unpacks.</summary>
     public static string Unpacked(string program) => Path.Combine(Repository.Root, "artifacts", program == NewerPrometheus
         ? "prometheus-new/usr/bin/prometheus"
         : $"victoria-metrics/usr/bin/{program}");
 
     /// <summary>
-    /// Why a test cannot run here, or null. <paramref name="tools"/> are programs, or further releases of etcd by name. In continuous
-    /// integration nothing is a reason: the test runs, and fails.
+    /// Returns the reason to skip a test, or null to run it. <paramref name="tools"/> lists binaries or additional etcd releases. In CI, a
+    /// missing tool does not skip the test, so the test fails.
     /// </summary>
     public static string? ReasonToSkip(IEnumerable<string> tools)
     {
-        // What no distribution has: a test that needs it runs where somebody names the folder.
+        // No distribution packages these, so tests that need them run only when ETCD_RELEASES is set, even in CI.
         var named = tools.Where(t => t is EtcdRelease.Kine or "3.6" or "3.7").ToList();
         if (named.Count > 0 && string.IsNullOrEmpty(Environment.GetEnvironmentVariable("ETCD_RELEASES")))
         {
-            return $"needs {string.Join(", ", named)}, which no distribution has: name the folder in ETCD_RELEASES";
+            return $"needs {string.Join(", ", named)}, which no distribution packages: add the directory to ETCD_RELEASES";
         }
 
         if (InContinuousIntegration)

@@ -8,7 +8,7 @@ using Microsoft.AspNetCore.Http;
 
 namespace EtcdProbeExporter.Harness;
 
-/// <summary>Where Alertmanager sends its notifications: remembers each alert by receiver, labels and status.</summary>
+/// <summary>Receives Alertmanager notifications and records the receiver, labels and status of each alert.</summary>
 internal sealed class WebhookReceiver : IAsyncDisposable
 {
     private readonly WebApplication _app;
@@ -36,7 +36,7 @@ internal sealed class WebhookReceiver : IAsyncDisposable
         return receiver;
     }
 
-    /// <summary>The alerts that a receiver was told of last as firing, without those that were resolved since.</summary>
+    /// <summary>Returns the alerts whose latest notification to the receiver has the status firing.</summary>
     public IReadOnlyList<Delivered> Firing(string receiver) =>
     [
         .. _delivered.Where(d => d.Receiver == receiver)
@@ -45,7 +45,7 @@ internal sealed class WebhookReceiver : IAsyncDisposable
             .Where(d => d.Status == "firing"),
     ];
 
-    /// <summary>Names of all alerts that ever reached a receiver.</summary>
+    /// <summary>Returns the names of all alerts ever delivered to the receiver.</summary>
     public IReadOnlyList<string> EverAt(string receiver) =>
         [.. _delivered.Where(d => d.Receiver == receiver).Select(d => d.Name).Distinct().Order(StringComparer.Ordinal)];
 

@@ -1,8 +1,7 @@
 namespace EtcdProbeExporter.Harness;
 
 /// <summary>
-/// Scrapes all the time while a test does its fault, and remembers what it saw: a verdict that was wrong for a moment must not escape
-/// because nobody looked.
+/// Scrapes the exporter continuously during a test and records every state, so that the test can detect a brief misclassification.
 /// </summary>
 internal sealed class Witnessed : IAsyncDisposable
 {
@@ -27,7 +26,7 @@ internal sealed class Witnessed : IAsyncDisposable
 
     public static Witnessed Start(ExporterProcess exporter) => new(exporter);
 
-    /// <summary>Every state that the endpoint was seen in.</summary>
+    /// <summary>Returns every state in which the endpoint was observed.</summary>
     public IReadOnlyCollection<string> States(EtcdMember member)
     {
         lock (_lock)
@@ -65,7 +64,7 @@ internal sealed class Witnessed : IAsyncDisposable
         }
         catch (OperationCanceledException)
         {
-            // the test is over
+            // The test has ended.
         }
     }
 }

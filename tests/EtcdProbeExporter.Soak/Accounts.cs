@@ -4,15 +4,15 @@ using EtcdProbeExporter.Tests.Metrics;
 namespace EtcdProbeExporter.Soak;
 
 /// <summary>
-/// Whether every attempt of every series came to an end that was counted. The families of one scrape are read one after another, so a probe
-/// that ends meanwhile is in one and not in the other; over several scrapes each series must come out even at least once. A lost attempt
-/// never does.
+/// Checks that every probe attempt is counted as a success or a failure. A scrape reads metric families one at a time, so a probe that
+/// completes during the scrape can appear in one family but not in another. Each series must therefore balance in at least one of several
+/// scrapes. A series with an uncounted attempt never balances.
 /// </summary>
 internal static class Accounts
 {
     private const int Looks = 24;
 
-    /// <summary>What does not come out even or stands still, and how many series were looked at.</summary>
+    /// <summary>Returns the number of series checked, and an error for each series that never balances or has no new attempts.</summary>
     public static async Task<(int Series, IReadOnlyList<string> Wrong)> CheckAsync(ExporterProcess exporter)
     {
         var open = new Dictionary<string, double>();
@@ -30,7 +30,7 @@ internal static class Accounts
                 }
             }
 
-            await Task.Delay(370); // never in step with the slots, which come every second
+            await Task.Delay(370); // This delay avoids synchronizing with the 1s probe interval.
         }
 
         return (open.Count,
@@ -61,7 +61,7 @@ internal static class Accounts
         foreach (var attempts in scrape.Samples("etcd_probe_attempts_total").Concat(scrape.Samples("etcd_probe_cluster_attempts_total")))
         {
             var key = Key(attempts, null);
-            yield return (key, attempts.Value, attempts.Value - ends.GetValueOrDefault(key)); // one that is under way is in neither
+            yield return (key, attempts.Value, attempts.Value - ends.GetValueOrDefault(key)); // An attempt in flight is in neither count.
         }
     }
 

@@ -2,7 +2,7 @@ using EtcdProbeExporter.Tests.Etcd.Connection;
 
 namespace EtcdProbeExporter.Soak;
 
-/// <summary>The certificate files that the exporter reads, and the authority that can sign others.</summary>
+/// <summary>Manages the exporter's TLS files and the CA that signs replacement certificates.</summary>
 internal sealed class ClientFiles : IDisposable
 {
     private readonly TestCertificates _authority = new();
@@ -11,7 +11,7 @@ internal sealed class ClientFiles : IDisposable
     public ClientFiles()
     {
         _authorityText = File.ReadAllText(_authority.CaFile);
-        CaFile = Path.Combine(_authority.Folder, "exporter-ca.pem"); // the members read the authority's own
+        CaFile = Path.Combine(_authority.Folder, "exporter-ca.pem"); // The members read the original CA file, not this copy.
         RestoreCa();
         (_, CertFile, KeyFile) = _authority.Sign("client");
         var server = _authority.Sign("server");
@@ -35,7 +35,7 @@ internal sealed class ClientFiles : IDisposable
 
     public void RestoreCa() => File.WriteAllText(CaFile, _authorityText);
 
-    /// <summary>Puts the certificate of a new pair in place; what it returns puts its key there.</summary>
+    /// <summary>Installs a new certificate without its key, and returns an action that installs the key.</summary>
     public Action BeginSwap()
     {
         var next = _authority.Sign("next");

@@ -5,7 +5,7 @@ using EtcdProbeExporter.Harness;
 namespace EtcdProbeExporter.Soak;
 
 /// <summary>
-/// Breaks one cluster again and again, in ways drawn from a seed, and sees to it that the exporter calls it healthy after each repair.
+/// Repeatedly injects faults, chosen by a seed, into one cluster and checks that the exporter reports it as healthy after each repair.
 /// </summary>
 internal sealed class Episodes(SoakCluster cluster, int seed, Witness witness, Journal journal)
 {
@@ -30,7 +30,7 @@ internal sealed class Episodes(SoakCluster cluster, int seed, Witness witness, J
     private async Task EpisodeAsync(CancellationToken ended)
     {
         Count++;
-        // All that is random is drawn before anything happens: the same seed does the same, whatever takes how long.
+        // Draw all random values up front so that a seed produces the same trial regardless of timing.
         var first = Draw(_faults);
         var second = _random.Next(4) == 0 && cluster.Etcd!.Members.Count > 1 ? Draw([.. _faults.Where(f => f.IsLight)]) : null;
         var (preferred, index) = (_random.Next(3), _random.Next(cluster.Etcd!.Members.Count));
@@ -76,7 +76,7 @@ internal sealed class Episodes(SoakCluster cluster, int seed, Witness witness, J
         }
         catch (Exception e) when (e is InvalidOperationException or TimeoutException or HttpRequestException or OperationCanceledException)
         {
-            NotApplied++; // etcd refuses some orders while it elects, and so on
+            NotApplied++; // For example, etcd rejects some commands during an election.
             var why = e.Message.Split('\n')[0];
             return $"{fault.Name} (not applied: {why[..Math.Min(why.Length, 160)]})";
         }
@@ -96,7 +96,7 @@ internal sealed class Episodes(SoakCluster cluster, int seed, Witness witness, J
                     }
                     catch (Exception e) when (e is InvalidOperationException or IOException)
                     {
-                        return false; // an alarm cannot be disarmed while nobody leads
+                        return false; // An alarm cannot be disarmed while there is no leader.
                     }
                 },
                 Patience,

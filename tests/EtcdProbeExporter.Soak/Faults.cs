@@ -3,22 +3,22 @@ using EtcdProbeExporter.Harness;
 
 namespace EtcdProbeExporter.Soak;
 
-/// <summary>Takes a fault back.</summary>
+/// <summary>Reverts a fault.</summary>
 internal delegate Task Repair();
 
-/// <summary>What a fault is done to, and the randomness that it may use.</summary>
+/// <summary>The cluster and member that a fault is injected into, and the random number generator that the fault may use.</summary>
 internal sealed record Target(SoakCluster Cluster, EtcdMember Member, Random Random)
 {
     public IEnumerable<EtcdMember> Others => Cluster.Etcd!.Members.Where(m => m != Member);
 }
 
-/// <param name="Name">As progress lines name it.</param>
-/// <param name="Weight">How often it is drawn, against the others.</param>
-/// <param name="IsLight">Takes no member down: may be added to another fault.</param>
-/// <param name="BeginAsync">Does it.</param>
+/// <param name="Name">The name shown in progress output.</param>
+/// <param name="Weight">The relative probability that the fault is chosen.</param>
+/// <param name="IsLight">Whether the fault leaves the member available, so that it can be combined with another fault.</param>
+/// <param name="BeginAsync">Injects the fault and returns the action that reverts it.</param>
 internal sealed record Fault(string Name, int Weight, bool IsLight, Func<Target, Task<Repair>> BeginAsync);
 
-/// <summary>All faults that can be done to a cluster.</summary>
+/// <summary>Defines the faults that the soak test can inject.</summary>
 internal static class Faults
 {
     private static readonly TimeSpan Forever = TimeSpan.FromSeconds(60);
@@ -132,7 +132,7 @@ internal static class Faults
         };
     }
 
-    // etcdctl can disarm alarms and raise none; raised so, no database needs to be filled.
+    // etcdctl can disarm alarms but not raise them. Using the JSON gateway avoids having to fill the database.
     private static async Task<Repair> AlarmAsync(Target target, string alarm)
     {
         var id = await IdAsync(target.Member);
@@ -149,7 +149,7 @@ internal static class Faults
         return () => target.Cluster.Relay.SwitchAsync(RelayMode.Forward);
     }
 
-    // Simple tokens live in a member's memory: after its restart a login is due.
+    // A member keeps simple tokens in memory, so restarting it forces the exporter to authenticate again.
     private static async Task<Repair> LosePasswordAsync(Target target)
     {
         File.Delete(target.Cluster.Password!.Path);

@@ -3,14 +3,14 @@ using EtcdProbeExporter.Harness;
 
 namespace EtcdProbeExporter.Soak;
 
-/// <summary>The clusters of a run, one of each kind that people have, and one where nothing ever answers.</summary>
+/// <summary>The clusters of a soak test: one for each common type of deployment, and one whose endpoints never respond.</summary>
 internal sealed class Fleet : IAsyncDisposable
 {
     private readonly List<IAsyncDisposable> _parts = [];
 
     public List<SoakCluster> Clusters { get; } = [];
 
-    /// <summary>Those that can be healthy.</summary>
+    /// <summary>The clusters that have real members and can therefore be healthy.</summary>
     public IEnumerable<SoakCluster> Real => Clusters.Where(c => c.Etcd is not null);
 
     public static async Task<Fleet> StartAsync()
@@ -32,7 +32,7 @@ internal sealed class Fleet : IAsyncDisposable
         }
     }
 
-    /// <summary>A configuration file that watches these clusters.</summary>
+    /// <summary>Returns an exporter configuration that monitors the given clusters.</summary>
     public static string Yaml(IEnumerable<SoakCluster> clusters) => "clusters:\n" + string.Concat(clusters.Select(c => c.Yaml));
 
     public async ValueTask DisposeAsync()

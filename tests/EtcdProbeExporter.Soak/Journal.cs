@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace EtcdProbeExporter.Soak;
 
-/// <summary>Prints what happens, line by line with the time, and keeps what must not have happened.</summary>
+/// <summary>Prints timestamped progress messages and collects the problems that fail the run.</summary>
 internal sealed class Journal
 {
     private readonly Lock _lock = new();

@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace EtcdProbeExporter.Soak;
 
-/// <summary>How much the exporter logged, and which of its errors nobody expects of ill clusters and broken files.</summary>
+/// <summary>Summarizes the exporter's log output and finds errors that the injected faults and invalid files do not explain.</summary>
 internal sealed partial class LogAccount
 {
     private const string NoLevel = "no level";
@@ -23,7 +23,7 @@ internal sealed partial class LogAccount
 
     public IReadOnlyDictionary<string, int> ByLevel { get; }
 
-    /// <summary>What was logged most often, without names, numbers and addresses.</summary>
+    /// <summary>The most frequent messages, with names, numbers and addresses masked.</summary>
     public IReadOnlyList<(string Shape, int Count)> Commonest { get; }
 
     public IReadOnlyList<string> Unexpected { get; }

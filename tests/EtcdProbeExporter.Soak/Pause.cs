@@ -2,7 +2,7 @@ namespace EtcdProbeExporter.Soak;
 
 internal static class Pause
 {
-    /// <summary>Whether the time passed before the run ended.</summary>
+    /// <summary>Waits for the given duration. Returns false if the wait was canceled.</summary>
     public static async Task<bool> ForAsync(TimeSpan time, CancellationToken ended)
     {
         try

@@ -3,7 +3,7 @@ using System.Globalization;
 
 namespace EtcdProbeExporter.Soak;
 
-/// <summary>Open descriptors and resident memory of a process over time, as the kernel counts them.</summary>
+/// <summary>Samples the open file descriptors, resident memory and thread count of a process from /proc.</summary>
 internal sealed class ProcessSamples : IAsyncDisposable
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
@@ -15,7 +15,7 @@ internal sealed class ProcessSamples : IAsyncDisposable
 
     public Trend Descriptors { get; } = new();
 
-    /// <summary>In MB.</summary>
+    /// <summary>The resident memory in MB.</summary>
     public Trend Memory { get; } = new();
 
     public Trend Threads { get; } = new();
@@ -43,7 +43,7 @@ internal sealed class ProcessSamples : IAsyncDisposable
             }
             catch (IOException)
             {
-                return; // it has ended; whoever judges finds out
+                return; // The process has exited, which the final checks report.
             }
         }
         while (await Pause.ForAsync(Interval, _stop.Token));

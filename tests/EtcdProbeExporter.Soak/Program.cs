@@ -11,7 +11,7 @@ if (args.Length is 0 or > 2
     return 2;
 }
 
-// An interrupted run repairs what it broke and judges what it saw.
+// An interrupted run still reverts its faults and reports its results.
 using var interrupted = new CancellationTokenSource();
 using var terminal = PosixSignalRegistration.Create(PosixSignal.SIGINT, End);
 using var service = PosixSignalRegistration.Create(PosixSignal.SIGTERM, End);

@@ -4,7 +4,8 @@ using EtcdProbeExporter.Harness;
 namespace EtcdProbeExporter.Soak;
 
 /// <summary>
-/// Rewrites the configuration file at random and has it read again: unchanged, in another order, broken, missing, without a cluster.
+/// Rewrites the configuration file at random and reloads it. The file can be unchanged, reordered, invalid, deleted, or missing one
+/// cluster.
 /// </summary>
 internal sealed class Reloads(
     IReadOnlyList<SoakCluster> clusters, ConfigurationFile file, ExporterProcess exporter, int seed, Journal journal)
@@ -66,7 +67,7 @@ internal sealed class Reloads(
         file.Write(good);
     }
 
-    // While credential files are away the exporter may refuse a good configuration; episodes put them back within seconds.
+    // The exporter may reject a valid configuration while a fault has removed credential files. Trials restore them within seconds.
     private Task TakenAsync(IEnumerable<SoakCluster> wanted, string what)
     {
         file.Write(Fleet.Yaml(wanted));

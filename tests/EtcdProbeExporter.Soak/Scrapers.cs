@@ -8,7 +8,7 @@ using EtcdProbeExporter.Tests.Metrics;
 
 namespace EtcdProbeExporter.Soak;
 
-/// <summary>Asks the exporter for everything that it serves, in every format, properly and not, at random.</summary>
+/// <summary>Sends random valid and invalid requests to the exporter's HTTP endpoints, in every exposition format.</summary>
 internal sealed class Scrapers(int port, int seed, Journal journal) : IDisposable
 {
     private static readonly string[] Junk =
@@ -24,7 +24,7 @@ internal sealed class Scrapers(int port, int seed, Journal journal) : IDisposabl
 
     public int Count { get; private set; }
 
-    /// <summary>Of the requests that the exporter answers by itself: a member's own metrics take as long as the member does.</summary>
+    /// <summary>The longest request duration. Proxied member metrics are excluded, because their latency depends on the member.</summary>
     public TimeSpan Slowest { get; private set; }
 
     public async Task RunAsync(CancellationToken ended)
@@ -128,7 +128,7 @@ internal sealed class Scrapers(int port, int seed, Journal journal) : IDisposabl
         }
     }
 
-    // What a member that is down answers, or one that has just gone, is not judged: only that there is an answer.
+    // The member may be down or just removed, so any response is accepted.
     private async Task MemberAsync()
     {
         using var targets = JsonDocument.Parse(await _http.GetStringAsync("/sd/etcd"));
@@ -147,13 +147,13 @@ internal sealed class Scrapers(int port, int seed, Journal journal) : IDisposabl
         }
         catch (Exception e) when (e is HttpRequestException or IOException)
         {
-            // the member ended amid its answer: the exporter can only break off, too
+            // The member exited during its response, so the exporter had to abort its own response.
         }
     }
 
     private async Task AbortedAsync()
     {
-        using var connection = new TcpClient { LingerState = new LingerOption(true, 0) }; // a reset, not an orderly end
+        using var connection = new TcpClient { LingerState = new LingerOption(true, 0) }; // Close with a TCP reset.
         await connection.ConnectAsync(IPAddress.Loopback, port);
         await connection.GetStream().WriteAsync("GET /metrics HTTP/1.1\r\nHost: x\r\n\r\n"u8.ToArray());
         await connection.GetStream().ReadExactlyAsync(new byte[_random.Next(1, 4000)]);
@@ -171,7 +171,7 @@ internal sealed class Scrapers(int port, int seed, Journal journal) : IDisposabl
         }
         catch (IOException)
         {
-            // the exporter has had enough
+            // The exporter closed the connection.
         }
     }
 }

@@ -2,34 +2,36 @@ using EtcdProbeExporter.Harness;
 
 namespace EtcdProbeExporter.Soak;
 
-/// <summary>One cluster that the exporter watches: real members, or none that would ever answer.</summary>
+/// <summary>A cluster that the exporter monitors. It has either real members or endpoints that never respond.</summary>
 internal sealed class SoakCluster(string name, EtcdCluster? etcd, string settings)
 {
     public string Name => name;
 
-    /// <summary>Null where no endpoint ever serves.</summary>
+    /// <summary>The etcd cluster, or null if the endpoints never respond.</summary>
     public EtcdCluster? Etcd => etcd;
 
-    /// <summary>As the configuration names them.</summary>
+    /// <summary>The endpoints listed in the configuration.</summary>
     public required IReadOnlyList<string> Endpoints { get; init; }
 
-    /// <summary>All that are probed, those that discovery adds included.</summary>
+    /// <summary>All probed endpoints, including discovered ones.</summary>
     public IReadOnlyList<string> Probed { get; init; } = [];
 
-    /// <summary>What lets etcdctl in.</summary>
+    /// <summary>The arguments that etcdctl needs to authenticate.</summary>
     public IReadOnlyList<string> Login { get; init; } = [];
 
-    /// <summary>In front of the last member.</summary>
+    /// <summary>The relay in front of the last member, or null if there is none.</summary>
     public Relay? Relay { get; init; }
 
     public ConfigurationFile? Password { get; init; }
 
     public ClientFiles? Files { get; init; }
 
-    /// <summary>Whether etcd's JSON gateway tells who leads: it stands behind TLS as all else.</summary>
+    /// <summary>
+    /// Whether the cluster has multiple members and its leader can be queried. With TLS, the JSON gateway also requires a certificate.
+    /// </summary>
     public bool TellsLeader => etcd is { Members.Count: > 1 } && Files is null;
 
-    /// <summary>Its part of the configuration file.</summary>
+    /// <summary>The entry for this cluster in the configuration file.</summary>
     public string Yaml => $$"""
           - name: {{name}}
             endpoints: [{{string.Join(", ", Endpoints)}}]

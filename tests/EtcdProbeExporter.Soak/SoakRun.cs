@@ -4,12 +4,14 @@ using EtcdProbeExporter.Tests;
 
 namespace EtcdProbeExporter.Soak;
 
-/// <summary>One run: clusters, one exporter that watches them all, faults and reloads and requests at random, and a verdict.</summary>
+/// <summary>
+/// Runs one soak test. It starts the clusters and one exporter, applies random faults, reloads and requests, and prints a report.
+/// </summary>
 internal static class SoakRun
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(90);
 
-    /// <summary>Whether all was well.</summary>
+    /// <summary>Runs the soak test and returns whether it passed.</summary>
     public static async Task<bool> RunAsync(TimeSpan duration, int seed, CancellationToken interrupted)
     {
         var journal = new Journal();

@@ -1,6 +1,6 @@
 namespace EtcdProbeExporter.Soak;
 
-/// <summary>Values over time. Its slope is that of the second half: what is still growing then is not warming up.</summary>
+/// <summary>A time series whose slope is computed over the second half of the samples, which excludes growth during warm-up.</summary>
 internal sealed class Trend
 {
     private readonly List<(TimeSpan At, double Value)> _samples = [];
@@ -15,7 +15,10 @@ internal sealed class Trend
 
     public void Add(TimeSpan at, double value) => _samples.Add((at, value));
 
-    /// <summary>Least-squares slope per hour of the second half, and its standard error; null of fewer than three samples.</summary>
+    /// <summary>
+    /// Returns the least-squares slope per hour over the second half and its standard error, or null if that half has fewer than three
+    /// samples.
+    /// </summary>
     public (double PerHour, double Error)? Slope()
     {
         var half = _samples[(_samples.Count / 2)..];

@@ -3,16 +3,16 @@ using EtcdProbeExporter.Harness;
 
 namespace EtcdProbeExporter.Soak;
 
-/// <summary>The table at the end: what was looked at, what came out, and whether that is right.</summary>
+/// <summary>The final report of a soak test, with one row for each measurement and whether it passed.</summary>
 internal sealed class Verdict
 {
     private readonly List<(string What, string Value, bool? Right)> _rows = [];
 
     public bool IsRight => _rows.TrueForAll(r => r.Right != false);
 
-    /// <param name="what">What was looked at.</param>
-    /// <param name="value">What came out.</param>
-    /// <param name="right">Null where nothing is demanded.</param>
+    /// <param name="what">The name of the measurement.</param>
+    /// <param name="value">The measured value.</param>
+    /// <param name="right">Whether the check passed, or null for an informational row.</param>
     public void Add(string what, string value, bool? right = null) => _rows.Add((what, value, right));
 
     public void AddProcess(ProcessSamples samples, TimeSpan duration)

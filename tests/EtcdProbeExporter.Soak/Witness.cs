@@ -4,7 +4,8 @@ using EtcdProbeExporter.Tests.Metrics;
 namespace EtcdProbeExporter.Soak;
 
 /// <summary>
-/// Scrapes twice a second with a strict reader and remembers verdicts and changes of state: what was wrong for a moment must not escape.
+/// Scrapes the exporter twice a second with a strict parser and records split-brain states and endpoint state changes, so that brief
+/// misclassifications are detected.
 /// </summary>
 internal sealed class Witness : IAsyncDisposable
 {
@@ -28,21 +29,23 @@ internal sealed class Witness : IAsyncDisposable
         _watching = WatchAsync();
     }
 
-    /// <summary>How many scrapes were seen.</summary>
+    /// <summary>The number of completed scrapes.</summary>
     public int Scrapes => Read(() => _scrapes);
 
-    /// <summary>How often each split-brain verdict was seen, of any cluster.</summary>
+    /// <summary>The number of times each split-brain state was observed, across all clusters.</summary>
     public IReadOnlyDictionary<string, int> Verdicts => Read(() => new Dictionary<string, int>(_verdicts));
 
-    /// <summary>Changes of state per cluster and endpoint.</summary>
+    /// <summary>The number of state changes per cluster and endpoint.</summary>
     public IReadOnlyDictionary<string, int> Changes => Read(() => new Dictionary<string, int>(_changes));
 
     public static Witness Start(ExporterProcess exporter, Journal journal) => new(exporter, journal);
 
-    /// <summary>Whether every endpoint of the cluster is healthy in a scrape that was begun from now on, before the deadline.</summary>
+    /// <summary>
+    /// Waits until a scrape that starts after this call shows every endpoint of the cluster as healthy. Returns false on timeout.
+    /// </summary>
     public async Task<bool> IsHealthyAsync(SoakCluster cluster, TimeSpan deadline)
     {
-        var from = Scrapes + 2; // the one under way began earlier
+        var from = Scrapes + 2; // The scrape in progress started before this call.
         try
         {
             await Condition.EventuallyAsync(
@@ -57,7 +60,7 @@ internal sealed class Witness : IAsyncDisposable
         }
     }
 
-    /// <summary>What of the cluster is not well.</summary>
+    /// <summary>Describes the latest endpoint states and writability of the cluster.</summary>
     public string Describe(SoakCluster cluster) => Read(() => _newest) is not { } scrape ? "no scrape"
         : string.Join(", ", States(scrape, cluster).DefaultIfEmpty("not in the scrape"))
             + $"; writable {scrape.Value("etcd_probe_cluster_writable", ("etcd_cluster", cluster.Name))}";
@@ -96,7 +99,7 @@ internal sealed class Witness : IAsyncDisposable
         }
         catch (OperationCanceledException)
         {
-            // the run is over
+            // The run has ended.
         }
     }
 
@@ -115,7 +118,7 @@ internal sealed class Witness : IAsyncDisposable
                 }
             }
 
-            // A reload that drops the cluster takes this counter along: the last scrape alone would not do.
+            // A reload that removes the cluster also removes this counter, so checking only the last scrape is not enough.
             foreach (var violation in scrape.Samples("etcd_probe_consistency_violations_total").Where(s => s.Value > 0))
             {
                 Accuse($"{violation.Labels["etcd_cluster"]}: exporter reported a consistency violation: {violation.Labels["kind"]}");

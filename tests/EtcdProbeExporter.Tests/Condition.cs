@@ -4,7 +4,7 @@ namespace EtcdProbeExporter.Tests;
 
 internal static class Condition
 {
-    /// <summary>Waits until something holds that other threads bring about; fails the test when it does not within ten seconds.</summary>
+    /// <summary>Waits for a condition that another thread makes true. Throws if it is still false after 10 seconds.</summary>
     public static async Task EventuallyAsync(Func<bool> holds, string what)
     {
         var waited = Stopwatch.StartNew();
@@ -12,7 +12,7 @@ internal static class Condition
         {
             if (waited.Elapsed > TimeSpan.FromSeconds(10))
             {
-                throw new TimeoutException($"did not happen within 10 s: {what}");
+                throw new TimeoutException($"Condition not met within 10 s: {what}");
             }
 
             await Task.Delay(5);

@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace EtcdProbeExporter.Tests;
 
-/// <summary>A reader who follows a link arrives, and finds every page.</summary>
+/// <summary>Checks that the documentation has no broken links and no unreachable pages.</summary>
 public sealed class DocumentsTests
 {
     private static readonly string Readme = Path.Combine(Repository.Root, "README.md");
@@ -47,7 +47,7 @@ public sealed class DocumentsTests
             : Pages.TryGetValue(link.File, out var text)
                 && Regex.Matches(text, "^#+ (.+)$", RegexOptions.Multiline).Any(m => Anchor(m.Groups[1].Value) == link.Heading);
 
-    /// <summary>As GitHub makes it of a heading.</summary>
+    /// <summary>Returns the anchor that GitHub generates for a heading.</summary>
     private static string Anchor(string heading) => string.Concat(
         heading.Where(c => char.IsLetterOrDigit(c) || c is ' ' or '-' or '_').Select(c => c == ' ' ? '-' : char.ToLowerInvariant(c)));
 

@@ -12,8 +12,8 @@ using EtcdProbeExporter.Views;
 namespace EtcdProbeExporter.Tests;
 
 /// <summary>
-/// The same rounds give the same bytes on every surface, from the judge to the text: a change that is to change nothing for users leaves
-/// the files in <c>FixedRounds</c> alone. UPDATE_REFERENCE=1 writes them anew, and their diff is what users will see.
+/// Runs fixed scenarios from evaluation to rendering and compares each output format byte for byte with the files in <c>Snapshots</c>. A
+/// refactoring must not change these files. Set UPDATE_REFERENCE=1 to regenerate them; the diff shows what changes for users.
 /// </summary>
 public sealed class FixedRoundsTests
 {
@@ -61,7 +61,7 @@ public sealed class FixedRoundsTests
         return page[page.IndexOf("<main", StringComparison.Ordinal)..page.IndexOf("<footer>", StringComparison.Ordinal)];
     }
 
-    /// <summary>Three members, of which the first has the fault from second 20 to second 50.</summary>
+    /// <summary>Simulates three members. The first one has the fault from second 20 to second 50.</summary>
     private static (Round Round, ProductMetrics Metrics) Watch(string fault, int until)
     {
         SimulatedEndpoint[] members = [new(1, fault, 20, 50), new(2, "", 0, 0), new(3, "", 0, 0)];

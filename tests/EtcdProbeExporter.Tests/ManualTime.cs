@@ -1,8 +1,8 @@
 namespace EtcdProbeExporter.Tests;
 
 /// <summary>
-/// A clock that moves only when told to. Timers fire on the thread that moves it, in the order in which they are due; each once, until it
-/// is set again, so that a test sees when a loop with a periodic timer is at its end.
+/// A clock that advances only when a test advances it. Timers fire on the calling thread in order of their due time. The period is ignored,
+/// so a timer fires once until it is rescheduled. This lets a test detect when a timer loop has finished an iteration.
 /// </summary>
 internal sealed class ManualTime : TimeProvider
 {
@@ -23,7 +23,8 @@ internal sealed class ManualTime : TimeProvider
     }
 
     /// <summary>
-    /// As of a machine that has run for a day: of far larger numbers <see cref="TimeProvider.GetElapsedTime(long)"/> loses some ticks.
+    /// Returns the timestamp of a machine that has been up for about a day. With much larger values,
+    /// <see cref="TimeProvider.GetElapsedTime(long)"/> loses precision.
     /// </summary>
     public override long GetTimestamp() => (GetUtcNow() - Started).Ticks;
 
@@ -34,7 +35,9 @@ internal sealed class ManualTime : TimeProvider
         return timer;
     }
 
-    /// <summary>How many timers wait. A test awaits that the code under test sleeps before it moves the clock.</summary>
+    /// <summary>
+    /// The number of pending timers. Tests use it to wait until the code under test is idle before they advance the clock.
+    /// </summary>
     public int Waiting
     {
         get
@@ -46,7 +49,9 @@ internal sealed class ManualTime : TimeProvider
         }
     }
 
-    /// <summary>Moves the clock at once, as a process sees it that gets no processor: what became due meanwhile wakes at the end.</summary>
+    /// <summary>
+    /// Advances the clock in one step, as a process that gets no CPU time sees it. Timers that became due fire late, at the new time.
+    /// </summary>
     public void WakeLate(TimeSpan by)
     {
         lock (_lock)

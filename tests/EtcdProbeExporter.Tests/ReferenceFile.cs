@@ -1,9 +1,9 @@
 namespace EtcdProbeExporter.Tests;
 
-/// <summary>A file of the repository that is made from the program's own tables.</summary>
+/// <summary>Checks files in the repository that are generated from the exporter's code.</summary>
 internal static class ReferenceFile
 {
-    /// <summary>Fails where the file says something else; UPDATE_REFERENCE=1 writes it anew.</summary>
+    /// <summary>Asserts that the file has the given content. With UPDATE_REFERENCE=1, the file is regenerated first.</summary>
     public static void ShouldBe(string path, string content)
     {
         var file = Path.Combine(Repository.Root, path);
@@ -12,6 +12,6 @@ internal static class ReferenceFile
             File.WriteAllText(file, content);
         }
 
-        File.ReadAllText(file).Should().Be(content, "UPDATE_REFERENCE=1 writes it anew");
+        File.ReadAllText(file).Should().Be(content, "the file is generated (UPDATE_REFERENCE=1 regenerates it)");
     }
 }

@@ -3,7 +3,8 @@ namespace EtcdProbeExporter.Tests;
 internal static class Repository
 {
     /// <summary>
-    /// The folder that holds the solution. Not by the compiler's file path: a deterministic build writes that as <c>/_/</c>.
+    /// The directory that contains the solution file. The compiler's source path cannot be used, because deterministic builds map it to
+    /// <c>/_/</c>.
     /// </summary>
     public static string Root { get; } = FindRoot();
 
@@ -12,7 +13,7 @@ internal static class Repository
         var folder = AppContext.BaseDirectory;
         while (!File.Exists(Path.Combine(folder, "EtcdProbeExporter.sln")))
         {
-            folder = Path.GetDirectoryName(folder) ?? throw new InvalidOperationException("the tests do not lie within the repository");
+            folder = Path.GetDirectoryName(folder) ?? throw new InvalidOperationException("the tests must run inside the repository");
         }
 
         return folder;

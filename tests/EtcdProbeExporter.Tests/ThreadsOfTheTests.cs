@@ -3,7 +3,8 @@ using System.Runtime.CompilerServices;
 namespace EtcdProbeExporter.Tests;
 
 /// <summary>
-/// Some tests block their thread, which the program never does: with one thread for a core, they would let the deadlines of others pass.
+/// Raises the minimum thread pool size. Unlike the exporter, some tests block their thread. With one thread per core, they would make other
+/// tests time out.
 /// </summary>
 internal static class ThreadsOfTheTests
 {

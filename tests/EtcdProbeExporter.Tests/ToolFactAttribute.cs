@@ -1,8 +1,8 @@
 namespace EtcdProbeExporter.Tests;
 
 /// <summary>
-/// A test that runs a real program: skipped at a desk that lacks it; on CI (<c>CI=true</c>) it runs and so fails, because a test that
-/// never ran proves nothing.
+/// Marks a test that runs an external tool. If the tool is missing, the test is skipped locally. In CI (<c>CI=true</c>) it runs and fails,
+/// so that it cannot be skipped unnoticed.
 /// </summary>
 [AttributeUsage(AttributeTargets.Method)]
 public sealed class ToolFactAttribute : FactAttribute
@@ -17,7 +17,7 @@ public sealed class ToolFactAttribute : FactAttribute
         }
     }
 
-    /// <returns>The tools to skip for; none on CI.</returns>
+    /// <returns>The missing tools, or an empty list in CI.</returns>
     internal static IReadOnlyList<string> MissingTools(IEnumerable<string> tools, string path, bool isCi)
     {
         var folders = path.Split(Path.PathSeparator, StringSplitOptions.RemoveEmptyEntries);

@@ -3,8 +3,8 @@ using EtcdProbeExporter.Rules;
 namespace EtcdProbeExporter.Tests.Deploy;
 
 /// <summary>
-/// Neither kustomize nor helm reads files beside its own folder, so rules and dashboards stand there once more; UPDATE_REFERENCE=1 writes
-/// them anew.
+/// Checks the copies of the rules and dashboards under deploy/. The copies exist because kustomize and Helm cannot read files outside their
+/// own directories. Set UPDATE_REFERENCE=1 to regenerate them.
 /// </summary>
 public sealed class CopiesReferenceTests
 {

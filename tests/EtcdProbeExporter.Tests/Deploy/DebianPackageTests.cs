@@ -4,7 +4,7 @@ using EtcdProbeExporter.Tests.Settings;
 
 namespace EtcdProbeExporter.Tests.Deploy;
 
-/// <summary>What the Debian package puts into /etc.</summary>
+/// <summary>Checks the sample configuration that the Debian package installs in /etc.</summary>
 public sealed partial class DebianPackageTests
 {
     private static readonly string Sample = File.ReadAllText(Path.Combine(Repository.Root, "deploy/debian/clusters.yml"));
@@ -21,11 +21,13 @@ public sealed partial class DebianPackageTests
         cluster.Probe.Should().Be(new ProbeConfiguration());
     }
 
-    /// <summary>Else the service would write to whatever listens on the machine that it is installed on.</summary>
+    /// <summary>A valid sample would make the service write to any etcd that happens to listen on the host.</summary>
     [Fact]
     public void The_sample_as_it_is_installed_names_no_endpoints() => Loading.Load(yaml: Sample).IsValid.Should().BeFalse();
 
-    /// <summary>Of settings, which are indented by twos; text is by one or three.</summary>
+    /// <summary>
+    /// Matches the # of a commented-out setting, which is followed by an even number of spaces. Prose comments have one or three spaces.
+    /// </summary>
     [GeneratedRegex("^#(?=(?:  )*[\\w-])", RegexOptions.Multiline)]
     private static partial Regex Marks();
 }

@@ -4,7 +4,7 @@ using YamlDotNet.RepresentationModel;
 
 namespace EtcdProbeExporter.Tests.Deploy;
 
-/// <summary>What ships beside the program names files, flags and paths of it: they must exist.</summary>
+/// <summary>Checks that the files, flags and paths referenced by the deployment files and their documentation exist.</summary>
 public sealed class DeployTests
 {
     private static readonly string Folder = Path.Combine(Repository.Root, "deploy");
@@ -30,13 +30,13 @@ public sealed class DeployTests
     public void Every_manifest_is_yaml()
     {
         var files = Directory.GetFiles(Folder, "*.y*ml", SearchOption.AllDirectories)
-            .Where(f => !f.Contains("/templates/", StringComparison.Ordinal)).ToList(); // helm makes yaml of those
+            .Where(f => !f.Contains("/templates/", StringComparison.Ordinal)).ToList(); // Helm templates are not YAML until rendered.
 
         files.Should().HaveCountGreaterThan(5);
         files.Should().AllSatisfy(f => Load(f).Documents.Should().NotBeEmpty(f));
     }
 
-    /// <summary>Who follows the page has the image that the manifests ask for.</summary>
+    /// <summary>A user who follows the documentation must end up with the image that the manifests reference.</summary>
     [Fact]
     public void The_image_that_is_built_for_Kubernetes_is_the_one_that_runs_there()
     {
@@ -58,8 +58,10 @@ public sealed class DeployTests
             .Select(m => Path.Combine(Repository.Root, m.Value)).Should().NotBeEmpty()
             .And.OnlyContain(path => File.Exists(path) || Directory.Exists(path));
 
-    /// <summary>The mixin of etcd, and whoever ships it, takes every job of this form for etcd itself
-    /// (contrib/mixin/config.libsonnet).</summary>
+    /// <summary>
+    /// The etcd mixin, and any project that bundles it, treats every job whose name contains "etcd" as etcd itself
+    /// (contrib/mixin/config.libsonnet).
+    /// </summary>
     [Theory]
     [InlineData("README.md")]
     [InlineData("docs/prometheus.md")]
@@ -76,7 +78,7 @@ public sealed class DeployTests
         jobs.Should().NotBeEmpty().And.NotContain(j => Regex.IsMatch(j, "^.*etcd.*$"));
     }
 
-    /// <summary>Else who follows README has changes that are not his.</summary>
+    /// <summary>Following the README must not leave untracked files in the clone.</summary>
     [Fact]
     public void What_the_pages_have_people_make_in_their_clone_is_ignored_by_git()
     {

@@ -3,24 +3,24 @@ using System.Text.Json.Nodes;
 
 namespace EtcdProbeExporter.Tests.Deploy;
 
-/// <summary>The real helm, without a cluster: what it makes of the chart.</summary>
+/// <summary>Renders the chart with the real helm binary. No cluster is needed.</summary>
 internal static class Helm
 {
     public static readonly string Chart = Path.Combine(Repository.Root, "deploy/helm/etcd-probe-exporter");
 
-    /// <summary>As eng/install-test-tools.sh leaves it; no distribution has it.</summary>
+    /// <summary>The path where eng/install-test-tools.sh installs helm, which no distribution packages.</summary>
     private static readonly string Installed = Path.Combine(Repository.Root, "artifacts/helm/helm");
 
     private static readonly string? Program = File.Exists(Installed) ? Installed
         : ToolFactAttribute.MissingTools(["helm"], Environment.GetEnvironmentVariable("PATH") ?? "", isCi: false).Count == 0 ? "helm"
         : null;
 
-    /// <summary>Why it cannot be used here, or null.</summary>
-    public static string? Missing => Program is null ? "no helm: ./eng/install-test-tools.sh" : null;
+    /// <summary>The reason to skip tests that need helm, or null if helm is available.</summary>
+    public static string? Missing => Program is null ? "needs helm: run ./eng/install-test-tools.sh" : null;
 
-    /// <summary>The objects of an installation.</summary>
-    /// <param name="space">Its namespace.</param>
-    /// <param name="values">As <c>--set</c> takes them.</param>
+    /// <summary>Returns the objects that an installation creates.</summary>
+    /// <param name="space">The namespace of the release.</param>
+    /// <param name="values">The values, in <c>--set</c> syntax.</param>
     public static IReadOnlyList<JsonNode> Template(string space, params string[] values)
     {
         var (code, output, errors) = Try(

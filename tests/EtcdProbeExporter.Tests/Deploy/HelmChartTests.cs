@@ -5,12 +5,12 @@ using EtcdProbeExporter.Tests.Settings;
 
 namespace EtcdProbeExporter.Tests.Deploy;
 
-/// <summary>Who installs with helm gets what <c>kubectl apply -k</c> gives, and can say the rest.</summary>
+/// <summary>Checks that the Helm chart produces the same objects as <c>kubectl apply -k</c> and that its other values work.</summary>
 public sealed class HelmChartTests
 {
     private const string Endpoints = "etcd.endpoints={https://10.90.4.97:2379,https://10.90.4.98:2379,https://10.90.4.99:2379}";
 
-    /// <summary>Each folder of deploy/kubernetes, and the values that stand for it.</summary>
+    /// <summary>Maps each overlay in deploy/kubernetes to the equivalent namespace and chart values.</summary>
     private static readonly Dictionary<string, (string Namespace, string[] Values)> Ways = new()
     {
         ["sidecar"] = ("kube-system", ["etcd.distribution=kubeadm-sidecar"]),
@@ -20,7 +20,7 @@ public sealed class HelmChartTests
         ["deployment"] = ("monitoring", [Endpoints, "etcd.existingSecret=etcd-client"]),
     };
 
-    /// <summary>Helm's own, which a kustomization has no use for.</summary>
+    /// <summary>The labels that only the Helm chart sets.</summary>
     private static readonly string[] LabelsOfHelm =
         ["app.kubernetes.io/instance", "app.kubernetes.io/version", "app.kubernetes.io/managed-by", "helm.sh/chart"];
 
@@ -37,7 +37,7 @@ public sealed class HelmChartTests
             foreach (var (identity, expected) in kustomization)
             {
                 JsonNode.DeepEquals(chart[identity], expected).Should()
-                    .BeTrue("{0}, {1}: the chart has\n{2}\nand the kustomization\n{3}", name, identity, chart[identity], expected);
+                    .BeTrue("{0}, {1}: the chart has\n{2}\nbut the kustomization has\n{3}", name, identity, chart[identity], expected);
             }
         }
     }
@@ -70,7 +70,7 @@ public sealed class HelmChartTests
         objects.Should().OnlyContain(o => $"{o["metadata"]!["namespace"]}" == "observability");
         var pod = objects.Single(o => $"{o["kind"]}" == "Deployment")["spec"]!["template"]!;
         $"{pod.Exporter()["image"]}".Should().Be("registry.example.com/etcd-probe-exporter:1.2.3");
-        pod["spec"]!["volumes"].Items().Select(v => $"{v["configMap"]?["name"]}").Should().Equal("probe"); // no secret was named
+        pod["spec"]!["volumes"].Items().Select(v => $"{v["configMap"]?["name"]}").Should().Equal("probe"); // No Secret was specified.
         $"{objects.Single(o => $"{o["kind"]}" == "ScrapeConfig")["spec"]!["httpSDConfigs"]![0]!["url"]}".Should()
             .Be("http://probe.observability.svc:10379/sd/etcd");
     }
@@ -116,14 +116,14 @@ public sealed class HelmChartTests
         });
     }
 
-    /// <summary>A value that the schema does not know is refused: even the chart's own.</summary>
+    /// <summary>Helm rejects any value that is missing from the schema, including the chart's own defaults.</summary>
     [Fact]
     public void The_schema_knows_every_value()
     {
         var values = Yaml.Objects(File.ReadAllText(Path.Combine(Helm.Chart, "values.yaml"))).Single().AsObject();
         var schema = JsonNode.Parse(File.ReadAllText(Path.Combine(Helm.Chart, "values.schema.json")))!["properties"]!.AsObject();
 
-        schema.Select(p => p.Key).Should().BeEquivalentTo(values.Select(v => v.Key).Append("global")); // which helm itself adds
+        schema.Select(p => p.Key).Should().BeEquivalentTo(values.Select(v => v.Key).Append("global")); // Helm adds "global".
     }
 
     [Fact]
@@ -141,7 +141,7 @@ public sealed class HelmChartTests
 
     private static string Identity(JsonNode o) => $"{o["kind"]} {o["metadata"]!["namespace"]}/{o["metadata"]!["name"]}";
 
-    /// <summary>Without what helm adds, and with the configuration and the dashboards as what they say.</summary>
+    /// <summary>Removes the Helm-specific labels and parses the ConfigMap data, so that formatting differences are ignored.</summary>
     private static JsonNode Compared(JsonNode manifest)
     {
         var copy = manifest.DeepClone();
@@ -155,16 +155,17 @@ public sealed class HelmChartTests
 
         if ($"{copy["kind"]}" == "ScrapeConfig")
         {
-            copy["metadata"]!["name"] = "members"; // one namespace may have several releases of the chart
+            copy["metadata"]!["name"] = "members"; // The chart's name differs because a namespace can contain several releases.
         }
 
-        // There it stands on whatever the operator's component finds; it means something on the operator's own objects alone.
+        // The kustomizations put the release label on every object in the operator component, but it matters only on Prometheus Operator
+        // objects.
         if (!$"{copy["apiVersion"]}".StartsWith("monitoring.coreos.com/", StringComparison.Ordinal))
         {
             (copy["metadata"]!["labels"] as JsonObject)?.Remove("release");
         }
 
-        // A ConfigMap is found by its name, whatever its labels, except for those of Grafana.
+        // ConfigMaps are referenced by name. Their labels matter only for Grafana dashboard discovery.
         if ($"{copy["kind"]}" == "ConfigMap")
         {
             (copy["metadata"]!["labels"] as JsonObject)?.Remove("app.kubernetes.io/name");

@@ -1,6 +1,8 @@
 namespace EtcdProbeExporter.Tests.Deploy;
 
-/// <summary>A test that needs helm, and kubectl, with whose output it compares: like <see cref="ToolFactAttribute"/>.</summary>
+/// <summary>
+/// Marks a test that needs helm, and kubectl to compare its output with. It is skipped like <see cref="ToolFactAttribute"/>.
+/// </summary>
 [AttributeUsage(AttributeTargets.Method)]
 public sealed class HelmFactAttribute : FactAttribute
 {

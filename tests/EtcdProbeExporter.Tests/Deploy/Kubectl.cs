@@ -4,15 +4,15 @@ using System.Text.Json.Nodes;
 
 namespace EtcdProbeExporter.Tests.Deploy;
 
-/// <summary>The real kubectl, without a cluster: what it makes of the files in deploy/kubernetes.</summary>
+/// <summary>Renders the files in deploy/kubernetes with the real kubectl binary. No cluster is needed.</summary>
 internal static class Kubectl
 {
-    /// <summary>The first whose kustomize knows replacements (4.2).</summary>
+    /// <summary>The first minor version whose built-in kustomize (4.2) supports replacements.</summary>
     private const int OldestMinor = 22;
 
     private static readonly Lazy<string?> Lack = new(FindLack);
 
-    /// <summary>Why it cannot be used here, or null.</summary>
+    /// <summary>The reason to skip tests that need kubectl, or null if a supported version is available.</summary>
     public static string? Missing => Lack.Value;
 
     public static IReadOnlyList<JsonNode> Kustomize(string folder) => Yaml.Objects(Run("kustomize", folder));
@@ -29,7 +29,7 @@ internal static class Kubectl
 
         var version = JsonNode.Parse(Run("version", "--client", "-o", "json"))!["clientVersion"]!["minor"]!.GetValue<string>();
         var minor = int.Parse(version.TrimEnd('+'), CultureInfo.InvariantCulture);
-        return minor >= OldestMinor ? null : $"needs kubectl 1.{OldestMinor} or newer, this is 1.{minor}";
+        return minor >= OldestMinor ? null : $"needs kubectl 1.{OldestMinor} or later, found 1.{minor}";
     }
 
     private static string Run(params string[] arguments)

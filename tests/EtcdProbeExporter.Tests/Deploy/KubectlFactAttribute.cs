@@ -1,6 +1,6 @@
 namespace EtcdProbeExporter.Tests.Deploy;
 
-/// <summary>A test that needs kubectl: like <see cref="ToolFactAttribute"/>, but an old one is none.</summary>
+/// <summary>Marks a test that needs kubectl. Unlike <see cref="ToolFactAttribute"/>, it also treats an old version as missing.</summary>
 [AttributeUsage(AttributeTargets.Method)]
 public sealed class KubectlFactAttribute : FactAttribute
 {

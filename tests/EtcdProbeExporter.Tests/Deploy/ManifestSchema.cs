@@ -4,8 +4,8 @@ using System.Text.Json.Nodes;
 namespace EtcdProbeExporter.Tests.Deploy;
 
 /// <summary>
-/// What the cluster would refuse: kinds and fields that it does not know, values of another type, fields that are missing. The schema is
-/// made by eng/manifest-schema.sh, which says what its signs mean.
+/// Finds errors that the Kubernetes API server would reject: unknown kinds, unknown or missing fields, and values of the wrong type.
+/// eng/manifest-schema.sh generates the schema and documents its notation.
 /// </summary>
 internal static class ManifestSchema
 {
@@ -15,7 +15,7 @@ internal static class ManifestSchema
     public static IEnumerable<string> Errors(JsonNode manifest)
     {
         var kind = $"{manifest["apiVersion"]}/{manifest["kind"]}";
-        return Schema["kinds"]![kind] is { } type ? Errors(manifest, type, kind) : [$"{kind} is no kind that is known here"];
+        return Schema["kinds"]![kind] is { } type ? Errors(manifest, type, kind) : [$"{kind} is an unknown kind"];
     }
 
     private static IEnumerable<string> Errors(JsonNode? value, JsonNode type, string path) => (value, type) switch

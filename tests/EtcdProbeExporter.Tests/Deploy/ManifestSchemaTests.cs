@@ -17,7 +17,7 @@ public sealed class ManifestSchemaTests
 
     [Fact]
     public void The_check_finds_an_unknown_kind() =>
-        Errors("apiVersion: v2\nkind: Service").Should().Equal("v2/Service is no kind that is known here");
+        Errors("apiVersion: v2\nkind: Service").Should().Equal("v2/Service is an unknown kind");
 
     private static IEnumerable<string> Errors(string yaml) => ManifestSchema.Errors(Yaml.Objects(yaml).Single());
 }

@@ -3,14 +3,14 @@ using System.Text.Json.Nodes;
 
 namespace EtcdProbeExporter.Tests.Deploy;
 
-/// <summary>One way to run the exporter on Kubernetes: the objects that are applied, and the pods that come of them.</summary>
+/// <summary>A rendered Kubernetes deployment option, with the objects that are applied and the pods that they create.</summary>
 internal sealed record Overlay(string Name, IReadOnlyList<JsonNode> Objects, IReadOnlyList<JsonNode> Pods)
 {
     public const string Sidecar = "sidecar";
 
     public static readonly string Folder = Path.Combine(Repository.Root, "deploy/kubernetes");
 
-    /// <summary>In the order of docs/kubernetes.md.</summary>
+    /// <summary>The overlay names, in the order of docs/kubernetes.md.</summary>
     public static readonly string[] Names = [Sidecar, "daemonset", "k3s", "rke2", "deployment"];
 
     private static readonly ConcurrentDictionary<string, Overlay> Shipped = new(StringComparer.Ordinal);
@@ -19,7 +19,9 @@ internal sealed record Overlay(string Name, IReadOnlyList<JsonNode> Objects, IRe
 
     public static Overlay Get(string name) => Shipped.GetOrAdd(name, _ => Render(Folder, name));
 
-    /// <summary>As <c>kubectl apply -k</c> and, for the sidecar, <c>kubeadm --patches</c> do it.</summary>
+    /// <summary>
+    /// Renders an overlay as <c>kubectl apply -k</c> does. For the sidecar, it also applies the patch as <c>kubeadm --patches</c> does.
+    /// </summary>
     public static Overlay Render(string folder, string name)
     {
         var objects = Kubectl.Kustomize(Path.Combine(folder, name));
@@ -32,12 +34,12 @@ internal sealed record Overlay(string Name, IReadOnlyList<JsonNode> Objects, IRe
 
     public JsonNode One(string kind) => Objects.Single(o => $"{o["kind"]}" == kind);
 
-    /// <summary>Both are given, and every pair of the one is in the other.</summary>
+    /// <summary>Returns whether the selector is not empty and all of its key-value pairs are in the labels.</summary>
     public static bool Selects(JsonNode? selector, JsonNode? labels) =>
         selector is JsonObject { Count: > 0 } wanted && wanted.All(pair => $"{labels?[pair.Key]}" == $"{pair.Value}");
 }
 
-/// <summary>The exporter in a pod.</summary>
+/// <summary>Helpers for reading pod manifests.</summary>
 internal static class PodExtensions
 {
     public static JsonNode Exporter(this JsonNode pod) =>

@@ -2,7 +2,9 @@ using System.Text.Json.Nodes;
 
 namespace EtcdProbeExporter.Tests.Deploy;
 
-/// <summary>What nobody says when it is wrong: the cluster takes objects that refer to nothing, and nothing is scraped.</summary>
+/// <summary>
+/// Catches silent errors in the overlays. Kubernetes accepts objects with dangling references, and Prometheus then scrapes nothing.
+/// </summary>
 public sealed class OverlayTests
 {
     [Fact]
@@ -27,14 +29,14 @@ public sealed class OverlayTests
         monitor["endpoints"].Items().Select(e => $"{e["port"]}").Should().Equal($"{port["name"]}");
         Overlay.Selects(service["spec"]!["selector"], pod["metadata"]!["labels"]).Should().BeTrue(overlay.Name);
         pod.Exporter()["ports"].Items().Select(p => $"{p["name"]}").Should().Equal($"{port["targetPort"]}");
-        $"{pod.Exporter()["ports"]![0]!["containerPort"]}".Should().Be("10379", "it is where the exporter listens");
+        $"{pod.Exporter()["ports"]![0]!["containerPort"]}".Should().Be("10379", "the exporter listens on this port");
         foreach (var workload in overlay.Objects.Where(o => o["spec"]?["template"] is not null))
         {
             Overlay.Selects(workload["spec"]!["selector"]!["matchLabels"], pod["metadata"]!["labels"]).Should().BeTrue(overlay.Name);
         }
     });
 
-    /// <summary>Prometheus runs in a namespace of its own, where the name of the Service alone means nothing.</summary>
+    /// <summary>Prometheus runs in a different namespace, where the unqualified Service name does not resolve.</summary>
     [KubectlFact]
     public void The_members_are_asked_for_by_an_address_that_resolves_everywhere() => Overlay.All.Should().AllSatisfy(overlay =>
         DiscoveryUrl(overlay).Should().Be(AddressOf(overlay.One("Service"))));
@@ -53,7 +55,7 @@ public sealed class OverlayTests
             .Should().BeSubsetOf(overlay.Objects.Where(o => $"{o["kind"]}" == "ConfigMap").Select(o => $"{o["metadata"]!["name"]}"));
     });
 
-    /// <summary>A site changes each of these in one place, and it reaches all that needs it.</summary>
+    /// <summary>A user changes each setting in one place, and the change applies to every object that needs it.</summary>
     [KubectlFact]
     public void Release_image_and_namespace_are_each_set_in_one_place()
     {
@@ -89,7 +91,7 @@ public sealed class OverlayTests
         {
             var file = Path.Combine(folder, component, "kustomization.yaml");
             var text = File.ReadAllText(file);
-            text.Split(from).Should().HaveCount(2, "{0} stands there once", from);
+            text.Split(from).Should().HaveCount(2, "{0} must appear exactly once", from);
             File.WriteAllText(file, text.Replace(from, to, StringComparison.Ordinal));
         }
     }

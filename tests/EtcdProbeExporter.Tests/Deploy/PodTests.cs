@@ -5,7 +5,7 @@ using EtcdProbeExporter.Tests.Settings;
 
 namespace EtcdProbeExporter.Tests.Deploy;
 
-/// <summary>The exporter as each overlay starts it: its flags, its configuration, its rights.</summary>
+/// <summary>Checks the flags, configuration and privileges with which each overlay starts the exporter.</summary>
 public sealed class PodTests
 {
     [KubectlFact]
@@ -16,12 +16,13 @@ public sealed class PodTests
         {
             var cluster = Load(name);
 
-            // By an address that all exporters use for this member: under a loopback address the members of all nodes had one name.
+            // All exporters must use the same address for this member. With a loopback address, the members on all nodes would share a
+            // name.
             (cluster.Discover, cluster.Endpoints.Single().ToString()).Should().Be((true, "https://[fd00::1]:2379"), name);
         }
     }
 
-    /// <summary>Their etcd has nothing but gRPC at its client address.</summary>
+    /// <summary>The etcd in these distributions serves only gRPC on its client address.</summary>
     [KubectlFact]
     public void Metrics_of_etcd_in_k3s_and_RKE2_have_a_port_of_their_own() => new[] { "k3s", "rke2" }.Select(Load).Should().AllSatisfy(
         cluster => MetricsUrlTemplate.Resolve(cluster, cluster.Endpoints.Single()).ToString().Should().Be("http://[fd00::1]:2381/metrics"));
@@ -45,17 +46,19 @@ public sealed class PodTests
         context["allowPrivilegeEscalation"]!.GetValue<bool>().Should().BeFalse();
         context["capabilities"]!.ToJsonString().Should().Be("""{"drop":["ALL"]}""");
         $"{pod["spec"]!["securityContext"]!["seccompProfile"]!["type"]}".Should().Be("RuntimeDefault", overlay.Name);
-        // All it may write is what it measures etcd's disk with, in a folder of its own.
+        // The only writable mount is a dedicated directory for the disk probe.
         pod.Exporter()["volumeMounts"].Items().Where(m => m["readOnly"]?.GetValue<bool>() != true)
             .Select(m => $"{m["name"]}/{m["subPath"]} at {m["mountPath"]}").Should()
             .Equal(overlay.Name == Overlay.Sidecar ? ["etcd-data/etcd-probe-exporter at /disk"] : Array.Empty<string>());
-        if (overlay.Name != Overlay.Sidecar) // a static pod has no token
+        if (overlay.Name != Overlay.Sidecar) // Static pods have no service account token.
         {
             pod["spec"]!["automountServiceAccountToken"]!.GetValue<bool>().Should().BeFalse();
         }
     });
 
-    /// <summary>In namespaces of the level "restricted" other pods are refused, and on OpenShift those that choose their user.</summary>
+    /// <summary>
+    /// Namespaces with the "restricted" Pod Security level reject other pods, and OpenShift rejects pods that set their own user.
+    /// </summary>
     [KubectlFact]
     public void The_Deployment_runs_without_root_and_without_the_node()
     {
@@ -67,7 +70,7 @@ public sealed class PodTests
         spec["volumes"].Items().Should().OnlyContain(v => v["configMap"] != null || v["secret"] != null);
     }
 
-    /// <summary>Its periods of throttling would be measured as latency of etcd.</summary>
+    /// <summary>CPU throttling of the exporter would be measured as etcd latency.</summary>
     [KubectlFact]
     public void No_exporter_has_a_limit_of_CPU() => Overlay.All.Select(o => o.Pods.Single().Exporter()["resources"]!["limits"]!).Should()
         .OnlyContain(limits => limits["cpu"] == null && limits["memory"] != null);
@@ -99,7 +102,7 @@ public sealed class PodTests
         return Loading.Load(flags, yaml, files: files.ToDictionary(file => file, _ => Loading.Pem)).Only();
     }
 
-    /// <summary>As kubelet fills it, on a node with IPv6 alone.</summary>
+    /// <summary>Resolves an environment variable as the kubelet does on an IPv6-only node.</summary>
     private static string Variable(JsonNode pod, string name)
     {
         var field = $"{pod.Exporter()["env"].Items().Single(e => $"{e["name"]}" == name)["valueFrom"]!["fieldRef"]!["fieldPath"]}";

@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace EtcdProbeExporter.Tests.Deploy;
 
-/// <summary>Where the exporter is a sidecar, etcd's pod has two containers.</summary>
+/// <summary>When the exporter runs as a sidecar, the etcd pod has two containers, so kubectl commands must specify one.</summary>
 public sealed class RunbookCommandTests
 {
     [Fact]

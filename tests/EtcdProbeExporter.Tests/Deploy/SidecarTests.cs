@@ -2,12 +2,12 @@ using System.Text.RegularExpressions;
 
 namespace EtcdProbeExporter.Tests.Deploy;
 
-/// <summary>The exporter in etcd's own pod must leave etcd as it is, for kubelet and for people.</summary>
+/// <summary>Checks that the sidecar does not change how the kubelet and users interact with the etcd container.</summary>
 public sealed class SidecarTests
 {
     /// <summary>
-    /// Without the annotation <c>kubectl logs</c> and <c>exec</c> take the first container. Kubelet starts them in their order, and pulls
-    /// the image of each before it goes on.
+    /// Without the annotation, <c>kubectl logs</c> and <c>exec</c> use the first container. The kubelet starts containers in order and
+    /// pulls each image before it moves on to the next container.
     /// </summary>
     [KubectlFact]
     public void Etcd_stays_the_container_that_is_meant_and_that_starts_first()
@@ -18,7 +18,7 @@ public sealed class SidecarTests
         $"{pod["metadata"]!["annotations"]!["kubectl.kubernetes.io/default-container"]}".Should().Be("etcd");
     }
 
-    /// <summary>A folder that must exist and does not keeps the whole pod from starting.</summary>
+    /// <summary>A required host directory that is missing would prevent the whole pod from starting.</summary>
     [KubectlFact]
     public void Etcd_starts_also_where_the_exporter_has_no_configuration() =>
         Overlay.Get(Overlay.Sidecar).Pods.Single()["spec"]!["volumes"].Items()

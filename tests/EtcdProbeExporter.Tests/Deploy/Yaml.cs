@@ -5,7 +5,7 @@ using YamlDotNet.RepresentationModel;
 
 namespace EtcdProbeExporter.Tests.Deploy;
 
-/// <summary>Manifests as the cluster gets them: as JSON.</summary>
+/// <summary>Converts YAML manifests to JSON, the form in which the API server receives them.</summary>
 internal static class Yaml
 {
     public static IReadOnlyList<JsonNode> Objects(string text)

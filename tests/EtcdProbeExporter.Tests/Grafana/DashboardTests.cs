@@ -7,8 +7,8 @@ using EtcdProbeExporter.Verdicts;
 namespace EtcdProbeExporter.Tests.Grafana;
 
 /// <summary>
-/// The rules of grafana/dashboard-linter, and some of our own. Where a dashboard shows probes beside etcd's own metrics, which come from
-/// two jobs, its variables offer both.
+/// Checks the dashboards against the rules of grafana/dashboard-linter and some project-specific rules. Probe metrics and etcd's own
+/// metrics come from different jobs, so the variables of a dashboard that shows both must cover both jobs.
 /// </summary>
 public sealed class DashboardTests
 {
@@ -62,7 +62,7 @@ public sealed class DashboardTests
         }
 
         dashboard.Variable("etcd_cluster").GetProperty("definition").GetString().Should()
-            .Contain("etcd_probe_endpoint_configured", "it exists even if nobody answers");
+            .Contain("etcd_probe_endpoint_configured", "this metric exists even if no endpoint responds");
     }
 
     [Theory]
@@ -155,7 +155,7 @@ public sealed class DashboardTests
         used.Should().NotBeEmpty().And.BeSubsetOf(known);
     }
 
-    /// <summary>Whatever state an endpoint can be in has a word and a colour of its own on every timeline of states.</summary>
+    /// <summary>Every state timeline must map each endpoint state to a label and a color.</summary>
     [Theory]
     [InlineData("etcd-cluster.json")]
     [InlineData("etcd-overview.json")]
@@ -176,7 +176,7 @@ public sealed class DashboardTests
             words.Values.Select(w => w.Text).Should().BeEquivalentTo(EnumLabels.All<EndpointState>().Select(s => s.Label()), file);
             words.Should().AllSatisfy(word => expression.Should().MatchRegex($@"\b{word.Key} \* \([^)]*state=""{word.Value.Text}"""));
             words["1"].Should().Be(("healthy", "green"));
-            words.Values.Count(w => w.Colour == "green").Should().Be(1, "nothing else looks healthy");
+            words.Values.Count(w => w.Colour == "green").Should().Be(1, "only the healthy state is green");
         }
 
         (file == "etcd-overview.json" || timelines.Count > 0).Should().BeTrue();

@@ -2,7 +2,7 @@ using System.Text.Json;
 
 namespace EtcdProbeExporter.Tests.Grafana;
 
-/// <summary>The shipped dashboards as they stand in the files.</summary>
+/// <summary>Loads the shipped dashboards from their JSON files.</summary>
 internal static class Dashboards
 {
     public static string Folder { get; } = Path.Combine(Repository.Root, "grafana", "dashboards");
@@ -20,7 +20,7 @@ internal static class Dashboards
 
         public JsonElement Variable(string name) => Variables.Single(v => v.GetProperty("name").GetString() == name);
 
-        /// <summary>Every expression with the title of its panel.</summary>
+        /// <summary>Every query expression, with the title and type of its panel.</summary>
         public IEnumerable<(string Panel, string Type, string Expression)> Queries =>
             Panels.SelectMany(p => p.GetProperty("targets").EnumerateArray()
             .Select(t => (p.GetProperty("title").GetString()!, p.GetProperty("type").GetString()!, t.GetProperty("expr").GetString()!)));

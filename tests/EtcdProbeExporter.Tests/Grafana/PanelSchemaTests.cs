@@ -3,8 +3,8 @@ using System.Text.Json;
 namespace EtcdProbeExporter.Tests.Grafana;
 
 /// <summary>
-/// Every property of every panel is one that Grafana knows, with a value that it takes. Grafana itself ignores what it does not know, and a
-/// misspelt option is a panel that looks different from what was meant. The schema is made by eng/panel-schema.sh.
+/// Checks every panel property and value against Grafana's schema. Grafana ignores unknown properties, so a misspelled option silently
+/// changes how a panel looks. eng/panel-schema.sh generates the schema.
 /// </summary>
 public sealed class PanelSchemaTests
 {
