@@ -6,11 +6,11 @@ using EtcdProbeExporter.Verdicts;
 namespace EtcdProbeExporter.Host;
 
 /// <summary>
-/// Looks once a minute which backups of a cluster there are. They often lie on a network file system, where any call may hang: a look has
-/// a thread of its own, a deadline, and no second one beside it.
+/// Lists a cluster's backup files once a minute. Backups are often on a network file system, where any call can hang. Each listing
+/// therefore runs on its own thread with a timeout, and at most one listing per pattern is in flight.
 /// </summary>
-/// <param name="cluster">Its configuration has the patterns.</param>
-/// <param name="list">What matches one, as <see cref="MatchingFiles.Of"/> does it; may never return.</param>
+/// <param name="cluster">The cluster whose configuration has the backup patterns.</param>
+/// <param name="list">Lists the files that match a pattern, like <see cref="MatchingFiles.Of"/>. It may block indefinitely.</param>
 internal sealed class BackupWatch(ClusterContext cluster, Func<string, IReadOnlyList<ListedFile>> list)
 {
     private static readonly TimeSpan Every = TimeSpan.FromMinutes(1);
@@ -19,11 +19,11 @@ internal sealed class BackupWatch(ClusterContext cluster, Func<string, IReadOnly
     private readonly ConcurrentDictionary<string, BackupState> _states = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<string, Task<IReadOnlyList<ListedFile>>> _hanging = new(StringComparer.Ordinal);
 
-    /// <summary>Of the patterns that were looked at, in the order of the configuration.</summary>
+    /// <summary>The state of each pattern that has been checked, in configuration order.</summary>
     public IReadOnlyList<BackupState> States =>
         [.. cluster.Configuration.Backups.Select(pattern => _states.GetValueOrDefault(pattern)).OfType<BackupState>()];
 
-    /// <summary>Runs until cancelled, or ends at once where there is nothing to look at.</summary>
+    /// <summary>Runs until canceled. Returns immediately if no patterns are configured.</summary>
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         while (cluster.Configuration.Backups.Count > 0)
@@ -33,7 +33,7 @@ internal sealed class BackupWatch(ClusterContext cluster, Func<string, IReadOnly
         }
     }
 
-    /// <summary>Looks once, for no longer than its deadline.</summary>
+    /// <summary>Checks all patterns once, waiting no longer than the timeout.</summary>
     public Task LookAsync(CancellationToken cancellationToken) =>
         Task.WhenAll(cluster.Configuration.Backups.Select(
             async pattern => _states[pattern] = await StateOfAsync(pattern, cancellationToken)));

@@ -11,13 +11,17 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace EtcdProbeExporter.Host;
 
-/// <summary>The verb <c>check</c>: one round of probes against every cluster, printed as a table or as JSON.</summary>
+/// <summary>
+/// Implements the <c>check</c> subcommand, which runs one probe round against every cluster and prints the result as a table or as JSON.
+/// </summary>
 internal static class CheckRound
 {
     private static readonly TimeSpan ExporterPatience = TimeSpan.FromSeconds(3);
 
-    /// <summary>Returns the exit code: 0 healthy, 1 something is wrong (as bad as --fail-on says), 2 when certificate files cannot be
-    /// used.</summary>
+    /// <returns>
+    /// The exit code: 0 if healthy, 1 if a finding reaches the --fail-on level or a requested check fails, or 2 if the credential files or
+    /// the upgrade target are invalid.
+    /// </returns>
     public static async Task<int> RunAsync(LoadedConfiguration loaded, CliEnvironment environment, CancellationToken cancellationToken)
     {
         var configuration = loaded.Configuration;
@@ -31,7 +35,7 @@ internal static class CheckRound
                 return ExitCode.Usage;
             }
 
-            // A watch gets its events over minutes; one round has no use for it.
+            // The watch and lease probes need to run continuously, so a single round omits them.
             var probe = cluster.Probe with { Watch = false, Lease = false, ConnectTimeout = configuration.Check.DialTimeout };
             clusters.Add(ContextOf(cluster with { Probe = probe }, credentials, environment.Time));
         }
@@ -83,11 +87,13 @@ internal static class CheckRound
         return $"waiting for {whom}, {elapsed.TotalSeconds:0.0}s";
     }
 
-    // The name in a client certificate may be a user's, and where auth is off nothing shows it.
+    // A client certificate's common name may identify an etcd user, so with only a certificate it is unknown whether auth is enabled.
     private static bool? HasAuth(ClusterConfiguration cluster) =>
         cluster.Auth is not null ? true : cluster.Tls.CertFile is not null ? null : false;
 
-    /// <summary>Whether something is wrong that is as bad as that; of an upgrade, whether something must be done before it.</summary>
+    /// <summary>
+    /// Returns a failure code if any finding reaches the given level or, for an upgrade check, if any cluster is not ready.
+    /// </summary>
     public static int ExitCodeOf(IReadOnlyList<Round> rounds, FailOn failOn)
     {
         if (rounds.Any(round => round.Upgrade is not null))
@@ -99,7 +105,10 @@ internal static class CheckRound
         return rounds.SelectMany(round => round.Findings).Any(f => f.Level <= worst) ? ExitCode.Failure : ExitCode.Success;
     }
 
-    /// <summary>That it is not known since when is worth a line, and changes no exit code.</summary>
+    /// <summary>
+    /// Fetches the status of a running exporter, which knows when an incident started. A failure prints a warning and does not affect the
+    /// exit code.
+    /// </summary>
     private static async Task<ToldStatus?> WatchedAsync(
         LoadedConfiguration loaded, CliEnvironment environment, CancellationToken cancellationToken)
     {
@@ -110,7 +119,7 @@ internal static class CheckRound
         }
 
         var etcd = loaded.Configuration.Clusters is [var only] ? only.Tls : null;
-        var errors = new ConfigurationErrors(); // none: the files were good just now
+        var errors = new ConfigurationErrors(); // Expected to stay empty, because the files were just validated.
         var client = ExporterCall.ClientOf(check.HttpConfigFile, etcd, environment.ReadFile, errors) with { SpareUser = loaded.TypedUser };
         var (watched, objection) = await ExporterCall.ReadAsync(
             exporter, client, "api/v1/status", StatusJsonContext.Default.ToldStatus, ExporterPatience, cancellationToken);
@@ -128,11 +137,11 @@ internal static class CheckRound
         Credentials = credentials,
         Exporter = BitConverter.ToUInt32(RandomNumberGenerator.GetBytes(sizeof(uint))),
         Time = time,
-        LoggerFactory = NullLoggerFactory.Instance, // the findings report the same events
+        LoggerFactory = NullLoggerFactory.Instance, // The findings report the same events.
         Errors = new InternalErrors(time, NullLogger.Instance),
     };
 
-    /// <returns>And why the data of its members was not compared although that was asked for.</returns>
+    /// <returns>The cluster state, and an error if a requested hash comparison was incomplete.</returns>
     private static async Task<(Round Round, string? Uncompared)> CheckAsync(
         ClusterContext cluster, bool hash, Action<EndpointAddress> ended, CancellationToken cancellationToken)
     {
@@ -144,7 +153,7 @@ internal static class CheckRound
         }
 
         (round, var compared) = await monitor.CheckHashesAsync(cancellationToken);
-        var members = round.View.Voters?.Count(voter => voter.Answers) ?? 0; // learners answer no such question
+        var members = round.View.Voters?.Count(voter => voter.Answers) ?? 0; // Learners do not serve HashKV.
         return (round, compared >= members && members > 0 ? null
             : $"{CheckSettings.Hash.Flag}: cluster {cluster.Name}: only {compared} of {members} members returned a data hash. "
                 + "When authentication is enabled, HashKV requires the root role");

@@ -9,14 +9,22 @@ using EtcdProbeExporter.Verdicts.Consensus;
 namespace EtcdProbeExporter.Host;
 
 /// <summary>
-/// Watches one configured cluster: its probes run by themselves, and once a second all that they know is put together and judged. When
-/// something is strange, all members are asked once more a quarter of a second later, and in every round until it is over.
+/// Connects probing to evaluation for one cluster. The probes (<see cref="ClusterProber"/>) run on their own schedules. Periodically, the
+/// monitor takes a snapshot of their results, evaluates it (<see cref="RoundJudge"/>) and publishes the resulting <see cref="Round"/>.
+/// Scrapes and the status page read that state and never wait for etcd.
 /// </summary>
+/// <remarks>
+/// If an evaluation finds an anomaly, the monitor refreshes the status of all members 250 ms later and evaluates again. It repeats this
+/// after every evaluation until the anomaly is gone.
+/// </remarks>
 internal sealed class ClusterMonitor : IDisposable
 {
     private const int LooksOfCheck = 4;
 
-    /// <summary>Judged at once, hundreds of clusters would hold up all probes; each at its own moment, they take more CPU.</summary>
+    /// <summary>
+    /// The number of points in the interval at which evaluations start. Evaluating hundreds of clusters at once would delay all probes, and
+    /// giving each cluster its own time would use more CPU.
+    /// </summary>
     private const int MomentsOfRounds = 40;
 
     private static readonly TimeSpan SecondLookAfter = TimeSpan.FromMilliseconds(250);
@@ -42,8 +50,10 @@ internal sealed class ClusterMonitor : IDisposable
     private volatile Round? _newest;
     private volatile bool _roundDone;
 
-    /// <param name="complete">Gets every round, one after the other, and returns it with what follows from it.</param>
-    /// <param name="observers">Are told all that happens in probes.</param>
+    /// <param name="complete">
+    /// Called sequentially with each evaluated state. Returns the state with its findings and incident added.
+    /// </param>
+    /// <param name="observers">Receives all probe events.</param>
     public ClusterMonitor(ClusterContext cluster, Func<Round, Round> complete, ProbeObserver? observers = null)
     {
         _cluster = cluster;
@@ -61,10 +71,10 @@ internal sealed class ClusterMonitor : IDisposable
         _backups = new BackupWatch(cluster, MatchingFiles.Of);
         _loops = new LoopGroup(_time);
         _discovery = cluster.Configuration.Discover ? new Discovery(cluster.Configuration) : null;
-        _seen = Judge(); // so that there is one from the first moment
+        _seen = Judge(); // A state must be available before the first probe completes.
     }
 
-    /// <summary>Runs until cancelled.</summary>
+    /// <summary>Runs the probes and evaluations until canceled.</summary>
     public Task RunAsync(CancellationToken cancellationToken)
     {
         var phase = Math.Floor(SlotSchedule.PhaseOf($"{_cluster.Name} round") * MomentsOfRounds) / MomentsOfRounds;
@@ -80,8 +90,8 @@ internal sealed class ClusterMonitor : IDisposable
     }
 
     /// <summary>
-    /// A single round of everything instead of <see cref="RunAsync"/>, with as many further looks at something strange as it takes to tell
-    /// a stale leader from a moment of election.
+    /// Runs one probe round and evaluates it, as an alternative to <see cref="RunAsync"/>. An anomaly is rechecked a few times to
+    /// distinguish a stale leader from an election in progress.
     /// </summary>
     public async Task<Round> CheckAsync(Action<EndpointAddress> ended, CancellationToken cancellationToken)
     {
@@ -106,7 +116,7 @@ internal sealed class ClusterMonitor : IDisposable
             }
         }
 
-        if (_seen.Endpoints.Any(e => e is { WantsLook: true, WantsMetrics: true })) // the metrics have raised a question
+        if (_seen.Endpoints.Any(e => e is { WantsLook: true, WantsMetrics: true })) // The member metrics need a fresh status to confirm.
         {
             await LookAgainAsync(cancellationToken);
         }
@@ -114,8 +124,8 @@ internal sealed class ClusterMonitor : IDisposable
         return Newest;
     }
 
-    /// <summary>Compares the data of all members, once there is a round.</summary>
-    /// <returns>What is known then, and of how many members a hash was had.</returns>
+    /// <summary>Compares the data hashes of all members. Call this after a probe round.</summary>
+    /// <returns>The updated state, and the number of members that returned a hash.</returns>
     public async Task<(Round Round, int Members)> CheckHashesAsync(CancellationToken cancellationToken)
     {
         var members = await CompareHashesAsync(cancellationToken);
@@ -123,7 +133,10 @@ internal sealed class ClusterMonitor : IDisposable
         return (Newest, members);
     }
 
-    /// <summary>What a hang takes a timeout to show began before: members' indexes must have been seen then to show where.</summary>
+    /// <summary>
+    /// Evaluates repeatedly while the probes run. A hang is detected only after a timeout, but locating it requires the members' raft
+    /// indexes from before then.
+    /// </summary>
     private async Task JudgeDuringAsync(Task probing, CancellationToken cancellationToken)
     {
         while (await Task.WhenAny(probing, Task.Delay(SecondLookAfter, _time, cancellationToken)) != probing)
@@ -134,15 +147,17 @@ internal sealed class ClusterMonitor : IDisposable
         await probing;
     }
 
-    /// <summary>One round of every operation is done, well or not. It stays done when a member is discovered later.</summary>
+    /// <summary>
+    /// Whether every operation has completed its first tick, successfully or not. It stays true if a member is discovered later.
+    /// </summary>
     public bool RoundDone => _roundDone;
 
-    /// <summary>The newest round. Where it could not be completed, whoever asks fails as well, instead of getting an old one.</summary>
+    /// <summary>The latest cluster state. Throws if the latest evaluation failed, so that callers never get a stale state.</summary>
     public Round Newest => _newest ?? throw new InvalidOperationException($"the latest evaluation of cluster {_cluster.Name} failed");
 
     public void Dispose() => _prober.Dispose();
 
-    /// <summary>One slot. Not to be called for two at once.</summary>
+    /// <summary>Runs one scheduled evaluation and starts any follow-up requests that it needs. Calls must not overlap.</summary>
     internal async Task RoundAsync(CancellationToken cancellationToken)
     {
         if (_pause.WaitsForTheNext())
@@ -177,7 +192,7 @@ internal sealed class ClusterMonitor : IDisposable
         }
 
         await _cluster.Part(ExporterPart.Discovery, "discovery").RunAsync(_ => DiscoverAsync(round), cancellationToken);
-        if (_judge.WantsAnotherLook || due.Count > 0) // metrics are answered by then
+        if (_judge.WantsAnotherLook || due.Count > 0) // The member metrics should have arrived by the time of the recheck.
         {
             await LookAgainAsync(cancellationToken);
         }
@@ -213,13 +228,15 @@ internal sealed class ClusterMonitor : IDisposable
         };
         _log.Write(round);
         Round? complete = null;
-        _cluster.Part(ExporterPart.History, "history update").Run(() => complete = _complete(round)); // the next one may succeed
+
+        // An exception fails only this evaluation. The next one may succeed.
+        _cluster.Part(ExporterPart.History, "history update").Run(() => complete = _complete(round));
         (_seen, _newest) = (round, complete);
         _roundDone |= round.Probes.RoundDone;
         return round;
     }
 
-    /// <summary>Returns the endpoints that are probed since now.</summary>
+    /// <summary>Applies membership changes to the set of probed endpoints. Returns the endpoints that were added.</summary>
     private async Task<IReadOnlyList<EndpointAddress>> DiscoverAsync(Round round)
     {
         if (_discovery?.Follow(round.View, round.Probes.Endpoints) is not { } changes)
@@ -254,8 +271,8 @@ internal sealed class ClusterMonitor : IDisposable
 }
 
 /// <summary>
-/// Right after a pause of our own everything known is older than it looks: probes get a round to bring news. Never twice in a row, or an
-/// exporter that is throttled without end would not judge at all. One thread at a time.
+/// Skips one evaluation after an exporter pause, so that the probes can replace their stale results first. It never skips two in a row,
+/// because a continuously throttled exporter would then never evaluate. This class is not thread-safe.
 /// </summary>
 internal sealed class OwnPause(TimeProvider time)
 {
@@ -264,7 +281,7 @@ internal sealed class OwnPause(TimeProvider time)
     private bool _waited;
 
     /// <summary>
-    /// Asked once before each judgement: whether this process stood still since the last one, and the next round is to judge.
+    /// Returns whether to skip this evaluation because the process was paused since the previous call. Call it once before each evaluation.
     /// </summary>
     public bool WaitsForTheNext()
     {

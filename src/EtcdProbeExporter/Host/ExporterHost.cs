@@ -11,17 +11,18 @@ using EtcdProbeExporter.Web;
 namespace EtcdProbeExporter.Host;
 
 /// <summary>
-/// Puts the parts together and runs them until a signal ends the process. Nothing else does, but for two things at start: a configuration
-/// that is refused (files that it names included), and an address that cannot be listened on. See <see cref="InternalErrors"/>.
+/// The exporter's composition root. It creates the metrics, the history, the probing service and the web server, and runs them until a
+/// signal stops the process. Only two errors are fatal, both at startup: an invalid configuration (including the files that it references)
+/// and a failure to listen. For all other errors, see <see cref="InternalErrors"/>.
 /// </summary>
 internal static partial class ExporterHost
 {
-    /// <summary>For how long a stop waits for answers that are being sent; connections that are still open then are broken.</summary>
+    /// <summary>How long shutdown waits for in-flight responses before it aborts the remaining connections.</summary>
     private static readonly TimeSpan StopWithin = TimeSpan.FromMilliseconds(700);
 
-    /// <summary>
-    /// Returns the exit code: 0 after SIGTERM or SIGINT, 1 when it cannot listen, 2 when credential files cannot be used.
-    /// </summary>
+    /// <returns>
+    /// The exit code: 0 after SIGTERM or SIGINT, 1 if listening fails, or 2 if the configuration or a file that it references is invalid.
+    /// </returns>
     public static async Task<int> RunAsync(LoadedConfiguration loaded, CliEnvironment environment, CancellationToken cancellationToken)
     {
         var time = environment.Time;
@@ -78,7 +79,7 @@ internal static partial class ExporterHost
         var webConfig = configuration.Web.ConfigFile is { } file
             ? new WebConfigWatch(file, environment.ReadFile, loggers.CreateLogger(LogCategories.Web))
             : null;
-        if (webConfig is { AtStart: [_, ..] changed }) // it was good a moment ago
+        if (webConfig is { AtStart: [_, ..] changed }) // The file changed after the configuration was validated.
         {
             Log.ConfigurationRefused(configLogger, string.Join("; ", changed));
             return ExitCode.Usage;
@@ -99,10 +100,10 @@ internal static partial class ExporterHost
         }
 
         new Routes(configuration.Web, probing, history, scrapes, errors).Map(app);
-#pragma warning disable RS0030 // the one signal that is not about the end of the process
+#pragma warning disable RS0030 // SIGHUP is the only handled signal that does not stop the process.
         using var hangup = PosixSignalRegistration.Create(PosixSignal.SIGHUP, signal =>
         {
-            signal.Cancel = true; // the default action would end the process
+            signal.Cancel = true; // The default action would terminate the process.
             _ = probing.ReloadAsync();
         });
 #pragma warning restore RS0030
@@ -124,13 +125,13 @@ internal static partial class ExporterHost
         return ExitCode.Success;
     }
 
-    /// <summary>The host: it starts the probing, then the web server, and stops them in the opposite order.</summary>
+    /// <summary>Builds the host, which starts the probing service and then the web server, and stops them in reverse order.</summary>
     private static WebApplication Build(
         WebConfiguration web, WebConfigWatch? webConfig, ILoggerFactory loggers, ProbingService probing)
     {
-        var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions // no appsettings.json, no ASPNETCORE_ variables
+        var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions // Ignores appsettings.json and ASPNETCORE_ variables.
         {
-            ContentRootPath = "/", // else the working directory, which need not exist; nothing is read from it
+            ContentRootPath = "/", // The default is the working directory, which may not exist. Nothing is read from the content root.
         });
         builder.Services.AddSingleton(loggers);
         builder.Services.AddHostedService(_ => probing);

@@ -4,27 +4,31 @@ using EtcdProbeExporter.Verdicts.Consensus;
 namespace EtcdProbeExporter.Host;
 
 /// <summary>
-/// Asks all members for the hash of their data. Two comparisons must both fail, at two revisions: one could meet a compaction or a member
-/// that is about to catch up.
+/// Compares the data hashes of all members. A mismatch is reported only if a second comparison confirms it, because a single comparison can
+/// coincide with a compaction or with a member that is catching up.
 /// </summary>
 internal sealed class HashComparison(ClusterProber prober, TimeProvider time)
 {
-    /// <summary>Between the two.</summary>
+    /// <summary>The delay before a mismatch is confirmed.</summary>
     public static readonly TimeSpan AgainAfter = TimeSpan.FromSeconds(10);
 
-    private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(1); // it scans every key
+    private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(1); // HashKV scans every key.
 
     /// <summary>
-    /// So often while data are known or said to differ: who has repaired a member looks whether it helped.
+    /// The comparison interval while the data is known or reported to differ. It is short so that an operator can quickly see whether a
+    /// repair worked.
     /// </summary>
     public static readonly TimeSpan Every = TimeSpan.FromSeconds(15);
 
-    /// <summary>What the newest comparison brought; null: there was none, or too little to compare.</summary>
+    /// <summary>The result of the latest comparison, or null if none has run or there were too few comparable hashes.</summary>
     public DataComparison? Newest { get; private set; }
 
-    /// <param name="revision">One that every member has by now: none may be asked for one of the future. Null: none is known.</param>
+    /// <param name="revision">
+    /// Returns a revision that every member has reached, because a future revision cannot be hashed. It returns null if none is known.
+    /// </param>
     /// <returns>
-    /// Null: they hold the same data, or that is not known; and of how many members the last comparison had a hash.
+    /// The violation, or null if the data matches or could not be compared, and the number of members that returned a hash in the last
+    /// comparison.
     /// </returns>
     public async Task<(Violation? Violation, int Members)> CompareAsync(Func<long?> revision, CancellationToken cancellationToken)
     {
@@ -37,7 +41,7 @@ internal sealed class HashComparison(ClusterProber prober, TimeProvider time)
         return await MismatchAsync(revision(), cancellationToken);
     }
 
-    /// <summary>Compares once more, for <see cref="Newest"/> alone.</summary>
+    /// <summary>Runs one comparison only to update <see cref="Newest"/>.</summary>
     public Task LookAsync(long? revision, CancellationToken cancellationToken) => MismatchAsync(revision, cancellationToken);
 
     private async Task<(Violation? Violation, int Members)> MismatchAsync(long? revision, CancellationToken cancellationToken)

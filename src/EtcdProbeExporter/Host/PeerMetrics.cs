@@ -6,7 +6,9 @@ using EtcdProbeExporter.Verdicts;
 
 namespace EtcdProbeExporter.Host;
 
-/// <summary>Asks one member that answers what it hears of the others, for as long as one of those answers no client.</summary>
+/// <summary>
+/// While any endpoint is unresponsive, samples a responsive member's metrics to see whether it still receives traffic from its peers.
+/// </summary>
 internal sealed class PeerMetrics(ClusterContext cluster)
 {
     private static readonly TimeSpan Every = TimeSpan.FromSeconds(2);
@@ -14,10 +16,12 @@ internal sealed class PeerMetrics(ClusterContext cluster)
     private TimeSpan _askedAt = TimeSpan.MinValue / 2;
     private volatile PeerSight? _newest;
 
-    /// <summary>What was answered; null: nothing, or everybody answers.</summary>
+    /// <summary>The latest samples, or null if the fetch failed or all endpoints are responsive.</summary>
     public PeerSight? Newest => _newest;
 
-    /// <summary>Who is to be asked now, the leader if it answers; null: nobody has to, or can.</summary>
+    /// <summary>
+    /// Returns the member to sample now, preferably the leader. Returns null if no sample is due or no member can provide one.
+    /// </summary>
     public EndpointSnapshot? Due(Round round)
     {
         if (!round.Endpoints.Any(e => e.Traits.IsSilent))

@@ -3,30 +3,31 @@ using EtcdProbeExporter.Settings;
 namespace EtcdProbeExporter.Host;
 
 /// <summary>
-/// How much the probes of all clusters ask of this machine. Beyond 1 an exporter does not fail at once: slots are late, then calls run out
-/// of time of which etcd knows nothing. Pure. Both limits were measured, see docs/performance.md.
+/// Estimates the load of all configured probes relative to the exporter's capacity. Above 1, the exporter degrades gradually: ticks start
+/// late, and then requests time out although etcd is healthy. Both limits were measured; see docs/performance.md.
 /// </summary>
 internal static class ProbeLoad
 {
-    /// <summary>Rounds of probes through one endpoint that a processor manages in a second, with time left for scrapes.</summary>
+    /// <summary>The endpoint probe rounds per second that one CPU sustains, with headroom for scrapes.</summary>
     public const int RoundsPerProcessor = 150;
 
     /// <summary>
-    /// Whatever the interval is: the garbage collector looks through all that is kept of them, and probes wait for it.
+    /// The endpoint limit, regardless of the interval. The GC scans the state retained for each endpoint, and probes wait during
+    /// collections.
     /// </summary>
     public const int MostEndpoints = 1000;
 
     /// <summary>
-    /// How many rounds a second are left with more than twice <see cref="MostEndpoints"/>: with more of them no call and no scrape would
-    /// end in time.
+    /// The cap on probe rounds per second with more than twice <see cref="MostEndpoints"/> endpoints. At a higher rate, requests and
+    /// scrapes would time out.
     /// </summary>
     private const double RoundsOfTooMany = 200;
 
-    /// <summary>The share of what so many processors manage.</summary>
+    /// <summary>The probe load as a fraction of the capacity of the available CPUs.</summary>
     public static double Of(IReadOnlyList<ClusterConfiguration> clusters, int processors) =>
         Math.Max(Rounds(clusters) / (RoundsPerProcessor * processors), (double)Endpoints(clusters) / MostEndpoints);
 
-    /// <summary>Null: it is not too much.</summary>
+    /// <summary>Returns a warning if the load exceeds the capacity, or null otherwise.</summary>
     public static string? Objection(IReadOnlyList<ClusterConfiguration> clusters, int processors) => Of(clusters, processors) <= 1 ? null
         : $"{Endpoints(clusters)} endpoints require {Rounds(clusters):0} probe rounds per second. One exporter "
             + $"supports up to {MostEndpoints} endpoints and, with {processors} {(processors == 1 ? "CPU" : "CPUs")}, "
@@ -37,11 +38,12 @@ internal static class ProbeLoad
                     + $"{ShortestInterval(clusters).TotalSeconds}s"
                 : "");
 
-    /// <summary>The same probes, less often where the exporter could not make them.</summary>
+    /// <summary>Returns the probe configuration, with the interval raised if the exporter could not sustain it.</summary>
     public static ProbeConfiguration Attainable(ProbeConfiguration probe, IReadOnlyList<ClusterConfiguration> clusters) =>
         ShortestInterval(clusters) is var shortest && probe.Interval < shortest ? probe with { Interval = shortest } : probe;
 
-    // Whole seconds: all clusters begin anew when it changes, and one endpoint more must not do that.
+    // The interval is rounded up to whole seconds. A change restarts the probes of all clusters, so it must not change with every added
+    // endpoint.
     private static TimeSpan ShortestInterval(IReadOnlyList<ClusterConfiguration> clusters) =>
         Endpoints(clusters) is > 2 * MostEndpoints and var endpoints
             ? TimeSpan.FromSeconds(Math.Ceiling(endpoints / RoundsOfTooMany)) : TimeSpan.Zero;

@@ -9,26 +9,26 @@ using EtcdProbeExporter.Web;
 namespace EtcdProbeExporter.Host;
 
 /// <summary>
-/// Probing as a service of the host: it runs from the host's start to its stop, and takes a new configuration between them, one at a time:
-/// when it is asked to, and when the file says something else. A bad one keeps the old in force and says why. A good one changes only what
-/// is different in it: a cluster that is configured as before goes on with its connections, its counters and its history.
+/// The hosted service that owns the monitored clusters and reloads the configuration, on request or when the file changes. Reloads run one
+/// at a time. An invalid configuration is reported, and the previous one stays in effect. A valid configuration restarts only the clusters
+/// that changed, so the others keep their connections, counters and history.
 /// </summary>
 internal sealed partial class ProbingService(
     LoadedConfiguration loaded, ProductMetrics metrics, History history, InternalErrors errors, ILoggerFactory loggerFactory)
     : IHostedService, IServedExporter, IDisposable
 {
-    // Part of every value written; only for people who look at a probe key and wonder who writes it. Not from RandomNumberGenerator, which
-    // is OpenSSL's: loading that takes 4 MB, and where there is no TLS nothing else needs it.
+    // This ID is part of every written value, so that an operator can tell which exporter writes a probe key. RandomNumberGenerator is
+    // avoided because it loads OpenSSL, which takes 4 MB and is otherwise not needed without TLS.
     private readonly uint _exporter = BitConverter.ToUInt32(Guid.NewGuid().ToByteArray());
     private readonly ILogger _logger = loggerFactory.CreateLogger(LogCategories.Configuration);
     private readonly FirstCalls _firstCalls = new();
-    private volatile List<WatchedCluster> _watched = []; // replaced as a whole, never changed
+    private volatile List<WatchedCluster> _watched = []; // Copy-on-write.
     private IReadOnlyList<ClusterContext> _accepted = [];
 
     private readonly CancellationTokenSource _stopping = new();
-    private readonly SemaphoreSlim _gate = new(0, 1); // a reload waits until probing has started, and for ever after its stop
+    private readonly SemaphoreSlim _gate = new(0, 1); // Serializes reloads. It is closed before startup and after shutdown.
 
-    private volatile ConfigurationResult? _tried; // null: what the process was started with
+    private volatile ConfigurationResult? _tried; // The latest reload attempt, or null if there has been none.
     private Task _watching = Task.CompletedTask;
 
     public required CliEnvironment Environment { private get; init; }
@@ -42,7 +42,7 @@ internal sealed partial class ProbingService(
     /// <inheritdoc cref="ProbeLoad.Of"/>
     public double LoadRatio => ProbeLoad.Of(Configurations, Environment.Processors);
 
-    /// <summary>What is watched now, as it was configured.</summary>
+    /// <summary>The configurations of the currently monitored clusters.</summary>
     private IReadOnlyList<ClusterConfiguration> Configurations => [.. _watched.Select(w => w.Context.Configuration)];
 
     public IReadOnlyList<Round> Rounds() => [.. _watched.Select(w => w.Monitor.Newest)];
@@ -50,8 +50,8 @@ internal sealed partial class ProbingService(
     public ClusterContext? ContextOf(string cluster) => _watched.Find(w => w.Context.Name == cluster)?.Context;
 
     /// <summary>
-    /// Takes these clusters for the next <see cref="SwitchAsync"/>. Returns why it cannot (files of credentials that are no good); then
-    /// nothing was changed.
+    /// Prepares these clusters for the next <see cref="SwitchAsync"/>. Returns an error if a credential file is invalid, in which case
+    /// nothing is changed.
     /// </summary>
     public string? Accept(IReadOnlyList<ClusterConfiguration> clusters)
     {
@@ -100,12 +100,12 @@ internal sealed partial class ProbingService(
     public async Task StopAsync(CancellationToken cancellationToken)
     {
         await _stopping.CancelAsync();
-        await _watching.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing); // it ends by cancellation only
+        await _watching.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing); // The loop ends only by cancellation.
         await _gate.WaitAsync(CancellationToken.None);
         await Task.WhenAll(_watched.Select(watched => watched.StopAsync()));
     }
 
-    /// <summary>Returns every reason why the old configuration stays in force; none: the new one is.</summary>
+    /// <summary>Reloads the configuration. Returns the errors, or an empty list if the new configuration is in effect.</summary>
     public async Task<IReadOnlyList<string>> ReloadAsync()
     {
         await _gate.WaitAsync();
@@ -140,7 +140,9 @@ internal sealed partial class ProbingService(
         _stopping.Dispose();
     }
 
-    /// <summary>What would be loaded now, if it is something else than what was tried last, whether that was good or not.</summary>
+    /// <summary>
+    /// Returns a fingerprint of the configuration on disk if it differs from the last one attempted, valid or not. Otherwise returns null.
+    /// </summary>
     private async Task<string?> SaysSomethingElseAsync()
     {
         try
@@ -186,12 +188,12 @@ internal sealed partial class ProbingService(
         }
     }
 
-    /// <summary>Watches exactly the accepted clusters from now on.</summary>
+    /// <summary>Starts and stops clusters so that exactly the prepared ones are monitored.</summary>
     private async Task SwitchAsync()
     {
         var before = _watched;
 
-        // Removed first: a cluster that changed has the same series, and these may have one owner only.
+        // Stop the old clusters first. A changed cluster reuses the same series, and a series can have only one owner.
         foreach (var gone in before.Where(w => !_accepted.Contains(w.Context)))
         {
             await gone.StopAsync();
@@ -201,7 +203,7 @@ internal sealed partial class ProbingService(
         foreach (var context in _accepted)
         {
             var kept = before.Find(w => w.Context == context);
-            kept?.Context.Credentials.Refresh(); // a reload after renewing a file is to count at once
+            kept?.Context.Credentials.Refresh(); // A reload picks up renewed credential files immediately.
             after.Add(kept ?? Start(context));
         }
 
@@ -234,18 +236,18 @@ internal sealed partial class ProbingService(
 }
 
 /// <summary>
-/// Follows what files say by reading them: a ConfigMap's file is replaced by way of links, which the kernel does not tell a
-/// watcher of the file, and where the exporter runs no signal can be sent.
+/// Detects file changes by polling. Kubernetes updates a ConfigMap volume by swapping symlinks, which a watcher on the file is not notified
+/// of. Sending a reload signal is often not possible there either.
 /// </summary>
-/// <param name="every">How often; zero: not at all.</param>
+/// <param name="every">The polling interval, or zero to disable polling.</param>
 internal sealed class FileWatch(TimeSpan every, TimeProvider time)
 {
-    /// <summary>An editor, or a copy, may be half done: what stays the same for so long is meant.</summary>
+    /// <summary>How long a change must be stable before it is applied, because an editor or a copy may still be writing.</summary>
     private static readonly TimeSpan Settled = TimeSpan.FromSeconds(1);
 
-    /// <summary>Runs until cancelled.</summary>
-    /// <param name="look">What is new in them; null: nothing.</param>
-    /// <param name="changed">Called when there is something new, and it stayed.</param>
+    /// <summary>Polls until canceled.</summary>
+    /// <param name="look">Returns a fingerprint of the changed content, or null if nothing has changed.</param>
+    /// <param name="changed">Called when a change has been stable for <see cref="Settled"/>.</param>
     public async Task RunAsync(Func<Task<string?>> look, Func<Task> changed, CancellationToken cancellationToken)
     {
         while (every > TimeSpan.Zero)

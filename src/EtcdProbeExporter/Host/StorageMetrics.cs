@@ -6,20 +6,22 @@ using EtcdProbeExporter.Probes;
 namespace EtcdProbeExporter.Host;
 
 /// <summary>
-/// Asks members that hang, or miss a leader that others have, for their own metrics: every five seconds for as long as that lasts, the
-/// second time sooner, because what matters is what has changed. Members answer these from memory, within some ten milliseconds, whatever
-/// hangs (measured on 3.4, 3.5 and 3.7).
+/// Samples the metrics of members that are stalled, or that have no leader while other members do. Sampling repeats every five seconds
+/// while the condition lasts. The second sample is taken sooner, because the diagnosis depends on the change between two samples. Members
+/// serve metrics from memory in about 10 ms, even when stalled (measured on etcd 3.4, 3.5 and 3.7).
 /// </summary>
 internal sealed class StorageMetrics(ClusterContext cluster)
 {
-    /// <summary>The second time.</summary>
+    /// <summary>The delay between the first and second samples.</summary>
     public static readonly TimeSpan AgainAfter = TimeSpan.FromSeconds(1.5);
 
     private static readonly TimeSpan Every = TimeSpan.FromSeconds(5);
 
     private readonly ConcurrentDictionary<(string, bool), (TimeSpan AskedAt, StorageSight Sight)> _asked = [];
 
-    /// <summary>Those of the endpoints that hang now whose turn it is; what was said by the others is forgotten.</summary>
+    /// <summary>
+    /// Returns the stalled endpoints that are due for a sample, and discards the samples of endpoints that are no longer stalled.
+    /// </summary>
     public IReadOnlyList<EndpointSnapshot> Due(IReadOnlyList<EndpointSnapshot> hanging)
     {
         var now = cluster.Time.Now();
@@ -37,18 +39,20 @@ internal sealed class StorageMetrics(ClusterContext cluster)
     public async Task AskAsync(EndpointSnapshot endpoint, CancellationToken cancellationToken)
     {
         var (reading, objection) = await MetricLines.AskAsync(cluster, endpoint.Address, cancellationToken);
-        if (_asked.TryGetValue(KeyOf(endpoint), out var last)) // or it hangs no more
+        if (_asked.TryGetValue(KeyOf(endpoint), out var last)) // The entry is missing if the member has recovered.
         {
             var sight = reading is null ? last.Sight.Without(objection) : last.Sight.After(reading);
             _asked.TryUpdate(KeyOf(endpoint), last with { Sight = sight }, last);
         }
     }
 
-    /// <summary>The same snapshot, with what was said in it.</summary>
+    /// <summary>Returns the snapshot with each endpoint's samples attached.</summary>
     public ClusterSnapshot AddTo(ClusterSnapshot snapshot) =>
         _asked.IsEmpty ? snapshot : snapshot with { Endpoints = [.. snapshot.Endpoints.Select(e => e with { Storage = SightOf(e) })] };
 
-    /// <summary>What was read while it saw no leader says nothing of what hangs when it has one again.</summary>
+    /// <summary>
+    /// Samples taken without a leader are keyed separately, because they do not explain a stall after the member has a leader again.
+    /// </summary>
     private static (string Label, bool IsLeaderless) KeyOf(EndpointSnapshot endpoint) =>
         (endpoint.Address.Label, endpoint.Status is { HasLeader: false });
 

@@ -6,7 +6,10 @@ using EtcdProbeExporter.Verdicts;
 
 namespace EtcdProbeExporter.Host;
 
-/// <summary>Asks all voters how long their syncs take, while writes are slow for a reason that may be a disk, and a little after.</summary>
+/// <summary>
+/// Samples the WAL fsync durations of the voting members while writes are slow for a reason that could be a disk, and for a short time
+/// afterward.
+/// </summary>
 internal sealed class SyncMetrics(ClusterContext cluster)
 {
     private static readonly TimeSpan MostOften = TimeSpan.FromSeconds(2);
@@ -16,11 +19,13 @@ internal sealed class SyncMetrics(ClusterContext cluster)
     private volatile bool _isAsking;
     private volatile QuickDisks? _newest;
 
-    /// <summary>Null: nothing is slow, or not all could be asked.</summary>
+    /// <summary>The latest result, or null if writes are not slow or a member could not be sampled.</summary>
     public QuickDisks? Newest => _newest;
 
-    /// <summary>Who is to be asked now; null: nobody has to, or one of those that writes may wait for cannot.</summary>
-    /// <param name="round">With its findings.</param>
+    /// <summary>
+    /// Returns the members to sample now. Returns null if no sample is due, or if a member that writes may depend on cannot be sampled.
+    /// </summary>
+    /// <param name="round">The cluster state, including its findings.</param>
     public IReadOnlyList<EndpointAddress>? Due(Round round)
     {
         var (now, every) = (cluster.Time.Now(), cluster.Probe.Interval.AtLeast(MostOften));
@@ -65,7 +70,10 @@ internal sealed class SyncMetrics(ClusterContext cluster)
         finding.Cause is { } cause && (cause.Verb == Verb.Relieve || cause.Name == EndpointCauses.SlowPeers.Name)
             && round.Endpoint(finding.Endpoint)?.Probes.IsWaySlow == false;
 
-    /// <summary>The leader and those that answer, where all voters are probed by their own addresses. One alone has no peers.</summary>
+    /// <summary>
+    /// Returns the leader and the responsive voting members. Returns null unless every voting member is probed directly and at least two
+    /// qualify, because a single member has no peers to wait for.
+    /// </summary>
     private static List<EndpointAddress>? VotersOf(Round round) =>
         round.View.Voters is { Count: > 1 } voters && voters.All(v => v.Endpoint?.Probes.Kind == EndpointKind.Member)
             && voters.Where(v => v.Answers || v.Member.Id == round.View.Leader?.MemberId).ToList() is { Count: > 1 } asked

@@ -5,7 +5,10 @@ using EtcdProbeExporter.Probes;
 
 namespace EtcdProbeExporter.Host;
 
-/// <summary>A cluster that is watched, with its history and the series that live exactly as long as that.</summary>
+/// <summary>
+/// Ties a <see cref="ClusterMonitor"/> to the cluster's history and metrics. Probe events and evaluated states are forwarded to both. The
+/// cluster's series are exported until this object is disposed.
+/// </summary>
 internal sealed class WatchedCluster : IDisposable
 {
     private readonly ClusterHistory _history;
@@ -38,7 +41,7 @@ internal sealed class WatchedCluster : IDisposable
     public async Task StopAsync()
     {
         await _stop.CancelAsync();
-        await _running.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing); // it ends by cancellation only
+        await _running.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing); // The monitor ends only by cancellation.
         Dispose();
     }
 
@@ -49,7 +52,7 @@ internal sealed class WatchedCluster : IDisposable
         _stop.Dispose();
     }
 
-    /// <summary>Where findings or history fail, the metrics still show what was seen.</summary>
+    /// <summary>Adds the findings and the incident to a state, and publishes it to the metrics even if that step throws.</summary>
     private Round Complete(Round seen)
     {
         var round = seen;

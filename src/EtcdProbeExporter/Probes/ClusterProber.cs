@@ -5,12 +5,17 @@ using EtcdProbeExporter.Settings;
 namespace EtcdProbeExporter.Probes;
 
 /// <summary>
-/// Everything that probes one configured cluster: each endpoint by itself, and the cluster over all of them. Endpoints may be added and
-/// removed while it runs, by one thread at a time.
+/// Runs all probes of one configured cluster: an <see cref="EndpointProber"/> for each endpoint, and the cluster probe
+/// (<see cref="FailoverProber"/>). Results are published as <see cref="ProbeEvent"/>s and can be read at any time as a
+/// <see cref="ClusterSnapshot"/>.
 /// </summary>
+/// <remarks>Endpoints can be added and removed while the probes run, but only by one thread at a time.</remarks>
 internal sealed class ClusterProber : IDisposable
 {
-    /// <summary>Renewed files are looked for more often than a human waits for one; connections follow by RotatingLink.</summary>
+    /// <summary>
+    /// How often credential files are checked for changes, short enough that an operator need not wait for a renewal to take effect.
+    /// <see cref="RotatingLink"/> then replaces the connections.
+    /// </summary>
     private static readonly TimeSpan CredentialsEvery = TimeSpan.FromSeconds(5);
 
     private static readonly TimeSpan StatusPatience = TimeSpan.FromMilliseconds(500);
@@ -23,8 +28,8 @@ internal sealed class ClusterProber : IDisposable
     private readonly FailoverProber _failover;
     private readonly LoopGroup _loops;
     private readonly Dictionary<EndpointProber, LoopGroup.Loop> _running = [];
-    private volatile List<EndpointProber> _endpoints = []; // replaced as a whole, never changed
-    private int _place = Timetable.ClusterPlace; // the last one that was given away
+    private volatile List<EndpointProber> _endpoints = []; // Copy-on-write.
+    private int _place = Timetable.ClusterPlace; // The most recently assigned timetable position.
 
     public ClusterProber(ClusterContext cluster, ProbeObserver observers)
     {
@@ -46,12 +51,11 @@ internal sealed class ClusterProber : IDisposable
             CredentialsEvery * SlotSchedule.PhaseOf($"{cluster.Name} credentials"));
     }
 
-    /// <summary>Runs until cancelled.</summary>
+    /// <summary>Runs the probes until canceled.</summary>
     public Task RunAsync(CancellationToken cancellationToken) => _loops.RunAsync(cancellationToken);
 
-    /// <summary>
-    /// One round of everything, now, instead of <see cref="RunAsync"/>. <paramref name="ended"/> gets each endpoint that is done.
-    /// </summary>
+    /// <summary>Runs one probe round immediately, as an alternative to <see cref="RunAsync"/>.</summary>
+    /// <param name="ended">Called for each endpoint when its probes have completed.</param>
     public async Task CheckAsync(Action<EndpointAddress> ended, CancellationToken cancellationToken)
     {
         var endpoints = _endpoints;
@@ -60,14 +64,14 @@ internal sealed class ClusterProber : IDisposable
         await Task.WhenAll([
             .. endpoints.Select(e => CheckAsync(e, statuses[e], ended, cancellationToken)), _failover.CheckAsync(cancellationToken)]);
 
-        // The round ran into an election, and the endpoints have been asked again since: so must be the cluster.
+        // The round overlapped an election and the endpoint probes have since succeeded on a retry, so retry the cluster probe too.
         if (_failover.Snapshot().Any(o => o.Last is { Succeeded: false }) && Snapshot().Writable == true)
         {
             await _failover.CheckAsync(cancellationToken);
         }
     }
 
-    /// <summary>The same for one endpoint that was found by the first round.</summary>
+    /// <summary>Runs one probe round against an endpoint that was discovered during the first round.</summary>
     public async Task CheckAsync(EndpointAddress address, Action<EndpointAddress> ended, CancellationToken cancellationToken)
     {
         if (_endpoints.Find(e => e.Address == address) is { } endpoint)
@@ -78,10 +82,10 @@ internal sealed class ClusterProber : IDisposable
         }
     }
 
-    /// <summary>Probes one more endpoint, by itself and as part of the cluster.</summary>
+    /// <summary>Starts probing a discovered endpoint and includes it in the cluster probe.</summary>
     public void AddDiscovered(EndpointAddress address) => Start(address, EndpointSource.Discovered);
 
-    /// <summary>Ends the probes of an endpoint, and its series with them.</summary>
+    /// <summary>Stops probing an endpoint and notifies the observers, which remove its series.</summary>
     public async Task RemoveAsync(EndpointAddress address)
     {
         if (_endpoints.Find(e => e.Address == address) is { } gone)
@@ -115,11 +119,16 @@ internal sealed class ClusterProber : IDisposable
         };
     }
 
-    /// <summary>Asks all members for their status at once, outside the slots. See <see cref="EndpointProber.LookAgainAsync"/>.</summary>
+    /// <summary>
+    /// Requests the status of all members concurrently, outside the schedule. See <see cref="EndpointProber.LookAgainAsync"/>.
+    /// </summary>
     public Task LookAgainAsync(TimeSpan timeout, CancellationToken cancellationToken) =>
         Task.WhenAll(_endpoints.Select(e => e.LookAgainAsync(timeout, cancellationToken)));
 
-    /// <summary>Asks one member after the other: each scans all its keys, and holds up its own commits while it does.</summary>
+    /// <summary>
+    /// Requests the data hash of each member. The requests are sequential because HashKV scans all keys and delays the member's commits
+    /// while it runs.
+    /// </summary>
     public async Task<IReadOnlyList<MemberHash>> HashesAsync(long revision, TimeSpan timeout, CancellationToken cancellationToken)
     {
         var hashes = new List<MemberHash>();
@@ -137,10 +146,10 @@ internal sealed class ClusterProber : IDisposable
 
     public void Dispose() => _endpoints.ForEach(e => e.Dispose());
 
-    /// <summary>See <see cref="ClusterSnapshot.Writable"/>.</summary>
-    /// <param name="puts">The put probes, of endpoints and of the cluster.</param>
-    /// <param name="since">A success that is older does not count; on the clock of <see cref="Pauses.AwakeNow"/>.</param>
-    /// <param name="refusals">Why puts are not made on each endpoint; null: they are.</param>
+    /// <summary>Computes <see cref="ClusterSnapshot.Writable"/>.</summary>
+    /// <param name="puts">The put probes of all endpoints and of the cluster.</param>
+    /// <param name="since">Successes before this time are ignored. It uses the clock of <see cref="Pauses.AwakeNow"/>.</param>
+    /// <param name="refusals">For each endpoint, the reason that puts are skipped, or null if they are not.</param>
     internal static bool? Writable(IReadOnlyList<OperationSnapshot> puts, TimeSpan since, IReadOnlyList<SkipReason?> refusals)
     {
         if (puts.Any(p => p.LastSuccess > since))
@@ -148,15 +157,16 @@ internal sealed class ClusterProber : IDisposable
             return true;
         }
 
-        // Under an alarm every member refuses every write, whether we have tried since or not. While the quota guard holds puts back, those
-        // that fail all the same are those of members that are down. A success that is old although nothing has failed since: none was
-        // tried. Who refuses us may serve everybody else.
+        // During an alarm, every member rejects every write, even if no put has been attempted since it was raised. While the quota guard
+        // skips puts, the only puts that fail are those to members that are down. An old success with no later failure means that no put
+        // was attempted. A member that rejects the exporter may still serve other clients.
         return refusals.Contains(SkipReason.Alarm) && puts.Any(p => p.Last is not null) ? false
             : !refusals.Contains(SkipReason.QuotaGuard) && puts.Any(p => p.Last is { Succeeded: false, IsOurs: false }) ? false
             : null;
     }
 
-    // What a member says of itself decides whether it may be asked for more; one that hangs must not hold up the rest for a whole timeout.
+    // A member's status determines which other requests may be sent to it. The wait is short so that a hung member does not delay the other
+    // probes by a full timeout.
     private Task<Task> WaitABitAsync(Task statuses, CancellationToken cancellationToken) =>
         Task.WhenAny(statuses, Task.Delay(StatusPatience, _time, cancellationToken));
 
@@ -184,8 +194,8 @@ internal sealed class ClusterProber : IDisposable
 }
 
 /// <summary>
-/// Where the endpoints of a cluster wait for each other before the first of them is written to: the one that answers first may be the one
-/// that belongs to another cluster. None waits long for a silent one.
+/// Delays the first write until all endpoints of a cluster have completed their initial reads, because the first endpoint to respond may
+/// belong to another cluster. The wait is limited so that an unresponsive endpoint does not block the others.
 /// </summary>
 internal sealed class StartBarrier(int endpoints, TimeProvider time)
 {
@@ -194,7 +204,7 @@ internal sealed class StartBarrier(int endpoints, TimeProvider time)
     private readonly TaskCompletionSource _all = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private int _missing = endpoints;
 
-    /// <summary>One has shown what it can without being written to.</summary>
+    /// <summary>Signals that an endpoint has completed its initial reads.</summary>
     public void Arrive()
     {
         if (Interlocked.Decrement(ref _missing) <= 0)

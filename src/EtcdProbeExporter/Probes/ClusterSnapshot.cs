@@ -2,44 +2,47 @@ using EtcdProbeExporter.Etcd;
 
 namespace EtcdProbeExporter.Probes;
 
-/// <summary>One configured cluster at one moment.</summary>
+/// <summary>The probe results of one configured cluster at one point in time. This is the input to an evaluation.</summary>
 internal sealed record ClusterSnapshot
 {
     public required string Name { get; init; }
 
     public required DateTimeOffset TakenAt { get; init; }
 
-    /// <summary>The same moment on the monotonic clock; zero where it was not noted.</summary>
+    /// <summary><see cref="TakenAt"/> on the monotonic clock, or zero if it was not recorded.</summary>
     public TimeSpan Taken { get; init; }
 
     public required IReadOnlyList<EndpointSnapshot> Endpoints { get; init; }
 
-    /// <summary>The probes over all endpoints with failover.</summary>
+    /// <summary>The operations of the cluster probe, which fails over between endpoints.</summary>
     public required IReadOnlyList<OperationSnapshot> Operations { get; init; }
 
-    /// <summary>See <see cref="ClusterIdentity"/>; null while no endpoint has shown an id.</summary>
+    /// <summary>The expected cluster ID (see <see cref="ClusterIdentity"/>), or null if no endpoint has reported one.</summary>
     public ulong? ClusterId { get; init; }
 
     /// <summary>
-    /// Whether some endpoint, or the cluster probe, acknowledged a write in the last interval and timeout, pauses of our own not counted.
-    /// Null when nothing is written, when there was no time to answer yet, while writes are held back, and where all that is known is that
-    /// we are refused.
+    /// Whether any endpoint probe or the cluster probe had a write acknowledged within the last interval plus timeout, excluding exporter
+    /// pauses. Null if writes are disabled or skipped, if no put has completed yet, or if the only failures are specific to the exporter,
+    /// such as rejected credentials.
     /// </summary>
     public required bool? Writable { get; init; }
 
-    /// <summary>False when every endpoint is known to be a server that speaks for no member: then there is no cluster to judge.</summary>
+    /// <summary>Whether there is a cluster to evaluate. False if every endpoint is known not to represent an etcd member.</summary>
     public bool HasMembers => Endpoints.Count == 0 || Endpoints.Any(e => e.Kind.SpeaksForAMember());
 
-    /// <summary>How the newest probe over all endpoints ended; null: none has.</summary>
+    /// <summary>Returns the latest result of the cluster probe for an operation, or null if no attempt has completed.</summary>
     public ProbeResult? Last(ProbeOperation operation) => Operations.FirstOrDefault(o => o.Operation == operation)?.Last;
 
-    /// <summary>When a probe ended, by the wall clock of this snapshot: it may have been set since.</summary>
+    /// <summary>
+    /// Returns when a probe ended, relative to this snapshot's wall clock. The system time may have changed since the probe.
+    /// </summary>
     public DateTimeOffset EndOf(ProbeResult result) => Taken > TimeSpan.Zero ? TakenAt - (Taken - result.Ended) : result.EndedAt;
 
     public bool RoundDone => Endpoints.All(e => e.RoundDone) && Operations.All(o => o.SlotDone);
 }
 
 /// <summary>
-/// A member's hash over its data up to some revision. Comparable only between equal compact revisions: compaction changes it.
+/// A member's hash of its data up to a revision. Compaction changes the hash, so hashes are comparable only if their compact revisions are
+/// equal.
 /// </summary>
 internal sealed record MemberHash(string Endpoint, ulong MemberId, uint Hash, long CompactRevision);

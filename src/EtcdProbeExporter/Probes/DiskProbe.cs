@@ -4,35 +4,38 @@ using EtcdProbeExporter.Settings;
 namespace EtcdProbeExporter.Probes;
 
 /// <summary>
-/// Writes a record to the disk beside etcd every few seconds, and syncs it, as etcd writes its log: what is slow here is the disk, and not
-/// etcd. A disk that hangs holds up nothing but the next record.
+/// Measures the latency of etcd's disk independently of etcd. Once per interval, it appends a record to its own file and calls fdatasync,
+/// as etcd does for its WAL. A hung disk blocks only the next record.
 /// </summary>
 internal sealed partial class DiskProbe(
     DiskConfiguration configuration, SupervisedPart part, TimeProvider time, ILogger logger) : IAsyncDisposable
 {
     public const string FileName = "etcd-probe-exporter.disk";
 
-    /// <summary>A write that takes longer is a failure, and the disk hangs.</summary>
+    /// <summary>A write that takes longer than this counts as a failure, and the disk is considered hung.</summary>
     public static readonly TimeSpan Deadline = TimeSpan.FromSeconds(5);
 
-    /// <summary>In bytes. A full file is replaced: a log never writes to the same place twice, which is easier for a disk.</summary>
+    /// <summary>
+    /// The file size in bytes. A full file is replaced instead of overwritten, because a WAL never writes to the same offset twice and
+    /// overwriting is cheaper for the disk.
+    /// </summary>
     private const long Size = 1 << 20;
 
-    /// <summary>So many records are judged together.</summary>
+    /// <summary>The number of recent fdatasync durations that are evaluated together.</summary>
     private const int Judged = 30;
 
-    /// <summary>For how long the end of the process waits for the disk.</summary>
+    /// <summary>How long shutdown waits for each pending disk operation.</summary>
     private static readonly TimeSpan PatienceAtStop = TimeSpan.FromMilliseconds(300);
 
     private readonly CancellationTokenSource _stopping = new();
     private readonly string _folder = configuration.Path!;
     private Task _running = Task.CompletedTask;
     private Task _write = Task.CompletedTask;
-    private volatile DiskSnapshot _known = new(configuration.Path!, TimeSpan.Zero, 0, []); // changed by the one loop
-    private long _began; // timestamp of the write that is under way; 0: none is
-    private SyncedFile? _file; // of the write that is under way; there is one at a time
+    private volatile DiskSnapshot _known = new(configuration.Path!, TimeSpan.Zero, 0, []); // Written only by the probe loop.
+    private long _began; // The start timestamp of the in-flight write, or 0 if there is none.
+    private SyncedFile? _file; // Used by one write at a time.
 
-    /// <summary>Gets how long each fdatasync took.</summary>
+    /// <summary>Called with the duration of each fdatasync.</summary>
     public required Action<TimeSpan> Synced { private get; init; }
 
     public DiskSnapshot Now =>
@@ -40,11 +43,11 @@ internal sealed partial class DiskProbe(
 
     public void Start() => _running = RunAsync(_stopping.Token);
 
-    /// <summary>Takes the file away, if the disk lets it.</summary>
+    /// <summary>Stops the probe and deletes its file, unless the disk is hung.</summary>
     public async ValueTask DisposeAsync()
     {
         await _stopping.CancelAsync();
-        await _running.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing); // it ends by cancellation only
+        await _running.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing); // The loop ends only by cancellation.
         await Task.WhenAny(_write, Task.Delay(PatienceAtStop, time));
         await Task.WhenAny(BlockingCall.Start(() => _file?.Dispose()), Task.Delay(PatienceAtStop, time));
         _stopping.Dispose();
@@ -72,7 +75,8 @@ internal sealed partial class DiskProbe(
             Failed("a write timed out");
         }
 
-        var ((took, objection), space) = await write.WaitAsync(stopping); // as long as it takes: one write that hangs is enough
+        // Wait without a timeout, so that at most one write is ever blocked on a hung disk.
+        var ((took, objection), space) = await write.WaitAsync(stopping);
         Volatile.Write(ref _began, 0);
         _known = _known with { Space = space ?? _known.Space };
         if (objection is null)
@@ -85,7 +89,7 @@ internal sealed partial class DiskProbe(
         }
     }
 
-    /// <summary>How long fdatasync took, or why the record is not on the disk.</summary>
+    /// <summary>Appends one record. Returns the fdatasync duration, or the error if the write failed.</summary>
     private (TimeSpan Took, string? Objection) Write()
     {
         try
@@ -150,16 +154,16 @@ internal sealed partial class DiskProbe(
     }
 }
 
-/// <summary>What is known of the disk beside the exporter.</summary>
-/// <param name="Folder">By which it is named.</param>
-/// <param name="InFlight">Age of the write that is under way; zero: none is.</param>
-/// <param name="Failures">Writes that failed or hung.</param>
-/// <param name="Recent">How long the last fdatasyncs took, oldest first.</param>
+/// <summary>The state of the disk probe at one point in time.</summary>
+/// <param name="Folder">The probed directory, which identifies the disk.</param>
+/// <param name="InFlight">The age of the in-flight write, or zero if there is none.</param>
+/// <param name="Failures">The number of writes that failed or timed out.</param>
+/// <param name="Recent">The durations of the latest fdatasync calls, oldest first.</param>
 internal sealed record DiskSnapshot(string Folder, TimeSpan InFlight, long Failures, IReadOnlyList<TimeSpan> Recent)
 {
-    /// <summary>Why the newest write failed; null: it did not.</summary>
+    /// <summary>The error of the latest write, or null if it succeeded.</summary>
     public string? Trouble { get; init; }
 
-    /// <summary>Null: not known yet.</summary>
+    /// <summary>The disk space, or null if it is not known yet.</summary>
     public DiskSpace? Space { get; init; }
 }

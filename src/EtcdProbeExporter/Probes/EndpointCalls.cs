@@ -5,7 +5,8 @@ using EtcdProbeExporter.Settings;
 namespace EtcdProbeExporter.Probes;
 
 /// <summary>
-/// What is asked of one endpoint, each call on the connection that it is given, and what its answers show of the server there.
+/// Sends the probe requests for one endpoint and records what the responses reveal about the server. The caller supplies the connection, so
+/// the same requests serve scheduled probes, warm-up and connection validation.
 /// </summary>
 internal sealed class EndpointCalls
 {
@@ -27,18 +28,21 @@ internal sealed class EndpointCalls
 
     public LeaseProbe Lease { get; }
 
-    /// <summary>Puts outside the slots are as many as restarts and connections: they are held back like any other, and under an alarm all
-    /// of them.</summary>
+    /// <summary>
+    /// Whether an unscheduled put is allowed. These puts occur at startup and on each new connection. The quota guard applies to them as to
+    /// any other put, and all of them are skipped during an alarm.
+    /// </summary>
     private bool MayPut => _probe.Write != WriteMode.None && WriteGuard.Refusal(_member.Sample?.Status, slot: 1) is null;
 
-    /// <summary>By what every endpoint of a cluster that is configured so is judged.</summary>
+    /// <summary>Returns the operations that determine an endpoint's health under this configuration.</summary>
     public static IReadOnlyList<ProbeOperation> OperationsOf(ProbeConfiguration probe) => probe.Write == WriteMode.None
         ? [ProbeOperation.Get, ProbeOperation.GetLocal, ProbeOperation.Status]
         : [ProbeOperation.Put, ProbeOperation.Get, ProbeOperation.GetLocal, ProbeOperation.Status];
 
+    /// <summary>Sends the request for one operation.</summary>
     /// <param name="isTrial">
-    /// The connection is not in use yet: what fails on it says nothing of the member, which may need a quorum for a new login and none for
-    /// the old one.
+    /// True if the connection is not in use yet. Failures on it are not attributed to the member, because authenticating a new connection
+    /// can require a quorum while the existing connection does not.
     /// </param>
     public Task<ProbeResult> CallAsync(
         ProbeOperation operation, EtcdClient client, CancellationToken cancellationToken, bool isTrial = false) =>
@@ -51,7 +55,7 @@ internal sealed class EndpointCalls
             _ => StatusAsync(client, isTrial, cancellationToken),
         });
 
-    /// <summary>Makes any call of that operation, and takes note of what it shows of the server.</summary>
+    /// <summary>Runs a call and records what its result reveals about the server's kind and its support for the operation.</summary>
     public async Task<ProbeResult> NoteAsync(ProbeOperation operation, EtcdClient client, Func<Task<ProbeResult>> call)
     {
         var before = client.Connections;
@@ -61,7 +65,9 @@ internal sealed class EndpointCalls
         return _member.Server.Kind.SpeaksForAMember() ? result : result.WithoutEvidence();
     }
 
-    /// <summary>Everything but the put, the member list included, all at once, so that a hung member costs one timeout.</summary>
+    /// <summary>
+    /// Sends every request except the put, plus a MemberList request. They run concurrently, so that a hung member costs only one timeout.
+    /// </summary>
     public async Task<IReadOnlyList<ProbeResult>> ReadAsync(EtcdClient client, CancellationToken cancellationToken, bool isTrial = false)
     {
         var members = _memberList.AskAsync(client, _probe.Timeout, cancellationToken, isTrial);
@@ -77,9 +83,12 @@ internal sealed class EndpointCalls
     }
 
     /// <summary>
-    /// One unrecorded round. Returns why a connection on which this is the outcome is not worth having; null when it serves something,
-    /// whatever else is refused. Nothing is written before it is known which server is there, or to one that does not answer.
+    /// Validates a new connection with one probe round that is not counted in the metrics. The put is sent only after a read has succeeded,
+    /// which identifies the server.
     /// </summary>
+    /// <returns>
+    /// The reason that the connection is unusable, or null if it is usable. See <see cref="ProbeResult.WhyNothingServed"/>.
+    /// </returns>
     public async Task<string?> ProveAsync(EtcdClient client, CancellationToken cancellationToken)
     {
         var results = await ReadAsync(client, cancellationToken, isTrial: true);
@@ -89,7 +98,7 @@ internal sealed class EndpointCalls
                 : [.. results, await CallAsync(ProbeOperation.Put, client, cancellationToken, isTrial: true)]);
     }
 
-    /// <summary>One unrecorded put; none where nothing is to be written, or not now.</summary>
+    /// <summary>Sends one put that is not counted in the metrics. Returns null if writes are disabled or currently skipped.</summary>
     public async Task<ProbeResult?> FirstPutAsync(EtcdClient client, CancellationToken cancellationToken) =>
         MayPut ? await CallAsync(ProbeOperation.Put, client, cancellationToken) : null;
 

@@ -6,8 +6,9 @@ using EtcdProbeExporter.Settings;
 namespace EtcdProbeExporter.Probes;
 
 /// <summary>
-/// Probes one endpoint on its own connection: a probe for each operation, so that none waits for another, and nothing here is shared with
-/// another endpoint.
+/// Probes one endpoint over a dedicated connection. Each operation has its own <see cref="Probe"/>, so a hung put does not delay a get, and
+/// a hung endpoint does not delay other endpoints. The class also runs the endpoint's auxiliary checks, such as the member list poll and
+/// connection rotation. <see cref="RunAsync"/> lists them all.
 /// </summary>
 internal sealed partial class EndpointProber : IDisposable
 {
@@ -33,7 +34,7 @@ internal sealed partial class EndpointProber : IDisposable
     private readonly LargeValues _largeValues;
     private readonly WatchBesideReads? _watchBesideReads;
 
-    /// <param name="place">In the cluster's <see cref="Timetable"/>.</param>
+    /// <param name="place">The endpoint's position in the cluster's <see cref="Timetable"/>.</param>
     public EndpointProber(EndpointAddress address, int place, Timetable timetable, ClusterContext cluster, ProbeObserver tell)
     {
         (Address, _place, _timetable, _cluster, _tell, _time) = (address, place, timetable, cluster, tell, cluster.Time);
@@ -66,12 +67,14 @@ internal sealed partial class EndpointProber : IDisposable
 
     public UnsupportedOperations Unsupported { get; }
 
-    /// <summary>As reported here, by one member or, through a proxy, by any.</summary>
+    /// <summary>
+    /// The latest status reported through this endpoint, or null if it is unknown. Behind a proxy, it can come from any member.
+    /// </summary>
     public MemberStatus? Status => _member.Sample?.Status;
 
     public bool IsLearner => _server.Kind.SpeaksForAMember() && Status is { IsLearner: true };
 
-    /// <summary>Null: none has ended, or nothing may be written.</summary>
+    /// <summary>The latest put result, or null if no put has completed or writes are disabled.</summary>
     public ProbeResult? LastPut => _put?.Last;
 
     public ProbeResult? LastGet => _get.Last;
@@ -79,7 +82,7 @@ internal sealed partial class EndpointProber : IDisposable
     /// <inheritdoc cref="OperationState.Fastest"/>
     public TimeSpan FastestGet => _get.Fastest;
 
-    /// <summary>All that is probed through an endpoint of a cluster that is configured so.</summary>
+    /// <summary>Returns all operations that are probed on each endpoint under this configuration.</summary>
     public static IReadOnlyList<ProbeOperation> OperationsOf(ProbeConfiguration probe) =>
     [
         .. EndpointCalls.OperationsOf(probe),
@@ -87,16 +90,18 @@ internal sealed partial class EndpointProber : IDisposable
         .. Enumerable.Repeat(ProbeOperation.Watch, Watches(probe) ? 1 : 0),
     ];
 
-    /// <summary>Whether there is a watch: only a put that is carried out makes an event.</summary>
+    /// <summary>Returns whether the watch probe is enabled. It requires real puts, because only those produce events.</summary>
     private static bool Watches(ProbeConfiguration probe) => probe is { Watch: true, Write: WriteMode.Put };
 
-    /// <summary>Whether a lease is kept through it: where nothing may be written, none is granted.</summary>
+    /// <summary>Returns whether the lease probe is enabled. It requires real puts, because granting a lease is a write.</summary>
     private static bool HoldsLease(ProbeConfiguration probe) => probe is { Lease: true, Write: WriteMode.Put };
 
-    /// <summary>Runs until cancelled.</summary>
+    /// <summary>Warms up the connection and then runs the probes until canceled.</summary>
     public async Task RunAsync(StartBarrier start, CancellationToken cancellationToken)
     {
-        // The first call of a process compiles code for some 50 ms and opens the connection: that is our latency, not etcd's.
+        // The first call in a process spends about 50 ms on JIT compilation, and it opens the connection. Warm up first, so that this time
+        // is not reported as etcd latency. Only a few endpoints warm up at once, because .NET permanently retains the buffers that
+        // concurrent starts allocate.
         await InTurnAsync(() => Task.WhenAll(
             _link.UseAsync(client => _calls.ReadAsync(client, cancellationToken)), RecogniseGatewayAsync(cancellationToken)));
         start.Arrive();
@@ -136,20 +141,22 @@ internal sealed partial class EndpointProber : IDisposable
         Task InTurnAsync(Func<Task> calls) => _cluster.FirstCalls.MakeAsync(calls, _time, cancellationToken);
     }
 
-    /// <summary>First half of a single round: the status, which decides what else may be asked of this member.</summary>
+    /// <summary>Runs the first half of a one-off probe round: the status, which determines which other requests may be sent.</summary>
     public Task CheckStatusAsync(CancellationToken cancellationToken) => _operations[^1].ProbeNowAsync(0, cancellationToken);
 
     /// <summary>
-    /// Second half: everything else at once, so that a hung member costs one timeout; then once more what succeeded, because the first call
-    /// of each kind paid for the connection and for compiling our code. An election that the round ran into is waited out: then everything
-    /// is done once more, to show how the cluster is and not how it was.
+    /// Runs the second half of a one-off probe round. The remaining operations run concurrently, so that a hung member costs only one
+    /// timeout. Those that succeed are repeated, because their first call includes connection setup and JIT compilation. If the round
+    /// overlapped an election, all operations are repeated to report the state after the election.
     /// </summary>
-    /// <param name="status">The first half, which may still be under way.</param>
+    /// <param name="status">The first half, which may still be running.</param>
     public async Task CheckDataAsync(Task status, CancellationToken cancellationToken)
     {
         Task[] others = [_memberList.AskAsync(cancellationToken), RecogniseGatewayAsync(cancellationToken), status];
         await Task.WhenAll([.. _operations.SkipLast(1).Select(o => o.ProbeNowAsync(0, cancellationToken)), .. others]);
-        var failures = _operations.SkipLast(1).Select(o => o.State.Last?.Failure); // Status says so of a member that is cut off, too
+
+        // Status is excluded because it also reports "no leader" for a partitioned member, which a retry does not change.
+        var failures = _operations.SkipLast(1).Select(o => o.State.Last?.Failure);
         if (failures.Any(f => f is FailureReason.NoLeader or FailureReason.LeaderChanged))
         {
             await Task.WhenAll(_operations.Select(o => o.ProbeNowAsync(0, cancellationToken)));
@@ -165,14 +172,14 @@ internal sealed partial class EndpointProber : IDisposable
         await peerPort;
     }
 
-    /// <summary>Makes a call of the cluster's probes, which ask this endpoint among others, on the connection of its own.</summary>
+    /// <summary>Runs a request of the cluster probe on this endpoint's connection.</summary>
     public async Task<ProbeResult> AskAsync(ProbeOperation operation, Func<EtcdClient, Task<ProbeResult>> call)
     {
         using var link = _link.Use();
         return await _calls.NoteAsync(operation, link.Client, () => call(link.Client));
     }
 
-    /// <summary>See <see cref="WatchProbe.Expect"/>.</summary>
+    /// <summary>Registers an expected watch event. See <see cref="WatchProbe.Expect"/>.</summary>
     public void ExpectEvent(long revision, TimeSpan sent)
     {
         if (IsDue(ProbeOperation.Watch))
@@ -181,14 +188,16 @@ internal sealed partial class EndpointProber : IDisposable
         }
     }
 
-    /// <summary>See <see cref="WatchProbe.Expire"/>.</summary>
+    /// <summary>Fails an expected watch event that has not arrived. See <see cref="WatchProbe.Expire"/>.</summary>
     public void ExpireEvent(long revision) => _watch?.Expire(revision);
 
     public EndpointSnapshot Snapshot()
     {
         var members = _member.List;
         var kind = _server.Kind;
-        var speaks = kind is EndpointKind.Member or EndpointKind.Gateway; // until that is known, nothing is passed on
+
+        // Member data is omitted until the endpoint is known to represent a member.
+        var speaks = kind is EndpointKind.Member or EndpointKind.Gateway;
         var probed = _operations.Select(o => o.State).Where(o => Unsupported.Has(o.Operation));
         return new EndpointSnapshot
         {
@@ -201,7 +210,9 @@ internal sealed partial class EndpointProber : IDisposable
                 : null,
             Sample = speaks ? _member.Sample : null,
             LastMemberId = speaks ? _member.LastId : null,
-            Members = speaks || members.List is null ? members.List : [], // it answers, and what it says is not of etcd's members
+
+            // Members is empty if the endpoint returned a list that does not describe etcd members.
+            Members = speaks || members.List is null ? members.List : [],
             MembersAnsweredAt = members.AnsweredAt,
             MembersSilentSince = members.SilentSince,
             ClientCertificate = _link.Current.Certificate,
@@ -219,8 +230,8 @@ internal sealed partial class EndpointProber : IDisposable
     }
 
     /// <summary>
-    /// Asks for the status once more, outside the slots and without counting it: a second look at something strange. A member that does
-    /// not answer leaves what was known before as it was.
+    /// Requests the status outside the schedule to confirm an anomaly. The request is not counted in the metrics. If it fails, the previous
+    /// status is kept.
     /// </summary>
     public async Task LookAgainAsync(TimeSpan timeout, CancellationToken cancellationToken)
     {
@@ -233,7 +244,8 @@ internal sealed partial class EndpointProber : IDisposable
     }
 
     /// <summary>
-    /// The hash of the member's data up to <paramref name="revision"/>; null when it does not answer, or may not, or cannot any more.
+    /// Returns the hash of the member's data up to <paramref name="revision"/>, or null if the endpoint does not represent a member or the
+    /// request fails (for example, on a timeout, a denied permission or a compacted revision).
     /// </summary>
     public async Task<MemberHash?> HashAsync(long revision, TimeSpan timeout, CancellationToken cancellationToken)
     {
@@ -262,8 +274,8 @@ internal sealed partial class EndpointProber : IDisposable
     };
 
     /// <summary>
-    /// A learner takes no writes, linearizable reads, watches and leases. A lease is asked for where writes are taken, so that one that
-    /// cannot be had costs no proposal in every slot.
+    /// Returns whether an operation currently applies to this endpoint. A learner serves no writes, linearizable reads, watches or leases.
+    /// A lease is requested only while puts succeed, so that a grant that cannot succeed does not cost a raft proposal on every tick.
     /// </summary>
     private bool IsDue(ProbeOperation operation) =>
         !(IsLearner && operation is ProbeOperation.Put or ProbeOperation.Get or ProbeOperation.Watch or ProbeOperation.Lease)
@@ -283,7 +295,8 @@ internal sealed partial class EndpointProber : IDisposable
             await ((Task)call).WaitAsync(_way.Late, _time, CancellationToken.None).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             if (!call.IsCompleted && !cancellationToken.IsCancellationRequested)
             {
-                // Two kinds of calls tell enough: what is slow already is not asked twice as much.
+                // Racing two operations gives enough evidence. Racing all of them would double the requests to a member that is already
+                // slow.
                 var isRaced = operation is ProbeOperation.Put or ProbeOperation.GetLocal;
                 await Task.WhenAll(
                     isRaced ? _way.RaceAsync(call, link.Client, cancellationToken) : Task.CompletedTask,
@@ -318,7 +331,8 @@ internal sealed partial class EndpointProber : IDisposable
     private SupervisedPart Part(ExporterPart where, string what) => _cluster.Part(where, $"{what}, endpoint {Address.Label}");
 
     /// <summary>
-    /// A gateway that leads to another member with every connection shows it on the second one, and not ten minutes later.
+    /// Sends a read on a second connection. A gateway that picks a different member for each connection is then detected immediately,
+    /// instead of at the first connection rotation ten minutes later.
     /// </summary>
     private Task<ProbeResult> RecogniseGatewayAsync(CancellationToken cancellationToken) =>
         _link.UseAnotherAsync(client => _calls.CallAsync(ProbeOperation.GetLocal, client, cancellationToken, isTrial: true));
@@ -335,7 +349,9 @@ internal sealed partial class EndpointProber : IDisposable
         }
     }
 
-    /// <summary>Nothing is answered, be it an error.</summary>
+    /// <summary>
+    /// Returns whether the latest attempt of every operation timed out, failed to connect or found the endpoint unavailable.
+    /// </summary>
     private bool IsAway() =>
         _operations.All(o => o.State.Last?.Failure is FailureReason.Timeout or FailureReason.Connect or FailureReason.Unavailable);
 
@@ -343,7 +359,7 @@ internal sealed partial class EndpointProber : IDisposable
     {
         Unsupported.Connected(attempt);
 
-        // Called from within the HTTP handler, which would take an exception for a connection that failed.
+        // This runs inside the HTTP handler, which would treat an exception as a connection failure.
         Part(ExporterPart.Link, "connection event").Run(() => Tell(new ProbeEvent.Connected(attempt)));
     }
 

@@ -4,43 +4,47 @@ using EtcdProbeExporter.Settings;
 
 namespace EtcdProbeExporter.Probes;
 
-/// <summary>Everything known about one endpoint at one moment. What is not known now is null, whatever was known before.</summary>
+/// <summary>
+/// The probe results of one endpoint at one point in time. A value that is currently unknown is null, even if it was known earlier.
+/// </summary>
 internal sealed record EndpointSnapshot
 {
     public required EndpointAddress Address { get; init; }
 
     public required EndpointSource Source { get; init; }
 
-    /// <summary>What is behind it; null until anything was answered.</summary>
+    /// <summary>The kind of server behind the endpoint, or null until it has been detected.</summary>
     public EndpointKind? Kind { get; init; }
 
-    /// <summary>One entry for each operation that is probed here and by which the endpoint is judged.</summary>
+    /// <summary>One entry for each probed operation that determines the endpoint's health.</summary>
     public required IReadOnlyList<OperationSnapshot> Operations { get; init; }
 
-    /// <summary>The lease that is held here; it says nothing of the member's state. Null: there is none.</summary>
+    /// <summary>The state of the lease probe, which does not affect the endpoint's health. Null if the lease is not probed.</summary>
     public LeaseSnapshot? Lease { get; init; }
 
-    /// <summary>The lease included.</summary>
+    /// <summary><see cref="Operations"/> plus the lease keep-alives.</summary>
     public IEnumerable<OperationSnapshot> AllOperations => Lease is null ? Operations : Operations.Append(Lease.KeepAlives);
 
     /// <summary>
-    /// The newest status and when it was true; null when the newest status probe failed or none has ended, and of a server that does not
-    /// speak for a member.
+    /// The latest status with its timestamps. Null if the latest status probe failed, if none has completed, or if the server does not
+    /// represent a member.
     /// </summary>
     public required MemberSample? Sample { get; init; }
 
-    /// <summary>The member that last answered here, even if it does not answer now; null when none ever did.</summary>
+    /// <summary>The ID of the member that last responded, even if it is now unresponsive. Null if no member has ever responded.</summary>
     public required ulong? LastMemberId { get; init; }
 
     public MemberStatus? Status => Sample?.Status;
 
-    /// <summary>Who answers here, from Status where that is given.</summary>
+    /// <summary>
+    /// The responding member's IDs, revision and term, taken from the status if available and otherwise from <see cref="Headers"/>.
+    /// </summary>
     public ResponseFacts? Facts => Status is { } s ? new ResponseFacts(s.ClusterId, s.MemberId, s.Revision, s.Term) : Headers;
 
     /// <summary>
-    /// What the newest answer of another operation said of who gave it, where Status is refused to us, as some releases do to all but root
-    /// (3.4.42 to 3.4.45, 3.5.28 to 3.5.31, 3.6.0 to 3.6.11); null where it is not, so that the header of an older answer never stands in
-    /// for a Status that failed.
+    /// The header of the latest successful response to another operation, used when Status is denied. Some etcd releases allow Status only
+    /// for root (3.4.42 to 3.4.45, 3.5.28 to 3.5.31, 3.6.0 to 3.6.11). Null unless Status is denied, so that an older header never masks a
+    /// failed Status request.
     /// </summary>
     public ResponseFacts? Headers =>
         Kind.SpeaksForAMember() && Operation(ProbeOperation.Status)?.Last?.Failure.IsWithheld() == true
@@ -48,63 +52,66 @@ internal sealed record EndpointSnapshot
             .DefaultIfEmpty().MaxBy(r => r.Ended).Answer
         : null;
 
-    /// <summary>The member list as this member has it; null when it did not answer or may not.</summary>
+    /// <summary>The member list that this member reports, or null if the request failed or was denied.</summary>
     public required IReadOnlyList<ClusterMember>? Members { get; init; }
 
     /// <summary>
-    /// When the member last answered the question for its list, on the monotonic clock; it does so from its memory, whatever its disk does.
+    /// When the member last responded to MemberList, on the monotonic clock. Members serve this request from memory, even if their disk is
+    /// hung.
     /// </summary>
     public TimeSpan? MembersAnsweredAt { get; init; }
 
-    /// <summary>When that question was sent, if the newest one was met with silence.</summary>
+    /// <summary>When the latest MemberList request was sent, if it got no response. Otherwise null.</summary>
     public TimeSpan? MembersSilentSince { get; init; }
 
-    /// <summary>What the member's own metrics said of its storage; null unless it hangs.</summary>
+    /// <summary>Storage samples from the member's own metrics, or null unless the member is stalled or has lost its leader.</summary>
     public StorageSight? Storage { get; init; }
 
-    /// <summary>What the peer showed on the newest connection; null on plain text or before the first.</summary>
+    /// <summary>The server certificate of the latest connection, or null without TLS or before the first connection.</summary>
     public ShownCertificate? PeerCertificate { get; init; }
 
-    /// <summary>What the member shows the other members; null where they speak plain text, or before the first look.</summary>
+    /// <summary>The certificate on the member's peer port, or null if peers do not use TLS or it has not been fetched yet.</summary>
     public ShownCertificate? PeerPortCertificate { get; init; }
 
-    /// <summary>What is not among the operations because the server does not have it.</summary>
+    /// <summary>The operations that are omitted from <see cref="Operations"/> because the server does not support them.</summary>
     public IReadOnlyList<UnsupportedOperation> Unsupported { get; init; } = [];
 
-    /// <summary>See <see cref="NewConnections.Objection"/>.</summary>
+    /// <summary>The reason that new connections fail. See <see cref="NewConnections.Objection"/>.</summary>
     public GrpcFailure? NewConnectionObjection { get; init; }
 
     /// <summary>
-    /// While nothing is answered: whether a connection that was tried since was accepted. It is by the kernel of a process that hangs, and
-    /// not by a machine that is gone. Null: something is answered, or none was tried.
+    /// Whether a TCP connection was accepted after the endpoint became unresponsive. The kernel accepts connections for a hung process, but
+    /// a host that is down does not. Null if the endpoint is responsive or no connection was attempted.
     /// </summary>
     public bool? AcceptsConnections { get; init; }
 
-    /// <summary>No call ends in time, and its answers still come: later than anybody waits.</summary>
+    /// <summary>
+    /// Whether all requests time out although data still arrives on the connection, meaning that responses come too late.
+    /// </summary>
     public bool AnswersLate { get; init; }
 
-    /// <summary>See <see cref="WayProbe.IsSlow"/>.</summary>
+    /// <summary>Whether slow requests are delayed in the network rather than in the member. See <see cref="WayProbe.IsSlow"/>.</summary>
     public bool? IsWaySlow { get; init; }
 
-    /// <summary>See <see cref="LargeValues.AreLost"/>.</summary>
+    /// <summary>Whether large values time out while small values succeed. See <see cref="LargeValues.AreLost"/>.</summary>
     public bool? AreLargeValuesLost { get; init; }
 
-    /// <summary>See <see cref="WatchBesideReads.Delay"/>.</summary>
+    /// <summary>The watch delay under read load. See <see cref="WatchBesideReads.Delay"/>.</summary>
     public TimeSpan? WatchDelayBesideReads { get; init; }
 
-    /// <summary>Our own, on the connection in use; null when none is used.</summary>
+    /// <summary>The exporter's client certificate on the current connection, or null if none is used.</summary>
     public ShownCertificate? ClientCertificate { get; init; }
 
     /// <summary>
-    /// Every operation that has slots here has had one at least, used or held back. Watches wait for puts of others, and learners serve
-    /// only local reads and Status.
+    /// Whether every scheduled operation has completed or deliberately skipped at least one tick. The watch is exempt because cluster puts
+    /// trigger it. A learner's put and get are exempt because it serves only serializable reads and Status.
     /// </summary>
     public bool RoundDone => Operations.All(o => o.SlotDone || o.Operation == ProbeOperation.Watch
         || (Status is { IsLearner: true } && o.Operation is ProbeOperation.Put or ProbeOperation.Get));
 
     public OperationSnapshot? Operation(ProbeOperation operation)
     {
-        for (var i = 0; i < Operations.Count; i++) // asked a dozen times a round: nothing is allocated for it
+        for (var i = 0; i < Operations.Count; i++) // Avoids LINQ allocations: this runs about a dozen times per evaluation.
         {
             if (Operations[i].Operation == operation)
             {
@@ -116,7 +123,9 @@ internal sealed record EndpointSnapshot
     }
 }
 
-/// <summary>How we know of an endpoint.</summary>
+/// <summary>
+/// Whether an endpoint comes from the configuration or from member discovery. The names are values of the <c>source</c> label.
+/// </summary>
 internal enum EndpointSource
 {
     Configured,

@@ -5,14 +5,17 @@ using EtcdProbeExporter.Settings;
 namespace EtcdProbeExporter.Probes;
 
 /// <summary>
-/// Probes the cluster as a well-built client would see it: over all endpoints, starting with another one each time among those that serve,
-/// and moving on when that one fails or stays silent. It fails only when no endpoint serves in time. The latency is that of the call
-/// that was served: how long another one stayed silent before is reported by that endpoint's own probes. Calls share the connection of
-/// these probes: HTTP/2 keeps them apart, and a second connection to each endpoint would be half of what a large fleet costs.
+/// The cluster probe. It measures the cluster as a client with failover would see it. Each tick starts with a different healthy endpoint
+/// and moves on to the next if that endpoint fails or is slow to respond. The probe fails only if no endpoint succeeds within the timeout.
 /// </summary>
+/// <remarks>
+/// The reported latency is that of the successful request. Time spent waiting for other endpoints is reported by their own probes. Requests
+/// share each <see cref="EndpointProber"/>'s connection: HTTP/2 keeps the streams independent, and a second connection per endpoint would
+/// double the memory that a large fleet needs.
+/// </remarks>
 internal sealed partial class FailoverProber
 {
-    /// <summary>Shorter than that is a long disk write, and not a hang.</summary>
+    /// <summary>The lower bound of the hedge delay. A shorter delay can be a slow disk write rather than a hang.</summary>
     private static readonly TimeSpan ShortestPatience = TimeSpan.FromMilliseconds(100);
 
     private static readonly TimeSpan LongestPatience = TimeSpan.FromMilliseconds(500);
@@ -22,11 +25,13 @@ internal sealed partial class FailoverProber
     private readonly ProbeObserver _tell;
     private readonly KeyProbe _key;
     private readonly TimeProvider _time;
-    private volatile LoopGroup? _loops; // null: a single round is made, and nobody waits for events
+    private volatile LoopGroup? _loops; // Null during a one-off check, which does not wait for watch events.
     private readonly Func<List<EndpointProber>> _endpoints;
     private readonly IReadOnlyList<Probe> _operations;
 
-    /// <param name="endpoints">The probes of each endpoint alone, as of now: they show whether it serves, and may be asked.</param>
+    /// <param name="endpoints">
+    /// Returns the current endpoint probers, which provide each endpoint's latest results and its connection.
+    /// </param>
     public FailoverProber(ClusterContext cluster, Timetable timetable, ProbeObserver tell, Func<List<EndpointProber>> endpoints)
     {
         (_cluster, _tell, _endpoints, _time) = (cluster, tell, endpoints, cluster.Time);
@@ -35,14 +40,14 @@ internal sealed partial class FailoverProber
         _operations = [.. OperationsOf(cluster.Probe).Select(operation => ProbeOf(operation, timetable))];
     }
 
-    /// <summary>What is probed of a cluster that is configured so.</summary>
+    /// <summary>Returns the operations of the cluster probe under this configuration.</summary>
     public static IReadOnlyList<ProbeOperation> OperationsOf(ProbeConfiguration probe) =>
         probe.Write == WriteMode.None ? [ProbeOperation.Get] : [ProbeOperation.Put, ProbeOperation.Get];
 
     public IReadOnlyList<OperationSnapshot> Snapshot() =>
         [.. _operations.Select(o => o.State).Where(o => IsDue(o.Operation)).Select(o => o.Snapshot())];
 
-    /// <summary>Runs until cancelled.</summary>
+    /// <summary>Runs the cluster probe until canceled.</summary>
     public async Task RunAsync(StartBarrier start, CancellationToken cancellationToken)
     {
         await start.WaitAsync(cancellationToken);
@@ -57,7 +62,8 @@ internal sealed partial class FailoverProber
     }
 
     /// <summary>
-    /// A single round; what succeeds is done once more, through another endpoint first, for a latency without our own start-up in it.
+    /// Runs one probe round. Operations that succeed are repeated, starting with the next endpoint, so that the reported latency excludes
+    /// the exporter's startup cost.
     /// </summary>
     public async Task CheckAsync(CancellationToken cancellationToken)
     {
@@ -69,8 +75,8 @@ internal sealed partial class FailoverProber
     }
 
     /// <summary>
-    /// In which order endpoints are asked: beginning with another one each time, and those last that failed when they were probed alone.
-    /// Learners refuse linearizable calls and are asked only where there are no others.
+    /// Returns the order in which endpoints are tried. The starting endpoint rotates with each tick, and endpoints whose own probe failed
+    /// come last. Learners reject linearizable requests, so they are used only if there are no other endpoints.
     /// </summary>
     internal static IEnumerable<T> Order<T>(IReadOnlyList<T> endpoints, long slot, Func<T, bool> hasFailed, Func<T, bool> isLearner)
     {
@@ -80,12 +86,12 @@ internal sealed partial class FailoverProber
     }
 
     /// <summary>
-    /// How long a silent endpoint is waited for before another is asked as well: several can be asked in time, and a cluster that is slow
-    /// as a whole is not asked twice for everything.
+    /// Returns how long to wait for an endpoint before also trying the next one. The delay is short enough to try several endpoints within
+    /// the timeout, and long enough that a uniformly slow cluster does not receive every request twice.
     /// </summary>
     internal static TimeSpan PatienceOf(TimeSpan timeout) => (timeout / 4).AtLeast(ShortestPatience).AtMost(LongestPatience);
 
-    /// <summary>The failure that says most: one that etcd itself gave, before silence, before not getting there at all.</summary>
+    /// <summary>Returns the most informative failure: an error from etcd, then a timeout, then a connection failure.</summary>
     internal static ProbeResult MostTelling(IReadOnlyList<ProbeResult> failures) => failures.MinBy(f => f.Failure switch
     {
         _ when f.IsUnsupported => 3,
@@ -95,19 +101,21 @@ internal sealed partial class FailoverProber
     });
 
     /// <summary>
-    /// By endpoint: why the put slot of this number must not be used; null: it may. Alarms and the quota are the cluster's, whichever
-    /// member reports them; those of another cluster are not ours.
+    /// Returns, for each endpoint, the reason to skip the put on this tick, or null if there is none. Alarms and the quota apply to the
+    /// whole cluster, regardless of which member reports them. Endpoints that belong to another cluster are ignored.
     /// </summary>
     public IEnumerable<SkipReason?> WriteRefusals(long slot) =>
         _endpoints().Select(e => e.Status).Where(s => _cluster.Identity.Means(s?.ClusterId)).Select(s => WriteGuard.Refusal(s, slot));
 
     /// <summary>
-    /// An acknowledged cluster put makes one event due on every endpoint. What is not there when the time is over has failed.
+    /// Expects a watch event on every endpoint for an acknowledged cluster put. Events that do not arrive within the timeout fail.
     /// </summary>
     private async Task AwaitEventsAsync(long revision, TimeSpan sent, CancellationToken cancellationToken)
     {
         _endpoints().ForEach(e => e.ExpectEvent(revision, sent));
-        var left = Math.Ceiling((sent + _cluster.Probe.Timeout - _time.Now()).TotalMilliseconds); // timers take whole ones, and are early
+
+        // Round up, because timers truncate to whole milliseconds and would otherwise fire early.
+        var left = Math.Ceiling((sent + _cluster.Probe.Timeout - _time.Now()).TotalMilliseconds);
         await Task.Delay(TimeSpan.FromMilliseconds(Math.Max(0, left)), _time, cancellationToken);
         _endpoints().ForEach(e => e.ExpireEvent(revision));
     }
@@ -141,7 +149,7 @@ internal sealed partial class FailoverProber
         }
     }
 
-    /// <summary>Some endpoint has it.</summary>
+    /// <summary>Returns whether at least one endpoint supports the operation.</summary>
     private bool IsDue(ProbeOperation operation) => _endpoints().Count == 0 || WhoHave(operation).Count > 0;
 
     private List<EndpointProber> WhoHave(ProbeOperation operation) => _endpoints().FindAll(e => e.Unsupported.Has(operation));
@@ -161,7 +169,8 @@ internal sealed partial class FailoverProber
 
     private async Task<ProbeResult> CallAsync(ProbeOperation operation, Slot slot, CancellationToken cancellationToken)
     {
-        var endpoints = WhoHave(operation) is { Count: > 0 } some ? some : _endpoints(); // the last one may have lost it a moment ago
+        // The last supporting endpoint may have reported the operation as unsupported since this tick began.
+        var endpoints = WhoHave(operation) is { Count: > 0 } some ? some : _endpoints();
         var began = _time.Now();
         using var deadline = new CancellationTokenSource(_cluster.Probe.Timeout, _time);
         using var linked = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);

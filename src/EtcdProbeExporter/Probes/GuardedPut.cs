@@ -4,9 +4,9 @@ using EtcdProbeExporter.Etcd.Connection;
 namespace EtcdProbeExporter.Probes;
 
 /// <summary>
-/// A put that only ever reaches the cluster that is meant. On a connection that is new, the server there is asked first: a name, a load
-/// balancer or an address that was given to another machine may lead to another cluster. A server that says nothing of its cluster (kine,
-/// proxies) is taken for ours.
+/// Sends a put only to the expected cluster. Before the first write on each connection, it checks the server's cluster ID, because a DNS
+/// name, a load balancer or a reassigned address can point to another cluster. A server that reports no cluster ID (kine, some proxies) is
+/// assumed to be the expected cluster.
 /// </summary>
 internal sealed class GuardedPut(ClusterContext cluster, KeyProbe key, string endpoint)
 {
@@ -19,7 +19,7 @@ internal sealed class GuardedPut(ClusterContext cluster, KeyProbe key, string en
                 ?? await (isEtcd ? key.PutAsync(client, connection, cancellationToken)
                     : key.PutAsKubernetesAsync(client, connection, cancellationToken));
 
-            // The second is no retry of the put: nothing of the first was sent.
+            // The second iteration does not retry a write: it runs only if the first request was never sent.
             if (isSecond || result.Detail != GrpcConnection.NotSent.Detail)
             {
                 return result;
@@ -27,7 +27,9 @@ internal sealed class GuardedPut(ClusterContext cluster, KeyProbe key, string en
         }
     }
 
-    /// <summary>The connection that leads to the cluster that is meant, or why there is none.</summary>
+    /// <summary>
+    /// Returns the number of a connection that is verified to reach the expected cluster, or the failure that prevents a write.
+    /// </summary>
     public async Task<(ProbeResult? Refusal, int Connection, bool IsEtcd)> FindAsync(
         EtcdClient client, CancellationToken cancellationToken)
     {
@@ -36,7 +38,7 @@ internal sealed class GuardedPut(ClusterContext cluster, KeyProbe key, string en
             (var failure, found) = await AskAsync(client, cancellationToken);
             if (failure is not null)
             {
-                return (failure.Value with { IsUnsupported = false }, 0, false); // that was not said of the put
+                return (failure.Value with { IsUnsupported = false }, 0, false); // The failure is for a read, not for the put.
             }
 
             client.Found = found;
@@ -50,7 +52,7 @@ internal sealed class GuardedPut(ClusterContext cluster, KeyProbe key, string en
             : (null, found.Connection, found.ClusterId != 0);
     }
 
-    /// <summary>Why there was no answer, or which cluster was found where.</summary>
+    /// <summary>Returns the cluster ID and the connection on which it was reported, or the failure of the request.</summary>
     private async Task<(ProbeResult? Failure, (int Connection, ulong ClusterId) Found)> AskAsync(
         EtcdClient client, CancellationToken cancellationToken)
     {
@@ -60,7 +62,7 @@ internal sealed class GuardedPut(ClusterContext cluster, KeyProbe key, string en
             var (failure, clusterId) = await AskOnceAsync(client, cancellationToken);
             if (failure is not null || (connection > 0 && connection == client.Connections))
             {
-                // else the question itself opened a connection, or another call did: whose answer was it?
+                // If a connection was opened during the request, the response could have come from either connection, so the loop repeats.
                 return (failure, (connection, clusterId));
             }
         }
@@ -80,26 +82,28 @@ internal sealed class GuardedPut(ClusterContext cluster, KeyProbe key, string en
             return (refused, 0);
         }
 
-        var read = await key.GetLocalAsync(client, cancellationToken); // any answer says whose it is
+        var read = await key.GetLocalAsync(client, cancellationToken); // Every response header carries the cluster ID.
         read = !read.IsUnsupported ? read : await key.GetLinearizableAsync(client, cancellationToken);
         return read.Succeeded ? (null, read.Answer?.ClusterId ?? 0) : (read, 0);
     }
 }
 
-/// <summary>Whether a write slot may be used, from what the members last said of themselves. Pure.</summary>
+/// <summary>Decides from a member's latest status whether a scheduled write must be skipped.</summary>
 internal static class WriteGuard
 {
     /// <summary>
-    /// From here on probes do not write: the put that notices that the quota is exceeded raises the alarm that stops all clients' writes
-    /// (etcd server/storage/quota.go). It must not be ours.
+    /// The fraction of the backend quota at which probes stop writing. The put that exceeds the quota raises the NOSPACE alarm, which
+    /// blocks writes for all clients (etcd server/storage/quota.go). A probe must never be that put.
     /// </summary>
     public const double QuotaShare = 0.95;
 
     /// <summary>
-    /// While an alarm refuses all writes, one write slot in so many is used: enough to see it end, cheap for a member in trouble.
+    /// While an alarm blocks all writes, a put is sent once per this many ticks. That is enough to detect recovery and adds little load to
+    /// an unhealthy member.
     /// </summary>
     public const int SlotsPerWriteUnderAlarm = 10;
 
+    /// <summary>Returns the reason to skip the write on this tick, or null if the write is allowed.</summary>
     public static SkipReason? Refusal(MemberStatus? status, long slot)
     {
         if (status is null)

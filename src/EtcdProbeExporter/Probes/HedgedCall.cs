@@ -1,22 +1,22 @@
 namespace EtcdProbeExporter.Probes;
 
 /// <summary>
-/// Asks candidates one after the other without waiting for a silent one: the next is asked when the one before failed, or said nothing for
-/// a while. The first success ends it. Of those that are silent at once, only so many are waited for: the oldest is given up for the next,
-/// so that a cluster that is slow as a whole does not get a call per endpoint. Pure apart from the attempts and the clock.
+/// Sends a hedged request. Candidates are tried in order, and the next attempt starts when an attempt fails or the hedge delay elapses. The
+/// first success wins. At most <see cref="AtOnce"/> attempts run concurrently, and the oldest is canceled to make room, so that a uniformly
+/// slow cluster does not have a request outstanding on every endpoint.
 /// </summary>
 internal sealed class HedgedCall<TCandidate, TResult>(
     Func<TCandidate, CancellationToken, Task<TResult>> attempt, Func<TResult, bool> succeeded, TimeProvider time)
 {
-    /// <summary>The first candidate, and two more.</summary>
+    /// <summary>The maximum number of concurrent attempts: the first candidate and two hedges.</summary>
     public const int AtOnce = 3;
 
     private readonly List<Attempt> _running = [];
 
-    /// <summary>Failures, in the order in which the attempts ended.</summary>
+    /// <summary>The failed results, in order of completion.</summary>
     public List<TResult> Failures { get; } = [];
 
-    /// <returns>Who served and with what; null when none did, and then <see cref="Failures"/> says why.</returns>
+    /// <returns>The successful candidate and its result, or null if all attempts failed (see <see cref="Failures"/>).</returns>
     public async Task<(TCandidate Candidate, TResult Result)?> RunAsync(
         IEnumerable<TCandidate> candidates, TimeSpan patience, CancellationToken cancellationToken)
     {
@@ -42,7 +42,7 @@ internal sealed class HedgedCall<TCandidate, TResult>(
             var result = await ended.Call;
             if (succeeded(result))
             {
-                await losers.CancelAsync(); // their connections stay; only these calls are given up
+                await losers.CancelAsync(); // This cancels only the requests. Their connections stay open.
                 return (ended.Candidate, result);
             }
 
@@ -54,8 +54,8 @@ internal sealed class HedgedCall<TCandidate, TResult>(
 
     private Attempt Ask(TCandidate candidate, CancellationToken cancellationToken)
     {
-        // Never disposed of: a call that was given up may still look at its token. It goes with the call's own source, to which it is
-        // linked.
+        // This source is not disposed because a canceled attempt may still use its token. It is collected together with the source that it
+        // is linked to.
         var giveUp = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         return new Attempt(candidate, attempt(candidate, giveUp.Token), giveUp);
     }

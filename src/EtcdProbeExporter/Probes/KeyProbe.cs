@@ -5,22 +5,26 @@ using Google.Protobuf;
 
 namespace EtcdProbeExporter.Probes;
 
-/// <summary>The calls of put and get probes on one key, the same for an endpoint's own key and for the cluster's.</summary>
+/// <summary>Sends the put and get requests for one probe key. Endpoint probes and the cluster probe each have their own key.</summary>
 internal sealed class KeyProbe(ClusterContext cluster, ByteString key)
 {
-    /// <summary>Exporters that write the same key in the same moment: one of them is always the first.</summary>
+    /// <summary>
+    /// The maximum number of attempts for a conditional put. When several exporters write the same key concurrently, one of them wins each
+    /// attempt.
+    /// </summary>
     private const int MostWriters = 10;
 
     private readonly string _name = key.ToStringUtf8();
     private readonly ProbeConfiguration _probe = cluster.Probe;
 
-    /// <summary>Of what is written; in bytes.</summary>
+    /// <summary>The size of the written value, in bytes.</summary>
     public int ValueSize { get; init; } = cluster.Probe.ValueSize;
 
     private long _sequence;
-    private long _changed; // the key's last change, as far as the puts that need it know
+    private long _changed; // The key's last known mod revision, used by conditional puts.
 
-    /// <summary>Not called in mode <see cref="WriteMode.None"/>.</summary>
+    /// <summary>Writes the key. Must not be called in write mode <see cref="WriteMode.None"/>.</summary>
+    /// <param name="onlyOn">The number of the connection that the request must use. See <see cref="GuardedPut"/>.</param>
     public async Task<ProbeResult> PutAsync(EtcdClient client, int onlyOn, CancellationToken cancellationToken)
     {
         var target = cluster.Keys.Checked(key);
@@ -40,8 +44,8 @@ internal sealed class KeyProbe(ClusterContext cluster, ByteString key)
     }
 
     /// <summary>
-    /// The write that kine has, being made for Kubernetes. A plain put is unknown to its releases up to 0.14.3, and 0.16.4 acknowledges one
-    /// and keeps the old value when any other key was written since.
+    /// Writes the key with the conditional transaction that Kubernetes uses, which is the write that kine supports. kine 0.14.3 and earlier
+    /// reject a plain put. kine 0.16.4 acknowledges one but keeps the old value if any other key was written in the meantime.
     /// </summary>
     public async Task<ProbeResult> PutAsKubernetesAsync(EtcdClient client, int onlyOn, CancellationToken cancellationToken)
     {
@@ -63,7 +67,8 @@ internal sealed class KeyProbe(ClusterContext cluster, ByteString key)
                 Interlocked.Exchange(ref _changed, isWritten ? answer.Message.Header?.Revision ?? 0 : ChangeOf(answer.Message));
             }
 
-            // Another exporter was first: nothing was written, and the answer says what to expect now.
+            // If the comparison failed, another exporter wrote first. Nothing was written, so the loop retries with the revision from the
+            // response.
             if (!answer.IsOk || isWritten)
             {
                 return ProbeResult.From(answer, r => r.Header);
@@ -76,14 +81,14 @@ internal sealed class KeyProbe(ClusterContext cluster, ByteString key)
         }
     }
 
-    /// <summary>Answered after a quorum has confirmed that it is not old.</summary>
+    /// <summary>Sends a linearizable read, which the member serves after a quorum confirms that its data is current.</summary>
     public async Task<ProbeResult> GetLinearizableAsync(EtcdClient client, CancellationToken cancellationToken)
     {
         var answer = await client.GetAsync(key, serializable: false, _probe.Timeout, cancellationToken);
         return ProbeResult.From(answer, r => r.Header, new KeyEvidence(_name, answer.Message?.Kvs.FirstOrDefault()?.ModRevision));
     }
 
-    /// <summary>Answered from the member's own data, however old.</summary>
+    /// <summary>Sends a serializable read, which the member serves from its local data, even if that data is stale.</summary>
     public async Task<ProbeResult> GetLocalAsync(EtcdClient client, CancellationToken cancellationToken) =>
         ProbeResult.From(await client.GetAsync(key, serializable: true, _probe.Timeout, cancellationToken), r => r.Header);
 

@@ -2,24 +2,27 @@ using EtcdProbeExporter.Etcd;
 
 namespace EtcdProbeExporter.Probes;
 
-/// <summary>What answers have shown of the server behind one endpoint. Written by its probes, read by rounds on other threads.</summary>
+/// <summary>
+/// Tracks the latest status, ID and member list reported by the server behind one endpoint. Probes write the state, and evaluations read it
+/// on other threads.
+/// </summary>
 internal sealed class KnownMember(string endpoint, ClusterIdentity identity, ServerRecognition server)
 {
     private volatile MemberSample? _sample;
     private volatile MemberListSight _list = MemberListSight.None;
-    private ulong _lastId; // 0 is no member: raft calls it None
+    private ulong _lastId; // 0 means no member (raft's None).
 
-    /// <summary>The label of the endpoint.</summary>
+    /// <summary>The endpoint's label.</summary>
     public string Endpoint => endpoint;
 
     public ServerRecognition Server => server;
 
     /// <summary>
-    /// The newest status and when it was true; null when the newest question for it failed, or was met with silence for long.
+    /// The latest status with its timestamps, or null if the latest Status request failed or the member has since become unresponsive.
     /// </summary>
     public MemberSample? Sample => _sample;
 
-    /// <summary>The member that last answered here, even if it does not answer now; null when none ever did.</summary>
+    /// <summary>The ID of the member that last responded, even if it is now unresponsive. Null if no member has ever responded.</summary>
     public ulong? LastId => Volatile.Read(ref _lastId) is not 0 and var id ? id : null;
 
     public MemberListSight List => _list;
@@ -43,17 +46,21 @@ internal sealed class KnownMember(string endpoint, ClusterIdentity identity, Ser
         }
     }
 
-    /// <param name="list">Null: none was had.</param>
-    /// <param name="isSilent">Nothing at all came of the question.</param>
-    /// <param name="sent">When it was asked; monotonic.</param>
-    /// <param name="now">When it was answered, or given up.</param>
+    /// <summary>Records the result of a MemberList request.</summary>
+    /// <param name="list">The member list, or null if the request failed.</param>
+    /// <param name="isSilent">True if there was no response at all, not even an error.</param>
+    /// <param name="sent">When the request was sent, on the monotonic clock.</param>
+    /// <param name="now">When the request completed or failed.</param>
     public void Listed(IReadOnlyList<ClusterMember>? list, bool isSilent, TimeSpan sent, TimeSpan now)
     {
         _list = _list.After(list, isSilent, sent, now);
         server.Listed(list);
     }
 
-    /// <summary>What a member said of itself is not known any more when it does not even answer from its memory.</summary>
+    /// <summary>
+    /// Discards the status if a later MemberList request got no response. MemberList is served from memory, so the status of a member that
+    /// does not respond to it can no longer be trusted.
+    /// </summary>
     public void ForgetStatusIfSilent()
     {
         if (_sample is { } sample && _list.SilentSince > sample.Received)

@@ -5,21 +5,24 @@ using EtcdProbeExporter.Settings;
 namespace EtcdProbeExporter.Probes;
 
 /// <summary>
-/// Whether large packets get through to the endpoint and back. A path that drops them (an overlay or a VPN with an MTU that is too large,
-/// and ICMP filtered) passes every small probe, and hangs each client whose request or answer does not fit one packet: TCP sends the lost
-/// one again and again, and nothing behind it. So now and then a put carries 4 KiB and is read back, on a connection of its own, which may
-/// hang. What is not there soon is put again the usual way, so that this costs no put where all is well.
+/// Detects network paths that drop large packets, such as an overlay or VPN with too large an MTU and with ICMP filtered. Small probes
+/// succeed on such a path, but any request or response that needs a full-size packet hangs: TCP retransmits the dropped packet and delivers
+/// nothing after it.
 /// </summary>
-/// <param name="place">Of the endpoint, in the cluster's <see cref="Timetable"/>.</param>
-/// <param name="lastPut">The newest put on the usual connection.</param>
+/// <remarks>
+/// A scheduled put is periodically replaced by a 4 KiB put that is then read back. It uses a separate connection, because that connection
+/// may hang. If it does not complete quickly, the regular put is sent as well. On a healthy path, the probe therefore adds no writes.
+/// </remarks>
+/// <param name="place">The endpoint's position in the cluster's <see cref="Timetable"/>.</param>
+/// <param name="lastPut">Returns the latest put result on the regular connection.</param>
 internal sealed class LargeValues(RotatingLink link, string endpoint, int place, ClusterContext cluster, Func<ProbeResult?> lastPut)
 {
     public const int Size = 4096;
 
-    /// <summary>Each takes a new connection: no more often, however short the interval is.</summary>
+    /// <summary>Each attempt opens a connection, so attempts are rate-limited regardless of the probe interval.</summary>
     private static readonly TimeSpan AtMostEvery = TimeSpan.FromMinutes(1);
 
-    /// <summary>One may be lost to a busy moment.</summary>
+    /// <summary>The number of consecutive timeouts required, because a single timeout can be caused by a load spike.</summary>
     private const int LossesThatTell = 2;
 
     private readonly KeyProbe _key = new(cluster, cluster.Keys.Large) { ValueSize = Size };
@@ -27,12 +30,13 @@ internal sealed class LargeValues(RotatingLink link, string endpoint, int place,
     private TimeSpan _next;
     private int _losses;
     private volatile bool _isLost;
-    private volatile bool _isKnown; // set after the other: rounds read both on other threads
+    private volatile bool _isKnown; // Written last, because evaluations read both flags on other threads.
 
-    /// <summary>Whether large values are lost and small ones are not; null: none was tried.</summary>
+    /// <summary>Whether large values time out while small values succeed, or null if that is not known yet.</summary>
     public bool? AreLost => _isKnown ? _isLost : null;
 
-    /// <summary>The put of this slot, where it is to carry a large value and that gets through soon; null: put as usual.</summary>
+    /// <summary>Sends a large put if one is due on this tick.</summary>
+    /// <returns>The result if the put succeeded quickly, or null if the caller should send the regular put.</returns>
     public async ValueTask<ProbeResult?> PutAsync(Slot slot, CancellationToken cancellationToken)
     {
         var every = cluster.Probe.Write == WriteMode.Put ? cluster.Probe.LargeValueEvery : 0;
@@ -47,7 +51,7 @@ internal sealed class LargeValues(RotatingLink link, string endpoint, int place,
         return await Task.WhenAny(_running, patience) == patience ? null : await _running;
     }
 
-    // It may go on when its slot is over: no one else would hear of an exception then.
+    // This task can outlive its tick, and its exceptions would then go unobserved, so they are reported here.
     private async Task<ProbeResult?> RunAsync(CancellationToken cancellationToken)
     {
         try
@@ -68,7 +72,7 @@ internal sealed class LargeValues(RotatingLink link, string endpoint, int place,
         var isWritten = written.Succeeded;
         var last = isWritten ? await _key.GetLocalAsync(client, cancellationToken) : written;
 
-        // A small question was answered on this very connection, and a small put was made on the usual one: it is the size.
+        // A small request succeeded on this connection and a small put succeeded on the regular one, so the size caused the timeout.
         var isLost = last.Failure == FailureReason.Timeout && client.Found is not null
             && lastPut() is { Succeeded: true } small && (isWritten || small.Ended > began);
         _losses = isLost ? _losses + 1 : 0;

@@ -5,19 +5,21 @@ using EtcdProbeExporter.Settings;
 namespace EtcdProbeExporter.Probes;
 
 /// <summary>
-/// One lease, granted once and kept alive through one endpoint, as a client does that holds a lock. That is no entry in the log: the
-/// leader notes it in its memory, and a follower asks the leader for it by HTTP, on connections that are not those of raft (etcd
-/// server/etcdserver/v3_server.go: LeaseRenew). So it may fail while writes go on. The first lease, and then one an hour, is left alone
-/// to see that it ends, and another one is taken. Not to be called for two slots at once.
+/// Grants a lease and keeps it alive through one endpoint, as a client that holds a lock does. Keep-alives bypass raft: the leader records
+/// them in memory, and a follower forwards them to the leader over separate HTTP connections (etcd server/etcdserver/v3_server.go:
+/// LeaseRenew). They can therefore fail while writes succeed.
 /// </summary>
-/// <param name="writes">A lease is granted only by the cluster that is meant.</param>
+/// <remarks>
+/// The first lease, and then one lease per hour, is abandoned and replaced to verify that it expires. Calls must not overlap.
+/// </remarks>
+/// <param name="writes">Ensures that a lease is granted only by the expected cluster.</param>
 internal sealed class LeaseProbe(GuardedPut writes, ProbeConfiguration probe, TimeProvider time)
 {
     public static readonly TimeSpan LeftAloneEvery = TimeSpan.FromHours(1);
 
     /// <summary>
-    /// That long after its end no lease is there any more, unless tens of thousands ended before it: etcd takes away a thousand a second
-    /// (etcd server/lease/lessor.go: leaseRevokeRate).
+    /// How long after its expiry a lease must be gone. etcd revokes 1,000 leases per second (etcd server/lease/lessor.go: leaseRevokeRate),
+    /// so this is exceeded only if tens of thousands of other leases expired first.
     /// </summary>
     public static readonly TimeSpan Grace = TimeSpan.FromSeconds(30);
 
@@ -26,24 +28,27 @@ internal sealed class LeaseProbe(GuardedPut writes, ProbeConfiguration probe, Ti
     private HeldLease? _held;
     private HeldLease? _leftAlone;
     private TimeSpan? _lastLeftAloneAt;
-    private volatile Irregular _irregular = new(null, null); // replaced as a whole: rounds read it on other threads
+    private volatile Irregular _irregular = new(null, null); // Immutable, because evaluations read it on other threads.
 
-    /// <summary>None is held: the next slot asks for one, which is a write.</summary>
+    /// <summary>Whether no lease is held. The next tick then requests a grant, which is a write.</summary>
     public bool NeedsGrant => _held is null;
 
-    /// <summary>How long ago a lease ended before its time; null: none has.</summary>
+    /// <summary>The time since a lease was found to have expired early, or null if none has.</summary>
     public TimeSpan? SinceEndedEarly => time.Now() - _irregular.EndedEarly;
 
-    /// <summary>For how long one that was left alone should have been gone; null: it is, or may still be there.</summary>
+    /// <summary>How long the abandoned lease has been known to be overdue, or null if it is gone or not yet due to expire.</summary>
     public TimeSpan? Overdue => time.Now() - _irregular.OverdueSince;
 
     /// <summary>
-    /// For how long a lease is taken: three keep-alives may be lost. Below five minutes etcd writes nothing about a lease into its log
-    /// while it is kept (etcd server/lease/lessor.go: defaultLeaseCheckpointInterval).
+    /// Returns the TTL to request, which is long enough for three keep-alive attempts. With a TTL below five minutes, etcd writes no lease
+    /// checkpoints to the WAL (etcd server/lease/lessor.go: defaultLeaseCheckpointInterval).
     /// </summary>
     public static TimeSpan LifeFor(ProbeConfiguration probe) => ((probe.Interval + probe.Timeout) * 3).AtLeast(TimeSpan.FromMinutes(1));
 
-    /// <summary>One keep-alive, after a grant where there is no lease.</summary>
+    /// <summary>
+    /// Sends one keep-alive, first requesting a lease if none is held. The keep-alive is a single call instead of a long-lived stream,
+    /// which takes one packet instead of three.
+    /// </summary>
     public async Task<ProbeResult> KeepAliveAsync(EtcdClient client, CancellationToken cancellationToken)
     {
         if (_held is { } old && _leftAlone is null && !(time.Now() - _lastLeftAloneAt < LeftAloneEvery))
@@ -60,7 +65,7 @@ internal sealed class LeaseProbe(GuardedPut writes, ProbeConfiguration probe, Ti
         return result;
     }
 
-    /// <summary>Gives back what there is, if that is quickly done: else it ends by itself.</summary>
+    /// <summary>Revokes the probe's leases with a short timeout. A lease that is not revoked expires on its own.</summary>
     public Task RevokeAsync(EtcdClient client)
     {
         var leases = new[] { _held, _leftAlone }.OfType<HeldLease>().ToList();
@@ -113,7 +118,7 @@ internal sealed class LeaseProbe(GuardedPut writes, ProbeConfiguration probe, Ti
         }
     }
 
-    /// <summary>Returns why there is still none; null: there is.</summary>
+    /// <summary>Requests a lease. Returns the failure, or null if the lease was granted.</summary>
     private async Task<ProbeResult?> GrantAsync(EtcdClient client, CancellationToken cancellationToken)
     {
         var (refusal, connection, _) = await writes.FindAsync(client, cancellationToken);
@@ -135,25 +140,25 @@ internal sealed class LeaseProbe(GuardedPut writes, ProbeConfiguration probe, Ti
     }
 
     /// <summary>
-    /// Only after a keep-alive that was answered: a follower that cannot reach its leader would ask it again and again, without a pause
-    /// (etcd server/etcdserver/v3_server.go: leaseTimeToLive).
+    /// Checks whether the abandoned lease has expired. Call this only after a successful keep-alive, because a follower that cannot reach
+    /// its leader retries the request in a tight loop (etcd server/etcdserver/v3_server.go: leaseTimeToLive).
     /// </summary>
     private async Task LookAtAsync(HeldLease left, EtcdClient client, CancellationToken cancellationToken)
     {
         var answer = await client.LeaseTimeToLiveAsync(left.Id, probe.Timeout, cancellationToken);
         if (!answer.IsOk || ResponseFacts.From(answer.Message.Header) is not { } facts)
         {
-            return; // the next slot asks again
+            return; // The next tick retries.
         }
 
-        // What was granted is 0 of a lease that is not there; what is left of its time may be below 0 of one that is.
+        // GrantedTTL is 0 if the lease does not exist. TTL cannot be used for this, because it can be negative for a lease that exists.
         if (answer.Message.GrantedTTL == 0 || facts.ClusterId != left.ClusterId)
         {
             (_leftAlone, _irregular) = (null, _irregular with { OverdueSince = null });
         }
         else if (facts.Term > left.Term)
         {
-            // A new leader gives every lease its whole time again (etcd server/lease/lessor.go: Promote).
+            // A new leader resets every lease to its full TTL (etcd server/lease/lessor.go: Promote).
             _leftAlone = left with { Term = facts.Term, Renewed = (time.Now(), time.GetUtcNow()) };
             _irregular = _irregular with { OverdueSince = null };
         }
@@ -163,19 +168,20 @@ internal sealed class LeaseProbe(GuardedPut writes, ProbeConfiguration probe, Ti
         }
     }
 
-    /// <summary>A lease as etcd answered of it when it was last renewed.</summary>
+    /// <summary>A lease as of its latest renewal.</summary>
     /// <param name="Renewed">
-    /// When that was asked for, so that it was not earlier. By both clocks: on a machine that was suspended the monotonic one stands still.
+    /// When the renewal request was sent, which is a lower bound for when etcd renewed the lease. Both clocks are recorded because the
+    /// monotonic clock stops while the host is suspended.
     /// </param>
     private sealed record HeldLease(long Id, ulong ClusterId, ulong Term, (TimeSpan At, DateTimeOffset Wall) Renewed, TimeSpan Life);
 
-    /// <param name="EndedEarly">When a lease was found gone before its time.</param>
-    /// <param name="OverdueSince">Since when one is known to go on after its end.</param>
+    /// <param name="EndedEarly">When a lease was found to be gone before its TTL had elapsed.</param>
+    /// <param name="OverdueSince">When the abandoned lease was first found to be overdue.</param>
     private sealed record Irregular(TimeSpan? EndedEarly, TimeSpan? OverdueSince);
 }
 
-/// <summary>What is known of leases through one endpoint.</summary>
-/// <param name="KeepAlives">Of the lease that is held.</param>
+/// <summary>The state of one endpoint's lease probe.</summary>
+/// <param name="KeepAlives">The keep-alive results for the held lease.</param>
 /// <param name="SinceEndedEarly">See <see cref="LeaseProbe.SinceEndedEarly"/>.</param>
 /// <param name="Overdue">See <see cref="LeaseProbe.Overdue"/>.</param>
 internal sealed record LeaseSnapshot(OperationSnapshot KeepAlives, TimeSpan? SinceEndedEarly, TimeSpan? Overdue);

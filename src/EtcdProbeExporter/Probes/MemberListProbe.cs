@@ -5,22 +5,27 @@ using Etcdserverpb;
 
 namespace EtcdProbeExporter.Probes;
 
-/// <summary>What asking a member for its list brought last. Times are on the monotonic clock.</summary>
-/// <param name="List">Null when the newest question was not answered, or may not be asked.</param>
-/// <param name="AnsweredAt">When the newest answer was here; null while none was.</param>
-/// <param name="SilentSince">When the newest question was sent, if nothing came on it; null when something did.</param>
+/// <summary>The outcome of the latest MemberList requests to one endpoint. Times are on the monotonic clock.</summary>
+/// <param name="List">The member list, or null if the latest request failed or was denied.</param>
+/// <param name="AnsweredAt">When the latest response arrived, or null if none has.</param>
+/// <param name="SilentSince">When the latest request was sent, if it got no response. Otherwise null.</param>
 internal sealed record MemberListSight(IReadOnlyList<ClusterMember>? List, TimeSpan? AnsweredAt, TimeSpan? SilentSince)
 {
     public static readonly MemberListSight None = new(null, null, null);
 
-    /// <summary>A question that was answered, or was not; one that is older than the newest answer brings no news by its silence.</summary>
+    /// <summary>
+    /// Applies the outcome of a request. A missing response is ignored if another response arrived after the request was sent.
+    /// </summary>
     public MemberListSight After(IReadOnlyList<ClusterMember>? list, bool isSilent, TimeSpan sent, TimeSpan now) =>
         !isSilent ? new MemberListSight(list, now, null)
         : AnsweredAt >= sent ? this
         : new MemberListSight(null, AnsweredAt, sent);
 }
 
-/// <summary>Asks a member for its list, which it answers from its memory, whatever its disk does.</summary>
+/// <summary>
+/// Polls a member's member list. The member serves this request from memory, even if its disk is hung, so the request doubles as a liveness
+/// check.
+/// </summary>
 internal sealed class MemberListProbe(RotatingLink link, KnownMember member, TimeSpan timeout, TimeProvider time)
 {
     private static readonly TimeSpan OftenEnough = TimeSpan.FromSeconds(5);
@@ -31,17 +36,18 @@ internal sealed class MemberListProbe(RotatingLink link, KnownMember member, Tim
     private IReadOnlyList<ClusterMember> _list = [];
 
     /// <summary>
-    /// How often it is asked at least: with each round, and of quick rounds with every fifth or every five seconds. The list changes a few
-    /// times a year, and who is silent is asked at once, see <see cref="LookForAsync"/>.
+    /// Returns the polling interval: five probe intervals, capped at five seconds but never shorter than one probe interval. That is enough
+    /// because the list changes only a few times a year, and <see cref="LookForAsync"/> queries an unresponsive member immediately.
     /// </summary>
     public static TimeSpan Every(TimeSpan interval) => (5 * interval).AtMost(OftenEnough).AtLeast(interval);
 
-    /// <summary>On the connection in use.</summary>
+    /// <summary>Requests the member list on the current connection.</summary>
     public Task<bool> AskAsync(CancellationToken cancellationToken) =>
         link.UseAsync(client => AskAsync(client, timeout, cancellationToken));
 
+    /// <summary>Requests the member list on the given connection and records the outcome.</summary>
     /// <param name="isTrial">See <see cref="EndpointCalls.CallAsync"/>.</param>
-    /// <returns>Whether it answered.</returns>
+    /// <returns>True if the member returned its list.</returns>
     public async Task<bool> AskAsync(
         EtcdClient client, TimeSpan patience, CancellationToken cancellationToken, bool isTrial = false)
     {
@@ -57,10 +63,10 @@ internal sealed class MemberListProbe(RotatingLink link, KnownMember member, Tim
     }
 
     /// <summary>
-    /// A call that has been silent for half of its time may be silent because the process hangs, or because its disk does. The member is
-    /// asked for its list then, so that it is known by the time the call has failed which of them it is.
+    /// Requests the member list if a call is still pending after half of its timeout. By the time the call fails, the outcome shows whether
+    /// the whole process is hung or only its disk.
     /// </summary>
-    /// <param name="age">Of the call; less than half of its time.</param>
+    /// <param name="age">The current age of the call, which must be less than half of the timeout.</param>
     public async Task LookForAsync(Task<ProbeResult> call, TimeSpan age, CancellationToken cancellationToken)
     {
         var half = timeout / 2;
@@ -75,7 +81,7 @@ internal sealed class MemberListProbe(RotatingLink link, KnownMember member, Tim
         try
         {
             var result = await call;
-            if (result.Failure == FailureReason.Timeout && !await look) // which ends now
+            if (result.Failure == FailureReason.Timeout && !await look) // Both requests time out at about the same time.
             {
                 member.ForgetStatusIfSilent();
             }
@@ -88,7 +94,7 @@ internal sealed class MemberListProbe(RotatingLink link, KnownMember member, Tim
         }
     }
 
-    // Asked every few seconds, it changes a few times a year.
+    // The list is polled every few seconds but rarely changes, so the previous instance is reused.
     private IReadOnlyList<ClusterMember> ListOf(MemberListResponse answer)
     {
         lock (_lock)

@@ -5,34 +5,37 @@ using EtcdProbeExporter.Etcd.Connection;
 namespace EtcdProbeExporter.Probes;
 
 /// <summary>
-/// Whether the endpoint still lets new clients in. The connection of the probes lives for ten minutes, and a firewall rule or a full table
-/// of connections on the node keeps out only those that come after it. So another connection is made once a minute, with a question on it
-/// that the member answers from its memory.
+/// Checks that an endpoint still accepts new clients. The probe connection lives for ten minutes, and a firewall rule or a full connection
+/// tracking table on the node blocks only new connections. This probe therefore opens another connection once a minute and sends a
+/// MemberList request, which the member serves from memory.
 /// </summary>
 internal sealed class NewConnections(RotatingLink link, KnownMember member, ClusterContext cluster)
 {
     private static readonly TimeSpan Every = TimeSpan.FromMinutes(1);
 
-    /// <summary>Soon, since the first that is let in again ends it.</summary>
+    /// <summary>The delay after a failure. It is short because the first successful connection clears the error.</summary>
     private static readonly TimeSpan AfterFailure = TimeSpan.FromSeconds(3);
 
-    /// <summary>Some may be lost to a busy moment, or with other packets.</summary>
+    /// <summary>The number of consecutive failures required, because load spikes and packet loss cause isolated failures.</summary>
     private const int FailuresThatTell = 3;
 
     private volatile GrpcFailure? _objection;
     private int _failures;
     private int _version = cluster.Credentials.Version;
 
-    // Each endpoint has its own moment of the minute: a thousand handshakes at once would be told as etcd's latency.
+    // Endpoints are staggered over the minute, because a thousand simultaneous handshakes would inflate the measured etcd latency.
     private TimeSpan _next = cluster.Time.Now() + (Every * (1 + SlotSchedule.PhaseOf($"{member.Endpoint} new connections")));
 
-    /// <summary>Why the last ones failed; null: they are let in, or that is not known.</summary>
+    /// <summary>The reason that recent connections failed, or null if they succeed or the failure is not confirmed.</summary>
     public GrpcFailure? Objection => _objection;
 
-    /// <summary>Also when the credentials have changed: the old connection does not notice that the new ones are refused.</summary>
+    /// <summary>
+    /// Whether an attempt is due. A credential change also makes one due, because the existing connection does not reveal that the new
+    /// credentials are rejected.
+    /// </summary>
     public bool IsDue => cluster.Time.Now() >= _next || cluster.Credentials.Version != _version;
 
-    /// <summary>Makes another one if that is due. Returns after how long to ask again.</summary>
+    /// <summary>Opens a connection if an attempt is due. Returns the delay before this method should be called again.</summary>
     public async Task<TimeSpan> LookAsync(CancellationToken cancellationToken)
     {
         if (IsDue)
@@ -44,12 +47,12 @@ internal sealed class NewConnections(RotatingLink link, KnownMember member, Clus
         return AfterFailure;
     }
 
-    /// <summary>Returns after how long the next one is due.</summary>
+    /// <summary>Opens a connection and records the outcome. Returns the delay until the next attempt.</summary>
     public async Task<TimeSpan> TryAsync(CancellationToken cancellationToken)
     {
         var began = cluster.Time.Now();
         var answer = await link.UseAnotherAsync(client => client.LocalMemberListAsync(cluster.Probe.Timeout, cancellationToken));
-        var isLetIn = answer.IsOk || answer.Failure.Kind == GrpcFailureKind.Status; // a refusal is an answer, too
+        var isLetIn = answer.IsOk || answer.Failure.Kind == GrpcFailureKind.Status; // An error status is also a response.
         var isKeptOut = !isLetIn && Answers(began);
         _failures = isKeptOut ? _failures + 1 : 0;
         _objection = _failures >= FailuresThatTell ? answer.Failure : null;
@@ -57,7 +60,8 @@ internal sealed class NewConnections(RotatingLink link, KnownMember member, Clus
     }
 
     /// <summary>
-    /// On the connection that was there before. From a member that is silent there as well nothing is learnt of new ones.
+    /// Returns whether the member responded recently on the existing connection. If it did not, a failure is not specific to new
+    /// connections.
     /// </summary>
     private bool Answers(TimeSpan began) =>
         member.List is { SilentSince: null, AnsweredAt: { } answered }

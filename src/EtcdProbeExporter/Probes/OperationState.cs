@@ -4,22 +4,23 @@ using EtcdProbeExporter.Etcd;
 namespace EtcdProbeExporter.Probes;
 
 /// <summary>
-/// What became of the probes of one operation through one endpoint, or through any. Every probe begins and ends here, whatever started it,
-/// and is told. Written by the probes, read by rounds and scrapes on other threads.
+/// Records the results of one operation, for one endpoint or for the cluster probe. Every attempt begins and ends here, whether a tick or a
+/// watch event triggered it, and is published as a <see cref="ProbeEvent"/>. Probes write the state, and evaluations and scrapes read it on
+/// other threads.
 /// </summary>
-/// <param name="tell">Gets all that happens, as it happens.</param>
+/// <param name="tell">Receives each event as it occurs.</param>
 internal sealed class OperationState(ProbeOperation operation, Action<ProbeEvent> tell, TimeProvider time)
 {
-    /// <summary>How many ended probes are kept for people to look at.</summary>
+    /// <summary>The number of recent results that are kept for display and for the baseline latency.</summary>
     public const int Remembered = 60;
 
-    /// <summary>How many slots are kept to judge by.</summary>
+    /// <summary>The number of recent ticks that are kept for health evaluation.</summary>
     public const int JudgedSlots = 10;
 
     private readonly Lock _lock = new();
     private readonly Pauses _pauses = Pauses.Of(time);
     private readonly Queue<ProbeResult> _recent = new(Remembered);
-    private PastSlot[] _slots = []; // replaced as a whole: snapshots keep it
+    private PastSlot[] _slots = []; // Copy-on-write, because snapshots share the array.
     private TimeSpan? _runningSince;
     private ProbeResult? _last;
     private bool _heldBack;
@@ -28,7 +29,7 @@ internal sealed class OperationState(ProbeOperation operation, Action<ProbeEvent
 
     public ProbeOperation Operation => operation;
 
-    /// <summary>How the newest probe ended; null: none has.</summary>
+    /// <summary>The latest result, or null if no attempt has completed.</summary>
     public ProbeResult? Last
     {
         get
@@ -40,7 +41,7 @@ internal sealed class OperationState(ProbeOperation operation, Action<ProbeEvent
         }
     }
 
-    /// <summary>The shortest duration of the probes that are remembered; zero while none succeeded.</summary>
+    /// <summary>The lowest latency among the recent successful attempts, or zero if there are none.</summary>
     public TimeSpan Fastest
     {
         get
@@ -58,8 +59,9 @@ internal sealed class OperationState(ProbeOperation operation, Action<ProbeEvent
         }
     }
 
-    /// <param name="began">When the probe was started: its age while it runs counts from there.</param>
-    /// <param name="lag">How long after its slot was due; null: it belongs to no slot.</param>
+    /// <summary>Records the start of an attempt.</summary>
+    /// <param name="began">When the attempt started. Its in-flight age is measured from this time.</param>
+    /// <param name="lag">How long after its tick the attempt started, or null if it was not triggered by a tick.</param>
     public void Begin(TimeSpan began, TimeSpan? lag = null)
     {
         _pauses.Throttling.Look();
@@ -74,7 +76,7 @@ internal sealed class OperationState(ProbeOperation operation, Action<ProbeEvent
         }
     }
 
-    /// <summary>The probe was given up by ourselves: nothing is known.</summary>
+    /// <summary>Ends the in-flight attempt without recording a result.</summary>
     public void Abandon()
     {
         lock (_lock)
@@ -84,8 +86,8 @@ internal sealed class OperationState(ProbeOperation operation, Action<ProbeEvent
     }
 
     /// <summary>
-    /// The probe has ended, <paramref name="began"/> and <paramref name="ended"/> on the monotonic clock. It counts for nothing where we
-    /// stood still ourselves meanwhile.
+    /// Records the result of an attempt. <paramref name="began"/> and <paramref name="ended"/> are on the monotonic clock. If an exporter
+    /// pause makes the result unreliable, the attempt is counted as skipped instead.
     /// </summary>
     public void End(ProbeResult result, TimeSpan began, TimeSpan ended)
     {
@@ -106,7 +108,9 @@ internal sealed class OperationState(ProbeOperation operation, Action<ProbeEvent
         tell(new ProbeEvent.Finished(result) { IsNews = Keep(result) });
     }
 
-    /// <summary>This is not done there now, as a learner takes no writes: there is nothing to wait for.</summary>
+    /// <summary>
+    /// Records that the operation does not currently apply, such as a put on a learner, so that readiness does not wait for it.
+    /// </summary>
     public void LeaveOut()
     {
         lock (_lock)
@@ -115,7 +119,7 @@ internal sealed class OperationState(ProbeOperation operation, Action<ProbeEvent
         }
     }
 
-    /// <summary>A slot was due, and was not used or does not count.</summary>
+    /// <summary>Records a tick that was due but was not run, or whose result was discarded.</summary>
     public void Skip(SkipReason reason)
     {
         lock (_lock)
@@ -131,7 +135,7 @@ internal sealed class OperationState(ProbeOperation operation, Action<ProbeEvent
         tell(new ProbeEvent.Skipped(operation, reason));
     }
 
-    /// <summary>Age of the probe that is running at this moment; zero when none runs.</summary>
+    /// <summary>Returns the age of the in-flight attempt, or zero if there is none.</summary>
     public TimeSpan Age()
     {
         lock (_lock)
@@ -140,7 +144,7 @@ internal sealed class OperationState(ProbeOperation operation, Action<ProbeEvent
         }
     }
 
-    /// <summary>The probes that ended last, oldest first.</summary>
+    /// <summary>Returns a copy of the recent results, oldest first.</summary>
     public ProbeResult[] Recent()
     {
         lock (_lock)
@@ -163,7 +167,7 @@ internal sealed class OperationState(ProbeOperation operation, Action<ProbeEvent
         }
     }
 
-    /// <summary>Returns whether the verdict differs from the one before: success, or failure for a certain reason.</summary>
+    /// <summary>Stores a result. Returns whether its outcome (success or failure reason) differs from the previous one.</summary>
     private bool Keep(ProbeResult result)
     {
         lock (_lock)
@@ -171,10 +175,12 @@ internal sealed class OperationState(ProbeOperation operation, Action<ProbeEvent
             _runningSince = null;
             var changed = _last is { } last ? last.Failure != result.Failure : !result.Succeeded;
             _last = result;
-            _recent.Add(result with { Answer = null }, Remembered); // only the newest is asked for it: sixty would weigh as much again
+
+            // Only the latest result needs its response metadata. Keeping it for all 60 would double the memory.
+            _recent.Add(result with { Answer = null }, Remembered);
             if (result.Failure != FailureReason.Internal)
             {
-                Add(new PastSlot(EndOf(result.Failure), result.Sent)); // a defect of ours says nothing of etcd
+                Add(new PastSlot(EndOf(result.Failure), result.Sent)); // An exporter bug is not evidence about etcd.
             }
 
             if (result.Succeeded)
@@ -197,63 +203,62 @@ internal sealed class OperationState(ProbeOperation operation, Action<ProbeEvent
     };
 }
 
-/// <summary>
-/// One operation at one moment: its last result (null before the first), the wall-clock time of its last success, and the age of the probe
-/// that is running now (zero when none runs).
-/// </summary>
+/// <summary>The state of one operation at one point in time.</summary>
+/// <param name="Last">The latest result, or null if no attempt has completed.</param>
+/// <param name="LastSuccessAt">The wall-clock time of the latest success, or null if there is none.</param>
+/// <param name="InFlight">The age of the in-flight attempt, or zero if there is none.</param>
 internal sealed record OperationSnapshot(
     ProbeOperation Operation, ProbeResult? Last, DateTimeOffset? LastSuccessAt, TimeSpan InFlight)
 {
     /// <summary>
-    /// When the last success ended, on the clock of <see cref="Pauses.AwakeNow"/>: its age is how long we have been without one while we
-    /// could have had one. The wall-clock time is for people; a wall clock may be set.
+    /// When the latest success ended, on the clock of <see cref="Pauses.AwakeNow"/>, so that its age excludes exporter pauses. The
+    /// wall-clock time is for display only, because the system time can change.
     /// </summary>
     public TimeSpan? LastSuccess { get; init; }
 
-    /// <summary>A slot has ended, well or not, or was held back for the sake of the cluster: there is nothing to wait for.</summary>
+    /// <summary>Whether at least one tick has completed, successfully or not, or was deliberately skipped.</summary>
     public bool SlotDone { get => field || Last is not null; init; }
 
     /// <summary>
-    /// The age at this very moment instead of that of the snapshot: the one thing that a scrape must not take from the last round, because
-    /// a probe that ended since would look as if it hung.
+    /// The current age of the in-flight attempt, rather than its age at snapshot time. Scrapes must use this live value, because an attempt
+    /// that completed after the latest evaluation would otherwise appear to be hung.
     /// </summary>
     public TimeSpan InFlightNow => Live?.Age() ?? InFlight;
 
     /// <summary>
-    /// Where <see cref="InFlightNow"/> and <see cref="Recent"/> are read; null in snapshots that were not taken of a running prober.
+    /// The source of <see cref="InFlightNow"/> and <see cref="Recent"/>, or null if the snapshot was not taken from a running prober.
     /// </summary>
     public OperationState? Live { private get; init; }
 
     /// <summary>
-    /// The probes that ended last, as of this very moment, oldest first, up to <see cref="OperationState.Remembered"/>. A copy each time:
-    /// few rounds are looked at.
+    /// The current recent results, oldest first, up to <see cref="OperationState.Remembered"/>. They are copied on access instead of at
+    /// snapshot time, because most snapshots are never displayed.
     /// </summary>
     public IReadOnlyList<ProbeResult> Recent { get => Live?.Recent() ?? field; init; } = [];
 
     /// <summary>
-    /// The last slots, those included that were skipped because a probe still ran; oldest first, up to
-    /// <see cref="OperationState.JudgedSlots"/>.
+    /// The recent ticks, oldest first, up to <see cref="OperationState.JudgedSlots"/>. This includes ticks that were skipped because an
+    /// attempt was still in flight.
     /// </summary>
     public IReadOnlyList<PastSlot> Slots { get; init; } = [];
 }
 
-/// <summary>What became of a slot, or of an event that was due.</summary>
+/// <summary>The outcome of a tick or of an expected watch event.</summary>
 internal enum SlotEnd
 {
     Succeeded,
 
-    /// <summary>Not answered within the probe timeout.</summary>
+    /// <summary>No response arrived within the probe timeout.</summary>
     TimedOut,
 
-    /// <summary>Not started, because the probe of an earlier slot still ran.</summary>
+    /// <summary>The tick was skipped because the previous attempt was still in flight.</summary>
     Skipped,
 
-    /// <summary>Answered with an error, or there was no connection.</summary>
+    /// <summary>The server returned an error, or the connection failed.</summary>
     Failed,
 }
 
 /// <summary>
-/// One of the last slots of an operation. <paramref name="Began"/> is on the monotonic clock: when its request was sent, or when it was
-/// skipped.
+/// A recent tick of an operation. <paramref name="Began"/> is when the request was sent or the tick was skipped, on the monotonic clock.
 /// </summary>
 internal readonly record struct PastSlot(SlotEnd End, TimeSpan Began);

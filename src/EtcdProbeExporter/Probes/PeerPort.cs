@@ -5,9 +5,8 @@ using EtcdProbeExporter.Etcd.Connection;
 namespace EtcdProbeExporter.Probes;
 
 /// <summary>
-/// The certificate that the member behind an endpoint shows the other members. When it expires the cluster falls apart, and no client ever
-/// meets it. It takes a TLS handshake and nothing more, once an hour: where peers must show a certificate of their own, etcd logs ours as
-/// rejected.
+/// Fetches the certificate that a member presents on its peer port. Its expiry breaks the cluster, but clients never see it. The probe
+/// performs only a TLS handshake, and normally only once an hour, because etcd logs a rejected connection if it requires peer certificates.
 /// </summary>
 internal sealed class PeerPort(KnownMember member, ClusterContext cluster)
 {
@@ -19,10 +18,10 @@ internal sealed class PeerPort(KnownMember member, ClusterContext cluster)
 
     private volatile ShownCertificate? _certificate;
 
-    /// <summary>What was shown last; null: nothing yet, or members speak plain text to each other.</summary>
+    /// <summary>The latest certificate, or null if none has been fetched or peers do not use TLS.</summary>
     public ShownCertificate? Certificate => _certificate;
 
-    /// <summary>Returns after how long another look is due.</summary>
+    /// <summary>Fetches the certificate. Returns the delay until the next check.</summary>
     public async Task<TimeSpan> LookAsync(CancellationToken cancellationToken)
     {
         if (member.Server.Kind != EndpointKind.Member || member.List.List?.FirstOrDefault(m => m.Id == member.LastId) is not { } itself)
@@ -38,21 +37,24 @@ internal sealed class PeerPort(KnownMember member, ClusterContext cluster)
 
         if (await HandshakeAsync(address, cluster, cancellationToken) is not { } shown)
         {
-            return _certificate is null ? Shortest : AfterFailure; // what was shown before has not changed its end
+            return _certificate is null ? Shortest : AfterFailure; // The expiry of the known certificate still applies.
         }
 
         _certificate = shown;
         return NextLook(shown.NotAfter - cluster.Time.GetUtcNow());
     }
 
-    /// <summary>One that lives for an hour is renewed within minutes: its successor must be seen before its own end is an alert.</summary>
+    /// <summary>
+    /// Returns the delay until the next check. A certificate that is valid for only an hour is renewed within minutes, and its replacement
+    /// must be seen before the old expiry triggers an alert.
+    /// </summary>
     internal static TimeSpan NextLook(TimeSpan left) => (left / 10).AtLeast(Shortest).AtMost(Longest);
 
     private static Uri? Secured(IEnumerable<string> urls) => urls
         .Select(url => Uri.TryCreate(url, UriKind.Absolute, out var address) ? address : null)
         .FirstOrDefault(address => address?.Scheme == Uri.UriSchemeHttps);
 
-    /// <summary>What is shown there; null: no certificate, or nobody answers.</summary>
+    /// <summary>Returns the certificate that the server presents, or null if it presents none or is unreachable.</summary>
     public static async Task<ShownCertificate?> HandshakeAsync(Uri address, ClusterContext cluster, CancellationToken cancellationToken)
     {
         ShownCertificate? shown = null;
@@ -67,7 +69,7 @@ internal sealed class PeerPort(KnownMember member, ClusterContext cluster)
         }
         catch (ConnectionEndedException)
         {
-            // Members may trust another CA than clients do: what was shown counts, whether it convinced us or not.
+            // Peers may use a different CA than clients, so the certificate is reported even if validation failed.
         }
 
         return shown;

@@ -3,35 +3,39 @@ using EtcdProbeExporter.Common;
 namespace EtcdProbeExporter.Probes;
 
 /// <summary>
-/// One operation, again and again. It is given whether it may, and what to do: in each slot it asks the one, does the other, and hands the
-/// result to its <see cref="State"/>.
+/// Runs one operation on a fixed schedule. On each tick, it checks <see cref="IsDue"/> and <see cref="Refusal"/>, invokes
+/// <see cref="Call"/> and records the result in <see cref="State"/>. The class knows nothing about etcd: its owner supplies those three
+/// delegates.
 /// </summary>
 internal sealed class Probe(OperationState state, SlotPace pace, SupervisedPart part, TimeProvider time)
 {
-    /// <summary>Whether this is done at all now: a slot that is not due is neither started nor skipped.</summary>
+    /// <summary>Returns whether the operation currently applies. If it does not, the tick counts as neither started nor skipped.</summary>
     public Func<bool> IsDue { private get; init; } = static () => true;
 
-    /// <summary>Why the slot must not be used; null: it may.</summary>
+    /// <summary>Returns the reason to skip a tick, or null to run it.</summary>
     public Func<Slot, SkipReason?> Refusal { private get; init; } = static _ => null;
 
-    /// <summary>The call. What it throws, but for cancellation by the token it is given, is the failure <c>internal</c>.</summary>
+    /// <summary>
+    /// Performs one attempt. Any exception, except cancellation through the supplied token, is recorded with the failure reason
+    /// <c>internal</c>.
+    /// </summary>
     public required Func<Slot, CancellationToken, Task<ProbeResult>> Call { private get; init; }
 
-    /// <summary>What became of it so far.</summary>
+    /// <summary>The results so far.</summary>
     public OperationState State => state;
 
-    /// <summary>Runs until cancelled. The slots are laid out when it starts.</summary>
+    /// <summary>Creates the schedule and runs the probe until canceled.</summary>
     public Task RunAsync(CancellationToken cancellationToken)
     {
         var slots = new SlotTimer(part, ProbeAsync, (_, reason) => state.Skip(reason), time);
         return slots.RunAsync(SlotSchedule.Create(time, pace.Interval, pace.Phase), cancellationToken);
     }
 
-    /// <summary>One slot that is due now, outside any schedule; not to be mixed with <see cref="RunAsync"/>.</summary>
+    /// <summary>Runs one tick immediately, outside any schedule. Must not be combined with <see cref="RunAsync"/>.</summary>
     public Task ProbeNowAsync(long number, CancellationToken cancellationToken) =>
         ProbeAsync(new Slot(number, time.Now()), cancellationToken);
 
-    /// <summary>One slot. Not to be called for two at once.</summary>
+    /// <summary>Runs one tick. Calls must not overlap.</summary>
     internal async Task ProbeAsync(Slot slot, CancellationToken cancellationToken)
     {
         if (!IsDue())
@@ -66,7 +70,7 @@ internal sealed class Probe(OperationState state, SlotPace pace, SupervisedPart 
 
         if (result.IsUnsupported)
         {
-            state.Abandon(); // nothing failed: it is not there
+            state.Abandon(); // An unsupported operation is not a failure.
             return;
         }
 

@@ -4,57 +4,55 @@ using EtcdProbeExporter.Settings;
 namespace EtcdProbeExporter.Probes;
 
 /// <summary>
-/// What happens while probing: what a <see cref="ProbeObserver"/> is told. Counters and histograms are fed from these; everything that
-/// describes a present state is read from <c>EndpointSnapshot</c> instead.
+/// An event that probes publish to a <see cref="ProbeObserver"/>. Events update counters and histograms immediately. Current state, such as
+/// the values of gauges, is read from <see cref="EndpointSnapshot"/> instead.
 /// </summary>
 internal abstract record ProbeEvent
 {
-    /// <summary>These operations are probed from now on, at this address or, without one, through any.</summary>
+    /// <summary>Probing of these operations has started for an endpoint, or for the cluster probe if the address is null.</summary>
     internal sealed record Opened(IReadOnlyList<ProbeOperation> Operations, EndpointAddress? Address = null) : ProbeEvent;
 
-    /// <summary>The endpoint is no longer probed: what has already begun there may still be told, and counts for nothing.</summary>
+    /// <summary>The endpoint is no longer probed. Attempts that were in flight may still publish events, which must be ignored.</summary>
     internal sealed record Closed : ProbeEvent;
 
-    /// <summary>A slot started, <paramref name="Lag"/> after it was due.</summary>
+    /// <summary>An attempt started, <paramref name="Lag"/> after its tick was due.</summary>
     internal sealed record Started(ProbeOperation Operation, TimeSpan Lag) : ProbeEvent;
 
-    /// <summary>A slot did not start, or does not count.</summary>
+    /// <summary>A tick was skipped, or its result was discarded.</summary>
     internal sealed record Skipped(ProbeOperation Operation, SkipReason Reason) : ProbeEvent;
 
-    /// <summary>
-    /// A started slot ended, or an event of the watch came or is late: the attempt is counted here, with what came of it.
-    /// </summary>
+    /// <summary>An attempt completed, or a watch event arrived or timed out. Attempts and failures are counted on this event.</summary>
     internal sealed record Finished(ProbeResult Result) : ProbeEvent
     {
-        /// <summary>It ended otherwise than the one before: success, or failure for a certain reason.</summary>
+        /// <summary>Whether the outcome (success or failure reason) differs from that of the previous attempt.</summary>
         public bool IsNews { get; init; }
     }
 
-    /// <summary>A connection was opened, or not.</summary>
+    /// <summary>A connection attempt succeeded or failed.</summary>
     internal sealed record Connected(ConnectAttempt Attempt) : ProbeEvent;
 }
 
-/// <summary>Why a slot was not started, or does not count; the label <c>reason</c> of skipped slots.</summary>
+/// <summary>The reason that a tick was skipped or its result discarded. The names are values of the <c>reason</c> label.</summary>
 internal enum SkipReason
 {
-    /// <summary>The probe of an earlier slot is still running.</summary>
+    /// <summary>The previous attempt is still in flight.</summary>
     InFlight,
 
-    /// <summary>The database is so near its quota that the probe itself could raise the NOSPACE alarm.</summary>
+    /// <summary>The database is so close to its quota that the probe itself could raise the NOSPACE alarm.</summary>
     QuotaGuard,
 
-    /// <summary>A NOSPACE or CORRUPT alarm refuses all writes; only every tenth write slot is used until it is gone.</summary>
+    /// <summary>A NOSPACE or CORRUPT alarm blocks all writes. Until it is cleared, only every tenth put is sent.</summary>
     Alarm,
 
     /// <summary>
-    /// The exporter itself stood still when the slot was due, or while its probe was under way: then the answer may have waited here and
-    /// not in etcd, and says neither how long it took nor that it was late. Or it has more to do than it manages.
+    /// The exporter was paused or overloaded when the tick was due or while the attempt was in flight. The response may have waited in the
+    /// exporter rather than in etcd, so neither the latency nor a timeout is reliable.
     /// </summary>
     Paused,
 }
 
 /// <summary>
-/// Is told everything that happens while one cluster is probed, as it happens, on any thread. What is told of one operation comes in order.
+/// Receives the probe events of one cluster as they occur. It can be called on any thread. Events of one operation arrive in order.
 /// </summary>
-/// <param name="endpoint">Where it happened; null: in the probe of the cluster as a whole.</param>
+/// <param name="endpoint">The endpoint that the event concerns, or null for the cluster probe.</param>
 internal delegate void ProbeObserver(EndpointAddress? endpoint, ProbeEvent happened);

@@ -1,27 +1,27 @@
 namespace EtcdProbeExporter.Probes;
 
-/// <summary>What a probe does, and the label <c>operation</c>.</summary>
+/// <summary>The kind of request that a probe sends. The names are values of the <c>operation</c> label.</summary>
 internal enum ProbeOperation : byte
 {
     /// <summary>
-    /// A write through consensus: overwrites the probe key, or in commit mode proposes a write that is never carried out.
+    /// A write through consensus. It overwrites the probe key or, in write mode <c>commit</c>, proposes a transaction that changes nothing.
     /// </summary>
     Put,
 
-    /// <summary>A linearizable read: the member must confirm with a quorum (ReadIndex) before it answers.</summary>
+    /// <summary>A linearizable read. The member must confirm with a quorum (ReadIndex) before it responds.</summary>
     Get,
 
-    /// <summary>A serializable read: the member's own data, answered without the others.</summary>
+    /// <summary>A serializable read. The member serves its local data without contacting other members.</summary>
     GetLocal,
 
-    /// <summary>Maintenance.Status: what the member knows of itself and of the leader, from its memory.</summary>
+    /// <summary>Maintenance.Status, which returns the member's in-memory view of itself and of the leader.</summary>
     Status,
 
     /// <summary>
-    /// A watch on the cluster's probe key: each acknowledged cluster put is to be delivered here. Not started in slots, but by those puts.
+    /// A watch on the cluster's probe key, which must deliver each acknowledged cluster put. Those puts trigger it, so it has no schedule.
     /// </summary>
     Watch,
 
-    /// <summary>A keep-alive of a lease that is held through this endpoint.</summary>
+    /// <summary>A keep-alive for a lease that is held through this endpoint.</summary>
     Lease,
 }

@@ -5,64 +5,70 @@ using Etcdserverpb;
 
 namespace EtcdProbeExporter.Probes;
 
-/// <summary>
-/// How one call ended, from that moment until it is counted and judged: an answer, or a reason from a closed set with a sentence. A value
-/// of 56 bytes, because an exporter of a thousand endpoints remembers 360 000 of them; small fields before the times are packed together.
-/// </summary>
+/// <summary>The result of one probe attempt: either response metadata, or a failure reason from a fixed set with a description.</summary>
+/// <remarks>
+/// This is a 56-byte struct because an exporter with 1,000 endpoints retains 360,000 results. The small fields are declared before the
+/// times so that they pack together.
+/// </remarks>
 internal readonly record struct ProbeResult
 {
-    private readonly long _endedAt; // a DateTimeOffset has twice the size
+    private readonly long _endedAt; // A DateTimeOffset would be twice the size.
 
     public ProbeOperation Operation { get; init; }
 
-    /// <summary>Null: success.</summary>
+    /// <summary>The failure reason, or null if the attempt succeeded.</summary>
     public FailureReason? Failure { get; init; }
 
-    /// <summary>See <see cref="GrpcFailure.Obstacle"/>.</summary>
+    /// <summary>The specific connection problem, if one was identified. See <see cref="GrpcFailure.Obstacle"/>.</summary>
     public Obstacle? Obstacle { get; init; }
 
-    /// <summary>Unavailable because the connection broke, and not by a word of etcd's.</summary>
+    /// <summary>Whether the failure was caused by a broken connection rather than by an Unavailable status from etcd.</summary>
     public bool IsConnectionLost { get; init; }
 
-    /// <summary>The server said that it does not have this call at all, in the words of <see cref="Detail"/>.</summary>
+    /// <summary>Whether the server reported that it does not support the request. <see cref="Detail"/> holds its message.</summary>
     public bool IsUnsupported { get; init; }
 
-    /// <summary>The exporter had used up its own CPU limit meanwhile: the duration is not etcd's alone.</summary>
+    /// <summary>Whether the exporter was CPU-throttled during the attempt, which inflates the duration.</summary>
     public bool IsThrottled { get; init; }
 
     /// <summary>
-    /// Monotonic clock: when the request was handed to the connection. Where it never was, the probe failed before that, and this is when
-    /// it began; until <see cref="OperationState.End"/> it is zero.
+    /// When the request was handed to the connection, on the monotonic clock. If the attempt failed before that, the value is zero until
+    /// <see cref="OperationState.End"/> sets it to the start of the attempt.
     /// </summary>
     public TimeSpan Sent { get; init; }
 
-    /// <summary>From handing the request to the connection to the end: it is etcd's, what we were late is not in it.</summary>
+    /// <summary>The time from handing the request to the connection until completion. It excludes the exporter's scheduling lag.</summary>
     public TimeSpan Duration { get; init; }
 
-    /// <summary>Monotonic clock: when the answer was complete, or it was given up.</summary>
+    /// <summary>When the response was complete or the attempt failed, on the monotonic clock.</summary>
     public TimeSpan Ended => Sent + Duration;
 
-    /// <summary>Wall-clock time of the end, for people: nothing is judged by it.</summary>
+    /// <summary>The wall-clock time of completion. It is for display only and is never used in evaluation.</summary>
     public DateTimeOffset EndedAt { get => new(_endedAt, TimeSpan.Zero); init => _endedAt = value.UtcTicks; }
 
     /// <summary>
-    /// Of a put: what of its duration is distance, <see cref="OperationState.Fastest"/> of the linearizable reads there. They go the
-    /// same way, to the member, on to the leader and from there to a quorum and back, and wait for no disk.
+    /// For a put, the part of the duration that is network latency, estimated as <see cref="OperationState.Fastest"/> of the endpoint's
+    /// linearizable reads. Those reads take the same path (member, leader, quorum and back) but do not wait for a disk.
     /// </summary>
     public TimeSpan Way { get; init; }
 
-    /// <summary>What is left of the duration: by this a put is slow, wherever members and exporter are.</summary>
+    /// <summary>
+    /// The duration minus <see cref="Way"/>. It determines whether a put is slow, regardless of the distance between the members and the
+    /// exporter.
+    /// </summary>
     public TimeSpan Excess => (Duration - Way).AtLeast(TimeSpan.Zero);
 
-    /// <summary>A sentence for people on why it failed; empty on success. Never a label value: it is not from a closed set.</summary>
+    /// <summary>A description of the failure, or empty on success. It is unbounded, so it must never be used as a label value.</summary>
     public string Detail { get => field ?? ""; init; }
 
-    /// <summary>Who answered, and what that proves. Null when nobody did, or without saying.</summary>
+    /// <summary>The metadata of the response, or null if there was no response or it had no header.</summary>
     public ResponseFacts? Answer { get; init; }
 
     public bool Succeeded => Failure is null;
 
-    /// <summary>It failed because of who we are, or of how we ask: whether others are served is not known.</summary>
+    /// <summary>
+    /// Whether the failure is specific to the exporter's credentials or connection settings. Other clients may be unaffected.
+    /// </summary>
     public bool IsOurs => Failure is FailureReason.Unauthenticated or FailureReason.PermissionDenied
         || Obstacle is Etcd.Connection.Obstacle.NameUnknown or Etcd.Connection.Obstacle.NameServerSilent
             or Etcd.Connection.Obstacle.NeedsTls or Etcd.Connection.Obstacle.NeedsPlainText or Etcd.Connection.Obstacle.NotEtcd
@@ -71,11 +77,12 @@ internal readonly record struct ProbeResult
 
     public static ProbeResult Failed(FailureReason reason, string detail) => new() { Failure = reason, Detail = detail };
 
-    /// <summary>The probe failed by a defect of ours: nothing is known of etcd.</summary>
+    /// <summary>Creates the result of an attempt that failed because of an exporter bug. It is not evidence about etcd.</summary>
     public static ProbeResult Defect(Exception e) =>
         Failed(FailureReason.Internal, $"exporter bug ({e.GetType().Name}); see the exporter's log output");
 
-    /// <param name="evidence">What the answer proves, if there is one.</param>
+    /// <summary>Creates a result from a gRPC call. A response without an etcd header is a protocol failure.</summary>
+    /// <param name="evidence">What a successful response proves about the key, for the consistency checks.</param>
     public static ProbeResult From<TResponse>(
         GrpcCallResult<TResponse> call, Func<TResponse, ResponseHeader?> header, KeyEvidence? evidence = null)
         where TResponse : class
@@ -98,8 +105,8 @@ internal readonly record struct ProbeResult
     }
 
     /// <summary>
-    /// Why a connection on which calls ended so is not worth having: nothing was served on it, or its user was refused. Null: it is. What
-    /// was served and refused is then the member's matter.
+    /// Returns the reason that a connection with these results is unusable: authentication failed, or no request succeeded. Returns null if
+    /// it is usable, in which case any other failures are attributed to the member.
     /// </summary>
     public static string? WhyNothingServed(IReadOnlyList<ProbeResult> results)
     {
@@ -109,7 +116,7 @@ internal readonly record struct ProbeResult
             : results[0].Detail;
     }
 
-    /// <summary>The same from a server that speaks for no member: its answers prove nothing.</summary>
+    /// <summary>Removes the consistency evidence, for responses from a server that does not represent a member.</summary>
     public ProbeResult WithoutEvidence() =>
         Answer is { Evidence: not null } answer ? this with { Answer = answer with { Evidence = null } } : this;
 }

@@ -3,24 +3,26 @@ using EtcdProbeExporter.Etcd;
 namespace EtcdProbeExporter.Probes;
 
 /// <summary>
-/// Recognises what is behind an endpoint by who answers on which connection, and from the member list. etcd's headers always name the
-/// member (server/etcdserver/api/v3rpc/header.go); the gRPC proxy passes on those of whichever member served, and makes up a member list
-/// without ids (server/proxy/grpcproxy/cluster.go); kine fills in neither. Safe for use by many threads.
+/// Detects the <see cref="EndpointKind"/> of an endpoint from its member list and from the member IDs seen on each connection. etcd's
+/// response headers always identify the member (server/etcdserver/api/v3rpc/header.go). The gRPC proxy forwards the header of whichever
+/// member served the request and returns a member list without IDs (server/proxy/grpcproxy/cluster.go). kine provides IDs in neither. This
+/// class is thread-safe.
 /// </summary>
 internal sealed class ServerRecognition(Action<EndpointKind?, EndpointKind> changed)
 {
     /// <summary>
-    /// How many connections are looked back at: an address that led to another member once and no more is a member's again.
+    /// The number of recent connections that are considered. An address that moved to another member only once is classified as a member
+    /// again after this many connections.
     /// </summary>
     public const int ConnectionsRemembered = 4;
 
     private readonly Lock _lock = new();
-    private readonly List<Sight> _sights = []; // in the order in which the connections were first answered on
+    private readonly List<Sight> _sights = []; // Ordered by each connection's first response.
     private bool _hasIds = true;
-    private IReadOnlyList<ClusterMember>? _list; // null until it was asked for
+    private IReadOnlyList<ClusterMember>? _list; // Null until the first MemberList request completes.
     private EndpointKind? _kind;
 
-    /// <summary>Null until anything was answered.</summary>
+    /// <summary>The detected kind, or null until there is enough information.</summary>
     public EndpointKind? Kind
     {
         get
@@ -32,16 +34,16 @@ internal sealed class ServerRecognition(Action<EndpointKind?, EndpointKind> chan
         }
     }
 
-    /// <summary>An answer that named its sender, or had a header that does not.</summary>
-    /// <param name="connection">Number of the connection, different for all connections to this endpoint.</param>
-    /// <param name="memberId">Id in its header; 0: none.</param>
+    /// <summary>Records the member ID from a response header.</summary>
+    /// <param name="connection">The connection number, which is unique for this endpoint.</param>
+    /// <param name="memberId">The member ID, or 0 if the header has none.</param>
     public void Answered(int connection, ulong memberId)
     {
         lock (_lock)
         {
             if (_hasIds && memberId != 0 && _sights.Contains(new Sight(connection, memberId, Switched: false)))
             {
-                return; // as nearly always
+                return; // Fast path: nothing has changed.
             }
         }
 
@@ -72,10 +74,11 @@ internal sealed class ServerRecognition(Action<EndpointKind?, EndpointKind> chan
     }
 
     /// <summary>
-    /// Takes note of who answered a call, unless the connection was replaced meanwhile: then it is not known on which the answer came.
+    /// Records which member responded. If the connection was replaced during the call, the response cannot be attributed to a connection
+    /// and is ignored.
     /// </summary>
-    /// <param name="before">How many connections it had had then; the call may have opened the first.</param>
-    /// <param name="answer">Null: none came.</param>
+    /// <param name="before">The client's connection count before the call. The call itself may have opened the first connection.</param>
+    /// <param name="answer">The response metadata, or null if there was no response.</param>
     public void Answered(EtcdClient client, int before, ResponseFacts? answer)
     {
         if (answer is { } known && (known.MemberId == 0 || client.Connections == Math.Max(before, 1)))
@@ -84,14 +87,14 @@ internal sealed class ServerRecognition(Action<EndpointKind?, EndpointKind> chan
         }
     }
 
-    /// <param name="list">Null: the question was not answered, or is not allowed.</param>
+    /// <param name="list">The member list, or null if the request failed or was denied.</param>
     public void Listed(IReadOnlyList<ClusterMember>? list)
     {
         lock (_lock)
         {
             if (list is not null && ReferenceEquals(list, _list))
             {
-                return; // as nearly always
+                return; // Fast path: nothing has changed.
             }
         }
 
@@ -126,10 +129,10 @@ internal sealed class ServerRecognition(Action<EndpointKind?, EndpointKind> chan
 
         if (_sights.Count == 0 || _list is null)
         {
-            return null; // without the list, a proxy would be a member for a moment
+            return null; // Without the member list, a proxy would briefly be misclassified as a member.
         }
 
-        // One connection leads to one process, unless a proxy in between looks into it.
+        // One connection reaches only one process, unless a proxy routes individual requests.
         if (_sights.Exists(s => s.Switched) || _list.Any(m => m.Id == 0))
         {
             return EndpointKind.Proxy;
@@ -138,7 +141,7 @@ internal sealed class ServerRecognition(Action<EndpointKind?, EndpointKind> chan
         return LeadsToSeveral() ? EndpointKind.Gateway : EndpointKind.Member;
     }
 
-    // A member that was replaced has another id as well, on every connection from then on; and the old one is in the list no more.
+    // Replacing a member also changes the ID. In that case, however, the old ID never returns and is no longer in the member list.
     private bool LeadsToSeveral()
     {
         var ids = _sights.Select(s => s.MemberId).Distinct().ToList();

@@ -6,26 +6,26 @@ using EtcdProbeExporter.Settings;
 namespace EtcdProbeExporter.Probes;
 
 /// <summary>
-/// What the server behind an endpoint does not have of etcd's API, by its own word: kine has no transaction of
-/// <see cref="WriteMode.Commit"/>, in no release. That is no failure: it is left out, and asked for once more on each new connection,
-/// because the server may be a newer one by then. Safe for use by many threads.
+/// Tracks the operations that the server behind an endpoint has reported as unsupported. For example, no kine release supports the
+/// transaction of <see cref="WriteMode.Commit"/>. An unsupported operation is omitted instead of counted as a failure. It is retried once
+/// on each new connection, because the server may have been upgraded. This class is thread-safe.
 /// </summary>
 internal sealed partial class UnsupportedOperations(string endpoint, ClusterContext cluster, ServerRecognition server)
 {
     private readonly ILogger _logger = cluster.LoggerFactory.CreateLogger(LogCategories.Probing);
     private readonly Lock _lock = new();
     private readonly HashSet<ProbeOperation> _told = [];
-    private volatile IReadOnlyList<UnsupportedOperation> _all = []; // replaced as a whole, never changed
+    private volatile IReadOnlyList<UnsupportedOperation> _all = []; // Copy-on-write.
 
     public IReadOnlyList<UnsupportedOperation> All => _all;
 
-    /// <summary>As far as is known.</summary>
+    /// <summary>Returns true unless the operation is known to be unsupported.</summary>
     public bool Has(ProbeOperation operation) => Find(operation) is null && !IsAgainstItsKind(operation);
 
-    /// <summary>It has it, or may have it by now.</summary>
+    /// <summary>Returns whether the operation is supported or due for a retry.</summary>
     public bool IsDue(ProbeOperation operation) => Find(operation)?.MayHaveCome ?? !IsAgainstItsKind(operation);
 
-    /// <summary>The server at the end of a new connection may have more.</summary>
+    /// <summary>Makes all unsupported operations due for a retry if a new connection was established.</summary>
     public void Connected(ConnectAttempt attempt)
     {
         lock (_lock)
@@ -34,10 +34,14 @@ internal sealed partial class UnsupportedOperations(string endpoint, ClusterCont
         }
     }
 
-    /// <summary>Takes note of how a call ended, and returns that; what it does not have is no failure from then on.</summary>
+    /// <summary>
+    /// Records the result of a call. In the returned result, <see cref="ProbeResult.IsUnsupported"/> is set only if the result should not
+    /// count as a failure.
+    /// </summary>
     public ProbeResult Heard(ProbeOperation operation, ProbeResult result)
     {
-        // A server that has nothing at all is not etcd, and nothing like it: that is a failure. Before a put it has shown more.
+        // A server that supports no operation at all is not etcd-compatible, which is a failure. A put is sent only after the server has
+        // responded to another request.
         if (result.IsUnsupported && (operation == ProbeOperation.Put || server.Kind is not null))
         {
             if (!IsAgainstItsKind(operation))
@@ -75,14 +79,14 @@ internal sealed partial class UnsupportedOperations(string endpoint, ClusterCont
         }
     }
 
-    /// <summary>kine has no local reads, in no release, and nothing is to be said of that.</summary>
+    /// <summary>No kine release supports serializable reads. That is expected, so it is not reported.</summary>
     private bool IsAgainstItsKind(ProbeOperation operation) =>
         operation == ProbeOperation.GetLocal && server.Kind == EndpointKind.Compatible;
 
     private UnsupportedOperation? Find(ProbeOperation operation)
     {
         var all = _all;
-        for (var i = 0; i < all.Count; i++) // asked several times a round: nothing is allocated for it
+        for (var i = 0; i < all.Count; i++) // Avoids LINQ allocations: this runs several times per probe round.
         {
             if (all[i].Operation == operation)
             {
@@ -100,15 +104,17 @@ internal sealed partial class UnsupportedOperations(string endpoint, ClusterCont
     }
 }
 
-/// <summary>Something that a server does not have.</summary>
-/// <param name="Why">In its own words.</param>
-/// <param name="IsTransaction">It is the transaction of <see cref="WriteMode.Commit"/> that it does not have; it may have a put.</param>
+/// <summary>An operation that a server does not support.</summary>
+/// <param name="Why">The server's error message.</param>
+/// <param name="IsTransaction">
+/// Whether only the transaction of <see cref="WriteMode.Commit"/> was rejected. A plain put may still work.
+/// </param>
 internal sealed record UnsupportedOperation(ProbeOperation Operation, string Why, bool IsTransaction)
 {
-    /// <summary>A connection was opened since it said so.</summary>
+    /// <summary>Whether a new connection has been opened since the server rejected the operation.</summary>
     public bool MayHaveCome { get; init; }
 
-    /// <summary>What follows, for people; goes on after the name of the server.</summary>
+    /// <summary>Describes the consequence for the user. The text continues a sentence that starts with the server's name.</summary>
     public string Explain() => IsTransaction
         ? $"does not support the transaction used by write mode commit (\"{Why}\"). Writes are not probed on this endpoint, "
             + "so its health is based on the other probes. Try write mode put"

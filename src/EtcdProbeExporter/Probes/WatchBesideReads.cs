@@ -9,19 +9,25 @@ using Grpc.Core;
 namespace EtcdProbeExporter.Probes;
 
 /// <summary>
-/// How long a watch waits while large ranges are read on its connection, which is how an API server uses etcd: one connection for each kind
-/// of object. A member may send all of the answers first (etcd issue 15402), and a slow way has no room for both. Once a minute several
-/// readers read keys under a configured prefix for two seconds, and the member is asked again and again to say on the watch how far it is.
-/// What is read is not looked at.
+/// Measures how long a watch is delayed while large ranges are read on the same connection. The Kubernetes API server uses etcd this way,
+/// with one connection per resource type. A member may send all range responses first (etcd issue 15402), and a slow network path may not
+/// have the bandwidth for both.
 /// </summary>
-/// <param name="isDue">Whether the endpoint is one that watches can be had through.</param>
+/// <remarks>
+/// Once a minute, several readers read the keys under a configured prefix for two seconds while the watch repeatedly requests a progress
+/// notification. The data that is read is discarded.
+/// </remarks>
+/// <param name="isDue">Returns whether the endpoint can currently serve watches.</param>
 internal sealed partial class WatchBesideReads(RotatingLink link, string endpoint, ClusterContext cluster, Func<bool> isDue)
 {
-    /// <summary>Events take milliseconds. From here on they wait for something, and the more is read at once the longer.</summary>
+    /// <summary>
+    /// The delay at which a watch is considered starved. Events normally take milliseconds, and the delay grows with the volume of
+    /// concurrent reads.
+    /// </summary>
     public static readonly TimeSpan Late = TimeSpan.FromSeconds(0.5);
 
     private const int Readers = 10;
-    private const int MostReads = 50; // of each reader: small answers hold up nothing, however many there are
+    private const int MostReads = 50; // Small responses do not delay the watch, however many there are.
 
     private static readonly TimeSpan Every = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan Reading = TimeSpan.FromSeconds(2);
@@ -30,16 +36,19 @@ internal sealed partial class WatchBesideReads(RotatingLink link, string endpoin
     private static readonly WatchRequest HowFar = new() { ProgressRequest = new WatchProgressRequest() };
 
     private readonly ByteString _first = ByteString.CopyFromUtf8(cluster.Probe.ReadBesideWatch!);
-    private int _keys = 500; // as kubectl's pages; fewer where that is more than a message may carry
+    private int _keys = 500; // The page size that kubectl uses. It is halved if a response exceeds the message size limit.
     private bool _isLate;
     private readonly ILogger _logger = cluster.LoggerFactory.CreateLogger(LogCategories.Probing);
     private string? _objection;
-    private long _delay = -1; // ticks: rounds read it on other threads
+    private long _delay = -1; // In TimeSpan ticks, so that evaluations can read it atomically on other threads.
 
-    /// <summary>The longest time that the watch waited; null: not known.</summary>
+    /// <summary>The longest watch delay in the latest confirmed measurement, or null if there is none.</summary>
     public TimeSpan? Delay => Volatile.Read(ref _delay) is >= 0 and var ticks ? new TimeSpan(ticks) : null;
 
-    /// <summary>The first key that does not begin with the prefix; a NUL where there is none: all keys from the prefix on.</summary>
+    /// <summary>
+    /// Returns the exclusive range end for a key prefix. If there is none, returns a NUL byte, which etcd interprets as the end of the
+    /// keyspace.
+    /// </summary>
     internal static ByteString EndOf(ByteString prefix)
     {
         var end = prefix.ToByteArray();
@@ -53,17 +62,20 @@ internal sealed partial class WatchBesideReads(RotatingLink link, string endpoin
         return ByteString.CopyFrom(end, 0, last + 1);
     }
 
-    /// <summary>When it is due first: the members of a cluster are read one after the other.</summary>
+    /// <summary>The delay before the first measurement. It staggers the members of a cluster.</summary>
     public TimeSpan First => Every * SlotSchedule.PhaseOf(endpoint);
 
-    /// <summary>Returns after how long it is due again.</summary>
+    /// <summary>Runs one measurement. Returns the delay until the next one.</summary>
     public async Task<TimeSpan> LookAsync(CancellationToken cancellationToken)
     {
         var measured = isDue() ? await link.UseAnotherAsync(c => MeasureAsync(c, cancellationToken), takesLargeAnswers: true) : null;
         return measured is { } newest && !IsSettled(newest) ? BeforeSecondLook : Every;
     }
 
-    /// <summary>One that is late may have met a busy moment: two in a row tell.</summary>
+    /// <summary>
+    /// Records a measurement and returns whether it is confirmed. A high delay must occur twice in a row, because a load spike can cause
+    /// one.
+    /// </summary>
     private bool IsSettled(TimeSpan newest)
     {
         var isSettled = newest < Late || _isLate;
@@ -76,7 +88,7 @@ internal sealed partial class WatchBesideReads(RotatingLink link, string endpoin
         return isSettled;
     }
 
-    /// <summary>Null: that told nothing.</summary>
+    /// <summary>Returns the longest watch delay under read load, or null if the measurement was inconclusive.</summary>
     private async Task<TimeSpan?> MeasureAsync(EtcdClient client, CancellationToken cancellationToken)
     {
         var questions = Channel.CreateUnbounded<WatchRequest>();
@@ -97,11 +109,11 @@ internal sealed partial class WatchBesideReads(RotatingLink link, string endpoin
             var asked = cluster.Time.Now();
             questions.Writer.TryWrite(HowFar);
 
-            // Whatever comes was let through: an event as well as the answer.
+            // Any message shows that the stream is not blocked, whether it is an event or the progress notification.
             var next = stream.ReadAsync(over.Token).AsTask();
             if (await Task.WhenAny(next, Task.Delay(limit, cluster.Time, over.Token)) == next && !(await next).IsOk)
             {
-                longest = null; // the watch has ended
+                longest = null; // The watch stream has ended.
                 break;
             }
 
@@ -113,7 +125,7 @@ internal sealed partial class WatchBesideReads(RotatingLink link, string endpoin
         var slowest = await elsewhere;
         await over.CancelAsync();
 
-        // Where the member, or this process, was as slow on another connection, it is not the sharing.
+        // If requests on another connection were similarly slow, the cause is the member or the exporter, not the shared connection.
         return _objection is not null || (longest >= Late && slowest >= longest / 2) ? null : longest;
     }
 
@@ -133,7 +145,7 @@ internal sealed partial class WatchBesideReads(RotatingLink link, string endpoin
         return Array.Find(objections, o => o is not null);
     }
 
-    /// <summary>Returns why the member refuses it.</summary>
+    /// <summary>Runs one reader. Returns the error if the member rejected a read, or null otherwise.</summary>
     private async Task<string?> ReadAsync(EtcdClient client, CancellationToken cancellationToken)
     {
         var (began, end) = (cluster.Time.Now(), EndOf(_first));
@@ -143,7 +155,7 @@ internal sealed partial class WatchBesideReads(RotatingLink link, string endpoin
             var page = await client.ReadRangeAsync(_first, end, keys, cluster.Probe.Timeout, cancellationToken);
             if (page.Failure is { Kind: GrpcFailureKind.Protocol, Code: StatusCode.ResourceExhausted } && keys > 1)
             {
-                Interlocked.CompareExchange(ref _keys, keys / 2, keys); // larger than a message may be
+                Interlocked.CompareExchange(ref _keys, keys / 2, keys); // The response exceeded the message size limit.
             }
             else if (page.Failure is { } failure)
             {

@@ -8,35 +8,38 @@ using Google.Protobuf;
 namespace EtcdProbeExporter.Probes;
 
 /// <summary>
-/// Watches the cluster's probe key through one endpoint, and measures from a cluster put being sent to its event being here, on one clock.
-/// Every acknowledged cluster put makes one event due on every endpoint; one that is not here within the timeout has failed, for the reason
-/// why the stream is down, or <c>timeout</c> when it is open and silent. The stream is opened again after any end, from the revision behind
-/// the last one seen, so a reconnect loses nothing; after a compaction from where the history still goes on. A put from before the first
-/// revision that is watched makes no event here, and none is due.
+/// Watches the cluster's probe key through one endpoint and measures the time from sending a cluster put to receiving its event. Both times
+/// come from the exporter's clock. Every acknowledged cluster put must produce an event on every endpoint. If the event does not arrive
+/// within the timeout, the attempt fails with the stream's error, or with <c>timeout</c> if the stream is open.
 /// </summary>
+/// <remarks>
+/// A closed stream is reopened at the revision after the last one seen, so a reconnect loses no events. After a compaction, it is reopened
+/// at the compact revision. No event is expected for a put that precedes the first watched revision.
+/// </remarks>
 internal sealed class WatchProbe(ByteString key, ProbeConfiguration probe, OperationState state, SupervisedPart part, TimeProvider time)
 {
     /// <summary>
-    /// Events that came before the put was acknowledged are kept until it is; no put is under way for longer than this many.
+    /// The maximum number of events that are buffered until their put is acknowledged. No put is in flight for longer than this many
+    /// events.
     /// </summary>
     private const int KeptArrivals = 64;
 
-    /// <summary>Between the end of a stream and the next try.</summary>
+    /// <summary>The maximum delay before a closed stream is reopened.</summary>
     private static readonly TimeSpan LongestPause = TimeSpan.FromSeconds(1);
 
     private readonly Lock _lock = new();
-    private readonly Dictionary<long, TimeSpan> _expected = []; // by revision: when the put was sent
+    private readonly Dictionary<long, TimeSpan> _expected = []; // Maps each expected revision to the time that its put was sent.
     private readonly Queue<(long Revision, TimeSpan At)> _arrivals = new();
     private long _nextRevision;
-    private long _firstRevision; // 0: not known yet
+    private long _firstRevision; // 0 until it is known.
     private ProbeResult? _down = ProbeResult.Failed(FailureReason.Unavailable, "the watch is not open yet");
 
-    /// <summary>What became of the events.</summary>
+    /// <summary>The results of the expected events.</summary>
     public OperationState State => state;
 
     /// <summary>
-    /// One life of the stream on one connection; returns when it ends, for whatever reason, after a pause that keeps a refusing server from
-    /// being hammered. Throws only when cancelled.
+    /// Opens one watch stream and reads it until it ends. The method then waits briefly, so that a server that rejects watches is not
+    /// retried in a tight loop. It throws only on cancellation.
     /// </summary>
     public async Task WatchAsync(EtcdClient client, CancellationToken cancellationToken)
     {
@@ -53,8 +56,8 @@ internal sealed class WatchProbe(ByteString key, ProbeConfiguration probe, Opera
         await Task.Delay(probe.Interval.AtMost(LongestPause), time, cancellationToken);
     }
 
-    /// <summary>A cluster put was acknowledged at <paramref name="revision"/>: its event is due here.</summary>
-    /// <param name="sent">When the put was sent; monotonic.</param>
+    /// <summary>Expects the event for a cluster put that was acknowledged at <paramref name="revision"/>.</summary>
+    /// <param name="sent">When the put was sent, on the monotonic clock.</param>
     public void Expect(long revision, TimeSpan sent)
     {
         TimeSpan? arrived;
@@ -75,11 +78,11 @@ internal sealed class WatchProbe(ByteString key, ProbeConfiguration probe, Opera
 
         if (arrived is { } at)
         {
-            End(sent, at, new ProbeResult()); // a success
+            End(sent, at, new ProbeResult()); // The default result is a success.
         }
     }
 
-    /// <summary>The time for that event is over: if it is not here, it has failed.</summary>
+    /// <summary>Fails the expected event if it has not arrived. Called when its timeout has elapsed.</summary>
     public void Expire(long revision)
     {
         TimeSpan sent;
@@ -98,8 +101,8 @@ internal sealed class WatchProbe(ByteString key, ProbeConfiguration probe, Opera
         End(sent, time.Now(), result);
     }
 
-    // A failure here must not end the stream, from whose reading this is called. An event arrives before its put only by a clock that was
-    // set meanwhile.
+    // The stream's read loop calls this, so an exception must not propagate. An event can appear to precede its put only if the clock was
+    // changed in between.
     private void End(TimeSpan sent, TimeSpan ended, ProbeResult result) =>
         part.Run(() => state.End(result, sent, ended >= sent ? ended : time.Now()));
 
@@ -125,7 +128,8 @@ internal sealed class WatchProbe(ByteString key, ProbeConfiguration probe, Opera
             var message = read.Message;
             if (message.Canceled)
             {
-                // Compaction took the revisions that we wanted: what is left of the history begins there. Other refusals say why.
+                // If the requested revision was compacted, resume at the oldest available revision. Other cancellations carry their own
+                // reason.
                 _nextRevision = message.CompactRevision > 0 ? message.CompactRevision : _nextRevision;
                 Down(WatchEnd.Why(message));
                 return;
@@ -146,9 +150,9 @@ internal sealed class WatchProbe(ByteString key, ProbeConfiguration probe, Opera
     }
 
     /// <summary>
-    /// The member has not got as far as what we wait for: its cluster was restored from a snapshot and gives the same revisions again,
-    /// which would not be sent to us before it is past the last one seen. A member that only lags sends again what is known already, which
-    /// does no harm.
+    /// Restarts the watch at the member's lower revision. After a snapshot restore, the cluster reuses revisions, and the watch would
+    /// receive nothing until the cluster passed the last revision seen. If the member is only lagging, it resends known events, which is
+    /// harmless.
     /// </summary>
     private void GoBackTo(long revision)
     {
@@ -156,14 +160,14 @@ internal sealed class WatchProbe(ByteString key, ProbeConfiguration probe, Opera
         {
             _nextRevision = revision + 1;
             BeginAt(_nextRevision);
-            _arrivals.Clear(); // of the history that was given up
+            _arrivals.Clear(); // These events belong to the discarded history.
             _down = ProbeResult.Failed(
                 FailureReason.Unavailable,
                 $"the member's revision ({revision}) is lower than that of the last event; restarting the watch from that revision");
         }
     }
 
-    /// <summary>Returns when the puts were sent whose events are here and were waited for.</summary>
+    /// <summary>Processes a watch response. Returns the send times of the puts whose expected events it contains.</summary>
     private List<TimeSpan> Deliver(WatchResponse message, TimeSpan now)
     {
         var delivered = new List<TimeSpan>(message.Events.Count);
@@ -180,7 +184,8 @@ internal sealed class WatchProbe(ByteString key, ProbeConfiguration probe, Opera
             {
                 if (_firstRevision == 0)
                 {
-                    BeginAt(revision); // a gRPC proxy calls a watch created before it has asked a member for it, and names no revision
+                    // A gRPC proxy confirms a watch before it has contacted a member, so its confirmation has no revision.
+                    BeginAt(revision);
                 }
 
                 _nextRevision = Math.Max(_nextRevision, revision + 1);
@@ -197,7 +202,7 @@ internal sealed class WatchProbe(ByteString key, ProbeConfiguration probe, Opera
         return delivered;
     }
 
-    /// <summary>What was put before that revision is not delivered by this watch.</summary>
+    /// <summary>Sets the first watched revision and stops expecting events for earlier puts.</summary>
     private void BeginAt(long revision)
     {
         _firstRevision = revision;
@@ -208,7 +213,7 @@ internal sealed class WatchProbe(ByteString key, ProbeConfiguration probe, Opera
         }
     }
 
-    /// <summary>When the event came, if it did: events may overtake the acknowledgement.</summary>
+    /// <summary>Returns when the event arrived, or null if it has not. An event can arrive before its put is acknowledged.</summary>
     private TimeSpan? Arrival(long revision)
     {
         foreach (var (arrived, at) in _arrivals)

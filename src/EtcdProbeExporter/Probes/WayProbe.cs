@@ -5,13 +5,19 @@ using EtcdProbeExporter.Etcd.Connection;
 namespace EtcdProbeExporter.Probes;
 
 /// <summary>
-/// Where late calls wait: on the way, or in the member. Their durations do not tell, because a slow database holds up even local reads and
-/// the status. So a late call is followed, on its connection, by a question that the member answers from its memory. TCP keeps the order:
-/// that question overtakes a call that waits in the member, and none that is held up or lost on the way.
+/// Determines whether slow requests are delayed in the network or in the member. Latency alone cannot distinguish the two, because a slow
+/// backend also delays serializable reads and Status.
 /// </summary>
+/// <remarks>
+/// A slow request is followed, on the same connection, by a MemberList request, which the member serves from memory. TCP preserves order,
+/// so MemberList overtakes a request that is waiting in the member, but not one that is delayed or dropped in the network.
+/// </remarks>
 internal sealed class WayProbe(TimeSpan timeout, TimeProvider time)
 {
-    /// <summary>One packet that is lost looks like a slow way, and one answer that is lost like a slow member.</summary>
+    /// <summary>
+    /// The number of recent races that are considered. A single race can mislead: one dropped packet looks like a slow network, and one
+    /// lost response looks like a slow member.
+    /// </summary>
     private const int Remembered = 3;
 
     private static readonly TimeSpan Latest = TimeSpan.FromMilliseconds(200);
@@ -19,12 +25,15 @@ internal sealed class WayProbe(TimeSpan timeout, TimeProvider time)
     private static readonly TimeSpan Memory = TimeSpan.FromMinutes(1);
 
     private readonly Lock _lock = new();
-    private volatile (TimeSpan At, bool WasOvertaken)[] _races = []; // oldest first; replaced as a whole
+    private volatile (TimeSpan At, bool WasOvertaken)[] _races = []; // Copy-on-write, oldest first.
 
-    /// <summary>From this age on a call is late.</summary>
+    /// <summary>The age at which an in-flight request is considered slow.</summary>
     public TimeSpan Late { get; } = (timeout / 4).AtMost(Latest);
 
-    /// <summary>By most of the last calls that were late, or by the newer of two; null: none was in the last minute.</summary>
+    /// <summary>
+    /// Whether the network is the cause, by a majority of the last three races or by the latest race if there are fewer. Null if no request
+    /// was slow in the last minute.
+    /// </summary>
     public bool? IsSlow => _races switch
     {
         [] => null,
@@ -33,7 +42,10 @@ internal sealed class WayProbe(TimeSpan timeout, TimeProvider time)
         [.., var last] => !last.WasOvertaken,
     };
 
-    /// <summary>Follows a call that has just become late, unless we stood still ourselves: then all are. Ends with the call.</summary>
+    /// <summary>
+    /// Races a MemberList request against a call that has just become slow, and completes when the call does. The race is skipped after an
+    /// exporter pause, which makes every call look slow.
+    /// </summary>
     public async Task RaceAsync(Task<ProbeResult> call, EtcdClient client, CancellationToken cancellationToken)
     {
         var asked = time.Now();
@@ -56,12 +68,15 @@ internal sealed class WayProbe(TimeSpan timeout, TimeProvider time)
 
         if (question.IsFaulted)
         {
-            await question; // a defect, which fails this probe
+            await question; // Rethrow the unexpected exception, which fails this attempt.
         }
     }
 
-    /// <summary>The call has ended now. One that was nearly there, or broke off, shows nothing.</summary>
-    /// <param name="answered">When the question was; null: it was not.</param>
+    /// <summary>
+    /// Records a race whose call has just completed. The race is inconclusive if the call completed soon after the race began, or if it
+    /// failed for a reason other than a timeout.
+    /// </summary>
+    /// <param name="answered">When the MemberList response arrived, or null if it has not.</param>
     internal void Keep(ProbeResult call, TimeSpan asked, TimeSpan? answered)
     {
         var now = time.Now();
@@ -79,6 +94,8 @@ internal sealed class WayProbe(TimeSpan timeout, TimeProvider time)
     private async Task<TimeSpan?> AskAsync(EtcdClient client, CancellationToken cancellationToken)
     {
         var answer = await client.LocalMemberListAsync(timeout, cancellationToken);
-        return answer.IsOk || answer.Failure.Kind == GrpcFailureKind.Status ? time.Now() : null; // a refusal has come the way, too
+
+        // An error status also crossed the network.
+        return answer.IsOk || answer.Failure.Kind == GrpcFailureKind.Status ? time.Now() : null;
     }
 }
