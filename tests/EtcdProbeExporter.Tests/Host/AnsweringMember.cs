@@ -6,8 +6,8 @@ using Etcdserverpb;
 namespace EtcdProbeExporter.Tests.Host;
 
 /// <summary>
-/// A peer that gives fixed answers, as member N of a cluster: for whom a monitor asks, what and when. What real members answer, and what
-/// follows from it, is tested against real ones.
+/// A fake etcd member with configurable responses, for testing which requests a monitor sends and when. The integration tests cover the
+/// behavior of real members.
 /// </summary>
 internal sealed class AnsweringMember : IAsyncDisposable
 {
@@ -40,19 +40,19 @@ internal sealed class AnsweringMember : IAsyncDisposable
 
     public bool WithholdsStatus { get; set; }
 
-    /// <summary>What it says to a put instead of making it.</summary>
+    /// <summary>The error message to return for puts, or null to accept them.</summary>
     public string? PutRefusal { get; set; }
 
-    /// <summary>Its answers to Status wait for that; null: for nothing.</summary>
+    /// <summary>If set, Status responses are blocked until this event is signaled.</summary>
     public ManualResetEventSlim? Holds { get; set; }
 
-    /// <summary>Of its database, as of etcd 3.6; it holds a thousand bytes.</summary>
+    /// <summary>The backend quota in bytes, as reported by etcd 3.6 and later. The database size is always 1,000 bytes.</summary>
     public long Quota { get; set; }
 
-    /// <summary>From that number of Status on, it knows this leader and this term.</summary>
+    /// <summary>The leader and term to report, starting with the given Status request number.</summary>
     public (int Status, ulong Leader, ulong Term)? Later { get; set; }
 
-    /// <summary>The members on its list.</summary>
+    /// <summary>The members that MemberList returns.</summary>
     public IReadOnlyList<AnsweringMember> Names { get; set; } = [];
 
     public IReadOnlyList<RecordingPeer.Request> Requests => _peer.Requests;

@@ -5,7 +5,7 @@ using EtcdProbeExporter.Tests.Common;
 
 namespace EtcdProbeExporter.Tests.Host;
 
-/// <summary>Looks at folders that hang, fail and come back.</summary>
+/// <summary>Tests the backup probe with directories that hang, fail and recover.</summary>
 public sealed class BackupWatchTests : IDisposable
 {
     private readonly ManualTime _time = new();
@@ -72,7 +72,7 @@ public sealed class BackupWatchTests : IDisposable
         for (var look = 1; look <= 3; look++)
         {
             await Condition.EventuallyAsync(
-                () => watch.States is [{ Files: var files }] && files == look && _time.Waiting == 1, "it has looked, and sleeps");
+                () => watch.States is [{ Files: var files }] && files == look && _time.Waiting == 1, "the check has completed");
             _time.Advance(TimeSpan.FromMinutes(1));
         }
 
@@ -93,7 +93,7 @@ public sealed class BackupWatchTests : IDisposable
     private async Task LookForFiveSecondsAsync(BackupWatch watch)
     {
         var look = watch.LookAsync(CancellationToken.None);
-        await Condition.EventuallyAsync(() => _time.Waiting == 1, "only the folder that hangs is waited for");
+        await Condition.EventuallyAsync(() => _time.Waiting == 1, "only the hung directory is still pending");
         _time.Advance(TimeSpan.FromSeconds(5));
         await look;
     }

@@ -10,7 +10,7 @@ using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Tests.Host;
 
-/// <summary>Whom a single check asks, and whom it asks again.</summary>
+/// <summary>Tests which members a one-off check queries, and which it queries again.</summary>
 public sealed class ClusterCheckTests : IAsyncLifetime, IDisposable
 {
     private readonly ManualTime _time = new();
@@ -109,10 +109,10 @@ public sealed class ClusterCheckTests : IAsyncLifetime, IDisposable
 
         _first.Asked("Put").Should().Be(0);
         report.Probes.Endpoints.Single().Operation(ProbeOperation.Put)!.Last.Should().BeNull();
-        monitor.RoundDone.Should().BeTrue("a slot that is held back will not be used later either");
+        monitor.RoundDone.Should().BeTrue("a put that the quota guard skips counts as a completed tick");
     }
 
-    /// <summary>What kine says before 0.14.4.</summary>
+    /// <summary>kine returns this error before 0.14.4.</summary>
     [Fact]
     public async Task A_server_that_has_no_put_is_judged_by_the_rest_and_nothing_is_said_of_writes()
     {
@@ -147,7 +147,7 @@ public sealed class ClusterCheckTests : IAsyncLifetime, IDisposable
         report.Probes.Operations.Should().OnlyContain(o => o.Last!.Value.Succeeded);
     }
 
-    /// <summary>An election passes, and is waited out. A member that is cut off stays without a leader.</summary>
+    /// <summary>An election is transient and worth a retry, but a partitioned member stays without a leader.</summary>
     [Fact]
     public async Task Who_withholds_its_status_and_sees_no_leader_is_asked_for_it_once()
     {
@@ -173,12 +173,12 @@ public sealed class ClusterCheckTests : IAsyncLifetime, IDisposable
 
         _second.Holds = answer;
         _first.Names = [_first, _second];
-        await PassUntilAsync(() => !monitor.Newest.Probes.RoundDone, "a member is new, and was not probed yet");
+        await PassUntilAsync(() => !monitor.Newest.Probes.RoundDone, "the new member is discovered but not yet probed");
 
         monitor.RoundDone.Should().BeTrue();
         answer.Set();
         await stop.CancelAsync();
-        await Condition.EventuallyAsync(() => running.IsCompleted, "it ends");
+        await Condition.EventuallyAsync(() => running.IsCompleted, "the monitor stops");
 
         Task PassUntilAsync(Func<bool> reached, string what) => Condition.EventuallyAsync(
             () =>
@@ -200,7 +200,8 @@ public sealed class ClusterCheckTests : IAsyncLifetime, IDisposable
         using var strange = Monitor(discover: false, _first, _second);
         var (report, _) = await CheckAsync(strange);
 
-        // Puts ask as well whose connection it is, two of them or one for both: by that much the two checks may differ without any look.
+        // Puts also request the status to verify the connection, either once each or once for both. The counts of the two checks can differ
+        // by that much without any recheck.
         (_first.Asked("Status") - (2 * before.First)).Should().BeInRange(0, 5);
         (_second.Asked("Status") - (2 * before.Second)).Should().BeInRange(0, 5);
         (_first.Asked("Status") + _second.Asked("Status")).Should().BeGreaterThan(2 * (before.First + before.Second));
@@ -219,7 +220,7 @@ public sealed class ClusterCheckTests : IAsyncLifetime, IDisposable
         using var strange = Monitor(discover: false, _first, _second);
         var (report, _) = await CheckAsync(strange);
 
-        _first.Asked("Status").Should().BeInRange((2 * before) + 1, (2 * before) + 2); // see above: puts ask as well
+        _first.Asked("Status").Should().BeInRange((2 * before) + 1, (2 * before) + 2); // Puts also request the status.
         (report.SplitBrain.State, report.View.Leader!.MemberId).Should().Be((SplitBrainState.None, 2));
     }
 
@@ -263,7 +264,8 @@ public sealed class ClusterCheckTests : IAsyncLifetime, IDisposable
         await Condition.EventuallyAsync(
             () =>
             {
-                // While a probe is under way time stands still: a check does not wait for a status for ever, and what it asks then differs.
+                // Freeze the clock while a probe is in flight. Otherwise, the check could stop waiting for the status and send different
+                // requests.
                 if (Events<ProbeEvent.Started>() == Events<ProbeEvent.Finished>())
                 {
                     _time.Advance(TimeSpan.FromMilliseconds(10));

@@ -7,7 +7,7 @@ using EtcdProbeExporter.Verdicts;
 
 namespace EtcdProbeExporter.Tests.Host;
 
-/// <summary>A monitor of a cluster where nobody listens; with members, it is tested against real ones.</summary>
+/// <summary>Tests the monitor with an unreachable endpoint. The integration tests cover real members.</summary>
 public sealed class ClusterMonitorTests : IDisposable
 {
     private static readonly EndpointAddress Nobody = new("http", "127.0.0.1", 1);
@@ -47,7 +47,7 @@ public sealed class ClusterMonitorTests : IDisposable
         report.Endpoints.Single().State.Should().Be(EndpointState.Unreachable);
         _monitor.RoundDone.Should().BeTrue();
         _observer.Rounds.Count.Should()
-            .BeGreaterThanOrEqualTo(2, "once before members are discovered and once after, and every quarter of a second until then");
+            .BeGreaterThanOrEqualTo(2, "a check evaluates before and after discovery, and every 250 ms while probing");
         _observer.Events.Select(e => e.Happened).OfType<ProbeEvent.Finished>().Should().NotBeEmpty();
         _observer.EndpointsOpened.Should().Equal(Nobody);
     }
@@ -58,10 +58,10 @@ public sealed class ClusterMonitorTests : IDisposable
         var run = _monitor.RunAsync(_stop.Token);
 
         await Condition.EventuallyAsync(
-            () => _observer.Rounds.Count >= 3 && _monitor.Newest.Endpoints.Single().State == EndpointState.Unreachable, "three rounds");
+            () => _observer.Rounds.Count >= 3 && _monitor.Newest.Endpoints.Single().State == EndpointState.Unreachable, "3 evaluations");
 
         await _stop.CancelAsync();
-        await Condition.EventuallyAsync(() => run.IsCompleted, "it ends");
+        await Condition.EventuallyAsync(() => run.IsCompleted, "the monitor stops");
     }
 
     public void Dispose()

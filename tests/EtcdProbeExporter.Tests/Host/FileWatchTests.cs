@@ -22,7 +22,7 @@ public sealed class FileWatchTests
 
         for (var second = 0; second < 100; second++)
         {
-            SpinWait.SpinUntil(() => time.Waiting > 0, TimeSpan.FromSeconds(10)).Should().BeTrue("it sleeps");
+            SpinWait.SpinUntil(() => time.Waiting > 0, TimeSpan.FromSeconds(10)).Should().BeTrue("the poller is waiting");
             time.Advance(TimeSpan.FromSeconds(1));
         }
 

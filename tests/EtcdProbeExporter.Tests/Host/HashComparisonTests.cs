@@ -7,7 +7,7 @@ using Etcdserverpb;
 
 namespace EtcdProbeExporter.Tests.Host;
 
-/// <summary>At which revisions members are asked for their hashes, when once more, and what follows from what they answer.</summary>
+/// <summary>Tests the revisions at which hashes are requested, when a comparison is repeated, and its result.</summary>
 public sealed class HashComparisonTests : IAsyncLifetime, IDisposable
 {
     private readonly ManualTime _time = new();
@@ -87,7 +87,7 @@ public sealed class HashComparisonTests : IAsyncLifetime, IDisposable
         await _second.DisposeAsync();
     }
 
-    /// <param name="whenWaiting">Done when both have answered the first time and some time has passed.</param>
+    /// <param name="whenWaiting">Runs between the first and second comparisons.</param>
     private async Task<Violation?> CompareAsync(Action? whenWaiting = null)
     {
         var comparing = new HashComparison(_prober, _time).CompareAsync(() => _revision, CancellationToken.None);

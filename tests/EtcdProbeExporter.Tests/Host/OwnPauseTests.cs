@@ -3,7 +3,7 @@ using EtcdProbeExporter.Host;
 
 namespace EtcdProbeExporter.Tests.Host;
 
-/// <summary>Which rounds are left to the next one because this process stood still before them.</summary>
+/// <summary>Tests which evaluations are skipped after an exporter pause.</summary>
 public sealed class OwnPauseTests
 {
     private readonly ManualTime _time = new();
@@ -25,14 +25,14 @@ public sealed class OwnPauseTests
         pauses.Spoils(began, _time.Now(), timedOut: true).Should().Be(isOurs);
     }
 
-    // What the second before each round was: calm, a pause, or a pause that lasts until this very moment and that no beat has noticed yet.
+    // Each word describes the second before an evaluation: no pause, a pause, or a pause that the heartbeat has not detected yet.
     [Theory]
-    [InlineData("calm calm calm", "judges judges judges")]
-    [InlineData("calm pause calm", "judges waits judges")]
-    [InlineData("calm unnoticed calm", "judges waits judges")]
-    [InlineData("pause calm calm", "waits judges judges")]
-    [InlineData("calm pause pause pause pause", "judges waits judges waits judges")]
-    [InlineData("pause calm pause", "waits judges waits")]
+    [InlineData("none none none", "runs runs runs")]
+    [InlineData("none pause none", "runs skips runs")]
+    [InlineData("none undetected none", "runs skips runs")]
+    [InlineData("pause none none", "skips runs runs")]
+    [InlineData("none pause pause pause pause", "runs skips runs skips runs")]
+    [InlineData("pause none pause", "skips runs skips")]
     public void After_a_pause_one_round_waits_and_never_two(string seconds, string rounds)
     {
         var pauses = Pauses.Of(_time);
@@ -46,7 +46,7 @@ public sealed class OwnPauseTests
             for (var beat = 0; beat < 40; beat++)
             {
                 _time.Advance(Pauses.BeatEvery);
-                if (second == "calm")
+                if (second == "none")
                 {
                     pauses.Beat();
                 }
@@ -57,7 +57,7 @@ public sealed class OwnPauseTests
                 pauses.Beat();
             }
 
-            return pause.WaitsForTheNext() ? "waits" : "judges";
+            return pause.WaitsForTheNext() ? "skips" : "runs";
         }
     }
 }

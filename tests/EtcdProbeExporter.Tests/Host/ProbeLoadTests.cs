@@ -39,7 +39,7 @@ public sealed class ProbeLoadTests
             .Be(clusters[1].Probe with { Interval = TimeSpan.FromSeconds(attained) });
     }
 
-    /// <summary>Two, one of them with a single endpoint.</summary>
+    /// <summary>Creates two clusters, one of which has a single endpoint.</summary>
     private static ClusterConfiguration[] Clusters(int endpoints, TimeSpan interval) =>
         [.. new[] { 1, endpoints - 1 }.Select(count => new ClusterConfiguration
         {

@@ -5,7 +5,7 @@ using EtcdProbeExporter.Settings;
 
 namespace EtcdProbeExporter.Tests.Host;
 
-/// <summary>Keeps all that it is told.</summary>
+/// <summary>Records all probe events and cluster states.</summary>
 internal sealed class RecordingObserver
 {
     public IEnumerable<EndpointAddress> EndpointsOpened => Events.Where(e => e.Happened is ProbeEvent.Opened).Select(e => e.Endpoint!);
@@ -18,7 +18,7 @@ internal sealed class RecordingObserver
 
     public void Happened(EndpointAddress? endpoint, ProbeEvent happened) => Events.Enqueue((endpoint, happened));
 
-    /// <summary>A round, as a monitor has it completed.</summary>
+    /// <summary>Records a state and adds its findings. This is the monitor's completion callback.</summary>
     public Round Complete(Round round)
     {
         Rounds.Enqueue(round);

@@ -6,7 +6,7 @@ using EtcdProbeExporter.Tests.Views;
 
 namespace EtcdProbeExporter.Tests.Host;
 
-/// <summary>The verb report on a journal whose exporter is gone.</summary>
+/// <summary>Tests the <c>report</c> subcommand on the journal of an exporter that is no longer running.</summary>
 public sealed class ReportCallTests : IDisposable
 {
     private readonly string _file = Path.GetTempFileName();

@@ -14,7 +14,7 @@ using Microsoft.AspNetCore.Http;
 
 namespace EtcdProbeExporter.Tests.Host;
 
-/// <summary>How often a member is asked for its own metrics, and what becomes of answers that etcd would not give.</summary>
+/// <summary>Tests how often a member's metrics are fetched, and how invalid responses are handled.</summary>
 public sealed class StorageMetricsTests
 {
     private const string Metrics = "etcd_disk_defrag_inflight 1\netcd_disk_wal_fsync_duration_seconds_count 7\n";
@@ -32,7 +32,7 @@ public sealed class StorageMetricsTests
         });
         var (witness, endpoint) = Witness(member);
 
-        foreach (var seconds in new[] { 1.5, 5, 5 }) // what has changed since the first time is known sooner
+        foreach (var seconds in new[] { 1.5, 5, 5 }) // The second sample is taken sooner.
         {
             Due(witness, endpoint).Should().ContainSingle();
             await witness.AskAsync(endpoint, CancellationToken.None);
@@ -44,7 +44,7 @@ public sealed class StorageMetricsTests
         var sight = Sight(witness, endpoint)!;
         sight.Readings.Should().HaveCount(2).And.OnlyContain(r => r.IsDefragmenting == true && r.LogSyncs == 7);
         (sight.Readings[1].At - sight.Readings[0].At).Should().BeCloseTo(TimeSpan.FromSeconds(5), TimeSpan.FromMilliseconds(2));
-        formats.Should().Equal(["", "", ""], "the text format is what whoever names none gets");
+        formats.Should().Equal(["", "", ""], "a request without an Accept header gets the text format");
         Due(witness).Should().BeEmpty();
         Sight(witness, endpoint).Should().BeNull();
     }
@@ -62,7 +62,7 @@ public sealed class StorageMetricsTests
 
         Sight(witness, Following(0))!.Readings.Should().ContainSingle();
         Sight(witness, Following(2)).Should().BeNull();
-        Due(witness, Following(2)).Should().ContainSingle("it is asked anew at once");
+        Due(witness, Following(2)).Should().ContainSingle("sampling restarts immediately");
     }
 
     [Theory]
@@ -108,9 +108,9 @@ public sealed class StorageMetricsTests
         IReadOnlyList<EndpointSnapshot> endpoints = [Reported.Endpoint(1, null), Reported.Endpoint(2, null), Reported.Endpoint(3, null)];
 
         Asked("m1:2379", "m3:2379").Should().Equal("m1:2379", "m3:2379");
-        Asked("m1:2379", "m2:2379", "m3:2379").Should().Equal(["m2:2379"], "the others have just been asked");
+        Asked("m1:2379", "m2:2379", "m3:2379").Should().Equal(["m2:2379"], "the other endpoints were just sampled");
         Asked("m3:2379").Should().BeEmpty();
-        Asked("m1:2379", "m3:2379").Should().Equal(["m1:2379"], "it answered in between: this is another hang");
+        Asked("m1:2379", "m3:2379").Should().Equal(["m1:2379"], "the member recovered in between, so this is a new stall");
 
         IEnumerable<string> Asked(params string[] hang) =>
             witness.Due([.. endpoints.Where(e => hang.Contains(e.Address.Label))]).Select(e => e.Address.Label);

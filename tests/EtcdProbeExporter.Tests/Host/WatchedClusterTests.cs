@@ -7,7 +7,7 @@ using EtcdProbeExporter.Tests.Metrics;
 
 namespace EtcdProbeExporter.Tests.Host;
 
-/// <summary>A cluster where nobody listens.</summary>
+/// <summary>Tests a monitored cluster whose only endpoint is unreachable.</summary>
 public sealed class WatchedClusterTests : IDisposable
 {
     private static readonly ClusterConfiguration Cluster = new() { Name = "c", Endpoints = [new EndpointAddress("http", "127.0.0.1", 1)] };
@@ -54,7 +54,7 @@ public sealed class WatchedClusterTests : IDisposable
         first.Dispose();
 
         (await SeriesAsync()).Should().BeEquivalentTo(before).And.NotBeEmpty();
-        before["etcd_probe_attempts_total{etcd_cluster=c,etcd_endpoint=127.0.0.1:1,operation=put}"].Should().Be(0, "it begins anew");
+        before["etcd_probe_attempts_total{etcd_cluster=c,etcd_endpoint=127.0.0.1:1,operation=put}"].Should().Be(0, "the counter restarts");
     }
 
     public void Dispose() => _cluster.Dispose();

@@ -4,7 +4,7 @@ using EtcdProbeExporter.Probes;
 
 namespace EtcdProbeExporter.Tests.Probes;
 
-/// <summary>The pure decisions of probing a cluster.</summary>
+/// <summary>Tests the cluster probing decisions that need no I/O.</summary>
 public sealed class ClusterProbingTests
 {
     private static readonly TimeSpan Now = TimeSpan.FromHours(1);
@@ -23,15 +23,15 @@ public sealed class ClusterProbingTests
         Writable(Put(FailureReason.Timeout, -60), Put(null, -9)).Should().BeTrue();
         Writable(Put(FailureReason.Timeout, -60), Put(null, -11)).Should().BeFalse();
         Writable(Put(FailureReason.Connect, null)).Should().BeFalse();
-        Writable(Put(FailureReason.Timeout, -5)).Should().BeTrue("the last acknowledgement is not old yet");
+        Writable(Put(FailureReason.Timeout, -5)).Should().BeTrue("the last acknowledged put is still within the window");
     }
 
     [Fact]
     public void Writable_is_unknown_while_nobody_is_asked()
     {
-        Writable(Put(null, -60)).Should().BeNull("nothing has failed, and nothing was tried since");
+        Writable(Put(null, -60)).Should().BeNull("no put has been attempted since the last success");
         ClusterProber.Writable([Put(FailureReason.Connect, -60), Put(null, -60)], Now - Window, [null, SkipReason.QuotaGuard]).Should()
-            .BeNull("who fails is down");
+            .BeNull("under the quota guard, only puts to members that are down fail");
         ClusterProber.Writable([Put(FailureReason.Connect, -60), Put(null, -6)], Now - Window, [null, SkipReason.QuotaGuard]).Should()
             .BeTrue();
     }
@@ -40,11 +40,11 @@ public sealed class ClusterProbingTests
     public void Writable_is_denied_by_an_alarm_under_which_few_puts_are_made()
     {
         ClusterProber.Writable([Put(null, -11)], Now - Window, [null, SkipReason.Alarm]).Should()
-            .BeFalse("every member refuses every write");
+            .BeFalse("every member rejects every write");
         ClusterProber.Writable([Put(null, -9)], Now - Window, [SkipReason.Alarm]).Should().BeTrue();
         ClusterProber.Writable([Put(null, -11)], Now - Window, [SkipReason.Alarm, SkipReason.QuotaGuard]).Should().BeFalse();
-        ClusterProber.Writable([Put(null, null)], Now - Window, [SkipReason.Alarm]).Should().BeNull("no put has ended");
-        ClusterProber.Writable([], Now - Window, [SkipReason.Alarm]).Should().BeNull("none is made");
+        ClusterProber.Writable([Put(null, null)], Now - Window, [SkipReason.Alarm]).Should().BeNull("no put has completed");
+        ClusterProber.Writable([], Now - Window, [SkipReason.Alarm]).Should().BeNull("writes are disabled");
     }
 
     [Theory]
@@ -71,7 +71,7 @@ public sealed class ClusterProbingTests
     }
 
     /// <summary>
-    /// A put operation whose last result is this failure, or success, or null and null for none; its last success so many seconds ago.
+    /// Creates a put snapshot with the given failure and last success, in seconds relative to now. If both are null, it has no result.
     /// </summary>
     private static OperationSnapshot Put(FailureReason? failure, double? lastSuccess)
     {
@@ -93,7 +93,7 @@ public sealed class ClusterProbingTests
 
     private static bool? Writable(params OperationSnapshot[] puts) => ClusterProber.Writable(puts, Now - Window, [null]);
 
-    /// <summary>A wall clock that is set while the monotonic one goes on.</summary>
+    /// <summary>A time provider whose wall clock can jump without affecting the monotonic clock.</summary>
     private sealed class SteppedTime : TimeProvider
     {
         public TimeSpan Step { get; set; }

@@ -8,7 +8,7 @@ using EtcdProbeExporter.Tests.Views;
 
 namespace EtcdProbeExporter.Tests.Probes;
 
-/// <summary>The exporter's own CPU limit keeps it from running: what its probes took meanwhile is not etcd's latency.</summary>
+/// <summary>Tests that time lost to the exporter's own CPU limit is not reported as etcd latency.</summary>
 public sealed class CpuThrottlingTests
 {
     private readonly ManualTime _time = new();
@@ -85,7 +85,7 @@ public sealed class CpuThrottlingTests
         }
 
         pauses.Throttling.Look().Should().Be(TimeSpan.FromSeconds(50));
-        pauses.Throttling.Touched(_time.Now() - TimeSpan.FromTicks(1), _time.Now()).Should().BeFalse("that is long ago");
+        pauses.Throttling.Touched(_time.Now() - TimeSpan.FromTicks(1), _time.Now()).Should().BeFalse("throttling ended long ago");
     }
 
     [Fact]

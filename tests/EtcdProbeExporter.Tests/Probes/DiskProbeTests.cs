@@ -6,7 +6,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace EtcdProbeExporter.Tests.Probes;
 
-/// <summary>The disk beside the exporter, on the disk of the tests. How it hangs is told in the integration tests.</summary>
+/// <summary>Tests the disk probe on the local disk. The integration tests cover a hung disk.</summary>
 public sealed class DiskProbeTests : IDisposable
 {
     private readonly string _folder = Directory.CreateDirectory(
@@ -24,7 +24,7 @@ public sealed class DiskProbeTests : IDisposable
             await Condition.EventuallyAsync(() => _synced.Count > 2, "three records are written");
 
             Directory.GetFiles(_folder).Select(Path.GetFileName).Should().Equal(DiskProbe.FileName);
-            await Condition.EventuallyAsync(() => probe.Now.Recent.Count > 2, "they are known");
+            await Condition.EventuallyAsync(() => probe.Now.Recent.Count > 2, "the snapshot includes the three writes");
             probe.Now.Should().Match<DiskSnapshot>(d => d.Failures == 0 && d.Trouble == null && d.Space!.FreeBytes > 0);
         }
 
@@ -36,12 +36,12 @@ public sealed class DiskProbeTests : IDisposable
     {
         var folder = Path.Combine(_folder, "later");
         await using var probe = Start(folder);
-        await Condition.EventuallyAsync(() => probe.Now is { Failures: > 1, Trouble: "no such folder" }, "it says what is wrong");
+        await Condition.EventuallyAsync(() => probe.Now is { Failures: > 1, Trouble: "no such folder" }, "the probe fails");
         _synced.Should().BeEmpty();
 
         Directory.CreateDirectory(folder);
 
-        await Condition.EventuallyAsync(() => probe.Now is { Recent.Count: > 0, Trouble: null }, "it writes");
+        await Condition.EventuallyAsync(() => probe.Now is { Recent.Count: > 0, Trouble: null }, "a write succeeds");
     }
 
     private DiskProbe Start(string folder)

@@ -2,7 +2,7 @@ using EtcdProbeExporter.Probes;
 
 namespace EtcdProbeExporter.Tests.Probes;
 
-/// <summary>Whom the cluster's probes ask first, and when the next one.</summary>
+/// <summary>Tests the order in which the cluster probe tries endpoints, and its hedge delay.</summary>
 public sealed class FailoverOrderTests
 {
     private readonly HashSet<string> _failed = [];

@@ -42,7 +42,7 @@ public sealed class HedgedCallTests
             await Task.Delay(Timeout.Infinite, token);
             return -1;
         });
-        await Condition.EventuallyAsync(() => _time.Waiting > 0, "waits for the silent candidate");
+        await Condition.EventuallyAsync(() => _time.Waiting > 0, "the hedge delay has started");
         _asked.Should().Equal(0);
 
         _time.Advance(Patience);
@@ -57,7 +57,7 @@ public sealed class HedgedCallTests
     {
         var slow = new TaskCompletionSource<int>();
         var run = RunAsync(2, (i, _) => i == 0 ? slow.Task : Task.FromResult(-1));
-        await Condition.EventuallyAsync(() => _time.Waiting > 0, "waits for the silent candidate");
+        await Condition.EventuallyAsync(() => _time.Waiting > 0, "the hedge delay has started");
         _time.Advance(Patience);
 
         slow.SetResult(7);
@@ -106,7 +106,7 @@ public sealed class HedgedCallTests
         });
         for (var asked = 1; asked < 5; asked++)
         {
-            await Condition.EventuallyAsync(() => _asked.Count == asked && _time.Waiting > 0, "waits for the silent candidate");
+            await Condition.EventuallyAsync(() => _asked.Count == asked && _time.Waiting > 0, "the hedge delay has started");
             givenUp.Should().HaveCount(Math.Max(0, asked - 3));
             _time.Advance(Patience);
         }
@@ -115,7 +115,7 @@ public sealed class HedgedCallTests
         givenUp.Should().StartWith([0, 1]).And.HaveCount(4);
     }
 
-    /// <summary>The success, or every failure.</summary>
+    /// <summary>Returns the successful result, or all failures.</summary>
     private async Task<IReadOnlyList<int>> RunAsync(
         int candidates, Func<int, CancellationToken, Task<int>> attempt, CancellationToken cancellationToken = default)
     {

@@ -14,7 +14,7 @@ public sealed class KeyProbeTests
     public async Task A_put_as_Kubernetes_makes_it_is_carried_out_whoever_wrote_before()
     {
         var time = new ManualTime();
-        var (revision, changed) = (100L, 90L); // another exporter has written the key
+        var (revision, changed) = (100L, 90L); // Another exporter has written the key.
         await using var peer = await RecordingPeer.StartAsync(time);
         peer.Answers["Txn"] = request =>
         {

@@ -64,7 +64,7 @@ public sealed class LeaseProbeTests : IAsyncLifetime
     public async Task One_that_is_gone_before_its_time_is_a_failure()
     {
         await KeepAliveAsync();
-        await KeepAliveAsync(); // the first one is left alone
+        await KeepAliveAsync(); // Abandons the first lease.
         _leases.Clear();
         _time.Advance(59 * Second);
 
@@ -73,14 +73,14 @@ public sealed class LeaseProbeTests : IAsyncLifetime
 
         _time.Advance(5 * Second);
         _probe.SinceEndedEarly.Should().Be(5 * Second);
-        (await KeepAliveAsync()).Failure.Should().BeNull("another one is taken");
+        (await KeepAliveAsync()).Failure.Should().BeNull("a new lease is granted");
     }
 
     [Fact]
     public async Task One_that_was_not_renewed_in_time_may_be_gone()
     {
         await KeepAliveAsync();
-        await KeepAliveAsync(); // the first one is left alone
+        await KeepAliveAsync(); // Abandons the first lease.
         _leases.Clear();
         _time.Advance(60 * Second);
 
@@ -93,19 +93,19 @@ public sealed class LeaseProbeTests : IAsyncLifetime
     {
         await KeepAliveAsync();
         _time.Advance(Second);
-        await KeepAliveAsync(); // takes another one
+        await KeepAliveAsync(); // Abandons the first lease and requests a second one.
 
         _time.Advance(88 * Second);
         await KeepAliveAsync();
-        _probe.Overdue.Should().BeNull("it may be there for another second");
+        _probe.Overdue.Should().BeNull("one second of the grace period remains");
 
         _time.Advance(Second);
         await KeepAliveAsync();
-        _probe.Overdue.Should().Be(TimeSpan.Zero, "it is still there");
+        _probe.Overdue.Should().Be(TimeSpan.Zero, "the lease still exists after the grace period");
 
         _term++;
         await KeepAliveAsync();
-        _probe.Overdue.Should().BeNull("a new leader has given it all of its time again");
+        _probe.Overdue.Should().BeNull("a new leader resets the TTL");
 
         _time.Advance(90 * Second);
         await KeepAliveAsync();
@@ -125,7 +125,7 @@ public sealed class LeaseProbeTests : IAsyncLifetime
         await KeepAliveAsync();
         _leases.Remove(1);
         _time.Advance(90 * Second);
-        await KeepAliveAsync(); // sees that it is gone
+        await KeepAliveAsync(); // Observes that the abandoned lease has expired.
         _time.Advance(TimeSpan.FromHours(1) - (91 * Second));
         await KeepAliveAsync();
         _granted.Should().Be(2);

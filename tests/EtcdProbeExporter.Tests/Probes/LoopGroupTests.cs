@@ -24,18 +24,18 @@ public sealed class LoopGroupTests : IDisposable
         _group.Add(Part, token => UntilCancelled(ended, token));
         _group.Add(
             Part,
-            token => ++starts < 3 ? throw new InvalidOperationException("defect") : UntilCancelled(new TaskCompletionSource(), token));
+            token => ++starts < 3 ? throw new InvalidOperationException("bug") : UntilCancelled(new TaskCompletionSource(), token));
         var running = _group.RunAsync(_stop.Token);
 
         for (var i = 1; i <= 2; i++)
         {
             await Condition.EventuallyAsync(
-                () => _errors.Count(ExporterPart.Probe) == i && _time.Waiting == 1, $"defect {i} is reported, and it pauses");
+                () => _errors.Count(ExporterPart.Probe) == i && _time.Waiting == 1, $"exception {i} is reported before the restart");
             starts.Should().Be(i);
             _time.Advance(TimeSpan.FromSeconds(1));
         }
 
-        await Condition.EventuallyAsync(() => starts == 3, "it runs again");
+        await Condition.EventuallyAsync(() => starts == 3, "the loop restarts");
         ended.Task.IsCompleted.Should().BeFalse();
         await _stop.CancelAsync();
         var act = () => running.WaitAsync(Deadline);
@@ -52,11 +52,11 @@ public sealed class LoopGroupTests : IDisposable
 
         foreach (var (wait, expected) in new[] { (5, 1), (1, 2), (2, 3) })
         {
-            await Condition.EventuallyAsync(() => _time.Waiting == 1, "it waits");
+            await Condition.EventuallyAsync(() => _time.Waiting == 1, "the loop is waiting");
             _time.Advance(TimeSpan.FromSeconds(wait) - TimeSpan.FromMilliseconds(1));
             done.Should().Be(expected - 1);
             _time.Advance(TimeSpan.FromMilliseconds(1));
-            await Condition.EventuallyAsync(() => done == expected, "it was due");
+            await Condition.EventuallyAsync(() => done == expected, "the iteration has run");
         }
     }
 
@@ -66,10 +66,10 @@ public sealed class LoopGroupTests : IDisposable
         _ = _group.RunAsync(_stop.Token);
         var starts = 0;
 
-        _group.AddOnce(Part, _ => ++starts > 0 ? throw new InvalidOperationException("defect") : Task.CompletedTask);
-        await Condition.EventuallyAsync(() => _errors.Count(ExporterPart.Probe) == 1, "it has failed");
+        _group.AddOnce(Part, _ => ++starts > 0 ? throw new InvalidOperationException("bug") : Task.CompletedTask);
+        await Condition.EventuallyAsync(() => _errors.Count(ExporterPart.Probe) == 1, "the exception is reported");
 
-        _time.Waiting.Should().Be(0, "nothing waits for another start");
+        _time.Waiting.Should().Be(0, "no restart is pending");
         starts.Should().Be(1);
     }
 
@@ -103,7 +103,7 @@ public sealed class LoopGroupTests : IDisposable
         await late.StopAsync().WaitAsync(Deadline);
 
         ended.Task.IsCompleted.Should().BeTrue();
-        running.IsCompleted.Should().BeFalse("the others go on");
+        running.IsCompleted.Should().BeFalse("the group keeps running");
         await late.StopAsync().WaitAsync(Deadline);
     }
 

@@ -14,10 +14,10 @@ using Grpc.Core;
 
 namespace EtcdProbeExporter.Tests.Probes;
 
-/// <summary>A firewall that lets no new client in, while connections that are open go on.</summary>
+/// <summary>Tests the detection of an endpoint that blocks new clients while established connections keep working.</summary>
 public sealed class NewConnectionsTests
 {
-    /// <summary>The old connection goes on with the old ones, and does not notice that the new ones are refused.</summary>
+    /// <summary>The existing connection keeps using the old credentials, so it does not reveal that the new ones are rejected.</summary>
     [Fact]
     public async Task One_is_tried_soon_after_the_credentials_changed()
     {
@@ -75,7 +75,7 @@ public sealed class NewConnectionsTests
             context => GrpcTestServer.AnswerAsync(context, new MemberListResponse { Header = new ResponseHeader { MemberId = 3 } }),
             listenOn: new IPEndPoint(IPAddress.Parse("127.0.0.3"), 0));
         using var closed = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
-        closed.Bind(new IPEndPoint(IPAddress.Parse("127.0.0.2"), member.Address.Port)); // and does not listen: it refuses at once
+        closed.Bind(new IPEndPoint(IPAddress.Parse("127.0.0.2"), member.Address.Port)); // Not listening, so connections are refused.
         var leadsTo = "127.0.0.3";
         var cluster = new ClusterConfiguration
         {
@@ -92,14 +92,14 @@ public sealed class NewConnectionsTests
         connections.Objection.Should().BeNull();
 
         leadsTo = "127.0.0.2";
-        (await connections.TryAsync(CancellationToken.None)).Should().Be(TimeSpan.FromMinutes(1), "it is silent on the old one as well");
-        (await ServesAsync()).Should().BeTrue("on the connection that was there before");
+        (await connections.TryAsync(CancellationToken.None)).Should().Be(TimeSpan.FromMinutes(1), "the member has not responded at all");
+        (await ServesAsync()).Should().BeTrue("the existing connection still works");
         (await connections.TryAsync(CancellationToken.None)).Should().Be(TimeSpan.FromSeconds(3));
         await connections.TryAsync(CancellationToken.None);
-        connections.Objection.Should().BeNull("some may be lost");
+        connections.Objection.Should().BeNull("two failures are below the threshold");
         await connections.TryAsync(CancellationToken.None);
         connections.Objection.Should().NotBeNull();
-        (await ServesAsync()).Should().BeTrue("on the connection that was there before");
+        (await ServesAsync()).Should().BeTrue("the existing connection still works");
 
         leadsTo = "127.0.0.3";
         (await connections.TryAsync(CancellationToken.None)).Should().Be(TimeSpan.FromMinutes(1));

@@ -8,7 +8,7 @@ namespace EtcdProbeExporter.Tests.Probes;
 public sealed class ProbeResultTests
 {
     /// <summary>
-    /// Status 0 alone acknowledges nothing: a web server that answers every gRPC call with an empty message was a healthy etcd.
+    /// gRPC status OK is not enough. Otherwise, a web server that returns an empty message for every call would look like a healthy etcd.
     /// </summary>
     [Fact]
     public void An_answer_without_a_header_is_not_an_answer_of_etcd()

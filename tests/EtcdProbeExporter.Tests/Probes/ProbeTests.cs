@@ -25,14 +25,14 @@ public sealed class ProbeTests : IDisposable
     {
         var probe = Start();
         await SlotAsync();
-        await Condition.EventuallyAsync(() => _events.OfType<ProbeEvent.Started>().Any(), "started");
-        _time.Advance(TimeSpan.FromMilliseconds(300)); // a login, say
+        await Condition.EventuallyAsync(() => _events.OfType<ProbeEvent.Started>().Any(), "the attempt starts");
+        _time.Advance(TimeSpan.FromMilliseconds(300)); // Simulates work before the request, such as authentication.
         var sent = _time.Now();
         _time.Advance(TimeSpan.FromMilliseconds(20));
 
         _answer.SetResult(new ProbeResult { Sent = sent, Duration = _time.Now() - sent });
 
-        await Condition.EventuallyAsync(() => _events.OfType<ProbeEvent.Finished>().Any(), "finished");
+        await Condition.EventuallyAsync(() => _events.OfType<ProbeEvent.Finished>().Any(), "the attempt completes");
         probe.State.Snapshot().Last!.Value.Duration.Should().Be(TimeSpan.FromMilliseconds(20));
     }
 
@@ -70,19 +70,19 @@ public sealed class ProbeTests : IDisposable
     {
         var probe = Start();
         await SlotAsync();
-        await Condition.EventuallyAsync(() => _events.OfType<ProbeEvent.Started>().Any(), "started");
+        await Condition.EventuallyAsync(() => _events.OfType<ProbeEvent.Started>().Any(), "the attempt starts");
         _time.Advance(TimeSpan.FromMilliseconds(400));
 
         probe.State.Snapshot().InFlight.Should().BeCloseTo(TimeSpan.FromMilliseconds(400), TimeSpan.FromMilliseconds(2));
         _answer.SetResult(new ProbeResult());
 
-        await Condition.EventuallyAsync(() => _events.OfType<ProbeEvent.Finished>().Any(), "finished");
+        await Condition.EventuallyAsync(() => _events.OfType<ProbeEvent.Finished>().Any(), "the attempt completes");
         var result = _events.OfType<ProbeEvent.Finished>().Single().Result;
         result.Duration.Should()
-            .BeCloseTo(TimeSpan.FromMilliseconds(400), TimeSpan.FromMilliseconds(2), "it began half a second after its slot");
+            .BeCloseTo(TimeSpan.FromMilliseconds(400), TimeSpan.FromMilliseconds(2), "the half second of lag is excluded");
         probe.State.Snapshot().Should()
             .Match<OperationSnapshot>(s => s.InFlight == TimeSpan.Zero && s.Last == result && s.LastSuccessAt == result.EndedAt);
-        News.Should().BeEmpty("the first success is no news");
+        News.Should().BeEmpty("an initial success is not an outcome change");
     }
 
     [Fact]
@@ -95,7 +95,7 @@ public sealed class ProbeTests : IDisposable
             _answer = new TaskCompletionSource<ProbeResult>();
             _answer.SetResult(new ProbeResult { Failure = outcomes[i] });
             await SlotAsync();
-            await Condition.EventuallyAsync(() => _events.OfType<ProbeEvent.Finished>().Count() > i, $"probe {i} ended");
+            await Condition.EventuallyAsync(() => _events.OfType<ProbeEvent.Finished>().Count() > i, $"attempt {i} completes");
         }
 
         News.Select(c => c.Failure).Should().Equal(FailureReason.Timeout, FailureReason.Connect, null);
@@ -107,16 +107,16 @@ public sealed class ProbeTests : IDisposable
         _refusal = SkipReason.Alarm;
         Start();
         await SlotAsync();
-        await Condition.EventuallyAsync(() => _events.Count == 1, "skipped");
+        await Condition.EventuallyAsync(() => _events.Count == 1, "the tick is skipped");
 
         _isDue = false;
         await SlotAsync();
-        await Condition.EventuallyAsync(() => _time.Waiting > 0, "waits for the next slot");
+        await Condition.EventuallyAsync(() => _time.Waiting > 0, "the scheduler is waiting for the next tick");
 
         _events.Should().Equal(new ProbeEvent.Skipped(ProbeOperation.Put, SkipReason.Alarm));
     }
 
-    /// <summary>A learner that is promoted is healthy before its first put: it was not waited for.</summary>
+    /// <summary>For example, a promoted learner is healthy before its first put.</summary>
     [Fact]
     public async Task An_operation_that_is_not_due_is_not_waited_for()
     {
@@ -168,12 +168,12 @@ public sealed class ProbeTests : IDisposable
     {
         var probe = Start();
         await SlotAsync();
-        await Condition.EventuallyAsync(() => _events.OfType<ProbeEvent.Started>().Any(), "started");
+        await Condition.EventuallyAsync(() => _events.OfType<ProbeEvent.Started>().Any(), "the attempt starts");
 
         await _stop.CancelAsync();
         _answer.SetCanceled(_stop.Token);
 
-        await Condition.EventuallyAsync(() => probe.State.Snapshot().InFlight == TimeSpan.Zero, "given up");
+        await Condition.EventuallyAsync(() => probe.State.Snapshot().InFlight == TimeSpan.Zero, "the attempt is abandoned");
         probe.State.Snapshot().Last.Should().BeNull();
         _events.OfType<ProbeEvent.Finished>().Should().BeEmpty();
     }
@@ -182,16 +182,16 @@ public sealed class ProbeTests : IDisposable
     public async Task An_unforeseen_exception_is_the_failure_of_its_slot_and_the_next_slot_starts()
     {
         var probe = Start();
-        _answer.SetException(new InvalidOperationException("defect"));
+        _answer.SetException(new InvalidOperationException("bug"));
         await SlotAsync();
-        await Condition.EventuallyAsync(() => _events.OfType<ProbeEvent.Finished>().Any(), "failed");
+        await Condition.EventuallyAsync(() => _events.OfType<ProbeEvent.Finished>().Any(), "the attempt fails");
         probe.State.Snapshot().Last!.Value.Failure.Should().Be(FailureReason.Internal);
         _errors.Count(ExporterPart.Probe).Should().Be(1);
 
         _answer = new TaskCompletionSource<ProbeResult>();
         _answer.SetResult(new ProbeResult());
         await SlotAsync();
-        await Condition.EventuallyAsync(() => _events.OfType<ProbeEvent.Finished>().Count() == 2, "the next slot");
+        await Condition.EventuallyAsync(() => _events.OfType<ProbeEvent.Finished>().Count() == 2, "the next attempt completes");
         probe.State.Snapshot().Last!.Value.Succeeded.Should().BeTrue();
     }
 
@@ -200,14 +200,14 @@ public sealed class ProbeTests : IDisposable
     {
         var probe = Start();
         await SlotAsync();
-        await Condition.EventuallyAsync(() => _events.OfType<ProbeEvent.Started>().Any(), "started");
+        await Condition.EventuallyAsync(() => _events.OfType<ProbeEvent.Started>().Any(), "the attempt starts");
         await SlotAsync();
-        await Condition.EventuallyAsync(() => _events.OfType<ProbeEvent.Skipped>().Any(), "skipped while it runs");
+        await Condition.EventuallyAsync(() => _events.OfType<ProbeEvent.Skipped>().Any(), "the next tick is skipped");
         _answer.SetResult(ProbeResult.Failed(FailureReason.Timeout, ""));
-        await Condition.EventuallyAsync(() => _events.OfType<ProbeEvent.Finished>().Any(), "timed out");
+        await Condition.EventuallyAsync(() => _events.OfType<ProbeEvent.Finished>().Any(), "the attempt times out");
         _refusal = SkipReason.Alarm;
         await SlotAsync();
-        await Condition.EventuallyAsync(() => _events.OfType<ProbeEvent.Skipped>().Count() == 2, "held back");
+        await Condition.EventuallyAsync(() => _events.OfType<ProbeEvent.Skipped>().Count() == 2, "the alarm skips a tick");
 
         probe.State.Snapshot().Slots.Select(s => s.End).Should().Equal(SlotEnd.Skipped, SlotEnd.TimedOut);
         _refusal = null;
@@ -216,7 +216,7 @@ public sealed class ProbeTests : IDisposable
         for (var i = 1; i <= 11; i++)
         {
             await SlotAsync();
-            await Condition.EventuallyAsync(() => _events.OfType<ProbeEvent.Finished>().Count() == i + 1, "the next slot");
+            await Condition.EventuallyAsync(() => _events.OfType<ProbeEvent.Finished>().Count() == i + 1, "the next attempt completes");
         }
 
         probe.State.Snapshot().Slots.Should().HaveCount(10).And.OnlyContain(s => s.End == SlotEnd.Succeeded);
@@ -248,7 +248,7 @@ public sealed class ProbeTests : IDisposable
         probe.State.Fastest.Should().Be(TimeSpan.FromMilliseconds(91));
     }
 
-    /// <summary>There are hundreds of thousands of them in an exporter of a thousand endpoints.</summary>
+    /// <summary>An exporter with 1,000 endpoints retains hundreds of thousands of results.</summary>
     [Fact]
     public void A_result_is_small() => Unsafe.SizeOf<ProbeResult>().Should().BeLessThanOrEqualTo(56);
 
@@ -269,10 +269,10 @@ public sealed class ProbeTests : IDisposable
         Call = (_, _) => _answer.Task,
     };
 
-    /// <summary>Moves over the next slot, half a second behind it.</summary>
+    /// <summary>Advances the clock to half a second after the next tick.</summary>
     private async Task SlotAsync()
     {
-        await Condition.EventuallyAsync(() => _time.Waiting > 0, "waits for a slot");
+        await Condition.EventuallyAsync(() => _time.Waiting > 0, "the scheduler is waiting for a tick");
         _time.WakeLate(Interval);
     }
 }

@@ -8,7 +8,7 @@ using Grpc.Core;
 
 namespace EtcdProbeExporter.Tests.Probes;
 
-/// <summary>Slots over a real connection, by a clock that moves only where the test says that somebody takes time.</summary>
+/// <summary>Runs probes over a real connection, with a clock that advances only where the test simulates a delay.</summary>
 public sealed class RequestLatencyTests
 {
     private static readonly TimeSpan Servers = TimeSpan.FromMilliseconds(4);
@@ -37,7 +37,7 @@ public sealed class RequestLatencyTests
         }
 
         state.Recent().Should().HaveCount(10).And.OnlyContain(result => result.Succeeded);
-        state.Fastest.Should().Be(Servers, "only the answer to a ping that comes just behind a call makes it longer");
+        state.Fastest.Should().Be(Servers, "only a ping acknowledgment right after a response can add to the latency");
 
         AsyncUnaryCall<RangeResponse> Dawdle(RangeRequest request, CallOptions options)
         {

@@ -24,7 +24,7 @@ public sealed class RotatingLinkTests : IDisposable
         (await ClientAsync(link)).Should().BeSameAs(first);
         await AdvanceAsync(TimeSpan.FromMinutes(3));
 
-        await Condition.EventuallyAsync(() => _proved.Count == 1, "a fresh one was tried");
+        await Condition.EventuallyAsync(() => _proved.Count == 1, "a new connection is validated");
         (await ClientAsync(link)).Should().BeSameAs(_proved[0]).And.NotBeSameAs(first);
     }
 
@@ -77,7 +77,7 @@ public sealed class RotatingLinkTests : IDisposable
         return Task.FromResult(_objection);
     }
 
-    /// <summary>In steps, each when the loop waits again.</summary>
+    /// <summary>Advances the clock in steps, waiting for the loop to become idle before each one.</summary>
     private async Task AdvanceAsync(TimeSpan by)
     {
         for (var left = by; left > TimeSpan.Zero; left -= Look)

@@ -23,10 +23,10 @@ public sealed class ServerRecognitionTests
 
         var other = new ServerRecognition((_, _) => { });
         other.Answered(1, A);
-        other.Kind.Should().BeNull("a proxy's list tells it from a member");
+        other.Kind.Should().BeNull("only the member list distinguishes a proxy from a member");
 
         other.Listed(null);
-        other.Kind.Should().Be(EndpointKind.Member, "the list is not to be had");
+        other.Kind.Should().Be(EndpointKind.Member, "the member list is unavailable");
     }
 
     [Fact]
@@ -48,7 +48,7 @@ public sealed class ServerRecognitionTests
         _server.Listed(null);
         _server.Answered(1, A);
         _server.Answered(2, B);
-        _server.Kind.Should().Be(EndpointKind.Member, "it may have been replaced");
+        _server.Kind.Should().Be(EndpointKind.Member, "the member may have been replaced");
 
         _server.Listed(List(A, B, C));
 
@@ -121,7 +121,7 @@ public sealed class ServerRecognitionTests
 
         _server.Listed(List(A));
         _server.Answered(2, A);
-        _told.Should().Equal([EndpointKind.Compatible, EndpointKind.Member], "the address is another server's now");
+        _told.Should().Equal([EndpointKind.Compatible, EndpointKind.Member], "the address now points to another server");
     }
 
     private static List<ClusterMember> List(params ulong[] ids) => [.. ids.Select(id => new ClusterMember(id, "", [], false))];

@@ -10,7 +10,7 @@ using Etcdserverpb;
 
 namespace EtcdProbeExporter.Tests.Probes;
 
-/// <summary>An address that accepts and stays silent, and a name that leads elsewhere by now.</summary>
+/// <summary>Tests reconnection when an address accepts connections but never responds, and the DNS name may have moved.</summary>
 public sealed class SilentLinkTests : IDisposable
 {
     private static readonly TimeSpan Limit = TimeSpan.FromMilliseconds(400);
@@ -75,7 +75,7 @@ public sealed class SilentLinkTests : IDisposable
             (await StatusAsync(link)).IsOk.Should().BeFalse();
         }
 
-        _proved.Should().BeInRange(1, 3, "after two timeouts, a second later, and two seconds after that");
+        _proved.Should().BeInRange(1, 3, "reconnects occur after two timeouts, 1s later and 2s after that");
     }
 
     [Fact]
@@ -85,8 +85,8 @@ public sealed class SilentLinkTests : IDisposable
         var tries = Enumerable.Range(0, 100).Where(s => backoff.MayTry(TimeSpan.FromSeconds(s), "10.0.0.1")).ToList();
 
         tries.Should().Equal(0, 1, 3, 7, 15, 31, 61, 91);
-        backoff.MayTry(TimeSpan.FromSeconds(100), "").Should().BeFalse("a lookup that fails says nothing");
-        backoff.MayTry(TimeSpan.FromSeconds(100), "10.0.0.2").Should().BeTrue("it moved");
+        backoff.MayTry(TimeSpan.FromSeconds(100), "").Should().BeFalse("a failed DNS lookup is not an address change");
+        backoff.MayTry(TimeSpan.FromSeconds(100), "10.0.0.2").Should().BeTrue("the address changed");
         backoff.MayTry(TimeSpan.FromSeconds(100.5), "10.0.0.2").Should().BeFalse();
         backoff.Reset();
         backoff.MayTry(TimeSpan.FromSeconds(100.6), "10.0.0.2").Should().BeTrue();

@@ -30,6 +30,6 @@ public sealed class SlotScheduleTests
 
         SlotSchedule.PhaseOf("default/10.0.0.7:2379").Should().Be(phases[7]);
         phases.Should().OnlyContain(p => p >= 0 && p < 1);
-        phases.GroupBy(p => (int)(p * 10)).Should().HaveCount(10, "every tenth of the interval has some of 100 endpoints");
+        phases.GroupBy(p => (int)(p * 10)).Should().HaveCount(10, "100 endpoints cover every tenth of the interval");
     }
 }

@@ -22,7 +22,7 @@ public sealed class SlotTimerTests : IDisposable
         for (var i = 1; i <= 3; i++)
         {
             await NextSlotAsync();
-            await Condition.EventuallyAsync(() => started.Count >= i, $"slot {i} started");
+            await Condition.EventuallyAsync(() => started.Count >= i, $"tick {i} started");
         }
 
         started.Should().Equal(new Slot(0, schedule.At(0)), new Slot(1, schedule.At(1)), new Slot(2, schedule.At(2)));
@@ -43,19 +43,21 @@ public sealed class SlotTimerTests : IDisposable
         var skipped = new List<long>();
         var slots = new SlotTimer(TestParts.Part(_errors), Probe, (s, _) => skipped.Add(s.Number), _time);
         var schedule = SlotSchedule.Create(_time, Interval, 0.5);
-        var loop = Task.Run(() => slots.RunAsync(schedule, _stop.Token)); // not in the test's context: the hang ends in SetResult
+
+        // Run outside the test's synchronization context, so that SetResult completes the hung attempt synchronously.
+        var loop = Task.Run(() => slots.RunAsync(schedule, _stop.Token));
 
         await NextSlotAsync();
-        await Condition.EventuallyAsync(() => started.Count == 1, "slot 0 started");
+        await Condition.EventuallyAsync(() => started.Count == 1, "tick 0 started");
         for (var i = 1; i <= 2; i++)
         {
             await NextSlotAsync();
-            await Condition.EventuallyAsync(() => skipped.Count == i, $"slot {i} skipped while it is due");
+            await Condition.EventuallyAsync(() => skipped.Count == i, $"tick {i} is skipped when it is due");
         }
 
         hang.SetResult();
         await NextSlotAsync();
-        await Condition.EventuallyAsync(() => started.Count == 2, "slot 3 started");
+        await Condition.EventuallyAsync(() => started.Count == 2, "tick 3 started");
 
         started.Should().Equal(0, 3);
         skipped.Should().Equal(1, 2);
@@ -77,7 +79,7 @@ public sealed class SlotTimerTests : IDisposable
 
         var loop = new SlotTimer(TestParts.Part(_errors), Probe, (s, reason) => skipped.Add((s.Number, reason)), _time)
             .RunAsync(schedule, _stop.Token);
-        await Condition.EventuallyAsync(() => _time.Waiting > 0, "the loop waits for a slot");
+        await Condition.EventuallyAsync(() => _time.Waiting > 0, "the scheduler is waiting for a tick");
 
         skipped.Should().Equal((0, SkipReason.Paused), (1, SkipReason.Paused), (2, SkipReason.Paused));
         started.Should().Equal(3);
@@ -95,14 +97,14 @@ public sealed class SlotTimerTests : IDisposable
     {
         var loop = new SlotTimer(
             TestParts.Part(_errors),
-            (_, _) => Task.FromException(new InvalidOperationException("defect")),
+            (_, _) => Task.FromException(new InvalidOperationException("bug")),
             (_, _) => { },
             _time).RunAsync(SlotSchedule.Create(_time, Interval, 0.5), _stop.Token);
 
         for (var i = 1; i <= 3; i++)
         {
             await NextSlotAsync();
-            await Condition.EventuallyAsync(() => _errors.Count(ExporterPart.Probe) == i, $"slot {i} has failed");
+            await Condition.EventuallyAsync(() => _errors.Count(ExporterPart.Probe) == i, $"tick {i} has failed");
         }
 
         await StopAsync(loop);
@@ -126,7 +128,7 @@ public sealed class SlotTimerTests : IDisposable
         for (var i = 0; i < used.Length; i++)
         {
             _time.WakeLate(schedule.At(i) + TimeSpan.FromMilliseconds(late) - _time.Now());
-            await Condition.EventuallyAsync(() => seen.Length > i, $"slot {i} is over");
+            await Condition.EventuallyAsync(() => seen.Length > i, $"tick {i} is handled");
         }
 
         seen.Should().Be(used);
@@ -158,8 +160,8 @@ public sealed class SlotTimerTests : IDisposable
 
     private async Task NextSlotAsync()
     {
-        await Condition.EventuallyAsync(() => _time.Waiting > 0, "the loop waits for a slot");
-        _time.WakeLate(Interval); // half an interval after the slot
+        await Condition.EventuallyAsync(() => _time.Waiting > 0, "the scheduler is waiting for a tick");
+        _time.WakeLate(Interval); // Wakes half an interval after the tick.
     }
 
     private async Task StopAsync(Task loop)

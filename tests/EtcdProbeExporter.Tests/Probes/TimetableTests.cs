@@ -67,7 +67,7 @@ public sealed class TimetableTests
         Enumerable.Range(0, 30).Where(slot => Timetable.IsTurnOf(place, new Slot(slot, default), every, spread: 0)).Take(2)
             .Should().Equal(first);
 
-    /// <summary>Each takes a new connection, and the next one is due a minute later.</summary>
+    /// <summary>Each large put opens a connection, and the next one is due a minute later.</summary>
     [Fact]
     public void The_first_large_values_of_many_endpoints_lie_all_over_the_minute() => Enumerable.Range(1, 300)
         .CountBy(place => Enumerable.Range(0, 100).First(slot => Timetable.IsTurnOf(place, new Slot(slot, default), 10, spread: 60)))
@@ -77,7 +77,7 @@ public sealed class TimetableTests
     public void Clusters_of_the_same_size_do_not_begin_together() =>
         Enumerable.Range(0, 100).Select(i => new Timetable($"c{i}", 3, Interval).Of(1, ProbeOperation.Put)).Should().OnlyHaveUniqueItems();
 
-    /// <summary>From each slot to the next, once round the interval.</summary>
+    /// <summary>Returns the gaps between consecutive ticks, wrapping around at the end of the interval.</summary>
     private static IEnumerable<TimeSpan> Gaps(IEnumerable<SlotPace> paces)
     {
         var time = new ManualTime();

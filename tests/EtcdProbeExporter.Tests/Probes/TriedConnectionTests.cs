@@ -10,8 +10,9 @@ using Microsoft.AspNetCore.Http;
 namespace EtcdProbeExporter.Tests.Probes;
 
 /// <summary>
-/// A fresh connection that is tried beside the one in use. Without a quorum no login ends, so that it serves nothing, and the old one still
-/// shows that its member has no leader (found by the campaign, seed 811, episode 99: write_stalled for a moment).
+/// Tests the validation of a new connection alongside the current one. Without a quorum, authentication hangs and the new connection serves
+/// nothing, while the current one still shows that the member has no leader. A fault-injection run (seed 811, trial 99) briefly
+/// misclassified this as write_stalled.
 /// </summary>
 public sealed class TriedConnectionTests
 {
@@ -35,10 +36,10 @@ public sealed class TriedConnectionTests
         (member.Sample, member.List).Should().Be((status, list));
 
         await link.UseAsync(client => calls.ReadAsync(client, CancellationToken.None));
-        (member.Sample, member.List.List).Should().Be((null, null), "on the connection in use it does");
+        (member.Sample, member.List.List).Should().Be((null, null), "failures on the current connection do clear the member's state");
     }
 
-    /// <summary>The put that notices that the quota is exceeded raises the alarm, in a slot or not.</summary>
+    /// <summary>Any put that exceeds the quota raises the alarm, whether it is scheduled or not.</summary>
     [Theory]
     [InlineData(949, true)]
     [InlineData(950, false)]

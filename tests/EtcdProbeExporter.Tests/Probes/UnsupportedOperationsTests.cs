@@ -15,7 +15,7 @@ public sealed class UnsupportedOperationsTests
 
     private readonly ServerRecognition _server = new(static (_, _) => { });
 
-    /// <summary>The last three texts are those of releases of kine.</summary>
+    /// <summary>The last three messages come from kine releases.</summary>
     [Theory]
     [InlineData(StatusCode.Unimplemented, "unknown service etcdserverpb.KV", "unknown service etcdserverpb.KV")]
     [InlineData(StatusCode.Unknown, "etcdserver: no leader", null)]
@@ -28,7 +28,7 @@ public sealed class UnsupportedOperationsTests
     public void It_is_recognised_by_what_the_server_says(StatusCode code, string text, string? expected)
     {
         EtcdErrors.UnsupportedBy(GrpcFailure.Answered(code, text)).Should().Be(expected);
-        EtcdErrors.UnsupportedBy(GrpcFailure.Protocol(code, text)).Should().BeNull("that is no answer of a gRPC server");
+        EtcdErrors.UnsupportedBy(GrpcFailure.Protocol(code, text)).Should().BeNull("a protocol error is not a gRPC response");
     }
 
     [Fact]
@@ -50,7 +50,7 @@ public sealed class UnsupportedOperationsTests
 
         operations.Connected(Opened);
         operations.Heard(ProbeOperation.Put, Served);
-        operations.Has(ProbeOperation.Put).Should().BeTrue("a newer release answers there now");
+        operations.Has(ProbeOperation.Put).Should().BeTrue("the server was upgraded");
         operations.All.Should().BeEmpty();
     }
 

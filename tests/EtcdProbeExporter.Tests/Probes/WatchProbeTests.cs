@@ -11,7 +11,7 @@ using Mvccpb;
 
 namespace EtcdProbeExporter.Tests.Probes;
 
-/// <summary>Which events are due on a watch that has just begun. What real members deliver is tested with them.</summary>
+/// <summary>Tests which events a newly opened watch expects. The integration tests cover delivery by real members.</summary>
 public sealed class WatchProbeTests : IAsyncLifetime, IDisposable
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(3);
@@ -42,11 +42,11 @@ public sealed class WatchProbeTests : IAsyncLifetime, IDisposable
         Say(created: true, revision: 40);
         Say(created: false, revision: 42, @event: 42);
         Expect(42);
-        await Condition.EventuallyAsync(() => _results.Count == 1, "its event is here: all that was said before has been read");
+        await Condition.EventuallyAsync(() => _results.Count == 1, "event 42 and all earlier responses have been read");
 
         _time.Advance(Timeout);
         _probe.Expire(put);
-        Expect(put); // nor when it is acknowledged after the watch has begun
+        Expect(put); // The same applies if the put is acknowledged after the watch has opened.
         _probe.Expire(put);
 
         _results.Select(r => r.Failure).Should().Equal(due ? [null, FailureReason.Timeout, FailureReason.Timeout] : [null]);
@@ -56,10 +56,10 @@ public sealed class WatchProbeTests : IAsyncLifetime, IDisposable
     public async Task A_watch_that_names_no_revision_begins_with_its_first_event()
     {
         Expect(41);
-        Say(created: true, revision: 0); // a gRPC proxy
+        Say(created: true, revision: 0); // A gRPC proxy reports no revision.
         Say(created: false, revision: 42, @event: 42);
         Expect(42);
-        await Condition.EventuallyAsync(() => _results.Count > 0, "the event is here");
+        await Condition.EventuallyAsync(() => _results.Count > 0, "the event arrives");
 
         _probe.Expire(41);
 
@@ -88,7 +88,7 @@ public sealed class WatchProbeTests : IAsyncLifetime, IDisposable
         Say(created: false, revision: 41, @event: 41);
         Say(created: false, revision: 42, @event: 42);
         Expect(42);
-        await Condition.EventuallyAsync(() => _results.Count == 2, "the next event is here");
+        await Condition.EventuallyAsync(() => _results.Count == 2, "the next event arrives");
 
         _results.Select(r => r.Succeeded).Should().Equal(false, true);
     }

@@ -11,13 +11,13 @@ public sealed class WayProbeTests
 
     public WayProbeTests() => _way = new WayProbe(TimeSpan.FromSeconds(5), _time);
 
-    /// <summary>Milliseconds since the question was sent.</summary>
+    /// <summary>Times are in milliseconds since the MemberList request was sent.</summary>
     [Theory]
-    [InlineData(800, 1, false)] // a slow disk
-    [InlineData(800, 300, false)] // the same, far away
-    [InlineData(800, null, true)] // a long way
-    [InlineData(800, 799, true)] // both waited behind a packet that was lost
-    [InlineData(50, 1, null)] // the call was nearly there
+    [InlineData(800, 1, false)] // Slow disk.
+    [InlineData(800, 300, false)] // Slow disk on a distant member.
+    [InlineData(800, null, true)] // High RTT.
+    [InlineData(800, 799, true)] // Both requests waited behind a dropped packet.
+    [InlineData(50, 1, null)] // The call completed too soon to compare.
     public void The_way_is_slow_where_the_question_does_not_overtake_the_call(int ended, int? answered, bool? isSlow)
     {
         Race(ended, answered);

@@ -10,7 +10,7 @@ public sealed class WriteGuardTests
     [InlineData(949, 1000, null)]
     [InlineData(950, 1000, SkipReason.QuotaGuard)]
     [InlineData(2000, 1000, SkipReason.QuotaGuard)]
-    [InlineData(2000, 0, null)] // before 3.6 the quota is not told
+    [InlineData(2000, 0, null)] // etcd does not report the quota before 3.6.
     internal void Writes_stop_before_the_quota_is_reached(long size, long quota, SkipReason? refusal)
     {
         WriteGuard.Refusal(Status(size, quota), slot: 3).Should().Be(refusal);
