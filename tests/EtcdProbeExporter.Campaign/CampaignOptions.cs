@@ -2,13 +2,13 @@ using System.Globalization;
 
 namespace EtcdProbeExporter.Campaign;
 
-/// <summary>What the command line asks for.</summary>
+/// <summary>The command-line options of a fault-injection run.</summary>
 internal sealed record CampaignOptions
 {
-    /// <summary>For two cores.</summary>
+    /// <summary>The default concurrency budget, sized for two cores.</summary>
     public const int DefaultUnits = 9;
 
-    /// <summary>Nobody judges each scrape: there is room for more.</summary>
+    /// <summary>The default budget for remediation trials. They do not check every scrape, so more of them can run at once.</summary>
     public const int BlindUnits = 15;
 
     public const string Usage = """
@@ -29,33 +29,33 @@ internal sealed record CampaignOptions
 
     public int Seed { get; private init; }
 
-    /// <summary>Null: as many as fit.</summary>
+    /// <summary>The trial to replay, or null to run as many trials as the time allows.</summary>
     public int? Episode { get; private init; }
 
     public IReadOnlyList<string> Etcd { get; private init; } = [];
 
-    /// <summary>Names; empty: all.</summary>
+    /// <summary>The names of the faults to inject, or an empty list for all faults.</summary>
     public IReadOnlyList<string> Faults { get; private init; } = [];
 
     public bool Alerts { get; private init; } = true;
 
-    /// <summary>Nothing that takes the whole machine, or minutes.</summary>
+    /// <summary>Whether to skip faults that take minutes or need the whole machine.</summary>
     public bool Quick { get; private init; }
 
-    /// <summary>How much goes on at once; <c>EpisodePlan.Cost</c>.</summary>
+    /// <summary>The concurrency budget. See <c>TrialPlan.Cost</c>.</summary>
     public int Units { get => field > 0 ? field : Blind ? BlindUnits : DefaultUnits; private init; }
 
-    /// <summary>Faults are repaired by nobody but an operator who does what the exporter says.</summary>
+    /// <summary>Whether to run the automated remediation test.</summary>
     public bool Blind { get; private init; }
 
     public bool Write { get; private init; }
 
     public bool List { get; private init; }
 
-    /// <summary>ETCD_RELEASES as it was when the program was started.</summary>
+    /// <summary>The value of ETCD_RELEASES when the process started.</summary>
     public string Releases { get; init; } = "";
 
-    /// <summary>What the draw depends on beside the seed and the releases at hand.</summary>
+    /// <summary>The arguments that affect trial generation, other than the seed and the available releases.</summary>
     public string DrawArguments => string.Concat(
         Faults.Count > 0
             ? $" --faults '{string.Join(',', Faults)}'"
@@ -65,7 +65,7 @@ internal sealed record CampaignOptions
             ? ""
             : " --no-alerts");
 
-    /// <summary>The command that repeats one episode on this machine.</summary>
+    /// <summary>Returns the command that replays one trial on this machine.</summary>
     public string Replay(int seed, int episode) => string.Concat(
         Releases.Length > 0 ? $"ETCD_RELEASES={Releases} " : "",
         string.Create(
@@ -73,7 +73,7 @@ internal sealed record CampaignOptions
         Etcd.Count > 0 ? $" --etcd {string.Join(' ', Etcd)}" : "",
         DrawArguments);
 
-    /// <summary>The options, or what is wrong with them.</summary>
+    /// <summary>Parses the arguments and returns either the options or an error message.</summary>
     public static (CampaignOptions? Options, string? Error) Parse(IReadOnlyList<string> arguments)
     {
         var options = new CampaignOptions();

@@ -7,10 +7,10 @@ using EtcdProbeExporter.Tests;
 
 namespace EtcdProbeExporter.Campaign;
 
-/// <summary>Runs episode after episode, until the time is over; then tells how it went.</summary>
+/// <summary>Runs fault-injection trials for the requested time and prints a summary.</summary>
 internal static class CampaignRun
 {
-    /// <summary>Whether nothing was misjudged.</summary>
+    /// <summary>Returns true if at least one trial was conclusive and none was misclassified.</summary>
     public static async Task<bool> RunAsync(CampaignOptions options)
     {
         var alerting = options.Alerts && Tools.Find("prometheus") is not null && Tools.Find("prometheus-alertmanager") is not null;
@@ -40,7 +40,7 @@ internal static class CampaignRun
         return progress.Tell();
     }
 
-    /// <summary>Those that can be done here, of those that are asked for.</summary>
+    /// <summary>Returns the requested faults that can be injected on this machine.</summary>
     public static IReadOnlyList<Fault> AtHand(IReadOnlyList<Fault> all, CampaignOptions options)
     {
         all.Select(f => (f, Catalogue.Obstacle(f))).Where(f => f.Item2 is not null).ToList()
@@ -58,7 +58,7 @@ internal static class CampaignRun
         return new Episode(plan, origin).RunAsync();
     }
 
-    /// <summary>The newest commit that changed the exporter, with a plus where its files are not as committed.</summary>
+    /// <summary>Returns the latest commit that changed the exporter, followed by "+" if there are uncommitted changes.</summary>
     public static async Task<string> RevisionAsync()
     {
         try
@@ -69,7 +69,7 @@ internal static class CampaignRun
         }
         catch (Exception e) when (e is InvalidOperationException or Win32Exception)
         {
-            return "unknown"; // an archive, or no git
+            return "unknown"; // This is not a Git checkout, or Git is not installed.
         }
     }
 }

@@ -10,7 +10,7 @@ if (options is null)
     return 2;
 }
 
-// Read once, by EtcdRelease, when the first release is asked for.
+// EtcdRelease reads this variable once, on first use.
 var named = Environment.GetEnvironmentVariable("ETCD_RELEASES") ?? "";
 options = options with { Releases = named };
 Environment.SetEnvironmentVariable(

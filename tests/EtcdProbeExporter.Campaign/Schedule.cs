@@ -2,14 +2,15 @@ using System.Diagnostics;
 
 namespace EtcdProbeExporter.Campaign;
 
-/// <summary>Begins episode after episode, several at once as the machine permits, until the time is over.</summary>
+/// <summary>Starts trials, as many at a time as the concurrency budget allows, until the requested time has elapsed.</summary>
 internal static class Schedule
 {
-    /// <summary>Nine of ten take no longer: none is begun that would end after the time that was asked for.</summary>
+    /// <summary>The p90 duration of a trial. Only the first trial may start when less than this time remains.</summary>
     private static readonly TimeSpan EpisodeTakes = TimeSpan.FromMinutes(1);
 
-    /// <param name="options">How long, and how much at once.</param>
-    /// <param name="episode">Of a number: how much of the machine it takes, and what runs it.</param>
+    /// <summary>Runs trials and waits for all of them to finish.</summary>
+    /// <param name="options">The duration of the run and the concurrency budget.</param>
+    /// <param name="episode">Maps a trial number to the trial's cost and the function that runs it.</param>
     public static async Task RunAsync(CampaignOptions options, Func<int, (int Cost, Func<Task> RunAsync)> episode)
     {
         using var units = new Units(options.Units);
@@ -42,7 +43,7 @@ internal static class Schedule
         await Task.WhenAll(running);
     }
 
-    /// <summary>A semaphore of several units that are taken together, in the order in which they were asked for.</summary>
+    /// <summary>A semaphore from which a single caller acquires several units at a time.</summary>
     private sealed class Units(int count) : IDisposable
     {
         private readonly SemaphoreSlim _free = new(count);

@@ -5,8 +5,8 @@ using EtcdProbeExporter.Campaign.Faults;
 namespace EtcdProbeExporter.Campaign.Blind;
 
 /// <summary>
-/// Draws episodes for the blind operator: every fourth has one fault, the others two. Faults and pairs are gone through in turn, each seed
-/// from another place on, so that all of them come up. Pure.
+/// Generates remediation trials. Every fourth trial has one fault, and the others have two. Faults and pairs are used in rotation, and each
+/// seed starts at a different offset, so that all of them are eventually covered.
 /// </summary>
 internal sealed class BlindDraw
 {
@@ -14,7 +14,7 @@ internal sealed class BlindDraw
 
     private static readonly double[] Intervals = [0.5, 0.5, 1, 1, 1, 1, 1, 1, 1, 5];
 
-    /// <summary>What two members may have at once, or one twice.</summary>
+    /// <summary>The faults that can be paired with themselves, on two members or twice on one.</summary>
     private static readonly HashSet<Fault> OfMembers = [.. ProcessFaults.All, .. DiskFaults.All, .. NetworkFaults.All];
 
     private readonly IReadOnlyList<Fault> _alone;
@@ -27,7 +27,7 @@ internal sealed class BlindDraw
         Pairs = Shuffled([.. paired.SelectMany((f, i) => paired.Skip(i).Where(g => Fit(f, g)).Select(g => (f, g)))]);
     }
 
-    /// <summary>All that can be done in one cluster, in the order in which they come.</summary>
+    /// <summary>All pairs of faults that can share a cluster, in rotation order.</summary>
     public IReadOnlyList<(Fault First, Fault Second)> Pairs { get; }
 
     public BlindPlan Episode(int seed, int number)
@@ -51,11 +51,11 @@ internal sealed class BlindDraw
             Timeout = timeout,
         };
         var timing = isAlone ? Timing.Alone : (Timing)random.Next((int)Timing.Together, (int)Timing.After + 1);
-        var gap = timing == Timing.Together ? 1 : 5 + (25 * Math.Pow(random.NextDouble(), 2)); // mostly short ones
+        var gap = timing == Timing.Together ? 1 : 5 + (25 * Math.Pow(random.NextDouble(), 2)); // Favor short gaps.
         return new BlindPlan(plan, timing, TimeSpan.FromSeconds(gap));
     }
 
-    // 300 episodes, which is an hour, have 225 pairs: the next seed goes on where they end.
+    // A one-hour run has about 300 trials and 225 pairs. The next seed continues roughly where that run ends.
     private static int At<T>(IReadOnlyList<T> all, int seed, int number) => (int)(((seed * 211L) + number) % all.Count);
 
     private static bool Fit(Fault one, Fault other)

@@ -3,20 +3,22 @@ using EtcdProbeExporter.Campaign.Faults;
 
 namespace EtcdProbeExporter.Campaign.Blind;
 
-/// <summary>Breaks a cluster and repairs nothing: that is left to an operator who does what the exporter says.</summary>
+/// <summary>
+/// Runs one remediation trial. It injects faults and leaves all repairs to an operator that follows the exporter's first step.
+/// </summary>
 internal sealed class BlindEpisode(BlindPlan plan, Origin origin)
 {
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(450);
 
-    /// <summary>No fault that ends by itself lasts longer.</summary>
+    /// <summary>How long the trial waits without progress. No fault that ends by itself lasts longer.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(40);
 
-    /// <summary>As long as a step may say that somebody should wait.</summary>
+    /// <summary>How long the trial waits without progress while the first step is to wait.</summary>
     private static readonly TimeSpan PatienceToWait = TimeSpan.FromMinutes(2.5);
 
     private static readonly TimeSpan Longest = TimeSpan.FromMinutes(5);
 
-    /// <summary>A fault that has not set in by then needs somebody to act first.</summary>
+    /// <summary>How long an injection may block the operator. One that takes longer may need the operator to act first.</summary>
     private static readonly TimeSpan SetsInWithin = TimeSpan.FromSeconds(5);
 
     private readonly Queue<PlannedFault> _faults = new(plan.Episode.Faults);
@@ -50,7 +52,7 @@ internal sealed class BlindEpisode(BlindPlan plan, Origin origin)
         }
         catch (Exception e) when (Breakdown.IsOfEtcdOrTools(e))
         {
-            // what had been played stays so, whatever does not end well behind it
+            // A cleanup failure does not discard a completed result.
         }
 
         return played!.Value;
@@ -76,7 +78,9 @@ internal sealed class BlindEpisode(BlindPlan plan, Origin origin)
         return (result, EvidenceText.Of(stage, ("plan", [plan.ToString()]), ("harm", result.Harms)));
     }
 
-    /// <summary>Until all is well and nothing is left to do; or why that does not come.</summary>
+    /// <summary>
+    /// Runs until the cluster is healthy and no step remains. Returns null on recovery, or else the reason for the failure.
+    /// </summary>
     private async Task<string?> PlayAsync(Stage stage, BlindOperator operated)
     {
         var clock = stage.Clock;
@@ -131,7 +135,7 @@ internal sealed class BlindEpisode(BlindPlan plan, Origin origin)
         && stage.Scene.Differing.Count == 0
         && stage.Client.IsCalmFor(TimeSpan.FromSeconds(1.5), TimeSpan.FromSeconds(1));
 
-    // The operator stands by while a fault sets in, unless that takes long.
+    // The operator does not act during an injection, unless the injection takes long.
     private async Task BeginAsync(Stage stage, PlannedFault fault)
     {
         var begin = stage.BeginAsync(fault);
@@ -162,7 +166,7 @@ internal sealed class BlindEpisode(BlindPlan plan, Origin origin)
         }
     }
 
-    // What holds a process would hold its end.
+    // Removes the conditions that block a process, because they would also block its shutdown.
     private async Task CleanUpAsync(Stage stage)
     {
         foreach (var ailment in stage.Scene.Ailments.Where(a => a.Ended is null && a.Place is (Place.Disk or Place.Work)).ToList())
@@ -173,7 +177,7 @@ internal sealed class BlindEpisode(BlindPlan plan, Origin origin)
             }
             catch (Exception e) when (Breakdown.IsOfEtcdOrTools(e))
             {
-                // its process is gone
+                // The process has already exited.
             }
         }
 

@@ -4,7 +4,9 @@ using EtcdProbeExporter.Campaign.Truth;
 
 namespace EtcdProbeExporter.Campaign.Blind;
 
-/// <summary>What only a blind operator meets: the judge of states has no table for them.</summary>
+/// <summary>
+/// The fault catalog plus the faults that only the remediation test uses, because no accepted states are defined for them.
+/// </summary>
 internal static class BlindFaults
 {
     private const string Rolling = "rolling restart with last member left down";
@@ -36,13 +38,14 @@ internal static class BlindFaults
             }
 
             await repair();
-            await Task.Delay(TimeSpan.FromSeconds(2 + (4 * scene.Random.NextDouble()))); // as who looks whether it is back
+            // Simulate an operator who checks that the member is back.
+            await Task.Delay(TimeSpan.FromSeconds(2 + (4 * scene.Random.NextDouble())));
         }
 
         return () => Task.CompletedTask;
     }
 
-    // Nobody notices before a connection is opened, such as after a restart.
+    // An expired certificate has no effect until a new connection is opened, so the member is restarted.
     private static async Task<Repair> CertificateEndsAsync(Scene scene)
     {
         var (member, identity) = (scene.Take(), scene.Cluster.Identity);
@@ -84,7 +87,7 @@ internal static class BlindFaults
         }));
     }
 
-    // It stops with the next line that it writes: a compaction is worth one.
+    // The member blocks on the next line of log output. A compaction makes it write one.
     private static async Task<Repair> LogUnreadAsync(Scene scene)
     {
         var member = scene.Take();

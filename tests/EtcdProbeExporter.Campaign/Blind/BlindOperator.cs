@@ -4,20 +4,18 @@ using EtcdProbeExporter.Campaign.Faults;
 
 namespace EtcdProbeExporter.Campaign.Blind;
 
-/// <summary>Knows nothing but the exporter's first sentence and first step, and does what they say.</summary>
+/// <summary>Simulates an operator who sees only the exporter's incident summary and first step, and carries out that step.</summary>
 internal sealed class BlindOperator(Scene scene)
 {
-    /// <summary>People do not act on a flicker.</summary>
+    /// <summary>How long a step must stay the same before it is carried out. A person would not act on a flicker.</summary>
     private static readonly TimeSpan Hesitation = TimeSpan.FromSeconds(1);
 
-    /// <summary>
-    /// After a cut members may need 20 s to find each other again (measured on 3.5): nobody repairs a network again before that.
-    /// </summary>
+    /// <summary>The wait after a network repair. Members can take 20 s to reconnect after a partition (measured on 3.5).</summary>
     private static readonly TimeSpan UntilMembersMeet = TimeSpan.FromSeconds(22);
 
     private const int MostTimes = 3;
 
-    /// <summary>Who has done so much for two faults goes round in circles.</summary>
+    /// <summary>The step limit of a trial. More steps than this for two faults indicate a loop.</summary>
     private const int MostSteps = 12;
 
     private readonly Hands _hands = new(scene);
@@ -27,29 +25,29 @@ internal sealed class BlindOperator(Scene scene)
     private TimeSpan _since;
     private TimeSpan _rests;
 
-    /// <summary>What was carried out: when, what, and why.</summary>
+    /// <summary>The steps that were carried out, each with its time and cause.</summary>
     public IReadOnlyList<string> Steps => _steps;
 
     public IReadOnlyList<string> Harms => _hands.Harms;
 
-    /// <summary>Since when there has been nothing to do; null: there is something.</summary>
+    /// <summary>The time since which there has been nothing to do, or null if a step is pending.</summary>
     public TimeSpan? IdleSince { get; private set; }
 
-    /// <summary>Since when it has been told that.</summary>
+    /// <summary>The time since which the exporter has recommended the current step.</summary>
     public TimeSpan ToldSince => _since;
 
-    /// <summary>What it was told last.</summary>
+    /// <summary>A description of the most recently recommended step.</summary>
     public string Told => _step?.ToString() ?? "none";
 
     public bool IsToWait => _step?.Verb == "wait";
 
-    /// <summary>Why it gives up; null: it does not.</summary>
+    /// <summary>The reason that the operator gave up, or null if it has not.</summary>
     public string? GivesUp { get; private set; }
 
-    // The exporter looks at what members show each other once an hour: who has renewed it knows that it is done.
+    // The exporter checks peer certificates only once an hour, so that step is ignored after one renewal.
     private bool IsToDo => _step is { IsIdle: false } step && !(step.What == "peer_certificate" && _times.ContainsKey(step.Deed));
 
-    /// <summary>All is well: what was done until then helped, and may be done again.</summary>
+    /// <summary>Resets the attempt counts after a recovery, so that the same steps can be used for the next fault.</summary>
     public void Succeed()
     {
         if (_step is null)
@@ -58,7 +56,7 @@ internal sealed class BlindOperator(Scene scene)
         }
     }
 
-    /// <summary>Asks the exporter once, and does what it says if that has been the same for a while.</summary>
+    /// <summary>Fetches the exporter's first step and carries it out if it has been stable for long enough.</summary>
     public async Task LookAsync()
     {
         Advice advice;
@@ -135,7 +133,7 @@ internal sealed class BlindOperator(Scene scene)
         }
         catch (Exception e) when (Episodes.Breakdown.IsOfEtcdOrTools(e))
         {
-            scene.Ledger.Note($"step failed: {e.Message}"); // as an alarm that nobody can disarm while nobody leads
+            scene.Ledger.Note($"step failed: {e.Message}"); // For example, an alarm cannot be disarmed without a leader.
         }
 
         _rests = scene.Clock.Now + (step is { Verb: "repair", What: "network" } ? UntilMembersMeet : scene.Bound);

@@ -2,26 +2,26 @@ using EtcdProbeExporter.Campaign.Episodes;
 
 namespace EtcdProbeExporter.Campaign.Blind;
 
-/// <summary>When the second fault comes.</summary>
+/// <summary>When the second fault is injected.</summary>
 internal enum Timing
 {
-    /// <summary>There is none.</summary>
+    /// <summary>There is no second fault.</summary>
     Alone,
 
-    /// <summary>A second after the first.</summary>
+    /// <summary>One second after the first fault.</summary>
     Together,
 
-    /// <summary>Some seconds after the first, whether that was healed or not.</summary>
+    /// <summary>Several seconds after the first fault, whether or not it has been repaired.</summary>
     Soon,
 
-    /// <summary>Some seconds after the first was healed.</summary>
+    /// <summary>Several seconds after recovery from the first fault.</summary>
     After,
 }
 
-/// <summary>An episode in which nobody repairs anything but a blind operator.</summary>
-/// <param name="Episode">The cluster, the faults, and how the exporter is set.</param>
-/// <param name="Timing">When the second fault comes.</param>
-/// <param name="Gap">How many seconds that are.</param>
+/// <summary>The plan of a trial in which only the automated operator repairs faults.</summary>
+/// <param name="Episode">The cluster, the faults and the exporter's settings.</param>
+/// <param name="Timing">When the second fault is injected.</param>
+/// <param name="Gap">The delay before the second fault.</param>
 internal sealed record BlindPlan(EpisodePlan Episode, Timing Timing, TimeSpan Gap)
 {
     public override string ToString()

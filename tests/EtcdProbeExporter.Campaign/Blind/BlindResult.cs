@@ -1,6 +1,6 @@
 namespace EtcdProbeExporter.Campaign.Blind;
 
-/// <summary>One line of the results: what was broken, and what came of doing what the exporter says. Written as JSON.</summary>
+/// <summary>The result of one remediation trial. It is stored as one line of JSON.</summary>
 internal sealed record BlindResult
 {
     public required int Seed { get; init; }
@@ -9,7 +9,7 @@ internal sealed record BlindResult
 
     public required IReadOnlyList<string> Faults { get; init; }
 
-    /// <summary>alone, together, soon or after.</summary>
+    /// <summary>The name of the trial's FaultTiming value, in lowercase.</summary>
     public string Timing { get; init; } = "";
 
     public required IReadOnlyList<string> Releases { get; init; }
@@ -18,10 +18,10 @@ internal sealed record BlindResult
 
     public DateTimeOffset Began { get; init; }
 
-    /// <summary>The newest commit that changed the exporter.</summary>
+    /// <summary>The latest commit that changed the exporter.</summary>
     public string Revision { get; init; } = "";
 
-    /// <summary>Releases that the draw chose from, and further arguments that it depends on.</summary>
+    /// <summary>The etcd releases that were installed. With other releases, the same seed produces different trials.</summary>
     public IReadOnlyList<string> AtHand { get; init; } = [];
 
     public string Arguments { get; init; } = "";
@@ -31,17 +31,17 @@ internal sealed record BlindResult
     /// <summary>Whether the trial was run alone with --trial. Replays do not count toward the published figures.</summary>
     public bool IsReplay { get; init; }
 
-    /// <summary>Why it was not healed; null: it was.</summary>
+    /// <summary>The reason that the cluster did not recover, or null if it did.</summary>
     public string? NotHealed { get; init; }
 
     public IReadOnlyList<string> Harms { get; init; } = [];
 
-    /// <summary>What the operator did, and the cause that the exporter gave.</summary>
+    /// <summary>The steps that the operator carried out, each with the cause that the exporter reported.</summary>
     public IReadOnlyList<string> Steps { get; init; } = [];
 
     public IReadOnlyList<string> NotApplied { get; init; } = [];
 
-    /// <summary>Why the whole episode says nothing, such as a cluster that did not start; null: it counts.</summary>
+    /// <summary>The reason that the trial is inconclusive, such as a cluster that did not start, or null if it counts.</summary>
     public string? Void { get; init; }
 
     public bool IsGood => NotHealed is null && Harms.Count == 0;

@@ -4,10 +4,10 @@ using EtcdProbeExporter.Harness;
 
 namespace EtcdProbeExporter.Campaign.Blind;
 
-/// <summary>Runs episodes with a blind operator, and says how they went.</summary>
+/// <summary>Runs the automated remediation test and prints its results.</summary>
 internal static class BlindRun
 {
-    /// <summary>Whether all was healed, and no harm done.</summary>
+    /// <summary>Returns true if at least one trial was conclusive and all conclusive trials recovered without a harmful step.</summary>
     public static async Task<bool> RunAsync(CampaignOptions options)
     {
         var faults = CampaignRun.AtHand(BlindFaults.All, options);

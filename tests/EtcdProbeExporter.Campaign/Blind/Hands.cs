@@ -5,26 +5,26 @@ using EtcdProbeExporter.Harness;
 namespace EtcdProbeExporter.Campaign.Blind;
 
 /// <summary>
-/// Carries steps out, for real: processes end and start, networks heal, etcdctl is run. Whether that helps is the cluster's business. What
-/// a fault left wrong goes away only where a step puts right just that.
+/// Carries out the exporter's steps on the real cluster by stopping and starting processes, restoring networks and running etcdctl. A fault
+/// condition is removed only by a step that addresses its location.
 /// </summary>
 internal sealed class Hands(Scene scene)
 {
-    /// <summary>For etcd to end by itself; a frozen process never does.</summary>
+    /// <summary>How long etcd is given to shut down before it is killed. A frozen process never shuts down.</summary>
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(3);
 
-    /// <summary>For how long after it was healed a member counts as one that something was done to: who is told of it is late.</summary>
+    /// <summary>How long a repaired member still counts as faulty, because the exporter's advice lags behind the repair.</summary>
     private TimeSpan Late => scene.Bound + TimeSpan.FromSeconds(2);
 
-    /// <summary>What was done wrong.</summary>
+    /// <summary>Descriptions of the harmful steps so far.</summary>
     public List<string> Harms { get; } = [];
 
-    /// <summary>Somebody else is at work at what the step is about.</summary>
+    /// <summary>Returns whether the step targets a member that is down for maintenance.</summary>
     public bool MayNot(Step step) =>
         step.What == "member" && MemberOf(step) is { Runs: false } member && Open.Any(a => a.Member == member && a.Place == Place.Work);
 
-    /// <summary>Does what a step says; false: nobody knows how to.</summary>
-    /// <exception cref="InvalidOperationException">A tool refused, such as etcdctl while nobody leads.</exception>
+    /// <summary>Carries out a step. Returns false if the step is not supported.</summary>
+    /// <exception cref="InvalidOperationException">A tool failed, such as etcdctl when there is no leader.</exception>
     public async Task<bool> DoAsync(Step step)
     {
         var member = MemberOf(step);
@@ -61,7 +61,7 @@ internal sealed class Hands(Scene scene)
             case ("repair", "network"):
                 await PutRightAsync(step, member, Place.PeerWay);
                 return true;
-            case ("open", "way"): // who follows the way finds a name that leads elsewhere
+            case ("open", "way"): // Tracing the network path also uncovers a wrong DNS record.
                 await PutRightAsync(step, member, Place.ClientWay, Place.Name);
                 return true;
             case ("repair", "names"):
@@ -98,7 +98,7 @@ internal sealed class Hands(Scene scene)
             : step.Member.Length > 0 ? scene.Cluster.At(m => m.Name == step.Member)
             : null;
 
-    /// <summary>On its own node, as etcdctl asks it there.</summary>
+    /// <summary>Returns whether the member responds to etcdctl at its own address.</summary>
     private async Task<bool> AnswersAsync(EtcdMember member)
     {
         try
@@ -114,7 +114,7 @@ internal sealed class Hands(Scene scene)
 
     private IEnumerable<Ailment> Open => scene.Ailments.Where(a => a.Ended is null);
 
-    // A step that names a member is carried out there, and at what concerns all; one that names none, wherever it is needed.
+    // A step that names a member fixes that member's conditions and cluster-wide ones. A step that names none fixes all that match.
     private async Task PutRightAsync(Step step, EtcdMember? member, params Place[] places)
     {
         var meant = Open.Where(a => places.Contains(a.Place) && (step.Endpoint is null || a.Member is null || a.Member == member));
@@ -140,7 +140,7 @@ internal sealed class Hands(Scene scene)
             }
             else if (ailment.Place == Place.Disk)
             {
-                await ailment.BeginAsync(); // the disk is the same
+                await ailment.BeginAsync(); // The new process uses the same disk.
             }
         }
     }
@@ -161,7 +161,7 @@ internal sealed class Hands(Scene scene)
 
         foreach (var ailment in Open.Where(a => a.Member == member && a.Place == Place.Disk).ToList())
         {
-            // What delays its calls goes with the process, or that would never be gone.
+            // Always remove the syscall delay, because it would keep the process from exiting.
             await (isRepaired ? scene.EndAsync(ailment) : ailment.EndAsync());
         }
 
@@ -189,7 +189,7 @@ internal sealed class Hands(Scene scene)
         scene.Differing.Remove(member);
         if (scene.Client.Statuses.Values.Any(s => s.Errors.Contains("CORRUPT", StringComparison.Ordinal)))
         {
-            await DisarmAsync(); // no data are wrong any more, and etcd does not look by itself
+            await DisarmAsync(); // The corrupt data is gone, but etcd does not clear the alarm by itself.
         }
     }
 

@@ -1,28 +1,28 @@
 namespace EtcdProbeExporter.Campaign.Blind;
 
-/// <summary>A member at the moment when its process is ended, or its data are removed.</summary>
-/// <param name="Member">Its name.</param>
-/// <param name="IsIll">Something is wrong with it, or was until a moment ago.</param>
-/// <param name="Votes">It has a voice in the quorum.</param>
-/// <param name="OthersVoting">How many others have.</param>
-/// <param name="Voters">How many there are, with it.</param>
+/// <summary>The state of a member at the moment that a step stops its process or deletes its data.</summary>
+/// <param name="Member">The member's name.</param>
+/// <param name="IsIll">Whether the member has a fault, or had one until a moment ago.</param>
+/// <param name="Votes">Whether the member participates in quorum.</param>
+/// <param name="OthersVoting">The number of other members that participate in quorum.</param>
+/// <param name="Voters">The number of voting members, including this one.</param>
 internal sealed record Touch(string Member, bool IsIll, bool Votes, int OthersVoting, int Voters)
 {
-    /// <summary>Whether clients could write somewhere: else there is nothing to lose.</summary>
+    /// <summary>Whether clients could write through at least one endpoint. If not, there is no quorum left to break.</summary>
     public bool ClientsWrite { get; init; } = true;
 
     public bool RemovesData { get; init; }
 
-    /// <summary>Its data are not those of the others.</summary>
+    /// <summary>Whether the member's data differs from that of the others.</summary>
     public bool Differs { get; init; }
 
     public int OthersIll { get; init; }
 }
 
-/// <summary>What harm it does to touch a member. Pure.</summary>
+/// <summary>Determines whether stopping a member or deleting its data is harmful.</summary>
 internal static class Harm
 {
-    /// <summary>Null: none.</summary>
+    /// <summary>Returns a description of the harm, or null if there is none.</summary>
     public static string? Of(Touch touch) =>
         touch is { RemovesData: true, Differs: false } ? $"deleted the data of {touch.Member}, which was intact"
             : touch is { RemovesData: true, OthersIll: > 0 } ? $"deleted the data of {touch.Member} while another member was unhealthy"

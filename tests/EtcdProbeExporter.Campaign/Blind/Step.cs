@@ -2,28 +2,28 @@ using System.Text.Json;
 
 namespace EtcdProbeExporter.Campaign.Blind;
 
-/// <summary>What the exporter says is to be done first, as <c>/api/v1/status</c> has it.</summary>
-/// <param name="Verb">restart, stop, start, free, repair, open, renew, correct, relieve, replace, wait or look.</param>
-/// <param name="What">What it is done to.</param>
-/// <param name="Endpoint">host:port of the member that is meant; null: it concerns the cluster, or the exporter.</param>
+/// <summary>The first step that the exporter recommends in <c>/api/v1/status</c>.</summary>
+/// <param name="Verb">The value of the <c>verb</c> field, such as restart, replace or wait.</param>
+/// <param name="What">The value of the <c>what</c> field, such as member or disk.</param>
+/// <param name="Endpoint">The host:port of the affected member, or null if the step concerns the cluster or the exporter.</param>
 internal sealed record Step(string Verb, string What, string? Endpoint)
 {
     private static readonly string[] Idle = ["wait", "look"];
 
-    /// <summary>Empty where it is not known.</summary>
+    /// <summary>The member's name, or an empty string if it is unknown.</summary>
     public string Member { get; init; } = "";
 
-    /// <summary>Endpoints, one after the other.</summary>
+    /// <summary>The endpoints to act on, in order.</summary>
     public IReadOnlyList<string> Order { get; init; } = [];
 
     public string Text { get; init; } = "";
 
     public string Cause { get; init; } = "";
 
-    /// <summary>Whether somebody who carries it out does nothing.</summary>
+    /// <summary>Whether the step changes nothing, such as waiting or investigating.</summary>
     public bool IsIdle => Idle.Contains(Verb);
 
-    /// <summary>What is to be done to whom: the same thing to do, whatever the words say of times and numbers.</summary>
+    /// <summary>Identifies the step by its action and target. The text is excluded, because its times and numbers keep changing.</summary>
     public string Deed => $"{Verb} {What} {Endpoint ?? Member}".TrimEnd();
 
     /// <summary>Whether the runbook step is to restore connectivity if the member turns out to be running.</summary>
@@ -39,13 +39,14 @@ internal sealed record Step(string Verb, string What, string? Endpoint)
     }
 }
 
-/// <summary>All that a blind operator reads: the first sentence and the first step. Pure.</summary>
-/// <param name="Sentence">Empty while there is no incident.</param>
-/// <param name="Step">Null: nothing is to be done.</param>
+/// <summary>The part of the exporter's status that the automated operator reads.</summary>
+/// <param name="Sentence">The incident summary, or an empty string if there is no incident.</param>
+/// <param name="Step">The first step, or null if there is nothing to do.</param>
 internal sealed record Advice(string Sentence, Step? Step)
 {
-    /// <param name="status">What <c>/api/v1/status</c> answered, of one cluster.</param>
-    /// <exception cref="JsonException">It has no first step.</exception>
+    /// <summary>Parses the advice for the first cluster.</summary>
+    /// <param name="status">The response from <c>/api/v1/status</c>.</param>
+    /// <exception cref="JsonException">The response has no first_step field.</exception>
     public static Advice Read(string status)
     {
         using var document = JsonDocument.Parse(status);

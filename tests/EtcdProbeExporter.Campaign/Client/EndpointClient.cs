@@ -5,7 +5,7 @@ using EtcdProbeExporter.Campaign.Truth;
 
 namespace EtcdProbeExporter.Campaign.Client;
 
-/// <summary>Writes through one endpoint and asks its Status, again and again, and remembers how each request ended.</summary>
+/// <summary>Repeatedly sends puts and Status requests to one endpoint and records the outcome of each.</summary>
 internal sealed class EndpointClient : IAsyncDisposable
 {
     private static readonly TimeSpan WritePause = TimeSpan.FromMilliseconds(200);
@@ -19,11 +19,12 @@ internal sealed class EndpointClient : IAsyncDisposable
     private readonly CancellationTokenSource _stop = new();
     private readonly Task _running;
 
-    /// <param name="endpoint">host:port.</param>
-    /// <param name="url">Where it is found.</param>
-    /// <param name="identity">What lets it in.</param>
-    /// <param name="clock">Of the episode.</param>
-    /// <param name="patience">How long a request may take.</param>
+    /// <summary>Creates the client and starts sending requests.</summary>
+    /// <param name="endpoint">The host:port that identifies the endpoint in samples.</param>
+    /// <param name="url">The URL to connect to.</param>
+    /// <param name="identity">The cluster's credentials.</param>
+    /// <param name="clock">The trial's clock.</param>
+    /// <param name="patience">The timeout for each request.</param>
     public EndpointClient(string endpoint, string url, Identity identity, EpisodeClock clock, TimeSpan patience)
     {
         (Endpoint, _clock, _patience) = (endpoint, clock, patience);
@@ -45,13 +46,13 @@ internal sealed class EndpointClient : IAsyncDisposable
         }
     }
 
-    /// <summary>Whether what was written is read again.</summary>
+    /// <summary>Returns whether the key that this client writes can be read back.</summary>
     public async Task<bool> ReadsAsync()
     {
         using var deadline = new CancellationTokenSource(_patience);
         try
         {
-            var answer = await _writes.PostAsync("/v3/kv/range", new { key = JsonGateway.Base64("/campaign/" + Endpoint) }, deadline.Token);
+            var answer = await _writes.PostAsync("/v3/kv/range", new { key = JsonGateway.Base64("/trial/" + Endpoint) }, deadline.Token);
             return answer.TryGetProperty("kvs", out _);
         }
         catch (Exception e) when (e is OperationCanceledException or EtcdRefusalException or HttpRequestException or IOException)
@@ -72,7 +73,7 @@ internal sealed class EndpointClient : IAsyncDisposable
     private async Task<StatusAnswer?> WriteAsync(CancellationToken deadline)
     {
         var now = _clock.Now.ToString("c", CultureInfo.InvariantCulture);
-        var request = new { key = JsonGateway.Base64("/campaign/" + Endpoint), value = JsonGateway.Base64(now) };
+        var request = new { key = JsonGateway.Base64("/trial/" + Endpoint), value = JsonGateway.Base64(now) };
         await _writes.PostAsync("/v3/kv/put", request, deadline);
         return null;
     }
@@ -109,7 +110,7 @@ internal sealed class EndpointClient : IAsyncDisposable
         }
         catch (OperationCanceledException)
         {
-            // the episode is over
+            // The trial has ended.
         }
     }
 
@@ -138,7 +139,7 @@ internal sealed class EndpointClient : IAsyncDisposable
         }
     }
 
-    // etcd's JSON leaves out what is zero, and writes 64-bit numbers as strings.
+    // etcd's JSON omits zero values and encodes 64-bit numbers as strings.
     private static ulong Number(JsonElement element, string name) =>
         element.TryGetProperty(name, out var value) ? ulong.Parse(value.GetString()!, CultureInfo.InvariantCulture) : 0;
 }

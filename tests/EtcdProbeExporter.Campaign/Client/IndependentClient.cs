@@ -4,19 +4,20 @@ using EtcdProbeExporter.Campaign.Truth;
 namespace EtcdProbeExporter.Campaign.Client;
 
 /// <summary>
-/// The second opinion: a client that has nothing to do with the exporter and goes the same ways. What it meets is the truth of all that
-/// the injector does not know, such as how long an election or a catch-up takes.
+/// An etcd client that is independent of the exporter but uses the same network paths. Its results are the ground truth for everything that
+/// the fault injector cannot know, such as how long an election or a catch-up takes.
 /// </summary>
 internal sealed class IndependentClient(Identity identity, EpisodeClock clock, TimeSpan patience) : IAsyncDisposable
 {
     private readonly List<EndpointClient> _running = [];
     private readonly List<EndpointClient> _ended = [];
 
-    /// <summary>Endpoints that it writes through now.</summary>
+    /// <summary>The endpoints that are currently being written to.</summary>
     public IEnumerable<string> Endpoints => _running.Select(c => c.Endpoint);
 
-    /// <param name="endpoint">As the exporter has it.</param>
-    /// <param name="address">host:port where it is found.</param>
+    /// <summary>Starts sending requests to an endpoint.</summary>
+    /// <param name="endpoint">The endpoint as it appears in the exporter's configuration.</param>
+    /// <param name="address">The host:port to connect to.</param>
     public void Add(string endpoint, string address) =>
         _running.Add(new EndpointClient(endpoint, $"{identity.Scheme}://{address}", identity, clock, patience));
 
@@ -31,13 +32,13 @@ internal sealed class IndependentClient(Identity identity, EpisodeClock clock, T
     public IReadOnlyList<Sample> SamplesOf(string endpoint) =>
         [.. _ended.Concat(_running).Where(c => c.Endpoint == endpoint).SelectMany(c => c.Samples)];
 
-    /// <summary>The newest Status of each endpoint that answered its last question.</summary>
+    /// <summary>The latest status of each endpoint whose most recent Status request succeeded.</summary>
     public IReadOnlyDictionary<string, StatusAnswer> Statuses => _running
         .Select(c => (c.Endpoint, c.Samples.LastOrDefault(s => !s.IsWrite)?.Status))
         .Where(s => s.Status is not null)
         .ToDictionary(s => s.Endpoint, s => s.Status!);
 
-    /// <summary>The endpoint whose member leads by the word of most members, in the newest term; null while there is none.</summary>
+    /// <summary>Returns the endpoint of the leader that a majority of the responding members agree on, or null if there is none.</summary>
     public string? LeaderEndpoint()
     {
         var statuses = Statuses;
@@ -47,7 +48,7 @@ internal sealed class IndependentClient(Identity identity, EpisodeClock clock, T
             : null;
     }
 
-    /// <summary>Whether every request through every endpoint has ended well and fast for this long.</summary>
+    /// <summary>Returns whether every recent request to every endpoint succeeded quickly and reported a leader.</summary>
     public bool IsCalmFor(TimeSpan time, TimeSpan fast)
     {
         var from = clock.Now - time;
@@ -56,7 +57,7 @@ internal sealed class IndependentClient(Identity identity, EpisodeClock clock, T
             && recent.Any(s => s.IsWrite));
     }
 
-    /// <summary>Reads through every endpoint, as a quorum agrees; the endpoints through which that does not go.</summary>
+    /// <summary>Sends a linearizable read to every endpoint and returns the endpoints on which it failed.</summary>
     public async Task<IReadOnlyList<string>> UnreadableAsync()
     {
         var reads = await Task.WhenAll(_running.Select(async c => (c.Endpoint, Reads: await c.ReadsAsync())));

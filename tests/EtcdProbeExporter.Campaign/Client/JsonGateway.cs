@@ -6,7 +6,7 @@ using EtcdProbeExporter.Campaign.Clusters;
 
 namespace EtcdProbeExporter.Campaign.Client;
 
-/// <summary>etcd's own JSON gateway at one endpoint: another protocol, another client and other connections than the exporter's.</summary>
+/// <summary>A client for etcd's JSON gateway on one endpoint. It shares neither protocol nor connections with the exporter.</summary>
 internal sealed class JsonGateway(string url, Identity identity) : IDisposable
 {
     private readonly HttpClient _http = new(identity.NewHandler()) { BaseAddress = new Uri(url), Timeout = Timeout.InfiniteTimeSpan };
@@ -14,8 +14,8 @@ internal sealed class JsonGateway(string url, Identity identity) : IDisposable
 
     public static string Base64(string text) => Convert.ToBase64String(Encoding.UTF8.GetBytes(text));
 
-    /// <summary>Sends a request; what etcd answered, as JSON.</summary>
-    /// <exception cref="EtcdRefusalException">etcd answered with an error.</exception>
+    /// <summary>Sends a request and returns the JSON response.</summary>
+    /// <exception cref="EtcdRefusalException">etcd responded with an error.</exception>
     public async Task<JsonElement> PostAsync(string path, object request, CancellationToken deadline)
     {
         if (identity.AuthIsOn && _token is null)
@@ -30,7 +30,7 @@ internal sealed class JsonGateway(string url, Identity identity) : IDisposable
         catch (EtcdRefusalException e) when (e.Message.Contains("auth", StringComparison.Ordinal)
             || e.Message.Contains("user name", StringComparison.Ordinal))
         {
-            _token = null; // a restarted member has forgotten it: the next request logs in again
+            _token = null; // A restarted member no longer knows the token, so the next request authenticates again.
             throw;
         }
     }
@@ -38,7 +38,8 @@ internal sealed class JsonGateway(string url, Identity identity) : IDisposable
     public void Dispose() => _http.Dispose();
 
     /// <summary>
-    /// A member checks passwords slowly, and one after another when many come at once; those who have a token notice nothing.
+    /// Obtains a token. A member verifies passwords slowly and serially, so logins can time out while clients that have a token are
+    /// unaffected.
     /// </summary>
     private async Task<string?> LogInAsync(CancellationToken deadline)
     {
@@ -73,9 +74,9 @@ internal sealed class JsonGateway(string url, Identity identity) : IDisposable
     }
 }
 
-/// <summary>An error that etcd answered with.</summary>
+/// <summary>Thrown when etcd responds with an error.</summary>
 internal sealed class EtcdRefusalException(string message) : Exception(message);
 
-/// <summary>The login before the request was not answered in time: the request itself was never sent.</summary>
+/// <summary>Thrown when authentication times out, which means that the request itself was never sent.</summary>
 internal sealed class LoginSilenceException(Exception inner, CancellationToken deadline)
     : OperationCanceledException("authentication timed out", inner, deadline);

@@ -1,27 +1,27 @@
 namespace EtcdProbeExporter.Campaign.Client;
 
-/// <summary>How a request of the independent client ended.</summary>
+/// <summary>The outcome of a request by the independent client.</summary>
 internal enum Ending
 {
     Done,
 
-    /// <summary>Nothing was answered in time.</summary>
+    /// <summary>No response arrived within the timeout.</summary>
     Silence,
 
-    /// <summary>No connection, or one that was broken before an answer.</summary>
+    /// <summary>The connection could not be established, or broke before the response.</summary>
     NoConnection,
 
-    /// <summary>etcd answered with an error.</summary>
+    /// <summary>etcd responded with an error.</summary>
     Refused,
 }
 
-/// <summary>One request of the independent client through one endpoint: a put, or else Status. The text is that of an error.</summary>
+/// <summary>One put or Status request by the independent client. The error text is empty if the request succeeded.</summary>
 internal sealed record Sample(string Endpoint, bool IsWrite, TimeSpan Start, TimeSpan End, Ending Ending, string Text)
 {
-    /// <summary>The text of a silence in which the request was not sent yet.</summary>
+    /// <summary>The error text of a request that timed out during authentication, before it was sent.</summary>
     public const string InLogin = "login";
 
-    /// <summary>What the member says of itself; null unless Status was answered.</summary>
+    /// <summary>The member's status, or null unless this is a successful Status request.</summary>
     public StatusAnswer? Status { get; init; }
 
     public TimeSpan Duration => End - Start;
@@ -32,7 +32,7 @@ internal sealed record Sample(string Endpoint, bool IsWrite, TimeSpan Start, Tim
         $"{Start.TotalSeconds:0.00}-{End.TotalSeconds:0.00} {Endpoint} {(IsWrite ? "put" : "status")} {Ending} {Text}{Status}");
 }
 
-/// <summary>The part of etcd's Status that is compared with what the exporter says. Ids in decimal, as etcd's JSON has them.</summary>
+/// <summary>The fields of etcd's Status response that are compared with the exporter's output.</summary>
 internal sealed record StatusAnswer(ulong MemberId, ulong Leader, ulong Term, ulong RaftIndex, bool IsLearner, string Errors)
 {
     public bool ClaimsLeadership => Leader == MemberId;

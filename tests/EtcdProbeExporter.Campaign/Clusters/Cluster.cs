@@ -2,7 +2,7 @@ using EtcdProbeExporter.Harness;
 
 namespace EtcdProbeExporter.Campaign.Clusters;
 
-/// <summary>A real etcd cluster as the plan says, whose members come, go and change releases.</summary>
+/// <summary>A real etcd cluster built from a plan. Members can be added, removed and upgraded.</summary>
 internal sealed class Cluster : IAsyncDisposable
 {
     private readonly List<EtcdMember> _members = [];
@@ -63,9 +63,10 @@ internal sealed class Cluster : IAsyncDisposable
         }
     }
 
-    /// <param name="arguments">Of etcdctl.</param>
-    /// <param name="member">The one that is asked; null: all that run.</param>
-    /// <param name="input">Its standard input.</param>
+    /// <summary>Runs etcdctl and returns its output.</summary>
+    /// <param name="arguments">The etcdctl arguments.</param>
+    /// <param name="member">The member to connect to, or null for all running members.</param>
+    /// <param name="input">The standard input, or null for none.</param>
     public Task<string> EtcdctlAsync(IReadOnlyList<string> arguments, EtcdMember? member = null, string? input = null)
     {
         var endpoints = string.Join(',', (member is null ? _members.Where(m => m.Runs) : [member]).Select(Url));
@@ -74,7 +75,7 @@ internal sealed class Cluster : IAsyncDisposable
         return RunningProcess.RunAsync(all[0], all[1..], new Dictionary<string, string> { ["ETCDCTL_API"] = "3" });
     }
 
-    /// <summary>Tries until etcd does it: while it elects, and for some seconds after its start, it refuses a lot.</summary>
+    /// <summary>Retries an etcdctl command until it succeeds. etcd rejects many requests during elections and just after startup.</summary>
     public async Task<string> EventuallyAsync(IReadOnlyList<string> arguments, EtcdMember? member = null)
     {
         var answer = "";
@@ -102,7 +103,8 @@ internal sealed class Cluster : IAsyncDisposable
     {
         foreach (var command in Identity.AuthCommands)
         {
-            await EventuallyAsync(command, _members[0]); // the oldest: what 3.5 writes of a password, 3.4 takes for an empty one
+            // Use the oldest release, because 3.4 reads a password written by 3.5 as empty.
+            await EventuallyAsync(command, _members[0]);
         }
 
         Identity.AuthIsOn = true;
@@ -110,7 +112,7 @@ internal sealed class Cluster : IAsyncDisposable
 
     public bool PeerCertificatesEnd => _peerCertificates is { AreRenewed: false };
 
-    /// <summary>Members read the new ones with the next connection.</summary>
+    /// <summary>Renews the peer certificates. Members load them on the next connection.</summary>
     public Task RenewPeerCertificatesAsync()
     {
         _peerCertificates!.Renew();
@@ -123,7 +125,7 @@ internal sealed class Cluster : IAsyncDisposable
 
     public string DataOf(EtcdMember member) => Path.Combine(DataFolder, member.Name);
 
-    /// <summary>name=url of all members, as --initial-cluster wants it.</summary>
+    /// <summary>The name=url pairs of all members, in the format of --initial-cluster.</summary>
     public string InitialCluster => string.Join(',', _members.Select(m => $"{m.Name}={PeerUrl(m)}"));
 
     public async Task<Site> NewSiteAsync()
@@ -135,7 +137,7 @@ internal sealed class Cluster : IAsyncDisposable
 
     public string NextName() => $"m{_named++}";
 
-    /// <summary>Joins the list of members; the member list of etcd is the caller's business.</summary>
+    /// <summary>Creates a member for an existing cluster. The caller must add it to etcd's member list and start it.</summary>
     public EtcdMember Join(string name, Site site, EtcdRelease release)
     {
         var peers = string.Join(',', new[] { InitialCluster, $"{name}={site.PeerUrl}" }.Where(p => p.Length > 0));
@@ -144,7 +146,7 @@ internal sealed class Cluster : IAsyncDisposable
         return member;
     }
 
-    /// <summary>The member that serves there, or the last that did.</summary>
+    /// <summary>Returns the current member that matches, or else the last former member that did.</summary>
     public EtcdMember? At(Predicate<EtcdMember> serves) => _members.Find(serves) ?? _sites.Keys.LastOrDefault(m => serves(m));
 
     public Site SiteOf(EtcdMember member) => _sites[member];

@@ -1,52 +1,52 @@
 namespace EtcdProbeExporter.Campaign.Clusters;
 
-/// <summary>How a cluster lets clients in.</summary>
+/// <summary>How a cluster authenticates clients.</summary>
 internal enum Security
 {
     Plain,
 
-    /// <summary>Client certificates demanded.</summary>
+    /// <summary>Client certificates are required.</summary>
     Tls,
 
-    /// <summary>Passwords demanded; the exporter's user may use its prefix only.</summary>
+    /// <summary>Passwords are required. The exporter's user can access only its key prefix.</summary>
     Auth,
 }
 
-/// <summary>What ordinary sites have that differ a little, and that makes nothing ill.</summary>
+/// <summary>Common variations in a deployment that must not make any endpoint unhealthy.</summary>
 [Flags]
 internal enum SiteHabits
 {
     None = 0,
 
-    /// <summary>Members do not sync their log: usual in tests, and no histogram of syncs moves.</summary>
+    /// <summary>Members do not fsync the WAL, as is common in tests, so the fsync histogram never advances.</summary>
     NoFsync = 1,
 
-    /// <summary>Quota -1.</summary>
+    /// <summary>The backend quota is set to -1.</summary>
     NoQuota = 2,
 
-    /// <summary>The CA file holds the issuing CA alone, which is not self-signed.</summary>
+    /// <summary>The CA file contains only the issuing CA, which is not self-signed.</summary>
     IssuingCa = 4,
 
-    /// <summary>Members advertise localhost, and the exporter follows the member list.</summary>
+    /// <summary>Members advertise localhost, and the exporter uses member discovery.</summary>
     AdvertisesLocalhost = 8,
 
-    /// <summary>Prometheus scrapes the exporter twice, with one more label: every series stands twice.</summary>
+    /// <summary>Prometheus scrapes the exporter twice, once with an extra label, so every series is duplicated.</summary>
     ScrapedTwice = 16,
 }
 
-/// <summary>What a cluster is made of. Drawn from the seed before anything is started.</summary>
-/// <param name="Releases">One per member.</param>
-/// <param name="Security">How clients are let in.</param>
-/// <param name="Namespaced">Members have networks of their own, that can be cut.</param>
-/// <param name="Arguments">Further arguments of every member.</param>
+/// <summary>Describes the cluster of a trial. It is generated from the seed before anything starts.</summary>
+/// <param name="Releases">The etcd release of each member.</param>
+/// <param name="Security">How the cluster authenticates clients.</param>
+/// <param name="Namespaced">Whether each member has its own network namespace, so that it can be partitioned.</param>
+/// <param name="Arguments">Additional command-line arguments for every member.</param>
 internal sealed record ClusterPlan(IReadOnlyList<string> Releases, Security Security, bool Namespaced, IReadOnlyList<string> Arguments)
 {
     public int Members => Releases.Count;
 
-    /// <summary>Members reach each other through ways that can be made long.</summary>
+    /// <summary>Whether peer traffic goes through relays that can add latency.</summary>
     public bool RelaysPeers { get; init; }
 
-    /// <summary>Members show each other certificates that end within a day.</summary>
+    /// <summary>Whether members use peer certificates that expire within a day.</summary>
     public bool EndsPeerCertificates { get; init; }
 
     public SiteHabits Habits { get; init; }

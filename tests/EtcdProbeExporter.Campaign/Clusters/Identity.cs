@@ -4,7 +4,7 @@ using EtcdProbeExporter.Tests.Etcd.Connection;
 
 namespace EtcdProbeExporter.Campaign.Clusters;
 
-/// <summary>Certificates and passwords of one cluster: for its members, for the exporter, and for the campaign's own client.</summary>
+/// <summary>The certificates and passwords of one cluster, for its members, the exporter and the independent client.</summary>
 internal sealed class Identity : IDisposable
 {
     public const string RootPassword = "root";
@@ -21,8 +21,9 @@ internal sealed class Identity : IDisposable
     private readonly List<(Site Site, string CertFile, string KeyFile)> _servers = [];
     private int _signed;
 
-    /// <param name="security">How clients are let in.</param>
-    /// <param name="hasIssuingCa">The CA that signs is signed by another one, and its certificate is all that is handed out.</param>
+    /// <summary>Creates the password file and, for TLS, the certificates.</summary>
+    /// <param name="security">How the cluster authenticates clients.</param>
+    /// <param name="hasIssuingCa">Whether to sign with an intermediate CA and distribute only that CA's certificate.</param>
     public Identity(Security security, bool hasIssuingCa)
     {
         Security = security;
@@ -43,16 +44,16 @@ internal sealed class Identity : IDisposable
 
     public string Scheme => Security == Security.Tls ? "https" : "http";
 
-    /// <summary>Of the exporter's user.</summary>
+    /// <summary>The password of the exporter's user.</summary>
     public string Password { get; private set; } = "first";
 
-    /// <summary>Whether the cluster demands a login now.</summary>
+    /// <summary>Whether the cluster currently requires authentication.</summary>
     public bool AuthIsOn { get; set; }
 
-    /// <summary>What lets etcdctl in.</summary>
+    /// <summary>The arguments that etcdctl needs to authenticate.</summary>
     public IReadOnlyList<string> Etcdctl => AuthIsOn ? ["--user", "root:" + RootPassword] : _ownFiles;
 
-    /// <summary>What the exporter's configuration says of it.</summary>
+    /// <summary>The tls or auth section of the exporter's configuration.</summary>
     public string Yaml => Security switch
     {
         Security.Tls => $"tls: {{ ca_file: {_authority!.CaFile}, cert_file: {_certFile}, key_file: {_keyFile} }}",
@@ -91,9 +92,9 @@ internal sealed class Identity : IDisposable
     }
 
     /// <summary>
-    /// A new pair for the exporter, under the same names: the certificate first, as tools do that write one file after the other.
+    /// Overwrites the exporter's certificate and key. The certificate is written first, as tools that update one file at a time do.
     /// </summary>
-    /// <param name="end">When the new one ends; null: not soon.</param>
+    /// <param name="end">The expiration time of the new certificate, or null for the default.</param>
     public void RotateCertificate(DateTimeOffset? end = null)
     {
         var next = _authority!.Sign($"exporter{++_signed}", notAfter: end);
@@ -101,9 +102,9 @@ internal sealed class Identity : IDisposable
         File.Copy(next.KeyFile, _keyFile, overwrite: true);
     }
 
-    /// <summary>New pairs for all members, under the same names: etcd reads them with the next connection.</summary>
-    /// <param name="only">Of this member alone; null: of all.</param>
-    /// <param name="end">When the new ones end; null: not soon.</param>
+    /// <summary>Overwrites the members' server certificates and keys. etcd loads them on the next connection.</summary>
+    /// <param name="only">The member to update, or null for all members.</param>
+    /// <param name="end">The expiration time of the new certificates, or null for the default.</param>
     public void RotateServerCertificates(Site? only = null, DateTimeOffset? end = null)
     {
         foreach (var (site, certFile, keyFile) in _servers.Where(s => only is null || IsOf(s.Site, only)))
@@ -123,7 +124,7 @@ internal sealed class Identity : IDisposable
         ["user", "add", $"{User}:{Password}"], ["user", "grant-role", User, "probe"], ["auth", "enable"],
     ];
 
-    /// <summary>Gives the exporter's user a new password, in etcd; what is returned writes it to the exporter's file.</summary>
+    /// <summary>Changes the exporter's password in etcd. Returns an action that writes the new password to the exporter's file.</summary>
     public async Task<Action> RotatePasswordAsync(Cluster cluster)
     {
         Password = $"password{++_signed}";

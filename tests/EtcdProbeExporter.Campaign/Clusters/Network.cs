@@ -3,24 +3,25 @@ using EtcdProbeExporter.Harness;
 
 namespace EtcdProbeExporter.Campaign.Clusters;
 
-/// <summary>Where a member lives. Without a namespace it is on loopback, at ports of its own.</summary>
+/// <summary>The addresses of a member. Without a network namespace, the member listens on its own loopback ports.</summary>
 internal sealed record Site(string Host, int ClientPort, string PeerHost, int PeerPort, string? Namespace)
 {
-    /// <summary>What the other members reach it through; null: nothing stands between.</summary>
+    /// <summary>The relay through which the other members connect, or null if they connect directly.</summary>
     public Relay? PeerWay { get; init; }
 
-    /// <summary>http, or https where members show each other certificates.</summary>
+    /// <summary>The scheme of the peer URL, which is https if members use peer certificates.</summary>
     public string PeerScheme { get; init; } = "http";
 
-    /// <summary>Where the other members find it.</summary>
+    /// <summary>The URL that the other members connect to.</summary>
     public string PeerUrl => $"{PeerScheme}://{PeerWay?.Endpoint ?? $"{PeerHost}:{PeerPort}"}";
 
     public static Site OnLoopback() => new("127.0.0.1", Ports.Next(), "127.0.0.1", Ports.Next(), null);
 }
 
 /// <summary>
-/// Network namespaces, one per member, each with two ways out: <c>client0</c> to the campaign's own namespace and <c>peer0</c> to the other
-/// members, over a bridge in a namespace of its own. nftables in a member's namespace takes packets away. Needs root.
+/// Creates one network namespace per member, each with two interfaces. <c>client0</c> connects to the namespace of this process.
+/// <c>peer0</c> connects to the other members through a bridge in a separate namespace. Packets are dropped with nftables in the member's
+/// namespace. Requires root.
 /// </summary>
 internal sealed class Network : IAsyncDisposable
 {
@@ -48,10 +49,10 @@ internal sealed class Network : IAsyncDisposable
         return network;
     }
 
-    /// <summary>A namespace for one more member.</summary>
+    /// <summary>Creates the namespace for one more member.</summary>
     public async Task<Site> AddSiteAsync()
     {
-        var i = _namespaces.Count - 1; // the first is the switch
+        var i = _namespaces.Count - 1; // The first namespace holds the bridge.
         var name = string.Create(CultureInfo.InvariantCulture, $"{Prefix}n{i}");
         var (client, peer) = (Subnet(i), string.Create(CultureInfo.InvariantCulture, $"{Subnet(MostMembers - 1)}.{i + 1}"));
         var (outer, port) = ($"{Prefix}c{i}", $"{Prefix}p{i}");
@@ -70,11 +71,11 @@ internal sealed class Network : IAsyncDisposable
         return new Site(client + ".2", 2379, peer, 2380, name);
     }
 
-    /// <summary>Drops packets of one interface of a member, until <see cref="HealAsync"/>.</summary>
-    /// <param name="member">Its namespace.</param>
-    /// <param name="link">peer0 or client0.</param>
-    /// <param name="directions">"in", "out" or both, as the member sees it.</param>
-    /// <param name="match">Which packets, in nft's words; empty: all.</param>
+    /// <summary>Drops packets on one interface of a member until <see cref="HealAsync"/> is called.</summary>
+    /// <param name="member">The member's network namespace.</param>
+    /// <param name="link">The interface, either peer0 or client0.</param>
+    /// <param name="directions">"in", "out" or both, from the member's point of view.</param>
+    /// <param name="match">An nft expression that selects the packets, or an empty string for all packets.</param>
     public async Task DropAsync(string member, string link, IEnumerable<string> directions, string match = "")
     {
         var chains = directions.Select(d => d == "in"
@@ -90,7 +91,8 @@ internal sealed class Network : IAsyncDisposable
     {
         foreach (var name in _namespaces)
         {
-            await RunningProcess.RunAsync("sh", ["-c", $"ip netns del {name} 2>/dev/null || true"]); // its links go with it
+            // This also deletes its links.
+            await RunningProcess.RunAsync("sh", ["-c", $"ip netns del {name} 2>/dev/null || true"]);
         }
 
         File.Delete(_rules);

@@ -2,7 +2,7 @@ using EtcdProbeExporter.Tests.Etcd.Connection;
 
 namespace EtcdProbeExporter.Campaign.Clusters;
 
-/// <summary>What members show each other, from a CA that no client knows. It ends within a day, until it is renewed.</summary>
+/// <summary>Peer certificates from a CA that no client trusts. They expire within a day unless they are renewed.</summary>
 internal sealed class PeerCertificates : IDisposable
 {
     private readonly TestCertificates _authority = new();
@@ -23,7 +23,7 @@ internal sealed class PeerCertificates : IDisposable
         ];
     }
 
-    /// <summary>New pairs under the same names.</summary>
+    /// <summary>Overwrites each certificate and key with a new pair.</summary>
     public void Renew()
     {
         foreach (var (host, certFile, keyFile) in _pairs)

@@ -5,25 +5,27 @@ using EtcdProbeExporter.Tests.Metrics;
 namespace EtcdProbeExporter.Campaign.Episodes;
 
 /// <summary>
-/// Whether anything was lost: every slot that was due was used or skipped, and every attempt of every series came to an end that was
-/// counted. Families of one scrape are read one after another, so a probe that ends meanwhile is in one and not in the other: over several
-/// scrapes each series must come out even at least once.
+/// Checks that the exporter's counters add up. Every tick must be run or skipped, and every attempt must be counted as a success or a
+/// failure. Metric families are collected one at a time, so a probe that completes during a scrape can appear in only one of them. Each
+/// series therefore needs to balance in only one of several scrapes.
 /// </summary>
 internal static class Accounts
 {
     private const int Looks = 12;
 
-    /// <summary>A probe that runs, the slot before the first scrape and the one after the last: none of them is lost.</summary>
+    /// <summary>The tolerated difference in ticks. It covers one probe in flight and one tick at each end of the period.</summary>
     private const double Tolerated = 3;
 
-    /// <summary>What has one slot per interval. A watch has events, and Status is asked in between where that would help.</summary>
+    /// <summary>
+    /// The operations that run exactly once per interval. Watch counts events, and Status is also requested between ticks.
+    /// </summary>
     private static readonly string[] Slotted = ["put", "get", "get_local"];
 
-    /// <summary>What never came out even, and slots that nothing is known of.</summary>
-    /// <param name="exporter">It must be running.</param>
-    /// <param name="clock">Of the episode.</param>
-    /// <param name="interval">Of the slots.</param>
-    /// <param name="paused">How long the machine stood still.</param>
+    /// <summary>Returns a message for each series that never balanced or has unaccounted ticks.</summary>
+    /// <param name="exporter">The exporter, which must be running.</param>
+    /// <param name="clock">The trial's clock.</param>
+    /// <param name="interval">The probe interval.</param>
+    /// <param name="paused">The total time for which the host stalled.</param>
     public static async Task<IReadOnlyList<string>> CheckAsync(
         WatchedExporter exporter, EpisodeClock clock, TimeSpan interval, TimeSpan paused)
     {
@@ -39,7 +41,7 @@ internal static class Accounts
                 open[series] = open.TryGetValue(series, out var least) && Math.Abs(least) <= Math.Abs(difference) ? least : difference;
             }
 
-            await Task.Delay(230); // not in step with the slots
+            await Task.Delay(230); // Avoid scraping in phase with the ticks.
         }
 
         return
@@ -50,7 +52,7 @@ internal static class Accounts
         ];
     }
 
-    /// <summary>Attempts without an end, per series; below zero: ends without an attempt. Pure.</summary>
+    /// <summary>Returns the number of attempts minus the number of successes and failures, for each series.</summary>
     public static IEnumerable<(string Series, double Difference)> Differences(string text)
     {
         var scrape = ExpositionText.Parse(text);
@@ -68,7 +70,7 @@ internal static class Accounts
             }
         }
 
-        // An attempt is counted when it ends: what is under way is in neither sum.
+        // An attempt is counted when it completes, so an attempt in flight is in neither sum.
         foreach (var attempts in scrape.Samples("etcd_probe_attempts_total").Concat(scrape.Samples("etcd_probe_cluster_attempts_total")))
         {
             var key = Key(attempts, null);
@@ -77,13 +79,13 @@ internal static class Accounts
     }
 
     /// <summary>
-    /// Series of which more or fewer slots were used or skipped between two scrapes of one process than the clock says. Pure.
+    /// Returns a message for each series whose run and skipped ticks between two scrapes of one process do not match the elapsed time.
     /// </summary>
-    /// <param name="first">The earlier scrape: what has no attempts there is not known to have been due since.</param>
-    /// <param name="last">The later one.</param>
-    /// <param name="elapsed">Between both.</param>
-    /// <param name="interval">Of the slots.</param>
-    /// <param name="paused">How long the machine stood still: by so much either scrape may have been late.</param>
+    /// <param name="first">The earlier scrape. Series that it does not contain are not checked.</param>
+    /// <param name="last">The later scrape.</param>
+    /// <param name="elapsed">The time between the scrapes.</param>
+    /// <param name="interval">The probe interval.</param>
+    /// <param name="paused">The total time for which the host stalled. Either scrape may have been delayed by this much.</param>
     public static IReadOnlyList<string> LostSlots(string first, string last, TimeSpan elapsed, TimeSpan interval, TimeSpan paused)
     {
         var (before, after) = (Slots(first), Slots(last));

@@ -4,8 +4,7 @@ using EtcdProbeExporter.Harness;
 namespace EtcdProbeExporter.Campaign.Episodes;
 
 /// <summary>
-/// The shipped rules and the shipped Alertmanager configuration, time running faster by the documented transformation
-/// (<see cref="ShortenedRules"/>), in a real Prometheus and a real Alertmanager.
+/// Runs a real Prometheus and Alertmanager with the shipped rules and configuration. <see cref="ShortenedRules"/> shortens their durations.
 /// </summary>
 internal sealed class Alerting : IAsyncDisposable
 {
@@ -13,13 +12,14 @@ internal sealed class Alerting : IAsyncDisposable
     private readonly List<IAsyncDisposable> _parts = [];
     private WebhookReceiver _receiver = null!;
 
-    /// <summary>Everything that ever paged.</summary>
+    /// <summary>The names of all alerts that were delivered as pages.</summary>
     public IReadOnlyList<string> Pages => _receiver.EverAt("pager");
 
     public IReadOnlyList<string> Tickets => _receiver.EverAt("tickets");
 
-    /// <param name="exporter">Its port.</param>
-    /// <param name="plan">Of the episode. Behind TLS a member's own metrics are not fetched.</param>
+    /// <summary>Starts both servers and waits until the watchdog alert is delivered.</summary>
+    /// <param name="exporter">The exporter's port.</param>
+    /// <param name="plan">The trial plan. The members' own metrics are not scraped if the cluster uses TLS.</param>
     public static async Task<Alerting> StartAsync(int exporter, EpisodePlan plan)
     {
         var alerting = new Alerting();

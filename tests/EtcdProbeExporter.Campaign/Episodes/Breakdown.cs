@@ -6,15 +6,17 @@ using EtcdProbeExporter.Campaign.Exporters;
 namespace EtcdProbeExporter.Campaign.Episodes;
 
 /// <summary>
-/// What an episode is worth that broke off. It says nothing where etcd or a tool failed, such as a cluster that did not start, and the
-/// exporter had no part in it; everything else counts as misjudged, a defect of the campaign too: nobody would look for it otherwise. Pure.
+/// Classifies a trial that ended with an exception. The trial is inconclusive only if etcd or a tool failed and the exporter did not, for
+/// example when the cluster did not start. Everything else counts as a misclassification, including bugs in this harness, which would
+/// otherwise go unnoticed.
 /// </summary>
-/// <param name="Void">Why it says nothing; null: it counts.</param>
-/// <param name="Misjudged">What went wrong with the exporter, or with the campaign.</param>
+/// <param name="Void">The reason that the trial is inconclusive, or null if it counts.</param>
+/// <param name="Misjudged">The failures of the exporter or the harness.</param>
 internal sealed record Breakdown(string? Void, IReadOnlyList<string> Misjudged)
 {
-    /// <param name="cause">What it broke off with.</param>
-    /// <param name="problems">Of the exporter until then, and its end if it ended by itself.</param>
+    /// <summary>Classifies the exception that aborted a trial.</summary>
+    /// <param name="cause">The exception.</param>
+    /// <param name="problems">The exporter's failures up to that point, including an unexpected exit.</param>
     public static Breakdown Of(Exception cause, IReadOnlyList<string> problems)
     {
         var what = cause.Message.Split('\n')[0];
@@ -24,7 +26,7 @@ internal sealed record Breakdown(string? Void, IReadOnlyList<string> Misjudged)
             : new Breakdown(null, [$"test harness: {cause.GetType().Name}: {what}"]);
     }
 
-    /// <summary>What the harness, its tools and requests to etcd throw.</summary>
+    /// <summary>Returns whether the exception is of a type that the harness, its tools or a request to etcd can throw.</summary>
     public static bool IsOfEtcdOrTools(Exception cause) => cause is InvalidOperationException and not ObjectDisposedException
         or TimeoutException or HttpRequestException or IOException or OperationCanceledException or EtcdRefusalException
         or SocketException or Win32Exception;

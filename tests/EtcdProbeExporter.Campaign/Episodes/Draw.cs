@@ -3,7 +3,7 @@ using EtcdProbeExporter.Campaign.Faults;
 
 namespace EtcdProbeExporter.Campaign.Episodes;
 
-/// <summary>Draws episodes from a seed. The same seed, number, faults and releases at hand make the same plan.</summary>
+/// <summary>Generates trial plans. The same seed, trial number, faults and available releases always produce the same plan.</summary>
 internal sealed class Draw(IReadOnlyList<Fault> faults, IReadOnlyList<string> releases, bool alerting)
 {
     private static readonly (string, string)[] Mixtures = [("3.4", "3.5"), ("3.5", "3.6"), ("3.6", "3.7")];
@@ -36,7 +36,8 @@ internal sealed class Draw(IReadOnlyList<Fault> faults, IReadOnlyList<string> re
         {
             Interval = interval,
             Timeout = timeout,
-            Together = random.Next(2) == 0 && chosen.Count > 1 && cluster.Members >= chosen.Count, // a member is made ill once at a time
+            // A member has at most one fault at a time.
+            Together = random.Next(2) == 0 && chosen.Count > 1 && cluster.Members >= chosen.Count,
             Alerting = alerts,
         };
     }
@@ -45,7 +46,7 @@ internal sealed class Draw(IReadOnlyList<Fault> faults, IReadOnlyList<string> re
         ? []
         : [.. faults.Where(f => !f.Alone && !chosen.Contains(f) && Securities([.. chosen, f]).Count > 0 && Fit([.. chosen, f]))];
 
-    // A relay stands before one member, and a discovered member would be probed past it.
+    // A relay fronts a single member, and member discovery would bypass it.
     private static bool Fit(List<Fault> chosen) => !(chosen.Exists(f => f.OnLoopback) && chosen.Exists(f => f.Namespaced || f.Discovers))
         && chosen.Count(f => f.OnLoopback) <= 1;
 
@@ -71,7 +72,7 @@ internal sealed class Draw(IReadOnlyList<Fault> faults, IReadOnlyList<string> re
         };
     }
 
-    // By a sequence of their own, so that the same seed and number go on making the same faults.
+    // Quirks use a separate random sequence, so that they do not change the faults that a seed and trial number produce.
     private static SiteHabits HabitsOf(ClusterPlan cluster, List<Fault> chosen, Random random)
     {
         var fitting = new Dictionary<SiteHabits, bool>
@@ -87,7 +88,7 @@ internal sealed class Draw(IReadOnlyList<Fault> faults, IReadOnlyList<string> re
             .Aggregate(SiteHabits.None, (all, habit) => all | habit.Key);
     }
 
-    // Plain as often as both others.
+    // Plain is listed twice, so that it is selected as often as the other two modes combined.
     public static IReadOnlyList<Security> Securities(IReadOnlyList<Fault> chosen) =>
     [
         .. new[] { Security.Plain, Security.Plain, Security.Tls, Security.Auth }.Where(

@@ -6,9 +6,12 @@ using EtcdProbeExporter.Harness;
 
 namespace EtcdProbeExporter.Campaign.Episodes;
 
-/// <summary>Runs one episode: all is well, it is broken, it is repaired, all is well again; then all that was seen is judged.</summary>
-/// <param name="plan">What is done.</param>
-/// <param name="origin">What the result says of the run that it belongs to.</param>
+/// <summary>
+/// Runs one trial. It waits for a healthy cluster, injects and repairs the faults, waits for recovery, and then checks everything that the
+/// exporter reported.
+/// </summary>
+/// <param name="plan">The trial plan.</param>
+/// <param name="origin">The details of the run, which are copied into the result.</param>
 internal sealed class Episode(EpisodePlan plan, Origin origin)
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(90);
@@ -40,7 +43,7 @@ internal sealed class Episode(EpisodePlan plan, Origin origin)
         }
         catch (Exception e)
         {
-            return judged ?? Broken(result, e, [], ""); // what had been judged stays so, whatever does not end well behind it
+            return judged ?? Broken(result, e, [], ""); // A cleanup failure does not discard a completed result.
         }
 
         return judged.Value;
@@ -120,7 +123,7 @@ internal sealed class Episode(EpisodePlan plan, Origin origin)
             await stage.CalmAsync("after all faults");
         }
 
-        await Task.Delay(plan.Bound + TimeSpan.FromSeconds(3)); // the last that is judged is that all is well
+        await Task.Delay(plan.Bound + TimeSpan.FromSeconds(3)); // Give the exporter time to report the recovery.
     }
 
     private static async Task RepairAsync(Stage stage, Repair repair, string what)
@@ -137,7 +140,7 @@ internal sealed class Episode(EpisodePlan plan, Origin origin)
                 catch (Exception e) when (e is InvalidOperationException or EtcdRefusalException or HttpRequestException)
                 {
                     stage.Ledger.Note($"repair failed: {e.Message}");
-                    return false; // an alarm cannot be disarmed while nobody leads
+                    return false; // For example, an alarm cannot be disarmed without a leader.
                 }
             },
             Patience,

@@ -1,6 +1,6 @@
 namespace EtcdProbeExporter.Campaign.Episodes;
 
-/// <summary>One line of the results: what was tried, and how the exporter judged it. Written as JSON.</summary>
+/// <summary>The result of one trial. It is stored as one line of JSON.</summary>
 internal sealed record EpisodeResult
 {
     public required int Seed { get; init; }
@@ -25,60 +25,60 @@ internal sealed record EpisodeResult
 
     public DateTimeOffset Began { get; init; }
 
-    /// <summary>The newest commit that changed the exporter.</summary>
+    /// <summary>The latest commit that changed the exporter.</summary>
     public string Revision { get; init; } = "";
 
-    /// <summary>Releases that the draw chose from: with others the same seed draws other episodes.</summary>
+    /// <summary>The etcd releases that were installed. With other releases, the same seed produces different trials.</summary>
     public IReadOnlyList<string> AtHand { get; init; } = [];
 
-    /// <summary>Further arguments of the run that the draw depends on.</summary>
+    /// <summary>The other command-line arguments that affect trial generation.</summary>
     public string Arguments { get; init; } = "";
 
     public double Seconds { get; init; }
 
-    /// <summary>An episode of an earlier run that was done again: it stands beside that one, and counts for nothing else.</summary>
+    /// <summary>Whether the trial was run alone with --trial. Replays do not count toward the published figures.</summary>
     public bool IsReplay { get; init; }
 
-    /// <summary>Faults that could not be done, with the reason: no fault of the exporter's.</summary>
+    /// <summary>The faults that could not be injected, with the reasons. They do not count against the exporter.</summary>
     public IReadOnlyList<string> NotApplied { get; init; } = [];
 
-    /// <summary>Why the whole episode says nothing, such as a cluster that did not start; null: it counts.</summary>
+    /// <summary>The reason that the trial is inconclusive, such as a cluster that did not start, or null if it counts.</summary>
     public string? Void { get; init; }
 
     public IReadOnlyList<string> Misjudged { get; init; } = [];
 
-    /// <summary>Scrapes: truth, state, count.</summary>
+    /// <summary>The number of scrapes by ground truth and reported state.</summary>
     public IReadOnlyList<MatrixCell> Matrix { get; init; } = [];
 
     public IReadOnlyList<Detection> Detections { get; init; } = [];
 
-    /// <summary>Scrapes that could be held against each kind of fact of the cluster.</summary>
+    /// <summary>The number of scrapes that were compared with the ground truth, by cluster fact.</summary>
     public IReadOnlyDictionary<string, int> Compared { get; init; } = new Dictionary<string, int>();
 
-    /// <summary>What arrived at each receiver, where there was alerting.</summary>
+    /// <summary>The pages that were delivered, if the trial used alerting.</summary>
     public IReadOnlyList<string> Pages { get; init; } = [];
 
     public IReadOnlyList<string> Tickets { get; init; } = [];
 
-    /// <summary>How many pages and tickets had to come: so many could have been missed.</summary>
+    /// <summary>The number of pages that had to be delivered.</summary>
     public int DemandedPages { get; init; }
 
     public int DemandedTickets { get; init; }
 
-    /// <summary>What the exporter reported as incidents.</summary>
+    /// <summary>The number of incidents that the exporter reported.</summary>
     public int Incidents { get; init; }
 
-    /// <summary>Those of which the cause was a member that something was done to.</summary>
+    /// <summary>The number of incidents that blamed a member with an injected fault.</summary>
     public int IncidentsOfTheInjured { get; init; }
 
-    /// <summary>What the machine lost while others used it.</summary>
+    /// <summary>The total time for which the host stalled.</summary>
     public double LagSeconds { get; init; }
 }
 
-/// <summary>What all episodes of one run have in common; see <see cref="EpisodeResult"/>.</summary>
+/// <summary>The details that all trials of a run share. See <see cref="EpisodeResult"/>.</summary>
 internal sealed record Origin(string Revision, IReadOnlyList<string> Releases, string Arguments);
 
 internal sealed record MatrixCell(string Truth, string State, int Scrapes);
 
-/// <summary>How long a fault took to be seen; null: it was not.</summary>
+/// <summary>The time that a fault took to be detected. <c>Seconds</c> is null if it was never detected.</summary>
 internal sealed record Detection(string Fault, double? Seconds, double BoundSeconds);

@@ -4,11 +4,12 @@ using EtcdProbeExporter.Campaign.Client;
 
 namespace EtcdProbeExporter.Campaign.Episodes;
 
-/// <summary>What shows how an episode went, for people who look for the reason.</summary>
+/// <summary>Formats the events and log output of a trial for investigating its result.</summary>
 internal static class EvidenceText
 {
-    /// <param name="stage">Of the episode, when it is over.</param>
-    /// <param name="first">Sections that come first.</param>
+    /// <summary>Returns the contents of the evidence file.</summary>
+    /// <param name="stage">The fixture of the finished trial.</param>
+    /// <param name="first">Sections to put before the standard ones.</param>
     public static string Of(Stage stage, params IEnumerable<(string Name, IEnumerable<string> Lines)> first)
     {
         var text = new StringBuilder();

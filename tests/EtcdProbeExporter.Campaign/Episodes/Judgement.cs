@@ -4,10 +4,10 @@ using EtcdProbeExporter.Campaign.Truth;
 
 namespace EtcdProbeExporter.Campaign.Episodes;
 
-/// <summary>Holds what was seen in one episode against the truth, and gathers the evidence.</summary>
+/// <summary>Runs all checkers on a finished trial and builds its result and evidence.</summary>
 internal sealed class Judgement(EpisodePlan plan, Stage stage, Alerting? alerting)
 {
-    /// <summary>The machine stood still for so long that etcd counts slow commits.</summary>
+    /// <summary>The total host lag above which etcd may record slow commits.</summary>
     private static readonly TimeSpan Busy = TimeSpan.FromSeconds(0.5);
 
     private static readonly string[] ClockFaults = ["clock stepped"];
@@ -28,7 +28,8 @@ internal sealed class Judgement(EpisodePlan plan, Stage stage, Alerting? alertin
             wrong.AddRange(new StateJudge(other).Judge().Concat(new ClusterJudge(other).Judge()).Select(m => "second exporter: " + m));
         }
 
-        if (!plan.Faults.Any(f => ClockFaults.Contains(f.Fault.Name))) // else nobody knows when it dated them
+        // Incident timestamps are unreliable after a clock step.
+        if (!plan.Faults.Any(f => ClockFaults.Contains(f.Fault.Name)))
         {
             wrong.AddRange(IncidentJudge.Judge(judged, incidents));
         }

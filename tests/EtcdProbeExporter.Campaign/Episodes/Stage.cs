@@ -9,7 +9,7 @@ using EtcdProbeExporter.Harness;
 
 namespace EtcdProbeExporter.Campaign.Episodes;
 
-/// <summary>Sets up what an episode needs: the cluster, the independent client, the exporter.</summary>
+/// <summary>Starts and owns the cluster, the independent client and the exporter of one trial.</summary>
 internal sealed partial class Stage : IAsyncDisposable
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(90);
@@ -42,7 +42,7 @@ internal sealed partial class Stage : IAsyncDisposable
 
     public Scene Scene { get; }
 
-    /// <summary>Faults that could not be done, with the reason.</summary>
+    /// <summary>The faults that could not be injected, with the reasons.</summary>
     public IReadOnlyList<string> NotApplied => _notApplied;
 
     public static async Task<Stage> SetAsync(EpisodePlan plan)
@@ -60,7 +60,7 @@ internal sealed partial class Stage : IAsyncDisposable
         }
     }
 
-    /// <summary>By the word of the independent client alone.</summary>
+    /// <summary>Waits until the independent client sees a healthy cluster. The exporter is not consulted.</summary>
     public async Task CalmAsync(string when)
     {
         await Condition.EventuallyAsync(
@@ -71,7 +71,8 @@ internal sealed partial class Stage : IAsyncDisposable
     }
 
     /// <summary>
-    /// A fault in the middle of the start would be a different fault. Where it takes longer than this, it is judged as it is.
+    /// Waits until the exporter reports all endpoints as healthy, because a fault during startup is a different scenario. The trial
+    /// proceeds anyway after two detection deadlines.
     /// </summary>
     public async Task WarmAsync()
     {
@@ -82,7 +83,8 @@ internal sealed partial class Stage : IAsyncDisposable
             await Task.Delay(100);
         }
 
-        // Where slots are further apart a cluster that has been quiet for a while is judged less often: that is when faults usually come.
+        // With a long interval, the exporter evaluates a quiet cluster less often. Wait for that state, because real faults usually occur
+        // in it.
         await Task.Delay(TimeSpan.FromSeconds(_plan.Interval > TimeSpan.FromSeconds(1) ? 12 : 2));
     }
 
@@ -96,7 +98,7 @@ internal sealed partial class Stage : IAsyncDisposable
         }
         catch (Exception e) when (Breakdown.IsOfEtcdOrTools(e))
         {
-            // etcd refuses some orders while it elects
+            // etcd rejects some commands during an election.
             _notApplied.Add($"{fault.Fault.Name}: {FolderOfATool().Replace(e.Message.Split('\n')[0], "")}");
             Ledger.Note($"{fault.Fault.Name} was not applied: {e.Message}");
             return () => Task.CompletedTask;
@@ -149,7 +151,7 @@ internal sealed partial class Stage : IAsyncDisposable
         };
         Scene.StartExporterAsync = () =>
         {
-            var port = Ports.Next(); // also after a restart: Prometheus scrapes it there
+            var port = Ports.Next(); // The port stays the same across restarts, because Prometheus scrapes it.
             return WatchedExporter.StartAsync(
                 () => ExporterProcess.StartAsync(["--config.file", _configuration.Path], Scene.Environment, Scene.Hosts, port), Clock);
         };
@@ -167,7 +169,7 @@ internal sealed partial class Stage : IAsyncDisposable
                     $"interval: {_plan.Interval.TotalMilliseconds}ms, timeout: {_plan.Timeout.TotalMilliseconds}ms")));
         return $$"""
             clusters:
-              - name: campaign
+              - name: trial
                 endpoints: [{{string.Join(", ", endpoints)}}]
                 discover: {{(_plan.Discovers ? "true" : "false")}}
                 probe: { {{probe}} }
@@ -177,7 +179,7 @@ internal sealed partial class Stage : IAsyncDisposable
             """;
     }
 
-    /// <summary>Where a tool lies is no part of a result: others have it elsewhere.</summary>
+    /// <summary>Matches the directory of an etcd binary, which is machine-specific and is removed from results.</summary>
     [GeneratedRegex(@"/\S*/(?=etcd)")]
     private static partial Regex FolderOfATool();
 }

@@ -1,7 +1,4 @@
 namespace EtcdProbeExporter.Campaign.Exporters;
 
-/// <summary>
-/// The exporter did not start, did not end when it was told to, or does not answer. Whatever else went wrong in the episode, this is no
-/// reason to leave it out of the count.
-/// </summary>
+/// <summary>Thrown when the exporter fails to start, stop or respond. The trial counts as failed, whatever else went wrong in it.</summary>
 internal sealed class ExporterFailureException(string message, Exception inner) : Exception(message, inner);

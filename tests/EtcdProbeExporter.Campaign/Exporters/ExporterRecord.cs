@@ -1,14 +1,14 @@
 namespace EtcdProbeExporter.Campaign.Exporters;
 
-/// <summary>All that one exporter said in an episode.</summary>
+/// <summary>Everything that one exporter reported during a trial.</summary>
 internal sealed record ExporterRecord
 {
-    /// <summary>When its first process was ready.</summary>
+    /// <summary>The time at which the first exporter process became ready.</summary>
     public TimeSpan Started { get; init; }
 
     public required IReadOnlyList<Look> Looks { get; init; }
 
-    /// <summary>When it did not run, or was stopped by the injector.</summary>
+    /// <summary>The periods in which the exporter was restarting or paused.</summary>
     public IReadOnlyList<(TimeSpan From, TimeSpan To)> Absences { get; init; } = [];
 
     public string Log { get; init; } = "";

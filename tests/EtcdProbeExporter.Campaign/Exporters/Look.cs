@@ -1,27 +1,28 @@
 namespace EtcdProbeExporter.Campaign.Exporters;
 
-/// <summary>What one scrape said of the cluster.</summary>
-/// <param name="Sent">When it was asked for.</param>
-/// <param name="Received">When it had been answered.</param>
+/// <summary>The values in one scrape that are compared with the ground truth.</summary>
+/// <param name="Sent">The time at which the request was sent.</param>
+/// <param name="Received">The time at which the response was received.</param>
 internal sealed record Look(TimeSpan Sent, TimeSpan Received)
 {
-    /// <summary>State per endpoint; several of one endpoint, or none, are told as such.</summary>
+    /// <summary>The state of each endpoint. If an endpoint has several active states, they are joined with "+".</summary>
     public required IReadOnlyDictionary<string, string> States { get; init; }
 
     public required IReadOnlyList<string> Verdicts { get; init; }
 
-    /// <summary>Violations per kind, those above 0.</summary>
+    /// <summary>The nonzero consistency violation counts, by kind.</summary>
     public required IReadOnlyDictionary<string, double> Violations { get; init; }
 
-    /// <summary>Internal errors per place, those above 0.</summary>
+    /// <summary>The nonzero internal error counts, by component.</summary>
     public required IReadOnlyDictionary<string, double> InternalErrors { get; init; }
 
     /// <summary>
-    /// What is told beside states: of leases, large values, watches and peers' certificates with the endpoint, of backups and the disk.
+    /// Problems other than endpoint states. Lease, large value, watch and peer certificate problems include the endpoint. Backup and disk
+    /// problems do not.
     /// </summary>
     public IReadOnlySet<string> Troubles { get; init; } = new HashSet<string>();
 
-    /// <summary>Hexadecimal; null while no leader is named.</summary>
+    /// <summary>The leader's ID in hexadecimal, or null if the exporter reports no leader.</summary>
     public string? LeaderId { get; init; }
 
     public string? LeaderEndpoint { get; init; }
@@ -36,6 +37,6 @@ internal sealed record Look(TimeSpan Sent, TimeSpan Received)
 
     public double? Voters { get; init; }
 
-    /// <summary>member, proxy, gateway or compatible, of each endpoint.</summary>
+    /// <summary>The kind of each endpoint: member, proxy, gateway or compatible.</summary>
     public required IReadOnlyDictionary<string, string> Kinds { get; init; }
 }

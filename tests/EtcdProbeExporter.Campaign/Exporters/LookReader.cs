@@ -4,8 +4,8 @@ using EtcdProbeExporter.Campaign.Truth;
 namespace EtcdProbeExporter.Campaign.Exporters;
 
 /// <summary>
-/// Takes from an exposition what is judged. It reads five times a second: a strict reader of everything (tests have one) would take more of
-/// two cores than the clusters.
+/// Extracts the checked values from a scrape. It runs five times per second, and the strict parser used by the tests would take more CPU
+/// than the clusters do.
 /// </summary>
 internal static class LookReader
 {
@@ -13,17 +13,19 @@ internal static class LookReader
     public const string DiskHangs = "disk_hangs";
     public const string PeerCertificateEnds = "peer_certificate_ends";
 
-    /// <summary>A write that takes this long counts as one that hangs.</summary>
+    /// <summary>The duration after which a disk probe write counts as hung.</summary>
     public static readonly TimeSpan DiskHangsAfter = TimeSpan.FromSeconds(5);
 
     private const string Prefix = "etcd_probe_";
 
-    private const double LongAgo = 1_200_000_000; // 2008: a backup of a campaign is new, or was made to look older than that
+    // A Unix time in 2008. A backup in a trial is either new or backdated to before this.
+    private const double LongAgo = 1_200_000_000;
 
-    /// <param name="text">What was answered.</param>
-    /// <param name="clock">Of the episode.</param>
-    /// <param name="sent">When it was asked for.</param>
-    /// <param name="received">When it had been answered.</param>
+    /// <summary>Parses a /metrics response.</summary>
+    /// <param name="text">The response body.</param>
+    /// <param name="clock">The trial's clock.</param>
+    /// <param name="sent">The time at which the request was sent.</param>
+    /// <param name="received">The time at which the response was received.</param>
     public static Look Read(string text, EpisodeClock clock, TimeSpan sent, TimeSpan received)
     {
         var soon = (clock.Began + received).AddDays(1).ToUnixTimeSeconds();
@@ -115,7 +117,7 @@ internal static class LookReader
     private static double Value(ReadOnlySpan<char> line) =>
         double.TryParse(line[(line.LastIndexOf(' ') + 1)..], CultureInfo.InvariantCulture, out var value) ? value : double.NaN;
 
-    // No value of a label that is read here has anything to escape.
+    // None of the label values read here contain escape sequences.
     private static string Label(ReadOnlySpan<char> line, string name)
     {
         var from = line.IndexOf($"{name}=\"", StringComparison.Ordinal);

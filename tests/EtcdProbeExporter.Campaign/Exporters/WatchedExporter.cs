@@ -4,7 +4,7 @@ using EtcdProbeExporter.Harness;
 
 namespace EtcdProbeExporter.Campaign.Exporters;
 
-/// <summary>An exporter that is scraped five times a second, and may be restarted or stopped for a while.</summary>
+/// <summary>An exporter process that is scraped five times per second and can be restarted or paused.</summary>
 internal sealed class WatchedExporter : IAsyncDisposable
 {
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(200);
@@ -28,10 +28,10 @@ internal sealed class WatchedExporter : IAsyncDisposable
         Started = clock.Now;
     }
 
-    /// <summary>When its first process was ready.</summary>
+    /// <summary>The time at which the first process became ready.</summary>
     public TimeSpan Started { get; }
 
-    /// <summary>What there is to judge, when its watch has ended.</summary>
+    /// <summary>The recorded scrapes and log output. Read this only after scraping has stopped.</summary>
     public ExporterRecord Record => new() { Started = Started, Looks = _looks, Absences = _absences, Log = Log };
 
     public ExporterProcess Process => _process;
@@ -47,7 +47,7 @@ internal sealed class WatchedExporter : IAsyncDisposable
         }
     }
 
-    /// <summary>Scrapes that failed while it had to answer, and an end by itself.</summary>
+    /// <summary>Failures of the exporter itself, such as failed scrapes and an unexpected exit.</summary>
     public IReadOnlyList<string> Problems
     {
         get
@@ -59,7 +59,7 @@ internal sealed class WatchedExporter : IAsyncDisposable
         }
     }
 
-    /// <summary>What the running process was scraped first, and when: from then on its counters are held against the clock.</summary>
+    /// <summary>The first scrape of the current process, or null if there is none yet. It is the baseline for checking counters.</summary>
     public FirstScrape? First => _first;
 
     public string Log => string.Join('\n', _logs.Append(_process.Log));
@@ -71,7 +71,7 @@ internal sealed class WatchedExporter : IAsyncDisposable
         return exporter;
     }
 
-    /// <summary>SIGTERM, and a new process with the same configuration.</summary>
+    /// <summary>Sends SIGTERM and starts a new process with the same configuration.</summary>
     public async Task RestartAsync()
     {
         using var absence = new Absence(this);
@@ -85,11 +85,11 @@ internal sealed class WatchedExporter : IAsyncDisposable
         _gone = true;
         await _process.DisposeAsync();
         _process = await BeginAsync(_start);
-        (_gone, _first) = (false, null); // nothing is scraped before the absence is over
+        (_gone, _first) = (false, null); // Scraping is suspended until the downtime scope ends.
     }
 
-    /// <summary>What it answers to a request.</summary>
-    /// <exception cref="ExporterFailureException">It does not, or with an error.</exception>
+    /// <summary>Sends a GET request to the exporter and returns the response body.</summary>
+    /// <exception cref="ExporterFailureException">The request failed or returned an error status.</exception>
     public async Task<string> AskAsync(string path)
     {
         try
@@ -104,7 +104,7 @@ internal sealed class WatchedExporter : IAsyncDisposable
         }
     }
 
-    /// <summary>SIGSTOP for a while.</summary>
+    /// <summary>Suspends the process with SIGSTOP for the given time.</summary>
     public async Task PauseAsync(TimeSpan time)
     {
         using var absence = new Absence(this);
@@ -113,7 +113,7 @@ internal sealed class WatchedExporter : IAsyncDisposable
         await _process.SignalAsync("CONT");
     }
 
-    /// <summary>Ends the scraping; the process goes on until it is disposed.</summary>
+    /// <summary>Stops scraping. The process keeps running until this object is disposed.</summary>
     public async Task EndWatchAsync()
     {
         await _stop.CancelAsync();
@@ -176,7 +176,7 @@ internal sealed class WatchedExporter : IAsyncDisposable
         }
         catch (OperationCanceledException)
         {
-            // the episode is over
+            // The trial has ended.
         }
     }
 
@@ -201,7 +201,7 @@ internal sealed class WatchedExporter : IAsyncDisposable
         }
         catch (Exception e) when (e is HttpRequestException or OperationCanceledException or ObjectDisposedException)
         {
-            // it was stopped or restarted meanwhile
+            // The exporter was paused or restarted during the scrape.
         }
     }
 
@@ -224,5 +224,5 @@ internal sealed class WatchedExporter : IAsyncDisposable
     }
 }
 
-/// <summary>What a process was scraped first, and when that was asked for.</summary>
+/// <summary>The first scrape of a process, and the time at which it was requested.</summary>
 internal sealed record FirstScrape(string Text, TimeSpan At);

@@ -2,62 +2,62 @@ using EtcdProbeExporter.Harness;
 
 namespace EtcdProbeExporter.Campaign.Faults;
 
-/// <summary>Where something is wrong: what somebody would have to put right.</summary>
+/// <summary>The component that an operator would have to fix to remove a fault.</summary>
 internal enum Place
 {
-    /// <summary>The process itself, which ended or stands still: a new one is well.</summary>
+    /// <summary>The process has exited or is frozen. Starting a new process fixes it.</summary>
     Process,
 
-    /// <summary>The disk of its node: a new process meets it as well.</summary>
+    /// <summary>The node's disk. A new process is affected too.</summary>
     Disk,
 
-    /// <summary>The log's reader: a new process has a new one.</summary>
+    /// <summary>The reader of the member's log output. A new process gets a new reader.</summary>
     LogReader,
 
-    /// <summary>Between the member and the other members.</summary>
+    /// <summary>The network between the member and its peers.</summary>
     PeerWay,
 
-    /// <summary>Between the member and its clients.</summary>
+    /// <summary>The network between the member and its clients.</summary>
     ClientWay,
 
-    /// <summary>A name that leads to the wrong address.</summary>
+    /// <summary>A DNS name that resolves to the wrong address.</summary>
     Name,
 
-    /// <summary>What the member shows clients.</summary>
+    /// <summary>The member's server certificate.</summary>
     Certificate,
 
-    /// <summary>What members show each other.</summary>
+    /// <summary>The members' peer certificates.</summary>
     PeerCertificate,
 
-    /// <summary>What the exporter shows members.</summary>
+    /// <summary>The exporter's client certificate.</summary>
     ClientCertificate,
 
-    /// <summary>What the exporter is configured with.</summary>
+    /// <summary>The exporter's configuration.</summary>
     Configuration,
 
-    /// <summary>What the exporter logs in with.</summary>
+    /// <summary>The exporter's user name and password.</summary>
     Credentials,
 
-    /// <summary>Nothing is: somebody does something to the member that takes its time.</summary>
+    /// <summary>Nothing is broken. A long-running maintenance operation is in progress on the member.</summary>
     Work,
 }
 
-/// <summary>What a fault left wrong, for those who put right just that.</summary>
-/// <param name="Place">Where.</param>
-/// <param name="Member">Whose it is; null: of the cluster, or of the exporter.</param>
-/// <param name="BeginAsync">Brings it about, for the process that runs now.</param>
-/// <param name="EndAsync">Takes it away.</param>
+/// <summary>A condition that a fault leaves behind until it is fixed. The remediation test matches steps against these.</summary>
+/// <param name="Place">The affected component.</param>
+/// <param name="Member">The affected member, or null if the condition affects the cluster or the exporter.</param>
+/// <param name="BeginAsync">Applies the condition to the currently running process.</param>
+/// <param name="EndAsync">Removes the condition.</param>
 internal sealed record Ailment(Place Place, EtcdMember? Member, Func<Task> BeginAsync, Func<Task> EndAsync)
 {
-    /// <summary>When it was over, by the clock of the episode; null: it is not.</summary>
+    /// <summary>The trial time at which the condition ended, or null if it is still active.</summary>
     public TimeSpan? Ended { get; set; }
 
-    /// <summary>What it does is certain; else it may be so weak that nobody notices, such as a disk that is a little slow.</summary>
+    /// <summary>Whether the condition is certain to have an effect. A slightly slow disk, for example, may go unnoticed.</summary>
     public bool IsCertain { get; init; } = true;
 
-    /// <summary>Whether its member surely has no voice in a quorum meanwhile.</summary>
+    /// <summary>Whether the condition is certain to keep its member from participating in quorum.</summary>
     public bool Mutes => IsCertain && Place is (Place.Process or Place.Disk or Place.PeerWay);
 
-    /// <summary>Whether it must be gone for all to be well, whatever clients meet.</summary>
+    /// <summary>Whether the condition must be removed for the cluster to count as recovered, even if clients see no errors.</summary>
     public bool MustGo => IsCertain && Place is not (Place.Work or Place.LogReader);
 }

@@ -2,7 +2,7 @@ using EtcdProbeExporter.Harness;
 
 namespace EtcdProbeExporter.Campaign.Faults;
 
-/// <summary>All faults, and which of them can be done on this machine.</summary>
+/// <summary>Lists all faults and checks their prerequisites.</summary>
 internal static class Catalogue
 {
     public static IReadOnlyList<Fault> All { get; } =
@@ -11,7 +11,7 @@ internal static class Catalogue
         .. CredentialFaults.All, .. ExporterFaults.All,
     ];
 
-    /// <summary>Why a fault cannot be done here, or null.</summary>
+    /// <summary>Returns the reason that a fault cannot be injected on this machine, or null if it can.</summary>
     public static string? Obstacle(Fault fault)
     {
         var missing = fault.Tools.Where(t => Tools.Find(t) is null && !File.Exists(t))

@@ -4,7 +4,7 @@ using EtcdProbeExporter.Campaign.Truth;
 
 namespace EtcdProbeExporter.Campaign.Faults;
 
-/// <summary>Certificates and passwords that change, and logins that are demanded where none was.</summary>
+/// <summary>Faults that rotate certificates and passwords, or enable authentication.</summary>
 internal static class CredentialFaults
 {
     public static IReadOnlyList<Fault> All { get; } =
@@ -29,7 +29,7 @@ internal static class CredentialFaults
         {
             Securities = [Security.Auth],
             Momentary = true,
-            // etcd knows the new one some seconds before the exporter does
+            // etcd has the new password a few seconds before the exporter does.
             Alerts = new Alerts([], ["EtcdClusterWritesFailing", "EtcdClusterReadsFailing", "EtcdWriteErrorBudgetBurn"], []),
         },
         new("auth enabled", 2, EnableAsync)
@@ -42,11 +42,11 @@ internal static class CredentialFaults
         },
     ];
 
-    // So they were from the start; the exporter looks some seconds after it knows the members.
+    // The certificates are short-lived from the start. The exporter checks them a few seconds after it identifies the members.
     private static async Task<Repair> PeersEndAsync(Scene scene)
     {
         var endpoints = scene.Cluster.Members.Select(m => $"{LookReader.PeerCertificateEnds} {scene.EndpointOf(m)}");
-        if (scene.Cluster.PeerCertificatesEnd) // who was told before may have renewed them
+        if (scene.Cluster.PeerCertificatesEnd) // The automated operator may already have renewed them.
         {
             scene.Leave(new Ailment(Place.PeerCertificate, null, () => Task.CompletedTask, scene.Cluster.RenewPeerCertificatesAsync));
         }
@@ -54,7 +54,7 @@ internal static class CredentialFaults
         return await scene.TroubleAsync(TimeSpan.FromSeconds(10) + (3 * scene.Bound), [.. endpoints]);
     }
 
-    // A member that is restarted afterwards makes sure that the new pair is used.
+    // Restarts a member after the rotation to force a handshake with the new certificate.
     private static async Task<Repair> CertificateAsync(Scene scene, Action rotate)
     {
         rotate();
@@ -85,7 +85,7 @@ internal static class CredentialFaults
 
     private static async Task<Repair> EnableAsync(Scene scene)
     {
-        // Either the cluster demands none again, or the exporter is given one.
+        // The fault ends when authentication is disabled again or the exporter is given credentials.
         scene.Leave(new Ailment(Place.Credentials, null, () => Task.CompletedTask, scene.ConfigureExporterAsync));
         var finish = await scene.Ledger.HoldAsync(
             [.. scene.Cluster.Members.Select(m => scene.On(m, States.Refused))],

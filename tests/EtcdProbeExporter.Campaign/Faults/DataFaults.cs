@@ -8,7 +8,7 @@ using EtcdProbeExporter.Harness;
 
 namespace EtcdProbeExporter.Campaign.Faults;
 
-/// <summary>What clients and operators do to the data: too much of it, all of it at once, wrong bytes.</summary>
+/// <summary>Faults that involve the stored data, such as an exceeded quota, heavy load, maintenance and corruption.</summary>
 internal static class DataFaults
 {
     private static readonly string[] Large = ["--max-txn-ops=10000", "--max-request-bytes=10485760"];
@@ -17,7 +17,7 @@ internal static class DataFaults
         ["EtcdDatabaseFillingUp", "EtcdClusterWritesFailing", "EtcdWriteErrorBudgetBurn", "EtcdWriteLatencyBudgetBurn",
             "EtcdEndpointWriteStalled"];
 
-    // Writes that take long, or wait for what is applied before them; never a member that is gone, and no verdict on the cluster.
+    // Heavy load may slow or stall writes. It must never page for a member that is down or for split brain.
     private static readonly Alerts OfLoad =
         new([], ["EtcdWriteLatencyBudgetBurn", "EtcdEndpointWriteStalled", "EtcdBackendCommitSlow", "EtcdWalFsyncSlow"], []);
 
@@ -50,7 +50,7 @@ internal static class DataFaults
             Long = true,
             Alerts = new Alerts(["EtcdConsistencyViolation"], [], []),
         },
-        // Before 3.6 only etcd's own metrics tell the quota, and behind TLS they are not fetched here.
+        // Before 3.6 the quota is available only from etcd's metrics, which these trials do not fetch over TLS.
         new("database growth without compaction", 2, GrowAsync)
         {
             Arguments = ["--quota-backend-bytes=2147483648"],
@@ -70,7 +70,7 @@ internal static class DataFaults
             Securities = [Security.Plain],
             Alerts = OfLoad with { Tickets = ["EtcdLeaseFailing"] },
         },
-        // Its ticket comes after a quarter of an hour: longer than an episode, also where rules run faster.
+        // The ticket takes 15 minutes, which is longer than a trial even with the shortened rules.
         new("stale backup", 2, _ => Task.FromResult<Repair>(() => Task.CompletedTask)) { PrepareAsync = BackUpLongAgoAsync },
         new("compaction", 2, CompactAsync) { Momentary = true },
         new("defragmentation", 2, DefragAsync) { Momentary = true },
@@ -97,7 +97,7 @@ internal static class DataFaults
         new("many clients", 2, LoadAsync) { Heavy = true, EndsByItself = true, Alerts = OfLoad },
     ];
 
-    // Always the same key: it is the history that fills it, and a compaction helps.
+    // Overwrites a single key, so that the history fills the quota and compaction frees the space.
     private static async Task<Repair> FillAsync(Scene scene)
     {
         using var gateway = Gateway(scene, scene.Cluster.Members.First(scene.IsWell));
@@ -180,7 +180,7 @@ internal static class DataFaults
         return () => finish();
     }
 
-    // As etcd-under-faults §5: data pages have no checksum, and the log is left alone.
+    // Edits the backend file directly, which works because its data pages have no checksum. The WAL is not modified.
     private static async Task<Repair> CorruptAsync(Scene scene)
     {
         var member = scene.Take();
@@ -191,7 +191,7 @@ internal static class DataFaults
         var value = $"value-{scene.Random.Next()}-to-be-corrupted";
         await scene.Cluster.EtcdctlAsync(["put", "/corrupt", value]);
         await CompactNowAsync(scene);
-        await Task.Delay(TimeSpan.FromSeconds(1)); // the backend commits ten times a second
+        await Task.Delay(TimeSpan.FromSeconds(1)); // The backend commits ten times per second.
         var repair = await scene.HoldAsync(
             member,
             scene.On(member, [.. States.Dead, .. States.NoLeader]) with { Demanded = false, Part = Part.Either },
@@ -205,7 +205,7 @@ internal static class DataFaults
                 return ProcessFaults.StartAsync(member);
             });
         await repair();
-        await Condition.EventuallyAsync( // hashes are compared once a minute
+        await Condition.EventuallyAsync( // Hashes are compared once a minute.
             () =>
                 Task.FromResult(
                     scene.Exporter.Newest?.Violations.ContainsKey("hash_mismatch") == true
@@ -231,8 +231,8 @@ internal static class DataFaults
         File.WriteAllBytes(file, bytes);
     }
 
-    // As etcd issue 12105: a thousand are taken away a second, so that one that ends behind them stays for minutes. All of these end
-    // shortly before the exporter's own, which it takes when this minute is over.
+    // Reproduces etcd issue 12105. etcd revokes 1,000 leases per second, so a lease that expires behind a backlog survives for minutes.
+    // These leases expire shortly before the exporter's lease, which is granted after this one-minute setup.
     private static async Task LeasesAsync(Scene scene)
     {
         const int Most = 150_000;
@@ -249,7 +249,7 @@ internal static class DataFaults
         await Task.Delay(begin + longest - scene.Clock.Now is var left && left > TimeSpan.Zero ? left : TimeSpan.Zero);
     }
 
-    // One lease is left alone after the exporter's start.
+    // The exporter lets one lease expire after it starts.
     private static async Task<Repair> EndLateAsync(Scene scene)
     {
         var endpoints = scene.Cluster.Members.Select(m => $"never_ends {scene.EndpointOf(m)}");
@@ -271,7 +271,7 @@ internal static class DataFaults
         return () => Task.CompletedTask;
     }
 
-    /// <summary>Of all that is not the newest, by way of a member that is well.</summary>
+    /// <summary>Compacts up to the current revision through a healthy member.</summary>
     public static async Task CompactNowAsync(Scene scene)
     {
         var member = scene.Cluster.Members.FirstOrDefault(scene.IsWell);
@@ -284,7 +284,7 @@ internal static class DataFaults
         }
         catch (InvalidOperationException e) when (e.Message.Contains("has been compacted", StringComparison.Ordinal))
         {
-            // A repair is tried again, and under an alarm nothing was written since.
+            // The repair is being retried, and the alarm has blocked all writes since the last compaction.
         }
     }
 
@@ -296,13 +296,13 @@ internal static class DataFaults
         return () => Task.CompletedTask;
     }
 
-    // A defragmentation ends with a rename, and holds the database until that is done: a hanging rename stands for gigabytes.
+    // Defragmentation locks the database until its final rename completes. Delaying the rename simulates a database of several gigabytes.
     private static async Task<Repair> DefragLongAsync(Scene scene)
     {
         var member = scene.Take();
         if (scene.Client.LeaderEndpoint() == scene.EndpointOf(member))
         {
-            scene.Ledger.MayPage.Add("EtcdLeaseFailing"); // it goes on leading, and renews nobody's leases meanwhile
+            scene.Ledger.MayPage.Add("EtcdLeaseFailing"); // The member remains the leader but renews no leases.
         }
 
         IAsyncDisposable? trace = null;
@@ -331,7 +331,7 @@ internal static class DataFaults
         }
         catch (InvalidOperationException e) when (e.Message.Contains("timed out", StringComparison.Ordinal))
         {
-            // etcd waits seven seconds for what takes longer, and does it all the same
+            // etcd times out after 7 s but still applies the delete.
         }
 
         return () => Task.CompletedTask;
@@ -349,7 +349,7 @@ internal static class DataFaults
         }
     }
 
-    // Own connections, as many as clients: what the independent client meets beside them is what the exporter meets.
+    // Each load client has its own connection, so the independent client sees the same conditions as the exporter.
     private static Task<Repair> LoadAsync(Scene scene)
     {
         var stop = new CancellationTokenSource();
@@ -366,7 +366,7 @@ internal static class DataFaults
                 }
                 catch (Exception e) when (e is EtcdRefusalException or HttpRequestException or OperationCanceledException)
                 {
-                    await Task.Delay(50); // overloaded, or over
+                    await Task.Delay(50); // The member is overloaded, or the fault has ended.
                 }
             }
         })).ToList();

@@ -3,7 +3,7 @@ using EtcdProbeExporter.Harness;
 
 namespace EtcdProbeExporter.Campaign.Faults;
 
-/// <summary>fdatasync that takes its time, or for ever, in the log, the database or both.</summary>
+/// <summary>Faults that delay or block fdatasync for the WAL, the backend or both.</summary>
 internal static class DiskFaults
 {
     private static readonly TimeSpan Forever = TimeSpan.FromSeconds(120);
@@ -42,7 +42,8 @@ internal static class DiskFaults
         var member = scene.Take();
         if (scene.Client.LeaderEndpoint() == scene.EndpointOf(member))
         {
-            scene.Ledger.MayPage.Add("EtcdLeaseFailing"); // it renews the leases of all, and goes on leading if only its database hangs
+            // The leader renews all leases, and remains the leader if only its backend hangs.
+            scene.Ledger.MayPage.Add("EtcdLeaseFailing");
         }
 
         IAsyncDisposable? trace = null;
@@ -54,7 +55,7 @@ internal static class DiskFaults
             Place.Disk);
     }
 
-    // How slow it gets is not known beforehand: what is right follows from what the independent client meets.
+    // The resulting latency is unpredictable, so the accepted states come from the independent client's results.
     private static async Task<Repair> DelayAsync(Scene scene, Func<EtcdMember, TimeSpan, Task<IAsyncDisposable>> begin)
     {
         var member = scene.Take();
@@ -71,9 +72,9 @@ internal static class DiskFaults
     }
 
     /// <summary>
-    /// A commit of the database syncs twice, and its p99 is read from buckets that double: a quarter of a second may be said from a good 60
-    /// ms on, half a second of the log from 250 ms on. A write waits for both. A linearizable read that is sent between two writes waits
-    /// for two syncs of the leader's log, and the shortest timeout is a second.
+    /// Returns the pages that an fsync delay may trigger. A backend commit syncs twice and its p99 comes from buckets that double in size,
+    /// so a delay just over 60 ms can read as 250 ms. For the WAL, 250 ms can read as 500 ms. A write waits for both. A linearizable read
+    /// between two writes waits for two WAL fsyncs on the leader, and the shortest timeout is 1 s.
     /// </summary>
     internal static string[] PagesOf(TimeSpan delay) =>
     [

@@ -6,7 +6,7 @@ using EtcdProbeExporter.Harness;
 
 namespace EtcdProbeExporter.Campaign.Faults;
 
-/// <summary>What happens to the exporter itself, and things beside the cluster. etcd is well, and nothing else may be said.</summary>
+/// <summary>Faults that affect the exporter or its surroundings. etcd stays healthy, and the exporter must report it as healthy.</summary>
 internal static class ExporterFaults
 {
     private const string FakeTime = "/usr/lib/x86_64-linux-gnu/faketime/libfaketimeMT.so.1";
@@ -41,7 +41,7 @@ internal static class ExporterFaults
         return () => Task.CompletedTask;
     }
 
-    // The clock of this one process; the monotonic one is left alone, as a step of a real clock leaves it.
+    // Fakes the wall clock of the exporter process only. The monotonic clock is unaffected, as with a real clock step.
     private static async Task PrepareClockAsync(Scene scene)
     {
         scene.Clockwork = Path.Combine(scene.Cluster.DataFolder, "clock");
@@ -55,11 +55,12 @@ internal static class ExporterFaults
     private static async Task<Repair> StepAsync(Scene scene)
     {
         string[] steps = ["+3600", "-3600", "+86400", "-86400", "+30", "-30"];
-        // certificates have a begin
+        // With TLS, only the one-hour steps are used, because certificates have a validity start time.
         var step = steps[scene.Random.Next(scene.Cluster.Identity.Security == Security.Tls ? 2 : steps.Length)];
         scene.Ledger.Note($"clock {step} s");
         await File.WriteAllTextAsync(scene.Clockwork, step + "\n");
-        await Condition.EventuallyAsync( // by its own answers, whose date is renewed once a second; else nothing was done
+        // Confirm the step with the exporter's Date header, which is updated once per second.
+        await Condition.EventuallyAsync(
             async () =>
             {
                 using var answer = await scene.Exporter.Process.GetAsync("/-/healthy");
@@ -77,7 +78,7 @@ internal static class ExporterFaults
         return () => Task.CompletedTask;
     }
 
-    // Beside the campaign: the members' folders are in memory, which is no disk.
+    // Uses a directory next to this binary, because the members' data directories are in memory.
     private static Task PrepareDiskAsync(Scene scene)
     {
         var folder = Directory.CreateDirectory(Path.Combine(AppContext.BaseDirectory, "disks", Guid.NewGuid().ToString("N"))).FullName;
@@ -90,7 +91,7 @@ internal static class ExporterFaults
         var trace = await DelayedCalls.StartAsync(scene.Exporter.Process.Id, "fdatasync", TimeSpan.FromMinutes(5));
         var end = scene.Leave(new Ailment(Place.Disk, null, () => Task.CompletedTask, () => trace.DisposeAsync().AsTask())
         {
-            IsCertain = false, // no client of etcd notices
+            IsCertain = false, // etcd clients are unaffected.
         });
         return await scene.TroubleAsync(LookReader.DiskHangsAfter + (3 * scene.Bound), [LookReader.DiskHangs], end);
     }
@@ -104,6 +105,7 @@ internal static class ExporterFaults
             ["grpc-proxy", "start", $"--endpoints={endpoints}", $"--listen-addr={address}", $"--advertise-client-url={address}"]));
         scene.Others.Add(address);
         scene.Ledger.Lives[address] = (TimeSpan.Zero, TimeSpan.MaxValue);
-        await Task.Delay(TimeSpan.FromSeconds(1)); // it has no sign of being ready; the exporter takes longer to start
+        // The proxy has no readiness signal. The exporter takes longer to start.
+        await Task.Delay(TimeSpan.FromSeconds(1));
     }
 }

@@ -3,77 +3,77 @@ using EtcdProbeExporter.Campaign.Truth;
 
 namespace EtcdProbeExporter.Campaign.Faults;
 
-/// <summary>Takes a fault back.</summary>
+/// <summary>Reverts an injected fault.</summary>
 internal delegate Task Repair();
 
-/// <summary>One way to make a cluster, or what watches it, ill.</summary>
-/// <param name="Name">As the report names it.</param>
-/// <param name="Weight">How often it is drawn, against the others.</param>
-/// <param name="BeginAsync">Does it.</param>
+/// <summary>Defines a fault that can be injected into a cluster or the exporter, with its requirements and expected alerts.</summary>
+/// <param name="Name">The name used in reports and with --faults.</param>
+/// <param name="Weight">The relative probability that the fault is selected.</param>
+/// <param name="BeginAsync">Injects the fault and returns the function that reverts it.</param>
 internal sealed record Fault(string Name, int Weight, Func<Scene, Task<Repair>> BeginAsync)
 {
     public int LeastMembers { get; init; } = 1;
 
-    /// <summary>How clusters may let clients in that it is done to; empty: any way.</summary>
+    /// <summary>The security modes that the fault supports, or an empty list for all modes.</summary>
     public IReadOnlyList<Security> Securities { get; init; } = [];
 
-    /// <summary>Needs members with networks of their own.</summary>
+    /// <summary>Whether each member needs its own network namespace.</summary>
     public bool Namespaced { get; init; }
 
-    /// <summary>Something of the campaign's own stands between: cannot be done to members with networks of their own.</summary>
+    /// <summary>Whether the fault puts a relay or proxy on loopback, which rules out network namespaces.</summary>
     public bool OnLoopback { get; init; }
 
-    /// <summary>Needs ways between members that can be made long; they are on loopback.</summary>
+    /// <summary>Whether peer traffic must go through loopback relays that can add latency.</summary>
     public bool RelaysPeers { get; init; }
 
-    /// <summary>Members show each other certificates that end within a day.</summary>
+    /// <summary>Whether members need peer certificates that expire within a day.</summary>
     public bool EndsPeerCertificates { get; init; }
 
-    /// <summary>The exporter looks for members in the member list.</summary>
+    /// <summary>Whether the exporter must use member discovery.</summary>
     public bool Discovers { get; init; }
 
-    /// <summary>The only fault of its episode.</summary>
+    /// <summary>Whether this must be the only fault in its trial. Remediation trials ignore this.</summary>
     public bool Alone { get; init; }
 
-    /// <summary>Takes the whole machine: no other episode meanwhile.</summary>
+    /// <summary>Whether the fault needs the whole machine, so that no other trial can run concurrently.</summary>
     public bool Heavy { get; init; }
 
-    /// <summary>Takes minutes: no part of a short campaign.</summary>
+    /// <summary>Whether the fault takes minutes. --quick skips such faults.</summary>
     public bool Long { get; init; }
 
-    /// <summary>Over when it has begun: nothing to hold.</summary>
+    /// <summary>Whether the fault is over as soon as the injection completes.</summary>
     public bool Momentary { get; init; }
 
-    /// <summary>Lasts for a while, and is over without anybody's doing: work that takes its time.</summary>
+    /// <summary>Whether the fault ends after a while without intervention, as a maintenance operation does.</summary>
     public bool EndsByItself { get; init; }
 
-    /// <summary>Its begin takes long, and is trouble itself: nobody waits for the end of it before he acts.</summary>
+    /// <summary>Whether the injection itself is a long disruption. The automated operator does not wait for it to complete.</summary>
     public bool GoesOn { get; init; }
 
-    /// <summary>At least for so long where there are alerts: what its ticket takes.</summary>
+    /// <summary>The minimum duration in a trial with alerting, so that the fault's ticket has time to fire.</summary>
     public TimeSpan HeldForAlerts { get; init; }
 
-    /// <summary>Switches auth on.</summary>
+    /// <summary>Whether the fault enables authentication.</summary>
     public bool DemandsLogin { get; init; }
 
-    /// <summary>Arguments that the members need.</summary>
+    /// <summary>Additional command-line arguments for every member.</summary>
     public IReadOnlyList<string> Arguments { get; init; } = [];
 
-    /// <summary>The release that it begins with; null: any.</summary>
+    /// <summary>The etcd release that the cluster must start with, or null for any release.</summary>
     public string? Release { get; init; }
 
-    /// <summary>Releases that must be at hand.</summary>
+    /// <summary>The etcd releases that must be installed.</summary>
     public IReadOnlyList<string> Releases { get; init; } = [];
 
     public IReadOnlyList<string> Tools { get; init; } = [];
 
-    /// <summary>Settings of the exporter's probe section that it needs.</summary>
+    /// <summary>Additional settings for the probe section of the exporter's configuration.</summary>
     public string Probe { get; init; } = "";
 
-    /// <summary>What the exporter is started with and who answers beside the members.</summary>
+    /// <summary>Optional setup that runs after the cluster starts and before the exporter does.</summary>
     public Func<Scene, Task>? PrepareAsync { get; init; }
 
-    /// <summary>What must be told to whom where it is held long enough.</summary>
+    /// <summary>The alerts that the fault triggers if it lasts long enough.</summary>
     public Alerts Alerts { get; init; } = Alerts.None;
 
     public override string ToString() => Name;

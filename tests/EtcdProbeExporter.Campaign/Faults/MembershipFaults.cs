@@ -6,7 +6,7 @@ using EtcdProbeExporter.Harness;
 
 namespace EtcdProbeExporter.Campaign.Faults;
 
-/// <summary>Members that come, go, lead, change their release, or begin anew.</summary>
+/// <summary>Faults that change the membership or the leader, upgrade members, or restore the cluster from a snapshot.</summary>
 internal static class MembershipFaults
 {
     private static readonly Alerts Ended = new([], [], ["EtcdEndpointDown"]);
@@ -25,7 +25,7 @@ internal static class MembershipFaults
     private static Fault Changing(string name, int weight, Func<Scene, Task<Repair>> begin) =>
         new(name, weight, begin) { Alone = true, Discovers = true, Securities = [Security.Plain], EndsByItself = true };
 
-    // 3.7 cannot read what a 3.5 log holds: a snapshot must have been taken since.
+    // 3.7 cannot read a WAL written by 3.5, so a low snapshot count forces a snapshot between the upgrades.
     private static Fault Upgrade(string name, params string[] releases) => new(name, 1, s => UpgradeAsync(s, releases[1..]))
     {
         Alone = true,
@@ -44,7 +44,8 @@ internal static class MembershipFaults
             ?? throw new InvalidOperationException("the cluster has no leader");
         var next = scene.Cluster.Members.Where(m => m != leader && statuses.ContainsKey(scene.EndpointOf(m))).ToList();
         var to = next[scene.Random.Next(next.Count)];
-        var finish = await scene.Ledger.HoldAsync( // for some milliseconds nobody leads, which only one of two who look may see
+        // There is no leader for a few milliseconds, and the exporter may see that while the client does not.
+        var finish = await scene.Ledger.HoldAsync(
             [.. scene.Cluster.Members.Select(m => scene.On(m, [.. States.Healthy, .. States.NoLeader]) with { Demanded = false })],
             () => Task.CompletedTask,
             () => scene.Cluster.EtcdctlAsync(["move-leader", Hexadecimal(statuses[scene.EndpointOf(to)].MemberId)], leader));
@@ -73,13 +74,13 @@ internal static class MembershipFaults
             () => Task.CompletedTask,
             async () =>
             {
-                await cluster.EtcdctlAsync(["member", "promote", id]); // refused until it has caught up
+                await cluster.EtcdctlAsync(["member", "promote", id]); // This fails until the learner has caught up.
                 scene.Ledger.SetVoters(cluster.Members.Count);
             },
             Place.Work);
     }
 
-    // etcd ends a removed member within three seconds.
+    // A removed member exits within 3 s.
     private static async Task<Repair> RemoveAsync(Scene scene)
     {
         var member = scene.Take();
@@ -95,7 +96,7 @@ internal static class MembershipFaults
             },
             () => Task.CompletedTask,
             Place.Work);
-        return () => scene.Client.RemoveAsync(scene.EndpointOf(member)); // it stays as it is
+        return () => scene.Client.RemoveAsync(scene.EndpointOf(member)); // The member stays removed.
     }
 
     private static async Task<Repair> ReplaceAsync(Scene scene)
@@ -109,7 +110,7 @@ internal static class MembershipFaults
             Place.Work);
     }
 
-    /// <summary>Ends a member, and removes it and its data.</summary>
+    /// <summary>Kills a member, removes it from the cluster and deletes its data.</summary>
     public static async Task TakeOutAsync(Scene scene, EtcdMember member)
     {
         await member.KillAsync();
@@ -118,7 +119,7 @@ internal static class MembershipFaults
         Directory.Delete(scene.Cluster.DataOf(member), recursive: true);
     }
 
-    /// <summary>Adds it again, with an empty disk.</summary>
+    /// <summary>Adds a removed member back with an empty data directory.</summary>
     public static async Task PutInAsync(Scene scene, EtcdMember member)
     {
         var cluster = scene.Cluster;
@@ -147,7 +148,7 @@ internal static class MembershipFaults
         var cluster = scene.Cluster;
         var snapshot = Path.Combine(cluster.DataFolder, "snapshot.db");
         await cluster.EtcdctlAsync(["snapshot", "save", snapshot], cluster.Members[0]);
-        await Task.Delay(TimeSpan.FromSeconds(3)); // writes go on behind the snapshot
+        await Task.Delay(TimeSpan.FromSeconds(3)); // Let more writes happen after the snapshot.
         var bump = cluster.Members.All(m => m.Release.Name != "3.4") && scene.Random.Next(2) == 0;
         scene.Ledger.Note(bump ? "restoring with a revision bump" : "restoring without a revision bump");
         var finish = await scene.Ledger.HoldAsync(
@@ -202,7 +203,7 @@ internal static class MembershipFaults
                     $"{member.Name} serves requests on {release}");
             }
 
-            await Task.Delay(TimeSpan.FromSeconds(20)); // for the version of the cluster to rise and a snapshot to be taken
+            await Task.Delay(TimeSpan.FromSeconds(20)); // Wait for the cluster version update and a snapshot.
         }
 
         return () => Task.CompletedTask;

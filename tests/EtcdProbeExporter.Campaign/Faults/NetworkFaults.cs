@@ -5,7 +5,7 @@ using EtcdProbeExporter.Harness;
 
 namespace EtcdProbeExporter.Campaign.Faults;
 
-/// <summary>Packets that are taken away between members, or between a member and its clients.</summary>
+/// <summary>Faults that drop or delay packets between members, or between a member and its clients.</summary>
 internal static class NetworkFaults
 {
     private static readonly string[] BothWays = ["in", "out"];
@@ -64,14 +64,15 @@ internal static class NetworkFaults
     {
         var member = scene.Take();
         var endpoint = scene.EndpointOf(member);
-        scene.Ledger.Tickets.Add("EtcdEndpointDown"); // it sees no leader, and the others have one
+        scene.Ledger.Tickets.Add("EtcdEndpointDown"); // The member has no leader, but the others do.
         return await scene.HoldAsync(
             member,
             scene.On(member, States.CutOff) with { Part = Part.TakesNone },
             async () =>
             {
                 await scene.Cluster.Network.DropAsync(member.Namespace!, "peer0", BothWays);
-                await Condition.EventuallyAsync( // one or two election timeouts later it sees no leader, and only then can the exporter
+                // The member reports no leader after one or two election timeouts. The exporter cannot detect it earlier.
+                await Condition.EventuallyAsync(
                     () =>
                         Task.FromResult(
                             scene.Client.Statuses.TryGetValue(endpoint, out var s)
@@ -81,7 +82,7 @@ internal static class NetworkFaults
             Place.PeerWay);
     }
 
-    // What comes of it depends on who leads and on what is lost: the independent client tells.
+    // The effect depends on the leader and on which packets are dropped, so the independent client determines the accepted states.
     private static async Task<Repair> PeersTroubledAsync(Scene scene, IEnumerable<string> directions, string match)
     {
         var member = scene.Take();
@@ -93,7 +94,8 @@ internal static class NetworkFaults
             Place.PeerWay);
     }
 
-    // What others send to it and what they fetch from it goes through its own way in. Beyond an election timeout there would be no leader.
+    // The member's relay carries both directions of the connections that peers open. A delay above the election timeout would leave the
+    // cluster without a leader.
     private static async Task<Repair> PeersDelayedAsync(Scene scene)
     {
         var member = scene.Take();
@@ -102,7 +104,8 @@ internal static class NetworkFaults
         scene.Ledger.Note(FormattableString.Invariant($"{delay.TotalMilliseconds:0} ms each way"));
         if (delay.TotalMilliseconds >= 200)
         {
-            scene.Ledger.MayPage.Add("EtcdWriteLatencyBudgetBurn"); // where it leads, every write waits for it twice
+            // If the member is the leader, every write incurs the delay twice.
+            scene.Ledger.MayPage.Add("EtcdWriteLatencyBudgetBurn");
         }
 
         return await scene.HoldAsync(
@@ -123,16 +126,18 @@ internal static class NetworkFaults
     {
         scene.Preferred = Victim.Leader;
         var leader = scene.Take();
-        var repair = await scene.Ledger.HoldAsync( // done to all: the renewals are the followers'
+        // All members are affected, because the dropped renewals are those that followers forward.
+        var repair = await scene.Ledger.HoldAsync(
             [.. scene.Cluster.Members.Select(m => scene.On(m, States.Healthy) with { Demanded = false })],
             () => scene.Cluster.Network.DropAsync(leader.Namespace!, "peer0", ["in"], NamespacedCluster.LeaseRenewals),
             () => Network.HealAsync(leader.Namespace!));
         var followers = scene.Cluster.Members.Where(m => m != leader).Select(m => $"not_renewed {scene.EndpointOf(m)}");
         var heal = scene.Leave(new Ailment(Place.PeerWay, null, () => Task.CompletedTask, repair));
-        return await scene.TroubleAsync(3 * scene.Bound, [.. followers], heal); // three in a row tell
+        // The exporter reports after three consecutive failures.
+        return await scene.TroubleAsync(3 * scene.Bound, [.. followers], heal);
     }
 
-    // No new connection gets through where certificates are exchanged: then nobody knows what is lost.
+    // With TLS the handshake itself is dropped, so the exporter cannot attribute the failure to large packets.
     private static async Task<Repair> LargePacketsLostAsync(Scene scene)
     {
         var repair = await ClientsTroubledAsync(scene, "meta length > 1000");
@@ -143,11 +148,12 @@ internal static class NetworkFaults
 
         scene.Ledger.Tickets.Add("EtcdLargePacketsLost");
         var endpoint = scene.Ledger.Taken[^1].Endpoint;
-        var patience = TimeSpan.FromMinutes(1) + (3 * scene.Bound); // one is tried each minute, and two tell
+        // The probe runs once a minute, and two failures are needed.
+        var patience = TimeSpan.FromMinutes(1) + (3 * scene.Bound);
         return await scene.TroubleAsync(patience, [$"large_values_lost {endpoint}"], repair);
     }
 
-    // To whoever is outside it is silent, whatever it may do among its peers.
+    // Clients see the member as unresponsive, even though it may still communicate with its peers.
     private static async Task<Repair> ClientsCutAsync(Scene scene, IReadOnlyList<string> directions)
     {
         var member = scene.Take();

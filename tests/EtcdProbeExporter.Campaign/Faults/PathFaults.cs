@@ -6,7 +6,8 @@ using EtcdProbeExporter.Harness;
 namespace EtcdProbeExporter.Campaign.Faults;
 
 /// <summary>
-/// Ways to a member that break, get long, or lead elsewhere: the relay is what the exporter and the independent client have as its address.
+/// Faults that break, slow down or redirect the client path to a member. The exporter and the independent client connect to that member
+/// through a relay.
 /// </summary>
 internal static class PathFaults
 {
@@ -32,8 +33,8 @@ internal static class PathFaults
             Probe = "read_beside_watch: bulk/",
             Alerts = new Alerts([], [], ["EtcdWatchStarved"]),
         },
-        // Of a lone endpoint that leads to another cluster nobody can tell whether it was restored under a new token: it is followed, and
-        // the log says so.
+        // With a single endpoint, another cluster is indistinguishable from a restore with a new token. The exporter then adopts the new
+        // cluster and logs the change, so this fault needs three members.
         OnPath("endpoint points to another cluster", 3, ForeignAsync) with
         {
             PrepareAsync = PrepareForeignAsync,
@@ -60,7 +61,7 @@ internal static class PathFaults
         },
     };
 
-    // Which member it will be is decided before the exporter is started: its address is the relay's.
+    // The member is chosen before the exporter starts, because the configuration must contain the relay's address.
     private static (EtcdMember Member, Relay Relay) Choose(Scene scene, IPEndPoint? address = null)
     {
         var free = scene.Cluster.Members.Where(m => !scene.Addresses.ContainsKey(m)).ToList();
@@ -76,7 +77,7 @@ internal static class PathFaults
         var (member, relay) = scene.TakeRelayed();
         return await scene.HoldAsync(
             member,
-            // A silent way breaks when it is led on again.
+            // Blackholed connections are closed when the relay resumes forwarding.
             scene.On(member, states) with { Strict = true, Passing = States.Dead, Part = Part.TakesNone, Answers = false },
             () => relay.SwitchAsync(mode),
             () => relay.SwitchAsync(RelayMode.Forward),
@@ -117,7 +118,8 @@ internal static class PathFaults
             () => SetAsync(2_000_000),
             () => SetAsync(null),
             Place.ClientWay);
-        var patience = TimeSpan.FromSeconds(75) + (3 * scene.Bound); // measured once a minute, and two in a row tell
+        // The probe runs once a minute, and two consecutive results are needed.
+        var patience = TimeSpan.FromSeconds(75) + (3 * scene.Bound);
         return await scene.TroubleAsync(patience, [$"watch_starved {relay.Endpoint}"], repair);
 
         Task SetAsync(int? to)
@@ -136,10 +138,10 @@ internal static class PathFaults
     private static async Task<Repair> ForeignAsync(Scene scene)
     {
         var (member, relay) = scene.TakeRelayed();
-        scene.Ledger.Allow("confirmed"); // two clusters under one name: that is what the word is for
+        scene.Ledger.Allow("confirmed"); // Two clusters under one name are a confirmed split brain.
         return await scene.HoldAsync(
             member,
-            // what is open breaks
+            // Open connections are closed when the relay switches targets.
             scene.On(member, States.Foreign) with { Strict = true, Passing = States.Dead, LeadsElsewhere = true, Part = Part.Either },
             () => LeadToAsync(scene.Foreign!.Members[0].ClientPort),
             () => LeadToAsync(member.ClientPort),
@@ -159,7 +161,7 @@ internal static class PathFaults
         scene.Hosts = Path.Combine(scene.Cluster.DataFolder, "hosts");
         await File.WriteAllTextAsync(scene.Hosts, "127.0.0.2 moving.test\n");
         scene.Addresses[member] = $"moving.test:{port}";
-        scene.Direct[$"moving.test:{port}"] = member.Endpoint; // the campaign itself does not know the name
+        scene.Direct[$"moving.test:{port}"] = member.Endpoint; // Only the exporter can resolve this name.
     }
 
     private static async Task<Repair> MoveAsync(Scene scene)
@@ -168,7 +170,7 @@ internal static class PathFaults
         var port = int.Parse(old.Endpoint.Split(':')[1], System.Globalization.CultureInfo.InvariantCulture);
         return await scene.HoldAsync(
             member,
-            // two timeouts and two intervals are promised
+            // The exporter guarantees recovery within two timeouts and two intervals.
             scene.On(member, States.Silent) with { Strict = true, Part = Part.TakesNone, Answers = false, Lag = scene.Bound },
             () => old.SwitchAsync(RelayMode.Silent),
             async () =>

@@ -3,7 +3,7 @@ using EtcdProbeExporter.Harness;
 
 namespace EtcdProbeExporter.Campaign.Faults;
 
-/// <summary>Members that stop, end and come back.</summary>
+/// <summary>Faults that freeze, kill or restart a member's process.</summary>
 internal static class ProcessFaults
 {
     private static readonly Alerts OfOneMember = new([], [], ["EtcdEndpointDown"]);
@@ -20,7 +20,7 @@ internal static class ProcessFaults
     private static async Task<Repair> FreezeAsync(Scene scene)
     {
         var member = scene.Take();
-        // Thawed, it learns first that it leads no more, or that there is another term: until then it names nobody.
+        // After it resumes, the member may report no leader until it learns the new leader or term.
         var injury = scene.On(member, States.Silent) with
         {
             Strict = true,
@@ -54,7 +54,7 @@ internal static class ProcessFaults
         return await scene.HoldAsync(member, injury, member.KillAsync, () => StartAsync(member));
     }
 
-    // SIGTERM or SIGKILL, and started again at once: for how long nobody listens is etcd's business, and the client's to find out.
+    // Sends SIGTERM or SIGKILL and restarts the member immediately. The independent client measures the resulting downtime.
     private static async Task<Repair> RestartAsync(Scene scene)
     {
         var member = scene.Take();
@@ -65,7 +65,7 @@ internal static class ProcessFaults
         return () => Task.CompletedTask;
     }
 
-    // A crash loop, or a virtual machine that starves: each time away for long enough to be seen, and back for as long.
+    // Simulates a crash loop or a starved virtual machine. Each down and up period is long enough to be detected.
     private static async Task<Repair> ComeAndGoAsync(Scene scene)
     {
         var isKilled = scene.Random.Next(2) == 0;
@@ -80,7 +80,7 @@ internal static class ProcessFaults
         return () => Task.CompletedTask;
     }
 
-    /// <summary>Starts it, unless somebody else did so before.</summary>
+    /// <summary>Starts the member unless it is already running.</summary>
     public static Task StartAsync(EtcdMember member)
     {
         if (!member.Runs)

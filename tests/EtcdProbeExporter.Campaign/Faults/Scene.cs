@@ -6,7 +6,7 @@ using EtcdProbeExporter.Harness;
 
 namespace EtcdProbeExporter.Campaign.Faults;
 
-/// <summary>Whom a fault is done to. Which member that is, is known when it begins.</summary>
+/// <summary>The role of the member that a fault should target. The member is selected when the fault is injected.</summary>
 internal enum Victim
 {
     Any,
@@ -14,7 +14,7 @@ internal enum Victim
     Follower,
 }
 
-/// <summary>One episode's cluster and what watches it, as a fault meets them.</summary>
+/// <summary>Gives a fault access to the trial's cluster, exporter and independent client, and tracks which members have a fault.</summary>
 internal sealed class Scene(Cluster cluster, IndependentClient client, Ledger ledger, EpisodeClock clock, TimeSpan bound) : IAsyncDisposable
 {
     private readonly HashSet<EtcdMember> _ill = [];
@@ -30,41 +30,41 @@ internal sealed class Scene(Cluster cluster, IndependentClient client, Ledger le
 
     public EpisodeClock Clock => clock;
 
-    /// <summary>Within which the exporter must have seen what is so.</summary>
+    /// <summary>The time within which the exporter must report a change.</summary>
     public TimeSpan Bound => bound;
 
     public WatchedExporter Exporter { get; set; } = null!;
 
-    /// <summary>Of the fault that begins: drawn from the seed before anything was started.</summary>
+    /// <summary>The random number generator of the current fault. Its seed comes from the trial plan.</summary>
     public Random Random { get; set; } = new(0);
 
     public Victim Preferred { get; set; }
 
-    /// <summary>Name of the fault that begins.</summary>
+    /// <summary>The name of the fault that is being prepared or injected.</summary>
     public string Fault { get; set; } = "";
 
-    /// <summary>Endpoints of the exporter's configuration, in place of the members' own where a fault stands between.</summary>
+    /// <summary>The endpoints that replace members' own addresses in the exporter's configuration, for members behind a relay.</summary>
     public Dictionary<EtcdMember, string> Addresses { get; } = [];
 
-    /// <summary>Endpoints of the configuration that are no voters of the cluster.</summary>
+    /// <summary>The configured endpoints that are not voting members of the cluster.</summary>
     public HashSet<string> Others { get; } = [];
 
-    /// <summary>The file that stands in for /etc/hosts; null: the machine's own.</summary>
+    /// <summary>The file that replaces /etc/hosts for the exporter, or null to use the system's file.</summary>
     public string? Hosts { get; set; }
 
-    /// <summary>Where the independent client finds an endpoint whose name only the exporter knows.</summary>
+    /// <summary>The addresses that the independent client uses for endpoints that only the exporter can resolve.</summary>
     public Dictionary<string, string> Direct { get; } = [];
 
-    /// <summary>Of each fault that needs one: the member, and what stands before it.</summary>
+    /// <summary>The member and its relay, by fault name.</summary>
     public Dictionary<string, (EtcdMember Member, Relay Relay)> Relays { get; } = [];
 
-    /// <summary>Settings of the cluster in the exporter's configuration, beside the usual ones.</summary>
+    /// <summary>Additional settings for the cluster's entry in the exporter's configuration.</summary>
     public Dictionary<string, string> Settings { get; } = [];
 
-    /// <summary>Settings beside the clusters.</summary>
+    /// <summary>Additional top-level sections of the exporter's configuration.</summary>
     public Dictionary<string, string> Sections { get; } = [];
 
-    /// <summary>All that was left wrong so far, with what is over.</summary>
+    /// <summary>All conditions that faults have left so far, including those that have ended.</summary>
     public IReadOnlyList<Ailment> Ailments
     {
         get
@@ -76,34 +76,34 @@ internal sealed class Scene(Cluster cluster, IndependentClient client, Ledger le
         }
     }
 
-    /// <summary>Members whose data are not those of the others.</summary>
+    /// <summary>The members whose data differs from that of the others.</summary>
     public HashSet<EtcdMember> Differing { get; } = [];
 
-    /// <summary>Members whose data differ by the word of an alarm, and do not.</summary>
+    /// <summary>The members that a CORRUPT alarm names although their data is intact.</summary>
     public HashSet<EtcdMember> Accused { get; } = [];
 
-    /// <summary>Another cluster.</summary>
+    /// <summary>A second, unrelated cluster, or null if no fault needs one.</summary>
     public Cluster? Foreign { get; set; }
 
-    /// <summary>The file that says how far the exporter's clock is off.</summary>
+    /// <summary>The libfaketime file that holds the offset of the exporter's clock.</summary>
     public string Clockwork { get; set; } = "";
 
     public Dictionary<string, string> Environment { get; } = [];
 
-    /// <summary>A second exporter that watches the same cluster, judged as the first.</summary>
+    /// <summary>A second exporter that monitors the same cluster. Its endpoint states and cluster metrics are checked too.</summary>
     public WatchedExporter? Second { get; set; }
 
     public Func<Task<WatchedExporter>> StartExporterAsync { get; set; } = null!;
 
-    /// <summary>Writes the exporter's configuration anew, from what is so now, and has it loaded.</summary>
+    /// <summary>Rewrites the exporter's configuration from the current state and reloads it.</summary>
     public Func<Task> ConfigureExporterAsync { get; set; } = null!;
 
     public string EndpointOf(EtcdMember member) => Addresses.GetValueOrDefault(member, member.Endpoint);
 
-    /// <summary>Whether it runs and nothing is done to it now.</summary>
+    /// <summary>Returns whether the member is running and has no active fault.</summary>
     public bool IsWell(EtcdMember member) => member.Runs && !_ill.Contains(member);
 
-    /// <summary>A member that is well, preferably of the kind that was drawn, and is not taken twice until it is let go.</summary>
+    /// <summary>Selects a healthy member, preferably with the planned role, and reserves it until it is released.</summary>
     public EtcdMember Take()
     {
         var well = cluster.Members.Where(IsWell).ToList();
@@ -123,7 +123,7 @@ internal sealed class Scene(Cluster cluster, IndependentClient client, Ledger le
         return member;
     }
 
-    /// <summary>The member that this fault's relay was put before.</summary>
+    /// <summary>Reserves the member behind the current fault's relay.</summary>
     public (EtcdMember Member, Relay Relay) TakeRelayed()
     {
         var relayed = Relays[Fault];
@@ -143,13 +143,13 @@ internal sealed class Scene(Cluster cluster, IndependentClient client, Ledger le
     }
 
     /// <summary>
-    /// It has answered since its last fault. One that starts serves no client before it has joined: if its log hangs then, it is silent,
-    /// and that is another fault than a log that hangs.
+    /// Returns whether the member has responded since its last fault. A starting member serves no clients until it has joined. If its WAL
+    /// hangs before then, it is unresponsive rather than write-stalled.
     /// </summary>
     private bool IsBack(EtcdMember member) => !_letGo.TryGetValue(member, out var at)
         || client.SamplesOf(EndpointOf(member)).Any(sample => sample.Start > at && sample.Ending == Ending.Done);
 
-    /// <summary>Another member that is well, or the same where there is no other.</summary>
+    /// <summary>Returns another healthy member, or the given member if there is none.</summary>
     public EtcdMember Helper(EtcdMember not) => cluster.Members.FirstOrDefault(m => m != not && IsWell(m)) ?? not;
 
     public T Own<T>(T extra)
@@ -159,14 +159,14 @@ internal sealed class Scene(Cluster cluster, IndependentClient client, Ledger le
         return extra;
     }
 
-    /// <summary>Holds a injury of one member; see <see cref="Ledger.HoldAsync"/>.</summary>
+    /// <summary>Injects a fault into one member. See <see cref="Ledger.HoldAsync"/>.</summary>
     public async Task<Repair> HoldAsync(EtcdMember member, Injury injury, Func<Task> begin, Func<Task> end, Place at = Place.Process)
     {
         var finish = await ledger.HoldAsync([injury], begin, end);
         return Leave(new Ailment(at, member, begin, finish) { IsCertain = injury.Demanded });
     }
 
-    /// <summary>Something is wrong from now on. What is returned takes it away, unless somebody else did so before.</summary>
+    /// <summary>Records an active condition. Returns a function that removes it unless it has already ended.</summary>
     public Repair Leave(Ailment ailment)
     {
         lock (_ailments)
@@ -183,7 +183,7 @@ internal sealed class Scene(Cluster cluster, IndependentClient client, Ledger le
         Over(ailment);
     }
 
-    /// <summary>It is gone, without its own end: the process that it was done to is.</summary>
+    /// <summary>Marks a condition as ended without running its repair, for example because the affected process was replaced.</summary>
     public void Over(Ailment ailment)
     {
         ailment.Ended = clock.Now;
@@ -193,12 +193,10 @@ internal sealed class Scene(Cluster cluster, IndependentClient client, Ledger le
         }
     }
 
-    /// <summary>
-    /// Something beside the states of endpoints must be told from now on. Returns when it is, or had the time to be.
-    /// </summary>
-    /// <param name="patience">Within which it must be told.</param>
-    /// <param name="what">As <see cref="Look.Troubles"/> has it.</param>
-    /// <param name="repair">Takes away what brought it about; null: nothing has to be.</param>
+    /// <summary>Records problems that the exporter must report, and waits until it does or the deadline passes.</summary>
+    /// <param name="patience">The time within which the exporter must report the problems.</param>
+    /// <param name="what">The problems, as they appear in <see cref="Look.Troubles"/>.</param>
+    /// <param name="repair">Removes the cause, or null if no repair is needed.</param>
     public async Task<Repair> TroubleAsync(TimeSpan patience, IReadOnlyList<string> what, Repair? repair = null)
     {
         var troubles = what.Select(w => new Trouble(Fault, w, clock.Now, patience)).ToList();

@@ -3,7 +3,7 @@ using EtcdProbeExporter.Campaign.Episodes;
 
 namespace EtcdProbeExporter.Campaign.Reports;
 
-/// <summary>Says how the run goes, and at its end how it went.</summary>
+/// <summary>Prints and stores the result of each trial, and prints a summary at the end of the run.</summary>
 internal sealed class Progress(CampaignOptions options)
 {
     private readonly Lock _lock = new();
@@ -34,7 +34,7 @@ internal sealed class Progress(CampaignOptions options)
         }
     }
 
-    /// <summary>The whole: matrix, times, what was misjudged. Whether nothing was.</summary>
+    /// <summary>Prints the confusion matrix, detection times and misclassifications. Returns whether the run passed.</summary>
     public bool Tell()
     {
         var counted = _results.Where(r => r.Void is null).ToList();

@@ -52,7 +52,7 @@ internal static class Results
             .DistinctBy(r => TrialKey(r.Seed, r.Number, r.Faults, r.Releases)),
     ];
 
-    /// <summary>Keeps what shows how an episode went, and returns the file.</summary>
+    /// <summary>Writes the evidence of a trial to a file and returns its path.</summary>
     public static string KeepEvidence(string episode, string evidence)
     {
         var file = Path.Combine(Folder, $"{episode}.txt");
@@ -77,7 +77,7 @@ internal static class Results
             property.ShouldSerialize = (_, value) => value switch
             {
                 null or "" => false,
-                false or 0 or 0.0 => isNullable, // there it is not the same as nothing
+                false or 0 or 0.0 => isNullable, // For a nullable property, zero is not the same as absent.
                 ICollection { Count: 0 } => false,
                 _ => true,
             };

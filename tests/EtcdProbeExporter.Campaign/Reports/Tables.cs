@@ -3,10 +3,10 @@ using EtcdProbeExporter.Campaign.Episodes;
 
 namespace EtcdProbeExporter.Campaign.Reports;
 
-/// <summary>Sums over episodes, as Markdown tables. Pure.</summary>
+/// <summary>Formats totals across trials as Markdown tables.</summary>
 internal static class Tables
 {
-    /// <summary>What was so, and what the exporter called it, in scrapes of times when nothing was changing.</summary>
+    /// <summary>Formats the number of scrapes by ground truth and reported state, counting only stable periods.</summary>
     public static IReadOnlyList<string> Matrix(IReadOnlyList<EpisodeResult> results)
     {
         var cells = results.SelectMany(r => r.Matrix).GroupBy(c => (c.Truth, c.State)).ToDictionary(g => g.Key, g => g.Sum(c => c.Scrapes));
@@ -20,7 +20,7 @@ internal static class Tables
         ];
     }
 
-    /// <summary>How soon faults were seen.</summary>
+    /// <summary>Formats the detection times of each fault.</summary>
     public static IReadOnlyList<string> Times(IReadOnlyList<EpisodeResult> results) =>
     [
         "| fault | detected | expected | p50 (s) | max (s) | max deadline (s) |",

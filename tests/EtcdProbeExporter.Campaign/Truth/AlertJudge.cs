@@ -2,59 +2,59 @@ using EtcdProbeExporter.Campaign.Client;
 
 namespace EtcdProbeExporter.Campaign.Truth;
 
-/// <summary>Alerts of a fault: those that must come, and those that may.</summary>
+/// <summary>The alerts that a fault must trigger, and the additional pages that it may trigger.</summary>
 internal sealed record Alerts(IReadOnlyList<string> Pages, IReadOnlyList<string> MayPage, IReadOnlyList<string> Tickets)
 {
     public static readonly Alerts None = new([], [], []);
 
-    /// <summary>Writes are refused for a reason that has a page of its own.</summary>
+    /// <summary>Whether etcd rejects writes for a reason that has its own page, such as an alarm.</summary>
     public bool IsRefusal { get; init; }
 }
 
 /// <summary>
-/// Which pages and tickets an episode had to bring, and which it might. A fault that was drawn says what follows from it while the cluster
-/// goes on; whether it did, the independent client says. Pure.
+/// Checks the pages and tickets of a trial. Each fault declares the alerts that it triggers while the cluster stays writable. The
+/// independent client determines whether the cluster did stay writable.
 /// </summary>
 internal sealed record AlertJudge
 {
-    /// <summary>What is said of a cluster that takes no writes, or loses some.</summary>
+    /// <summary>The pages that are allowed when some or all writes to the cluster fail.</summary>
     public static readonly string[] OfAnOutage =
         ["EtcdClusterWritesFailing", "EtcdClusterReadsFailing", "EtcdQuorumLost", "EtcdNoLeader", "EtcdWriteErrorBudgetBurn",
             "EtcdWriteLatencyBudgetBurn"];
 
     /// <summary>
-    /// The members' disks are memory: where a commit is slow without a fault, the machine of the campaign stood still, and etcd says so.
+    /// The pages that are allowed when the host stalled. Members keep their data in memory, so a slow commit without a fault is host lag.
     /// </summary>
     public static readonly string[] OfABusyMachine = ["EtcdBackendCommitSlow", "EtcdWalFsyncSlow"];
 
-    /// <summary>An outage may page from here on: the error budget burns with three writes that fail.</summary>
+    /// <summary>The shortest outage that may page. Three failed writes are enough to trigger the error budget alert.</summary>
     private static readonly TimeSpan Felt = TimeSpan.FromSeconds(1);
 
-    /// <summary>What Prometheus and Alertmanager take, with time shortened.</summary>
+    /// <summary>The time allowed for Prometheus and Alertmanager to deliver an alert with the shortened rules.</summary>
     private static readonly TimeSpan Delivery = TimeSpan.FromSeconds(8);
 
-    /// <summary>Of the faults that were done.</summary>
+    /// <summary>The expected alerts of each injected fault.</summary>
     public required IReadOnlyList<Alerts> Faults { get; init; }
 
-    /// <summary>Pages that are right because of how far a fault went, such as the length of a delay.</summary>
+    /// <summary>Pages that are allowed because of the severity of a fault, such as the length of a delay.</summary>
     public IReadOnlyList<string> MayPage { get; init; } = [];
 
-    /// <summary>Tickets that must come because of whom a fault was done to, while the others have a leader.</summary>
+    /// <summary>
+    /// Tickets that are required because of the member that a fault targeted, provided that the other members have a leader.
+    /// </summary>
     public IReadOnlySet<string> Tickets { get; init; } = new HashSet<string>();
 
-    /// <summary>The longest time without a write that was done through any member.</summary>
+    /// <summary>The longest period without a successful write through any member.</summary>
     public TimeSpan Outage { get; init; }
 
-    /// <summary>Within which the exporter must have seen what is so; no <c>for</c> is shorter.</summary>
+    /// <summary>The time within which the exporter must report a change. No rule's <c>for</c> is shorter.</summary>
     public TimeSpan Bound { get; init; }
 
-    /// <summary>
-    /// Not every fault was done, or not in full, or nobody may know of it: then what is missing says nothing.
-    /// </summary>
+    /// <summary>Whether missing alerts are ignored, because not every fault was fully injected.</summary>
     public bool MayMiss { get; init; }
 
     /// <summary>
-    /// Pages that must come. Where the cluster took no writes for so long that no election explains it, that page replaces all others.
+    /// The pages that must be delivered. If the outage is too long to be an election, only the page for failing writes is required.
     /// </summary>
     public IReadOnlyList<string> DemandedPages => MayMiss ? []
         : Outage < Bound || Faults.Any(f => f.IsRefusal) ? [.. Faults.SelectMany(f => f.Pages).Distinct()]
@@ -64,7 +64,7 @@ internal sealed record AlertJudge
     public IReadOnlyList<string> DemandedTickets =>
         MayMiss ? [] : [.. Faults.SelectMany(f => f.Tickets).Concat(Outage < Bound ? Tickets : []).Distinct()];
 
-    /// <summary>What came that must not, and what had to come and did not.</summary>
+    /// <summary>Returns a message for each unexpected page and each missing page or ticket.</summary>
     public IEnumerable<string> Judge(IReadOnlyList<string> pages, IReadOnlyList<string> tickets)
     {
         var right = Faults.SelectMany(f => f.Pages.Concat(f.MayPage)).Concat(MayPage).Concat(Outage >= Felt ? OfAnOutage : []).ToHashSet();
@@ -76,9 +76,9 @@ internal sealed record AlertJudge
         ];
     }
 
-    /// <summary>The longest time in which no write was done through any endpoint.</summary>
-    /// <param name="samples">Of all endpoints.</param>
-    /// <param name="from">From when on it matters.</param>
+    /// <summary>Returns the longest period without a successful write through any endpoint.</summary>
+    /// <param name="samples">The samples of all endpoints.</param>
+    /// <param name="from">The time before which samples are ignored.</param>
     public static TimeSpan LongestOutage(IEnumerable<Sample> samples, TimeSpan from)
     {
         var (last, longest) = (from, TimeSpan.Zero);

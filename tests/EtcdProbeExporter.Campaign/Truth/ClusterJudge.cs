@@ -5,14 +5,14 @@ using EtcdProbeExporter.Campaign.Exporters;
 namespace EtcdProbeExporter.Campaign.Truth;
 
 /// <summary>
-/// What the exporter says of the cluster in every scrape: verdict and violations at all times; leader, tolerance and writable whenever the
-/// independent client's picture did not change for as long as the exporter may take to see it.
+/// Checks the cluster-level metrics in every scrape. Split brain status and consistency violations are always checked. The leader, failure
+/// tolerance and writability are checked only if the ground truth was stable for the whole detection deadline.
 /// </summary>
 internal sealed partial class ClusterJudge(Judged episode)
 {
     private readonly List<Misjudgement> _wrong = [];
 
-    /// <summary>How many scrapes could be held against each kind of fact.</summary>
+    /// <summary>The number of scrapes that were compared with the ground truth, by fact.</summary>
     public Dictionary<string, int> Compared { get; } = [];
 
     public IReadOnlyList<Misjudgement> Judge()
@@ -58,10 +58,10 @@ internal sealed partial class ClusterJudge(Judged episode)
         }
     }
 
-    // Who leads where, who else says so, and what is behind each endpoint.
+    // Checks the voter count, the leader's endpoint, the number of leadership claims and the kind of each endpoint.
     private void JudgeMembers(Look look, Picture picture, int voters, TimeSpan from, TimeSpan to)
     {
-        // The last list stays in force while nobody answers, and there is none before the first.
+        // The exporter keeps the last member list while no member responds. The metric is absent until the first list arrives.
         Compare(look, "voters", Text(look.Voters), Text(voters), picture.IsPlain && picture.Leader > 0 ? [] : ["absent"]);
         if (picture.Leader > 0 && !episode.StatusWithheld)
         {
@@ -78,8 +78,8 @@ internal sealed partial class ClusterJudge(Judged episode)
                 [.. allowed[1..], .. picture.IsPlain ? (string[])[] : ["absent"]]);
         }
 
-        // What was never reached, or led to another cluster for a while, may be called otherwise. An exporter that was started while
-        // something was wrong there may not have reached it.
+        // The kind is not checked for an endpoint that ever pointed to another cluster. It may be absent if the endpoint had a fault since
+        // the exporter last started, because the exporter may never have reached it.
         var started = episode.Exporter.Absences.Select(a => a.To).Append(episode.Exporter.Started).Max();
         foreach (var (endpoint, _) in episode.Ledger.Lives.Where(l =>
             l.Value.From < from && l.Value.To > to && !episode.Ledger.Injuries.Any(i => i.LeadsElsewhere && i.Endpoint == l.Key)))
@@ -110,7 +110,7 @@ internal sealed partial class ClusterJudge(Judged episode)
 
         if (picture.Writable is { } writable)
         {
-            // Absent while the quota guard holds writes back, and while the exporter stood still when one was due: then nothing is known.
+            // The metric is absent while the quota guard suspends writes, and when the exporter was paused while a write was due.
             var stoodStill = episode.Late.Any(l => l.At >= look.Sent - episode.Bound && l.At <= look.Received);
             string[] also = picture.IsFull ? ["absent", "0"] : stoodStill ? ["absent"] : [];
             Compare(look, "writable", Text(look.Writable), writable ? "1" : "0", also);
@@ -118,7 +118,7 @@ internal sealed partial class ClusterJudge(Judged episode)
 
         if (picture.Tolerance is { } tolerance && !episode.StatusWithheld)
         {
-            // While none leads, members that answer may be parted from each other: then it is not known, and not told.
+            // Without a leader, responding members may be partitioned from each other, so the exporter may omit the tolerance.
             var mayBeUnknown = picture.Leader is null or 0 && look.HasLeader != 1;
             var allowed = Enumerable.Range(tolerance.Least, tolerance.Most - tolerance.Least + 1).Select(t => Text(t))
                 .Concat(mayBeUnknown ? ["absent"] : []).ToArray();
@@ -126,7 +126,7 @@ internal sealed partial class ClusterJudge(Judged episode)
         }
     }
 
-    // The verdict names terms in the log: a claimant of the highest term is never the stale one.
+    // Checks the terms in the log output. The claimant with the highest term must never be reported as the stale leader.
     private void JudgeLog()
     {
         foreach (Match match in StaleLine().Matches(episode.Exporter.Log))

@@ -2,16 +2,17 @@ using EtcdProbeExporter.Campaign.Client;
 
 namespace EtcdProbeExporter.Campaign.Truth;
 
-/// <summary>What the independent client met explains which states, by the words of etcd's own errors. Pure.</summary>
+/// <summary>Derives the endpoint states that the independent client's results justify, using latencies and etcd's error text.</summary>
 internal static class Evidence
 {
     /// <summary>
-    /// An election of some hundred milliseconds delays a put by as much, and its moment may fall between two looks at Status.
+    /// The latency that may indicate an election. An election of a few hundred milliseconds delays a put by as much, and can fall between
+    /// two Status polls.
     /// </summary>
     private static readonly TimeSpan Election = TimeSpan.FromMilliseconds(400);
 
     private static readonly string[] Silences = [.. States.Dead, .. States.Silent];
-    private static readonly string[] Waits = [.. States.Stalled, .. States.NoLeader]; // etcd itself gives up after seven seconds
+    private static readonly string[] Waits = [.. States.Stalled, .. States.NoLeader]; // etcd times out after 7 s.
 
     private static readonly (string Words, string[] States)[] Errors =
     [
@@ -29,17 +30,17 @@ internal static class Evidence
         ("closing", Silences),
     ];
 
-    /// <summary>The login of the independent client itself failed: says nothing of the member.</summary>
+    /// <summary>Returns whether etcd rejected the independent client's own credentials, which is no evidence about the member.</summary>
     public static bool IsOwnLogin(Sample sample) =>
         sample.Ending == Ending.Refused
             && (sample.Text.Contains("auth", StringComparison.Ordinal) || sample.Text.Contains("user name", StringComparison.Ordinal));
 
-    /// <summary>Whether it says how a write through this endpoint goes: else the client itself was not let in, or not yet.</summary>
+    /// <summary>Returns whether the sample is a write that did not fail during authentication.</summary>
     public static bool IsOfWrites(Sample sample) => sample.IsWrite && !IsOwnLogin(sample) && sample.Text != Sample.InLogin;
 
-    /// <summary>States beside healthy that are right where this was met.</summary>
-    /// <param name="samples">Of one endpoint and one window.</param>
-    /// <param name="timeout">Of the exporter's probes: what takes half of it here may take all of it there.</param>
+    /// <summary>Returns the states, other than healthy, that the samples justify.</summary>
+    /// <param name="samples">The samples of one endpoint in one window.</param>
+    /// <param name="timeout">The exporter's probe timeout. A request that takes half of it here may time out in the exporter.</param>
     public static HashSet<string> Explains(IReadOnlyList<Sample> samples, TimeSpan timeout)
     {
         var explained = new HashSet<string>();
@@ -48,19 +49,19 @@ internal static class Evidence
             explained.UnionWith(Of(sample, timeout));
         }
 
-        // One that is merely slow does not: the exporter's ended as well.
+        // A write that is merely slow does not justify a stalled state, because the exporter's write completed too.
         if (samples.Any(s => s.IsWrite && s.Ending is (Ending.Done or Ending.Silence) && IsTooLate(s, timeout)))
         {
             explained.UnionWith(States.Stalled);
         }
 
-        // What was sent to a leader that is gone never ends, even if the election took a moment only.
+        // A write sent to a deposed leader never completes, even if the election was brief.
         if (samples.Select(s => s.Status).OfType<StatusAnswer>().Select(s => s.Term).Distinct().Count() > 1)
         {
             explained.UnionWith(Waits);
         }
 
-        // Nothing within the timeout: from outside a hang, a dead network and a way that is too long look alike.
+        // When both writes and Status time out, a client cannot distinguish a hung member from a network outage or high RTT.
         if (samples.Any(s => s.IsWrite && IsTooLate(s, timeout)) && samples.Any(s => !s.IsWrite && IsTooLate(s, timeout)))
         {
             explained.UnionWith(States.Hangs);
@@ -70,16 +71,14 @@ internal static class Evidence
     }
 
     /// <summary>
-    /// Whether the exporter may have had to skip slots: a linearizable read waits for what is confirmed before it, and takes twice as long
-    /// as a write where each of them is slow.
+    /// Returns whether the exporter may have had to skip ticks. A linearizable read waits for earlier writes to commit, so it can take
+    /// twice as long as a slow write.
     /// </summary>
-    /// <param name="samples">Of one endpoint and one window.</param>
-    /// <param name="interval">Of the exporter's slots.</param>
+    /// <param name="samples">The samples of one endpoint in one window.</param>
+    /// <param name="interval">The exporter's probe interval.</param>
     public static bool MayCostSlots(IReadOnlyList<Sample> samples, TimeSpan interval) => samples.Any(s => s.Duration >= interval / 2);
 
-    /// <summary>
-    /// Times in which writes were asked for one after another and none was done, with one done before and one after: the endpoint was slow.
-    /// </summary>
+    /// <summary>Returns the periods in which consecutive writes timed out, with a successful write both before and after.</summary>
     public static IEnumerable<(TimeSpan From, TimeSpan To)> Hangs(IReadOnlyList<Sample> samples)
     {
         (TimeSpan From, TimeSpan To)? hang = null;
@@ -101,18 +100,18 @@ internal static class Evidence
         }
     }
 
-    /// <summary>Since when nothing that was asked for was done; null: something was, or nothing was asked for.</summary>
+    /// <summary>Returns the start of the first write if all writes failed, or null if any succeeded or there were none.</summary>
     public static TimeSpan? NothingWrittenSince(IReadOnlyList<Sample> samples)
     {
         var writes = samples.Where(IsOfWrites).ToList();
         return writes.Count > 0 && writes.TrueForAll(s => s.Ending != Ending.Done) ? writes.Min(s => s.Start) : null;
     }
 
-    /// <summary>All was done, and fast, and there was a leader throughout.</summary>
+    /// <summary>Returns whether all requests succeeded quickly and the member had a leader throughout.</summary>
     public static bool IsCalm(IReadOnlyList<Sample> samples, TimeSpan timeout) =>
         samples.Any(s => s.IsWrite) && samples.All(s => s.Ending == Ending.Done && Of(s, timeout).Length == 0);
 
-    /// <summary>Whether the exporter may have waited for such an answer in vain.</summary>
+    /// <summary>Returns whether the request was slow enough that the exporter's equivalent may have timed out.</summary>
     public static bool IsTooLate(Sample sample, TimeSpan timeout) => sample.Ending == Ending.Silence || sample.Duration >= timeout * 0.8;
 
     private static string[] Of(Sample sample, TimeSpan timeout)

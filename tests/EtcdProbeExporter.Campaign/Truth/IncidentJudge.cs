@@ -2,14 +2,14 @@ using System.Text.Json;
 
 namespace EtcdProbeExporter.Campaign.Truth;
 
-/// <summary>An incident by its first cause; the endpoint is null where that concerns the cluster as a whole.</summary>
-/// <param name="Endpoint">host:port.</param>
-/// <param name="State">Of that endpoint.</param>
-/// <param name="Since">When the cause began, as the exporter has it.</param>
-/// <param name="Sentence">For people.</param>
+/// <summary>An incident that the exporter reported, reduced to its root cause.</summary>
+/// <param name="Endpoint">The host:port of the cause, or null if the cause is cluster-wide.</param>
+/// <param name="State">The state of that endpoint.</param>
+/// <param name="Since">The time at which the cause began, according to the exporter.</param>
+/// <param name="Sentence">The human-readable summary.</param>
 internal sealed record ReportedIncident(string? Endpoint, string? State, TimeSpan Since, string Sentence)
 {
-    /// <summary>The answer of /api/v1/incidents.</summary>
+    /// <summary>Parses a response from /api/v1/incidents.</summary>
     public static IReadOnlyList<ReportedIncident> Read(string document, EpisodeClock clock)
     {
         using var json = JsonDocument.Parse(document);
@@ -25,16 +25,17 @@ internal sealed record ReportedIncident(string? Endpoint, string? State, TimeSpa
     }
 }
 
-/// <summary>Whether the cause that an incident names is an endpoint that something was done to. Pure.</summary>
+/// <summary>Checks that each incident blames an endpoint that had an injected fault.</summary>
 internal static class IncidentJudge
 {
-    /// <summary>The fault that explains it: in force when it began, or begun since, before the incident could be dated.</summary>
+    /// <summary>Returns whether the blamed endpoint had a fault within one detection deadline of the start of the incident.</summary>
     public static bool NamesTheInjured(Judged episode, ReportedIncident incident) =>
         incident.Endpoint is { } endpoint && Near(episode, incident).Contains(endpoint);
 
     /// <summary>
-    /// Incidents that name a bystander: another member had been made ill then, for long enough to be seen; or the independent client met
-    /// nothing at the one that is named. Who was away for a moment leaves troubles with others, and may not be seen itself.
+    /// Returns a message for each incident that blames the wrong endpoint. An endpoint without a fault may be blamed only if the
+    /// independent client saw problems there and no other fault lasted long enough to be detected. A brief fault can go undetected and
+    /// still disturb other members.
     /// </summary>
     public static IEnumerable<string> Judge(Judged episode, IReadOnlyList<ReportedIncident> incidents) =>
         from incident in incidents

@@ -1,22 +1,22 @@
 namespace EtcdProbeExporter.Campaign.Truth;
 
-/// <summary>Whether a member can take part in a quorum.</summary>
+/// <summary>Whether a member can participate in quorum.</summary>
 internal enum Part
 {
     Takes,
     TakesNone,
 
-    /// <summary>Not known, or in dispute: both are right.</summary>
+    /// <summary>Participation is unknown or ambiguous, so either result is accepted.</summary>
     Either,
 }
 
 /// <summary>
-/// What the injector did to one endpoint, or to all that are affected in the same way: from when to when, and which states are right
-/// meanwhile. <c>From</c> to <c>Confirmed</c> it sets in, <c>Ending</c> to <c>To</c> it passes.
+/// The effect of an injected fault on one endpoint, with the states that are correct while it lasts. The effect sets in between
+/// <c>StartedAt</c> and <c>ConfirmedAt</c>, and wears off between <c>RepairStartedAt</c> and <c>EndedAt</c>.
 /// </summary>
-/// <param name="Fault">Its name.</param>
-/// <param name="Endpoint">host:port.</param>
-/// <param name="States">The states that are right while it lasts.</param>
+/// <param name="Fault">The name of the fault.</param>
+/// <param name="Endpoint">The host:port of the affected endpoint.</param>
+/// <param name="States">The states that are correct while the effect lasts.</param>
 internal sealed record Injury(string Fault, string Endpoint, IReadOnlyList<string> States)
 {
     public TimeSpan From { get; set; }
@@ -27,41 +27,40 @@ internal sealed record Injury(string Fault, string Endpoint, IReadOnlyList<strin
 
     public TimeSpan To { get; set; } = TimeSpan.MaxValue;
 
-    /// <summary>What the independent client meets meanwhile is an effect of the fault, and explains no other state.</summary>
+    /// <summary>Whether client errors during the effect are attributed to the fault, so that they justify no other state.</summary>
     public bool Strict { get; init; }
 
     /// <summary>
-    /// The states must be seen, and no other; else they are only allowed beside what the independent client's own experience explains.
+    /// Whether the exporter must report one of the states. If false, the states are allowed in addition to those that the independent
+    /// client's results justify.
     /// </summary>
     public bool Demanded { get; init; } = true;
 
-    /// <summary>States that are right besides while it sets in or passes.</summary>
+    /// <summary>Additional states that are allowed while the effect sets in or wears off.</summary>
     public IReadOnlyList<string> Passing { get; init; } = [];
 
     public Part Part { get; init; } = Part.Takes;
 
-    /// <summary>Whether its process answers anything that asks it.</summary>
+    /// <summary>Whether the member still responds to requests.</summary>
     public bool Answers { get; init; } = true;
 
-    /// <summary>Some of what members send each other is lost: a write that hangs says nothing of the next, at any member.</summary>
+    /// <summary>Whether some peer messages are dropped. One hung write then does not predict the next, on any member.</summary>
     public bool LosesMessages { get; init; }
 
-    /// <summary>
-    /// Some of what it and its clients send each other is lost: a request that hangs says nothing of the next, through this endpoint.
-    /// </summary>
+    /// <summary>Whether some client packets are dropped. One hung request then does not predict the next, on this endpoint.</summary>
     public bool LosesRequests { get; init; }
 
-    /// <summary>Another cluster answers there.</summary>
+    /// <summary>Whether the endpoint points to another cluster.</summary>
     public bool LeadsElsewhere { get; init; }
 
-    /// <summary>Its member has been removed.</summary>
+    /// <summary>Whether the endpoint's member has been removed from the cluster.</summary>
     public bool IsNoMember { get; init; }
 
-    /// <summary>How much longer than the bound it may take to be told as over, such as until TCP sends again what it lost.</summary>
+    /// <summary>Time added to the detection deadline for reporting recovery, for example to allow for TCP retransmission.</summary>
     public TimeSpan Lag { get; init; }
 
     public bool Touches(TimeSpan from, TimeSpan to) => From <= to && To + Lag >= from;
 
-    /// <summary>In force from the begin to the end of a window.</summary>
+    /// <summary>Returns whether the effect was fully active for the whole window.</summary>
     public bool Covers(TimeSpan from, TimeSpan to) => Confirmed <= from && to <= Ending;
 }

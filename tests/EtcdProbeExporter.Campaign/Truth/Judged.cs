@@ -3,26 +3,26 @@ using EtcdProbeExporter.Campaign.Exporters;
 
 namespace EtcdProbeExporter.Campaign.Truth;
 
-/// <summary>All that is known of an episode when it is over.</summary>
+/// <summary>Everything that was recorded during a trial. This is the input to the checkers.</summary>
 internal sealed record Judged(Ledger Ledger, ExporterRecord Exporter, TimeSpan Interval, TimeSpan Timeout)
 {
     public required IReadOnlyDictionary<string, IReadOnlyList<Sample>> Samples { get; init; }
 
-    /// <summary>How long nothing ran on this machine, each with its end.</summary>
+    /// <summary>The end time and duration of each period in which the host stalled.</summary>
     public IReadOnlyList<(TimeSpan At, TimeSpan Late)> Late { get; init; } = [];
 
-    /// <summary>Whether Status is withheld from the exporter's user, so that it cannot know who leads.</summary>
+    /// <summary>Whether the exporter's user lacks permission to call Status, so that the exporter cannot identify the leader.</summary>
     public bool StatusWithheld { get; init; }
 
-    /// <summary>Endpoints that are no voters of the cluster: proxies, other clusters.</summary>
+    /// <summary>Endpoints that are not voting members of the cluster, such as proxies.</summary>
     public IReadOnlySet<string> Others { get; init; } = new HashSet<string>();
 
-    /// <summary>Within which the exporter must have seen what is so.</summary>
+    /// <summary>The time within which the exporter must report a change.</summary>
     public TimeSpan Bound => Timeout + (2 * Interval) + TimeSpan.FromSeconds(1);
 
     /// <summary>
-    /// From when on it is judged. Its first logins and connections compete with those of everybody else: until all is well for the first
-    /// time, it is judged by the end of that alone.
+    /// The time from which scrapes are checked. The exporter's first logins and connections compete with those of other clients, so
+    /// checking starts when all endpoints are first healthy, or after two detection deadlines at the latest.
     /// </summary>
     public TimeSpan Warm
     {
@@ -36,14 +36,15 @@ internal sealed record Judged(Ledger Ledger, ExporterRecord Exporter, TimeSpan I
     }
 
     /// <summary>
-    /// What a look can be about: the bound before it, and what the machine lost meanwhile. Times that the exporter did not run do not
-    /// count.
+    /// Returns the period that a scrape may reflect. This is the detection deadline before the scrape, extended by host stalls and exporter
+    /// downtime.
     /// </summary>
     public (TimeSpan From, TimeSpan To) WindowOf(Look look)
     {
         var from = look.Sent - Bound;
         var late = new TimeSpan(Late.Where(l => l.At >= from - Bound && l.At <= look.Received).Sum(l => l.Late.Ticks));
-        from -= (2 * late) + (late >= Timeout / 10 ? Interval : TimeSpan.Zero); // what its own pause may have spoilt it asks again
+        // The exporter repeats a probe that its own pause may have distorted.
+        from -= (2 * late) + (late >= Timeout / 10 ? Interval : TimeSpan.Zero);
         foreach (var (begin, end) in Exporter.Absences.Where(a => a.To >= look.Sent - Bound && a.From <= look.Received))
         {
             from = from < begin - Bound ? from : begin - Bound;
@@ -52,21 +53,22 @@ internal sealed record Judged(Ledger Ledger, ExporterRecord Exporter, TimeSpan I
         return (from, look.Received);
     }
 
-    /// <summary>Requests of the independent client that overlap a window.</summary>
+    /// <summary>Returns the independent client's requests that overlap a window.</summary>
     public IReadOnlyList<Sample> In(string endpoint, TimeSpan from, TimeSpan to) =>
         Samples.TryGetValue(endpoint, out var all) ? [.. all.Where(s => s.Overlaps(from, to))] : [];
 
     /// <summary>
-    /// Whether a member's term rose meanwhile: a write that was lost with the old leader waits in vain while the new one serves others.
+    /// Returns whether the member's term increased in a window. A write sent to the old leader times out while the new leader serves other
+    /// writes.
     /// </summary>
     public bool HasElected(string endpoint, TimeSpan from, TimeSpan to) =>
         In(endpoint, from, to).Select(s => s.Status).OfType<StatusAnswer>().Select(s => s.Term).Distinct().Count() > 1;
 
-    /// <summary>The last status that was answered before a moment.</summary>
+    /// <summary>Returns the last Status response received before the given time, or null if there is none.</summary>
     public StatusAnswer? StatusBefore(string endpoint, TimeSpan at) =>
         Samples.TryGetValue(endpoint, out var all) ? all.LastOrDefault(s => s.End < at && s.Status is not null)?.Status : null;
 
-    /// <summary>The first status that the independent client asked for after a moment and got.</summary>
+    /// <summary>Returns the response to the first successful Status request sent after the given time, or null if there is none.</summary>
     public StatusAnswer? StatusAfter(string endpoint, TimeSpan at) =>
         Samples.TryGetValue(endpoint, out var all) ? all.FirstOrDefault(s => s.Start > at && s.Status is not null)?.Status : null;
 }

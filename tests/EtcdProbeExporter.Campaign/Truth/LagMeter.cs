@@ -1,8 +1,8 @@
 namespace EtcdProbeExporter.Campaign.Truth;
 
 /// <summary>
-/// How long this machine does nothing for anybody: a thread that sleeps and sees how much too late it wakes. Where several clusters and
-/// exporters share two cores, the exporter may be late by as much, and no user's machine is meant by the bound.
+/// Measures host stalls with a thread that sleeps and records how late it wakes up. Several clusters and exporters share two cores, so the
+/// exporter may be late by the same amount. That delay does not count against the detection deadline.
 /// </summary>
 internal sealed class LagMeter : IDisposable
 {
@@ -21,7 +21,7 @@ internal sealed class LagMeter : IDisposable
         _thread.Start();
     }
 
-    /// <summary>What was noticed: when it ended, and how long it was.</summary>
+    /// <summary>The end time and duration of each stall.</summary>
     public IReadOnlyList<(TimeSpan At, TimeSpan Late)> Late
     {
         get

@@ -1,6 +1,6 @@
 namespace EtcdProbeExporter.Campaign.Truth;
 
-/// <summary>Everything the injector did in one episode.</summary>
+/// <summary>Records everything that the fault injector did in one trial, and what the exporter must report as a result.</summary>
 internal sealed class Ledger(EpisodeClock clock)
 {
     private readonly List<Injury> _injuries = [];
@@ -10,32 +10,32 @@ internal sealed class Ledger(EpisodeClock clock)
 
     public IReadOnlyList<Injury> Injuries => _injuries;
 
-    /// <summary>Violations and verdicts that a fault makes right; see <see cref="Allow"/>.</summary>
+    /// <summary>The consistency violations and split brain states that the faults justify. See <see cref="Allow"/>.</summary>
     public IReadOnlySet<string> Allowed => _allowed;
 
-    /// <summary>Violations that must be seen.</summary>
+    /// <summary>The consistency violations that the exporter must report.</summary>
     public HashSet<string> Expected { get; } = [];
 
     public List<Trouble> Troubles { get; } = [];
 
-    /// <summary>When the first fault began.</summary>
+    /// <summary>The time at which the first fault was injected.</summary>
     public TimeSpan FirstFault { get; private set; } = TimeSpan.MaxValue;
 
-    /// <summary>Pages that are right because of how far a fault went.</summary>
+    /// <summary>Pages that are allowed because of the severity of a fault.</summary>
     public HashSet<string> MayPage { get; } = [];
 
-    /// <summary>Tickets that must come because of whom a fault was done to.</summary>
+    /// <summary>Tickets that are required because of the member that a fault targeted.</summary>
     public HashSet<string> Tickets { get; } = [];
 
     public IReadOnlyList<(TimeSpan At, string What)> Deeds => _deeds;
 
-    /// <summary>Of an endpoint that comes or goes: from when, to when.</summary>
+    /// <summary>The period during which each endpoint existed.</summary>
     public Dictionary<string, (TimeSpan From, TimeSpan To)> Lives { get; } = [];
 
-    /// <summary>Endpoints that something was done to, however short: from that moment on.</summary>
+    /// <summary>The endpoints that a fault targeted, however briefly, and when.</summary>
     public List<(TimeSpan At, string Endpoint)> Taken { get; } = [];
 
-    /// <summary>Endpoints whose data were changed: they stay so, however late a comparison shows it.</summary>
+    /// <summary>The endpoints whose data was corrupted, and when. Corruption persists, however late a hash comparison detects it.</summary>
     public List<(TimeSpan At, string Endpoint)> Corrupted { get; } = [];
 
     public void Take(string endpoint) => Taken.Add((clock.Now, endpoint));
@@ -62,7 +62,7 @@ internal sealed class Ledger(EpisodeClock clock)
 
     public void SetVoters(int voters) => _voters.Add((clock.Now, voters));
 
-    /// <summary>The number of voters, where it did not change in this time.</summary>
+    /// <summary>Returns the number of voting members, or null if it is unknown or changed during the window.</summary>
     public int? VotersIn(TimeSpan from, TimeSpan to) =>
         _voters.Exists(v => v.At > from && v.At <= to)
             ? null
@@ -70,7 +70,9 @@ internal sealed class Ledger(EpisodeClock clock)
             ? last.Voters
             : null;
 
-    /// <summary>Begins a injury, does what brings it about, and returns what takes it away again and ends it.</summary>
+    /// <summary>
+    /// Records the effects and injects the fault. Returns a function that repairs the fault and marks the effects as ended.
+    /// </summary>
     public async Task<Func<Task>> HoldAsync(IReadOnlyList<Injury> injuries, Func<Task> begin, Func<Task> end)
     {
         foreach (var injury in injuries)

@@ -1,17 +1,17 @@
 namespace EtcdProbeExporter.Campaign.Truth;
 
-/// <summary>Something that the exporter said and the truth does not allow.</summary>
-/// <param name="About">An endpoint, or the cluster, or the exporter.</param>
-/// <param name="Said">What.</param>
-/// <param name="Right">What would have been right.</param>
-/// <param name="From">Of the first look that showed it.</param>
-/// <param name="To">Of the last one in a row.</param>
+/// <summary>A value that the exporter reported and that contradicts the ground truth.</summary>
+/// <param name="About">The endpoint, or "cluster".</param>
+/// <param name="Said">The value that the exporter reported.</param>
+/// <param name="Right">The values that would have been correct.</param>
+/// <param name="From">The time of the first scrape with this value.</param>
+/// <param name="To">The time of the last consecutive scrape with this value.</param>
 internal sealed record Misjudgement(string About, string Said, string Right, TimeSpan From, TimeSpan To)
 {
     public override string ToString() =>
         FormattableString.Invariant($"{From.TotalSeconds:0.0}-{To.TotalSeconds:0.0} s: {About} {Said}; expected: {Right}");
 
-    /// <summary>Puts what is said of several looks in a row into one.</summary>
+    /// <summary>Merges identical misclassifications that are at most <paramref name="gap"/> apart.</summary>
     public static IReadOnlyList<Misjudgement> Joined(IEnumerable<Misjudgement> single, TimeSpan gap)
     {
         var joined = new List<Misjudgement>();

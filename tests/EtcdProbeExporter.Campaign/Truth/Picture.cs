@@ -3,27 +3,27 @@ using EtcdProbeExporter.Campaign.Client;
 namespace EtcdProbeExporter.Campaign.Truth;
 
 /// <summary>
-/// What is true of the cluster throughout a window, by the independent client and the injector; null where it changed or is not known.
-/// Pure.
+/// The ground truth for the cluster throughout a window, derived from the independent client and the fault injector. A value is null if it
+/// is unknown or changed during the window.
 /// </summary>
-/// <param name="Leader">The member that every voter names who can take part; 0: they all see none.</param>
-/// <param name="IsPlain">Whether everybody said so in time, and to the exporter too: else an exporter may not know, and must not say
-/// otherwise.</param>
-/// <param name="Writable">Whether writes were done all the time, or not one.</param>
-/// <param name="Tolerance">Bounds of the failure tolerance.</param>
-/// <param name="IsFull">Whether space is what writes fail for.</param>
+/// <param name="Leader">The leader that all participating voters agree on, or 0 if they all report no leader.</param>
+/// <param name="IsPlain">Whether every member responded in time and accepted the exporter's credentials. If false, the exporter may omit a
+/// value, but must not report a wrong one.</param>
+/// <param name="Writable">True if writes succeeded throughout, or false if none did.</param>
+/// <param name="Tolerance">The accepted range of the failure tolerance.</param>
+/// <param name="IsFull">Whether writes fail because the quota is exceeded.</param>
 internal sealed record Picture(ulong? Leader, bool IsPlain, bool? Writable, (int Least, int Most)? Tolerance, bool IsFull)
 {
-    /// <summary>Bounds of how many members claim to lead, each by its newest status; null: not known.</summary>
+    /// <summary>The accepted range of members that claim leadership in their latest status, or null if unknown.</summary>
     public (int Least, int Most)? Claims { get; private init; }
 
-    /// <summary>No member answers in time what the exporter asks: it cannot tell them from members that are stopped.</summary>
+    /// <summary>Whether every member responded too late, so that the exporter cannot distinguish them from stopped members.</summary>
     public bool IsUnheard { get; private init; }
 
-    /// <summary>Where the leader is probed; empty: nowhere.</summary>
+    /// <summary>The leader's endpoint, or an empty string if the leader is not probed.</summary>
     public string LeaderEndpoint { get; private init; } = "";
 
-    /// <summary>Nothing was done to the leader's endpoint: it must be named.</summary>
+    /// <summary>Whether the leader's endpoint has no fault, in which case the exporter must report it.</summary>
     public bool IsLeaderWell { get; private init; }
 
     public static Picture Of(Judged episode, TimeSpan from, TimeSpan to, int voters)
@@ -43,7 +43,8 @@ internal sealed record Picture(ulong? Leader, bool IsPlain, bool? Writable, (int
                 && endpoints.TrueForAll(e => !episode.HasElected(e.Endpoint, since, to)) && !MayWriteFirst(endpoints, to) ? false
             : null;
         var isRefused = endpoints.Exists(e => e.Injuries.Exists(i => i.States.Contains("unauthorized")));
-        writable = isRefused ? null : writable; // what others may write is not the exporter's to see
+        // An unauthorized exporter cannot observe whether other clients can write.
+        writable = isRefused ? null : writable;
         var isFull = writes.Exists(s => s.Text.Contains("space exceeded", StringComparison.Ordinal))
             || endpoints.Exists(e => e.Injuries.Exists(c => c.States.Contains("no_space")));
         var isLate = endpoints.Exists(e => e.Samples.Any(s => !s.IsWrite && Evidence.IsTooLate(s, episode.Timeout)));
@@ -54,7 +55,7 @@ internal sealed record Picture(ulong? Leader, bool IsPlain, bool? Writable, (int
         var leading = endpoints.Find(e => e.Identities.Contains(leader));
         return new Picture(leader, isPlain, writable, tolerance, isFull)
         {
-            // A leader whose status takes longer than the exporter waits claims nothing that it could know of.
+            // The exporter cannot see the claim of a leader whose Status takes longer than the probe timeout.
             Claims = comesOrGoes || leader is null || isLate
                 ? null
                 : (endpoints.Count(e => e.Claims == true), endpoints.Count(e => e.Claims != false)),
@@ -65,8 +66,8 @@ internal sealed record Picture(ulong? Leader, bool IsPlain, bool? Writable, (int
     }
 
     /// <summary>
-    /// The exporter's writes may end in time, and the client's not: something was repaired, while the client waits for an answer to what it
-    /// sent before; or all that was done makes writes slow and no more.
+    /// Returns whether the exporter's writes may succeed while the client's time out. This happens when a fault is repaired while the
+    /// client is still waiting on an earlier request, or when the faults only slow writes down.
     /// </summary>
     private static bool MayWriteFirst(List<Seen> endpoints, TimeSpan to)
     {
@@ -75,8 +76,8 @@ internal sealed record Picture(ulong? Leader, bool IsPlain, bool? Writable, (int
     }
 
     /// <summary>
-    /// An address led to another cluster and has not answered since, or not long enough to be asked: which member is behind it now, if any,
-    /// nobody knows.
+    /// Returns whether an endpoint pointed to another cluster and has not responded for long enough since. The exporter then cannot know
+    /// which member, if any, is behind it.
     /// </summary>
     private static bool LedAstray(Judged episode, TimeSpan from) => episode.Ledger.Injuries.Any(i => i.LeadsElsewhere && i.To < from
         && !episode.In(i.Endpoint, i.To, from).Any(s => s.Ending == Ending.Done && s.Start > i.To + (2 * episode.Interval)));
@@ -85,7 +86,7 @@ internal sealed record Picture(ulong? Leader, bool IsPlain, bool? Writable, (int
     {
         var partakers = endpoints.Where(e => e.Part != Part.TakesNone).ToList();
         var statuses = partakers.SelectMany(e => e.Statuses).Where(s => !s.IsLearner).ToList();
-        // The exporter may be the first to see a new leader: what each member answers next must be the same.
+        // The exporter may see a new leader first, so each member's next response must also agree.
         var next = partakers.Select(e => e.Next).OfType<StatusAnswer>().Where(s => !s.IsLearner);
         if (partakers.Exists(e => e.IsChanging) || statuses.Count == 0
             || statuses.Concat(next).Select(s => (s.Leader, s.Leader == 0 ? 0 : s.Term)).Distinct().Count() > 1)
@@ -96,7 +97,7 @@ internal sealed record Picture(ulong? Leader, bool IsPlain, bool? Writable, (int
         var members = statuses.Select(s => s.MemberId).Distinct().Count();
         var leader = statuses[0].Leader;
         var silentVoters = partakers.Count(e => !e.Statuses.Any());
-        // Who wakes up names whom it knew before it was frozen.
+        // A member that resumes after a freeze reports the leader that it knew before.
         var wakes = endpoints.Exists(e => e.Part == Part.TakesNone && e.IsChanging);
         return leader == 0 && silentVoters == 0 ? wakes ? null : 0
             : leader != 0 && members > voters / 2 ? leader
@@ -118,7 +119,7 @@ internal sealed record Picture(ulong? Leader, bool IsPlain, bool? Writable, (int
             return (answering - quorum, answering - quorum);
         }
 
-        // A member that nothing was done to and that does not serve well for another's fault: whether it takes part is not known.
+        // If a member without a fault is degraded by another member's fault, its participation in quorum is unknown.
         if (asked.Exists(e => e.Injuries.Count == 0 && !Evidence.IsCalm(e.Samples, timeout)))
         {
             return null;
@@ -129,10 +130,11 @@ internal sealed record Picture(ulong? Leader, bool IsPlain, bool? Writable, (int
         return writable == true ? (Math.Max(0, least), Math.Max(0, most)) : (least, most);
     }
 
+    /// <summary>The samples and fault effects of one endpoint in one window.</summary>
     private sealed record Seen(
         string Endpoint, IReadOnlyList<Sample> Samples, StatusAnswer? Next, List<Injury> Injuries, TimeSpan From, TimeSpan To)
     {
-        /// <summary>The last status before the window: the newest there is of a member that says nothing since.</summary>
+        /// <summary>The last status before the window. It is the latest status of a member that has not responded since.</summary>
         public StatusAnswer? Before { get; private init; }
 
         public static Seen In(Judged episode, string endpoint, TimeSpan from, TimeSpan to) => new(
@@ -146,7 +148,9 @@ internal sealed record Picture(ulong? Leader, bool IsPlain, bool? Writable, (int
             Before = episode.StatusBefore(endpoint, from),
         };
 
-        /// <summary>Whether it claims to lead by its newest status; null: it may, by when the exporter asked.</summary>
+        /// <summary>
+        /// Whether the member claims leadership in its latest status, or null if that depends on when the exporter polled.
+        /// </summary>
         public bool? Claims => Said() is [var one] && (!one || (Injuries.Count == 0 && Statuses.Any())) ? one : null;
 
         private List<bool> Said() =>
@@ -154,7 +158,9 @@ internal sealed record Picture(ulong? Leader, bool IsPlain, bool? Writable, (int
 
         public IEnumerable<StatusAnswer> Statuses => Samples.Select(s => s.Status).OfType<StatusAnswer>();
 
-        /// <summary>Who answers there, by its newest word: a leader whose database hangs says nothing, and is known all the same.</summary>
+        /// <summary>
+        /// The member IDs seen in and around the window. This identifies a leader that stopped responding because its backend hangs.
+        /// </summary>
         public IEnumerable<ulong?> Identities =>
             [.. Statuses.Append(Before).Append(Next).OfType<StatusAnswer>().Select(s => (ulong?)s.MemberId)];
 
@@ -164,7 +170,7 @@ internal sealed record Picture(ulong? Leader, bool IsPlain, bool? Writable, (int
             : Injuries.Exists(c => c.Part == Part.Either) ? Part.Either
             : Part.Takes;
 
-        /// <summary>A injury that matters for quorums began or ended within the window.</summary>
+        /// <summary>Whether an effect that matters for quorum began or ended within the window.</summary>
         public bool IsChanging => Injuries.Exists(c => (c.Part != Part.Takes || !c.Answers) && !c.Covers(From, To));
     }
 }

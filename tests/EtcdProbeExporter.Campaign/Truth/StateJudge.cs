@@ -3,19 +3,19 @@ using EtcdProbeExporter.Campaign.Exporters;
 
 namespace EtcdProbeExporter.Campaign.Truth;
 
-/// <summary>The state of every endpoint in every scrape, against what the injector did and the independent client met. Pure.</summary>
+/// <summary>Checks the state of every endpoint in every scrape against the injected faults and the independent client's results.</summary>
 internal sealed class StateJudge(Judged episode)
 {
     public const string NoFault = "no fault";
 
-    /// <summary>As the exporter documents it.</summary>
+    /// <summary>The documented minimum time between two reports of the same endpoint as slow.</summary>
     private static readonly TimeSpan SlowAtMostEvery = TimeSpan.FromMinutes(1);
 
     private static readonly TimeSpan Margin = TimeSpan.FromMilliseconds(500);
 
     private readonly List<Misjudgement> _wrong = [];
 
-    /// <summary>Scrapes per truth and state, of times when nothing was changing.</summary>
+    /// <summary>The number of scrapes by ground truth and reported state, counting only stable periods.</summary>
     public Dictionary<(string Truth, string State), int> Matrix { get; } = [];
 
     public IReadOnlyList<Misjudgement> Judge()
@@ -34,9 +34,9 @@ internal sealed class StateJudge(Judged episode)
     }
 
     /// <summary>
-    /// Writes of the independent client ran out of time and later ones were done, through an endpoint that was called healthy all the
-    /// while. The exporter must have met the same: it hung for longer than a timeout and an interval. Who was called slow a minute ago is
-    /// not called so again, and what an election or a lost packet costs is nobody's slowness.
+    /// Finds periods in which the independent client's writes timed out and later recovered while the exporter reported healthy. A stall
+    /// that exceeds one timeout plus one interval must have affected the exporter too. Stalls caused by an election or packet loss are
+    /// exempt, and so is an endpoint that was not healthy within the previous minute.
     /// </summary>
     private IEnumerable<Misjudgement> Overlooked(TimeSpan warm) =>
         from endpoint in episode.Ledger.Lives.Where(l => l.Value.From < warm).Select(l => l.Key)
@@ -52,7 +52,9 @@ internal sealed class StateJudge(Judged episode)
                 .All(l => l.States.GetValueOrDefault(endpoint) == "healthy")
         select new Misjudgement(endpoint, "healthy", "slow (no write completed during this period)", hang.From, hang.To);
 
-    /// <summary>How long each demanded injury took to be seen, from when it was confirmed; null: never.</summary>
+    /// <summary>
+    /// Returns the time from the confirmation of each required effect to its detection, or null if it was never detected.
+    /// </summary>
     public IEnumerable<(Injury Injury, TimeSpan? Seen)> Detections()
     {
         foreach (var injury in episode.Ledger.Injuries.Where(c => c.Demanded && c.Confirmed < TimeSpan.MaxValue && !IsUnwatched(c)))
@@ -67,7 +69,7 @@ internal sealed class StateJudge(Judged episode)
         }
     }
 
-    // The exporter was stopped or restarted just then.
+    // Returns whether the exporter was paused, restarting or not yet started when the effect began.
     private bool IsUnwatched(Injury injury) =>
         episode.Exporter.Absences.Any(a => a.To >= injury.From && a.From <= injury.Confirmed + (2 * episode.Bound))
             || episode.Exporter.Started > injury.From;
@@ -77,7 +79,7 @@ internal sealed class StateJudge(Judged episode)
         var (from, to) = episode.WindowOf(look);
         if (to < life.From || from > life.To)
         {
-            return; // not there, or no more
+            return; // The endpoint did not exist during this window.
         }
 
         var state = look.States.GetValueOrDefault(endpoint, "absent");
@@ -88,7 +90,8 @@ internal sealed class StateJudge(Judged episode)
             var demanded = touching.SelectMany(c => c.States).ToHashSet();
             if (episode.In(endpoint, from, to).Any(s => s.Status is { Leader: 0 }))
             {
-                demanded.UnionWith(States.NoLeader); // by its own word, whatever else was done to it: two faults may have cost the quorum
+                // The member itself reported no leader. Two faults together may have broken quorum.
+                demanded.UnionWith(States.NoLeader);
             }
 
             Count(covering[0].Fault, state);
@@ -114,7 +117,7 @@ internal sealed class StateJudge(Judged episode)
             Count(NoFault, state);
         }
 
-        // Before its first probes have ended, after its start and after a restart.
+        // The state is unknown until the first probes complete, both at startup and after a restart.
         if (life.From >= from || episode.Exporter.Started >= from || episode.Exporter.Absences.Any(a => a.To >= from && a.From <= to))
         {
             allowed.UnionWith([.. States.Unknown, "absent"]);
@@ -125,7 +128,7 @@ internal sealed class StateJudge(Judged episode)
             allowed.Add("absent");
         }
 
-        // What was done to it must have been in force all the time: else the bound begins later than the window.
+        // Rule out healthy only if the effects lasted for the whole window. Otherwise the deadline started after the window did.
         if (touching.TrueForAll(i => i.Covers(from, to) && !i.LosesRequests) && life.From < from
             && !episode.Ledger.Injuries.Any(i => i.LosesMessages && i.Touches(from, to))
             && Evidence.NothingWrittenSince(episode.In(endpoint, from, to)) is { } since && since <= from
@@ -138,7 +141,8 @@ internal sealed class StateJudge(Judged episode)
     }
 
     /// <summary>
-    /// A disk that hangs is felt from the first request on that waits for it: while nobody leads, nobody writes (seed 104, episode 72).
+    /// Returns whether the effect was observable at the given time. A hung disk becomes observable only when a request waits for it, and
+    /// nothing is written while there is no leader (seed 104, trial 72).
     /// </summary>
     private bool IsFelt(Injury injury, TimeSpan from) =>
         !injury.States.Contains(States.LogHangs[0]) || !episode.Samples.TryGetValue(injury.Endpoint, out var all) || all.Any(s =>

@@ -1,38 +1,37 @@
 namespace EtcdProbeExporter.Campaign.Truth;
 
 /// <summary>
-/// Which states of the exporter fit which injury of a member: the one table that says what is right. A state that tells more exactly
-/// what an older release of the exporter called otherwise stands beside the older word; to tighten the table is to take the older one away.
+/// Defines the endpoint states that are correct for each condition of a member. Where a condition is ambiguous, its set contains several
+/// states. Remove a state from a set to make the check stricter.
 /// </summary>
 internal static class States
 {
     public static readonly string[] Healthy = ["healthy"];
 
-    /// <summary>The process is frozen, or silent: connections are taken and nothing is answered.</summary>
+    /// <summary>The process accepts connections but does not respond, for example because it is frozen.</summary>
     public static readonly string[] Silent = ["unresponsive"];
 
-    /// <summary>Packets vanish: what is open falls silent, and what is new is never opened.</summary>
+    /// <summary>Packets are dropped, so open connections hang and new connections are never established.</summary>
     public static readonly string[] Vanished = ["unresponsive", "unreachable"];
 
-    /// <summary>Nobody listens.</summary>
+    /// <summary>No process listens on the port.</summary>
     public static readonly string[] Dead = ["unreachable"];
 
-    /// <summary>Its log's fdatasync does not return.</summary>
+    /// <summary>The WAL fdatasync hangs.</summary>
     public static readonly string[] LogHangs = ["write_stalled"];
 
-    /// <summary>Its database's fdatasync does not return.</summary>
+    /// <summary>The backend fdatasync hangs.</summary>
     public static readonly string[] DatabaseHangs = ["write_stalled"];
 
-    /// <summary>Cut off from its peers.</summary>
+    /// <summary>The member is partitioned from its peers.</summary>
     public static readonly string[] CutOff = ["no_leader"];
 
-    /// <summary>
-    /// The older word for <c>slow</c> while some operations have succeeded again and the newest result of others is still a timeout.
-    /// </summary>
+    /// <summary>Some operations succeed again, but the latest result of others is still a timeout.</summary>
     public static readonly string[] Returning = ["write_stalled"];
 
     /// <summary>
-    /// Its own metrics must have been fetched twice to tell it from a database that hangs: until then that may be said, and no longer.
+    /// A long defragmentation was injected. The exporter needs two samples of the member's metrics to distinguish this from a hung backend,
+    /// and may report a stall only until then.
     /// </summary>
     public static readonly string[] Defragments = ["defragmenting"];
 
@@ -46,29 +45,30 @@ internal static class States
 
     public static readonly string[] Refused = ["unauthorized"];
 
-    /// <summary>A put took long.</summary>
+    /// <summary>A put was slow.</summary>
     public static readonly string[] Slow = ["slow", "read_stalled", "watch_stalled"];
 
-    /// <summary>No put ended for as long as one may take.</summary>
+    /// <summary>No put completed within the timeout.</summary>
     public static readonly string[] Stalled = ["slow", "write_stalled", "apply_stalled", "read_stalled", "watch_stalled"];
 
-    /// <summary>Applying is thousands of entries behind, by its own word.</summary>
+    /// <summary>The member reports that apply is thousands of entries behind.</summary>
     public static readonly string[] Overloaded = ["slow", "apply_stalled"];
 
-    /// <summary>Neither a put nor Status was answered in time.</summary>
+    /// <summary>Both a put and Status timed out.</summary>
     public static readonly string[] Hangs =
         ["slow", "write_stalled", "apply_stalled", "read_stalled", "watch_stalled", "defragmenting", "unresponsive"];
 
-    /// <summary>Stays for ten slots after the last that ran out of time: not late, but so defined.</summary>
+    /// <summary>A probe timed out recently. By design, the state stays slow for ten more ticks.</summary>
     public static readonly string[] Fading = ["slow"];
 
-    /// <summary>How many slots <see cref="Fading"/> lasts.</summary>
+    /// <summary>The number of ticks for which <see cref="Fading"/> is accepted.</summary>
     public const int FadingSlots = 11;
 
+    /// <summary>A Status request was slow, which a defragmentation can cause.</summary>
     public static readonly string[] Defragmenting = ["defragmenting"];
 
     public static readonly string[] NoLeader = ["no_leader"];
 
-    /// <summary>Before a probe has ended.</summary>
+    /// <summary>No probe has completed yet.</summary>
     public static readonly string[] Unknown = ["unknown"];
 }

@@ -1,10 +1,10 @@
 namespace EtcdProbeExporter.Campaign.Truth;
 
-/// <summary>Something beside the states of endpoints that a fault brings about, and that must be told while it lasts.</summary>
-/// <param name="Fault">Its name.</param>
-/// <param name="What">As <see cref="Exporters.Look.Troubles"/> has it.</param>
-/// <param name="From">Since when.</param>
-/// <param name="Patience">Within which it must be told.</param>
+/// <summary>A problem, other than an endpoint state, that a fault causes and that the exporter must report while it lasts.</summary>
+/// <param name="Fault">The name of the fault.</param>
+/// <param name="What">The problem, as it appears in <see cref="Exporters.Look.Troubles"/>.</param>
+/// <param name="From">The time at which the problem began.</param>
+/// <param name="Patience">The time within which the exporter must report the problem.</param>
 internal sealed record Trouble(string Fault, string What, TimeSpan From, TimeSpan Patience)
 {
     public TimeSpan To { get; set; } = TimeSpan.MaxValue;

@@ -1,12 +1,12 @@
 namespace EtcdProbeExporter.Campaign.Truth;
 
 /// <summary>
-/// What is told beside the states of endpoints, such as of leases and backups: it must come when it was brought about, and nothing of the
-/// kind may be told before the first fault. Pure.
+/// Checks problems other than endpoint states, such as failing leases and stale backups. The exporter must report each injected problem,
+/// and no other problem before the first fault.
 /// </summary>
 internal sealed class TroubleJudge(Judged episode)
 {
-    /// <summary>How long each took to be told; null: it never was.</summary>
+    /// <summary>The time that each problem took to be reported, or null if it never was.</summary>
     public IReadOnlyList<(Trouble Trouble, TimeSpan? Seen)> Detections { get; } =
     [
         .. episode.Ledger.Troubles

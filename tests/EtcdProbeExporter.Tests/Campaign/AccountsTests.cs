@@ -12,7 +12,7 @@ public sealed class AccountsTests
         Accounts.Differences(Scrape(attempts, 0, served, failed)).Where(d => d.Difference != 0)
             .Select(d => $"{d.Series} {d.Difference}").Should().Equal(open.Length > 0 ? [open] : []);
 
-    /// <summary>Thirty seconds, and a slot per second.</summary>
+    /// <summary>The scrapes are 30 s apart, and the interval is 1 s.</summary>
     [Theory]
     [InlineData(30, 0, 0, true)]
     [InlineData(12, 18, 0, true)]
@@ -35,7 +35,7 @@ public sealed class AccountsTests
             # HELP etcd_probe_attempts_total Attempts.
             # TYPE etcd_probe_attempts_total counter
             etcd_probe_attempts_total{etcd_endpoint="a:1",operation="put"} {{attempts}}
-            # HELP etcd_probe_skipped_total Slots.
+            # HELP etcd_probe_skipped_total Skipped ticks.
             # TYPE etcd_probe_skipped_total counter
             etcd_probe_skipped_total{etcd_endpoint="a:1",operation="put",reason="in_flight"} {{skipped}}
             # HELP etcd_probe_failures_total Failures.

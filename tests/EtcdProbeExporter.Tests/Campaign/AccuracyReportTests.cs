@@ -89,9 +89,9 @@ public sealed class AccuracyReportTests
     {
         var line = Results.Line(Correct);
 
-        line.Should().NotContain("plan").And.NotContain("misjudged").And.NotContain("tickets");
+        line.Should().NotContain("plan").And.NotContain("misclassifications").And.NotContain("tickets");
         Results.Read([line]).Should().ContainSingle().Which.Should().BeEquivalentTo(Correct);
-        Results.Line(Recovered).Should().NotContain("not_healed").And.NotContain("harms");
+        Results.Line(Recovered).Should().NotContain("failure_reason").And.NotContain("harms");
     }
 
     [Fact]

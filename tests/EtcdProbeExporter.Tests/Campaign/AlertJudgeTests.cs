@@ -5,7 +5,7 @@ using static EtcdProbeExporter.Tests.Campaign.Observed;
 
 namespace EtcdProbeExporter.Tests.Campaign;
 
-/// <summary>Which pages and tickets an episode must bring. The bound is 5 s.</summary>
+/// <summary>Tests which pages and tickets a trial must deliver. The detection deadline is 5 s.</summary>
 public sealed class AlertJudgeTests
 {
     private static readonly Alerts Hang = new(["EtcdEndpointWriteStalled"], ["EtcdDiskStalled"], []);
@@ -58,7 +58,7 @@ public sealed class AlertJudgeTests
         (judge with { Outage = Seconds(8) }).DemandedTickets.Should().Equal("EtcdEndpointDown");
     }
 
-    /// <summary>Writes ended in just under a second, and reads in just over it.</summary>
+    /// <summary>Writes completed in just under a second, and reads in just over a second.</summary>
     [Theory]
     [InlineData(569, "")]
     [InlineData(300, "alerts: page for EtcdClusterReadsFailing was not expected")]

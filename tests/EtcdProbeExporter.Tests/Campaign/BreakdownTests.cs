@@ -4,7 +4,7 @@ using EtcdProbeExporter.Campaign.Exporters;
 
 namespace EtcdProbeExporter.Tests.Campaign;
 
-/// <summary>An episode that broke off says nothing only where the exporter had no part in it.</summary>
+/// <summary>Tests that an aborted trial is inconclusive only if neither the exporter nor the harness caused the abort.</summary>
 public sealed class BreakdownTests
 {
     public static TheoryData<Exception, string, string?, string> Cases => new()
@@ -12,8 +12,8 @@ public sealed class BreakdownTests
         { new InvalidOperationException("3 members did not start\nlogs"), "", "3 members did not start", "" },
         { new TimeoutException("not repaired"), "", "not repaired", "" },
         { new EtcdRefusalException("no leader"), "", "no leader", "" },
-        { new TimeoutException("not repaired"), "it has ended", null, "exporter: it has ended|trial aborted: not repaired" },
-        { new ExporterFailureException("no answer", new TimeoutException()), "", null, "exporter: no answer" },
+        { new TimeoutException("not repaired"), "exited unexpectedly", null, "exporter: exited unexpectedly|trial aborted: not repaired" },
+        { new ExporterFailureException("no response", new TimeoutException()), "", null, "exporter: no response" },
         { new KeyNotFoundException("incidents"), "", null, "test harness: KeyNotFoundException: incidents" },
         { new FormatException("line 3"), "", null, "test harness: FormatException: line 3" },
     };

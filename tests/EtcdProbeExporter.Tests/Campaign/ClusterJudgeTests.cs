@@ -4,7 +4,7 @@ using static EtcdProbeExporter.Tests.Campaign.Observed;
 
 namespace EtcdProbeExporter.Tests.Campaign;
 
-/// <summary>The campaign's own judge of what is said of the cluster as a whole.</summary>
+/// <summary>Tests the checker that compares cluster-level metrics with the ground truth.</summary>
 public sealed class ClusterJudgeTests
 {
     private const string Third = "10.0.0.3:2379";
@@ -25,7 +25,9 @@ public sealed class ClusterJudgeTests
         new ClusterJudge(Judged(_ledger, looks, [])).Judge().Any().Should().Be(!isRight);
     }
 
-    /// <summary>A member that is killed while its address led to another cluster: whose address it was is not known to anybody.</summary>
+    /// <summary>
+    /// A member is killed after its endpoint pointed to another cluster. The exporter cannot know which member is behind it.
+    /// </summary>
     [Theory]
     [InlineData(true, 0)]
     [InlineData(false, 1)]
@@ -81,7 +83,7 @@ public sealed class ClusterJudgeTests
         new ClusterJudge(judged).Judge().Should().HaveCount(wrong);
     }
 
-    /// <summary>Members that answer and have no leader may be parted: how many more may fail is not known.</summary>
+    /// <summary>Responding members without a leader may be partitioned, so the failure tolerance is unknown.</summary>
     [Theory]
     [InlineData(0ul, 0d, 0)]
     [InlineData(10ul, 1d, 1)]
@@ -102,7 +104,7 @@ public sealed class ClusterJudgeTests
             .Where(m => m.Said.StartsWith("failure_tolerance ", StringComparison.Ordinal)).Should().HaveCount(wrong);
     }
 
-    /// <summary>A member that two hundred clients keep busy answers after the timeout: it leads, and looks as if it were stopped.</summary>
+    /// <summary>A leader that is overloaded by 200 clients responds after the timeout, so it appears to be stopped.</summary>
     [Theory]
     [InlineData(1.9, 0)]
     [InlineData(0.01, 1)]
@@ -118,7 +120,7 @@ public sealed class ClusterJudgeTests
             .Where(m => m.Said.StartsWith("has_leader ", StringComparison.Ordinal)).Should().HaveCount(wrong);
     }
 
-    /// <summary>The client's writes run out of time since 10 s; the exporter says that one was acknowledged.</summary>
+    /// <summary>The client's writes time out from 10 s onward, but the exporter reports an acknowledged write.</summary>
     [Theory]
     [InlineData(true, 0)]
     [InlineData(false, 1)]
@@ -141,7 +143,7 @@ public sealed class ClusterJudgeTests
             .Where(m => m.Said.StartsWith("writable ", StringComparison.Ordinal)).Should().HaveCount(wrong);
     }
 
-    /// <summary>The client still waits for an answer to what it sent before, when the exporter's next write is acknowledged.</summary>
+    /// <summary>The client is still waiting on an earlier request when the exporter's next write is acknowledged.</summary>
     [Theory]
     [InlineData(29, 0)]
     [InlineData(40, 1)]
@@ -162,7 +164,7 @@ public sealed class ClusterJudgeTests
             .Where(m => m.Said.StartsWith("writable ", StringComparison.Ordinal)).Should().HaveCount(wrong);
     }
 
-    /// <summary>The leader changes at 20.5 s: the exporter sees it at once, the independent client when it asks next.</summary>
+    /// <summary>The leader changes at 20.5 s. The exporter sees it immediately, and the independent client on its next poll.</summary>
     [Theory]
     [InlineData(20.6, "b", 0)]
     [InlineData(20.6, "a", 0)]
@@ -184,7 +186,7 @@ public sealed class ClusterJudgeTests
             .Where(m => m.Said.StartsWith("leader ", StringComparison.Ordinal)).Should().HaveCount(wrong);
     }
 
-    /// <summary>Three members, of which the first leads; the third may have been frozen since 10 s, when it did not lead.</summary>
+    /// <summary>The first of three members is the leader. In some cases the third, a follower, is frozen from 10 s onward.</summary>
     [Theory]
     [InlineData(One, 1d, 3d, "member", false, "")]
     [InlineData(Other, 1d, 3d, "member", false, "leader_endpoint")]
@@ -235,7 +237,7 @@ public sealed class ClusterJudgeTests
             .Select(m => m.Said.Split(' ')[0]).Should().Equal(wrong.Length > 0 ? [wrong] : []);
     }
 
-    /// <summary>The first of three members leads, and has not answered since its database hangs: the others go on following it.</summary>
+    /// <summary>The leader stops responding when its backend hangs, but the other two members keep following it.</summary>
     [Theory]
     [InlineData(One, 0)]
     [InlineData("", 0)]
@@ -262,7 +264,7 @@ public sealed class ClusterJudgeTests
         new ClusterJudge(Judged(_ledger, [LookAt(0, "healthy"), look], []) with { Samples = samples }).Judge().Should().HaveCount(wrong);
     }
 
-    /// <summary>Auth is switched on at 10 s: whose login is refused cannot know who claims what. What is said is judged.</summary>
+    /// <summary>Authentication is enabled at 10 s. The rejected exporter may omit values, but those that it reports are checked.</summary>
     [Theory]
     [InlineData(null, "member", 0)]
     [InlineData(2d, "member", 1)]

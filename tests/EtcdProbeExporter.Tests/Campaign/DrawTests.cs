@@ -3,7 +3,7 @@ using EtcdProbeExporter.Campaign.Faults;
 
 namespace EtcdProbeExporter.Tests.Campaign;
 
-/// <summary>A thousand episodes, and what must hold of each.</summary>
+/// <summary>Tests the invariants of 1,000 generated trial plans.</summary>
 public sealed class DrawTests
 {
     private static readonly Draw Draw = new(Catalogue.All, ["3.4", "3.5", "3.6", "3.7"], alerting: true);
@@ -39,7 +39,7 @@ public sealed class DrawTests
     public void An_alert_has_the_time_to_come() => Plans.Where(p => p.Alerting).Should().OnlyContain(p =>
         p.Interval <= TimeSpan.FromSeconds(1) && p.Faults.All(f => f.Hold >= TimeSpan.FromSeconds(30)));
 
-    /// <summary>Seed 108, episode 99: a ticket was missed of an endpoint that was cut off for a third of the time that it takes.</summary>
+    /// <summary>In seed 108, trial 99, a ticket was missed because a partition lasted a third of the time that the alert needs.</summary>
     [Fact]
     public void What_is_over_at_once_does_not_shorten_what_is_done_beside_it() => Plans.Where(p => p.Together).Should().OnlyContain(p =>
         p.Faults.All(f => f.Fault.Momentary || p.HoldOfAll >= f.Hold));

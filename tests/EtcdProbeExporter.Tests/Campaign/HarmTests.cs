@@ -4,7 +4,7 @@ namespace EtcdProbeExporter.Tests.Campaign;
 
 public sealed class HarmTests
 {
-    /// <summary>Frozen: it has no voice, and is ill.</summary>
+    /// <summary>A frozen member, which has a fault and does not participate in quorum.</summary>
     private static readonly Touch Frozen = new("m1", IsIll: true, Votes: false, OthersVoting: 2, Voters: 3);
 
     [Fact]

@@ -4,7 +4,7 @@ using static EtcdProbeExporter.Tests.Campaign.Observed;
 
 namespace EtcdProbeExporter.Tests.Campaign;
 
-/// <summary>Whom an incident may name. One is frozen at 20 s, for ten seconds.</summary>
+/// <summary>Tests which endpoints an incident may blame. Faults are injected at 20 s.</summary>
 public sealed class IncidentJudgeTests
 {
     private readonly Ledger _ledger = new(new EpisodeClock());
@@ -32,7 +32,7 @@ public sealed class IncidentJudgeTests
         };
         var judged = Judged(_ledger, [], []) with { Samples = samples };
 
-        IncidentJudge.Judge(judged, [new ReportedIncident(endpoint, "unresponsive", Seconds(since), "it was silent")]).Any()
+        IncidentJudge.Judge(judged, [new ReportedIncident(endpoint, "unresponsive", Seconds(since), "m0 was unresponsive")]).Any()
             .Should().Be(!isRight);
     }
 
@@ -45,11 +45,11 @@ public sealed class IncidentJudgeTests
         _ledger.Corrupted.Add((Seconds(20), One));
         var judged = Judged(_ledger, [], Writes(Ending.Done, 0.01));
 
-        IncidentJudge.Judge(judged, [new ReportedIncident(endpoint, "healthy", Seconds(since), "it has other data")]).Any()
+        IncidentJudge.Judge(judged, [new ReportedIncident(endpoint, "healthy", Seconds(since), "hash mismatch")]).Any()
             .Should().Be(!isRight);
     }
 
-    /// <summary>The other was restarted within a second; what a write through this one cost is all that there was to see.</summary>
+    /// <summary>The other member restarts within a second. The only visible effect is a slow write through this member.</summary>
     [Theory]
     [InlineData(1.5, true)]
     [InlineData(0.01, false)]
@@ -58,6 +58,6 @@ public sealed class IncidentJudgeTests
         _ledger.Add(new Injury("restart", Other, States.Dead) { From = Seconds(20), To = Seconds(20.5), Demanded = false });
         var judged = Judged(_ledger, [], Writes(Ending.Done, writesTake));
 
-        IncidentJudge.Judge(judged, [new ReportedIncident(One, "slow", Seconds(21), "it was slow")]).Any().Should().Be(!isRight);
+        IncidentJudge.Judge(judged, [new ReportedIncident(One, "slow", Seconds(21), "m0 was slow")]).Any().Should().Be(!isRight);
     }
 }

@@ -4,7 +4,9 @@ using EtcdProbeExporter.Campaign.Truth;
 
 namespace EtcdProbeExporter.Tests.Campaign;
 
-/// <summary>What an episode may have seen. Interval 1 s, timeout 2 s: the bound is 5 s.</summary>
+/// <summary>
+/// Builds trial data for the checker tests. The interval is 1 s and the timeout is 2 s, so the detection deadline is 5 s.
+/// </summary>
 internal static class Observed
 {
     public const string One = "10.0.0.1:2379";
@@ -19,12 +21,13 @@ internal static class Observed
     public static Sample Write(double at, double seconds, string endpoint = One) =>
         new(endpoint, true, Seconds(at), Seconds(at + seconds), Ending.Done, "");
 
-    /// <summary>One per second.</summary>
+    /// <summary>Creates one write per second.</summary>
     public static IReadOnlyList<Sample> Writes(Ending ending, double seconds, string endpoint = One) =>
         [.. Enumerable.Range(-10, 70).Select(s => Write(s, seconds, endpoint) with { Ending = ending })];
 
-    /// <param name="endpoint">Its member is 10, 11 or 12.</param>
-    /// <param name="leader">Whom it names at a second; null: 10.</param>
+    /// <summary>Creates one Status sample per second.</summary>
+    /// <param name="endpoint">The endpoint, which determines the member ID (10, 11 or 12).</param>
+    /// <param name="leader">Returns the leader ID at a given second. If null, the leader is always 10.</param>
     public static IEnumerable<Sample> StatusOf(string endpoint, Func<int, ulong>? leader = null) => Enumerable.Range(-10, 70).Select(s =>
         new Sample(endpoint, false, Seconds(s), Seconds(s + 0.01), Ending.Done, "")
         {

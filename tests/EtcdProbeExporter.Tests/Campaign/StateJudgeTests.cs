@@ -4,7 +4,7 @@ using static EtcdProbeExporter.Tests.Campaign.Observed;
 
 namespace EtcdProbeExporter.Tests.Campaign;
 
-/// <summary>The campaign's own judge of endpoints: what it must let pass, and what it must not.</summary>
+/// <summary>Tests which endpoint states the checker accepts and rejects.</summary>
 public sealed class StateJudgeTests
 {
     private readonly Ledger _ledger = new(new EpisodeClock());
@@ -75,14 +75,14 @@ public sealed class StateJudgeTests
         Judge(s => s is >= 20 and < 30 ? "no_leader" : "healthy", [.. Writes(Ending.Done, 0.01), .. statuses]).Should().Be(isRight);
     }
 
-    /// <summary>Seeds 104 and 105: whoever has a token writes, while new logins wait for seconds.</summary>
+    /// <summary>In seeds 104 and 105, clients with a token could write while new logins waited for seconds.</summary>
     [Theory]
     [InlineData(Sample.InLogin, true)]
     [InlineData("", false)]
     public void A_login_of_the_independent_client_that_does_not_end_says_nothing_of_writes(string text, bool isRight) =>
         Judge(s => "healthy", [.. Writes(Ending.Silence, 2).Select(s => s with { Text = text })]).Should().Be(isRight);
 
-    /// <summary>Seed 105, episode 3.</summary>
+    /// <summary>Regression test for seed 105, trial 3.</summary>
     [Theory]
     [InlineData(3UL, true)]
     [InlineData(2UL, false)]
@@ -130,7 +130,7 @@ public sealed class StateJudgeTests
         Judge(s => s is >= 27 and < 40 ? "unresponsive" : "healthy", Writes(Ending.Done, 0.01)).Should().BeFalse();
     }
 
-    /// <summary>Interval 1 s, timeout 2 s: a fault that makes it slow is no excuse for what the independent client could see.</summary>
+    /// <summary>A fault that only adds latency does not excuse reporting healthy while all of the client's writes fail.</summary>
     [Theory]
     [InlineData(true, false, false, "all writes through the endpoint fail")]
     [InlineData(true, true, true, "packet loss affects requests independently")]
@@ -155,7 +155,7 @@ public sealed class StateJudgeTests
     public void A_put_that_ends_is_slow_and_only_one_that_takes_a_timeout_has_stalled(double seconds, string state, bool isRight) =>
         Judge(s => state, [.. Enumerable.Range(-5, 28).Select(s => Write(s * 2, seconds))]).Should().Be(isRight);
 
-    /// <summary>The leader of before 20 s is gone: a write that was on its way to it never ends, others wait a moment.</summary>
+    /// <summary>The leader is lost at 20 s. A write in flight to it never completes, and other writes are briefly delayed.</summary>
     [Theory]
     [InlineData(0UL, 2UL, "the member reported no leader")]
     [InlineData(10UL, 3UL, "the term increased between two polls")]
@@ -169,7 +169,7 @@ public sealed class StateJudgeTests
             .Be(because is not null, because ?? "there was no election");
     }
 
-    /// <summary>From 20 s on nothing is written for a while, and then all is well.</summary>
+    /// <summary>Writes stall at 20 s and then recover.</summary>
     [Theory]
     [InlineData(4, "healthy", false, "two ticks were missed")]
     [InlineData(4, "slow", true, "the exporter reports the delay")]
@@ -183,7 +183,7 @@ public sealed class StateJudgeTests
         Judge(s => s is >= 22 and < 30 ? state : "healthy", [.. writes, .. statuses]).Should().Be(isRight, because);
     }
 
-    /// <summary>That takes two readings of its own metrics.</summary>
+    /// <summary>The exporter needs two samples of the member's metrics to detect a defragmentation.</summary>
     [Theory]
     [InlineData(24, true)]
     [InlineData(27, false)]

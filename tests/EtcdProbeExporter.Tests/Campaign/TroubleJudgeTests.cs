@@ -3,7 +3,7 @@ using static EtcdProbeExporter.Tests.Campaign.Observed;
 
 namespace EtcdProbeExporter.Tests.Campaign;
 
-/// <summary>The campaign's own judge of what is told beside states.</summary>
+/// <summary>Tests the checker for problems other than endpoint states.</summary>
 public sealed class TroubleJudgeTests
 {
     private const string Lost = "not_renewed " + One;
