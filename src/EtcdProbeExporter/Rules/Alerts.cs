@@ -3,10 +3,10 @@ using EtcdProbeExporter.Common;
 
 namespace EtcdProbeExporter.Rules;
 
-/// <summary>All alerts, as they stand in the templates.</summary>
+/// <summary>The catalog of all alerts. It is parsed from the embedded rule templates, which are the only definition of the alerts.</summary>
 internal static partial class Alerts
 {
-    /// <summary>Files of rules, by their names in the folder <c>rules</c>.</summary>
+    /// <summary>The rule templates, each with the name of the file that is generated from it in the <c>rules</c> directory.</summary>
     public static IReadOnlyList<(string Name, string Template)> Files { get; } =
     [
         .. new[] { "etcd-probe-exporter.rules.yml", "etcd-probe.rules.yml", "etcd-server.rules.yml" }
@@ -19,11 +19,11 @@ internal static partial class Alerts
             .Where(rule => rule.Contains("- alert: ", StringComparison.Ordinal)).Select(rule => new Alert(rule)),
     ];
 
-    /// <summary>Everything that <c>--set</c> takes.</summary>
+    /// <summary>The general and per-alert settings that <c>--set</c> accepts.</summary>
     public static IReadOnlyList<RuleSetting> Settings { get; } =
         [.. RuleSettings.General, .. All.SelectMany(alert => alert.Settings).Distinct()];
 
-    // Those that findings refer to.
+    // Findings refer to these alerts.
     public static readonly Alert ClusterWritesFailing = Of("EtcdClusterWritesFailing");
     public static readonly Alert ClusterReadsFailing = Of("EtcdClusterReadsFailing");
     public static readonly Alert QuorumLost = Of("EtcdQuorumLost");
@@ -60,54 +60,63 @@ internal static partial class Alerts
     public static readonly Alert ProbeInternalError = Of("EtcdProbeInternalError");
     public static readonly Alert ConfigRefused = Of("EtcdProbeConfigRefused");
 
-    /// <summary>The one of that name, or of several the one with that role.</summary>
+    /// <summary>Returns the alert with the given name. If several rules share the name, the role selects the rule.</summary>
     public static Alert Of(string name, string role = "") => All.First(alert => alert.Name == name && alert.Role == role);
 
-    /// <summary>A rule, with the comment before it.</summary>
+    /// <summary>Matches an alerting or recording rule, including the comment that precedes it.</summary>
     [GeneratedRegex(@"^(?: {6}#.*\n)* {6}- (?:alert|record): .*\n(?: {8}.*\n)*", RegexOptions.Multiline)]
     public static partial Regex Rule();
 }
 
-/// <summary>Who is woken by an alert, and how much a finding of the same matter weighs: the worst first.</summary>
+/// <summary>The severity of an alert and of the corresponding findings. The values are ordered from most to least severe.</summary>
 internal enum Severity
 {
-    /// <summary>Pages: users of the cluster feel it, or its data is in danger.</summary>
+    /// <summary>The alert pages. Clients of the cluster are affected, or its data is at risk.</summary>
     Critical,
 
-    /// <summary>A ticket: it works, with less in reserve than it should have.</summary>
+    /// <summary>The alert opens a ticket. The cluster works, but with a reduced safety margin.</summary>
     Warning,
 
-    /// <summary>Is not routed. Worth knowing; <c>check</c> still calls the cluster healthy.</summary>
+    /// <summary>The alert is informational and is not routed. <c>check</c> still reports the cluster as healthy.</summary>
     Info,
 
-    /// <summary>Always fires, for a dead-man's switch. Its own word, because kube-prometheus-stack mutes what is info and alone.</summary>
+    /// <summary>
+    /// The alert always fires, for a dead man's switch. It cannot use <c>info</c>, because kube-prometheus-stack inhibits info alerts that
+    /// fire on their own.
+    /// </summary>
     None,
 }
 
 /// <summary>
-/// One alert of the templates: what Prometheus evaluates, whom it wakes, and what findings on the page and in <c>check</c> of the same
-/// matter weigh. The runbook is the page of that name in <c>rules/runbooks</c>.
+/// An alerting rule from the templates. It also determines the severity of the corresponding findings on the status page and in
+/// <c>check</c>. Its runbook is the file with the same name in <c>rules/runbooks</c>.
 /// </summary>
-/// <param name="template">As it stands in its file, with the comment before it.</param>
+/// <param name="template">The text of the rule in its template file, including the comment that precedes it.</param>
 internal sealed partial class Alert(string template)
 {
     public string Template => template;
 
     public string Name { get; } = NameLine().Match(template).Groups[1].Value;
 
-    /// <summary>Where several rules make the same alert: what the keys of this one begin with, such as page; else empty.</summary>
+    /// <summary>
+    /// Distinguishes rules that share an alert name, and prefixes their setting names (<c>page</c> in <c>page_for</c>). It is empty if the
+    /// template specifies no role.
+    /// </summary>
     public string Role { get; } = NameLine().Match(template).Groups[2].Value;
 
     public Severity Severity { get; } = EnumLabels.Find<Severity>(Fact("severity", template))
         ?? throw new FormatException($"rule template has no valid severity: {template}");
 
-    /// <summary>The same for all clusters, so that a pager can group by it.</summary>
+    /// <summary>The summary annotation. It is the same for all clusters, so that a paging system can group by it.</summary>
     public string Summary { get; } = Fact("summary", template)!;
 
-    /// <summary>Its series are a target's own: the node is the target's label of that name, or else the host in its instance.</summary>
+    /// <summary>
+    /// Whether the rule sets a <c>node</c> label. Such a rule uses the series of a scrape target, so the node is the target's <c>node</c>
+    /// label or, if there is none, the host in its <c>instance</c> label.
+    /// </summary>
     public bool NodeInLabel { get; } = Fact("node", template) is not null;
 
-    /// <summary>Null: it fires at once.</summary>
+    /// <summary>The setting for the rule's <c>for</c> duration, or null if the alert fires immediately.</summary>
     public RuleSetting? For => Fact("for", template) is not { } lasting ? null
         : Own("for", "duration", lasting, "How long the condition must hold before the alert fires.") with { Limits = "at most 1d" };
 
@@ -119,7 +128,7 @@ internal sealed partial class Alert(string template)
         Severity.Label(),
         "Alert severity: critical (page), warning (ticket), info (not routed) or none (dead man's switch).");
 
-    /// <summary>What the template names of the thresholds that belong to alerts of this name.</summary>
+    /// <summary>The threshold settings of this alert name that this rule's template uses.</summary>
     public IEnumerable<RuleSetting> Numbers => RuleSettings.All.Where(setting =>
         setting.Key.StartsWith(Name + ".", StringComparison.Ordinal) && template.Contains($"${{{setting.Key}}}", StringComparison.Ordinal));
 

@@ -4,12 +4,13 @@ using System.Text.RegularExpressions;
 namespace EtcdProbeExporter.Rules;
 
 /// <summary>
-/// What to do first about an alert, from the section <c>Do now</c> of its runbook: one sentence, or a list of them whose items begin with
-/// the cases they are for, the last with <c>otherwise</c>. Findings, alerts and the runbook's page all say it from here.
+/// The first steps for an alert, parsed from the <c>Do now</c> section of its runbook. The section contains either a single step or a list.
+/// Each list item starts with the cases that it applies to, and the last item starts with <c>otherwise</c>. Findings, alert descriptions
+/// and runbook pages take their first step from this class.
 /// </summary>
 internal sealed partial class DoNow
 {
-    /// <summary>The case of what concerns the cluster and no single endpoint.</summary>
+    /// <summary>The case for a problem that affects the cluster rather than a single endpoint.</summary>
     public const string Cluster = "cluster";
 
     public const string Section = "Do now";
@@ -18,7 +19,7 @@ internal sealed partial class DoNow
 
     private static readonly ConcurrentDictionary<string, DoNow> Known = new(StringComparer.Ordinal);
 
-    /// <summary>What a placeholder is in a description: labels, and where an alert has none of them what is next to them.</summary>
+    /// <summary>Maps each placeholder to the Prometheus template that replaces it in an alert description.</summary>
     private static readonly Dictionary<string, string> Labels = new(StringComparer.Ordinal)
     {
         ["endpoint"] = "{{ $labels.etcd_endpoint }}",
@@ -27,7 +28,7 @@ internal sealed partial class DoNow
         ["cluster"] = "{{ $labels.etcd_cluster }}",
     };
 
-    /// <summary>The same where the labels are those of a target, which is the member itself.</summary>
+    /// <summary>The templates for alerts on etcd's own metrics, where the scrape target is the member itself.</summary>
     private static readonly Dictionary<string, string> LabelsOfTarget = new(Labels, StringComparer.Ordinal)
     {
         ["endpoint"] = "{{ $labels.instance }}",
@@ -40,10 +41,10 @@ internal sealed partial class DoNow
 
     public IReadOnlyList<Advice> Cases { get; }
 
-    /// <summary>By the name of the alert.</summary>
+    /// <summary>Returns the cached steps for the alert with the given name.</summary>
     public static DoNow Of(string alert) => Known.GetOrAdd(alert, static name => Read(ShippedFiles.Runbook(name) ?? ""));
 
-    /// <summary>From the text of a runbook; without the section there is nothing to do.</summary>
+    /// <summary>Parses the Markdown of a runbook. The result has no steps if the section is missing.</summary>
     public static DoNow Read(string runbook)
     {
         var begin = runbook.IndexOf($"\n## {Section}\n", StringComparison.Ordinal);
@@ -56,16 +57,18 @@ internal sealed partial class DoNow
             : new Advice([Otherwise], line))]);
     }
 
-    /// <summary>The sentence for the first of these cases that it knows, or else the one for all others; with its placeholders.</summary>
+    /// <summary>
+    /// Returns the text for the first of the given cases that has a step, or the default text if none does. Placeholders are not replaced.
+    /// </summary>
     public string For(IEnumerable<string> cases) =>
         cases.Select(one => Cases.FirstOrDefault(c => c.When.Contains(one))).FirstOrDefault(found => found is not null)?.Sentence
             ?? (Cases is [.., var last] ? last.Sentence : "");
 
-    /// <summary>Puts values in place of the placeholders.</summary>
+    /// <summary>Replaces placeholders such as <c>{member}</c> with their values.</summary>
     public static string Fill(string sentence, Func<string, string> valueOf) =>
         Placeholder().Replace(sentence, found => valueOf(found.Groups[1].Value));
 
-    /// <summary>Returns the default sentence as a Prometheus template, for the end of an alert description.</summary>
+    /// <summary>Returns the default step as a Prometheus template, for the end of an alert description.</summary>
     public string TemplateFor(Alert alert) => Fill(Cases[^1].Sentence, name => (alert.NodeInLabel ? LabelsOfTarget : Labels)[name]);
 
     [GeneratedRegex("^- ([a-z_]+(?:, [a-z_]+)*): (.+)$")]
@@ -75,5 +78,7 @@ internal sealed partial class DoNow
     private static partial Regex Placeholder();
 }
 
-/// <summary>What to do in some cases: where a member hangs, its state, or a kind that an alert distinguishes.</summary>
+/// <summary>
+/// A first step and the cases that it applies to. A case is a stall location, an endpoint state or a kind that the alert distinguishes.
+/// </summary>
 internal sealed record Advice(IReadOnlyList<string> When, string Sentence);

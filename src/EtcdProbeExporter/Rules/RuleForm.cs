@@ -5,18 +5,18 @@ using EtcdProbeExporter.Settings;
 
 namespace EtcdProbeExporter.Rules;
 
-/// <summary>How the values of one kind are written in what a site sets; <see cref="ByName"/> has all kinds.</summary>
-/// <param name="Read">The number that a text stands for, durations in seconds, or what is wrong with it; words are 0.</param>
-/// <param name="Limits">Which texts are allowed, where the kind itself says so.</param>
+/// <summary>Parses and validates the values of one kind of rule setting. <see cref="ByName"/> contains the parser for each kind.</summary>
+/// <param name="Read">Returns the numeric value of a text, or an error. Durations are in seconds. Non-numeric kinds return 0.</param>
+/// <param name="Limits">Describes the values that the kind allows, or null if no description is needed.</param>
 internal sealed partial record RuleForm(Func<string, (double Number, string? Error)> Read, string? Limits = null)
 {
     /// <summary>
-    /// Where the histograms of this exporter can be asked how many were slower, in seconds. Whole seconds are left out: their label is
-    /// written 1 by some Prometheus and 1.0 by others.
+    /// The bucket bounds of the exporter's histograms that can be used as latency thresholds, in seconds. Whole seconds are excluded,
+    /// because their <c>le</c> label is <c>1</c> in some Prometheus versions and <c>1.0</c> in others.
     /// </summary>
     public static readonly IReadOnlyList<double> Edges = [0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 2.5];
 
-    /// <summary>Labels by which the rules tell members, endpoints and alerts apart.</summary>
+    /// <summary>The labels that the rules use to distinguish members, endpoints and alerts.</summary>
     private static readonly string[] OfMembers =
     [
         "job", "instance", "etcd_endpoint", "etcd_member", "node", "alarm_member_id", "member_id", "member_name", "state", "operation",
@@ -58,7 +58,7 @@ internal sealed partial record RuleForm(Func<string, (double Number, string? Err
             "must contain {name}"),
     };
 
-    /// <summary>Why a site cannot have a label of that name on every alert; null: it can.</summary>
+    /// <summary>Returns an error if the name cannot be used for a custom label on every alert, or null if the name is valid.</summary>
     public static string? ObjectionToLabel(string name) => !Names().IsMatch(name) || name.Contains(',') ? "invalid label name"
         : name == "etcd_cluster" || OfMembers.Contains(name) ? $"{name} is reserved by the rules"
         : null;
@@ -71,7 +71,7 @@ internal sealed partial record RuleForm(Func<string, (double Number, string? Err
         return (duration.TotalSeconds, error);
     }
 
-    // 14.4 % is 0.144 and not 0.14400000000000002.
+    // Rounding makes 14.4% parse as 0.144 instead of 0.14400000000000002.
     private static (double Number, string? Error) Share(string text) =>
         (text.EndsWith('%') ? Decimal(text[..^1]) / 100 : Decimal(text)) is >= 0 and <= 1 and var share
             ? (Math.Round(share, 9), null) : (0, "expected a value from 0% to 100%, such as 80% or 0.8");
@@ -80,7 +80,7 @@ internal sealed partial record RuleForm(Func<string, (double Number, string? Err
         double.TryParse(text, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var value) && double.IsFinite(value)
             ? value : null;
 
-    /// <summary>The address of another program's page; may be empty.</summary>
+    /// <summary>Returns an error unless the text is empty or an HTTP or HTTPS URL.</summary>
     private static string? Url(string text) =>
         WebAddress().IsMatch(text) ? null : "expected an http:// or https:// URL without spaces or quotes";
 
@@ -90,8 +90,8 @@ internal sealed partial record RuleForm(Func<string, (double Number, string? Err
     [GeneratedRegex(@"^[a-zA-Z_]\w*(?:,\s*[a-zA-Z_]\w*)*$")]
     private static partial Regex Names();
 
-    // https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/#syntax-and-character-set; a value that YAML reads as a
-    // number is none that Kubernetes takes without quotes, so it begins with a letter here.
+    // See https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/#syntax-and-character-set. Values must also start with a
+    // letter here, because they are written without quotes and Kubernetes rejects a value that YAML parses as a number.
     [GeneratedRegex(@"^(?:(?:[a-z0-9.-]+/)?[a-zA-Z0-9](?:[\w.-]*[a-zA-Z0-9])?=[a-zA-Z](?:[\w.-]*[a-zA-Z0-9])?(?:,(?=.)|$))*$")]
     private static partial Regex KubernetesLabels();
 

@@ -2,13 +2,13 @@ using YamlDotNet.RepresentationModel;
 
 namespace EtcdProbeExporter.Rules;
 
-/// <summary>The rows of <c>Templates/settings.yml</c>: what concerns all rules, and the thresholds of single alerts.</summary>
+/// <summary>The settings defined in <c>Templates/settings.yml</c>: the general settings and the thresholds of individual alerts.</summary>
 internal static class RuleSettings
 {
     public static IReadOnlyList<RuleSetting> All { get; } =
         [.. ShippedFiles.Yaml("settings.yml").Select(row => Read(row.Key, (YamlMappingNode)row.Value))];
 
-    /// <summary>What concerns more than one alert.</summary>
+    /// <summary>The settings that are not specific to one alert.</summary>
     public static IEnumerable<RuleSetting> General => All.Where(setting => !setting.Key.StartsWith("Etcd", StringComparison.Ordinal));
 
     public static RuleSetting Of(string key) => All.First(setting => setting.Key == key);
@@ -27,23 +27,23 @@ internal static class RuleSettings
 }
 
 /// <summary>
-/// One value in the rules that a site may set: <c>--set KEY=VALUE</c>, or the key in the file of <c>--values</c>. The rows stand in
-/// <c>Templates/settings.yml</c>.
+/// A value in the rules that users can override with <c>--set KEY=VALUE</c> or in the <c>--values</c> file. General settings and thresholds
+/// are defined in <c>Templates/settings.yml</c>.
 /// </summary>
 internal sealed record RuleSetting(string Key, string Kind, string Default, string Help)
 {
     public RuleForm Form => RuleForm.ByName[Kind];
 
-    /// <summary>Which values are allowed: <c>1ms to 8s</c>, <c>at least 1</c>, <c>at most 1h</c>; null: all that can be written.</summary>
+    /// <summary>The allowed range (<c>1ms to 8s</c>, <c>at least 1</c>, <c>at most 1h</c>), or null if any valid value is allowed.</summary>
     public string? Limits { get; init; }
 
-    /// <summary>The key of another value that this one must stay below.</summary>
+    /// <summary>The key of another setting that this value must be less than, or null if there is no such constraint.</summary>
     public string? Below { get; init; }
 
-    /// <summary>The key of another value with which the default grows.</summary>
+    /// <summary>The key of another setting whose value multiplies the default, or null if the default is fixed.</summary>
     public string? GrowsWith { get; init; }
 
-    /// <summary>What is wrong with a value by itself; null: nothing.</summary>
+    /// <summary>Returns an error if the value is invalid, or null if it is valid. Constraints between settings are not checked.</summary>
     public string? Objection(string text)
     {
         var (value, error) = Form.Read(text);

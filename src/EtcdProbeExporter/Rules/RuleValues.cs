@@ -2,47 +2,48 @@ using EtcdProbeExporter.Settings;
 
 namespace EtcdProbeExporter.Rules;
 
-/// <summary>The values in force for one site: what it set, by key, and the defaults of the rest.</summary>
+/// <summary>The effective values of the rule settings for one deployment: the user's overrides by key, and otherwise the defaults.</summary>
 internal sealed class RuleValues(IReadOnlyDictionary<string, string> given)
 {
-    /// <summary>What the keys of a site's own labels begin with.</summary>
+    /// <summary>The prefix of the keys that define custom labels.</summary>
     public const string LabelPrefix = "labels.";
 
-    /// <summary>What the rules in the repository are made with, and what page and <c>check</c> judge by.</summary>
+    /// <summary>The default values. The rules in the repository, the status page and <c>check</c> use them.</summary>
     public static RuleValues Default { get; } = new(new Dictionary<string, string>());
 
-    /// <summary>As it was written.</summary>
+    /// <summary>Returns the unparsed override or default.</summary>
     public string Text(RuleSetting setting) => given.GetValueOrDefault(setting.Key, setting.Default);
 
     public string Text(string key) => Text(RuleSettings.Of(key));
 
-    /// <summary>Those that a site wants on every alert.</summary>
+    /// <summary>The custom labels to add to every alert.</summary>
     public IEnumerable<(string Name, string Value)> Labels =>
         from pair in given
         where pair.Key.StartsWith(LabelPrefix, StringComparison.Ordinal) && pair.Value.Length > 0
         select (pair.Key[LabelPrefix.Length..], pair.Value);
 
-    /// <summary>Durations in seconds, shares of one.</summary>
+    /// <summary>Returns the numeric value. Durations are in seconds, and percentages are ratios from 0 to 1.</summary>
     public double Of(RuleSetting setting) => setting.Form.Read(Text(setting)).Number
         * (setting.GrowsWith is { } other && !given.ContainsKey(setting.Key) ? Of(other) : 1);
 
     public double Of(string key) => Of(RuleSettings.Of(key));
 
-    /// <summary>As a site writes it.</summary>
+    /// <summary>Formats a value in the syntax that <c>--set</c> accepts.</summary>
     public string Print(RuleSetting setting) =>
         setting.Kind is "duration" or "edge" ? PrometheusDuration.Format(TimeSpan.FromSeconds(Of(setting))) : Text(setting);
 
-    /// <summary>As PromQL writes it.</summary>
+    /// <summary>Formats a value as a PromQL number.</summary>
     public string Number(RuleSetting setting) => Of(setting).ToString("0.#########");
 
     /// <summary>
-    /// A range for rate() and the like: no shorter than four scrapes, so that one that is late or lost leaves enough to judge by (as the
-    /// mixin of etcd has it).
+    /// Extends a range for <c>rate()</c> and similar functions to at least four scrape intervals, as the etcd mixin does. The range then
+    /// contains enough samples even if a scrape is late or fails.
     /// </summary>
     public string Range(string least) => Span(least) >= Scrape * 4 ? least : PrometheusDuration.Format(Scrape * 4);
 
     /// <summary>
-    /// How long the condition must hold: never so short that one scrape alone decides. A sample stays in force until the next scrape.
+    /// Returns the alert's <c>for</c> duration. A nonzero duration is extended to at least 4/3 of the scrape interval. A sample remains
+    /// current until the next scrape, so a shorter duration would let a single scrape fire the alert.
     /// </summary>
     public string For(Alert alert)
     {
@@ -58,7 +59,7 @@ internal sealed class RuleValues(IReadOnlyDictionary<string, string> given)
         _ => Number(setting),
     };
 
-    /// <summary>A duration for a sentence: <c>5 minutes</c>.</summary>
+    /// <summary>Formats a duration for a description: <c>5 minutes</c>.</summary>
     public static string Words(string duration) => Span(duration) switch
     {
         { TotalSeconds: < 1 } span => $"{span.TotalMilliseconds:0.##}ms",

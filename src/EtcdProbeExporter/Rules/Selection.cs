@@ -4,19 +4,19 @@ using EtcdProbeExporter.Settings;
 namespace EtcdProbeExporter.Rules;
 
 /// <summary>
-/// Puts what a site set into texts that are written for any: its matchers into every selector, its cluster labels wherever series or alerts
-/// are grouped or matched by <c>etcd_cluster</c>.
+/// Adapts the generic rules to a deployment. It adds the configured matchers to every selector, and adds the configured cluster labels
+/// wherever series or alerts are grouped or matched by <c>etcd_cluster</c>.
 /// </summary>
 internal static partial class Selection
 {
     public static string Apply(string expression, RuleValues site) => WithLabels(WithMatchers(expression, site, escaped: false), site);
 
-    /// <summary>Descriptions hold queries, too, within the quotes of Prometheus' templates.</summary>
+    /// <summary>Adds the matchers to the queries in an annotation. They are escaped, because the queries are template strings.</summary>
     public static string ApplyToText(string description, RuleValues site) => WithMatchers(description, site, escaped: true);
 
     /// <summary>
-    /// The example for Alertmanager, with the severities and the cluster labels of a site. With its own labels it routes and mutes only
-    /// these alerts, beside those of others.
+    /// Applies the configured severities and cluster labels to the example Alertmanager configuration. Custom labels are added to every
+    /// matcher list, so that the routes and inhibition rules do not affect alerts from other sources.
     /// </summary>
     public static string ApplyToRouting(string example, RuleValues site) => Lists().Replace(
         Severity().Replace(example, severity => site.Text("severity." + severity.Value)),
@@ -43,7 +43,7 @@ internal static partial class Selection
         return metric.Groups[2].Success ? $"{metric.Groups[1].Value}{{{matchers}," : $"{metric.Groups[1].Value}{{{matchers}}}";
     });
 
-    // A label may stand once in a list, and not among those that are matched on and those that are taken over.
+    // PromQL allows a label only once in a list, and not in both on() and group_left() or group_right().
     private static string WithLabels(string expression, RuleValues site)
     {
         var labels = Split(site.Text("cluster_labels"));
@@ -51,11 +51,11 @@ internal static partial class Selection
             expression, group => $"{group.Groups[1].Value}({string.Join(", ", WithClusters(group.Groups[2].Value, labels))})");
     }
 
-    /// <summary>A list of labels that says which cluster is meant, by all that distinguish clusters here.</summary>
+    /// <summary>Replaces <c>etcd_cluster</c> in a label list with all the labels that identify a cluster.</summary>
     private static IEnumerable<string> WithClusters(string list, IReadOnlyList<string> clusters) =>
         Split(list).SelectMany(label => label == "etcd_cluster" ? clusters : [label]).Distinct();
 
-    /// <summary>A metric of ours or of etcd, no label and no recorded series, and its brace if it has one.</summary>
+    /// <summary>Matches an exporter or etcd metric name and its opening brace, if any. Labels and recorded series do not match.</summary>
     [GeneratedRegex(@"(?<![\w:])(etcd_(?:probe|disk|server|mvcc|network|debugging)_\w+)(?![\w:])(\{)?")]
     private static partial Regex Metric();
 

@@ -5,15 +5,15 @@ using YamlDotNet.RepresentationModel;
 namespace EtcdProbeExporter.Rules;
 
 /// <summary>
-/// All that the verb <c>rules</c> writes: the rules for a site, and what the binary carries beside them. Made with the defaults, these are
-/// the files in the folder <c>rules</c> of the repository.
+/// Provides the files that the <c>rules</c> subcommand writes: the generated rules and the other files that are embedded in the binary. With
+/// the default values, the output is identical to the files in the repository's <c>rules</c> directory.
 /// </summary>
 internal static partial class ShippedFiles
 {
-    /// <summary>What the names of the carried files begin with.</summary>
+    /// <summary>The name prefix of the embedded resources that are written to the output directory.</summary>
     private const string Root = "rules/";
 
-    /// <summary>Paths within the folder, with <c>/</c>, and contents.</summary>
+    /// <summary>Generates all files. Paths are relative to the output directory and use <c>/</c> as the separator.</summary>
     public static IReadOnlyList<(string Path, string Content)> For(RuleValues site) =>
     [
         .. Alerts.Files.Select(file => (file.Name, RulesText.Of(file.Template, site))),
@@ -52,14 +52,14 @@ internal static partial class ShippedFiles
     [GeneratedRegex("""(?<before>"name": "exporter",.*?"hide": )\d""", RegexOptions.Singleline)]
     private static partial Regex ExporterVariableVisibility();
 
-    /// <summary>The runbook of an alert, as Markdown; null: there is none of that name.</summary>
+    /// <summary>Returns the runbook of an alert as Markdown, or null if there is no runbook with that name.</summary>
     public static string? Runbook(string alert) => Carried().FirstOrDefault(name => name == $"{Root}runbooks/{alert}.md") is { } name
         ? Read(name) : null;
 
-    /// <summary>A file of <c>Rules/Templates</c>.</summary>
+    /// <summary>Reads an embedded file from the <c>Templates</c> directory.</summary>
     public static string Template(string name) => Read("templates/" + name);
 
-    /// <summary>The keys and values of such a file.</summary>
+    /// <summary>Reads the top-level keys and values of a YAML file from the <c>Templates</c> directory.</summary>
     public static IEnumerable<KeyValuePair<string, YamlNode>> Yaml(string name)
     {
         var yaml = new YamlStream();
@@ -70,7 +70,7 @@ internal static partial class ShippedFiles
     private static IEnumerable<string> Carried() => typeof(ShippedFiles).Assembly.GetManifestResourceNames()
         .Where(name => name.StartsWith(Root, StringComparison.Ordinal)).Order(StringComparer.Ordinal);
 
-    /// <summary>Any file that the program carries.</summary>
+    /// <summary>Reads any embedded resource as UTF-8 text.</summary>
     public static string Read(string name)
     {
         using var stream = typeof(ShippedFiles).Assembly.GetManifestResourceStream(name)!;

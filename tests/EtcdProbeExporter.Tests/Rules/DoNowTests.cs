@@ -3,7 +3,7 @@ using EtcdProbeExporter.Rules;
 
 namespace EtcdProbeExporter.Tests.Rules;
 
-/// <summary>What alerts and findings say is to be done first, from the runbooks.</summary>
+/// <summary>Tests the first steps that alerts and findings take from the runbooks.</summary>
 public sealed class DoNowTests
 {
     public static TheoryData<string> Names { get; } = [.. Alerts.All.Select(alert => alert.Name).Distinct()];
@@ -19,7 +19,7 @@ public sealed class DoNowTests
         {
             advice.Sentence.Should().MatchRegex("^[A-Z].*[^.]\\.$").And.NotContain("`");
             advice.Sentence.Split(". ").Should().HaveCountLessThan(4, "a first step has at most three sentences");
-            advice.Sentence.Length.Should().BeLessThan(200, "it is read on a phone");
+            advice.Sentence.Length.Should().BeLessThan(200, "a first step must be readable on a phone");
             Regex.Matches(advice.Sentence, @"\{\w*\}").Select(m => m.Value).Should()
                 .BeSubsetOf(["{endpoint}", "{member}", "{node}", "{cluster}"]);
         });
@@ -27,7 +27,7 @@ public sealed class DoNowTests
         DoNow.Of(name).Cases[^1].When.Should().Equal("otherwise");
     }
 
-    /// <summary>What it says of an endpoint needs labels that only alerts about endpoints have.</summary>
+    /// <summary>A step that refers to an endpoint needs labels that only per-endpoint alerts have.</summary>
     [Fact]
     public void Descriptions_end_with_it_and_use_only_labels_that_the_alert_has() => RuleFiles.Alerts.Should().AllSatisfy(alert =>
     {

@@ -2,7 +2,7 @@ using YamlDotNet.RepresentationModel;
 
 namespace EtcdProbeExporter.Tests.Rules;
 
-/// <summary>The shipped rules as they stand in the files.</summary>
+/// <summary>Reads the generated rules from the repository's <c>rules</c> directory.</summary>
 internal static class RuleFiles
 {
     public static string Folder { get; } = Path.Combine(Repository.Root, "rules");

@@ -4,7 +4,7 @@ using YamlDotNet.RepresentationModel;
 
 namespace EtcdProbeExporter.Tests.Rules;
 
-/// <summary>Mimir and Grafana Cloud refuse a group of more than 20 rules as a whole (ruler_max_rules_per_rule_group).</summary>
+/// <summary>Mimir and Grafana Cloud reject an entire group if it has more than 20 rules (ruler_max_rules_per_rule_group).</summary>
 public sealed class RuleGroupTests
 {
     private const int Most = 20;

@@ -6,7 +6,7 @@ using YamlDotNet.RepresentationModel;
 
 namespace EtcdProbeExporter.Tests.Rules;
 
-/// <summary>What a site sets, and what becomes of it in the rules.</summary>
+/// <summary>Tests how overrides are validated and how they affect the generated rules.</summary>
 public sealed class SiteTests
 {
     [Theory]
@@ -62,7 +62,7 @@ public sealed class SiteTests
     public async Task Labels_that_would_change_what_an_alert_is_about_are_refused(string name, string why) =>
         (await CommandRun.OfAsync($"rules --set labels.{name}=x")).Error.Should().StartWith($"error: --set labels.{name} \"x\": {why}\n");
 
-    /// <summary>A relative link is none in a mail, and nobody but the site knows its Grafana.</summary>
+    /// <summary>Relative links do not work in an email, and only the user knows the Grafana URL.</summary>
     [Fact]
     public async Task Writing_rules_asks_for_the_addresses_that_links_need()
     {
@@ -233,13 +233,14 @@ public sealed class SiteTests
         try
         {
             var first = Path.Combine(folder.FullName, ShippedFiles.For(RuleValues.Default)[0].Path);
-            await File.WriteAllTextAsync(first, "of before");
-            Directory.CreateDirectory(Path.Combine(folder.FullName, ShippedFiles.For(RuleValues.Default)[^1].Path + ".new")); // in the way
+            await File.WriteAllTextAsync(first, "old content");
+            // A directory at the path of the last temporary file makes writing that file fail.
+            Directory.CreateDirectory(Path.Combine(folder.FullName, ShippedFiles.For(RuleValues.Default)[^1].Path + ".new"));
 
             var cli = await CommandRun.OfAsync($"rules --output {folder.FullName}");
 
             cli.ExitCode.Should().Be(2);
-            (await File.ReadAllTextAsync(first)).Should().Be("of before");
+            (await File.ReadAllTextAsync(first)).Should().Be("old content");
             Directory.GetFiles(folder.FullName, "*", SearchOption.AllDirectories).Should().Equal(first);
         }
         finally

@@ -5,7 +5,7 @@ using EtcdProbeExporter.Rules;
 
 namespace EtcdProbeExporter.Tests.Rules;
 
-/// <summary>docs/rules.md is made from the table of alerts; run with UPDATE_REFERENCE=1 to write it anew.</summary>
+/// <summary>docs/rules.md is generated from the alert catalog. Run with UPDATE_REFERENCE=1 to regenerate it.</summary>
 public sealed class RulesReferenceTests
 {
     [Fact]

@@ -6,7 +6,7 @@ using EtcdProbeExporter.Tests.Findings;
 
 namespace EtcdProbeExporter.Tests.Rules;
 
-/// <summary>What holds for every rule; whether they fire rightly is for promtool and for real faults.</summary>
+/// <summary>Tests the invariants of all rules. The promtool tests and fault-injection runs check that the alerts fire correctly.</summary>
 public sealed class RulesTests
 {
     private static readonly string[] Promised =
@@ -68,7 +68,7 @@ public sealed class RulesTests
         used.Should().HaveCountGreaterThan(20).And.BeSubsetOf(known);
     }
 
-    /// <summary>Held by types as well: a finding is made of a cause, and a cause has an alert.</summary>
+    /// <summary>The types also enforce this: a finding is created from a cause, and every cause has an alert.</summary>
     [Fact]
     public void A_finding_weighs_as_much_as_its_alert() => CauseTableTests.Rows.Should()
         .AllSatisfy(cause =>
@@ -85,7 +85,7 @@ public sealed class RulesTests
         var sources = Directory.GetFiles(Path.Combine(Repository.Root, "src/EtcdProbeExporter/Findings"), "*.cs")
             .ToDictionary(f => Path.GetFileName(f)!, File.ReadAllText);
 
-        sources.Where(s => s.Value.Contains("new Finding(", StringComparison.Ordinal)).Should().BeEmpty("the level follows from the alert");
+        sources.Where(s => s.Value.Contains("new Finding(", StringComparison.Ordinal)).Should().BeEmpty("the alert determines the level");
         sources.Keys.Should().Contain("EndpointFindings.cs");
     }
 
@@ -102,7 +102,7 @@ public sealed class RulesTests
         }
     }
 
-    /// <summary>Whoever was paged pastes them: the first block sets every variable that a page uses.</summary>
+    /// <summary>The on-call engineer pastes these commands, so a runbook must set every variable that it uses.</summary>
     [Fact]
     public void Commands_of_runbooks_can_be_pasted()
     {

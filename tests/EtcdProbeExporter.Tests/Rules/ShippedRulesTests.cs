@@ -4,7 +4,7 @@ using YamlDotNet.RepresentationModel;
 
 namespace EtcdProbeExporter.Tests.Rules;
 
-/// <summary>The folder rules is what the verb <c>rules</c> writes with the defaults; UPDATE_REFERENCE=1 writes it anew.</summary>
+/// <summary>The rules directory must match the default output of the <c>rules</c> subcommand. UPDATE_REFERENCE=1 regenerates it.</summary>
 public sealed class ShippedRulesTests
 {
     private const string Manifest = "prometheusrule.yaml";
@@ -47,7 +47,7 @@ public sealed class ShippedRulesTests
         File.ReadAllText(deployed).Should().Be(written, "UPDATE_REFERENCE=1 regenerates it");
     }
 
-    /// <summary>Findings refer to alerts by these names.</summary>
+    /// <summary>Findings refer to alerts through these fields.</summary>
     [Fact]
     public void Every_name_in_the_index_leads_to_an_alert_of_its_own() =>
         typeof(Alert).Assembly.GetTypes().Where(type => type.Namespace == "EtcdProbeExporter.Rules.Table")
