@@ -6,7 +6,7 @@ using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Views;
 
-/// <summary>One cluster on the page: what clients feel, why, and what to do; then its endpoints, and what happened.</summary>
+/// <summary>Renders one cluster on the status page: client impact, first step and findings, then endpoints and history.</summary>
 internal static class ClusterSection
 {
     private const int FailuresShown = 12;
@@ -39,7 +39,7 @@ internal static class ClusterSection
         }
 
         EndpointCards.Write(html, round);
-        if (round.Incident is not null) // who is ill now comes before who was
+        if (round.Incident is not null) // During an incident, current endpoint health comes before the history.
         {
             DaySection.Write(html, round);
         }
@@ -54,7 +54,7 @@ internal static class ClusterSection
 
     public static string Word(Round round) => round.IsHealthy ? "healthy" : round.Findings[0].Level.Label();
 
-    /// <summary>Nothing where the sentence says for how long writes were lost: a second number would only raise questions.</summary>
+    /// <summary>Formats the incident's duration, unless its summary already says how long writes failed. Two durations would be confusing.</summary>
     private static string Duration(Incident open) =>
         open.Cost.NotWritableSeconds > 0 || open.Cost.Endpoints.Count > 0 ? "" : $", for {Wording.OfSpan(open.Lasted)}";
 
@@ -65,7 +65,7 @@ internal static class ClusterSection
             : "");
 
     /// <summary>
-    /// Of the probes that are remembered, one line for each way to fail: a timeout that goes on is one thing, not twelve.
+    /// Writes the recent probe failures, grouped by endpoint, operation and reason, so that a repeated timeout takes only one row.
     /// </summary>
     private static void WriteFailures(HtmlText html, Round round)
     {
@@ -75,7 +75,7 @@ internal static class ClusterSection
                 o.Endpoint,
                 o.Operation,
                 Probe: p,
-                // Whatever was before the oldest that is remembered may have failed as well.
+                // If the oldest retained probe failed, earlier probes may have failed too.
                 MayBeOlder: i == 0 && o.Recent.Count == OperationState.Remembered && o.Recent[0].Failure is not null)))
             .GroupBy(f => (f.Endpoint, f.Operation, f.Probe.Failure))
             .OrderByDescending(g => g.Max(f => f.Probe.EndedAt))
@@ -109,7 +109,7 @@ internal static class ClusterSection
     }
 }
 
-/// <summary>What is wrong with a cluster, on the page: the worst first, each with what to do now and the way to its runbook.</summary>
+/// <summary>Renders a cluster's findings, most severe first, each with its recommended action and a link to its runbook.</summary>
 internal static class FindingList
 {
     public static void Write(HtmlText html, Round round)

@@ -5,14 +5,14 @@ using EtcdProbeExporter.Verdicts;
 namespace EtcdProbeExporter.Views;
 
 /// <summary>
-/// Whether it was calm all day: a line for each endpoint with its states of the last 24 hours. What was not well leads to its incident.
+/// Renders each endpoint's states over the last 24 hours as a row of colored bands. Unhealthy bands link to their incident.
 /// </summary>
 internal static class DaySection
 {
     private const int MostRows = 12;
     private const int Width = 1000;
 
-    /// <summary>Of what was not well, however short it was: it must be seen, and be hit with a finger.</summary>
+    /// <summary>The minimum width of an unhealthy band, so that even a short one is visible and can be tapped.</summary>
     private const int LeastWidth = 6;
 
     private static readonly TimeSpan Day = TimeSpan.FromHours(24);
@@ -40,7 +40,7 @@ internal static class DaySection
         {
             html.Add($"<span>{name}</span><svg viewBox=\"0 0 {Width} 12\" preserveAspectRatio=\"none\" role=\"img\" ");
             html.Add($"aria-label=\"{name} in the last 24 hours\">");
-            foreach (var band in bands.OrderByDescending(IsCalm)) // the short ones stand above those that are calm
+            foreach (var band in bands.OrderByDescending(IsCalm)) // Unhealthy bands may be widened, so they are drawn on top.
             {
                 WriteBand(html, name, band, round);
             }
@@ -92,18 +92,17 @@ internal static class DaySection
     private static bool IsCalm(StateBand band) => band.State is not { } state || EndpointCards.Class(state, isLed: true) == "ok";
 }
 
-/// <summary>For how long an endpoint was in one state.</summary>
-/// <param name="From">Its beginning, or that of the day.</param>
-/// <param name="To">Its end, or now.</param>
-/// <param name="State">Null: nothing is known of that time.</param>
+/// <summary>A period during which an endpoint was in one state.</summary>
+/// <param name="From">The start of the period, clamped to the start of the displayed range.</param>
+/// <param name="To">The end of the period, or the current time if it is ongoing.</param>
+/// <param name="State">The state, or null if there is no data for the period.</param>
 internal sealed record StateBand(DateTimeOffset From, DateTimeOffset To, EndpointState? State);
 
-/// <summary>In which states an endpoint was. Pure.</summary>
+/// <summary>Reconstructs an endpoint's past states from timeline events.</summary>
 internal static class EndpointDay
 {
     /// <summary>
-    /// Newest first, without a gap. Goes back from the state that is so now, change by change: of a calm endpoint there are no events, and
-    /// after a time without data only what is not well is an event.
+    /// Returns contiguous bands, newest first. The method walks backward from the current state, because an endpoint that stays healthy has no events. After a gap in monitoring, only unhealthy states are recorded as events.
     /// </summary>
     public static IReadOnlyList<StateBand> Of(EndpointVerdict endpoint, Round round, DateTimeOffset from)
     {
@@ -111,7 +110,7 @@ internal static class EndpointDay
         var bands = new List<StateBand>();
         var end = round.At;
         EndpointState? state = endpoint.State == EndpointState.Unknown ? null : endpoint.State;
-        var isTold = false; // by the next older event
+        var isTold = false; // After crossing a gap, the state must come from the next older event.
         foreach (var change in round.Events.Reverse())
         {
             if (change.NothingKnownSince is { } since)
@@ -128,7 +127,7 @@ internal static class EndpointDay
             else if (change.Endpoint == label && change.Kind == EventKind.Membership)
             {
                 Add(change.At, isTold ? EndpointState.Healthy : state);
-                (state, isTold) = (null, false); // it was not probed
+                (state, isTold) = (null, false); // The endpoint was not probed before this event.
             }
         }
 

@@ -8,12 +8,11 @@ using EtcdProbeExporter.Verdicts;
 namespace EtcdProbeExporter.Views;
 
 /// <summary>
-/// The endpoints of a cluster on the page: those that are sick whole, every other one as a line that unfolds; below them, where there is
-/// room, the table of <c>etcdctl endpoint status</c>, whose facts each of them has, too.
+/// Renders a cluster's endpoints as cards. Unhealthy endpoints are expanded and the others are collapsed to one line. Wide screens also show the <c>etcdctl endpoint status</c> table, and narrow screens show its values in each card.
 /// </summary>
 internal static class EndpointCards
 {
-    private const int FirstOperation = 3; // before it stand endpoint, name and state
+    private const int FirstOperation = 3; // The preceding columns are endpoint, name and state.
 
     public static void Write(HtmlText html, Round round)
     {
@@ -34,7 +33,7 @@ internal static class EndpointCards
         }
     }
 
-    /// <summary>As bad as the alert on it.</summary>
+    /// <summary>Returns the CSS class for the severity of the state's alert.</summary>
     public static string Class(EndpointState state, bool isLed) => Class(EndpointCauses.LevelOf(state, isLed));
 
     private static string Class(Severity level) => level == Severity.Info ? "ok" : level.Label();
@@ -44,7 +43,7 @@ internal static class EndpointCards
         var (columns, row, level) = (FactTable.ProbeColumns, FactTable.ProbeRow(endpoint, round), FactTable.LevelOf(endpoint, round));
         var (address, name, isSick) = (row[0].Text, row[1].Text, level != Severity.Info);
 
-        // The key has the level in it, so that one that falls sick unfolds on a page that is open.
+        // The key includes the severity, so that a card expands on an already open page when its endpoint becomes unhealthy.
         var (word, label) = (endpoint.Traits.Word, endpoint.State.Label());
         html.Add($"<details class=\"endpoint {Class(level)}\" data-key=\"{Class(level)} {round.Name} {address}\"")
             .AddLiteral(isSick ? " open" : "");
@@ -70,7 +69,7 @@ internal static class EndpointCards
         HistoryStrip.Write(html, HistoryStrip.Telling(endpoint.Probes));
     }
 
-    /// <summary>The same moment as in the incident, which counts from the first call that failed.</summary>
+    /// <summary>Returns when the endpoint's state began. The open incident's time is preferred, because it counts from the first failed request.</summary>
     private static DateTimeOffset Since(EndpointVerdict endpoint, Round round) =>
         round.Incident?.Faults.FirstOrDefault(f => f.Until is null && f.Endpoint == endpoint.Label)?.Since ?? endpoint.Since;
 
@@ -110,18 +109,17 @@ internal static class EndpointCards
 }
 
 /// <summary>
-/// The last probes of an endpoint as a strip of bars over an axis of time: height by latency on a logarithmic scale, colour by ok, slow or
-/// failed.
+/// Renders an endpoint's recent probes as a bar chart over time. Height shows latency on a logarithmic scale, and color shows whether the probe was ok, slow or failed.
 /// </summary>
 internal static class HistoryStrip
 {
     private const int BarWidth = 4;
     private const int Height = 24;
     private const int AxisHeight = 16;
-    private const int TimeWidth = 32; // 02:58 in the small type of the axis
-    private const int NowWidth = 48; // 02:58:05
+    private const int TimeWidth = 32; // Fits "02:58" in the axis font.
+    private const int NowWidth = 48; // Fits "02:58:05".
 
-    /// <summary>The operation that says most about the endpoint: writes where it takes them.</summary>
+    /// <summary>Returns the most informative operation that has results, preferring put, or null if there is none.</summary>
     public static OperationSnapshot? Telling(EndpointSnapshot endpoint) =>
         new[] { ProbeOperation.Put, ProbeOperation.Get, ProbeOperation.GetLocal }
             .Select(endpoint.Operation)
@@ -140,7 +138,7 @@ internal static class HistoryStrip
         html.Add($"<p class=\"recent\">Recent {Wording.Of(operation.Operation)} probes by completion time (UTC)</p>");
         html.Add($"<svg class=\"strip\" width=\"{width}\" height=\"{Height + AxisHeight}\" role=\"img\" ");
         html.Add($"aria-label=\"last {probes.Count} {Wording.Of(operation.Operation)} probes, {failed} failed\">");
-        var left = width - (probes.Count * BarWidth); // the newest stands at the right edge
+        var left = width - (probes.Count * BarWidth); // The latest probe is at the right edge.
         for (var i = 0; i < probes.Count; i++)
         {
             var height = BarHeight(probes[i]);
@@ -154,7 +152,7 @@ internal static class HistoryStrip
         html.AddLiteral("</svg>\n");
     }
 
-    /// <summary>A tick where a minute begins, with its time where there is room, and the time of the newest.</summary>
+    /// <summary>Writes the time of the latest probe and a tick mark for each minute, labeled where there is room.</summary>
     private static void WriteAxis(HtmlText html, IReadOnlyList<ProbeResult> probes, int width)
     {
         var (left, free) = (width - (probes.Count * BarWidth), width - NowWidth);
@@ -177,7 +175,7 @@ internal static class HistoryStrip
         }
     }
 
-    // A tenfold latency is five pixels more: 0.1 ms is the lowest bar, 10 s and failures the highest.
+    // Each tenfold increase in latency adds 4.5 pixels. The lowest bar is 0.1 ms. Failures and 10 s have the full height.
     private static int BarHeight(ProbeResult probe) => probe.Failure is not null
         ? Height
         : Math.Clamp((int)Math.Round((Math.Log10(Math.Max(probe.Duration.TotalMilliseconds, 0.1)) + 1) * 4.5) + 2, 2, Height);

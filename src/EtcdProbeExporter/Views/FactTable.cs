@@ -8,13 +8,13 @@ using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Views;
 
-/// <summary>A table about endpoints, which page and terminal each draw in their way; the sick ones first.</summary>
+/// <summary>A table of endpoints, most severe state first. The status page and the terminal output share this model.</summary>
 internal sealed record FactTable(IReadOnlyList<string> Columns, IReadOnlyList<IReadOnlyList<Fact>> Rows)
 {
-    /// <summary>What probes bring.</summary>
+    /// <summary>The columns of the probe results table.</summary>
     public static readonly IReadOnlyList<string> ProbeColumns = ["Endpoint", "Name", "State", "Put", "Get", "Serializable", "Status"];
 
-    /// <summary>What <c>etcdctl endpoint status</c> shows, under the same names.</summary>
+    /// <summary>The columns of the member table, which correspond to those of <c>etcdctl endpoint status</c>.</summary>
     public static readonly IReadOnlyList<string> MemberColumns =
         ["Endpoint", "ID", "Version", "DB size", "Leader", "Learner", "Term", "Index", "Applied", "Errors"];
 
@@ -58,11 +58,11 @@ internal sealed record FactTable(IReadOnlyList<string> Columns, IReadOnlyList<IR
 
     public static IEnumerable<EndpointVerdict> WorstFirst(Round round) => round.Endpoints.OrderBy(e => LevelOf(e, round));
 
-    /// <summary>As bad as the alert on its state.</summary>
+    /// <summary>Returns the severity of the alert for the endpoint's state.</summary>
     public static Severity LevelOf(EndpointVerdict endpoint, Round round) =>
         EndpointCauses.LevelOf(endpoint.State, round.View.HasLeader == true);
 
-    // Under an alarm hardly a put is tried, and the last one may have been a good one.
+    // Puts are rarely attempted while an alarm is active, so the last result may be an outdated success.
     private static Fact OfOperation(EndpointVerdict endpoint, ProbeOperation operation) =>
         operation == ProbeOperation.Put && endpoint.Traits.IsAlarmed
             ? new("rejected", Severity.Critical)
@@ -75,5 +75,5 @@ internal sealed record FactTable(IReadOnlyList<string> Columns, IReadOnlyList<IR
     private static string Number(ulong value) => value.ToString();
 }
 
-/// <summary>A cell. Level: how bad that is; null: nothing to be coloured.</summary>
+/// <summary>A table cell. <c>Level</c> is the severity to highlight it with, or null for no highlighting.</summary>
 internal readonly record struct Fact(string Text, Severity? Level = null);

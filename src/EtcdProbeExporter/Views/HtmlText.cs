@@ -8,14 +8,13 @@ using EtcdProbeExporter.Findings;
 namespace EtcdProbeExporter.Views;
 
 /// <summary>
-/// HTML in the making: what stands in the source is markup, whatever is put into it is text and encoded, so that no name or error message
-/// of etcd's can become markup.
+/// Builds HTML from interpolated strings. Literal parts are markup and interpolated values are HTML-encoded, so names and error messages from etcd cannot inject markup.
 /// </summary>
 internal sealed class HtmlText
 {
     private readonly StringBuilder _text = new();
 
-    /// <summary>A page up to its title; the head is still open.</summary>
+    /// <summary>Starts a page and writes its title. The head element is left open.</summary>
     public static HtmlText Page(string title)
     {
         var html = new HtmlText();
@@ -30,17 +29,17 @@ internal sealed class HtmlText
             """);
     }
 
-    /// <summary>By which a Content-Security-Policy allows a style or a script.</summary>
+    /// <summary>Returns the hash by which a Content-Security-Policy allows an inline style or script.</summary>
     public static string Hash(string content) => "sha256-" + Convert.ToBase64String(SHA256.HashData(Encoding.UTF8.GetBytes(content)));
 
-    /// <summary>Adds markup; every hole is encoded, numbers are written invariantly.</summary>
+    /// <summary>Appends markup. Interpolated values are HTML-encoded and formatted with the invariant culture.</summary>
     public HtmlText Add([InterpolatedStringHandlerArgument("")] ref Markup markup)
     {
-        _ = markup; // it has written into us already
+        _ = markup; // The handler has already written to this builder.
         return this;
     }
 
-    /// <summary>Adds markup without holes.</summary>
+    /// <summary>Appends trusted markup without encoding it.</summary>
     public HtmlText AddLiteral(string markup)
     {
         _text.Append(markup);
@@ -54,7 +53,7 @@ internal sealed class HtmlText
     {
         private readonly StringBuilder _to;
 
-        // The compiler passes both lengths, whether wanted or not.
+        // The interpolated string handler pattern requires the first two parameters.
         public Markup(int literalLength, int formattedCount, HtmlText html)
         {
             _to = html._text;
@@ -70,14 +69,14 @@ internal sealed class HtmlText
     }
 }
 
-/// <summary>Times on the page, all in UTC.</summary>
+/// <summary>Formats times for the status page and incident reports. All times are in UTC.</summary>
 internal static class PageClock
 {
-    /// <summary>The time of day, or the day as well where that is half a day ago.</summary>
+    /// <summary>Formats the time of day, and includes the date if the time is at least 12 hours ago.</summary>
     public static string Moment(DateTimeOffset at, DateTimeOffset now) =>
         now - at < TimeSpan.FromHours(12) ? OfDay(at) : at.UtcDateTime.ToString("yyyy-MM-dd HH:mm");
 
-    /// <summary>The time of day, with the day where an incident crosses midnight.</summary>
+    /// <summary>Returns a formatter for an incident's times. It includes the date if the incident crosses midnight.</summary>
     public static Func<DateTimeOffset, string> Within(Incident incident, DateTimeOffset now) =>
         incident.Began.UtcDateTime.Date == (incident.Ended ?? now).UtcDateTime.Date ? OfDay
             : at => at.UtcDateTime.ToString("yyyy-MM-dd HH:mm:ss");

@@ -4,7 +4,7 @@ using EtcdProbeExporter.Verdicts;
 
 namespace EtcdProbeExporter.Views;
 
-/// <summary>What happened to a cluster, newest first: a sentence, what it cost, a drawing, and the timeline.</summary>
+/// <summary>Renders a cluster's recent incidents, newest first, each with a summary, a chart, its impact and its timeline.</summary>
 internal static class IncidentSection
 {
     public const int Shown = 5;
@@ -59,8 +59,7 @@ internal static class IncidentSection
 }
 
 /// <summary>
-/// An incident over time, as a drawing: a band for each endpoint that was not well, in the colour of its state, one for whether the cluster
-/// took writes, and a mark for each change of leader. Only the bands are stretched to the width of the screen: text would be unreadable.
+/// Renders an incident as a chart over time. It has a row for cluster writability, a row for each endpoint that changed state, and a mark for each leader change. Only the bands are stretched to the screen width, because stretched text would be unreadable.
 /// </summary>
 internal static class IncidentDrawing
 {
@@ -71,7 +70,7 @@ internal static class IncidentDrawing
     {
         var (from, to, clock) = (incident.Began, incident.Ended ?? now, PageClock.Within(incident, now));
         var changes = incident.Timeline.Where(e => e.Kind == EventKind.Leader && e.At >= from && e.At <= to).ToList();
-        html.Add($"<div class=\"drawing\" id=\"{incident.Id}\">\n"); // a link to what is folded unfolds it
+        html.Add($"<div class=\"drawing\" id=\"{incident.Id}\">\n"); // A link to this ID expands the enclosing details element.
         foreach (var row in Rows(incident, from, to).Take(MostRows))
         {
             html.Add($"<span>{row.Name}</span><svg viewBox=\"0 0 {Width} 12\" preserveAspectRatio=\"none\" role=\"img\" ");
@@ -106,7 +105,7 @@ internal static class IncidentDrawing
 
         var names = incident.Faults.Where(f => f.Endpoint is not null).ToLookup(f => f.Endpoint!, f => f.Member);
         var changes = incident.Timeline.Where(e => e is { Kind: EventKind.State, Endpoint: not null }).ToLookup(e => e.Endpoint!);
-        foreach (var endpoint in changes.OrderBy(e => e.Key != incident.Cause.Endpoint)) // who was first stands first
+        foreach (var endpoint in changes.OrderBy(e => e.Key != incident.Cause.Endpoint)) // The root cause's endpoint comes first.
         {
             var name = names[endpoint.Key].LastOrDefault(n => n.Length > 0) ?? endpoint.Key;
             yield return (name, [.. Bands([.. endpoint], from, to, ClassOf)]);

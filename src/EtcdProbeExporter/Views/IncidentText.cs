@@ -4,10 +4,10 @@ using EtcdProbeExporter.Findings;
 
 namespace EtcdProbeExporter.Views;
 
-/// <summary>Incidents as the verb <c>report</c> prints them: for a terminal, and as Markdown for a post-mortem. Pure.</summary>
+/// <summary>Formats incidents for the <c>report</c> subcommand, as terminal text or as Markdown for a postmortem.</summary>
 internal static class IncidentText
 {
-    /// <param name="now">As of when this is known.</param>
+    /// <param name="now">The time as of which the incidents are reported.</param>
     /// <param name="exporter">The address of the exporter that serves the runbooks, or null if it is unknown.</param>
     public static string Of(IReadOnlyList<Incident> incidents, DateTimeOffset now, Uri? exporter, int width)
     {
@@ -56,12 +56,12 @@ internal static class IncidentText
         return text.Append(incidents.Count > 0 ? "" : "\nNone.\n").ToString();
     }
 
-    /// <summary>What it cost clients, as far as probes show, in one line.</summary>
+    /// <summary>Summarizes the client impact that the probes observed, in one line.</summary>
     public static string Cost(Incident incident)
     {
         var cost = incident.Cost;
         var parts = new List<string>();
-        if (cost is not { WritesFailed: 0, NotWritableSeconds: > 0 }) // under an alarm hardly a write is tried
+        if (cost is not { WritesFailed: 0, NotWritableSeconds: > 0 }) // Writes are rarely attempted during an alarm.
         {
             parts.Add($"{cost.WritesFailed} probe {(cost.WritesFailed == 1 ? "write" : "writes")} failed");
         }
@@ -101,7 +101,7 @@ internal static class IncidentText
             yield return new("ended by", ended);
         }
 
-        if (incident.Ended is null && cause is { Until: null, DoNow: { Length: > 0 } step }) // what is well again needs no step
+        if (incident.Ended is null && cause is { Until: null, DoNow: { Length: > 0 } step }) // A resolved cause needs no action.
         {
             yield return new("do now", step);
         }
@@ -113,7 +113,7 @@ internal static class IncidentText
     }
 
     /// <summary>
-    /// On the exporter's own page with the cluster and the endpoint in question, as alerts and the status page link to it.
+    /// Returns the runbook's URL for the affected cluster and endpoint, or the command that prints the runbook if there is no exporter address.
     /// </summary>
     /// <param name="exporter">The address of the exporter that serves the runbooks, or null if it is unknown.</param>
     private static string RunbookOf(string alert, Incident incident, Uri? exporter)
@@ -122,7 +122,7 @@ internal static class IncidentText
         return RunbookLink.UrlOrCommand(exporter, alert, incident.Cluster, fault?.Endpoint);
     }
 
-    /// <summary>With a word on what is missing in the middle of a long one, where it is missing.</summary>
+    /// <summary>Returns the timeline entries, with a marker where events were omitted from the middle of a long timeline.</summary>
     private static IEnumerable<(string At, string What)> Timeline(Incident incident, DateTimeOffset now)
     {
         var clock = PageClock.Within(incident, now);
@@ -139,7 +139,7 @@ internal static class IncidentText
 
     private static string Span(double seconds) => Wording.OfSpan(TimeSpan.FromSeconds(seconds));
 
-    /// <summary>What a member or a network wrote must not become a table or markup.</summary>
+    /// <summary>Escapes text from members or network errors so that it cannot break a table or inject HTML.</summary>
     private static string Escaped(string text) => text
         .Replace("\n", " ", StringComparison.Ordinal)
         .Replace("|", "\\|", StringComparison.Ordinal)

@@ -4,8 +4,7 @@ using EtcdProbeExporter.Rules;
 namespace EtcdProbeExporter.Views;
 
 /// <summary>
-/// The Markdown that runbooks are written in, and no more: a title, sections, paragraphs, lists with hyphens, blocks of commands and
-/// tables; within a line code, bold words, and links to other runbooks. Everything else is text, so any input can be read.
+/// Parses the subset of Markdown that the runbooks use. Blocks are a title, section headings, paragraphs, hyphen lists, command blocks and tables. Inline elements are code, bold text and links to other runbooks. Anything else is plain text, so parsing never fails.
 /// </summary>
 internal static partial class Markdown
 {
@@ -38,7 +37,7 @@ internal static partial class Markdown
 
             if (kind == MarkdownKind.Commands)
             {
-                rest.TryDequeue(out _); // the fence that ends it
+                rest.TryDequeue(out _); // Skip the closing fence.
             }
 
             blocks.Add(new MarkdownBlock(kind, kind == MarkdownKind.Table ? [.. lines.Where(row => !IsRule(row))] : lines));
@@ -47,10 +46,10 @@ internal static partial class Markdown
         return blocks;
     }
 
-    /// <summary>The cells of a row of a table.</summary>
+    /// <summary>Splits a table row into its cells.</summary>
     public static IReadOnlyList<string> Cells(string row) => row.Trim().Trim('|').Split('|', StringSplitOptions.TrimEntries);
 
-    /// <summary>What a line is made of, in its order.</summary>
+    /// <summary>Splits a line into its inline elements, in order.</summary>
     public static IEnumerable<MarkdownSpan> Spans(string line)
     {
         var end = 0;
@@ -104,7 +103,7 @@ internal static partial class Markdown
 
     private static bool IsRule(string row) => row.AsSpan().Trim("|- :").IsEmpty && row.Contains('-', StringComparison.Ordinal);
 
-    // The names of runbooks are links wherever they stand.
+    // A runbook name becomes a link even without link syntax.
     [GeneratedRegex(
         @"`(?<code>[^`]+)`|\*\*(?<bold>[^*]+)\*\*|\[[^\]\[]+\]\((?<name>\w+)\.md\)|\b(?<name>Etcd[A-Z][a-z]+[A-Z][A-Za-z]+)\b")]
     private static partial Regex Marked();
@@ -122,7 +121,7 @@ internal enum MarkdownKind
     Table,
 }
 
-/// <summary>One line for each item, row or command; a title, a section or a paragraph has one.</summary>
+/// <summary>A block with one line per list item, table row or command. A title, heading or paragraph has a single line.</summary>
 internal sealed record MarkdownBlock(MarkdownKind Kind, IReadOnlyList<string> Lines);
 
 internal enum SpanKind
@@ -137,7 +136,7 @@ internal enum SpanKind
 
 internal readonly record struct MarkdownSpan(SpanKind Kind, string Text);
 
-/// <summary>The sections of a runbook in the order in which they are needed: what to do, what not to do, and then the rest.</summary>
+/// <summary>Splits a runbook into sections and puts those needed first (what to do and what not to do) at the top.</summary>
 internal static class RunbookSections
 {
     private const string Variables = "Set these variables first";
@@ -163,7 +162,7 @@ internal static class RunbookSections
         return [.. sections.OrderBy(section => Array.IndexOf(First, section.Title) is >= 0 and var rank ? rank : First.Length)];
     }
 
-    /// <summary>The remedy's commands need them, too, and stand before the block that sets them.</summary>
+    /// <summary>Moves the first block of variable assignments into its own section. The remedy uses them too, and would otherwise precede them.</summary>
     private static void MoveVariables(List<RunbookSection> sections)
     {
         foreach (var blocks in sections.Select(section => section.Blocks))

@@ -9,36 +9,34 @@ using EtcdProbeExporter.Verdicts.Consensus;
 namespace EtcdProbeExporter.Views;
 
 /// <summary>
-/// What is known of the cluster that a runbook is opened for: by flags and files alone, or by an exporter that watches it. The latter
-/// serves it as <c>/runbooks/NAME.json</c>, for the verb <c>runbook</c> elsewhere. Never a secret. Pure.
+/// The cluster details that are substituted into a runbook. They come from the configuration alone or from an exporter that monitors the cluster. The exporter serves them as <c>/runbooks/NAME.json</c> for a remote <c>runbook</c> subcommand, so the property names are JSON fields. This type never contains secrets.
 /// </summary>
 internal sealed record RunbookFacts
 {
     private const int MostNames = 10;
 
-    /// <summary>Null: it is not known which one is meant.</summary>
+    /// <summary>The cluster name, or null if the cluster is unknown or ambiguous.</summary>
     public string? Cluster { get; init; }
 
-    /// <summary>Which it could be, then.</summary>
+    /// <summary>The candidate cluster names when <see cref="Cluster"/> is null.</summary>
     public IReadOnlyList<string> Choices { get => field ?? []; init; } = [];
 
-    /// <summary>Every endpoint, as etcdctl takes it.</summary>
+    /// <summary>All endpoints, in etcdctl's format.</summary>
     public IReadOnlyList<string> Endpoints { get => field ?? []; init; } = [];
 
-    /// <summary>One that answers, as far as that is known, with the newest data: for a snapshot.</summary>
+    /// <summary>The endpoint to take a snapshot from. If health is known, it is a responding member with the most recent data.</summary>
     public string? One { get; init; }
 
-    /// <summary>The one that is concerned; null: none, or not known.</summary>
+    /// <summary>The affected endpoint, or null if there is none or it is unknown.</summary>
     public RunbookEndpoint? Concerned { get; init; }
 
-    /// <summary>Members in the order in which to do what stops each for a while: the leader last. Empty: it is not known who
-    /// leads.</summary>
+    /// <summary>The members in the order for a disruptive rolling operation, with the leader last. Empty if the leader or a member's address is unknown.</summary>
     public IReadOnlyList<RunbookMember> Order { get => field ?? []; init; } = [];
 
-    /// <summary>All members with their peer URLs, as etcd's flag takes them; null: not known.</summary>
+    /// <summary>All members and their peer URLs in the format of etcd's <c>--initial-cluster</c> flag, or null if unknown.</summary>
     public string? InitialCluster { get; init; }
 
-    /// <summary>The paths that follow are those of the exporter's machine.</summary>
+    /// <summary>Whether the certificate and key paths refer to the exporter's host.</summary>
     public bool HasForeignPaths { get; init; }
 
     public string? CaFile { get; init; }
@@ -49,25 +47,24 @@ internal sealed record RunbookFacts
 
     public bool InsecureSkipVerify { get; init; }
 
-    /// <summary>The cluster asks who one is.</summary>
+    /// <summary>Whether the cluster requires authentication.</summary>
     public bool HasUsers { get; init; }
 
-    /// <summary>Where the reader reaches the exporter that knows this; null: there is none.</summary>
+    /// <summary>The URL at which the reader can reach the exporter, or null if there is none.</summary>
     public string? Exporter { get; init; }
 
-    /// <summary>What is wrong now by the alert of this runbook; null: nothing, or it is not known.</summary>
+    /// <summary>The current problem that corresponds to this runbook's alert, or null if there is none or it is unknown.</summary>
     public string? Wrong { get; init; }
 
-    /// <summary>What to do first about that.</summary>
+    /// <summary>The first step for the problem in <see cref="Wrong"/>.</summary>
     public string? DoNow { get; init; }
 
-    /// <summary>Said before anything is done: an alert may be over when its runbook is opened. Null: something is wrong, or nothing is
-    /// known.</summary>
+    /// <summary>A notice that the alert may already be resolved. Null if there is a problem or the cluster state is unknown.</summary>
     public string? Notice { get; init; }
 
-    /// <summary>What the configuration says.</summary>
-    /// <param name="cluster">Of which; without a name and endpoints where it is not known.</param>
-    /// <param name="endpoint">The one that is concerned; null: none, or not known.</param>
+    /// <summary>Creates the context from the configuration alone.</summary>
+    /// <param name="cluster">The cluster's configuration. It has no name or endpoints if the cluster is unknown.</param>
+    /// <param name="endpoint">The affected endpoint, or null if there is none or it is unknown.</param>
     public static RunbookFacts Of(ClusterConfiguration cluster, EndpointAddress? endpoint)
     {
         var facts = new RunbookFacts
@@ -87,10 +84,10 @@ internal sealed record RunbookFacts
         return facts.With(cluster);
     }
 
-    /// <summary>What an exporter has seen.</summary>
-    /// <param name="configuration">Of the same cluster; null: not known.</param>
-    /// <param name="endpoint">The label of the one that is concerned; null: none, or not known.</param>
-    /// <param name="exporter">Under which address the reader reaches us; null: not known.</param>
+    /// <summary>Creates the context from the cluster state that an exporter observed.</summary>
+    /// <param name="configuration">The configuration of the same cluster, or null if it is unknown.</param>
+    /// <param name="endpoint">The label of the affected endpoint, or null if there is none or it is unknown.</param>
+    /// <param name="exporter">The URL at which the reader can reach this exporter, or null if it is unknown.</param>
     public static RunbookFacts Of(Round round, ClusterConfiguration? configuration, string? endpoint, Uri? exporter)
     {
         var concerned = round.Endpoint(endpoint);
@@ -115,11 +112,11 @@ internal sealed record RunbookFacts
         return facts.With(configuration) with { HasForeignPaths = true };
     }
 
-    /// <summary>Names to choose from; a fleet may have hundreds.</summary>
+    /// <summary>Formats names to choose from. The list is truncated because a fleet may have hundreds.</summary>
     public static string Some(IReadOnlyList<string> names) =>
         names.Count > MostNames ? $"{string.Join(", ", names.Take(MostNames))} and {names.Count - MostNames} more" : Wording.List(names);
 
-    /// <summary>The same with the paths of credentials that the cluster is configured with here.</summary>
+    /// <summary>Returns a copy with the TLS paths and authentication settings of the local configuration.</summary>
     public RunbookFacts With(ClusterConfiguration? cluster) => cluster is null ? this : this with
     {
         HasForeignPaths = false,
@@ -140,15 +137,14 @@ internal sealed record RunbookFacts
             Node = FirstStep.NodeOf(probes, view),
             Member = Wording.OwnNameOf(probes, view),
 
-            // Through the exporter: it has the certificate that the member may ask for.
+            // The URL goes through the exporter, which has the client certificate that the member may require.
             Metrics = exporter is null ? null
                 : $"{exporter.ToString().TrimEnd('/')}/etcd/metrics?cluster={Uri.EscapeDataString(round.Name)}"
                     + $"&endpoint={Uri.EscapeDataString(probes.Address.Label)}",
         };
     }
 
-    /// <summary>Each member of the list once, by an address that is probed or else one that it advertises. Nothing unless all have one:
-    /// a member left out would not be missed.</summary>
+    /// <summary>Lists each member once, with the leader last, by its probed address or else an advertised one. The list is empty unless every member has an address, because the reader would not notice an omitted member.</summary>
     private static List<RunbookMember> Ordered(Round round)
     {
         var view = round.View;
@@ -170,30 +166,30 @@ internal sealed record RunbookFacts
         : concerned.IsHealthy
             && round.Findings.All(f => f.Level == Severity.Info || f.Endpoint != concerned.Label);
 
-    // Without a scheme etcdctl takes TLS only where it is given a certificate.
+    // Without a scheme, etcdctl uses TLS only if it is given a certificate.
     private static string Address(EndpointAddress address) => address.IsTls ? address.ToString() : address.Authority;
 }
 
-/// <summary>The endpoint that a runbook is opened for.</summary>
+/// <summary>The endpoint that a runbook is opened for. The property names are JSON fields.</summary>
 internal sealed record RunbookEndpoint
 {
-    /// <summary>The label <c>etcd_endpoint</c>.</summary>
+    /// <summary>The value of the <c>etcd_endpoint</c> label.</summary>
     public required string Label { get; init; }
 
-    /// <summary>As etcdctl takes it.</summary>
+    /// <summary>The address in etcdctl's format.</summary>
     public required string Address { get; init; }
 
-    /// <summary>Its host, as people call it.</summary>
+    /// <summary>The display name of the endpoint's host.</summary>
     public required string Node { get; init; }
 
-    /// <summary>Name of the member behind it; empty where that is not known or says nothing.</summary>
+    /// <summary>The member's name, or empty if it is unknown or does not identify the member.</summary>
     public required string Member { get; init; }
 
-    /// <summary>Where the metrics of that member are; null: not known.</summary>
+    /// <summary>The URL of the member's metrics, or null if it is unknown.</summary>
     public string? Metrics { get; init; }
 }
 
-/// <summary>A member, and where it is reached.</summary>
+/// <summary>A member, its client address and whether it is the leader. The property names are JSON fields.</summary>
 internal sealed record RunbookMember(string Address, string Name, bool Leads);
 
 [JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.SnakeCaseLower)]

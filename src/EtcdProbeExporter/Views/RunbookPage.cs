@@ -4,8 +4,7 @@ using EtcdProbeExporter.Rules;
 namespace EtcdProbeExporter.Views;
 
 /// <summary>
-/// A runbook as a page for a phone: what to do before what it means, with the addresses of the cluster that it was opened for. One document
-/// without external assets, as the status page is.
+/// Renders a runbook as a phone-friendly page, with actions before explanations and with the cluster's own addresses filled in. Like the status page, it is a single document without external assets.
 /// </summary>
 internal static partial class RunbookPage
 {
@@ -13,14 +12,14 @@ internal static partial class RunbookPage
     private static readonly string OwnStyle = ShippedFiles.Read("runbook.css");
     private static readonly string Script = ShippedFiles.Read("runbook.js");
 
-    /// <summary>Our own styles and script by their hashes, and nothing else.</summary>
+    /// <summary>The policy allows only the page's own styles and script, identified by their hashes.</summary>
     public static readonly string ContentSecurityPolicy =
         $"default-src 'none'; style-src '{HtmlText.Hash(Style)}' '{HtmlText.Hash(OwnStyle)}'; script-src '{HtmlText.Hash(Script)}'; "
             + "base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
-    /// <summary>Null: there is no such runbook.</summary>
-    /// <param name="values">What is known of the cluster that it is opened for.</param>
-    /// <param name="query">Of the page, for links to others: empty, or with its question mark.</param>
+    /// <summary>Renders a runbook, or returns null if there is no runbook with that name.</summary>
+    /// <param name="values">The cluster's values to substitute.</param>
+    /// <param name="query">The query string to keep in links, either empty or starting with a question mark.</param>
     public static string? Of(string name, RunbookValues values, string query)
     {
         if (Alerts.All.FirstOrDefault(alert => alert.Name == name) is not { } alert || ShippedFiles.Runbook(name) is not { } text)
@@ -46,7 +45,7 @@ internal static partial class RunbookPage
         return End(html);
     }
 
-    /// <summary>One sentence, or one for each case; and the way to the commands that stop and start a member.</summary>
+    /// <summary>Writes the first step, or one step per case, and a link to the commands that stop and start a member.</summary>
     private static void WriteDoNow(HtmlText html, List<Advice> cases, string commands)
     {
         html.Add($"<section class=\"first\">\n<h2>{DoNow.Section}</h2>\n");
@@ -62,8 +61,8 @@ internal static partial class RunbookPage
 
     private static string Id(string title) => title.Split(' ', ',')[0].ToLowerInvariant();
 
-    /// <summary>The list of all.</summary>
-    /// <param name="folder">How its links begin: empty where the address of the list ends with a slash.</param>
+    /// <summary>Renders the list of all runbooks.</summary>
+    /// <param name="folder">The prefix for runbook links. It is empty if the list's URL ends with a slash.</param>
     public static string List(string query, string folder)
     {
         var html = Begin("Runbooks");
@@ -95,7 +94,7 @@ internal static partial class RunbookPage
     private static string End(HtmlText html) =>
         html.AddLiteral("</main>\n<script>").AddLiteral(Script).AddLiteral("</script>\n</body>\n</html>\n").ToString();
 
-    /// <summary>Blocks as HTML.</summary>
+    /// <summary>Writes Markdown blocks as HTML.</summary>
     public static void Write(HtmlText html, IEnumerable<MarkdownBlock> blocks, RunbookValues values, string query)
     {
         foreach (var (kind, lines) in blocks)
@@ -145,7 +144,7 @@ internal static partial class RunbookPage
         }
     }
 
-    /// <summary>Each command can be copied by itself, and all of them together; what is remarked on them is not copied.</summary>
+    /// <summary>Writes commands that can be copied individually or together. Their comments are not copied.</summary>
     private static void WriteCommands(HtmlText html, IEnumerable<string> lines)
     {
         html.AddLiteral("<div class=\"commands\"><button>Copy all</button>\n");
@@ -162,7 +161,7 @@ internal static partial class RunbookPage
         html.AddLiteral("</div>\n");
     }
 
-    /// <summary>On a phone each row is a block, whose cells begin with their column's name.</summary>
+    /// <summary>Writes a table. On narrow screens each row becomes a block, and each cell is prefixed with its column name.</summary>
     private static void WriteTable(HtmlText html, IReadOnlyList<IReadOnlyList<string>> rows, Action<string> write)
     {
         if (rows.Count == 0)

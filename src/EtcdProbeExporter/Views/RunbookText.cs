@@ -6,17 +6,17 @@ using EtcdProbeExporter.Settings;
 
 namespace EtcdProbeExporter.Views;
 
-/// <summary>Runbooks for a terminal: prose is broken at its width, commands never, so that they can be copied. Pure.</summary>
+/// <summary>Formats runbooks for a terminal. Prose is wrapped, but commands are not, so that they can be copied.</summary>
 internal static class RunbookText
 {
     /// <summary>Longer lines are hard to read.</summary>
     private const int Widest = 100;
 
-    /// <summary>Stands for a space within a command while lines are broken.</summary>
+    /// <summary>Replaces spaces in inline code during wrapping, which keeps the code on one line.</summary>
     private const char Unbroken = '\u00a0';
 
-    /// <summary>Null: there is no such runbook.</summary>
-    /// <param name="values">What is known of the cluster that it is for.</param>
+    /// <summary>Formats a runbook, or returns null if there is no runbook with that name.</summary>
+    /// <param name="values">The cluster's values to substitute.</param>
     public static string? Of(string name, RunbookValues values, int width)
     {
         if (Alerts.All.FirstOrDefault(alert => alert.Name == name) is not { } alert || ShippedFiles.Runbook(name) is not { } runbook)
@@ -40,7 +40,7 @@ internal static class RunbookText
                 ? [new MarkdownBlock(MarkdownKind.Text, [step])]
                 : section.Blocks)
             {
-                // Commands are set off, so that it shows where to begin with the mouse and where to end.
+                // Blank lines around commands make them easier to select with a mouse.
                 var isSetOff = before is not null && (before.Kind == MarkdownKind.Commands || block.Kind == MarkdownKind.Commands);
                 text.Append(isSetOff ? "\n" : "");
                 Block(block);
@@ -91,7 +91,7 @@ internal static class RunbookText
 
     private static string Row(string row) => string.Join("; ", Markdown.Cells(row).Where(cell => cell.Length > 0));
 
-    /// <summary>The names of all, with what they are about.</summary>
+    /// <summary>Lists the name and summary of every runbook.</summary>
     public static string List()
     {
         var alerts = Alerts.All.DistinctBy(alert => alert.Name).OrderBy(alert => alert.Name, StringComparer.Ordinal).ToList();
@@ -101,17 +101,16 @@ internal static class RunbookText
 }
 
 /// <summary>
-/// The line that prints the runbook of a finding with the cluster's own addresses, to be pasted where <c>check</c> was called. Never a
-/// password: the runbook has no use for one. Pure.
+/// Builds the command line that prints a finding's runbook with the cluster's own addresses. It is meant to be pasted into the shell that ran <c>check</c>. It never includes a password, because the runbook does not need one.
 /// </summary>
 internal static class RunbookLine
 {
-    /// <param name="round">Of the same cluster; its endpoints are those that were found, too.</param>
+    /// <param name="round">The state of the same cluster, which also includes discovered endpoints.</param>
     public static string Of(Finding finding, Round round, ClusterConfiguration cluster)
     {
         var (tls, addresses) = (cluster.Tls, round.Endpoints.Select(e => e.Probes.Address).ToList());
 
-        // Beside an option for TLS an address without a scheme is https.
+        // If any TLS flag is given, an address without a scheme means https.
         var isPlain = addresses.TrueForAll(a => !a.IsTls) && (tls.CaFile ?? tls.CertFile) is null && !tls.InsecureSkipVerify;
         var endpoints = addresses.Select(a => (a.Name is null ? "" : $"{a.Name}=") + (isPlain ? a.Authority : a.ToString()));
         (string Flag, string? Value)[] flags =

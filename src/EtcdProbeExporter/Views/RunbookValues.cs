@@ -4,9 +4,7 @@ using EtcdProbeExporter.Rules;
 namespace EtcdProbeExporter.Views;
 
 /// <summary>
-/// Puts what is known of a cluster into a runbook, whose text has examples and placeholders. The commands set variables in lines that begin
-/// with <c>export</c>; there the values go, quoted for a shell. What is not known must do no harm when it is pasted: its line becomes a
-/// remark, and a command that needs it refuses to run. Pure.
+/// Substitutes a cluster's values for the examples and placeholders in a runbook. Values go into the <c>export</c> lines of commands, shell-quoted. Commands must be safe to paste when a value is unknown, so its <c>export</c> line is commented out and commands that need it fail.
 /// </summary>
 internal sealed partial class RunbookValues
 {
@@ -16,7 +14,7 @@ internal sealed partial class RunbookValues
 
     private const string Metrics = "METRICS";
 
-    /// <summary>What stands for a placeholder without a value, the longest first.</summary>
+    /// <summary>The fallback phrases for placeholders without a value. Longer phrases come first so that they match first.</summary>
     private static readonly (string Phrase, string Instead)[] Unnamed =
     [
         ("member {member} on node {node}", "the affected member"),
@@ -29,10 +27,10 @@ internal sealed partial class RunbookValues
         ("{cluster}", "the cluster"),
     ];
 
-    /// <summary>By the placeholders of sentences.</summary>
+    /// <summary>The values for prose, keyed by placeholder name.</summary>
     private readonly Dictionary<string, string> _names = [];
 
-    /// <summary>By the variables of the commands, quoted.</summary>
+    /// <summary>The shell-quoted values for commands, keyed by variable name.</summary>
     private readonly Dictionary<string, string> _variables = [];
 
     public RunbookValues(RunbookFacts facts)
@@ -51,7 +49,7 @@ internal sealed partial class RunbookValues
             Name("member", concerned.Member.Length > 0 ? concerned.Member : concerned.Label);
             Set(Endpoint, concerned.Address);
             Set("MEMBER", concerned.Member.Length > 0 ? concerned.Member : null);
-            Set("NODE", concerned.Member.Length > 0 ? concerned.Member : null); // kubeadm names members as their nodes
+            Set("NODE", concerned.Member.Length > 0 ? concerned.Member : null); // kubeadm names each member after its node.
             Set("HOST", concerned.Node);
             Set(Metrics, concerned.Metrics);
         }
@@ -62,7 +60,7 @@ internal sealed partial class RunbookValues
     private bool IsTls => Facts.Endpoints.Any(endpoint => endpoint.StartsWith("https:", StringComparison.Ordinal));
 
     /// <summary>
-    /// Those of the credentials, as curl and etcdctl are told them. None for a cluster without TLS: etcdctl would speak TLS to it.
+    /// The TLS files with their curl options and etcdctl variables. Empty for a plaintext cluster, because they would make etcdctl use TLS.
     /// </summary>
     private IEnumerable<(string Option, string Variable, string Path)> Files => new[]
     {
@@ -71,15 +69,14 @@ internal sealed partial class RunbookValues
         ("--key", "ETCDCTL_KEY", Facts.KeyFile!),
     }.Where(file => file.Item3 is not null && IsTls);
 
-    /// <summary>A sentence with names for its placeholders, or with words that say who is meant.</summary>
+    /// <summary>Replaces the placeholders in prose with their values, or with fallback phrases.</summary>
     public string Text(string text)
     {
         text = DoNow.Fill(text, name => _names.GetValueOrDefault(name, $"{{{name}}}"));
         return Unnamed.Aggregate(text, (said, one) => said.Replace(one.Phrase, one.Instead, StringComparison.Ordinal));
     }
 
-    /// <summary>A line of commands with its values. There may be more lines then: those with the paths of credentials, and one for each
-    /// member instead of a loop.</summary>
+    /// <summary>Substitutes values into a command line. The result can have several lines, because credential settings are added and a loop over members is unrolled.</summary>
     public IEnumerable<string> Commands(string line)
     {
         if (Loop().Match(line) is { Success: true } loop && Facts.Order.Count > 0 && Facts.Order.All(m => Quoted(m.Address) is not null))
@@ -100,20 +97,20 @@ internal sealed partial class RunbookValues
             return [assignments.Any(found => Example().IsMatch(found.Groups["value"].Value)) ? $"# {line}" : line];
         }
 
-        // The rest of the line tells what to put in.
+        // The trailing comment only explains what to fill in, so it is removed.
         var filled = Remark().Replace(Assignment().Replace(line, found =>
             _variables.TryGetValue(found.Groups["name"].Value, out var value) ? $"{found.Groups["name"].Value}={value}" : found.Value), "");
         return line.Contains(EveryEndpoint, StringComparison.Ordinal) ? [filled, .. Credentials()] : [filled];
     }
 
-    /// <summary>Within a sentence: a value that is not known is left for the reader to type.</summary>
+    /// <summary>Substitutes values into inline code. An unknown value is left blank for the reader to type.</summary>
     public string Code(string text) => text.StartsWith("export ", StringComparison.Ordinal)
         && Assignment().Match(text) is { Success: true } found && !_variables.ContainsKey(found.Groups["name"].Value)
         && Example().IsMatch(found.Groups["value"].Value)
             ? $"export {found.Groups["name"].Value}="
             : Commands(text).First();
 
-    /// <summary>For a POSIX shell: within single quotes nothing has a meaning. Null: it has characters that no line can hold.</summary>
+    /// <summary>Quotes a value for a POSIX shell if needed. Returns null if it contains control characters or line separators.</summary>
     public static string? Quoted(string value) => value.Any(c => char.IsControl(c) || c is '\u2028' or '\u2029') ? null
         : Plain().IsMatch(value) ? value
         : $"'{value.Replace("'", "'\\''", StringComparison.Ordinal)}'";
@@ -134,7 +131,7 @@ internal sealed partial class RunbookValues
         }
     }
 
-    /// <summary>An empty variable would send a command to another member, or to all.</summary>
+    /// <summary>Makes a command fail if a variable with an unknown value is unset, because an empty value could target the wrong member or all members. Also adds TLS options to curl commands that fetch metrics directly from the member.</summary>
     private string Guarded(string line)
     {
         var guarded = Use().Replace(
@@ -170,15 +167,15 @@ internal sealed partial class RunbookValues
     [GeneratedRegex(@"\s{2,}#.*$")]
     private static partial Regex Remark();
 
-    /// <summary>What stands for addresses and names of the reader's own.</summary>
+    /// <summary>Matches the example addresses and names that the reader must replace.</summary>
     [GeneratedRegex(@"\b10\.0\.0\.\d|\bnode-1\b|\bm1\b")]
     private static partial Regex Example();
 
-    /// <summary>Of variables whose examples mean nothing anywhere else.</summary>
+    /// <summary>Matches references to variables whose example values are not usable defaults.</summary>
     [GeneratedRegex(@"\$(ENDPOINT|HOST|INITIAL_CLUSTER|MEMBER|METRICS|NIC|NODE|ONE|PEER)\b")]
     private static partial Regex Use();
 
-    /// <summary>One command for each member, the leader last.</summary>
+    /// <summary>Matches a loop that runs a command on each member, with the leader last.</summary>
     [GeneratedRegex(@"^for member in \$\(.+\); do (?<command>.+?)(?: \|\| break)?; done(?:\s{2,}#.*)?$")]
     private static partial Regex Loop();
 

@@ -12,18 +12,16 @@ using EtcdProbeExporter.Verdicts.Consensus;
 namespace EtcdProbeExporter.Views;
 
 /// <summary>
-/// What <c>check -o json</c> and <c>/api/v1/status</c> write, in the order in which it is written: each field reads the round itself.
-/// <c>docs/status.schema.json</c> is made from these types and their descriptions. Durations are seconds; what is not known is null, never
-/// missing.
+/// The JSON output of <c>check -o json</c> and <c>/api/v1/status</c>. Properties are serialized in declaration order and read directly from the cluster state. <c>docs/status.schema.json</c> is generated from these types and their descriptions. Durations are in seconds. Unknown values are null, never omitted.
 /// </summary>
 internal sealed class StatusDocument
 {
-    // "<" and what is not ASCII stay as they are: the document is served as application/json and never put into HTML.
+    // "<" and non-ASCII characters are not escaped, because the document is served as application/json and never embedded in HTML.
     private static readonly StatusJsonContext Readable =
         new(new JsonSerializerOptions(StatusJsonContext.Default.Options) { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping });
 
-    /// <param name="incidentOf">The incident that goes on, which an exporter elsewhere may know; null: none does, or nobody knows.</param>
-    /// <param name="exporter">The address under which the exporter serves its runbooks; null: it is not known, or there is none.</param>
+    /// <param name="incidentOf">Returns a cluster's open incident, possibly from a remote exporter, or null if none is known.</param>
+    /// <param name="exporter">The address of the exporter that serves the runbooks, or null if it is unknown.</param>
     internal StatusDocument(IEnumerable<Round> rounds, Func<Round, OpenIncidentDocument?> incidentOf, Uri? exporter = null) =>
         Clusters = [.. rounds.Select(round => new ClusterDocument(round, incidentOf(round), exporter))];
 
@@ -35,17 +33,16 @@ internal sealed class StatusDocument
 
     public override string ToString() => JsonSerializer.Serialize(this, Readable.StatusDocument);
 
-    /// <summary>Bit by bit: of a large fleet it is a megabyte.</summary>
+    /// <summary>Streams the document, which can reach a megabyte for a large fleet.</summary>
     public Task WriteAsync(Stream output, CancellationToken cancellationToken) =>
         JsonSerializer.SerializeAsync(output, this, Readable.StatusDocument, cancellationToken);
 }
 
-/// <summary>What <c>check --exporter</c> reads of such a document.</summary>
+/// <summary>The part of an exporter's status document that <c>check --exporter</c> reads. The property names are JSON fields.</summary>
 internal sealed record ToldStatus(IReadOnlyList<ToldStatus.Cluster> Clusters)
 {
     /// <summary>
-    /// The same cluster as one that was looked at from elsewhere, whatever either calls it; null: it is not among these, or that cannot be
-    /// told. Two clusters that were set up by the same file have the same id, and the member of each host may be <c>localhost:2379</c>.
+    /// Finds the entry for a locally probed cluster, even if the exporter uses a different name. Returns null if there is no match or the match is ambiguous. Neither IDs nor addresses are unique: clusters bootstrapped from the same file share an ID, and every host may reach its member at <c>localhost:2379</c>.
     /// </summary>
     public Cluster? Of(Round round)
     {

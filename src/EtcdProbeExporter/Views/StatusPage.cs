@@ -4,29 +4,27 @@ using EtcdProbeExporter.Rules;
 namespace EtcdProbeExporter.Views;
 
 /// <summary>
-/// The page for people: one document without external assets that is whole without JavaScript; with it the page replaces its content every
-/// two seconds. What may run or be loaded is pinned by <see cref="ContentSecurityPolicy"/>. Every link is relative: a proxy may serve the
-/// page under a path of its own.
+/// Renders the status page as a single document without external assets. The page works without JavaScript, and with JavaScript it refreshes its content every two seconds. <see cref="ContentSecurityPolicy"/> restricts what it can run or load. All links are relative, because a proxy may serve the page under a path prefix.
 /// </summary>
-/// <param name="version">Of the exporter.</param>
-/// <param name="telemetryPath">Where the link to the metrics leads.</param>
+/// <param name="version">The exporter's version.</param>
+/// <param name="telemetryPath">The target of the metrics link.</param>
 internal sealed class StatusPage(string version, string telemetryPath)
 {
-    /// <summary>Of many clusters with a problem, the worst are shown in full: a page of fifty must stay readable, and small.</summary>
+    /// <summary>The maximum number of unhealthy clusters shown in full. The limit keeps a page of 50 clusters small and readable.</summary>
     public const int MostInFull = 3;
 
     private static readonly string Style = ShippedFiles.Read("page.css");
     private static readonly string Script = ShippedFiles.Read("page.js");
 
-    /// <summary>Nothing but our own style and script, by their hashes, and requests to ourselves.</summary>
+    /// <summary>The policy allows only the page's own style and script, identified by their hashes, and same-origin requests.</summary>
     public static readonly string ContentSecurityPolicy =
         $"default-src 'none'; style-src '{HtmlText.Hash(Style)}'; script-src '{HtmlText.Hash(Script)}'; connect-src 'self'; "
         + "base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
-    /// <summary>Null: the chosen cluster is not there.</summary>
-    /// <param name="clusters">In the order of the configuration.</param>
-    /// <param name="chosen">The one that is asked for; null: all.</param>
-    /// <param name="configuration">The effective one as text, secrets already hidden.</param>
+    /// <summary>Renders the page, or returns null if the requested cluster does not exist.</summary>
+    /// <param name="clusters">The cluster states, in configuration order.</param>
+    /// <param name="chosen">The name of the requested cluster, or null for all clusters.</param>
+    /// <param name="configuration">The effective configuration as text, with secrets already redacted.</param>
     public string? Of(IReadOnlyList<Round> clusters, string? chosen, string configuration)
     {
         var shown = chosen is null ? clusters : [.. clusters.Where(c => c.Name == chosen)];
@@ -63,7 +61,7 @@ internal sealed class StatusPage(string version, string telemetryPath)
     private static void WriteOverview(HtmlText html, IReadOnlyList<Round> clusters)
     {
         var sick = clusters.Where(c => !c.IsHealthy).OrderBy(c => c.Findings[0].Level)
-            .ThenBy(c => c.Probes.Writable).ToList(); // false first
+            .ThenBy(c => c.Probes.Writable).ToList(); // Unwritable clusters sort before writable ones.
         var healthy = clusters.Where(c => c.IsHealthy).ToList();
         var whose = sick.Count == 0 ? $"All {clusters.Count}" : $"{healthy.Count} of {clusters.Count}";
         html.Add($"<p class=\"sentence\">{whose} clusters are healthy.</p>\n");
@@ -103,10 +101,9 @@ internal sealed class StatusPage(string version, string telemetryPath)
         }
     }
 
-    /// <summary>To the page of this cluster alone.</summary>
     private static string Link(Round cluster) => "?cluster=" + Uri.EscapeDataString(cluster.Name);
 
-    /// <summary>Who has the page among twenty tabs must see whose it is, and whether to look.</summary>
+    /// <summary>Builds a title that identifies the clusters and their health in a browser tab.</summary>
     private static string Title(IReadOnlyList<Round> clusters)
     {
         var sick = clusters.Where(c => !c.IsHealthy).Select(c => c.Name).ToList();

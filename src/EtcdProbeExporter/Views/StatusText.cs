@@ -7,8 +7,7 @@ using EtcdProbeExporter.Settings;
 namespace EtcdProbeExporter.Views;
 
 /// <summary>
-/// A cluster as text for a terminal: what is wrong and what to do about it first, then the probes of each endpoint and the facts of
-/// <c>etcdctl endpoint status -w table</c> under the same names.
+/// Formats a cluster's status for a terminal. Problems and the first step come first, followed by each endpoint's probe results and the equivalent of <c>etcdctl endpoint status -w table</c>.
 /// </summary>
 internal static class StatusText
 {
@@ -18,9 +17,9 @@ internal static class StatusText
     private const string Bold = "1";
     private const string Indent = "          ";
 
-    /// <param name="colour">With escape sequences.</param>
-    /// <param name="incident">What an exporter that was watching calls the incident that goes on; null: nothing is known of one.</param>
-    /// <param name="cluster">How it was reached, for the line that prints the runbook; null: not known.</param>
+    /// <param name="colour">Whether to emit ANSI escape sequences.</param>
+    /// <param name="incident">The open incident reported by a running exporter, or null if none is known.</param>
+    /// <param name="cluster">The connection settings to include in the runbook command, or null if they are unknown.</param>
     public static string Of(
         Round round, bool colour, int width = 80, OpenIncidentDocument? incident = null, ClusterConfiguration? cluster = null)
     {
@@ -73,7 +72,7 @@ internal static class StatusText
             isHeading ? Paint(Bold, cell, colour) : level is { } bad ? Paint(ColourOf(bad), cell, colour) : cell);
     }
 
-    /// <summary>What is wrong; or, where nothing fails, how the cluster is.</summary>
+    /// <summary>Describes the main problem, or summarizes the cluster if there is none.</summary>
     private static string FirstSentence(Round round, OpenIncidentDocument? incident) =>
         incident?.Sentence ?? round.Sentence
             ?? (round.FirstStep is null ? Wording.Summary(round) : $"{round.Findings[0].Text}.");
@@ -105,7 +104,7 @@ internal static class StatusText
 
         if (round.FirstStep is { } firstStep)
         {
-            // Findings on the cluster borrow the step. That of an endpoint is its own, even where it has another cause to spare the quorum.
+            // Cluster findings can share an endpoint's step. An endpoint finding owns its step, even if the step's cause was changed to protect quorum.
             var first = round.Findings.First(f => f.Step == firstStep && (f.Endpoint is not null || f.Cause == firstStep.Cause));
             text.Append(Paint(Bold, "runbook:", colour)).Append(' ')
                 .Append(cluster is null ? RunbookLink.Command(first.Runbook) : RunbookLine.Of(first, round, cluster))
@@ -137,15 +136,13 @@ internal static class StatusText
 }
 
 /// <summary>
-/// Aligned columns, two spaces apart, that fit a terminal whatever the names are: what is long goes on in the next line, and columns for
-/// which there is no room stand below, behind the first one again. A column that is empty in every row is left out.
+/// Writes aligned columns that fit the terminal width. Long cells wrap. Columns that do not fit move to another block below, which repeats the first column. Columns that are empty in every row are omitted.
 /// </summary>
 internal static class TextTable
 {
     private const string Gap = "  ";
 
-    /// <param name="paint">Decorates a padded cell by how bad it is, or a heading, where <c>isHeading</c>; must not change the visible
-    /// width.</param>
+    /// <param name="paint">Styles a padded cell, given its severity and whether it is a heading. It must not change the visible width.</param>
     public static void Write(StringBuilder to, FactTable table, int width, Func<string, Severity?, bool, string> paint)
     {
         var headings = table.Columns.Select(c => new Fact(c.ToUpperInvariant())).ToList();
@@ -205,7 +202,7 @@ internal static class TextTable
         yield return block;
     }
 
-    /// <summary>Broken behind a space, a dot, a comma or a hyphen where there is one in the second half of the line.</summary>
+    /// <summary>Wraps text, preferably after a space, period, comma or hyphen in the second half of the line.</summary>
     private static IEnumerable<string> Lines(string text, int width)
     {
         while (text.Length > width)

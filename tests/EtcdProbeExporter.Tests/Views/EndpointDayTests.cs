@@ -5,7 +5,7 @@ using EtcdProbeExporter.Views;
 
 namespace EtcdProbeExporter.Tests.Views;
 
-/// <summary>Whether it was calm all day, as the page draws it of the events that are remembered.</summary>
+/// <summary>Tests the 24-hour state history that the status page reconstructs from retained events.</summary>
 public sealed class EndpointDayTests
 {
     private static readonly DateTimeOffset Now = Reported.Now;
@@ -43,7 +43,7 @@ public sealed class EndpointDayTests
         html.ToString().Should().Contain("m1: write_stalled from ", Exactly.Once());
     }
 
-    /// <summary>Only what is not well is told when an exporter begins, so a fault that ended meanwhile has no event of its end.</summary>
+    /// <summary>At startup the exporter records only unhealthy states, so a fault that ended during a gap has no end event.</summary>
     [Fact]
     public void Nothing_is_said_of_a_time_in_which_nobody_watched() => Day(
             hoursKnown: 24, State(-10, "healthy", "unreachable"), Absence(-8, -6), Absence(-4, -2), State(-2, "unknown", "slow"),

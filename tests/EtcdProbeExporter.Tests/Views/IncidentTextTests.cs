@@ -5,7 +5,7 @@ using EtcdProbeExporter.Views;
 
 namespace EtcdProbeExporter.Tests.Views;
 
-/// <summary>What the verb report prints.</summary>
+/// <summary>Tests the output of the <c>report</c> subcommand.</summary>
 public sealed class IncidentTextTests
 {
     private readonly WatchedRounds _rounds = new();
@@ -80,7 +80,7 @@ public sealed class IncidentTextTests
     [Fact]
     public void What_is_missing_in_the_middle_is_counted_there()
     {
-        var happened = _rounds.Newest.Timeline[0] with { Text = "happened" };
+        var happened = _rounds.Newest.Timeline[0] with { Text = "event" };
         var incident = _rounds.Newest with
         {
             Timeline = [.. Enumerable.Repeat(happened, IncidentFold.MostEvents)],

@@ -3,7 +3,7 @@ using EtcdProbeExporter.Views;
 
 namespace EtcdProbeExporter.Tests.Views;
 
-/// <summary>The Markdown of the runbooks.</summary>
+/// <summary>Tests parsing and rendering of the runbooks' Markdown.</summary>
 public sealed class MarkdownTests
 {
     public static TheoryData<string> Names { get; } = [.. Alerts.All.Select(alert => alert.Name).Distinct()];
@@ -40,7 +40,7 @@ public sealed class MarkdownTests
         page.Split("<h2>").Length.Should().Be(runbook.Split("\n## ").Length + (setsSome ? 1 : 0));
         page.Split("<h2>Remedy")[0].Contains("<h2>Set these variables first", StringComparison.Ordinal).Should().Be(setsSome);
 
-        // Every word of it is there.
+        // Every command appears on the page.
         var words = System.Net.WebUtility.HtmlDecode(WellFormed.Text(page));
         Markdown.Read(runbook).Where(block => block.Kind == MarkdownKind.Commands).SelectMany(block => block.Lines)
             .SelectMany(new RunbookValues(new RunbookFacts()).Commands).Select(line => line.Split("  ")[0].TrimStart('#', ' '))

@@ -10,13 +10,13 @@ using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Tests.Views;
 
-/// <summary>Short ways to reports as monitors make them, for tests of what is said of them.</summary>
+/// <summary>Builds probe snapshots and cluster states for tests of findings and views.</summary>
 internal static class Reported
 {
     public static readonly DateTimeOffset Now = new(2026, 3, 1, 3, 0, 0, TimeSpan.Zero);
 
     /// <summary>
-    /// Endpoint <c>mN:2379</c> of member N, healthy unless an operation is given a failure; null status: it did not answer.
+    /// Creates endpoint <c>mN:2379</c> for member N. Operations succeed unless a failure is given. A null status means that the member did not respond.
     /// </summary>
     public static EndpointSnapshot Endpoint(
         int number, MemberStatus? status, int members = 3, params (
@@ -54,7 +54,7 @@ internal static class Reported
         }
     }
 
-    /// <summary>What probes of a cluster have brought; its own probes failed for <paramref name="cluster"/>, or succeeded.</summary>
+    /// <summary>Creates a cluster snapshot. The cluster probes fail with <paramref name="cluster"/>, or succeed if it is null.</summary>
     public static ClusterSnapshot Snapshot(
         IReadOnlyList<EndpointSnapshot> endpoints, bool? writable = true, FailureReason? cluster = null) => new()
         {
@@ -76,12 +76,12 @@ internal static class Reported
             Writable = writable,
         };
 
-    /// <summary>A report of one round.</summary>
-    /// <param name="endpoints">What probes of each brought.</param>
-    /// <param name="writable">Of the cluster.</param>
-    /// <param name="verdict">On who leads.</param>
-    /// <param name="cluster">Why the probes of the cluster failed; null: they succeeded.</param>
-    /// <param name="verdicts">By endpoint, what earlier rounds would have led to.</param>
+    /// <summary>Creates the cluster state of a single evaluation.</summary>
+    /// <param name="endpoints">The probe results of each endpoint.</param>
+    /// <param name="writable">Whether the cluster is writable, or null if unknown.</param>
+    /// <param name="verdict">The split-brain status, or null for none.</param>
+    /// <param name="cluster">The failure reason of the cluster probes, or null if they succeeded.</param>
+    /// <param name="verdicts">Overrides, by endpoint number, for states that would take several evaluations to reach.</param>
     public static Round Cluster(
         IReadOnlyList<EndpointSnapshot> endpoints,
         bool? writable = true,
@@ -101,15 +101,15 @@ internal static class Reported
     public static Round Healthy() =>
         Cluster([Endpoint(1, Told.Status(1, 1)), Endpoint(2, Told.Status(2, 1)), Endpoint(3, Told.Status(3, 1))]);
 
-    /// <summary>The old leader's disk hangs, it goes on claiming; the others have elected another.</summary>
+    /// <summary>Creates a cluster whose old leader has a hung disk and still claims leadership after the others elected a new leader.</summary>
     public static Round HungLeader() => Cluster(
         [
             Endpoint(
                 1,
                 Told.Status(1, 1, term: 12082),
                 3,
-                (ProbeOperation.Put, FailureReason.Timeout, "no answer within 5 s"),
-                (ProbeOperation.Get, FailureReason.Timeout, "no answer within 5 s")),
+                (ProbeOperation.Put, FailureReason.Timeout, "no response within 5 s"),
+                (ProbeOperation.Get, FailureReason.Timeout, "no response within 5 s")),
             Endpoint(2, Told.Status(2, 2, term: 12083)),
             Endpoint(3, Told.Status(3, 2, term: 12083)),
         ],
@@ -121,7 +121,7 @@ internal static class Reported
             new LeaderClaim(2, "m2", "m2:2379", 12083)),
         verdicts: (1, EndpointState.WriteStalled, StallSite.Log));
 
-    /// <summary>One of the results that are remembered.</summary>
+    /// <summary>Creates a result for an operation's list of recent probes.</summary>
     public static ProbeResult Past(DateTimeOffset endedAt, TimeSpan duration, FailureReason? failure, string detail) =>
         new() { EndedAt = endedAt, Duration = duration, Failure = failure, Detail = detail };
 }

@@ -5,7 +5,7 @@ using EtcdProbeExporter.Views;
 
 namespace EtcdProbeExporter.Tests.Views;
 
-/// <summary>What check prints for the way to a runbook.</summary>
+/// <summary>Tests the runbook command that <c>check</c> prints.</summary>
 public sealed class RunbookLineTests
 {
     private static readonly ClusterConfiguration Cluster = new() { Name = "prod", Endpoints = [] };

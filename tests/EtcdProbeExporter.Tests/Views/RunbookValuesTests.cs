@@ -4,7 +4,7 @@ using EtcdProbeExporter.Views;
 
 namespace EtcdProbeExporter.Tests.Views;
 
-/// <summary>What commands of runbooks have in place of their examples.</summary>
+/// <summary>Tests the substitution of cluster values for the examples in runbooks.</summary>
 public sealed class RunbookValuesTests
 {
     private static readonly RunbookValues Unknown = new(new RunbookFacts());
@@ -42,7 +42,7 @@ public sealed class RunbookValuesTests
         Values.Commands("export EXPORTER=127.0.0.1:10379").Should().Equal("export EXPORTER=exporter:10379");
     }
 
-    /// <summary>An example that is pasted would take the place of what is set, and send the next command to a stranger.</summary>
+    /// <summary>A pasted example would overwrite the reader's variable and send the next command to an unrelated host.</summary>
     [Theory]
     [InlineData("export PEER=10.0.0.2 NIC=eth0     # the other member", "# export PEER=10.0.0.2 NIC=eth0     # the other member")]
     [InlineData("export ENDPOINT=10.0.0.1:2379", "# export ENDPOINT=10.0.0.1:2379")]
@@ -59,7 +59,7 @@ public sealed class RunbookValuesTests
             .Be("Stop the affected member: the member's node is unhealthy");
     }
 
-    /// <summary>Who defragments the leader before the others moves the leadership to one whose turn is next.</summary>
+    /// <summary>Defragmenting the leader first could move leadership to a member that is about to be defragmented.</summary>
     [Fact]
     public void A_loop_over_members_becomes_a_line_for_each_with_the_leader_last()
     {
@@ -72,7 +72,7 @@ public sealed class RunbookValuesTests
         Unknown.Commands(Loop).Should().Equal(Loop);
     }
 
-    /// <summary>The member may ask for a certificate, and no exporter stands between.</summary>
+    /// <summary>The member may require a client certificate, and there is no exporter to proxy the request.</summary>
     [Fact]
     public void Without_an_exporter_metrics_are_asked_for_with_the_clusters_own_certificate()
     {

@@ -39,16 +39,16 @@ public sealed class StatusJsonTests
     }
 
     /// <summary>
-    /// Clusters of an exporter by name, id and endpoint; the one that is looked at is called prod, has the id c and the endpoints m1 to m3.
+    /// Each case lists the exporter's clusters as name, ID and endpoint. The local cluster is named prod and has ID c and endpoints m1 to m3.
     /// </summary>
     [Theory]
-    [InlineData("other c x", "other", "the id tells")]
-    [InlineData("other - m1:2379", "other", "nobody there answered the exporter; the address tells")]
-    [InlineData("prod d m1:2379", null, "another id, and many call theirs prod or localhost")]
-    [InlineData("prod - x", null, "the name alone says nothing")]
-    [InlineData("a c x, b c m2:2379", "b", "two were set up by the same file")]
-    [InlineData("a c x, prod c y", "prod", "then the name tells")]
-    [InlineData("a c x, b c y", null, "nobody can tell")]
+    [InlineData("other c x", "other", "the ID matches")]
+    [InlineData("other - m1:2379", "other", "the exporter has no ID for the cluster, but an endpoint matches")]
+    [InlineData("prod d m1:2379", null, "the ID differs, and names and addresses are not unique")]
+    [InlineData("prod - x", null, "a matching name is not enough")]
+    [InlineData("a c x, b c m2:2379", "b", "the endpoint distinguishes clusters with the same ID")]
+    [InlineData("a c x, prod c y", "prod", "the name distinguishes clusters with the same ID")]
+    [InlineData("a c x, b c y", null, "the match is ambiguous")]
     public void A_cluster_is_found_again_in_what_an_exporter_tells(string watched, string? found, string because)
     {
         var report = Reported.Healthy();

@@ -39,7 +39,7 @@ public sealed class StatusPageTests
         var page = Page(Diagnosis.Of(Reported.Cluster([endpoint])), configuration: Evil);
 
         page.Should().NotContain("<script>alert").And.Contain("&lt;script&gt;alert");
-        page.Split("<script>").Should().HaveCount(2, "the only script is ours");
+        page.Split("<script>").Should().HaveCount(2, "the page contains only its own script");
     }
 
     [Fact]
@@ -60,7 +60,7 @@ public sealed class StatusPageTests
         [
             Reported.Past(Reported.Now, TimeSpan.FromMilliseconds(2), null, ""),
             Reported.Past(Reported.Now, TimeSpan.FromMilliseconds(120), null, ""),
-            Reported.Past(Reported.Now, TimeSpan.FromSeconds(5), FailureReason.Timeout, "no answer"),
+            Reported.Past(Reported.Now, TimeSpan.FromSeconds(5), FailureReason.Timeout, "no response"),
         ];
         var page = Page(Diagnosis.Of(Reported.Cluster([endpoint with
         {
@@ -72,7 +72,7 @@ public sealed class StatusPageTests
         new[] { "ok", "slow", "failed" }.Should().OnlyContain(c => page.Contains($"<rect class=\"{c}\"", StringComparison.Ordinal));
     }
 
-    /// <summary>Field report, P2: fifty clusters of five, one of them sick.</summary>
+    /// <summary>The fleet has 50 clusters: 49 healthy ones with five members each, and one that is unhealthy.</summary>
     [Fact]
     public void Of_many_clusters_the_sick_come_first_and_the_healthy_are_folded()
     {
@@ -92,7 +92,7 @@ public sealed class StatusPageTests
         page.IndexOf("m1 cannot write its WAL to disk", StringComparison.Ordinal).Should()
             .BeInRange(0, page.IndexOf("Healthy: 49", StringComparison.Ordinal)).And
             .BeLessThan(page.IndexOf("<svg", StringComparison.Ordinal));
-        page.Split("<section").Should().HaveCount(2, "one is shown in full");
+        page.Split("<section").Should().HaveCount(2, "only the unhealthy cluster is shown in full");
         page.Should().Contain("href=\"?cluster=c7\"");
 
         EndpointSnapshot Remembering(EndpointSnapshot endpoint) =>
@@ -123,12 +123,12 @@ public sealed class StatusPageTests
     public void What_to_do_now_stands_right_under_its_finding()
     {
         var status = Diagnosis.Of(Reported.HungLeader());
-        var other = status.Findings[0] with { Step = status.FirstStep! with { Text = "look at <m1>" } };
+        var other = status.Findings[0] with { Step = status.FirstStep! with { Text = "check <m1>" } };
 
         var page = System.Net.WebUtility.HtmlDecode(Page(status with { Findings = [other, .. status.Findings.Skip(1)] }));
 
         page.Should().Contain($"<p class=\"now\"><strong>Do now:</strong> {status.FirstStep!.Text}</p>")
-            .And.Contain($"{other.Text}<p class=\"now\"><strong>Then:</strong> look at <m1></p>");
+            .And.Contain($"{other.Text}<p class=\"now\"><strong>Then:</strong> check <m1></p>");
     }
 
     [Fact]
@@ -142,7 +142,7 @@ public sealed class StatusPageTests
             "ok\" data-key=\"ok prod m2:2379\"");
     }
 
-    /// <summary>Two that differ by seconds would raise questions.</summary>
+    /// <summary>Two durations that differ by a few seconds would be confusing.</summary>
     [Fact]
     public void For_how_long_is_said_once()
     {
@@ -190,7 +190,7 @@ public sealed class StatusPageTests
         List<ProbeResult> past =
         [
             .. Enumerable.Range(0, failures)
-                .Select(i => Reported.Past(Reported.Now.AddSeconds(i), TimeSpan.FromSeconds(5), FailureReason.Timeout, "no answer")),
+                .Select(i => Reported.Past(Reported.Now.AddSeconds(i), TimeSpan.FromSeconds(5), FailureReason.Timeout, "no response")),
         ];
 
         var page = Page(Diagnosis.Of(Reported.Cluster([endpoint with

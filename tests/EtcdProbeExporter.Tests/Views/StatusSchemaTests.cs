@@ -11,7 +11,7 @@ using EtcdProbeExporter.Views;
 namespace EtcdProbeExporter.Tests.Views;
 
 /// <summary>
-/// docs/*.schema.json are what people program against. They are made from the records that are written: UPDATE_REFERENCE=1 makes them anew.
+/// Verifies that docs/*.schema.json, which API clients rely on, match the serialized types. Set UPDATE_REFERENCE=1 to regenerate them.
 /// </summary>
 public sealed class StatusSchemaTests
 {
@@ -99,19 +99,19 @@ public sealed class StatusSchemaTests
     private static JsonNode Transform(JsonSchemaExporterContext context, JsonNode node, JsonObject definitions)
     {
         var type = Nullable.GetUnderlyingType(context.TypeInfo.Type) ?? context.TypeInfo.Type;
-        if (type == typeof(EtcdId)) // written by a converter, of which the exporter knows nothing
+        if (type == typeof(EtcdId)) // The schema exporter cannot see what a custom converter writes.
         {
             node = new JsonObject { ["type"] = context.TypeInfo.Type == type ? "string" : new JsonArray("string", "null") };
         }
 
-        // Nor does it say that a property is never null, where that is what nobody can set.
+        // The schema exporter marks get-only properties as nullable even when they are not.
         if (context.PropertyInfo is { Set: null, IsGetNullable: false, DeclaringType.Namespace: "EtcdProbeExporter.Views" }
             && node is JsonObject certain && certain["type"] is JsonArray types)
         {
             certain["type"] = types[0]!.DeepClone();
         }
 
-        // What is only written has no setter by which it could be required. These came later, and older releases lack them.
+        // Get-only properties cannot be declared required. The excluded ones stay optional because older releases lack them.
         if (context.TypeInfo.Properties is [_, ..] all && all.All(p => p.Set is null) && node is JsonObject written)
         {
             var always = all.Select(p => p.Name).Except(["incident", "first_step", "upgrade"]);

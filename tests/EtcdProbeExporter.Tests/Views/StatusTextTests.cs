@@ -48,7 +48,7 @@ public sealed class StatusTextTests
             """);
     }
 
-    /// <summary>Two of three hang and writes go on, so neither is to be stopped: the first step is not that of their cause.</summary>
+    /// <summary>Two of three members appear stalled while writes succeed. Neither must be stopped, so the first step has a different cause than their findings.</summary>
     [Fact]
     public void A_first_step_that_spares_the_quorum_leads_to_the_runbook_of_its_finding()
     {
@@ -60,7 +60,7 @@ public sealed class StatusTextTests
         StatusText.Of(round, colour: false).Should().Contain("runbook: etcd-probe-exporter runbook EtcdEndpointWriteStalled");
     }
 
-    /// <summary>Hardly a put is tried then, and the last one was good.</summary>
+    /// <summary>Puts are rarely attempted during an alarm, so the last result is an outdated success.</summary>
     [Fact]
     public void Under_an_alarm_no_latency_stands_where_writes_are_refused() =>
         FactTable.OfProbes(Reported.Cluster([Reported.Endpoint(1, Told.Status(1, 1))], verdicts: (1, EndpointState.NoSpace, null)))
@@ -101,7 +101,7 @@ public sealed class StatusTextTests
         tables.Split('\n').Should().OnlyContain(line => line.Length <= 80);
         tables.Should().Contain(" write_stalled ").And.Contain("2.1 GB").And.Contain("ffffffffffffffff").And.Contain("123456789")
             .And.Contain("memberID:1 alarm:NOSPACE");
-        string.Concat(tables.Split('\n').Select(line => line.Split(' ')[0])).Should().Contain(address, "all of it is there");
+        string.Concat(tables.Split('\n').Select(line => line.Split(' ')[0])).Should().Contain(address, "addresses are not truncated");
     }
 
     private static EndpointSnapshot Real(EndpointSnapshot endpoint, string address)

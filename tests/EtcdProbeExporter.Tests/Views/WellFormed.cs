@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace EtcdProbeExporter.Tests.Views;
 
-/// <summary>Whether all elements of a page are closed in their order; what it says without its markup.</summary>
+/// <summary>Checks that a page's elements are properly nested and closed, and extracts its text.</summary>
 internal static partial class WellFormed
 {
     private static readonly string[] Empty = ["meta", "br", "!doctype"];
@@ -15,7 +15,7 @@ internal static partial class WellFormed
             var (isEnd, name) = (tag.Groups[1].Length > 0, tag.Groups[2].Value);
             if (isEnd && (open.Count == 0 || open.Pop() != name))
             {
-                throw new InvalidOperationException($"</{name}> ends nothing: {html}");
+                throw new InvalidOperationException($"</{name}> has no matching start tag: {html}");
             }
 
             if (!isEnd && !Empty.Contains(name))
@@ -26,7 +26,7 @@ internal static partial class WellFormed
 
         if (open.Count > 0)
         {
-            throw new InvalidOperationException($"<{open.Peek()}> does not end: {html}");
+            throw new InvalidOperationException($"<{open.Peek()}> is not closed: {html}");
         }
     }
 
