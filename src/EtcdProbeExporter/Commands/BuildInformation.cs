@@ -2,7 +2,9 @@ using System.Reflection;
 
 namespace EtcdProbeExporter.Commands;
 
-/// <summary>Which build this is. The revision is the commit that the SDK appends to the informational version after a plus sign.</summary>
+/// <summary>
+/// Identifies this build. The revision is the commit that the SDK appends to the informational version after a plus sign.
+/// </summary>
 internal sealed record BuildInformation(string Version, string Revision)
 {
     public static BuildInformation Current { get; } = Parse(

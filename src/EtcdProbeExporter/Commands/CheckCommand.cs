@@ -3,7 +3,7 @@ using EtcdProbeExporter.Settings;
 
 namespace EtcdProbeExporter.Commands;
 
-/// <summary>The verb <c>check</c>: how it is called, and what it is about to write. The round itself is the host's.</summary>
+/// <summary>The <c>check</c> subcommand. It announces the writes that it will make, and the host then runs the probes.</summary>
 internal sealed class CheckCommand() : Verb("check", [.. CheckSettings.Rows.All])
 {
     protected override string Usage => """
@@ -35,8 +35,10 @@ internal sealed class CheckCommand() : Verb("check", [.. CheckSettings.Rows.All]
     protected override bool Reads(Setting setting) =>
         setting is Setting<ClusterConfiguration> || setting.IsOfCheck || setting == ConfigurationFile.Location;
 
-    /// <summary>A line for each way in which these clusters are written to, for people who run it against a cluster that matters; empty:
-    /// they are only read.</summary>
+    /// <summary>
+    /// Returns one line for each distinct kind of write that the check will make, as a warning for users who run it against a production
+    /// cluster. The result is empty if the check is read-only.
+    /// </summary>
     public static string Notice(IEnumerable<ClusterConfiguration> clusters) => string.Concat(
         clusters.Select(cluster => WritesOf(cluster.Probe)).OfType<string>().Distinct()
             .Select(what => WrappedText.Of($"{what} (read-only: --write none)", 0, "  ", HelpText.Width)));

@@ -3,7 +3,7 @@ using EtcdProbeExporter.Settings;
 
 namespace EtcdProbeExporter.Commands;
 
-/// <summary>The verb <c>check-config</c>.</summary>
+/// <summary>The <c>check-config</c> subcommand, which validates and prints the effective configuration.</summary>
 internal sealed class CheckConfigCommand() : Verb("check-config")
 {
     protected override string Usage => """

@@ -6,14 +6,15 @@ using EtcdProbeExporter.Settings;
 
 namespace EtcdProbeExporter.Commands;
 
-/// <summary>The verb <c>check-disk</c>: whether a disk is fast enough for etcd.</summary>
+/// <summary>The <c>check-disk</c> subcommand, which tests whether a disk is fast enough for etcd.</summary>
 internal sealed class CheckDiskCommand() : Verb("check-disk", Output)
 {
-    /// <summary>A disk that does not give back a write for so long hangs. etcd's followers elect another leader after one
-    /// second.</summary>
+    /// <summary>
+    /// The time after which a pending write is considered hung. For comparison, etcd's default election timeout is one second.
+    /// </summary>
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
 
-    /// <summary>The same for those who have asked it to stop.</summary>
+    /// <summary>The shorter timeout that applies after the user cancels the command, and to deleting the test file.</summary>
     private static readonly TimeSpan PatienceAtStop = TimeSpan.FromSeconds(1);
 
     private static readonly VerbFlag<CheckOutput> Output = new(
@@ -89,23 +90,23 @@ internal sealed class CheckDiskCommand() : Verb("check-disk", Output)
     }
 }
 
-/// <summary>What <c>check-disk</c> says to people. Pure.</summary>
+/// <summary>Formats the output of <c>check-disk</c>.</summary>
 internal static class DiskText
 {
     private static readonly JsonSerializerOptions Indented = new() { WriteIndented = true };
 
-    /// <summary>What is about to happen to the disk.</summary>
+    /// <summary>Formats the warning that is printed before the test starts.</summary>
     public static string Notice(string folder) => Wrapped(
         $"Writing up to {Wording.OfBytes(DiskTrial.Size)} to the temporary file "
             + $"{QuotedText.WhereNeeded(Path.Combine(folder, DiskTrial.FileName))}. The test takes up to "
             + $"{Wording.OfSpan(DiskTrial.Longest)} and slows down any etcd member on this disk.",
         HelpText.Width);
 
-    /// <summary>A line about what goes on.</summary>
+    /// <summary>Formats the progress line.</summary>
     public static string Progress(double share, int writes, TimeSpan waiting) =>
         $"{share:0%}, {writes} writes{(waiting > TimeSpan.FromSeconds(1) ? $", current write pending for {Wording.OfSpan(waiting)}" : "")}";
 
-    /// <summary>Fit or not in a sentence, and the figures.</summary>
+    /// <summary>Formats the result as a summary sentence followed by the measurements.</summary>
     public static string Of(string folder, DiskVerdict verdict, DiskMeasurement measured, int width)
     {
         var (name, p99) = (QuotedText.WhereNeeded(folder), Wording.Of(verdict.P99));
@@ -127,7 +128,7 @@ internal static class DiskText
             """ + (space.Inodes is var (free, all) ? $"inodes  {free} of {all} free\n" : "");
     }
 
-    /// <summary>Instead of all that.</summary>
+    /// <summary>Formats the message that replaces the result if a write hangs.</summary>
     public static string Hangs(string folder, bool isRemoved, int width) => Wrapped(
         $"The disk that holds {QuotedText.WhereNeeded(folder)} is hung: a write did not complete. etcd cannot run on this disk. Check "
             + "dmesg and the underlying storage. This process may be unable to exit until the disk recovers."
@@ -136,7 +137,7 @@ internal static class DiskText
 
     private static string Wrapped(string sentence, int width) => WrappedText.Of(sentence, 0, "", width);
 
-    /// <summary>The same for programs.</summary>
+    /// <summary>Formats the result as JSON.</summary>
     public static string Json(string folder, DiskVerdict verdict, DiskMeasurement measured) => new JsonObject
     {
         ["folder"] = folder,
@@ -149,7 +150,7 @@ internal static class DiskText
         ["writes_per_second"] = Math.Round(measured.Syncs.Count / measured.Took.TotalSeconds, 1),
         ["free_bytes"] = measured.Space.FreeBytes,
         ["size_bytes"] = measured.Space.Bytes,
-        ["free_inodes"] = measured.Space.Inodes?.Free, // null: the file system has no limit, or does not tell
+        ["free_inodes"] = measured.Space.Inodes?.Free, // Null if the file system has no inode limit or does not report it.
         ["inodes"] = measured.Space.Inodes?.All,
     }.ToJsonString(Indented) + "\n";
 }

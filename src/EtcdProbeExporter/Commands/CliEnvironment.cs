@@ -7,52 +7,55 @@ using Microsoft.Win32.SafeHandles;
 
 namespace EtcdProbeExporter.Commands;
 
-/// <summary>What the command line touches of the outside world, so that it runs in-process in tests.</summary>
+/// <summary>
+/// Abstracts the process environment (standard streams, variables, files and clock), so that tests can run the CLI in-process.
+/// </summary>
 internal sealed record CliEnvironment(
     TextWriter Output, TextWriter Error, Func<string, string?> Variable, Func<string, string> ReadFile)
 {
-    // For as long as the process lives.
+    // These handles stay open for the lifetime of the process.
     private static readonly List<SafeFileHandle> Held = [];
 
-    /// <summary>The one clock of the process; handed to everything that needs the time.</summary>
+    /// <summary>The clock that is shared by every component in the process.</summary>
     public TimeProvider Time { get; init; } = PreciseTimeProvider.Instance;
 
-    /// <summary>How the domain of --discovery-srv is asked for endpoints.</summary>
+    /// <summary>Resolves the SRV records for --discovery-srv.</summary>
     public ServiceLookup Services { get; init; } = SrvRecords.LookUpAsync;
 
-    /// <summary>Of all variables that there are.</summary>
+    /// <summary>The names of all environment variables.</summary>
     public IReadOnlyList<string> VariableNames { get; init; } = [];
 
-    /// <summary>Of all processes that can be seen, the first one first: in a container the exporter.</summary>
+    /// <summary>Lists the command lines of all visible processes in PID order. In a container, the first one is the exporter.</summary>
     public Func<IEnumerable<IReadOnlyList<string>>> CommandLines { get; init; } = () => [];
 
     public bool OutputIsTerminal { get; init; }
 
     public bool ErrorIsTerminal { get; init; }
 
-    /// <summary>Columns of a line.</summary>
+    /// <summary>The line width of standard output, in columns.</summary>
     public int OutputWidth { get; init; } = 80;
 
-    /// <summary>Those that the process may use: a CPU limit of its container counts (.NET rounds it up).</summary>
+    /// <summary>The number of CPUs available to the process. .NET takes a container's CPU limit into account and rounds it up.</summary>
     public int Processors { get; init; } = Environment.ProcessorCount;
 
     /// <summary>
-    /// Whether systemd has opened sockets for this process (sd_listen_fds(3)). Kestrel asks the same, and would serve nowhere without them.
+    /// Whether systemd passed sockets to this process (sd_listen_fds(3)). Kestrel makes the same check, and would not listen anywhere if
+    /// there are none.
     /// </summary>
     public bool HasSystemdSockets =>
         Variable("LISTEN_PID") == Environment.ProcessId.ToString()
         && int.TryParse(Variable("LISTEN_FDS"), CultureInfo.InvariantCulture, out var sockets) && sockets > 0;
 
-    /// <summary>RLIMIT_NOFILE; null: none, or unknown.</summary>
+    /// <summary>The value of RLIMIT_NOFILE, or null if it is unknown.</summary>
     public double? OpenFileLimit { get; init; }
 
     /// <summary>
-    /// Colour only where a person looks, and not where they asked for none: https://no-color.org, any value that is not empty.
+    /// Whether to use color. Color requires a capable terminal, and any non-empty NO_COLOR disables it (https://no-color.org).
     /// </summary>
     public bool OutputHasColour =>
         OutputIsTerminal && string.IsNullOrEmpty(Variable("NO_COLOR")) && Variable("TERM") is not (null or "dumb");
 
-    /// <summary>That of this process; to be asked for once, before anything is opened.</summary>
+    /// <summary>Creates the environment of the current process. Call this once, before any file or socket is opened.</summary>
     public static CliEnvironment OfProcess()
     {
         HoldStandardDescriptors();
@@ -74,15 +77,15 @@ internal sealed record CliEnvironment(
     }
 
     /// <summary>
-    /// As COLUMNS has it or the terminal, within reason. Without either no line is broken and no table cut in two: what goes to a file or
-    /// another program is searched line by line.
+    /// Returns the output width from COLUMNS or the terminal, clamped to a usable range. If neither is available, the width is unlimited.
+    /// Redirected output is usually searched line by line, so it must not be wrapped or split.
     /// </summary>
     public static int WidthOf(string? columns, int? terminal) =>
         (ValueForms.WholeNumber(columns) is > 0 and var asked ? asked : terminal) is { } width ? Math.Clamp(width, 60, 200) : int.MaxValue;
 
     /// <summary>
-    /// Takes descriptors 0 to 2 where they are free, so that no socket of ours ever gets them: the runtime and the C library write to them
-    /// on their own. A new descriptor is always the lowest free one (open(2)).
+    /// Opens /dev/null on any of the descriptors 0 to 2 that are free. A new descriptor always gets the lowest free number (open(2)), so a
+    /// socket could otherwise receive what the runtime and the C library write to the standard streams.
     /// </summary>
     private static void HoldStandardDescriptors()
     {
@@ -102,7 +105,7 @@ internal sealed record CliEnvironment(
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            // no /dev/null here: then there is nothing to be done about it
+            // Without /dev/null, the descriptors cannot be reserved.
         }
     }
 
@@ -110,7 +113,7 @@ internal sealed record CliEnvironment(
     {
         try
         {
-            return Console.WindowWidth is > 0 and var width ? width : 80; // 0 where it is not set
+            return Console.WindowWidth is > 0 and var width ? width : 80; // The width is 0 if the terminal size is not set.
         }
         catch (IOException)
         {

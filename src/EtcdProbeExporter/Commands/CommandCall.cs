@@ -3,13 +3,16 @@ using EtcdProbeExporter.Settings;
 
 namespace EtcdProbeExporter.Commands;
 
-/// <summary>What a verb is given: its command line, the outside world, and what the verbs <c>run</c> and <c>check</c> do.</summary>
+/// <summary>
+/// Provides a subcommand with its parsed command line, the process environment, and the host's implementations of <c>run</c> and
+/// <c>check</c>. It also collects errors and writes the output.
+/// </summary>
 internal sealed record CommandCall(ParsedLine Line, CliEnvironment Environment, HostedVerb Serve, HostedVerb Check)
 {
-    /// <summary>What is wrong with it. Where there is anything, nothing is done.</summary>
+    /// <summary>The usage and configuration errors found so far. A subcommand must not do any work if there are errors.</summary>
     public ConfigurationErrors Errors { get; } = Line.Errors();
 
-    /// <summary>The settings in it, by flag.</summary>
+    /// <summary>The values of the configuration settings on the command line, keyed by flag.</summary>
     public IReadOnlyDictionary<string, IReadOnlyList<string>> Flags { get; init; } = Line.Flags;
 
     public ConfigurationLoader Loader =>
@@ -17,32 +20,36 @@ internal sealed record CommandCall(ParsedLine Line, CliEnvironment Environment, 
 
     public NamedFiles Files => new(Environment.ReadFile, Errors);
 
-    /// <summary>Empty where it is not given.</summary>
+    /// <summary>Returns the last value given for a flag. The text is empty if the flag is absent.</summary>
     public Written Given(Setting flag) => new(Line.Texts(flag) is [.., var last] ? TypedText.Of(last) : "", new Origin(flag.Name));
 
-    /// <summary>The default of its type where it is not given, is empty or, with an error, cannot be read.</summary>
+    /// <summary>
+    /// Parses a flag. Returns the type's default value if the flag is absent, empty or invalid. An invalid value adds an error.
+    /// </summary>
     public T Read<T>(VerbFlag<T> flag) => flag.Form.Read(Given(flag) is { IsNone: false } given ? given : null, default!, Errors);
 
-    /// <summary>Null: it is refused, or the command line is.</summary>
+    /// <summary>Records any load errors. Returns the configuration, or null if it or the command line is invalid.</summary>
     public ExporterConfiguration? Accept(ConfigurationResult loaded)
     {
         Errors.Refuse(loaded.Errors);
         return Errors.HasErrors ? null : loaded.Configuration;
     }
 
-    /// <summary>Prints what was asked for. This and the next two return the exit code.</summary>
+    /// <summary>Writes the result to standard output and returns the exit code.</summary>
     public int Answer(string? text, int exitCode = ExitCode.Success)
     {
         Environment.Output.Write(text);
         return exitCode;
     }
 
+    /// <summary>Writes one error to standard error and returns the exit code.</summary>
     public int Fail(string? error, int exitCode = ExitCode.Failure)
     {
         Environment.Error.WriteLine($"error: {error}");
         return exitCode;
     }
 
+    /// <summary>Writes all collected errors to standard error and returns the exit code.</summary>
     public int Refuse(int exitCode = ExitCode.Usage)
     {
         Environment.Error.Write(string.Concat(Errors.Errors.Select(error => $"error: {error}\n")));
@@ -53,7 +60,7 @@ internal sealed record CommandCall(ParsedLine Line, CliEnvironment Environment, 
     public void Warn(params IEnumerable<string> warnings) =>
         Environment.Error.Write(string.Concat(warnings.Select(warning => $"warning: {warning}\n")));
 
-    /// <summary>Loads the configuration with the endpoints that DNS names, and hands it to what probes.</summary>
+    /// <summary>Loads the configuration, adds the endpoints from SRV discovery, and runs the hosted command.</summary>
     public async Task<int> ProbeAsync(HostedVerb probe, CancellationToken cancellationToken)
     {
         var (loader, records) = (Loader, new SrvEndpoints(Environment.Services));
@@ -66,7 +73,7 @@ internal sealed record CommandCall(ParsedLine Line, CliEnvironment Environment, 
         loaded = await records.AddAsync(loaded, cancellationToken);
         if (Accept(loaded) is not { } configuration)
         {
-            return Refuse(ExitCode.Failure); // and not Usage: another start may find the name servers well
+            return Refuse(ExitCode.Failure); // This is not a usage error, because DNS may work on the next start.
         }
 
         var objection = OpenFiles.Objection(Environment.OpenFileLimit, configuration.Clusters.Sum(cluster => cluster.Endpoints.Count));
@@ -75,15 +82,16 @@ internal sealed record CommandCall(ParsedLine Line, CliEnvironment Environment, 
     }
 }
 
-/// <summary>What a verb does that needs the host, which stands above this room and hands it in.</summary>
+/// <summary>Implements a subcommand that needs the host. The host is in a higher layer, so it passes its implementation in.</summary>
 internal delegate Task<int> HostedVerb(LoadedConfiguration loaded, CliEnvironment environment, CancellationToken cancellationToken);
 
 /// <summary>
-/// The configuration to start with, and the way to read it again with the same flags and variables (SIGHUP, POST /-/reload).
+/// Holds the initial configuration and a callback that reloads it with the same flags and environment variables. The callback is used for
+/// SIGHUP and POST /-/reload.
 /// </summary>
 internal sealed record LoadedConfiguration(
     ExporterConfiguration Configuration, Func<Task<ConfigurationResult>> Reload, IReadOnlyList<string> Warnings)
 {
-    /// <summary>See <see cref="AuthSettings.Typed"/>; of <c>check</c> only.</summary>
+    /// <summary>The credentials from the command line, for <c>check</c> only. See <see cref="AuthSettings.Typed"/>.</summary>
     public AuthConfiguration? TypedUser { get; init; }
 }

@@ -1,7 +1,8 @@
 namespace EtcdProbeExporter.Commands;
 
 /// <summary>
-/// From arguments to an exit code. The parser only parses and never invokes, so it installs no signal handlers: those are the host's.
+/// Parses the arguments, runs the selected subcommand and returns its exit code. System.CommandLine is used only for parsing, so it does
+/// not install signal handlers that would conflict with the exporter's own.
 /// </summary>
 internal static class CommandLine
 {
@@ -27,7 +28,7 @@ internal static class CommandLine
         }
         catch (Exception exception)
         {
-            // Left alone, it would end the process with SIGABRT and exit code 134 instead of the documented one.
+            // An unhandled exception would abort the process with exit code 134 (SIGABRT) instead of the documented code.
             await environment.Error.WriteLineAsync($"crashed: {exception}");
             return ExitCode.Failure;
         }

@@ -3,17 +3,19 @@ using EtcdProbeExporter.Common;
 namespace EtcdProbeExporter.Commands;
 
 /// <summary>
-/// Writes to a disk as fast as etcd's log could, one record after the other, until a file of <see cref="Size"/> is full or
-/// <see cref="Longest"/> is over. What touches the disk runs on threads of its own.
+/// Measures a disk by appending and syncing records one at a time, as etcd's WAL does. The test ends when the file reaches
+/// <see cref="Size"/> or <see cref="Longest"/> has elapsed. All disk I/O runs on dedicated threads.
 /// </summary>
 internal sealed class DiskTrial(string folder, TimeProvider time)
 {
-    /// <summary>In bytes: some ten thousand records, as with fio (see <see cref="SyncedFile.RecordSize"/>).</summary>
+    /// <summary>
+    /// The file size in bytes. It holds about 10,000 records, as in the fio test (see <see cref="SyncedFile.RecordSize"/>).
+    /// </summary>
     public const long Size = 22 << 20;
 
     public const string FileName = "etcd-probe-exporter.check-disk";
 
-    /// <summary>At the recommended limit that makes 1500 records, enough for a 99th percentile.</summary>
+    /// <summary>The time limit. At the recommended maximum latency, it yields 1,500 samples, which is enough for a p99.</summary>
     public static readonly TimeSpan Longest = TimeSpan.FromSeconds(15);
 
     private SyncedFile? _file;
@@ -21,18 +23,18 @@ internal sealed class DiskTrial(string folder, TimeProvider time)
     private long _newest = time.GetTimestamp();
     private int _done;
 
-    /// <summary>For how long the disk has not given back the newest call.</summary>
+    /// <summary>The time since the latest disk operation started.</summary>
     public TimeSpan Waiting => time.GetElapsedTime(Volatile.Read(ref _newest));
 
-    /// <summary>Records that are on the disk.</summary>
+    /// <summary>The number of records that have been written and synced.</summary>
     public int Done => Volatile.Read(ref _done);
 
-    /// <summary>How far it is, from 0 to 1.</summary>
+    /// <summary>The progress of the test, from 0 to 1.</summary>
     public double Share => Math.Clamp(Math.Max((double)Done * SyncedFile.RecordSize / Size, Elapsed / Longest), 0, 1);
 
     private TimeSpan Elapsed => time.GetElapsedTime(Volatile.Read(ref _began));
 
-    /// <summary>Makes the file. Returns why there will be none; null: it is there.</summary>
+    /// <summary>Creates the test file. Returns an error message, or null on success.</summary>
     public Task<string?> OpenAsync() => BlockingCall.Start(() =>
     {
         (_file, var objection) = SyncedFile.Open(folder, FileName, Size, time);
@@ -40,8 +42,8 @@ internal sealed class DiskTrial(string folder, TimeProvider time)
     });
 
     /// <summary>
-    /// To be called once the file is there, which is gone at the end, whatever that is. Throws <see cref="IOException"/>, or by
-    /// cancellation.
+    /// Runs the test after <see cref="OpenAsync"/> has succeeded. The file is deleted whatever the outcome. Throws
+    /// <see cref="IOException"/> if a write fails, or <see cref="OperationCanceledException"/> on cancellation.
     /// </summary>
     public Task<DiskMeasurement> RunAsync(CancellationToken cancellationToken)
     {
@@ -62,29 +64,27 @@ internal sealed class DiskTrial(string folder, TimeProvider time)
         });
     }
 
-    /// <summary>Takes the file away while a write hangs, which may hang as well.</summary>
+    /// <summary>Deletes the test file while a write is hung. The deletion can hang too.</summary>
     public Task RemoveAsync() => BlockingCall.Start(() => _file?.Dispose());
 }
 
-/// <param name="Syncs">How long each fdatasync took.</param>
-/// <param name="Space">What is left, beside the file that was written.</param>
+/// <param name="Syncs">The duration of each fdatasync.</param>
+/// <param name="Space">The disk space, measured while the test file still exists.</param>
 internal sealed record DiskMeasurement(IReadOnlyList<TimeSpan> Syncs, TimeSpan Took, DiskSpace Space);
 
-/// <summary>Whether a disk is fast enough for etcd's log, by how long each of many fdatasyncs took. Pure.</summary>
-/// <param name="Median">Half of them took no longer.</param>
-/// <param name="P99">99 of 100 took no longer.</param>
+/// <summary>Summarizes the fdatasync latencies, and determines whether the disk is fast enough for etcd's WAL.</summary>
 internal sealed record DiskVerdict(TimeSpan Median, TimeSpan P99, TimeSpan Longest)
 {
-    /// <summary>By what etcd recommends.</summary>
+    /// <summary>Whether the p99 latency is below etcd's recommended limit.</summary>
     public bool IsFit => P99 < SyncedFile.Recommended;
 
-    /// <param name="syncs">At least one.</param>
+    /// <param name="syncs">The fdatasync durations. There must be at least one.</param>
     public static DiskVerdict Of(IEnumerable<TimeSpan> syncs)
     {
         var sorted = syncs.Order().ToList();
         return new(Rank(0.5), Rank(0.99), sorted[^1]);
 
-        // The nearest rank: a value that was measured, and never one between two.
+        // The nearest-rank method always returns a measured value and never interpolates.
         TimeSpan Rank(double share) => sorted[(int)Math.Ceiling(share * sorted.Count) - 1];
     }
 }

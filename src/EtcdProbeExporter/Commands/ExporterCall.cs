@@ -11,24 +11,25 @@ using EtcdProbeExporter.Settings;
 
 namespace EtcdProbeExporter.Commands;
 
-/// <summary>Asks a running exporter, this one or another.</summary>
+/// <summary>Sends HTTP requests to a running exporter, which can be local or remote.</summary>
 internal static class ExporterCall
 {
     /// <summary>
-    /// How to ask an exporter beside etcd: as the file says; without one with etcd's certificates, since one authority often signs for
-    /// both. Passwords of files and variables are for etcd alone.
+    /// Returns the HTTP client configuration for querying an exporter. Without a configuration file, etcd's certificates are used, because
+    /// the same CA often signs for both. The etcd password from a file or an environment variable is never used.
     /// </summary>
-    /// <param name="file">Of <c>--http.config.file</c>; null: none.</param>
-    /// <param name="etcd">Of the cluster that is meant; null: there are several.</param>
-    /// <param name="readFile">Throws as File.ReadAllText does.</param>
-    /// <param name="errors">What is returned is of no use when this gets any.</param>
+    /// <param name="file">The value of <c>--http.config.file</c>, or null if it is not set.</param>
+    /// <param name="etcd">The TLS settings of the selected cluster, or null if no single cluster is selected.</param>
+    /// <param name="readFile">Reads a file, and throws the same exceptions as File.ReadAllText.</param>
+    /// <param name="errors">Receives any errors. The result is not valid if an error is added.</param>
     public static HttpClientConfiguration ClientOf(
         string? file, TlsConfiguration? etcd, Func<string, string> readFile, ConfigurationErrors errors) =>
         file is null && etcd is not null ? HttpClientConfiguration.Beside(etcd, readFile) : HttpClientConfiguration.Read(
             new Written(file ?? "", new Origin(CheckSettings.HttpConfigFile.Name)), new NamedFiles(readFile, errors));
 
     /// <summary>
-    /// What it answered, or why there is no such answer. The timeout is for each request. Throws only when the caller gives up.
+    /// Sends a GET request and returns either the response body or an error message. The timeout applies to each request. Throws only if
+    /// the caller cancels.
     /// </summary>
     public static async Task<(byte[]? Body, string? Objection, Heard Heard)> GetAsync(
         Uri url,
@@ -41,7 +42,7 @@ internal static class ExporterCall
         try
         {
             using var request = new HttpRequestMessage(HttpMethod.Get, url);
-            request.Headers.Host = client.ServerName; // the handler expects a certificate for it; null: the URL's
+            request.Headers.Host = client.ServerName; // The certificate must match this name. Null means the URL's host.
             request.Headers.Authorization = client.User is var (name, password)
                 ? new AuthenticationHeaderValue("Basic", Convert.ToBase64String(Encoding.UTF8.GetBytes($"{name}:{password}")))
                 : null;
@@ -67,8 +68,8 @@ internal static class ExporterCall
     }
 
     /// <summary>
-    /// Why a port that was asked in plain text and speaks TLS, or the other way round, gave no answer; null: that is not the reason. What
-    /// fails then has a different message with each server, so the port is asked the other way, by nobody and without a password.
+    /// Returns an error message if the request used HTTP for an HTTPS port or vice versa, and null otherwise. Each server fails differently
+    /// on such a mismatch, so this method tries the other scheme. It sends no credentials.
     /// </summary>
     private static async Task<string?> OtherWayAsync(Uri url, TimeSpan timeout, CancellationToken cancellationToken)
     {
@@ -80,7 +81,7 @@ internal static class ExporterCall
             RemoteCertificateValidationCallback = (_, _, _, _) =>
             {
                 showsCertificate = true;
-                return false; // that is all there is to know
+                return false; // Receiving a certificate is enough to detect TLS.
             },
         };
         var (_, _, heard) = await GetAsync(other, new HttpClientConfiguration(), timeout, cancellationToken, tls);
@@ -90,7 +91,7 @@ internal static class ExporterCall
             : null;
     }
 
-    /// <summary>The same of a document. The exporter's address has the path that a proxy serves it under.</summary>
+    /// <summary>Fetches and deserializes a JSON document. The exporter's URL can include the path prefix of a reverse proxy.</summary>
     public static async Task<(T? Document, string? Objection)> ReadAsync<T>(
         Uri exporter,
         HttpClientConfiguration client,
@@ -132,11 +133,14 @@ internal static class ExporterCall
         };
     }
 
-    /// <summary>What came back.</summary>
+    /// <summary>Classifies the response to a request, in order to detect a mismatch between HTTP and HTTPS.</summary>
     internal enum Heard
     {
+        /// <summary>The server sent an HTTP response other than 400.</summary>
         Http,
+        /// <summary>The exchange failed after connecting, or the server responded with 400.</summary>
         SomethingElse,
+        /// <summary>The name lookup or the connection failed, or the request timed out.</summary>
         Nothing,
     }
 }

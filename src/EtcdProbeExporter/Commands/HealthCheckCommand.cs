@@ -4,8 +4,8 @@ using EtcdProbeExporter.Settings;
 namespace EtcdProbeExporter.Commands;
 
 /// <summary>
-/// The verb <c>healthcheck</c>: asks <c>/-/healthy</c> of the exporter on this machine, so that a container needs no other program for it.
-/// Never depends on etcd.
+/// The <c>healthcheck</c> subcommand. It queries <c>/-/healthy</c> on the local exporter, so that the container image needs no other HTTP
+/// client. The result never depends on etcd.
 /// </summary>
 internal sealed class HealthCheckCommand() : Verb("healthcheck")
 {
@@ -13,7 +13,7 @@ internal sealed class HealthCheckCommand() : Verb("healthcheck")
 
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(2);
 
-    /// <summary>What is asked is no secret, and the certificate need not be for this address.</summary>
+    /// <summary>Skips certificate verification. The request contains no secrets, and the certificate may not cover this address.</summary>
     private static readonly HttpClientConfiguration Anyone = new() { InsecureSkipVerify = true };
 
     private static readonly string ListenAddress = WebSettings.ListenAddresses.Flag!;
@@ -45,7 +45,7 @@ internal sealed class HealthCheckCommand() : Verb("healthcheck")
         var path = $"{new IPEndPoint(address, listen.Port)}/-/healthy";
         var (_, objection, _) = await ExporterCall.GetAsync(new Uri($"http://{path}"), Anyone, Timeout, cancellationToken);
 
-        // An image's health check is the same whatever flags the exporter was given: whether it speaks TLS shows only when it is asked.
+        // The image's health check does not know the exporter's flags, so the only way to detect TLS is to try it.
         if (objection is null
             || await ExporterCall.GetAsync(new Uri($"https://{path}"), Anyone, Timeout, cancellationToken) is (not null, _, _))
         {
@@ -57,8 +57,8 @@ internal sealed class HealthCheckCommand() : Verb("healthcheck")
     }
 
     /// <summary>
-    /// Its own flags, or, where they name no address, that of the exporter that runs: the health check of an image is the same line
-    /// whatever that one was started with, and it may write no file that would tell.
+    /// Loads the configuration from the flags. If they have no listen address, it is taken from the command line of the running exporter.
+    /// The image's health check command is fixed, and the exporter may be unable to write its address to a file.
     /// </summary>
     public static ExporterConfiguration? Load(CommandCall call)
     {
@@ -66,7 +66,7 @@ internal sealed class HealthCheckCommand() : Verb("healthcheck")
         var running = call.Environment.CommandLines().Select(OfThisProgram).Where(line => line?.Verb is RunCommand)
             .Select(line => line!.Texts(WebSettings.ListenAddresses));
 
-        // Of several, the one at the default address is meant: that is what the same words mean where no process can be seen.
+        // If one of several exporters uses the default address, check that one. The same command does so when no process is visible.
         if (!flags.ContainsKey(ListenAddress) && running.ToList() is [var first, ..] all && all.TrueForAll(given => given.Count > 0))
         {
             flags[ListenAddress] = first;
@@ -79,7 +79,7 @@ internal sealed class HealthCheckCommand() : Verb("healthcheck")
 
     private static ParsedLine? OfThisProgram(IReadOnlyList<string> commandLine)
     {
-        // Its own name, or the second word after what runs it: dotnet, or an emulator of another processor.
+        // The exporter is either the first argument, or the second after a launcher (dotnet or a QEMU emulator).
         var own = commandLine.Take(2).ToList().FindIndex(word => Path.GetFileName(word) is Program or $"{Program}.dll");
         return own == 0 || (own == 1 && IsRunner(Path.GetFileName(commandLine[0]))) ? new ParsedLine(commandLine.Skip(own + 1)) : null;
     }

@@ -4,14 +4,14 @@ using EtcdProbeExporter.Settings;
 namespace EtcdProbeExporter.Commands;
 
 /// <summary>
-/// The help of the program: usage and examples by hand, so that it teaches, and the flags as they are declared. Each command has a page
-/// of its own (<see cref="Verb.Help"/>).
+/// Builds the main help page. The usage and examples are handwritten, and the flag lists are generated from the flag definitions. Each
+/// subcommand also has its own page (<see cref="Verb.Help"/>).
 /// </summary>
 internal static class HelpText
 {
     public const int Width = 80;
 
-    /// <summary>Where explanations begin.</summary>
+    /// <summary>The column at which flag descriptions start.</summary>
     public const int Column = 30;
 
     private const string Introduction = """
@@ -78,7 +78,7 @@ internal static class HelpText
         + Of(new Topic("Flags for the runbook subcommand:", Verb.Named("runbook").Flags))
         + End;
 
-    /// <summary>Flags of the table of settings, with the headings that have any.</summary>
+    /// <summary>Formats the flags in the setting catalog that match the filter, grouped by topic. Empty topics are omitted.</summary>
     public static string Topics(Func<Setting, bool> isMeant) => string.Concat(
         SettingTable.Topics.Select(topic => Of(topic with { Rows = [.. topic.Rows.Where(row => row.Flag is not null && isMeant(row))] })));
 
@@ -93,7 +93,7 @@ internal static class HelpText
         return $"{shortForm}{setting.Flag}{(setting.Form.IsSwitch ? "" : $" <{setting.Form.Name}>")}";
     }
 
-    /// <summary>Words, and each fact in the brackets as one of them: it is never torn apart.</summary>
+    /// <summary>Splits a description into words for wrapping. Each item in the brackets counts as one word, so it is never split.</summary>
     public static IEnumerable<string> Explanation(Setting setting)
     {
         var preset = setting.DefaultInWords is { } words ? $"default: {words}"
@@ -104,7 +104,7 @@ internal static class HelpText
             facts.Select((fact, i) => $"{(i == 0 ? "[" : "")}{fact}{(i == facts.Length - 1 ? "]" : ",")}"));
     }
 
-    /// <summary>In two columns. Names that are too long for theirs have a line for themselves.</summary>
+    /// <summary>Formats a two-column entry. Names that are too long for the first column get their own line.</summary>
     public static string Entry(string names, IEnumerable<string> words)
     {
         var (first, indent) = ($"  {names}", new string(' ', Column));

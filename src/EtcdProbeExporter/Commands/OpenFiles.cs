@@ -1,20 +1,20 @@
 namespace EtcdProbeExporter.Commands;
 
 /// <summary>
-/// Whether the limit of open files (RLIMIT_NOFILE) is enough. Where it is not, everything fails in the strangest places, the runtime's own
-/// attempt to print its error included. Pure.
+/// Checks whether the open file limit (RLIMIT_NOFILE) is high enough. A limit that is too low causes failures in unexpected places, and can
+/// even prevent the runtime from printing the error.
 /// </summary>
 internal static class OpenFiles
 {
-    /// <summary>The runtime has some 160 open once it probes (assemblies, pipes, epoll), some scrapers and readers come on top.</summary>
+    /// <summary>The runtime uses about 160 descriptors while probing (assemblies, pipes, epoll). The rest are for HTTP clients.</summary>
     private const int OfTheProcess = 200;
 
     /// <summary>
-    /// The connection that is probed on, a fresh one that replaces it, a name lookup, and one for the member's own metrics.
+    /// Each endpoint needs descriptors for its probe connection, a replacement connection, a DNS lookup and a metrics fetch.
     /// </summary>
     private const int OfAnEndpoint = 4;
 
-    /// <summary>Null: it is enough, or unknown.</summary>
+    /// <summary>Returns an error message, or null if the limit is sufficient or unknown.</summary>
     public static string? Objection(double? limit, int endpoints)
     {
         var needed = OfTheProcess + (OfAnEndpoint * endpoints);

@@ -5,12 +5,13 @@ using EtcdProbeExporter.Settings;
 namespace EtcdProbeExporter.Commands;
 
 /// <summary>
-/// A command line, split into verb and flags. Values stay text: who reads them judges them, so that a bad value is reported beside all
-/// other errors. Help and version are plain switches for the same reason: what they print is ours. Never throws, whatever is wrong.
+/// Splits a command line into a subcommand and flags. Values remain strings and are validated by their consumers, so that an invalid value
+/// is reported together with all other errors. Help and version are ordinary switches, because the exporter prints their output itself.
+/// Invalid input never causes an exception.
 /// </summary>
 internal sealed class ParsedLine
 {
-    /// <summary>Other exporters' word for the verb check-config.</summary>
+    /// <summary>The flag that other exporters use for validation. It is an alias for the check-config subcommand.</summary>
     private const string ConfigCheck = "--config.check";
 
     private static readonly Setting[] OfTheTable = [.. SettingTable.All.Where(setting => setting.Flag is not null)];
@@ -39,7 +40,7 @@ internal sealed class ParsedLine
             Root.Add(command);
         }
 
-        // Response files are off: a password may start with "@".
+        // Response files are disabled, because a password can start with "@".
         _words = Complete(args);
         _parsed = Root.Parse(_words, new ParserConfiguration { ResponseFileTokenReplacer = null, EnablePosixBundling = false });
     }
@@ -48,13 +49,13 @@ internal sealed class ParsedLine
 
     public Verb? NamedVerb => Verb.All.FirstOrDefault(verb => verb.Name == _parsed.CommandResult.Command.Name);
 
-    /// <summary>What is to be done.</summary>
+    /// <summary>The subcommand to run, which is <c>run</c> by default.</summary>
     public Verb Verb => Has(ConfigCheck) ? Verb.Named("check-config") : NamedVerb ?? Verb.All[0];
 
-    /// <summary>See <see cref="Verb.TakesWord"/>.</summary>
+    /// <summary>The positional argument, or null if there is none. See <see cref="Verb.TakesWord"/>.</summary>
     public string? Word => _parsed.GetResult("word") is { Tokens: [var token, ..] } ? TypedText.Of(token.Value) : null;
 
-    /// <summary>What was given of the table of settings, by flag.</summary>
+    /// <summary>The values given for settings in the catalog, keyed by flag.</summary>
     public Dictionary<string, IReadOnlyList<string>> Flags =>
         OfTheTable.Where(setting => Texts(setting).Count > 0).ToDictionary(setting => setting.Flag!, Texts);
 
@@ -69,8 +70,8 @@ internal sealed class ParsedLine
         : new Option<string>(setting.Flag!, [.. setting.Flags.Skip(1)]);
 
     /// <summary>
-    /// As the parser understands it: without the line ends that a script from Windows leaves, switches with their value, an empty value as
-    /// a word of its own, and the words <c>help</c> and <c>version</c> as flags.
+    /// Normalizes the arguments for the parser. It strips the line endings that Windows scripts leave, gives switches an explicit value,
+    /// splits an empty value into its own argument, and converts <c>help</c> and <c>version</c> to flags.
     /// </summary>
     private static List<string> Complete(IEnumerable<string> args)
     {
@@ -80,7 +81,7 @@ internal sealed class ParsedLine
             words = [.. words.Skip(1), $"--{words[0]}"];
         }
 
-        // The verb's own flags come first: the --cluster of etcdctl is a switch, that of report and runbook has a value.
+        // The subcommand's own flags take precedence. The etcdctl-style --cluster is a switch, but for report and runbook it has a value.
         var verb = words.Where((_, i) => i == 0 || Find(Known, words[i - 1]) is not { Form.IsSwitch: false })
             .SelectMany(word => Verb.All.Where(verb => verb.Name == word)).FirstOrDefault();
         return [.. words.SelectMany(word => Complete(word, [.. verb?.Flags ?? [], .. Known]))];
@@ -88,15 +89,17 @@ internal sealed class ParsedLine
 
     private static string[] Complete(string word, Setting[] flags) => word switch
     {
-        // "--web.config.file=$FILE" in a unit whose variable is empty. The library drops the empty value, and takes the next word for it.
+        // A systemd unit produces "--web.config.file=" if $FILE is empty. System.CommandLine would drop the empty value and consume the
+        // next argument instead.
         [.. var flag, '='] when Find(flags, flag) is not null => [flag, ""],
 
-        // pflag and kingpin never take the next word as the value of a switch; only --switch=false has one.
+        // As in pflag and kingpin, a switch never consumes the next argument. Its value can be set only as in --switch=false.
         _ when Find(flags, word) is { Form.IsSwitch: true } => [$"{word}=true"],
         _ => [word],
     };
 
-    // "- --endpoints https://etcd:2379" in a manifest is one argument, and no flag has a blank in its name.
+    // In a Kubernetes manifest, "- --endpoints https://etcd:2379" is one argument. It is safe to split, because no flag name contains a
+    // space.
     private static string TwoInOne(string arg) =>
         arg.Split(' ', 2) is [var flag, var value] && OfTheTable.Any(setting => setting.Flag == flag) ? $"{flag}={value.TrimStart()}" : arg;
 
@@ -104,8 +107,7 @@ internal sealed class ParsedLine
 }
 
 /// <summary>
-/// What is wrong with the form of a command line, in our words: one line each, naming flag and, where it holds no secret, the
-/// value.
+/// Converts parser errors to one-line messages. Each message names the flag, and includes the value only if it cannot be a secret.
 /// </summary>
 internal static class UsageErrors
 {
@@ -125,7 +127,7 @@ internal static class UsageErrors
             if ((isFlag || HintOfWord(args[i]) is not null)
                 && i + 1 < args.Count && !args[i + 1].StartsWith('-') && unmatched.Remove(args[i + 1]))
             {
-                i++; // its value, or the second word of "endpoint health"
+                i++; // Skip the flag's value, or the second word of "endpoint health".
             }
         }
 
@@ -138,7 +140,7 @@ internal static class UsageErrors
         return errors;
     }
 
-    // The value is not repeated: the flag may be a misspelt --password.
+    // The value is omitted, because the flag may be a misspelled --password.
     private static string NameIn(string arg) => arg.Split('=', ' ')[0];
 
     private static ConfigurationError UnknownFlag(string name, ParseResult result)
@@ -160,21 +162,21 @@ internal static class UsageErrors
         return new(key, null, message);
     }
 
-    // No user information, which could hold a password, and at least a port or a scheme: anything else may be a misspelt command.
+    // Require a port or a scheme, because any other word may be a misspelled subcommand. Exclude user info, which may contain a password.
     private static bool LooksLikeEndpoints(string word) =>
         !word.Contains('@') && word.Split(',').All(part => part.Contains(':') && EndpointAddress.Parse(part, false).Objection is null);
 
-    /// <summary>What to call instead of a word that people bring along from elsewhere; null: no such word is known.</summary>
+    /// <summary>Returns a hint for an etcdctl subcommand or a mistyped dash, or null if there is no hint.</summary>
     private static string? HintOfWord(string word) => word switch
     {
         "endpoint" or "member" or "alarm" =>
             "use 'etcd-probe-exporter check' to show health, status, members and alarms, or run this command with etcdctl",
-        // Text processors make one dash of two hyphens.
+        // Word processors replace two hyphens with a dash.
         ['\u2013' or '\u2014' or '\u2212', ..] => "this argument starts with a Unicode dash, but flags start with two hyphens (--)",
         _ => null,
     };
 
-    /// <summary>The same of a flag of etcdctl, or of other exporters.</summary>
+    /// <summary>Returns a hint for a flag from etcdctl or another exporter, or null if there is no hint.</summary>
     private static string? HintOfFlag(string flag) => flag switch
     {
         "--config" or "--config-file" or "-c" or "-f" => "did you mean --config.file?",

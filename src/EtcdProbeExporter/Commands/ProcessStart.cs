@@ -3,31 +3,32 @@ using System.Runtime.InteropServices;
 
 namespace EtcdProbeExporter.Commands;
 
-/// <summary>What is done before anything else: signals are handled, and the runtime is told what nobody else has told it.</summary>
+/// <summary>Performs the first steps of startup: it registers signal handlers and sets defaults for the .NET runtime.</summary>
 internal static class ProcessStart
 {
     /// <summary>
-    /// .NET keeps 32 unused buffers of each size for each processor, and gives those that come back beyond that to the garbage collector.
-    /// With a thousand endpoints, hundreds of calls are sent at once after each of its pauses. They need more buffers than were kept, and
-    /// the new ones are work for the next pause. Read when the first buffer is rented (dotnet/runtime System.Private.CoreLib
-    /// SharedArrayPool.cs).
+    /// Sets the capacity of the shared array pool. By default, .NET keeps 32 unused buffers per size and CPU, and leaves the rest to the
+    /// GC. With 1,000 endpoints, hundreds of requests are sent at once after each GC pause. They need more buffers than the pool kept, and
+    /// the new buffers add work to the next pause. The runtime reads this variable when the first buffer is rented (SharedArrayPool.cs in
+    /// dotnet/runtime, System.Private.CoreLib).
     /// </summary>
     private const string Buffers = "DOTNET_SYSTEM_BUFFERS_SHAREDARRAYPOOL_MAXARRAYSPERPARTITION";
 
     /// <summary>
-    /// .NET looks for certificate stores below the home directory whenever it builds a chain, and throws where it knows none: HOME is not
-    /// set and the user has no entry in /etc/passwd (an image run under another user id, systemd's DynamicUser). There is nothing of ours
-    /// to be found.
+    /// .NET looks for certificate stores in the home directory whenever it builds a chain, and throws if it cannot determine that
+    /// directory. This happens if HOME is unset and the user is not in /etc/passwd, such as in a container with an arbitrary UID or with
+    /// systemd's DynamicUser. The exporter stores nothing there, so any directory works.
     /// </summary>
     private const string Home = "HOME";
 
-    // For as long as the process lives: a signal in the last moment must not change the exit code.
+    // The registrations are never disposed, so that a signal during shutdown cannot change the exit code.
     private static readonly List<PosixSignalRegistration> Held = [];
     private static readonly CancellationTokenSource Stop = new();
 
     /// <summary>
-    /// The token is cancelled by the first SIGTERM or SIGINT. Until they are handled they kill the process, and whoever stops a service
-    /// that is just starting is told that it crashed. What remains is the start of the runtime itself, in which nothing of ours runs yet.
+    /// Sets up the process and returns a token that is canceled by the first SIGTERM or SIGINT. Call this as early as possible. Until the
+    /// handlers are registered, these signals kill the process, so a service that is stopped during startup appears to have crashed. That
+    /// window cannot be closed while the runtime itself is starting.
     /// </summary>
     public static CancellationToken Prepare()
     {
@@ -36,13 +37,13 @@ internal static class ProcessStart
         Held.Add(PosixSignalRegistration.Create(PosixSignal.SIGTERM, Handle));
         Held.Add(PosixSignalRegistration.Create(PosixSignal.SIGINT, Handle));
 
-        // The project has no other culture, but DOTNET_SYSTEM_GLOBALIZATION_INVARIANT=false beats that where it runs as a .NET tool.
+        // The project enables invariant globalization, but DOTNET_SYSTEM_GLOBALIZATION_INVARIANT=false overrides that for the .NET tool.
         CultureInfo.DefaultThreadCurrentCulture = CultureInfo.InvariantCulture;
         return Stop.Token;
     }
 
-    // A second SIGINT is from a user who does not want to wait: it does what it does by default. A second SIGTERM is from a supervisor
-    // that signals the process and its group, and means what the first one means.
+    // A second SIGINT comes from a user who does not want to wait, so it terminates the process. A second SIGTERM comes from a supervisor
+    // that signals both the process and its group, so the graceful shutdown continues.
     private static void Handle(PosixSignalContext signal)
     {
         signal.Cancel = signal.Signal == PosixSignal.SIGTERM || !Stop.IsCancellationRequested;

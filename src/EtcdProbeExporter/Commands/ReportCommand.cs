@@ -6,7 +6,7 @@ using EtcdProbeExporter.Views;
 
 namespace EtcdProbeExporter.Commands;
 
-/// <summary>The verb <c>report</c>: the incidents that a running exporter knows, or that a journal holds.</summary>
+/// <summary>The <c>report</c> subcommand, which lists the incidents from a running exporter or a journal file.</summary>
 internal sealed class ReportCommand() : Verb("report", Url, HttpConfigFile, JournalFile, Since, Cluster, Output)
 {
     private const string DefaultExporter = "http://127.0.0.1:10379";
@@ -57,7 +57,7 @@ internal sealed class ReportCommand() : Verb("report", Url, HttpConfigFile, Jour
         var now = call.Environment.Time.GetUtcNow();
         if (journal is not null)
         {
-            // An exporter that is gone knew nothing of what came later.
+            // Report as of the last journal entry, because the exporter may have stopped and nothing later is known.
             var (content, unreadable) = Read(journal);
             return content?.LastSeen is { } seen ? Print(content.Incidents, seen, link: null) : call.Fail(unreadable);
         }

@@ -4,7 +4,7 @@ using EtcdProbeExporter.Settings;
 
 namespace EtcdProbeExporter.Commands;
 
-/// <summary>The verb <c>rules</c>: prints the rules for a site, or writes them and all that belongs to them into a folder.</summary>
+/// <summary>The <c>rules</c> subcommand, which prints the Prometheus rules or writes them and the related files to a directory.</summary>
 internal sealed class RulesCommand() : Verb("rules", Output, Set, Profile, Values)
 {
     private static readonly VerbFlag<string?> Output = new(
@@ -60,7 +60,10 @@ internal sealed class RulesCommand() : Verb("rules", Output, Set, Profile, Value
     private static IEnumerable<string> Explanation(RuleSetting setting) => setting.Help.Split(' ')
         .Concat(setting.Default.Length is 0 or > HelpText.Width - HelpText.Column ? [] : [$"[default {setting.Default}]"]);
 
-    /// <summary>Only the site knows them, and a link that does not open is noticed at night.</summary>
+    /// <summary>
+    /// Returns a hint to set the dashboard and runbook URLs. Only the user knows them, and a broken link is usually not noticed until an
+    /// incident.
+    /// </summary>
     private static string AskForAddresses(RuleValues site)
     {
         string[] asked =

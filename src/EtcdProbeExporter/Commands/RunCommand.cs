@@ -2,7 +2,7 @@ using EtcdProbeExporter.Settings;
 
 namespace EtcdProbeExporter.Commands;
 
-/// <summary>The verb <c>run</c>, which is the same as none.</summary>
+/// <summary>The <c>run</c> subcommand, which is the default.</summary>
 internal sealed class RunCommand() : Verb("run")
 {
     protected override string Usage => """

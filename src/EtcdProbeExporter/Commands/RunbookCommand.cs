@@ -5,7 +5,7 @@ using EtcdProbeExporter.Views;
 
 namespace EtcdProbeExporter.Commands;
 
-/// <summary>The verb <c>runbook</c>: prints one with the addresses of a cluster in its commands, or the list of all.</summary>
+/// <summary>The <c>runbook</c> subcommand, which prints a runbook with a cluster's addresses filled in, or lists all runbooks.</summary>
 internal sealed class RunbookCommand() : Verb("runbook", Cluster, Endpoint, Exporter, HttpConfigFile)
 {
     private static readonly VerbFlag<string?> Cluster = new(
@@ -59,30 +59,31 @@ internal sealed class RunbookCommand() : Verb("runbook", Cluster, Endpoint, Expo
             : call.Answer(name is null ? RunbookText.List() : RunbookText.Of(name, new RunbookValues(facts), call.Environment.OutputWidth));
     }
 
-    /// <summary>Those that say which cluster is meant, and how it is reached.</summary>
+    /// <summary>Selects the settings that identify the cluster and specify how to connect to it.</summary>
     protected override bool Reads(Setting setting) =>
         setting == ConfigurationFile.Location
         || (setting is Setting<ClusterConfiguration> { IsForAllClusters: false } && setting != ClusterSettings.Name);
 }
 
 /// <summary>
-/// Finds out which cluster a runbook is printed for, and what is known of it: from flags, variables and the configuration file as for
-/// <c>check</c>, and from a running exporter where one is named. A runbook is printed whatever of this fails.
+/// Determines which cluster a runbook is for, and collects the values to fill in. They come from flags, environment variables and the
+/// configuration file, as for <c>check</c>, and from a running exporter if one is specified. A source that fails only causes a warning, so
+/// the runbook is still printed.
 /// </summary>
 internal sealed class RunbookSubject(CommandCall call, string? clusterName, string? endpoint, Uri? exporter, string? httpConfigFile)
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
 
-    /// <summary>What says where etcd is; without any of them the addresses are not known.</summary>
+    /// <summary>The settings that locate etcd. If none of them is set, the endpoints are unknown.</summary>
     private static readonly Setting[] Places = [ClusterSettings.Endpoints, ClusterSettings.DiscoverySrv, ConfigurationFile.Location];
 
-    /// <summary>They are those of this machine, whoever knows the addresses.</summary>
+    /// <summary>The certificate settings. These are local paths, so they apply even if the endpoints come from an exporter.</summary>
     private static readonly Setting[] Credentials = [TlsSettings.CaFile, TlsSettings.CertFile, TlsSettings.KeyFile];
 
-    /// <summary>Not read: nothing of them is printed, and etcdctl may ask for the password.</summary>
+    /// <summary>The settings that are not loaded. They are never printed, and etcdctl can prompt for the password.</summary>
     private static readonly Setting[] Secrets = [AuthSettings.Username, AuthSettings.Password];
 
-    /// <summary>It means something only when nothing is wrong with the command line.</summary>
+    /// <summary>Resolves the context for a runbook. The result is valid only if no command-line errors were recorded.</summary>
     public async Task<RunbookFacts> FindAsync(string runbook, CancellationToken cancellationToken)
     {
         var clusters = await ConfiguredAsync(cancellationToken);
@@ -114,7 +115,10 @@ internal sealed class RunbookSubject(CommandCall call, string? clusterName, stri
     private EndpointAddress? Named(IEnumerable<ClusterConfiguration> clusters) =>
         clusters.SelectMany(c => c.Endpoints).FirstOrDefault(e => e.Label == endpoint || e.Authority == endpoint);
 
-    /// <summary>None where nothing is said here; one without endpoints where only credentials are named.</summary>
+    /// <summary>
+    /// Returns the locally configured clusters. The list is empty if nothing is configured. If only certificates are configured, it
+    /// contains one cluster without endpoints.
+    /// </summary>
     private async Task<IReadOnlyList<ClusterConfiguration>> ConfiguredAsync(CancellationToken cancellationToken)
     {
         var isPlaced = Places.Any(IsGiven);
@@ -143,7 +147,7 @@ internal sealed class RunbookSubject(CommandCall call, string? clusterName, stri
 
     private bool IsGiven(Setting setting) => TypedValues.Given(setting, call.Flags, call.Environment.Variable).Any();
 
-    /// <summary>Null: it does not answer, or does not know which cluster is meant.</summary>
+    /// <summary>Fetches the context from the exporter. Returns null if the request fails or no single cluster matches.</summary>
     private async Task<RunbookFacts?> WatchedAsync(
         string runbook, EndpointAddress? address, TlsConfiguration? tls, CancellationToken cancellationToken)
     {
@@ -153,7 +157,7 @@ internal sealed class RunbookSubject(CommandCall call, string? clusterName, stri
             return null;
         }
 
-        var label = endpoint?.Contains("://", StringComparison.Ordinal) == true ? address?.Authority : endpoint; // as labels are written
+        var label = endpoint?.Contains("://", StringComparison.Ordinal) == true ? address?.Authority : endpoint; // Labels have no scheme.
         var query = string.Join('&', new[] { ("cluster", clusterName), ("endpoint", label) }
             .Where(asked => asked.Item2 is not null).Select(asked => $"{asked.Item1}={Uri.EscapeDataString(asked.Item2!)}"));
         var (facts, objection) = await ExporterCall.ReadAsync(

@@ -4,23 +4,23 @@ using EtcdProbeExporter.Settings;
 namespace EtcdProbeExporter.Commands;
 
 /// <summary>
-/// From what a site wrote for its rules to the values in force: a profile, the file of <c>--values</c> over it, <c>--set</c> over both.
-/// Everything wrong is reported at once.
+/// Builds the effective rule settings from a profile, the <c>--values</c> file and the <c>--set</c> flags, in increasing order of
+/// precedence. All errors are reported together.
 /// </summary>
 internal static class SiteValues
 {
     private const string ProfileKey = "profile";
 
-    /// <summary>Stands in the settings for a label of any name.</summary>
+    /// <summary>The placeholder key that represents any custom label in the list of settings.</summary>
     private const string OwnLabel = RuleValues.LabelPrefix + "NAME";
 
-    /// <summary>Values that belong together, as <c>--set</c> takes them.</summary>
+    /// <summary>The presets for <c>--profile</c>. Each entry uses the syntax of <c>--set</c>.</summary>
     public static IReadOnlyDictionary<string, string[]> Profiles { get; } = new Dictionary<string, string[]>
     {
         ["default"] = [],
 
-        // Network disks of clouds with the timings that their vendors set for them: OpenShift's hardware speed "Slower" is a heartbeat of
-        // 500 ms and an election timeout of 2.5 s. What follows from the election timeout follows here, too.
+        // This profile is for cloud network disks with vendor-tuned timings. OpenShift's "Slower" hardware speed sets a 500 ms heartbeat
+        // interval and a 2.5 s election timeout. Thresholds that derive from the election timeout adjust automatically.
         ["slow-disk"] =
         [
             "election_timeout=2s500ms", "EtcdWalFsyncSlow.ticket=100ms", "EtcdBackendCommitSlow.ticket=100ms",
@@ -28,10 +28,10 @@ internal static class SiteValues
         ],
     };
 
-    /// <param name="sets">As given with --set.</param>
-    /// <param name="profile">As given with --profile; null: as in the file.</param>
-    /// <param name="file">Name and text of the file; null: there is none.</param>
-    /// <param name="errors">Gets what is wrong; then the result means nothing.</param>
+    /// <param name="sets">The values of --set.</param>
+    /// <param name="profile">The value of --profile, or null to use the profile named in the file.</param>
+    /// <param name="file">The name and contents of the --values file, or null if there is none.</param>
+    /// <param name="errors">Receives any errors. The result is not valid if an error is added.</param>
     public static RuleValues Read(IReadOnlyList<string> sets, string? profile, (string Name, string Text)? file, ConfigurationErrors errors)
     {
         List<(string Key, Written Value)> written =
@@ -71,7 +71,7 @@ internal static class SiteValues
         return site;
     }
 
-    // Of an alert that exists, its own keys are of more help than the nearest of all.
+    // If the alert exists, its own keys are better suggestions than the closest match among all keys.
     private static string Hint(string key)
     {
         var alert = key[..(key.IndexOf('.', StringComparison.Ordinal) + 1)];
@@ -85,7 +85,7 @@ internal static class SiteValues
             : "run 'etcd-probe-exporter rules --help' to list all keys";
     }
 
-    /// <summary>The texts behind the keys of a small YAML file: <c>EtcdWalFsyncSlow.page: 1s</c>, or the same as nested mappings.</summary>
+    /// <summary>Reads the values in a YAML file. Keys can be dotted, as in <c>EtcdWalFsyncSlow.page: 1s</c>, or nested.</summary>
     private static IEnumerable<(string Key, Written Value)> InFile(string text, string file, ConfigurationErrors errors) =>
         new YamlFile(file, ["*", "*.*", "*.*.*"], errors).Read(text).Texts.Select(pair => (pair.Key, pair.Value));
 

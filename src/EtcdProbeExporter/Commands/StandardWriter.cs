@@ -3,12 +3,15 @@ using System.Text;
 namespace EtcdProbeExporter.Commands;
 
 /// <summary>
-/// Standard output or standard error. Either may be closed, a full disk or a pipe without a reader: what was to be printed then must end
-/// no probe and change no exit code. Wrap it by <see cref="TextWriter.Synchronized"/>: many threads write to standard error.
+/// Writes to standard output or standard error. The stream may be closed, on a full disk, or a pipe without a reader. A failure to write
+/// diagnostics must not stop a probe or change the exit code. Wrap instances with <see cref="TextWriter.Synchronized"/>, because many
+/// threads write to standard error.
 /// </summary>
-/// <param name="stream">Null: it was closed when the process began.</param>
-/// <param name="mustArrive">Whether text that cannot be written is an <see cref="OutputFailedException"/> (the answer that was asked
-/// for) or lost (what is said beside it: there is no place left to say so).</param>
+/// <param name="stream">The stream, or null if it was already closed when the process started.</param>
+/// <param name="mustArrive">
+/// True to throw <see cref="OutputFailedException"/> if a write fails, which suits command output. False to discard the text, which suits
+/// diagnostics because there is nowhere left to report the failure.
+/// </param>
 internal sealed class StandardWriter(Stream? stream, bool mustArrive) : TextWriter
 {
     public override Encoding Encoding { get; } = new UTF8Encoding(encoderShouldEmitUTF8Identifier: false);
@@ -21,7 +24,7 @@ internal sealed class StandardWriter(Stream? stream, bool mustArrive) : TextWrit
 
     public override void Write(string? value) => Write(value.AsSpan());
 
-    public override void WriteLine(string? value) => Write(value + "\n"); // one call, so that lines of several writers do not mix
+    public override void WriteLine(string? value) => Write(value + "\n"); // A single write keeps concurrent lines from interleaving.
 
     public override void Write(ReadOnlySpan<char> buffer)
     {
@@ -36,32 +39,32 @@ internal sealed class StandardWriter(Stream? stream, bool mustArrive) : TextWrit
         {
             if (mustArrive)
             {
-                throw new OutputFailedException((e.InnerException ?? e).Message, e); // .NET reports EBADF as an access that was denied
+                throw new OutputFailedException((e.InnerException ?? e).Message, e); // .NET wraps EBADF in an access-denied error.
             }
         }
     }
 }
 
-/// <summary>What was asked for could not be printed.</summary>
+/// <summary>The exception that is thrown when a command's output cannot be written.</summary>
 internal sealed class OutputFailedException(string message, Exception inner) : IOException(message, inner);
 
 /// <summary>
-/// Whether descriptor 1 or 2 is the standard output or error that the process was given. Where it was given none (<c>2>&amp;-</c>), the
-/// number goes to the first thing that the runtime opens, and text written there ends up in another socket. The two are distinguished by
-/// O_CLOEXEC: whatever came through exec(2) does not have it, and all that the runtime opens has it. Pure.
+/// Checks whether descriptor 1 or 2 was inherited from the parent process. If the parent closed it (<c>2>&amp;-</c>), the runtime reuses
+/// the number for the first file or socket that it opens, and output would be written there. O_CLOEXEC distinguishes the two cases:
+/// descriptors inherited through exec(2) never have it, and the runtime always sets it.
 /// </summary>
 internal static class InheritedDescriptor
 {
-    private const long AccessMode = 3; // O_RDONLY 0, O_WRONLY 1, O_RDWR 2; fcntl.h, the same on every architecture
-    private const long CloseOnExec = 0x80000; // 02000000, on every architecture that .NET has on Linux
+    private const long AccessMode = 3; // O_RDONLY is 0, O_WRONLY 1 and O_RDWR 2 on every architecture (fcntl.h).
+    private const long CloseOnExec = 0x80000; // O_CLOEXEC is 02000000 on every Linux architecture that .NET supports.
 
-    /// <param name="info">The text of <c>/proc/self/fdinfo/N</c> (proc_pid_fdinfo(5)).</param>
+    /// <param name="info">The contents of <c>/proc/self/fdinfo/N</c>. See proc_pid_fdinfo(5).</param>
     public static bool IsWritable(string info)
     {
         var flags = info.Split('\n').FirstOrDefault(line => line.StartsWith("flags:", StringComparison.Ordinal))?["flags:".Length..].Trim();
         if (flags is not { Length: > 0 } || !flags.All(c => c is >= '0' and <= '7'))
         {
-            return true; // a kernel that says nothing: as other programs do
+            return true; // If the kernel reports no flags, assume that the descriptor is usable, as other programs do.
         }
 
         var bits = flags.Aggregate(0L, (value, digit) => unchecked((value * 8) + (digit - '0')));

@@ -2,10 +2,10 @@ using EtcdProbeExporter.Settings;
 
 namespace EtcdProbeExporter.Commands;
 
-/// <summary>A command of the program: its own flags, its help, and what it does.</summary>
+/// <summary>The base class for subcommands. Each subcommand defines its own flags, help text and behavior.</summary>
 internal abstract class Verb(string name, params Setting[] flags)
 {
-    /// <summary>The first is the same as none.</summary>
+    /// <summary>All subcommands. The first one is the default.</summary>
     public static IReadOnlyList<Verb> All { get; } =
     [
         new RunCommand(), new CheckConfigCommand(), new HealthCheckCommand(), new CheckCommand(), new CheckDiskCommand(),
@@ -14,40 +14,40 @@ internal abstract class Verb(string name, params Setting[] flags)
 
     public string Name => name;
 
-    /// <summary>Those that other verbs refuse.</summary>
+    /// <summary>The flags that are specific to this subcommand. Other subcommands reject them.</summary>
     public IReadOnlyList<Setting> Flags => flags;
 
-    /// <summary>Whether a word may follow that is no flag: a folder, a name.</summary>
+    /// <summary>Whether the subcommand accepts a positional argument, such as a directory or a name.</summary>
     public virtual bool TakesWord => false;
 
-    /// <summary>Beside usage the flags that it has for itself, and those of the settings that it reads.</summary>
+    /// <summary>The help page: the usage text, the subcommand's own flags, and the flags of the settings that it uses.</summary>
     public virtual string Help => Usage + HelpText.Of(new Topic("Flags:", [.. flags.Except(SettingTable.All)])) + HelpText.Topics(Reads);
 
-    /// <summary>What its help begins with: how it is called, what it does, how it ends.</summary>
+    /// <summary>The start of the help page, with the syntax, a description and the exit codes.</summary>
     protected abstract string Usage { get; }
 
     public static Verb Named(string name) => All.Single(verb => verb.Name == name);
 
-    /// <summary>Returns the exit code.</summary>
+    /// <summary>Runs the subcommand and returns the exit code.</summary>
     public abstract Task<int> RunAsync(CommandCall call, CancellationToken cancellationToken);
 
     protected virtual bool Reads(Setting setting) => false;
 }
 
-/// <summary>A flag that is no part of the configuration: its verb reads it.</summary>
+/// <summary>A flag that a subcommand reads directly, and that is not part of the configuration.</summary>
 internal sealed class VerbFlag<T>(string names, ValueForm<T> form, string help) : Setting(names, form, help)
 {
     public new ValueForm<T> Form { get; } = form;
 }
 
-/// <summary>Exit codes of all verbs; scripts depend on them.</summary>
+/// <summary>The exit codes of all subcommands. Scripts depend on these values.</summary>
 internal static class ExitCode
 {
     public const int Success = 0;
 
-    /// <summary>The process crashed, or <c>check</c> found something wrong.</summary>
+    /// <summary>A runtime error occurred, or a check found a problem.</summary>
     public const int Failure = 1;
 
-    /// <summary>Wrong usage or a refused configuration.</summary>
+    /// <summary>The usage or the configuration is invalid.</summary>
     public const int Usage = 2;
 }

@@ -1,13 +1,13 @@
 namespace EtcdProbeExporter.Commands;
 
-/// <summary>A line on a terminal that says what is waited for; nothing where standard error is no terminal.</summary>
+/// <summary>Shows a progress line on standard error, but only if that stream is a terminal.</summary>
 internal static class WaitingLine
 {
     private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(200);
 
     /// <summary>
-    /// Shows it until the call ends, and takes it away before anything else is printed. False: nobody waits any longer. What the call
-    /// throws is for whoever awaits it.
+    /// Shows the line until the task completes or the caller gives up, and then erases it. Returns whether the task completed. The caller
+    /// must still await the task to observe its result or exception.
     /// </summary>
     public static async Task<bool> ShowAsync(Task call, Func<string> text, CliEnvironment environment, Func<bool>? isGivenUp = null)
     {

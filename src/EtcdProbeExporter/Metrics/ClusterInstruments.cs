@@ -5,17 +5,18 @@ using EtcdProbeExporter.Settings;
 namespace EtcdProbeExporter.Metrics;
 
 /// <summary>
-/// The series of one cluster and of its endpoints, fed by all that happens there. They live as long as this, those of an endpoint as long
-/// as it is probed. Safe for use by many threads; none of them waits for a scrape.
+/// Owns the series of one cluster and its endpoints, and updates them from probe events and cluster states. The cluster's series exist
+/// until this instance is disposed, and an endpoint's series exist while it is probed. Reporting an event or a state is thread-safe and
+/// never waits for a scrape.
 /// </summary>
 internal sealed class ClusterInstruments : IDisposable
 {
     private readonly ProductMetrics _metrics;
     private readonly ClusterConfiguration _cluster;
     private readonly Dictionary<string, EndpointInstruments> _endpoints = new(StringComparer.Ordinal);
-    private SubjectSeries<ProbeEvent>? _probes; // null: it is gone
+    private SubjectSeries<ProbeEvent>? _probes; // Null after the cluster is removed.
     private SubjectSeries<Round>? _round;
-    private Round? _unseen; // the newest one, until a scrape shows it
+    private Round? _unseen; // The latest state, if it has not been applied to the series yet.
     private Exception? _defect;
 
     public ClusterInstruments(ProductMetrics metrics, ClusterConfiguration cluster)
@@ -51,8 +52,8 @@ internal sealed class ClusterInstruments : IDisposable
     });
 
     /// <summary>
-    /// Shows a round, and adds to the counters what it found. There are ten rounds and more between two scrapes: one with nothing to count
-    /// is written down when somebody looks.
+    /// Records a new cluster state. A state that increments a counter is applied immediately. Otherwise, the gauges are not updated until
+    /// the next scrape, because ten or more evaluations occur between scrapes.
     /// </summary>
     public void Show(Round round) => Change(() =>
     {
@@ -75,7 +76,7 @@ internal sealed class ClusterInstruments : IDisposable
 
         if (_defect is { } defect)
         {
-            _defect = null; // where no round can be shown, the next one says so again
+            _defect = null; // If the error persists, the next state raises it again.
             throw new InvalidOperationException($"failed to update the metrics of cluster {_cluster.Name}", defect);
         }
 
@@ -85,7 +86,7 @@ internal sealed class ClusterInstruments : IDisposable
         }
     }
 
-    /// <summary>Takes all series away. What is still reported counts for nothing.</summary>
+    /// <summary>Removes all series. Events and states that are reported later are ignored.</summary>
     public void Remove()
     {
         _probes?.Remove();
@@ -101,7 +102,7 @@ internal sealed class ClusterInstruments : IDisposable
 
     private void Write(Round round)
     {
-        _unseen = null; // first: what could not be written is not counted twice
+        _unseen = null; // Cleared first, so that a state that fails partway is not counted twice.
         _round!.Show(round);
         foreach (var endpoint in round.Endpoints)
         {
@@ -120,7 +121,7 @@ internal sealed class ClusterInstruments : IDisposable
         }
     });
 
-    /// <summary>A defect fails the next scrape, and not the probe that happens to be here.</summary>
+    /// <summary>Runs an update and saves any exception, so that a bug fails the next scrape instead of the calling probe.</summary>
     private void Try(Action change)
     {
         try
@@ -133,7 +134,7 @@ internal sealed class ClusterInstruments : IDisposable
         }
     }
 
-    /// <summary>The series of one endpoint.</summary>
+    /// <summary>Owns the series of one endpoint.</summary>
     private sealed class EndpointInstruments(ProductMetrics metrics, params string[] subject)
     {
         private readonly SubjectSeries<RoundEndpoint> _round = new(metrics.EndpointRounds, subject);

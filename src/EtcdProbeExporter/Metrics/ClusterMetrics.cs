@@ -8,10 +8,10 @@ using static EtcdProbeExporter.Metrics.GaugeValue;
 
 namespace EtcdProbeExporter.Metrics;
 
-/// <summary>The metrics of a cluster as a whole.</summary>
+/// <summary>Defines the cluster-level metrics.</summary>
 internal static class ClusterMetrics
 {
-    /// <summary>Fed by what happens in probes over all endpoints, with failover.</summary>
+    /// <summary>The metrics that are updated from the events of cluster probes, which fail over between endpoints.</summary>
     public static readonly MetricTable<ProbeEvent> Probes = new MetricTable<ProbeEvent>(Label.Cluster)
         .Counter(
             "etcd_probe_cluster_attempts_total",
@@ -49,7 +49,7 @@ internal static class ClusterMetrics
             [],
             ProbeCounts.Excesses);
 
-    /// <summary>What a round found.</summary>
+    /// <summary>The metrics that are derived from the evaluated cluster state.</summary>
     public static readonly MetricTable<Round> Round = new MetricTable<Round>(Label.Cluster)
         .Gauge(
             "etcd_probe_cluster_success",
@@ -238,13 +238,13 @@ internal static class ClusterMetrics
                 + "refers to the one that expires first. Absent if no client certificate is in use.",
             c => Seconds(FirstToExpire(c)?.NotAfter));
 
-    /// <summary>Null where no endpoint speaks for a member: there is no cluster to judge.</summary>
+    /// <summary>Returns the cluster view, or null if no endpoint represents an etcd member.</summary>
     private static ClusterView? View(Round round) => round.Probes.HasMembers ? round.View : null;
 
-    /// <summary>Null as well when no member reports its status.</summary>
+    /// <summary>Returns the cluster view, or null if no member reports its status.</summary>
     private static ClusterView? Reported(Round round) => View(round) is { Members.Count: > 0 } view ? view : null;
 
-    /// <summary>Of our certificates that are in use, if there is one.</summary>
+    /// <summary>Returns the client certificate that expires first, or null if none is in use.</summary>
     private static ShownCertificate? FirstToExpire(Round round) =>
         round.Probes.Endpoints.Select(e => e.ClientCertificate).OfType<ShownCertificate>().MinBy(own => own.NotAfter);
 }

@@ -2,10 +2,10 @@ using EtcdProbeExporter.Probes;
 
 namespace EtcdProbeExporter.Metrics;
 
-/// <summary>The disk beside the exporter, where one is named (<c>disk.path</c>).</summary>
+/// <summary>Defines the metrics of the disk probe, which runs only if <c>disk.path</c> is set.</summary>
 internal static class DiskMetrics
 {
-    /// <summary>Fed by each record that is on the disk; null: there is none yet.</summary>
+    /// <summary>The metrics that are updated with each fdatasync duration. A null duration only creates the empty histogram.</summary>
     public static readonly MetricTable<TimeSpan?> Syncs = new MetricTable<TimeSpan?>()
         .Histogram(
             "etcd_probe_disk_sync_duration_seconds",
@@ -15,7 +15,7 @@ internal static class DiskMetrics
             [],
             took => [new Sample(took?.TotalSeconds)]);
 
-    /// <summary>Read at a scrape.</summary>
+    /// <summary>The metrics that are read at scrape time.</summary>
     public static readonly MetricTable<DiskSnapshot> State = new MetricTable<DiskSnapshot>()
         .Gauge(
             "etcd_probe_disk_in_flight_seconds",

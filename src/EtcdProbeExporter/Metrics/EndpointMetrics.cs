@@ -7,22 +7,22 @@ using static EtcdProbeExporter.Metrics.GaugeValue;
 
 namespace EtcdProbeExporter.Metrics;
 
-/// <summary>The metrics of one endpoint. Names and labels are the public contract.</summary>
+/// <summary>Defines the per-endpoint metrics. Metric names and labels are part of the public interface.</summary>
 internal static class EndpointMetrics
 {
     /// <summary>
-    /// Edges in seconds: those that users were promised and no others, because every edge is a series for each operation of each endpoint.
-    /// Native histograms are finer.
+    /// The classic bucket bounds for latencies, in seconds. The list is limited to the documented bounds, because each bound adds a series
+    /// per operation and endpoint. Native histograms provide a higher resolution.
     /// </summary>
     public static readonly double[] DurationBounds = [0.001, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5];
 
-    /// <summary>Those from which on a rule may call a write slow.</summary>
+    /// <summary>The bucket bounds, in seconds, that alerting rules can use as the threshold for a slow write.</summary>
     public static readonly double[] ExcessBounds = [0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 2.5];
 
-    // Connections are opened rarely: how many orders of magnitude it took is all that can be read from them.
+    // Connections are opened rarely, so there are only enough samples to show the order of magnitude.
     private static readonly double[] ConnectBounds = [0.001, 0.01, 0.1, 0.5, 1, 5];
 
-    /// <summary>Fed by what happens in its probes.</summary>
+    /// <summary>The metrics that are updated from the endpoint's probe events.</summary>
     public static readonly MetricTable<ProbeEvent> Probes = new MetricTable<ProbeEvent>(Label.Cluster, Label.Endpoint)
         .Counter(
             "etcd_probe_attempts_total",
@@ -74,7 +74,7 @@ internal static class EndpointMetrics
             ["phase"],
             ProbeCounts.Connects);
 
-    /// <summary>What a round found.</summary>
+    /// <summary>The metrics that are derived from the evaluated cluster state.</summary>
     public static readonly MetricTable<RoundEndpoint> Round = new MetricTable<RoundEndpoint>(Label.Cluster, Label.Endpoint)
         .Info(
             "etcd_probe_endpoint_configured",
@@ -185,7 +185,10 @@ internal static class EndpointMetrics
                 new(Seconds(e.Probes.PeerPortCertificate?.ChainNotAfter), "peer"),
             ]);
 
-    /// <summary>Read at a scrape: of the round before it, a probe that ended since would look as if it hung.</summary>
+    /// <summary>
+    /// The metrics that are read at scrape time. If they came from the last evaluation, a probe that has completed since then would appear
+    /// to be hung.
+    /// </summary>
     public static readonly MetricTable<RoundEndpoint> Running = new MetricTable<RoundEndpoint>(Label.Cluster, Label.Endpoint)
         .Gauge(
             "etcd_probe_in_flight_seconds",
@@ -194,7 +197,7 @@ internal static class EndpointMetrics
             e => e.Probes.AllOperations.Select(o => new Sample(o.InFlightNow.TotalSeconds, o.Operation.Label())));
 }
 
-/// <summary>An endpoint as a round found it.</summary>
+/// <summary>Pairs the health of an endpoint with the cluster state that it belongs to.</summary>
 internal readonly record struct RoundEndpoint(Round Round, EndpointVerdict Endpoint)
 {
     public EndpointSnapshot Probes => Endpoint.Probes;

@@ -4,32 +4,32 @@ using static EtcdProbeExporter.Metrics.GaugeValue;
 
 namespace EtcdProbeExporter.Metrics;
 
-/// <summary>The exporter itself, at the moment of a scrape.</summary>
-/// <param name="Build">Its version and the revision it was built from.</param>
+/// <summary>Holds the state of the exporter itself at scrape time.</summary>
+/// <param name="Build">The version and the source revision of this build.</param>
 internal sealed record ExporterState((string Version, string Revision) Build, InternalErrors Errors)
 {
-    /// <summary>Whether the newest configuration is in force; null: there was none yet.</summary>
+    /// <summary>Whether the last configuration load succeeded, or null before the first attempt.</summary>
     public bool? Loaded { get; init; }
 
-    /// <summary>Lines of the journal that are not in its file yet; null where there is none.</summary>
+    /// <summary>The number of journal lines that have not been written to the file yet, or null if there is no journal.</summary>
     public int? PendingLines { get; init; }
 
-    /// <summary>What the configuration asks of the processors, 1 being as much as they manage; null: not known yet.</summary>
+    /// <summary>The configured probe load as a fraction of the estimated CPU capacity, or null if it is not known yet.</summary>
     public double? Load { get; init; }
 
-    /// <summary>See <see cref="CpuThrottling"/>.</summary>
+    /// <summary>The total time that the process was throttled, or null if unknown. See <see cref="CpuThrottling"/>.</summary>
     public TimeSpan? Throttled { get; init; }
 
-    /// <summary>When the one that is in force was loaded.</summary>
+    /// <summary>The time at which the current configuration was loaded.</summary>
     public DateTimeOffset? LoadedAt { get; init; }
 }
 
-/// <summary>The metrics of the exporter itself; those of its process are in <see cref="ProcessMetrics"/>.</summary>
+/// <summary>Defines the exporter's own metrics. The process metrics are in <see cref="ProcessMetrics"/>.</summary>
 internal static class ExporterMetrics
 {
     private static readonly double[] LagBounds = [0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5];
 
-    /// <summary>Read at a scrape.</summary>
+    /// <summary>The metrics that are read at scrape time.</summary>
     public static readonly MetricTable<ExporterState> State = new MetricTable<ExporterState>()
         .Info(
             "etcd_probe_exporter_build_info",
@@ -68,7 +68,7 @@ internal static class ExporterMetrics
                 + "the available CPUs. Above 1, probes start late and can time out even though etcd is healthy.",
             e => e.Load);
 
-    /// <summary>Fed by what happens in probes, of whatever cluster.</summary>
+    /// <summary>The metrics that are updated from the probe events of all clusters.</summary>
     public static readonly MetricTable<ProbeEvent> Probes = new MetricTable<ProbeEvent>()
         .Histogram(
             "etcd_probe_exporter_scheduler_lag_seconds",

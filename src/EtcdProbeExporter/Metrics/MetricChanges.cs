@@ -4,27 +4,27 @@ using EtcdProbeExporter.Common;
 namespace EtcdProbeExporter.Metrics;
 
 /// <summary>
-/// Makes all that a scrape shows belong to one moment, without a probe that waits for a scrape: what happens stands in a queue, and the
-/// next thread that finds the metrics free takes it in. Safe for use by many threads.
+/// Serializes metric updates and scrapes, so that each scrape is a consistent snapshot and probes never wait for a scrape. Updates are
+/// queued and then applied by the next thread that acquires the semaphore. This class is thread-safe.
 /// </summary>
-#pragma warning disable CA1001 // a semaphore holds nothing to dispose of until its wait handle is asked for
+#pragma warning disable CA1001 // SemaphoreSlim needs no disposal unless its AvailableWaitHandle is used.
 internal sealed class MetricChanges
 #pragma warning restore CA1001
 {
     private readonly ConcurrentQueue<Action> _waiting = new();
     private readonly SemaphoreSlim _gate = new(1, 1);
 
-    /// <summary>Changes metrics, at once or after the scrape that is being written; in the order of the calls.</summary>
-    /// <param name="change">Must not throw.</param>
+    /// <summary>Applies an update immediately or, if a scrape is running, after that scrape. Updates run in call order.</summary>
+    /// <param name="change">The update. It must not throw.</param>
     public void Post(Action change)
     {
         _waiting.Enqueue(change);
         TakeIn();
     }
 
-    /// <summary>Reads metrics: nothing changes meanwhile.</summary>
-    /// <param name="read">Must not wait for other threads.</param>
-    /// <param name="cancellationToken">Gives up waiting for other readers.</param>
+    /// <summary>Reads the metrics while updates are held back.</summary>
+    /// <param name="read">The callback that reads the metrics. It must not wait for other threads.</param>
+    /// <param name="cancellationToken">Cancels the wait for other readers.</param>
     public async Task ReadAsync(Func<Task> read, CancellationToken cancellationToken)
     {
         await _gate.WaitAsync(cancellationToken);
@@ -32,7 +32,8 @@ internal sealed class MetricChanges
         {
             TakeInAll();
 
-            // Not in the thread pool, which has one thread for each processor: answers would wait there for the scrape, as etcd's latency.
+            // The read runs outside the thread pool, which has one thread per CPU. Otherwise, probe responses would queue behind the
+            // scrape, and the delay would be measured as etcd latency.
             await BlockingCall.Start(read).Unwrap();
         }
         finally
@@ -44,7 +45,7 @@ internal sealed class MetricChanges
 
     private void TakeIn()
     {
-        // Looked at once more when the gate is open again: another thread may have found it shut and gone on.
+        // Check again after each release, because another thread may have queued an update and left while the semaphore was held.
         while (!_waiting.IsEmpty && _gate.Wait(0))
         {
             try

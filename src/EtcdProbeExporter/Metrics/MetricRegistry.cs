@@ -5,8 +5,8 @@ using Prometheus;
 namespace EtcdProbeExporter.Metrics;
 
 /// <summary>
-/// The library's registry, and the families in it with what the library does not keep of them. One thread at a time: see
-/// <see cref="Changes"/>.
+/// Wraps the prometheus-net registry and tracks the additional data that the protobuf format needs for each metric family. This class is
+/// not thread-safe, so all access goes through <see cref="Changes"/>.
 /// </summary>
 internal sealed class MetricRegistry
 {
@@ -14,32 +14,32 @@ internal sealed class MetricRegistry
     private readonly MetricFactory _factory;
     private readonly Dictionary<string, Family> _families = new(StringComparer.Ordinal);
 
-    /// <param name="time">Where the times come from at which counting began.</param>
+    /// <param name="time">The clock for the start timestamps of counters and histograms.</param>
     public MetricRegistry(TimeProvider time)
     {
         _time = time;
         Library = Prometheus.Metrics.NewCustomRegistry();
         _factory = Prometheus.Metrics.WithCustomRegistry(Library);
-        _factory.ExemplarBehavior = ExemplarBehavior.NoExemplars(); // else each value looks for a trace, and none is kept
+        _factory.ExemplarBehavior = ExemplarBehavior.NoExemplars(); // Otherwise, each update looks up the current trace for nothing.
     }
 
     public CollectorRegistry Library { get; }
 
-    /// <summary>All that changes metrics, and all that reads them.</summary>
+    /// <summary>The queue that serializes all updates and reads of the metrics.</summary>
     public MetricChanges Changes { get; } = new();
 
     public IEnumerable<Family> Families => _families.Values;
 
-    /// <summary>From then on counts what begins now.</summary>
+    /// <summary>The current time, which is used as the start timestamp of new series.</summary>
     public DateTimeOffset Now => _time.GetUtcNow();
 
-    /// <summary>Registers the metrics of these tables; once only.</summary>
+    /// <summary>Registers the metrics in the given tables. Each table can be registered only once.</summary>
     public Families<T> Add<T>(params MetricTable<T>[] tables) =>
         new(this, [.. tables.SelectMany(table => table.Rows).Select(row => (row, Add(row)))]);
 
     private Family Add(Metric row)
     {
-        // Nothing is shown before it has a value. Counters get their 0 when there is something to count.
+        // A series is not exported until it has a value. Counters are explicitly initialized to 0 when counting starts.
         Collector collector = row.Type switch
         {
             MetricType.Gauge => _factory.CreateGauge(
@@ -49,15 +49,15 @@ internal sealed class MetricRegistry
             _ => _factory.CreateCounter(row.Name, row.Help, row.Labels, new CounterConfiguration { SuppressInitialValue = true }),
         };
         var family = new Family(row, collector);
-        _families.Add(row.Name, family); // twice the same name is a defect
+        _families.Add(row.Name, family); // Throws on a duplicate name, which is a bug.
         return family;
     }
 }
 
-/// <summary>Tables of metrics that are read from the same record, as a registry has them.</summary>
+/// <summary>Holds the registered families of one or more tables that read from the same source type.</summary>
 internal sealed record Families<T>(MetricRegistry Registry, (Metric<T> Row, Family Family)[] All);
 
-/// <summary>A row as the library has it, with its series.</summary>
+/// <summary>Pairs a metric definition with its prometheus-net collector and tracks its series.</summary>
 internal sealed class Family(Metric row, Collector collector)
 {
     private readonly HashSet<Series> _series = [];
@@ -66,8 +66,8 @@ internal sealed class Family(Metric row, Collector collector)
 
     public IEnumerable<Series> Series => _series;
 
-    /// <summary>A new one; each label set once.</summary>
-    /// <param name="began">When counting began.</param>
+    /// <summary>Creates a series. The caller must not add the same label set twice.</summary>
+    /// <param name="began">The time at which counting started.</param>
     public Series Add(string[] labels, Timestamp began)
     {
         ChildBase child = collector switch

@@ -1,21 +1,26 @@
 namespace EtcdProbeExporter.Metrics;
 
-/// <summary>Metrics about one kind of thing that are read from the same record.</summary>
-/// <typeparam name="T">The record: a round of a cluster, say, or something that happened.</typeparam>
-/// <param name="subject">The labels that say which thing.</param>
+/// <summary>
+/// Builds a list of metric definitions that describe the same kind of subject, such as a cluster or an endpoint, and read their values from
+/// the same source object.
+/// </summary>
+/// <typeparam name="T">The type of the source object, such as a cluster state or a probe event.</typeparam>
+/// <param name="subject">The names of the labels that identify the subject.</param>
 internal sealed class MetricTable<T>(params string[] subject)
 {
     private readonly List<Metric<T>> _rows = [];
 
     public IReadOnlyList<Metric<T>> Rows => _rows;
 
-    /// <summary>One series; null: there is none.</summary>
+    /// <summary>Adds a gauge with one series. The series is absent while the callback returns null.</summary>
     public MetricTable<T> Gauge(string name, string help, Func<T, double?> value) => Add(MetricType.Gauge, name, help, value);
 
     public MetricTable<T> Gauge(string name, string help, string[] labels, Func<T, IEnumerable<Sample>> series) =>
         Add(MetricType.Gauge, name, help, labels, series);
 
-    /// <summary>A series that is always 1: what it says are its labels. Null: there is none.</summary>
+    /// <summary>
+    /// Adds an info metric, which is always 1 and carries its data in labels. It is absent while the callback returns null.
+    /// </summary>
     public MetricTable<T> Info(string name, string help, string[] labels, Func<T, string[]?> values) =>
         Add(MetricType.Gauge, name, help, labels, (record, emit) =>
         {
@@ -25,7 +30,10 @@ internal sealed class MetricTable<T>(params string[] subject)
             }
         });
 
-    /// <summary>A series for each state, 1 for the present one and 0 for the others. Null: there are none.</summary>
+    /// <summary>
+    /// Adds a gauge with one series per state: 1 for the current state and 0 for the others. All series are absent while the callback
+    /// returns null.
+    /// </summary>
     public MetricTable<T> States(string name, string help, string label, IEnumerable<string> all, Func<T, string?> present)
     {
         string[] states = [.. all];
@@ -39,13 +47,13 @@ internal sealed class MetricTable<T>(params string[] subject)
         });
     }
 
-    /// <inheritdoc cref="Gauge(string, string, Func{T, double?})"/>
+    /// <summary>Adds a counter with one series. The callback returns the increment, or null for no value.</summary>
     public MetricTable<T> Counter(string name, string help, Func<T, double?> added) => Add(MetricType.Counter, name, help, added);
 
     public MetricTable<T> Counter(string name, string help, string[] labels, Func<T, IEnumerable<Sample>> added) =>
         Add(MetricType.Counter, name, help, labels, added);
 
-    /// <inheritdoc cref="Gauge(string, string, Func{T, double?})"/>
+    /// <summary>Adds a counter that is maintained elsewhere. The callback returns the running total, or null for no value.</summary>
     public MetricTable<T> Total(string name, string help, Func<T, double?> reached) => Add(MetricType.Total, name, help, reached);
 
     public MetricTable<T> Total(string name, string help, string[] labels, Func<T, IEnumerable<Sample>> reached) =>
@@ -92,8 +100,8 @@ internal sealed class MetricTable<T>(params string[] subject)
 }
 
 /// <summary>
-/// A row: all there is to know of one metric. The registry and docs/metrics.md are made from these rows, so that to add a metric is to add
-/// a row to its table.
+/// Defines one metric. Both the registry and docs/metrics.md are generated from these definitions, so adding a metric only requires adding
+/// a definition to a table.
 /// </summary>
 internal abstract class Metric
 {
@@ -101,49 +109,50 @@ internal abstract class Metric
 
     public required string Name { get; init; }
 
-    /// <summary>One sentence or more.</summary>
+    /// <summary>The help text, in complete sentences.</summary>
     public required string Help { get; init; }
 
-    /// <summary>Those that all rows of its table have come first: they say what the metric is about.</summary>
+    /// <summary>The label names, starting with the table's subject labels.</summary>
     public required string[] Labels { get; init; }
 
-    /// <summary>The finite upper bounds of a histogram's classic buckets, ascending.</summary>
+    /// <summary>The finite upper bounds of a histogram's classic buckets, in ascending order.</summary>
     public double[] Bounds { get; init; } = [];
 }
 
-/// <typeparam name="T">What its values are read from.</typeparam>
+/// <typeparam name="T">The type of the source object that the values are read from.</typeparam>
 internal sealed class Metric<T> : Metric
 {
-    /// <summary>Says which series there are, and what each of them gets.</summary>
+    /// <summary>The callback that writes one sample for each series of the metric.</summary>
     public required Action<T, Emit> Read { get; init; }
 }
 
-/// <summary>Takes what a row says of one series.</summary>
+/// <summary>Receives the sample for one series.</summary>
 /// <param name="value">
-/// What a gauge shows or a total has reached, what is added to a counter, what a histogram observes; null: nothing, and a histogram exists
-/// all the same.
+/// The value of a gauge, the running total of a total, the increment of a counter, or the observation of a histogram. Null records nothing,
+/// but can be used to create an empty histogram.
 /// </param>
-/// <param name="labels">Without those of the table.</param>
+/// <param name="labels">The label values, excluding the table's subject labels.</param>
 internal delegate void Emit(double? value, params ReadOnlySpan<string> labels);
 
-/// <summary>What a row says of one series, see <see cref="Emit"/>.</summary>
+/// <summary>Holds the value and label values for one series. See <see cref="Emit"/>.</summary>
 internal readonly record struct Sample(double? Value, params string[] Labels);
 
 internal enum MetricType
 {
     Gauge,
 
-    /// <summary>Rows say what is added to it.</summary>
+    /// <summary>A counter whose samples are increments.</summary>
     Counter,
 
-    /// <summary>A counter that is kept elsewhere: rows say how far it is.</summary>
+    /// <summary>A counter that is maintained elsewhere. Its samples are running totals.</summary>
     Total,
 
     Histogram,
 }
 
 /// <summary>
-/// Label names of the product's metrics. <c>cluster</c> and <c>endpoint</c> alone would clash with labels that Prometheus setups attach.
+/// Defines the shared label names. The etcd_ prefix avoids a conflict with the <c>cluster</c> and <c>endpoint</c> labels that many
+/// Prometheus setups attach.
 /// </summary>
 internal static class Label
 {
@@ -153,11 +162,10 @@ internal static class Label
     public const string Reason = "reason";
 }
 
-/// <summary>What is no number as the number that a gauge shows.</summary>
+/// <summary>Converts non-numeric values to gauge values.</summary>
 internal static class GaugeValue
 {
     public static double? Bit(bool? value) => value is { } known ? (known ? 1 : 0) : null;
 
-    /// <summary>Unix time.</summary>
     public static double? Seconds(DateTimeOffset? at) => at is { } known ? known.ToUnixTimeMilliseconds() / 1000.0 : null;
 }

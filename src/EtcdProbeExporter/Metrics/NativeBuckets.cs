@@ -3,36 +3,39 @@ using EtcdProbeExporter.Metrics.Protos;
 namespace EtcdProbeExporter.Metrics;
 
 /// <summary>
-/// The counts of a native histogram (https://prometheus.io/docs/specs/native_histograms/): the bounds of its buckets grow by a constant
-/// factor, so that a quantile is as exact at a millisecond as at ten seconds. Where values lie too far apart for
-/// <see cref="MostBuckets"/>, pairs of buckets become one. Not safe for concurrent use.
+/// Stores the bucket counts of a native histogram (https://prometheus.io/docs/specs/native_histograms/). The bucket bounds grow by a
+/// constant factor, so quantiles have the same relative error at one millisecond as at ten seconds. If the values span more than
+/// <see cref="MostBuckets"/> buckets, adjacent buckets are merged in pairs. This class is not thread-safe.
 /// </summary>
 internal sealed class NativeBuckets
 {
-    /// <summary>Each bound is 2^(1/8) times the one before it, 9 % more.</summary>
+    /// <summary>The initial resolution. Each bound is 2^(1/8) times the previous one, which is about 9% larger.</summary>
     public const int FinestSchema = 3;
 
     public const int MostBuckets = 160;
 
-    /// <summary>2^-128, what Go's client takes: values up to here are zero.</summary>
+    /// <summary>The upper bound of the zero bucket. The value is 2^-128, as in the Go client.</summary>
     public const double ZeroThreshold = 2.938735877055719e-39;
 
-    /// <summary>So many buckets are made at a time: most latencies of one kind lie within a factor of sixteen.</summary>
+    /// <summary>The number of buckets allocated at a time. Most latencies of one operation are within a factor of 16.</summary>
     private const int Together = 4 << FinestSchema;
 
     private int _schema = FinestSchema;
     private ulong _zero;
-    private int _first; // the index of the first bucket that is kept
-    private ulong[] _counts = []; // from there on without a gap
+    private int _first; // The bucket index of _counts[0].
+    private ulong[] _counts = []; // The counts of consecutive buckets.
 
-    // 2^(i/8) / 2: where the buckets between 0.5 and 1 begin. Digits as in Go's client (prometheus/histogram.go, nativeHistogramBounds).
+    // The lower bounds of the buckets between 0.5 and 1, which are 2^(i/8) / 2. The digits match the Go client (prometheus/histogram.go,
+    // nativeHistogramBounds).
     private static ReadOnlySpan<double> Bounds =>
     [
         0.5, 0.5452538663326288, 0.5946035575013605, 0.6484197773255048, 0.7071067811865475, 0.7711054127039704, 0.8408964152537144,
         0.9170040432046711,
     ];
 
-    /// <summary>What is not finite belongs to no bucket; what is negative counts as zero: we measure nothing that is.</summary>
+    /// <summary>
+    /// Records a value. NaN and positive infinity are ignored. Negative values count as zero, because the exporter never measures any.
+    /// </summary>
     public void Add(double value)
     {
         if (value <= ZeroThreshold)
@@ -48,12 +51,13 @@ internal sealed class NativeBuckets
     }
 
     /// <summary>
-    /// Spans of buckets that follow each other; counts as differences to the bucket before. Up to two empty buckets cost less than a new
-    /// span: https://github.com/prometheus/client_golang/blob/v1.20.5/prometheus/histogram.go, makeBuckets.
+    /// Encodes the buckets as spans of consecutive buckets, with each count as a delta from the previous one. A gap of up to two empty
+    /// buckets is filled, because that takes less space than a new span. See makeBuckets in
+    /// https://github.com/prometheus/client_golang/blob/v1.20.5/prometheus/histogram.go.
     /// </summary>
     public void WriteTo(Histogram message)
     {
-        // The threshold is what marks a histogram as native while nothing has been observed.
+        // The zero threshold marks a histogram as native even before its first observation.
         (message.Schema, message.ZeroThreshold, message.ZeroCount) = (_schema, ZeroThreshold, _zero);
         message.PositiveSpan.Clear();
         message.PositiveDelta.Clear();
@@ -89,7 +93,7 @@ internal sealed class NativeBuckets
         }
     }
 
-    /// <summary>The bucket (2^((i-1)/8), 2^(i/8)] that a positive finite value lies in.</summary>
+    /// <summary>Returns the index i of the bucket (2^((i-1)/8), 2^(i/8)] that contains a positive, finite value.</summary>
     public static int IndexOf(double value)
     {
         var exponent = Math.ILogB(value); // value = 2^exponent * [1, 2)
@@ -97,10 +101,10 @@ internal sealed class NativeBuckets
         return (exponent << FinestSchema) + (place < 0 ? ~place : place);
     }
 
-    // Two neighbours become one where bounds grow by the square of the factor: an upper bound stays one if its index is even.
+    // Each step squares the growth factor and merges adjacent buckets. Only the upper bounds with an even index remain.
     private static int Coarser(int index, int steps) => (index + (1 << steps) - 1) >> steps;
 
-    /// <summary>Makes this bucket one of those that are kept; returns how often pairs had to become one for that.</summary>
+    /// <summary>Extends the stored range to include a bucket, and returns the number of times the resolution was halved.</summary>
     private int MakeRoom(int index)
     {
         if (index >= _first && index - _first < _counts.Length)
@@ -120,7 +124,7 @@ internal sealed class NativeBuckets
             (steps, first, last) = (steps + 1, Coarser(first, 1), Coarser(last, 1));
         }
 
-        // Some to spare, or all would be copied again and again while the first hundred values come.
+        // Allocate spare buckets, so that the array is not copied repeatedly during the first observations.
         first = Math.Max(first & -Together, last - MostBuckets + 1);
         last = Math.Min(last | (Together - 1), first + MostBuckets - 1);
         var counts = new ulong[last - first + 1];

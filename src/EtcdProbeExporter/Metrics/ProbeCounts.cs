@@ -8,9 +8,9 @@ using EtcdProbeExporter.Settings;
 namespace EtcdProbeExporter.Metrics;
 
 /// <summary>
-/// What of probes counts, for endpoints and for clusters: where the values of their metrics come from. When probing begins, all that can
-/// happen is counted 0 times, because <c>increase()</c> misses the first event of a series that appears with it. That has methods of its
-/// own: their closures would be made for each probe. Pure.
+/// Converts probe events to samples for the endpoint and cluster metrics. When probing starts, every possible series is initialized to 0,
+/// because <c>increase()</c> misses an event that creates its series. The initialization is in separate methods, because its closures would
+/// otherwise be allocated for every probe.
 /// </summary>
 internal static class ProbeCounts
 {
@@ -98,10 +98,10 @@ internal static class ProbeCounts
         took is { } known ? [new Sample(known.TotalSeconds, phase.Label())] : [];
 }
 
-/// <summary>What can happen where: what cannot has no series. Pure.</summary>
+/// <summary>Determines which label combinations can occur. No series is initialized for the others.</summary>
 internal static class Possible
 {
-    /// <param name="address">Where; null: through any endpoint.</param>
+    /// <param name="address">The probed endpoint, or null for the cluster probe.</param>
     public static bool Has(FailureReason reason, ProbeOperation operation, EndpointAddress? address) => reason switch
     {
         FailureReason.Dns => address is null || Has(ConnectPhase.Dns, address),
@@ -114,7 +114,10 @@ internal static class Possible
         _ => true,
     };
 
-    /// <summary>Only writes are held back. A watch has no slots: only a pause of our own makes its events worthless.</summary>
+    /// <summary>
+    /// Returns whether an operation can be skipped for a reason. Only puts are suppressed by alarms and the quota guard. A watch has no
+    /// ticks, so its events are skipped only if an exporter pause invalidates them.
+    /// </summary>
     public static bool Has(SkipReason reason, ProbeOperation operation) => reason switch
     {
         SkipReason.Paused => true,

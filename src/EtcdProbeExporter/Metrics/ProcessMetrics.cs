@@ -4,12 +4,12 @@ using EtcdProbeExporter.Common;
 namespace EtcdProbeExporter.Metrics;
 
 /// <summary>
-/// The process_* metrics that every Prometheus client exposes, and what the garbage collector does to this process: a probe that overlaps a
-/// pause measures the pause. The library's own have other names than those that our users were promised.
+/// Defines the standard process_* metrics and the garbage collector metrics. GC pauses matter because they add to the latency of any probe
+/// that overlaps them. The metrics built into prometheus-net are not used, because their names differ from the documented ones.
 /// </summary>
 internal static class ProcessMetrics
 {
-    /// <summary>Read at a scrape.</summary>
+    /// <summary>The metrics that are read at scrape time.</summary>
     public static readonly MetricTable<ProcessState> State = new MetricTable<ProcessState>()
         .Total(
             "process_cpu_seconds_total",
@@ -28,7 +28,8 @@ internal static class ProcessMetrics
             "dotnet_gc_collections_total",
             "Total number of garbage collections of the generation. A collection also counts for all younger generations.",
             ["generation"],
-            // Not made exclusive by subtraction: a collection between two reads would let the difference fall, a false counter reset.
+            // The counts are not made exclusive by subtraction. A collection between two reads could lower the difference, which would look
+            // like a counter reset.
             _ => Enumerable.Range(0, GC.MaxGeneration + 1).Select(age => new Sample(GC.CollectionCount(age), $"{age}")))
         .Total(
             "dotnet_gc_pause_seconds_total",
@@ -45,14 +46,14 @@ internal static class ProcessMetrics
 }
 
 /// <summary>
-/// What the system says of this process. Read from <c>/proc</c>, never through <c>System.Diagnostics.Process</c>, which opens a file per
-/// thread. What cannot be read (another system, a sandbox) is null.
+/// Reads the statistics of this process from <c>/proc</c>. It avoids <c>System.Diagnostics.Process</c>, which opens one file per thread. A
+/// value is null if it cannot be read, for example on another operating system or in a sandbox.
 /// </summary>
 internal sealed class ProcessState(string procPath = ProcessState.Proc)
 {
     private const string Proc = "/proc";
 
-    // Once: btime follows every step of the wall clock, and a start time that moves looks like a restart.
+    // This is read only once, because btime changes whenever the wall clock is stepped. A changed start time looks like a restart.
     public double? StartTime { get; } =
         RegularFile.TextOrNull($"{procPath}/self/stat") is { } text && ProcStat.Parse(text) is { } stat
         && RegularFile.TextOrNull($"{procPath}/stat") is { } system && ProcText.ParseBootTime(system) is { } boot
@@ -65,7 +66,7 @@ internal sealed class ProcessState(string procPath = ProcessState.Proc)
 
     public double? MaxFiles { get; private set; }
 
-    /// <summary>Looks again.</summary>
+    /// <summary>Rereads the statistics and returns this instance.</summary>
     public ProcessState Now()
     {
         Stat = RegularFile.TextOrNull($"{procPath}/self/stat") is { } text ? ProcStat.Parse(text) : null;
@@ -76,7 +77,8 @@ internal sealed class ProcessState(string procPath = ProcessState.Proc)
 
     private int? CountOpenFiles()
     {
-        // Since Linux 6.2 their number is the size of that folder (Documentation/filesystems/proc.rst); listing it asks for each.
+        // Since Linux 6.2, the size of this directory is the number of open descriptors (Documentation/filesystems/proc.rst). That is
+        // cheaper than listing every entry.
         if (procPath == Proc && FileStatus.Of($"{Proc}/self/fd") is { Size: > 0 and var open })
         {
             return (int)open;
@@ -84,7 +86,7 @@ internal sealed class ProcessState(string procPath = ProcessState.Proc)
 
         try
         {
-            // One of them is the descriptor by which the directory itself is being read.
+            // Exclude the descriptor that is used to read the directory itself.
             return Directory.EnumerateFileSystemEntries(Path.Combine(procPath, "self/fd")).Count() - 1;
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
@@ -94,28 +96,28 @@ internal sealed class ProcessState(string procPath = ProcessState.Proc)
     }
 }
 
-/// <summary>What we need of <c>/proc/self/stat</c>, see proc_pid_stat(5).</summary>
-/// <param name="CpuTicks">User and system time, in clock ticks.</param>
-/// <param name="Threads">All threads, those of the runtime included.</param>
-/// <param name="StartTicks">Clock ticks from boot to the start of the process.</param>
-/// <param name="VirtualBytes">Address space.</param>
-/// <param name="ResidentPages">Pages in memory.</param>
+/// <summary>Holds the fields of <c>/proc/self/stat</c> that the exporter uses. See proc_pid_stat(5).</summary>
+/// <param name="CpuTicks">The sum of user and system time, in clock ticks.</param>
+/// <param name="Threads">The number of threads, including the runtime's own.</param>
+/// <param name="StartTicks">The time from boot to the start of the process, in clock ticks.</param>
+/// <param name="VirtualBytes">The size of the virtual address space.</param>
+/// <param name="ResidentPages">The resident set size, in pages.</param>
 internal readonly record struct ProcStat(ulong CpuTicks, long Threads, ulong StartTicks, ulong VirtualBytes, long ResidentPages)
 {
-    /// <summary>USER_HZ. The kernel converts to it whatever it ticks at itself; it is 100 wherever .NET runs.</summary>
+    /// <summary>USER_HZ, which is independent of the kernel's internal tick rate. It is 100 on every platform that .NET supports.</summary>
     public const double TicksPerSecond = 100;
 
-    /// <returns>Null when the text is not such a file's.</returns>
+    /// <returns>The parsed fields, or null if the text is malformed.</returns>
     public static ProcStat? Parse(string text)
     {
-        // The second field is the file name in parentheses, and that may hold spaces and parentheses itself.
+        // The second field is the executable name in parentheses. The name itself can contain spaces and parentheses.
         var afterName = text.LastIndexOf(')');
         if (afterName < 0)
         {
             return null;
         }
 
-        // The manual counts from 1; the first field after the name is number 3.
+        // The man page numbers the fields from 1, so the first field after the name is field 3.
         var fields = text[(afterName + 1)..].Split(' ', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
         string? Field(int number) => number - 3 < fields.Length ? fields[number - 3] : null;
 
@@ -130,13 +132,13 @@ internal readonly record struct ProcStat(ulong CpuTicks, long Threads, ulong Sta
     }
 }
 
-/// <summary>Single values out of the line-based files of <c>/proc</c>; null when the file has no such line.</summary>
+/// <summary>Parses single values from line-based <c>/proc</c> files. Each method returns null if the line is missing.</summary>
 internal static class ProcText
 {
-    /// <summary>The soft limit in <c>/proc/self/limits</c>: the one at which opening a file fails.</summary>
+    /// <summary>Returns the soft limit from <c>/proc/self/limits</c>, which is the limit at which opening a file fails.</summary>
     public static double? ParseMaxOpenFiles(string limits) => FirstNumberAfter("Max open files ", limits);
 
-    /// <summary>The boot time in <c>/proc/stat</c>, in seconds of the Unix epoch.</summary>
+    /// <summary>Returns the boot time from <c>/proc/stat</c>, in seconds since the Unix epoch.</summary>
     public static double? ParseBootTime(string stat) => FirstNumberAfter("btime ", stat);
 
     private static double? FirstNumberAfter(string start, string text) =>

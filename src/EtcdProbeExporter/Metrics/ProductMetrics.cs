@@ -4,7 +4,10 @@ using EtcdProbeExporter.Probes;
 
 namespace EtcdProbeExporter.Metrics;
 
-/// <summary>Every metric that this program exposes, and what is asked for its value at a scrape.</summary>
+/// <summary>
+/// Registers every metric that the exporter exposes, tracks the clusters that currently have series, and refreshes the values that are read
+/// at scrape time.
+/// </summary>
 internal sealed class ProductMetrics
 {
     private readonly TimeProvider _time;
@@ -17,7 +20,7 @@ internal sealed class ProductMetrics
     private readonly ProcessState _processState = new();
     private ExporterState _state;
 
-    /// <param name="build">Version and source revision of this build.</param>
+    /// <param name="build">The version and the source revision of this build.</param>
     public ProductMetrics(TimeProvider time, (string Version, string Revision) build, InternalErrors errors)
     {
         (_time, _state) = (time, new ExporterState(build, errors));
@@ -35,7 +38,7 @@ internal sealed class ProductMetrics
         _lags.Count(new ProbeEvent.Opened([]));
     }
 
-    /// <summary>The rows of all tables, in the order of the reference.</summary>
+    /// <summary>All metric definitions, in the order of docs/metrics.md.</summary>
     public static IReadOnlyList<Metric> Rows { get; } =
     [
         .. ExporterMetrics.State.Rows, .. ExporterMetrics.Probes.Rows,
@@ -45,13 +48,13 @@ internal sealed class ProductMetrics
         .. ProcessMetrics.State.Rows,
     ];
 
-    /// <summary>Asked at a scrape: see <see cref="ExporterState.PendingLines"/>.</summary>
+    /// <summary>Supplies <see cref="ExporterState.PendingLines"/> at scrape time.</summary>
     public Func<int?> PendingLines { private get; set; } = static () => null;
 
-    /// <summary>Asked at a scrape: see <see cref="ExporterState.Load"/>.</summary>
+    /// <summary>Supplies <see cref="ExporterState.Load"/> at scrape time.</summary>
     public Func<double?> Load { private get; set; } = static () => null;
 
-    /// <summary>Asked at a scrape; null: none is written to.</summary>
+    /// <summary>Supplies the state of the disk probe at scrape time, or null if no disk is probed.</summary>
     public Func<DiskSnapshot?> Disk { private get; set; } = static () => null;
 
     public MetricRegistry Registry { get; }
@@ -66,20 +69,20 @@ internal sealed class ProductMetrics
 
     public Families<Round> ClusterRounds { get; }
 
-    /// <summary>Records an attempt to load the configuration: accepted and in force from now on, or refused.</summary>
+    /// <summary>Records whether an attempt to load the configuration succeeded.</summary>
     public void ConfigurationLoaded(bool accepted) => Registry.Changes.Post(() =>
         _state = _state with { Loaded = accepted, LoadedAt = accepted ? _time.GetUtcNow() : _state.LoadedAt });
 
-    /// <summary>A slot was started late or in time.</summary>
+    /// <summary>Records the scheduler lag if the event is the start of a probe.</summary>
     public void CountLag(ProbeEvent happened) => _lags.Count(happened);
 
-    /// <summary>A record is on the disk beside the exporter.</summary>
-    /// <param name="took">How long its fdatasync took; null: there will be some, and none is there yet.</param>
+    /// <summary>Records a completed write of the disk probe.</summary>
+    /// <param name="took">The fdatasync duration, or null to create the empty histogram before the first write.</param>
     public void CountSync(TimeSpan? took) => Registry.Changes.Post(() => _syncs.Count(took));
 
     /// <summary>
-    /// The cluster is shown from now on. One that it replaces is not any more, even if it is disposed later: both would have the same
-    /// series.
+    /// Starts exporting a cluster. An existing cluster with the same name is removed immediately, even if it has not been disposed yet,
+    /// because both would use the same series.
     /// </summary>
     public void Add(string name, ClusterInstruments cluster)
     {
@@ -100,9 +103,10 @@ internal sealed class ProductMetrics
         }
     }
 
-    /// <summary>Brings up to date what is read at a scrape.</summary>
-    /// <exception cref="InvalidOperationException">Part of the metrics cannot be shown, and the rest would look like all there
-    /// is.</exception>
+    /// <summary>Updates the values that are read at scrape time.</summary>
+    /// <exception cref="InvalidOperationException">
+    /// Some metrics could not be updated. The scrape must fail, because a partial result would look complete.
+    /// </exception>
     public void Refresh()
     {
         _exporter.Show(_state with { Throttled = Pauses.Of(_time).Throttling.Look(), PendingLines = PendingLines(), Load = Load() });

@@ -6,23 +6,24 @@ using Google.Protobuf;
 namespace EtcdProbeExporter.Metrics;
 
 /// <summary>
-/// Writes what the library cannot: protobuf, one length-prefixed <c>MetricFamily</c> after the other as Prometheus'
-/// <c>encoding=delimited</c> wants it, with native buckets and the times at which counting began. To be used while nothing changes the
-/// metrics, by one thread at a time: the same message serves for all histograms, so that a scrape leaves no garbage of its size.
+/// Writes the protobuf exposition format, which prometheus-net does not support. The output is a sequence of length-prefixed
+/// <c>MetricFamily</c> messages (<c>encoding=delimited</c>) with native buckets and start timestamps. The metrics must not change during a
+/// write. This class is not thread-safe: it reuses one message for all histograms, so that a scrape does not allocate in proportion to its
+/// size.
 /// </summary>
-/// <param name="classic">Whether histograms have classic buckets beside the native ones.</param>
+/// <param name="classic">Whether histograms include classic buckets in addition to the native ones.</param>
 internal sealed class ProtobufWriter(MetricRegistry registry, bool classic)
 {
     public const string ContentType = "application/vnd.google.protobuf; proto=io.prometheus.client.MetricFamily; encoding=delimited";
 
-    /// <summary>Field 1, eight bytes: the value of a <see cref="Gauge"/> and of a <see cref="Counter"/>.</summary>
+    /// <summary>The tag of the value field in a <see cref="Gauge"/> or <see cref="Counter"/>: field 1, 64-bit wire type.</summary>
     private const byte ValueTag = (Gauge.ValueFieldNumber << 3) | 1;
 
     private readonly ArrayBufferWriter<byte> _all = new();
     private readonly ArrayBufferWriter<byte> _head = new();
     private readonly Histogram _histogram = new();
 
-    /// <summary>A family without series is not written.</summary>
+    /// <summary>Writes every family that has at least one series.</summary>
     public void Write(Stream output)
     {
         foreach (var family in registry.Families)
@@ -73,7 +74,10 @@ internal sealed class ProtobufWriter(MetricRegistry registry, bool classic)
         _histogram.WriteTo(_all);
     }
 
-    /// <summary>Fields may come in any order: with the value as the last one, only eight bytes differ from scrape to scrape.</summary>
+    /// <summary>
+    /// Writes a gauge or a counter. Protobuf allows fields in any order, so the value goes last. Only those eight bytes change between
+    /// scrapes, and the prefix is cached.
+    /// </summary>
     private void WriteNumber(Metric row, Series series)
     {
         var before = series.Written ??= BeforeValue(row, series);
@@ -92,7 +96,7 @@ internal sealed class ProtobufWriter(MetricRegistry registry, bool classic)
         return [.. _head.WrittenSpan, .. began, ValueTag];
     }
 
-    /// <summary>A message <c>Metric</c> with its labels, up to the message of that size in it that has the value.</summary>
+    /// <summary>Writes the start of a <c>Metric</c> message: its labels, then the tag and size of the nested value message.</summary>
     private static void Begin(byte[] labels, int field, int size, ArrayBufferWriter<byte> output)
     {
         WriteTag(MetricFamily.MetricFieldNumber, output);
@@ -115,7 +119,7 @@ internal sealed class ProtobufWriter(MetricRegistry registry, bool classic)
         series.Native.WriteTo(message);
     }
 
-    /// <summary>Sorted by name: the parser wants them as it stores them.</summary>
+    /// <summary>Encodes the labels sorted by name, because the Prometheus parser expects them in storage order.</summary>
     private static byte[] LabelsOf(Metric row, Series series)
     {
         var message = new Protos.Metric();
@@ -124,7 +128,7 @@ internal sealed class ProtobufWriter(MetricRegistry registry, bool classic)
         return message.ToByteArray();
     }
 
-    /// <summary>Of a field that holds a message (https://protobuf.dev/programming-guides/encoding/#structure).</summary>
+    /// <summary>Writes the tag of a length-delimited field (https://protobuf.dev/programming-guides/encoding/#structure).</summary>
     private static void WriteTag(int field, ArrayBufferWriter<byte> output) => output.Write([(byte)((field << 3) | 2)]);
 
     private static int SizeOf(int value) => CodedOutputStream.ComputeInt32Size(value);

@@ -4,37 +4,38 @@ using Prometheus;
 namespace EtcdProbeExporter.Metrics;
 
 /// <summary>
-/// A series of the library, and what that does not keep of it: native buckets, when counting began, and its labels in protobuf.
+/// Wraps a prometheus-net series and adds the data that the library does not track: native buckets, the start timestamp and the encoded
+/// protobuf labels.
 /// </summary>
 internal sealed class Series(Metric row, ChildBase child, string[] labels, Timestamp began)
 {
     private readonly ulong[] _counts = row.Type == MetricType.Histogram ? new ulong[row.Bounds.Length] : [];
 
-    /// <summary>The values, in the order of the row.</summary>
+    /// <summary>The label values, in the order of the definition's label names.</summary>
     public string[] Labels => labels;
 
-    /// <summary>Null of a gauge, and of what is counted elsewhere.</summary>
+    /// <summary>The time at which counting started, or null for gauges and for counters that are maintained elsewhere.</summary>
     public Timestamp? Began => row.Type is MetricType.Counter or MetricType.Histogram ? began : null;
 
-    /// <summary>Of a gauge or a counter.</summary>
+    /// <summary>The current value of a gauge or a counter.</summary>
     public double Value => child is Gauge.Child gauge ? gauge.Value : ((Counter.Child)child).Value;
 
-    /// <summary>Of a histogram.</summary>
+    /// <summary>The sum of a histogram's observations.</summary>
     public double Sum => ((Histogram.Child)child).Sum;
 
-    /// <inheritdoc cref="Sum"/>
+    /// <summary>The number of a histogram's observations.</summary>
     public long Count => ((Histogram.Child)child).Count;
 
-    /// <summary>Of a histogram: how many values lie in each of the row's buckets, and not in the one before.</summary>
+    /// <summary>The number of observations in each classic bucket of a histogram. The counts are not cumulative.</summary>
     public ReadOnlySpan<ulong> Counts => _counts;
 
-    /// <inheritdoc cref="Sum"/>
+    /// <summary>The native buckets of a histogram.</summary>
     public NativeBuckets Native => field ??= new();
 
-    /// <summary>What <see cref="ProtobufWriter"/> writes the same each time, from the first time on.</summary>
+    /// <summary>The bytes that <see cref="ProtobufWriter"/> reuses in every scrape, or null before the first protobuf scrape.</summary>
     public byte[]? Written { get; set; }
 
-    /// <summary>What a gauge shows or a total has reached, what is added to a counter, what a histogram observes.</summary>
+    /// <summary>Sets a gauge, advances a total, increments a counter or observes a histogram value, depending on the metric type.</summary>
     public void Record(double value)
     {
         switch (child)
@@ -62,7 +63,7 @@ internal sealed class Series(Metric row, ChildBase child, string[] labels, Times
         }
     }
 
-    /// <summary>Shows it although it has no value yet.</summary>
+    /// <summary>Exports the series even though it has no value yet.</summary>
     public void Publish() => child.Publish();
 
     public void Remove() => child.Remove();

@@ -5,9 +5,9 @@ using static EtcdProbeExporter.Metrics.GaugeValue;
 namespace EtcdProbeExporter.Metrics;
 
 /// <summary>
-/// The metrics that repeat what a member says of itself in <c>Status</c>. A member whose newest status probe failed has none of them: an
-/// old value would look like a present one. Where Status is withheld from our user, other answers still say who answers, at which term and
-/// revision; nothing on leaders.
+/// Defines the metrics that mirror a member's <c>Status</c> response. They are absent if the last status probe failed, because a stale
+/// value would look current. If the exporter is denied permission to call Status, the headers of other responses still supply the member
+/// ID, term and revision, but not the leader.
 /// </summary>
 internal static class StatusMetrics
 {

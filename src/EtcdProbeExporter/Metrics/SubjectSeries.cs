@@ -2,20 +2,23 @@ using Google.Protobuf.WellKnownTypes;
 
 namespace EtcdProbeExporter.Metrics;
 
-/// <summary>The series of some tables about one thing: an endpoint, a cluster, the exporter itself. They go with it.</summary>
-/// <typeparam name="T">What their values are read from.</typeparam>
+/// <summary>
+/// Holds the series of one subject, such as an endpoint, a cluster or the exporter itself, so that they can be updated and removed
+/// together. Keep the overhead per series low, because series account for more than half of the exporter's retained objects.
+/// </summary>
+/// <typeparam name="T">The type of the source object that the values are read from.</typeparam>
 internal sealed class SubjectSeries<T>
 {
     private readonly (Metric<T> Row, Family Family)[] _rows;
-    private readonly Series[][] _series; // of each row
+    private readonly Series[][] _series; // One array per metric.
     private readonly string[] _subject;
     private readonly Timestamp _began;
     private readonly Emit _count;
     private readonly Emit _show;
-    private int _row; // that is being read
-    private int _mentioned; // so many of its series, which stand first
+    private int _row; // The metric that is currently being read.
+    private int _mentioned; // The number of its series that were just updated. They are at the front of its array.
 
-    /// <param name="subject">The values of the labels that say what the series are about.</param>
+    /// <param name="subject">The values of the labels that identify the subject.</param>
     public SubjectSeries(Families<T> families, params string[] subject)
     {
         (_rows, _subject, _began) = (families.All, subject, families.Registry.Now.ToTimestamp());
@@ -23,7 +26,7 @@ internal sealed class SubjectSeries<T>
         (_count, _show) = (CountValue, ShowValue);
     }
 
-    /// <summary>Adds something that happened. Series stay, whatever happens next.</summary>
+    /// <summary>Records an event. This can create series, but never removes any.</summary>
     public void Count(T happened)
     {
         for (_row = 0; _row < _rows.Length; _row++)
@@ -32,7 +35,7 @@ internal sealed class SubjectSeries<T>
         }
     }
 
-    /// <summary>Shows what is so now. Series that the record does not mention are gone.</summary>
+    /// <summary>Updates the series from the current state, and removes those for which the state has no value.</summary>
     public void Show(T record)
     {
         for (_row = 0; _row < _rows.Length; _row++)
@@ -43,7 +46,7 @@ internal sealed class SubjectSeries<T>
         }
     }
 
-    /// <summary>There is no such thing any more.</summary>
+    /// <summary>Removes all series of the subject.</summary>
     public void Remove()
     {
         for (_row = 0; _row < _rows.Length; _row++)
@@ -72,7 +75,7 @@ internal sealed class SubjectSeries<T>
             return;
         }
 
-        var place = PlaceOf(labels, likely: _mentioned); // most records mention the same series in the same order
+        var place = PlaceOf(labels, likely: _mentioned); // Most updates list the same series in the same order.
         var series = _series[_row];
         series[place].Record(known);
         if (place >= _mentioned)
@@ -82,7 +85,10 @@ internal sealed class SubjectSeries<T>
         }
     }
 
-    /// <summary>Among the series of the row; one that is not there is made. The library would want an array of all labels.</summary>
+    /// <summary>
+    /// Returns the index of a series of the current metric, and creates the series if necessary. A lookup in prometheus-net would need a
+    /// new array with all label values.
+    /// </summary>
     private int PlaceOf(ReadOnlySpan<string> labels, int likely)
     {
         var series = _series[_row];

@@ -10,10 +10,10 @@ using Microsoft.Extensions.Caching.Memory;
 namespace EtcdProbeExporter.Web;
 
 /// <summary>
-/// Stands before all routes: who may ask, and the headers that every answer gets. Whether the exporter lives and is ready may be asked
-/// without a password: neither container runtimes nor load balancers have one, and the answers say nothing about etcd.
+/// Authenticates each request before routing, and adds the configured headers to each response. The liveness and readiness routes need no
+/// credentials, because container runtimes and load balancers have none and the responses reveal nothing about etcd.
 /// </summary>
-/// <param name="config">What the web configuration file says.</param>
+/// <param name="config">The source of the current web configuration.</param>
 internal sealed class Admission(WebConfigWatch config)
 {
     private readonly PasswordCheck _passwords = new();
@@ -61,23 +61,23 @@ internal sealed class Admission(WebConfigWatch config)
 }
 
 /// <summary>
-/// Basic authentication against bcrypt hashes. One comparison takes some 50 ms of a processor by design, so verdicts are remembered, and
-/// there is one comparison at a time (both as in exporter-toolkit, web/handler.go): strangers who guess cannot take more than one processor
-/// away from the probes.
+/// Verifies basic authentication credentials against bcrypt hashes. By design, one comparison takes about 50 ms of CPU time. As in
+/// exporter-toolkit (web/handler.go), results are cached and only one comparison runs at a time. Password guessing therefore cannot take
+/// more than one CPU away from the probes.
 /// </summary>
-[SuppressMessage("Design", "CA1001", Justification = "There is one, for as long as the process serves.")]
+[SuppressMessage("Design", "CA1001", Justification = "The single instance lives as long as the process.")]
 internal sealed class PasswordCheck
 {
-    /// <summary>A scraper or two, some people; what is more is guessing.</summary>
+    /// <summary>The cache size, which is enough for a few scrapers and users. Additional entries are likely password guesses.</summary>
     private const int MostVerdicts = 100;
 
     private static readonly UTF8Encoding Utf8 = new(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);
 
     private readonly MemoryCache _verdicts = new(new MemoryCacheOptions { SizeLimit = MostVerdicts });
     private readonly SemaphoreSlim _turn = new(1, 1);
-    private readonly byte[] _key = RandomNumberGenerator.GetBytes(32); // no password can be found out from what is remembered
+    private readonly byte[] _key = RandomNumberGenerator.GetBytes(32); // Keeps passwords from being recovered from the cache keys.
 
-    /// <param name="users">Names and hashes; at least one.</param>
+    /// <param name="users">The password hashes by username. There must be at least one.</param>
     public async ValueTask<bool> AcceptAsync(
         IReadOnlyDictionary<string, string> users, string authorization, CancellationToken cancellationToken)
     {
@@ -86,7 +86,7 @@ internal sealed class PasswordCheck
             return false;
         }
 
-        // For an unknown name the hash of another is compared: else the time would tell which names there are.
+        // An unknown user is checked against another user's hash, so that the response time does not reveal which users exist.
         var isKnown = users.TryGetValue(name, out var hash);
         hash ??= users.Values.First();
         var question = Convert.ToHexString(HMACSHA256.HashData(_key, Encoding.UTF8.GetBytes($"{hash}:{isKnown}:{password}")));
@@ -98,13 +98,13 @@ internal sealed class PasswordCheck
         await _turn.WaitAsync(cancellationToken);
         try
         {
-            if (!_verdicts.TryGetValue(question, out verdict)) // another may have asked the same meanwhile
+            if (!_verdicts.TryGetValue(question, out verdict)) // Another request may have verified the same credentials.
             {
                 verdict = BCrypt.Net.BCrypt.Verify(password, hash) && isKnown;
                 _verdicts.Set(question, verdict, new MemoryCacheEntryOptions
                 {
                     Size = 1,
-                    Priority = verdict ? CacheItemPriority.High : CacheItemPriority.Low, // guesses do not displace those who may ask
+                    Priority = verdict ? CacheItemPriority.High : CacheItemPriority.Low, // Guesses do not evict valid credentials.
                 });
             }
 
@@ -116,7 +116,7 @@ internal sealed class PasswordCheck
         }
     }
 
-    /// <summary>Null: there are none, or they cannot be read.</summary>
+    /// <summary>Returns the credentials in an Authorization header, or null if they are missing or malformed.</summary>
     private static (string Name, string Password)? Credentials(string authorization)
     {
         if (!AuthenticationHeaderValue.TryParse(authorization, out var header) || header.Parameter is not { } encoded
@@ -138,14 +138,14 @@ internal sealed class PasswordCheck
 }
 
 /// <summary>
-/// Marks a connection that may ask whether the exporter lives, and for nothing else: one from this machine without the certificate that
-/// clients need. The health check of a container is a program that was given none.
+/// A connection feature that limits a connection to the liveness and readiness routes. It is set on local connections that lack the
+/// required client certificate, because a container health check has no certificate.
 /// </summary>
 internal sealed class HealthCheckOnly
 {
     private static readonly HealthCheckOnly Instance = new();
 
-    /// <summary>False when the connection comes from elsewhere: then it is refused.</summary>
+    /// <summary>Sets the feature on a local connection. Returns false for a remote connection, which must be rejected.</summary>
     public static bool Mark(ConnectionContext connection)
     {
         if (connection is not { RemoteEndPoint: IPEndPoint remote, LocalEndPoint: IPEndPoint local }

@@ -3,12 +3,13 @@ using System.Buffers;
 namespace EtcdProbeExporter.Web;
 
 /// <summary>
-/// In text 0.0.4 the library writes <c>le="1"</c>, in OpenMetrics <c>le="1.0"</c>. One series must not have two names, and the second is
-/// the one that no version of Prometheus rewrites. What the library writes into this comes out of it so.
+/// A write-only stream that rewrites integer bucket bounds from <c>le="1"</c> to <c>le="1.0"</c>. prometheus-net writes the first form in
+/// text format 0.0.4 and the second in OpenMetrics. A series must have the same labels in every format, and the second form is the one that
+/// no Prometheus version rewrites.
 /// </summary>
 internal sealed class CanonicalBounds(Stream output) : Stream
 {
-    private readonly ArrayBufferWriter<byte> _begun = new(); // a line whose end has not come yet
+    private readonly ArrayBufferWriter<byte> _begun = new(); // The start of a line whose newline has not arrived yet.
 
     public override bool CanRead => false;
 
@@ -53,7 +54,7 @@ internal sealed class CanonicalBounds(Stream output) : Stream
 
     public override void Flush()
     {
-        // nothing is held back but the begin of a line
+        // Only an incomplete line is buffered, and it cannot be written yet.
     }
 
     public override int Read(byte[] buffer, int offset, int count) => throw new NotSupportedException();

@@ -9,9 +9,10 @@ using EtcdProbeExporter.Verdicts;
 namespace EtcdProbeExporter.Web;
 
 /// <summary>
-/// <c>/api/v1/incidents</c> and <c>/api/v1/events</c>, both with <c>?cluster=</c> and <c>?since=</c>, and <c>/api/v1/health</c>.
+/// Serves <c>/api/v1/incidents</c>, <c>/api/v1/events</c> and <c>/api/v1/health</c>. The first two accept the filters <c>?cluster=</c> and
+/// <c>?since=</c>.
 /// </summary>
-/// <param name="exporter">The clusters as they are now.</param>
+/// <param name="exporter">The source of the current cluster states.</param>
 internal sealed class HistoryEndpoints(History history, IServedExporter exporter)
 {
     public Task IncidentsAsync(HttpContext context) => AnswerAsync(context, (cluster, since) => JsonSerializer.SerializeToUtf8Bytes(
@@ -20,7 +21,7 @@ internal sealed class HistoryEndpoints(History history, IServedExporter exporter
     public Task EventsAsync(HttpContext context) => AnswerAsync(context, (cluster, since) => JsonSerializer.SerializeToUtf8Bytes(
         new EventsDocument { Events = history.Events(cluster, since) }, HistoryJson.Indented.EventsDocument));
 
-    /// <summary>200 while writes are served, else 503; one line that says why.</summary>
+    /// <summary>Responds with 200 if the cluster or endpoint is usable, and 503 otherwise. The body is a one-line reason.</summary>
     public Task HealthAsync(HttpContext context)
     {
         var (cluster, endpoint) = (context.Request.Asked("cluster"), context.Request.Asked("endpoint"));
@@ -63,12 +64,11 @@ internal sealed class HistoryEndpoints(History history, IServedExporter exporter
 }
 
 /// <summary>
-/// Whether clients should be sent to an endpoint, or may count on the cluster: for load balancers, keepalived, Patroni. Pure.
+/// Indicates whether clients can use an endpoint or a cluster. It is intended for load balancers, keepalived and Patroni.
 /// </summary>
-/// <param name="Line">State and reason in one line.</param>
+/// <param name="Line">The state and the reason, on one line.</param>
 internal sealed record WriteHealth(bool Serves, string Line)
 {
-    /// <summary>Of the cluster as a whole.</summary>
     public static WriteHealth Of(Round round) => round.Probes.Writable switch
     {
         true => new WriteHealth(true, "writable"),

@@ -12,10 +12,10 @@ using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
 
 namespace EtcdProbeExporter.Web;
 
-/// <summary>Where HTTP is served: on all addresses, or all sockets of systemd, alike, with TLS or without.</summary>
+/// <summary>Configures Kestrel to listen on the configured addresses or on systemd sockets. All listeners share the TLS settings.</summary>
 internal static class Listeners
 {
-    /// <param name="webConfig">Null: there is no web configuration file, and so no TLS.</param>
+    /// <param name="webConfig">The web configuration, or null if there is no web configuration file and therefore no TLS.</param>
     public static void Add(KestrelServerOptions kestrel, WebConfiguration web, WebConfigWatch? webConfig)
     {
         if (web.SystemdSocket)
@@ -26,7 +26,7 @@ internal static class Listeners
 
         foreach (var address in web.ListenAddresses)
         {
-            if (address.Address is { } ip && !ip.Equals(IPAddress.IPv6Any)) // which is IPv4 as well, and alone where there is no IPv6
+            if (address.Address is { } ip && !ip.Equals(IPAddress.IPv6Any)) // For [::], ListenAnyIP falls back to IPv4 if necessary.
             {
                 kestrel.Listen(ip, address.Port, Secure);
             }
@@ -49,8 +49,8 @@ internal static class Listeners
     }
 
     /// <summary>
-    /// A socket that is ready to listen, see <see cref="SocketTransportOptions.CreateBoundListenSocket"/>. Throws
-    /// <see cref="IOException"/> with the address and what is wrong with it: Kestrel tells neither, but for a port that is taken.
+    /// Creates a bound socket for <see cref="SocketTransportOptions.CreateBoundListenSocket"/>. On failure, it throws an
+    /// <see cref="IOException"/> that names the address and the problem. Kestrel reports these only if the port is already in use.
     /// </summary>
     public static Socket Bind(EndPoint at)
     {
@@ -58,8 +58,9 @@ internal static class Listeners
         {
             return SocketTransportOptions.CreateDefaultBoundListenSocket(at);
         }
+        // For [::], most errors must reach Kestrel unchanged, so that it can fall back to IPv4 (AnyIPListenOptions).
         catch (SocketException e) when (at is IPEndPoint address
-            && (!address.Address.Equals(IPAddress.IPv6Any) // else Kestrel goes on with IPv4 alone (AnyIPListenOptions), but not after these
+            && (!address.Address.Equals(IPAddress.IPv6Any)
                 || e.SocketErrorCode is SocketError.AddressAlreadyInUse or SocketError.AccessDenied))
         {
             throw new IOException($"{address}: {Objection(e, address.Port)}", e);
@@ -77,7 +78,7 @@ internal static class Listeners
     };
 }
 
-/// <summary>The server's side of a TLS handshake, and which clients' certificates are good.</summary>
+/// <summary>Creates the server's TLS handshake options and validates client certificates.</summary>
 internal static class ServerHandshake
 {
     private const string SubjectAlternativeName = "2.5.29.17"; // RFC 5280 section 4.2.1.6
@@ -88,8 +89,8 @@ internal static class ServerHandshake
     ];
 
     /// <summary>
-    /// Options for one connection. They are kept with it: a client whose first key share does not suit says hello twice (RFC 8446 section
-    /// 4.1.4), and SslStream, which asks each time, refuses another callback than before.
+    /// Returns the options for a connection, and caches them on that connection. A client whose first key share is unsuitable sends a
+    /// second ClientHello (RFC 8446 section 4.1.4). SslStream then requests the options again and rejects a different validation callback.
     /// </summary>
     public static SslServerAuthenticationOptions Options(WebConfigWatch config, ConnectionContext connection)
     {
@@ -104,7 +105,7 @@ internal static class ServerHandshake
 
     private static SslServerAuthenticationOptions NewOptions(WebConfigFile config, ConnectionContext connection)
     {
-        var tls = config.Tls!; // it is there for as long as the process lives
+        var tls = config.Tls!; // TLS cannot be disabled without a restart.
         var anchors = new TrustAnchors(tls.ClientCa);
         var options = new SslServerAuthenticationOptions
         {
@@ -118,12 +119,12 @@ internal static class ServerHandshake
         };
         if (tls.CipherSuites.Count > 0 && OperatingSystem.IsLinux())
         {
-            options.CipherSuitesPolicy = new CipherSuitesPolicy(tls.CipherSuites.Union(OfTls13)); // Go's list is for TLS 1.2 alone
+            options.CipherSuitesPolicy = new CipherSuitesPolicy(tls.CipherSuites.Union(OfTls13)); // As in Go, the list covers only TLS 1.2.
         }
 
         if (options.ClientCertificateRequired)
         {
-            options.AllowTlsResume = false; // a session that is resumed would bring the verdict of an older configuration along
+            options.AllowTlsResume = false; // A resumed session would keep the validation result of an older configuration.
             options.RemoteCertificateValidationCallback = (_, certificate, chain, errors) => certificate is X509Certificate2 shown
                 ? IsGood(tls, shown, errors == SslPolicyErrors.None || anchors.End(chain))
                 : tls.ClientAuthentication is ClientAuthentication.Request or ClientAuthentication.VerifyIfGiven
@@ -137,7 +138,7 @@ internal static class ServerHandshake
         (isTrusted || tls.ClientAuthentication is ClientAuthentication.Request or ClientAuthentication.RequireAny)
         && (tls.ClientAllowedNames.Count == 0 || AlternativeNames(shown).Any(tls.ClientAllowedNames.Contains));
 
-    /// <summary>The kinds that exporter-toolkit compares: DNS names, addresses of mail and IP, URIs.</summary>
+    /// <summary>Returns the SANs of the types that exporter-toolkit compares: DNS names, email addresses, IP addresses and URIs.</summary>
     private static List<string> AlternativeNames(X509Certificate2 certificate)
     {
         var found = new List<string>();
@@ -164,7 +165,7 @@ internal static class ServerHandshake
         }
         catch (Exception e) when (e is AsnContentException or ArgumentException)
         {
-            return []; // the client wrote it, and may have written anything
+            return []; // The certificate is untrusted input and may be malformed.
         }
 
         return found;

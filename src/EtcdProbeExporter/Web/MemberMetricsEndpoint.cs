@@ -9,28 +9,30 @@ using EtcdProbeExporter.Settings;
 namespace EtcdProbeExporter.Web;
 
 /// <summary>
-/// <c>/etcd/metrics</c>: a member's own metrics, fetched with the cluster's TLS identity and passed through unchanged. Only members that
-/// are probed can be asked for: the caller names an endpoint, never an address, so this is no proxy to anywhere else. The body goes through
-/// in blocks; when the member breaks off or says too much the connection is broken too, so that half an exposition is not taken for a whole
-/// one.
+/// Serves <c>/etcd/metrics</c>, which fetches a member's own metrics with the cluster's TLS credentials and relays them unchanged. The
+/// caller selects a probed endpoint and cannot supply an arbitrary address, so this is not an open proxy. The body is streamed in blocks.
+/// If the member's response is truncated or too large, the client connection is aborted so that a partial scrape is not mistaken for a
+/// complete one.
 /// </summary>
-[SuppressMessage("Design", "CA1001", Justification = "There is one, for as long as the process serves.")]
+[SuppressMessage("Design", "CA1001", Justification = "The single instance lives as long as the process.")]
 internal sealed class MemberMetricsEndpoint(IServedExporter exporter)
 {
     private const int BlockSize = 64 * 1024;
     private const int LongestReason = 300;
 
-    /// <summary>Two Prometheus servers and two people; what is more is a mistake or an attack.</summary>
+    /// <summary>
+    /// The queue limit per member. It allows for two Prometheus servers and two users. More is likely a mistake or abuse.
+    /// </summary>
     public const int MostWaiting = 4;
 
-    private static readonly TimeSpan DefaultTimeout = TimeSpan.FromSeconds(10); // Prometheus' own
+    private static readonly TimeSpan DefaultTimeout = TimeSpan.FromSeconds(10); // The default scrape timeout of Prometheus.
 
-    /// <summary>What is left of Prometheus' timeout for the answer to reach it.</summary>
+    /// <summary>The part of the scrape timeout that is reserved for the response to reach Prometheus.</summary>
     private static readonly TimeSpan Margin = TimeSpan.FromMilliseconds(250);
 
     private static readonly TimeSpan ShortestTimeout = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>No scraper waits longer, and for so long the others wait for their turn.</summary>
+    /// <summary>The upper limit for the timeout. It also limits how long one request can block the others in the queue.</summary>
     private static readonly TimeSpan LongestTimeout = TimeSpan.FromMinutes(2);
 
     private readonly PartitionedRateLimiter<(string Cluster, string Endpoint)> _turns = TurnsAtMembers();
@@ -62,11 +64,11 @@ internal sealed class MemberMetricsEndpoint(IServedExporter exporter)
         }
         catch (OperationCanceledException)
         {
-            // the client has gone
+            // The client disconnected.
         }
         catch (Exception e) when (e is HttpRequestException or IOException)
         {
-            var why = (e.InnerException ?? e).Message; // may hold what the peer wrote
+            var why = (e.InnerException ?? e).Message; // May contain untrusted text from the peer.
             await EndAsync(
                 context,
                 StatusCodes.Status502BadGateway,
@@ -75,8 +77,8 @@ internal sealed class MemberMetricsEndpoint(IServedExporter exporter)
     }
 
     /// <summary>
-    /// One fetch per member at a time: fifty scrapers at once must not load a member that answers one in ten seconds. A few wait for their
-    /// turn, more are turned away.
+    /// Creates a limiter that allows one fetch per member at a time, so that many concurrent scrapers cannot overload a slow member. A few
+    /// requests are queued, and the rest are rejected.
     /// </summary>
     internal static PartitionedRateLimiter<(string Cluster, string Endpoint)> TurnsAtMembers() =>
         PartitionedRateLimiter.Create(static ((string Cluster, string Endpoint) member) => RateLimitPartition.GetConcurrencyLimiter(
@@ -88,7 +90,7 @@ internal sealed class MemberMetricsEndpoint(IServedExporter exporter)
                 QueueProcessingOrder = QueueProcessingOrder.OldestFirst,
             }));
 
-    /// <summary>What may be spent on the member: what the scraper said it waits, less a margin for our own part.</summary>
+    /// <summary>Returns the timeout for the fetch, which is the scraper's timeout minus a margin.</summary>
     internal static TimeSpan TimeoutOf(string header)
     {
         if (!double.TryParse(header, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var seconds)
@@ -129,7 +131,7 @@ internal sealed class MemberMetricsEndpoint(IServedExporter exporter)
         int length;
         do
         {
-            // A whole block before anything is sent: most of what can go wrong does so before, and is then reported with a status.
+            // Read a full block before sending anything. Most errors occur early and can then be reported with a status code.
             length = await fetch.Body.ReadAtLeastAsync(block, block.Length, throwOnEndOfStream: false, cancellationToken);
             total += length;
             if (total > MemberFetch.LargestBody)
@@ -146,8 +148,8 @@ internal sealed class MemberMetricsEndpoint(IServedExporter exporter)
                     response.Headers.ContentEncoding = encoding;
                 }
 
-                // The compression has headers of its own from the first write on, even one that is given up: from here on there is no way
-                // back to an error with a status.
+                // The compression middleware sets its headers on the first write, even if that write is canceled. From this point on, an
+                // error can no longer be reported with a status code.
                 await response.StartAsync(CancellationToken.None);
             }
 
@@ -156,7 +158,7 @@ internal sealed class MemberMetricsEndpoint(IServedExporter exporter)
         while (length == block.Length);
     }
 
-    /// <summary>An error with its reason, or a broken connection where part of the body is out already.</summary>
+    /// <summary>Sends an error response, or aborts the connection if the response has already started.</summary>
     private static Task EndAsync(HttpContext context, int status, string why)
     {
         if (context.Response.HasStarted)

@@ -9,19 +9,19 @@ using Prometheus;
 namespace EtcdProbeExporter.Web;
 
 /// <summary>
-/// <c>/metrics</c>: the endpoint of prometheus-net, and around it what that leaves open. It writes into memory while nothing changes the
-/// metrics; then the answer goes out block by block, however slowly it is read. One that cannot be completed ends as an error or as a
-/// broken connection, never as a shorter body. Scrapes may overlap.
+/// Serves <c>/metrics</c> by wrapping the prometheus-net endpoint. The response is first rendered to memory while metric updates are held
+/// back. It is then sent in blocks, so a slow client does not delay updates. A scrape that fails ends with an error status or an aborted
+/// connection, never with a truncated body. Scrapes can overlap.
 /// </summary>
-/// <param name="refresh">Brings up to date what is read at a scrape.</param>
-/// <param name="errors">Takes what goes wrong while they are collected.</param>
-/// <param name="nativeOnly">Whether a scraper that takes native histograms gets no classic buckets beside them.</param>
+/// <param name="refresh">Updates the values that are read at scrape time.</param>
+/// <param name="errors">Receives the exceptions that are thrown during collection.</param>
+/// <param name="nativeOnly">Whether to omit classic buckets for scrapers that accept native histograms.</param>
 internal sealed class MetricsEndpoint(MetricRegistry registry, Action refresh, InternalErrors errors, bool nativeOnly = false)
 {
     private const int BlockSize = 1 << 14;
 
-    private readonly ProtobufWriter _protobuf = new(registry, classic: !nativeOnly); // scrapes are written one at a time
-    private MemoryStream? _idle; // of the last scrape, for the next one: of a large fleet it would be the most garbage of all
+    private readonly ProtobufWriter _protobuf = new(registry, classic: !nativeOnly); // Only one scrape is rendered at a time.
+    private MemoryStream? _idle; // Reused between scrapes. With many endpoints, it would be the largest source of garbage.
 
     public void Map(IEndpointRouteBuilder routes, string path) => routes
         .MapMetrics(settings => settings.Registry = registry.Library, path)
@@ -66,11 +66,14 @@ internal sealed class MetricsEndpoint(MetricRegistry registry, Action refresh, I
         }
     }
 
-    /// <summary>A tenth of what it would take otherwise, and what Prometheus asks for.</summary>
+    /// <summary>
+    /// Creates a stream that compresses into the buffer. With 300 endpoints, a scrape is several megabytes. Gzip reduces that to about a
+    /// tenth, and Prometheus requests gzip anyway.
+    /// </summary>
     private static BufferedStream Pack(MemoryStream body) =>
         new(new GZipStream(body, CompressionLevel.Fastest, leaveOpen: true), BlockSize);
 
-    /// <summary>Into memory and not to the client: protobuf is our own, text the library's.</summary>
+    /// <summary>Renders the metrics to memory. ProtobufWriter produces protobuf, and prometheus-net produces the text formats.</summary>
     private async Task WriteAsync(HttpContext context, RequestDelegate write, ExpositionFormat format, Stream memory)
     {
         if (format.IsNative)
@@ -79,7 +82,7 @@ internal sealed class MetricsEndpoint(MetricRegistry registry, Action refresh, I
             return;
         }
 
-        // It chooses between its two formats by the header, unless a parameter of the query says another one.
+        // prometheus-net selects its format from the Accept header, unless a query parameter overrides it.
         context.Request.Headers.Accept = format.IsOpenMetrics ? "application/openmetrics-text" : "text/plain";
         context.Request.QueryString = default;
         var client = context.Response.Body;
@@ -94,10 +97,10 @@ internal sealed class MetricsEndpoint(MetricRegistry registry, Action refresh, I
             context.Response.Body = client;
         }
 
-        context.RequestAborted.ThrowIfCancellationRequested(); // the library keeps that to itself
+        context.RequestAborted.ThrowIfCancellationRequested(); // prometheus-net swallows the cancellation.
     }
 
-    /// <summary>Block by block: the server copies what it is given before it waits for a slow reader.</summary>
+    /// <summary>Sends the body in blocks, because Kestrel copies each write in full before it waits for a slow client.</summary>
     private static async Task SendAsync(HttpContext context, MemoryStream packed)
     {
         var encodings = context.RequestServices.GetRequiredService<IResponseCompressionProvider>();
@@ -121,15 +124,17 @@ internal sealed class MetricsEndpoint(MetricRegistry registry, Action refresh, I
 }
 
 /// <summary>
-/// Which exposition format the Accept header asks for: the supported one with the highest weight, the first of equals; text 0.0.4 where
-/// nothing matches, because every scraper reads that. Prometheus' list: https://prometheus.io/docs/instrumenting/content_negotiation/
+/// Selects the exposition format from the Accept header. The supported type with the highest quality value wins, and ties go to the first
+/// one listed. The fallback is text format 0.0.4, which every scraper supports. See
+/// https://prometheus.io/docs/instrumenting/content_negotiation/.
 /// </summary>
 internal sealed record ExpositionFormat(string ContentType, bool IsOpenMetrics = false)
 {
     private static readonly ExpositionFormat Text = new("text/plain; version=0.0.4; charset=utf-8");
 
     /// <summary>
-    /// Protobuf: the only format with times of creation and native histograms, and what Prometheus asks for first when it stores these.
+    /// Whether the format is protobuf. Only this format carries start timestamps and native histograms here, and Prometheus prefers it when
+    /// it is configured to store them.
     /// </summary>
     public bool IsNative => ContentType == ProtobufWriter.ContentType;
 
@@ -155,7 +160,7 @@ internal sealed record ExpositionFormat(string ContentType, bool IsOpenMetrics =
         {
             ("text/plain", null or "0.0.4") or ("text/*" or "*/*", _) => Text,
 
-            // Its name since Prometheus 3. No name of ours needs escaping, so the bytes are those of 0.0.4.
+            // Prometheus 3 requests this version. No exported name needs escaping, so the output is identical to 0.0.4.
             ("text/plain", "1.0.0") => new($"text/plain; {Version1(range)}"),
             ("application/openmetrics-text", null or "1.0.0") =>
                 new($"application/openmetrics-text; {Version1(range)}", IsOpenMetrics: true),
@@ -164,7 +169,7 @@ internal sealed record ExpositionFormat(string ContentType, bool IsOpenMetrics =
         };
     }
 
-    // Echoed, so only what the specification knows: a header is no place for what a client wrote.
+    // The escaping scheme is echoed in a response header, so only the values in the specification are allowed.
     private static string Version1(MediaTypeHeaderValue range) => "version=1.0.0; charset=utf-8; escaping="
         + (Parameter(range, "escaping") is { } asked and ("allow-utf-8" or "dots" or "values") ? asked : "underscores");
 

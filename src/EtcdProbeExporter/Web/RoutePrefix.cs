@@ -1,10 +1,10 @@
 namespace EtcdProbeExporter.Web;
 
 /// <summary>
-/// Stands before everything else where all paths begin with a prefix, and takes it off. Whether the exporter lives and is ready is answered
-/// without it, too: the verb healthcheck and the manifests of containers know nothing of flags.
+/// Strips the route prefix from each request before any other middleware runs. The liveness and readiness routes also work without the
+/// prefix, because the healthcheck subcommand and container manifests do not know it.
 /// </summary>
-/// <param name="prefix">Begins with a slash and ends with none.</param>
+/// <param name="prefix">The prefix, with a leading slash and no trailing slash.</param>
 internal sealed class RoutePrefix(PathString prefix)
 {
     public Task AnswerAsync(HttpContext context, RequestDelegate next)
@@ -29,7 +29,7 @@ internal sealed class RoutePrefix(PathString prefix)
             return Answers.SendAsync(context, StatusCodes.Status404NotFound, $"not found; all routes are served under {prefix}/\n");
         }
 
-        // The links of the page are relative: without the slash at its end they would lead beside it.
+        // The status page uses relative links, which resolve correctly only if its URL ends with a slash.
         Answers.SetCommonHeaders(context.Response);
         context.Response.Redirect($"{prefix}/{request.QueryString}");
         return Task.CompletedTask;

@@ -8,30 +8,30 @@ using Microsoft.AspNetCore.ResponseCompression;
 
 namespace EtcdProbeExporter.Web;
 
-/// <summary>Which path is answered by what.</summary>
-/// <param name="web">Where metrics are served, under which address others reach the exporter, and whether it may be reloaded.</param>
+/// <summary>Maps each HTTP route to its handler, and provides the error handling that all routes share.</summary>
+/// <param name="web">The web settings: the metrics path, the external URL and whether reloading over HTTP is enabled.</param>
 internal sealed class Routes(
     WebConfiguration web, IServedExporter exporter, History history, MetricsEndpoint metrics, InternalErrors errors)
 {
     /// <summary>
-    /// Alike, so that whatever asks by whichever of them gets the same status: HAProxy's checks say OPTIONS unless told otherwise
-    /// (option httpchk), and Patroni's documentation has them say so.
+    /// The methods that read-only routes accept. All of them return the same status code. HAProxy health checks use OPTIONS by default
+    /// (option httpchk), and so does the configuration in the Patroni documentation.
     /// </summary>
     public static readonly string[] Reading = [HttpMethods.Get, HttpMethods.Head, HttpMethods.Options];
 
     private readonly StatusPage _page = new(exporter.Version, web.TelemetryPath);
     private readonly MemberMetricsEndpoint _memberMetrics = new(exporter);
 
-    /// <summary>What <see cref="Map"/> needs of the framework.</summary>
+    /// <summary>Registers the services that <see cref="Map"/> requires.</summary>
     public static void AddServices(IServiceCollection services)
     {
         services.AddRoutingCore();
         services.AddResponseCompression(compression =>
         {
-            // Label sets repeat line by line: about a tenth is left even at the fastest level, which is the provider's own. Brotli and the
-            // rest are no gain for it, and no scraper asks for them.
+            // Label sets repeat on every line, so gzip reduces the size to about a tenth even at the provider's default (fastest) level.
+            // Other encodings such as Brotli add nothing, and no scraper requests them.
             compression.Providers.Add<GzipCompressionProvider>();
-            compression.EnableForHttps = true; // nothing secret is in any answer
+            compression.EnableForHttps = true; // No response contains secrets.
             compression.MimeTypes =
             [
                 .. ResponseCompressionDefaults.MimeTypes, "application/openmetrics-text", "application/vnd.google.protobuf",
@@ -57,12 +57,12 @@ internal sealed class Routes(
         Read("/-/ready", context => exporter.Ready
             ? Answers.SendAsync(context, StatusCodes.Status200OK, "ready: every cluster has been probed\n")
             : Answers.SendAsync(context, StatusCodes.Status503ServiceUnavailable, "not ready: waiting for the first probe results\n"));
-        app.MapMethods("/etcd/metrics", [HttpMethods.Get], _memberMetrics.HandleAsync); // no HEAD: the member would be asked for everything
+        app.MapMethods("/etcd/metrics", [HttpMethods.Get], _memberMetrics.HandleAsync); // HEAD would still fetch the full body.
         app.MapMethods("/-/reload", [HttpMethods.Post], ReloadAsync);
         void Read(string path, RequestDelegate answer) => app.MapMethods(path, Reading, answer);
     }
 
-    /// <summary>Around every answer. A defect in one ends this request and nothing else.</summary>
+    /// <summary>Wraps every request, so that an unhandled exception fails only that request.</summary>
     private async Task AnswerAsync(HttpContext context, RequestDelegate next)
     {
         Answers.SetCommonHeaders(context.Response);
@@ -76,11 +76,11 @@ internal sealed class Routes(
         }
         catch (Exception) when (context.RequestAborted.IsCancellationRequested)
         {
-            // the client has gone
+            // The client disconnected.
         }
-        catch (Exception e) when (e is not BadHttpRequestException) // that one is the client's, and the server answers it
+        catch (Exception e) when (e is not BadHttpRequestException) // Kestrel responds to bad requests itself.
         {
-            // Never the path that was asked for: what the client wrote has no place in the log.
+            // Log the route pattern instead of the request path, which is untrusted input.
             var path = (context.GetEndpoint() as RouteEndpoint)?.RoutePattern.RawText ?? "unmatched route";
             errors.Report(path == web.TelemetryPath ? ExporterPart.Scrape : ExporterPart.Page, path, e);
             await FailAsync(context);
@@ -89,6 +89,7 @@ internal sealed class Routes(
 
     private Task StatusAsync(HttpContext context)
     {
+        // The document is streamed as it is serialized, because it reaches several megabytes with 300 endpoints.
         context.Response.ContentType = Answers.Json;
         var address = ScrapedAt(context.Request) is { } at
             && Uri.TryCreate($"{at.Scheme}://{at.Authority}{at.PathPrefix}", UriKind.Absolute, out var url) ? url : null;
@@ -128,8 +129,8 @@ internal sealed class Routes(
             context, StatusCodes.Status200OK, Answers.Json, ServiceDiscovery.Write(exporter, address, direct));
     }
 
-    // The address under which the one who asks reaches us is the one under which it will scrape, unless the configuration says another.
-    // Kestrel answers 400 to a Host header that is no host or host:port (HttpUtilities.IsHostHeaderValid); it may be empty.
+    // Unless an external URL is configured, assume that the client will scrape the same address that it used for this request. Kestrel
+    // rejects a Host header that is not host or host:port with 400 (HttpUtilities.IsHostHeaderValid), but allows an empty one.
     private ScrapeAddress? ScrapedAt(HttpRequest request) => (web.ExternalUrl, request.Host) switch
     {
         ({ } url, _) => new ScrapeAddress(url.Scheme, url.Authority, url.AbsolutePath.TrimEnd('/')),
@@ -164,7 +165,7 @@ internal sealed class Routes(
     {
         if (context.Response.HasStarted)
         {
-            context.Abort(); // the status is out already: only a broken connection still shows that this is not all
+            context.Abort(); // The status was already sent, so only an aborted connection can signal the failure.
             return;
         }
 
@@ -174,20 +175,20 @@ internal sealed class Routes(
     }
 }
 
-/// <summary>What a request asks for, and where it comes from.</summary>
+/// <summary>Provides helpers for reading query parameters and checking the origin of a request.</summary>
 internal static class Requests
 {
-    /// <summary>A parameter of its query; an empty one is none.</summary>
+    /// <summary>Returns a query parameter, or null if it is missing or empty.</summary>
     public static string? Asked(this HttpRequest request, string name) =>
         request.Query[name].ToString() is { Length: > 0 } value ? value : null;
 
     /// <summary>
-    /// Whether a browser sends this on behalf of another site's page. Other clients send neither header. The host may be the one
-    /// of this request or, behind a proxy that rewrites it, the one under which the exporter is reached.
+    /// Returns whether a browser sent the request on behalf of another site. Other clients send neither Sec-Fetch-Site nor Origin. The
+    /// origin may match either the Host header or, behind a proxy that rewrites that header, the external URL.
     /// </summary>
     public static bool IsForeign(HttpRequest request, Uri? externalUrl)
     {
-        // https://www.w3.org/TR/fetch-metadata/: "none" is a person who typed the address.
+        // "none" means that the user navigated directly, for example by typing the URL (https://www.w3.org/TR/fetch-metadata/).
         if (request.Headers["Sec-Fetch-Site"].ToString() is not ("" or "same-origin" or "none"))
         {
             return true;
@@ -203,29 +204,29 @@ internal static class Requests
         authority.Length > 0 && authority.Equals(host, StringComparison.OrdinalIgnoreCase);
 }
 
-/// <summary>The running exporter, as far as it is served.</summary>
+/// <summary>Exposes the parts of the running exporter that the HTTP routes need.</summary>
 internal interface IServedExporter
 {
-    /// <summary>Of this build.</summary>
+    /// <summary>The version of this build.</summary>
     string Version { get; }
 
-    /// <summary>The configuration in effect as text, secrets hidden.</summary>
+    /// <summary>The effective configuration as text, with secrets redacted.</summary>
     string Configuration { get; }
 
-    /// <summary>Whether one round of every cluster is done.</summary>
+    /// <summary>Whether every cluster has been evaluated at least once.</summary>
     bool Ready { get; }
 
-    /// <summary>Each cluster by its newest round, in the order of the configuration.</summary>
+    /// <summary>Returns the latest state of each cluster, in configuration order.</summary>
     IReadOnlyList<Round> Rounds();
 
-    /// <summary>How the cluster of that name is reached; null: there is none, or none any more.</summary>
+    /// <summary>Returns the connection context of a cluster, or null if no cluster with that name is currently configured.</summary>
     ClusterContext? ContextOf(string cluster);
 
-    /// <summary>Reads the configuration again; returns every reason why the old one stays in force.</summary>
+    /// <summary>Reloads the configuration. Returns all errors that prevented the reload, or an empty list on success.</summary>
     Task<IReadOnlyList<string>> ReloadAsync();
 }
 
-/// <summary>How every answer is put together.</summary>
+/// <summary>Provides helpers for writing HTTP responses.</summary>
 internal static class Answers
 {
     public const string PlainText = "text/plain; charset=utf-8";
@@ -233,8 +234,8 @@ internal static class Answers
     public const string Json = "application/json";
 
     /// <summary>
-    /// Set before anything else, so that no answer lacks them. All of it is of this moment, and part of it is what a member said: a browser
-    /// must never take that for a page of ours.
+    /// Sets the headers that every response must have. Responses describe the current state, so they must not be cached. They can contain
+    /// text from a member, which a browser must never interpret as HTML.
     /// </summary>
     public static void SetCommonHeaders(HttpResponse response)
     {
@@ -245,7 +246,7 @@ internal static class Answers
     public static Task SendAsync(HttpContext context, int status, string text) =>
         SendAsync(context, status, PlainText, Encoding.UTF8.GetBytes(text));
 
-    /// <summary>To HEAD, too: the server leaves out the body then, and keeps its length.</summary>
+    /// <summary>Sends a complete response. For a HEAD request, Kestrel omits the body and keeps the Content-Length header.</summary>
     public static Task SendAsync(HttpContext context, int status, string contentType, ReadOnlyMemory<byte> body)
     {
         context.Response.StatusCode = status;

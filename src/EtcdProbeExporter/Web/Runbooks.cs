@@ -7,17 +7,16 @@ using EtcdProbeExporter.Views;
 namespace EtcdProbeExporter.Web;
 
 /// <summary>
-/// The runbooks from the binary, for people who are woken where there is no way out to the internet: <c>/runbooks/NAME</c>, and their
-/// list, with the addresses of the cluster that <c>?cluster=</c> and <c>?endpoint=</c> name. A browser gets a page, every other client the
-/// same as text. <c>NAME.json</c> is what is known of that cluster (<see cref="RunbookFacts"/>), <c>NAME.md</c> the Markdown as it is
-/// shipped.
+/// Serves the embedded runbooks and their index at <c>/runbooks/</c>, so that on-call engineers can read them without internet access. The
+/// <c>?cluster=</c> and <c>?endpoint=</c> parameters select the addresses that are filled in. Browsers receive HTML, and other clients
+/// receive plain text. <c>NAME.json</c> returns the cluster's <see cref="RunbookFacts"/>, and <c>NAME.md</c> returns the original Markdown.
 /// </summary>
-/// <param name="reachedAt">Under which address a request reaches us; null: not known.</param>
+/// <param name="reachedAt">Returns the address at which a request reached the exporter, or null if it is unknown.</param>
 internal sealed class Runbooks(IServedExporter exporter, Func<HttpRequest, ScrapeAddress?> reachedAt)
 {
     private const string List = "README";
 
-    /// <summary>Of a terminal: what curl writes to is not known here.</summary>
+    /// <summary>The line width for plain text. The server cannot know the width of the client's terminal.</summary>
     private const int Width = 80;
 
     public Task AnswerAsync(HttpContext context)
@@ -53,7 +52,7 @@ internal sealed class Runbooks(IServedExporter exporter, Func<HttpRequest, Scrap
     private static (string Name, string Form) Split(string path) =>
         Path.GetExtension(path) is ".md" or ".json" ? (Path.GetFileNameWithoutExtension(path), Path.GetExtension(path)) : (path, "");
 
-    /// <summary>Browsers name HTML; curl and scripts take anything, and are given what can be read without one.</summary>
+    /// <summary>Returns whether the client prefers HTML. Browsers list it explicitly, while curl and scripts accept any type.</summary>
     private static bool WantsPage(HttpRequest request)
     {
         var accepted = request.GetTypedHeaders().Accept;
@@ -67,7 +66,7 @@ internal sealed class Runbooks(IServedExporter exporter, Func<HttpRequest, Scrap
     {
         var query = RunbookLink.Query(request.Asked("cluster"), request.Asked("endpoint"));
 
-        // Without the slash at its end the address of the list is that of a file beside the status page.
+        // Without a trailing slash, relative links in the index would resolve against the root instead of /runbooks/.
         return name == List
             ? RunbookPage.List(query, request.Path.Value!.EndsWith("/runbooks", StringComparison.Ordinal) ? "runbooks/" : "")
             : RunbookPage.Of(name, new RunbookValues(FactsFor(name, request)), query)!;
@@ -101,7 +100,9 @@ internal sealed class Runbooks(IServedExporter exporter, Func<HttpRequest, Scrap
         };
     }
 
-    /// <summary>What is wrong now by the alert of that name: at the endpoint, or the one thing in the cluster.</summary>
+    /// <summary>
+    /// Returns the active finding for an alert, filtered by endpoint if one is given. Returns null unless exactly one matches.
+    /// </summary>
     private static Finding? FindingOf(Round round, string name, string? endpoint)
     {
         var found = round.Findings

@@ -8,10 +8,10 @@ using Microsoft.AspNetCore.WebUtilities;
 namespace EtcdProbeExporter.Web;
 
 /// <summary>
-/// The body of <c>/sd/etcd</c>, as Prometheus' http_sd_configs wants it (https://prometheus.io/docs/prometheus/latest/http_sd/). A target
-/// is the exporter itself, which passes the member's metrics through with the cluster's certificate, so that this certificate is needed in
-/// one place only; with <c>direct</c> it is the member. <c>instance</c> is set to the endpoint: Prometheus would take the target's address,
-/// which is the same for all members.
+/// Builds the response of <c>/sd/etcd</c> for Prometheus http_sd_configs (https://prometheus.io/docs/prometheus/latest/http_sd/). By
+/// default, each target is the exporter itself, which relays the member's metrics so that Prometheus does not need the cluster's client
+/// certificate. With <c>direct</c>, the target is the member. The <c>instance</c> label is set to the endpoint, because it would otherwise
+/// default to the exporter's address for every member.
 /// </summary>
 internal static class ServiceDiscovery
 {
@@ -25,14 +25,14 @@ internal static class ServiceDiscovery
         ],
         ServiceDiscoveryJsonContext.Default.DiscoveredTargetArray);
 
-    /// <summary>Two targets for one member would count it twice, and a member of another cluster is none of this one.</summary>
+    /// <summary>Returns one endpoint per member, so that no member is scraped twice. Members of other clusters are excluded.</summary>
     private static IEnumerable<EndpointSnapshot> OneOfEachMember(Round round)
     {
         var others = round.View.Mismatch.DuplicateMember.Concat(round.View.Mismatch.ForeignCluster).ToHashSet(StringComparer.Ordinal);
         return round.Probes.Endpoints.Where(endpoint => !others.Contains(endpoint.Address.Label));
     }
 
-    /// <param name="member">Its name; empty while no member has reported it.</param>
+    /// <param name="member">The member's name, or an empty string if it is not known yet.</param>
     private static DiscoveredTarget Of(
         ClusterConfiguration cluster, EndpointAddress endpoint, string member, ScrapeAddress exporter, bool direct)
     {
@@ -49,8 +49,8 @@ internal static class ServiceDiscovery
         }
         else
         {
-            // Prometheus takes the query of a target from such labels alone, one value of each name. One label with another name would
-            // make Prometheus 2 refuse the whole answer.
+            // Prometheus builds the target's query string only from __param_ labels, with one value per name. Parameters that would not
+            // make a valid label name are dropped, because Prometheus 2 would reject the entire response.
             foreach (var (name, values) in QueryHelpers.ParseQuery(url.Query)
                 .Where(parameter => parameter.Key.All(c => char.IsAsciiLetterOrDigit(c) || c == '_')))
             {
@@ -66,12 +66,12 @@ internal static class ServiceDiscovery
     }
 }
 
-/// <summary>One group of targets: Prometheus gives all of them all labels.</summary>
+/// <summary>Represents a target group. Prometheus applies all of its labels to each of its targets.</summary>
 internal sealed record DiscoveredTarget(IReadOnlyList<string> Targets, IReadOnlyDictionary<string, string> Labels);
 
 [JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.SnakeCaseLower)]
 [JsonSerializable(typeof(DiscoveredTarget[]))]
 internal sealed partial class ServiceDiscoveryJsonContext : JsonSerializerContext;
 
-/// <summary>Where Prometheus reaches the exporter: <c>http</c> or <c>https</c>, host and port, and what stands before its paths.</summary>
+/// <summary>Holds the scheme, the host and port, and the path prefix at which Prometheus reaches the exporter.</summary>
 internal sealed record ScrapeAddress(string Scheme, string Authority, string PathPrefix);

@@ -3,9 +3,9 @@ using EtcdProbeExporter.Settings;
 namespace EtcdProbeExporter.Web;
 
 /// <summary>
-/// The web configuration file as it is now. As in exporter-toolkit, each handshake and each request asks, and gets what the files say at
-/// that moment: a renewed certificate and a password that was taken away need neither a signal nor a restart. A version that is broken
-/// changes nothing.
+/// Provides the current contents of the web configuration file. As in exporter-toolkit, the files are checked on every handshake and
+/// request. A renewed certificate or a revoked password therefore takes effect without a signal or a restart. If a new version is invalid,
+/// the previous one remains in effect.
 /// </summary>
 internal sealed partial class WebConfigWatch
 {
@@ -17,18 +17,18 @@ internal sealed partial class WebConfigWatch
     private WebConfigFile _current;
     private NamedFiles _seen;
 
-    /// <param name="read">Throws as File.ReadAllText does.</param>
-    /// <param name="logger">Gets a line for each new version.</param>
+    /// <param name="read">Reads a file, and throws the same exceptions as File.ReadAllText.</param>
+    /// <param name="logger">Receives one message for each new version of the file.</param>
     public WebConfigWatch(string path, Func<string, string> read, ILogger logger)
     {
         (_path, _read, _logger) = (path, read, logger);
         (_current, _seen, AtStart) = Load();
     }
 
-    /// <summary>Why the file cannot be used at all; empty: it can.</summary>
+    /// <summary>The errors from the initial load. The list is empty if the file is valid.</summary>
     public IReadOnlyList<ConfigurationError> AtStart { get; }
 
-    /// <summary>What is in force.</summary>
+    /// <summary>The configuration in effect. It is reloaded first if any of its files has changed.</summary>
     public WebConfigFile Current
     {
         get
@@ -54,7 +54,7 @@ internal sealed partial class WebConfigWatch
         }
         else if (loaded.Tls is null != _current.Tls is null)
         {
-            // Clients are set up for the one or the other, and a slip in the file must not make them send passwords in the clear.
+            // Clients are configured for either HTTP or HTTPS. A mistake in the file must not cause passwords to be sent in plain text.
             Log.Refused(_logger, $"{_path}: enabling or disabling TLS requires a restart");
         }
         else
@@ -76,7 +76,8 @@ internal sealed partial class WebConfigWatch
         }
         catch (Exception e)
         {
-            // Requests wait for this: what was not foreseen must not keep them from the version that works. Its text may hold a secret.
+            // This runs on the request path, so an unexpected exception must not keep requests from using the last valid version. The
+            // exception message is omitted because it may contain a secret.
             errors.Refuse(path.Error($"internal error: {e.GetType().Name}"));
         }
 
