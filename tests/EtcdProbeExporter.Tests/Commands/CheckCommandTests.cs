@@ -16,7 +16,7 @@ public sealed class CheckCommandTests
             yaml: "clusters: [{name: a, endpoints: [a:1], probe: {write: MODE}}, {name: b, endpoints: [b:1], probe: {write: MODE}}]"
                 .Replace("MODE", mode, StringComparison.Ordinal)).Configuration!.Clusters;
 
-        CheckCommand.Notice(clusters).Should().Be(notice, "what two clusters have in common is said once");
+        CheckCommand.Notice(clusters).Should().Be(notice, "a notice that applies to both clusters is printed once");
     }
 
     [Fact]

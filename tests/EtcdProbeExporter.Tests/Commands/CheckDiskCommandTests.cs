@@ -1,6 +1,6 @@
 namespace EtcdProbeExporter.Tests.Commands;
 
-/// <summary>What the verb <c>check-disk</c> refuses, before it writes anything.</summary>
+/// <summary>Tests the input that <c>check-disk</c> rejects before it writes anything.</summary>
 public sealed class CheckDiskCommandTests
 {
     [Theory]

@@ -7,7 +7,7 @@ using EtcdProbeExporter.Tests.Views;
 
 namespace EtcdProbeExporter.Tests.Commands;
 
-/// <summary>A ticket must not end a script like a dead cluster, where the script was told so.</summary>
+/// <summary>Verifies that scripts can choose to fail only on critical findings and to ignore warnings.</summary>
 public sealed class CheckExitCodeTests
 {
     [Theory]

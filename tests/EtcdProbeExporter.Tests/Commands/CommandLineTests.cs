@@ -109,7 +109,7 @@ public sealed class CommandLineTests
         cli.Should().Be(new CommandRun(2, "", errors + "Run 'etcd-probe-exporter --help' for usage.\n", null));
     }
 
-    /// <summary>"--web.config.file=$FILE" in a unit whose variable is empty, as exporter-toolkit and etcdctl take it.</summary>
+    /// <summary>A systemd unit produces an empty value if a variable is empty. exporter-toolkit and etcdctl treat it as unset.</summary>
     [Theory]
     [InlineData("--web.config.file=")]
     [InlineData("--web.external-url=")]
@@ -135,7 +135,7 @@ public sealed class CommandLineTests
         cli.Output.Should().Contain("\"incidents\": []");
     }
 
-    /// <summary>A start would end with the same words. The file is not made: it would belong to whoever checks.</summary>
+    /// <summary>Startup would fail with the same error. The file is not created, because the wrong user could end up owning it.</summary>
     [Fact]
     public async Task A_journal_that_cannot_be_written_is_found_before_the_start()
     {
@@ -151,13 +151,15 @@ public sealed class CommandLineTests
         Directory.Delete(folder);
     }
 
-    /// <summary>The exporter that is asked goes on with what it has: a renewal that is half done must not end its container.</summary>
+    /// <summary>
+    /// The running exporter keeps its loaded files, so a partial certificate renewal must not make its container unhealthy.
+    /// </summary>
     [Fact]
     public async Task A_health_check_does_not_depend_on_files() =>
         (await CommandRun.OfAsync("healthcheck --config.file /gone --cacert /gone --web.listen-address :1")).Called.Should()
             .Be("healthcheck :1");
 
-    /// <summary>The last line of a script from Windows, and an item of a manifest's list of arguments.</summary>
+    /// <summary>Windows scripts leave a carriage return, and manifests often put a flag and its value in one argument.</summary>
     [Theory]
     [InlineData("check", "--endpoints", "a:1\r")]
     [InlineData("check\r", "--endpoints=a:1", "\r")]
@@ -183,7 +185,7 @@ public sealed class CommandLineTests
         error.ToString().Should().StartWith("error: --pasword: unknown flag; did you mean --password?").And.NotContain("hunter2");
     }
 
-    /// <summary>Name servers that are not there yet are no reason never to start again, as exit code 2 would be.</summary>
+    /// <summary>A DNS failure exits with 1, because exit code 2 would stop the service from being restarted.</summary>
     [Theory]
     [InlineData("check --discovery-srv example.com", 0, "", "check Table m1.example.com:2379")]
     [InlineData("check -d example.com --endpoints a:1", 0, "", "check Table a:1 m1.example.com:2379")]
@@ -285,7 +287,7 @@ public sealed class CommandLineTests
         (await CommandRun.OfAsync($"{line} https://u:hunter2@mon.example")).Error.Should()
             .StartWith($"error: {line.Split(' ')[^1]}: ").And.NotContain("hunter2");
 
-    /// <summary>Half a sentence is what grep finds in text that is broken for a terminal.</summary>
+    /// <summary>Redirected output is not wrapped, because grep would then match only part of a sentence.</summary>
     [Theory]
     [InlineData(null, null, int.MaxValue)]
     [InlineData("", null, int.MaxValue)]
@@ -298,7 +300,7 @@ public sealed class CommandLineTests
     public void Lines_are_broken_for_a_terminal_or_as_COLUMNS_says(string? columns, int? terminal, int width) =>
         CliEnvironment.WidthOf(columns, terminal).Should().Be(width);
 
-    /// <summary>What a script makes of <c>--web.config.file "$FILE"</c> when the variable is empty.</summary>
+    /// <summary>A script passes an empty argument for <c>--web.config.file "$FILE"</c> if the variable is empty.</summary>
     [Theory]
     [InlineData("--web.config.file", ExitCode.Success)]
     [InlineData("--cacert", ExitCode.Success)]
@@ -320,7 +322,7 @@ public sealed class CommandLineTests
         (await CommandRun.OfAsync(line, readFile: Settings.Loading.Files("tls_server_config: { cert_file: /c, key_file: /k }"))).Error
             .Should().ContainAll(first, second);
 
-    /// <summary>The words of etcdctl and of many others.</summary>
+    /// <summary>etcdctl and many other tools accept these subcommands.</summary>
     [Theory]
     [InlineData("version", "etcd-probe-exporter ")]
     [InlineData("help", "etcd-probe-exporter is a Prometheus exporter")]
@@ -333,7 +335,7 @@ public sealed class CommandLineTests
         cli.Output.Should().StartWith(begin);
     }
 
-    /// <summary>What the file can say of all clusters, a flag can say for whoever has no file.</summary>
+    /// <summary>Settings that apply to all clusters are also available as flags, for users without a configuration file.</summary>
     [Theory]
     [InlineData("--write none", "write: none")]
     [InlineData("--discover", "discover: true")]

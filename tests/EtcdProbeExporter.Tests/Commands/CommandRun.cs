@@ -4,7 +4,8 @@ using EtcdProbeExporter.Settings;
 namespace EtcdProbeExporter.Tests.Commands;
 
 /// <summary>
-/// One command line, run in-process; <see cref="Called"/> says which verb of the host got what, or whom a health check would ask.
+/// The result of running a command line in-process. <see cref="Called"/> describes the hosted command that ran and its arguments, or the
+/// addresses that a health check would query.
 /// </summary>
 internal sealed record CommandRun(int ExitCode, string Output, string Error, string? Called)
 {

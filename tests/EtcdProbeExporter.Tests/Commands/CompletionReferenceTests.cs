@@ -6,7 +6,7 @@ using EtcdProbeExporter.Rules;
 namespace EtcdProbeExporter.Tests.Commands;
 
 /// <summary>
-/// The completion for bash offers, for each command, the flags that its help names; run with UPDATE_REFERENCE=1 to write it anew.
+/// Verifies that the Bash completion offers the flags in each subcommand's help. Run with UPDATE_REFERENCE=1 to regenerate it.
 /// </summary>
 public sealed partial class CompletionReferenceTests
 {

@@ -3,7 +3,7 @@ using EtcdProbeExporter.Common;
 
 namespace EtcdProbeExporter.Tests.Commands;
 
-/// <summary>What <c>check-disk</c> makes of its measurements.</summary>
+/// <summary>Tests how <c>check-disk</c> evaluates and reports its measurements.</summary>
 public sealed class DiskVerdictTests
 {
     private static readonly DiskSpace Space = new(75_000_000_000, 270_000_000_000, (16_000_000, 17_000_000));

@@ -7,7 +7,7 @@ using Microsoft.AspNetCore.Http;
 
 namespace EtcdProbeExporter.Tests.Commands;
 
-/// <summary>With which credentials the verbs ask a running exporter.</summary>
+/// <summary>Tests which credentials the subcommands send to a running exporter.</summary>
 public sealed class ExporterCallTests
 {
     [Theory]
@@ -22,7 +22,7 @@ public sealed class ExporterCallTests
         (await CommandRun.OfAsync("report --journal /nowhere --insecure-skip-tls-verify=perhaps")).Error.Should()
             .StartWith("error: --insecure-skip-tls-verify \"perhaps\": expected true or false");
 
-    /// <summary>The keys of etcd are often for root alone, and whoever is paged is not root yet.</summary>
+    /// <summary>etcd's keys are often readable only by root, and an on-call engineer may not be running as root.</summary>
     [Fact]
     public async Task Runbook_asks_although_the_certificates_of_etcd_cannot_be_read() =>
         (await UserAsync(["runbook", "EtcdNoLeader", "--cacert=/ca", "--cert=/cert", "--key=/key", "--exporter"])).Should().Be("");
@@ -30,7 +30,7 @@ public sealed class ExporterCallTests
     [Theory]
     [InlineData(401, "--user=alice:secret", null, "", "alice:secret")]
     [InlineData(200, "--user=alice:secret", null, "")]
-    [InlineData(401, "--user=alice", "secret", "")] // a password in a variable is etcd's
+    [InlineData(401, "--user=alice", "secret", "")] // A password from the environment is only for etcd.
     public async Task Check_tries_the_user_that_was_typed_where_the_exporter_asks_for_one(
         int status, string flag, string? variable, params string[] sent)
     {
@@ -68,7 +68,10 @@ public sealed class ExporterCallTests
     private static string UserOf(HttpContext context) =>
         Encoding.UTF8.GetString(Convert.FromBase64String(context.Request.Headers.Authorization.ToString().Split(' ')[^1]));
 
-    /// <summary>Name and password that arrive at the address which is put behind these words; null: no request does.</summary>
+    /// <summary>
+    /// Runs the arguments with a test server's URL appended. Returns the credentials that the server received, or null if there was no
+    /// request.
+    /// </summary>
     private static async Task<string?> UserAsync(string[] words)
     {
         string? user = null;

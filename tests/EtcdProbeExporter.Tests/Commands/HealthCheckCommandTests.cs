@@ -2,7 +2,7 @@ using EtcdProbeExporter.Commands;
 
 namespace EtcdProbeExporter.Tests.Commands;
 
-/// <summary>The health check of an image has no flags, and finds its exporter whatever that one was given.</summary>
+/// <summary>Verifies that the image's health check, which has no flags, finds the exporter regardless of the exporter's flags.</summary>
 public sealed class HealthCheckCommandTests
 {
     [Theory]

@@ -55,7 +55,7 @@ public sealed class HelpTests
         .StartWith("Usage: etcd-probe-exporter runbook [NAME] [flags]\n").And.Contain("runbook EtcdDiskStalled")
         .And.Contain("\n  --endpoints ").And.Contain("\n  --exporter ").And.NotContain("--probe");
 
-    /// <summary>An installed program has no docs folder to look them up in.</summary>
+    /// <summary>An installed binary has no docs directory in which to look up the keys.</summary>
     [Fact]
     public async Task The_help_of_rules_lists_every_key()
     {

@@ -4,7 +4,7 @@ using EtcdProbeExporter.Settings;
 
 namespace EtcdProbeExporter.Tests.Commands;
 
-/// <summary>The manual page of the packages says what the help says; run with UPDATE_REFERENCE=1 to write it anew.</summary>
+/// <summary>Verifies that the packaged man page matches the help text. Run with UPDATE_REFERENCE=1 to regenerate it.</summary>
 public sealed class ManualPageReferenceTests
 {
     private const string Head = """
@@ -35,7 +35,7 @@ public sealed class ManualPageReferenceTests
 
     private static string Manual()
     {
-        // What it is, how it is called, examples, then the options, and the exit codes at the end.
+        // The paragraphs are the description, the usage, the examples, the flags, and finally the exit codes.
         var help = HelpText.Page.Split("\n\n");
         var text = new StringBuilder(Head)
             .Append(".SH DESCRIPTION\n").Append(Escaped(help[0])).Append('\n')
@@ -69,7 +69,9 @@ public sealed class ManualPageReferenceTests
     private static IEnumerable<(string Names, string Explanation)> Options(string verb) =>
         Verb.Named(verb).Flags.Select(option => (HelpText.Names(option), option.Help));
 
-    /// <summary>A paragraph of the help below its heading: what to type, then, further to the right, what it does.</summary>
+    /// <summary>
+    /// Converts a help paragraph to man page entries. Each entry is a command followed by a more deeply indented description.
+    /// </summary>
     private static string Entries(string paragraph)
     {
         var text = new StringBuilder();
@@ -96,7 +98,9 @@ public sealed class ManualPageReferenceTests
 
     private static string Entry(string typed, string explanation) => $".TP\n\\fB{Escaped(typed)}\\fR\n{Escaped(explanation)}\n";
 
-    /// <summary>A hyphen that can be copied, a backslash, and no line that begins as a request does (groff(7)).</summary>
+    /// <summary>
+    /// Escapes backslashes, hyphens (so that they can be copied), and lines that would be read as requests. See groff(7).
+    /// </summary>
     private static string Escaped(string text) => string.Join('\n', text
         .Replace("\\", "\\e", StringComparison.Ordinal)
         .Replace("-", "\\-", StringComparison.Ordinal)

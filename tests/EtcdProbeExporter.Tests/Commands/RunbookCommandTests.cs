@@ -7,7 +7,7 @@ using Microsoft.AspNetCore.Http;
 
 namespace EtcdProbeExporter.Tests.Commands;
 
-/// <summary>The verb runbook, in a terminal of a hundred columns.</summary>
+/// <summary>Tests the runbook subcommand and the layout of its output.</summary>
 public sealed class RunbookCommandTests
 {
     [Theory]
@@ -32,11 +32,11 @@ public sealed class RunbookCommandTests
             var lines = (await CommandRun.OfAsync("runbook " + name)).Output.Split('\n');
 
             lines.Where(text => text.Length > 100).Should().OnlyContain(text => text.StartsWith("    ") || text.Contains('`'), name);
-            lines.Should().OnlyContain(text => text.Count(c => c == '`') % 2 == 0, "no command is torn apart");
+            lines.Should().OnlyContain(text => text.Count(c => c == '`') % 2 == 0, "a command must not be split across lines");
         }
     }
 
-    /// <summary>Pasted, an example would take the place of what is set.</summary>
+    /// <summary>If an example address were pasted into a shell, it would overwrite the user's real setting.</summary>
     [Fact]
     public async Task Where_nothing_says_where_etcd_is_no_example_is_set()
     {
@@ -55,7 +55,7 @@ public sealed class RunbookCommandTests
     [InlineData("--endpoint 10.1.0.2:2379", null, "export ENDPOINT=10.1.0.2:2379")]
     [InlineData("--endpoint 10.1.0.2:2379", null, "Restart member 10.1.0.2:2379 on node 10.1.0.2: ")]
     [InlineData("--endpoints 10.1.0.1 --cacert ca --cert c --key k", null, "export ETCDCTL_CACERT=ca ETCDCTL_CERT=c ETCDCTL_KEY=k\n")]
-    [InlineData("--endpoints 10.1.0.1 --user root:geheim", null, "this cluster requires authentication")]
+    [InlineData("--endpoints 10.1.0.1 --user root:hunter2", null, "this cluster requires authentication")]
     [InlineData("--endpoints 10.1.0.1 --user root", null, "this cluster requires authentication")]
     [InlineData("--config.file c.yml --cluster b", null, "export ETCDCTL_ENDPOINTS=b1:2379")]
     [InlineData("--config.file c.yml --endpoint b1:2379", null, "export ETCDCTL_ENDPOINTS=b1:2379")]
@@ -66,10 +66,10 @@ public sealed class RunbookCommandTests
         var cli = await CommandRun.OfAsync("runbook EtcdEndpointDown " + flags, variables, File);
 
         cli.Error.Should().BeEmpty();
-        cli.Output.Should().Contain(expected).And.NotContain("geheim");
+        cli.Output.Should().Contain(expected).And.NotContain("hunter2");
     }
 
-    /// <summary>The exporter knows the addresses, and this machine has its own certificates.</summary>
+    /// <summary>The addresses come from the exporter, but local certificate paths take precedence.</summary>
     [Theory]
     [InlineData(null, "export ETCDCTL_CACERT=/theirs     # paths on the exporter's host\n")]
     [InlineData("/mine", "export ETCDCTL_CACERT=/mine\n")]
@@ -88,7 +88,7 @@ public sealed class RunbookCommandTests
         cli.Output.Should().Contain("export ETCDCTL_ENDPOINTS=https://m1:2379\n").And.Contain(expected);
     }
 
-    /// <summary>Whoever is woken needs the page, whatever else is broken.</summary>
+    /// <summary>An on-call engineer needs the runbook even if everything else fails.</summary>
     [Theory]
     [InlineData("--config.file c.yml", "warning: cannot fill in the endpoints; select a cluster with --cluster (available: a and b)\n")]
     [InlineData(
@@ -140,8 +140,8 @@ public sealed class RunbookCommandTests
         }
     }
 
-    /// <summary>The configuration file; certificates are for root alone.</summary>
+    /// <summary>Reads the configuration file. All other files fail as if only root could read them.</summary>
     private static string File(string path) => path == "c.yml"
-        ? "clusters:\n- { name: a, endpoints: [a1] }\n- { name: b, endpoints: [b1], auth: { username: u, password: geheim } }\n"
+        ? "clusters:\n- { name: a, endpoints: [a1] }\n- { name: b, endpoints: [b1], auth: { username: u, password: hunter2 } }\n"
         : throw new UnauthorizedAccessException();
 }

@@ -9,7 +9,7 @@ public sealed class StandardStreamsTests
     [InlineData("pos:\t0\nflags:\t02\nmnt_id:\t30\n", true)] // a terminal
     [InlineData("pos:\t0\nflags:\t0102001\n", true)] // >> file
     [InlineData("pos:\t0\nflags:\t0100000\n", false)] // < file
-    [InlineData("pos:\t0\nflags:\t02000001\n", false)] // opened after exec: somebody else's
+    [InlineData("pos:\t0\nflags:\t02000001\n", false)] // Opened after exec, so not inherited.
     [InlineData("pos:\t0\nflags:\t02000002\n", false)]
     [InlineData("", true)]
     [InlineData("flags:\tx", true)]

@@ -13,7 +13,7 @@ public sealed class WaitingLineTests
         var (time, call) = (new ManualTime(), new TaskCompletionSource());
         var showing = WaitingLine.ShowAsync(call.Task, () => "waiting for a:1", Environment(error, time, isTerminal), () =>
         {
-            call.SetResult(); // it ends while the line is there
+            call.SetResult(); // The task completes while the line is visible.
             return false;
         });
 

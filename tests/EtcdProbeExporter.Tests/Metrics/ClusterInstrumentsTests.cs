@@ -11,7 +11,7 @@ using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Tests.Metrics;
 
-/// <summary>Each event moves exactly the series that it should: every test looks at all of them.</summary>
+/// <summary>Verifies that each event changes exactly the expected series. The tests compare all series before and after.</summary>
 public sealed class ClusterInstrumentsTests : IDisposable
 {
     private const string Labels = "etcd_cluster=prod,etcd_endpoint=m1:2379";
@@ -37,9 +37,9 @@ public sealed class ClusterInstrumentsTests : IDisposable
         var series = (await SeriesAsync()).Where(s => s.Key.Contains(Labels, StringComparison.Ordinal)).ToDictionary();
 
         series.Keys.Count(k => k.StartsWith("etcd_probe_failures_total{", StringComparison.Ordinal)).Should()
-            .Be(16 + 15 + 10 + 9 + 10 + 16, "what cannot happen has no series");
+            .Be(16 + 15 + 10 + 9 + 10 + 16, "impossible label combinations have no series");
         series.Keys.Count(k => k.StartsWith("etcd_probe_skipped_total{", StringComparison.Ordinal)).Should()
-            .Be(4 + (4 * 2) + 1, "only writes are held back, and only a pause spoils an event of the watch");
+            .Be(4 + (4 * 2) + 1, "only puts are suppressed, and only a pause invalidates a watch event");
         series.Keys.Count(k => k.StartsWith("etcd_probe_attempts_total{", StringComparison.Ordinal)).Should().Be(6);
         series.Keys.Count(k => k.StartsWith("etcd_probe_duration_seconds{", StringComparison.Ordinal)).Should().Be(5);
         series.Keys.Count(k => k.StartsWith("etcd_probe_connect_duration_seconds{", StringComparison.Ordinal)).Should().Be(2, "no TLS");
@@ -212,7 +212,7 @@ public sealed class ClusterInstrumentsTests : IDisposable
 
     private void Report(RoundNews news) => _instruments.Show(Reported.HungLeader() with { News = news });
 
-    /// <summary>Series whose value an event changes, and by how much. Of a histogram, its count.</summary>
+    /// <summary>Reports an event and returns the change in each affected series. A histogram is represented by its count.</summary>
     private async Task<Dictionary<string, double>> ChangesAsync(ProbeEvent happened)
     {
         var before = await SeriesAsync();

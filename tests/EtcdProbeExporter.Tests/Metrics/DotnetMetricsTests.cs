@@ -31,7 +31,7 @@ public sealed class DotnetMetricsTests
     {
         var before = await ValuesAsync();
 
-        // Twice what is asserted: the runtime's cheap totals are approximate.
+        // Allocate twice the asserted amount, because the runtime's totals are approximate.
         var block = new byte[20_000_000];
 
         var after = await ValuesAsync();

@@ -5,8 +5,8 @@ using System.Text.RegularExpressions;
 namespace EtcdProbeExporter.Tests.Metrics;
 
 /// <summary>
-/// A strict reader of the text format 0.0.4, for tests only: it refuses what Prometheus would let pass but no good exporter writes.
-/// One file without dependencies, so that other test projects can link it.
+/// A strict parser for text format 0.0.4, for use in tests. It also rejects sloppy output that Prometheus would accept. The file has no
+/// dependencies, so that other test projects can link it.
 /// </summary>
 internal sealed partial class ExpositionText
 {
@@ -17,10 +17,10 @@ internal sealed partial class ExpositionText
     private string? _pendingHelp;
     private string? _pendingName;
 
-    /// <summary>In the order of the text.</summary>
+    /// <summary>The metric families, in the order in which they appear.</summary>
     public IReadOnlyList<Family> Families => _order;
 
-    /// <exception cref="FormatException">The text breaks the format; the message has the line number and the line.</exception>
+    /// <exception cref="FormatException">The text is malformed. The message includes the line and its number.</exception>
     public static ExpositionText Parse(string text)
     {
         var parsed = new ExpositionText();
@@ -44,7 +44,7 @@ internal sealed partial class ExpositionText
 
         if (parsed._pendingName is not null)
         {
-            throw new FormatException($"HELP of {parsed._pendingName} is followed by no TYPE");
+            throw new FormatException($"HELP of {parsed._pendingName} is not followed by TYPE");
         }
 
         foreach (var family in parsed._order)
@@ -55,7 +55,7 @@ internal sealed partial class ExpositionText
         return parsed;
     }
 
-    /// <summary>The value of the one sample that has this name and at least these labels; null when there is none.</summary>
+    /// <summary>Returns the value of the only sample with this name and at least these labels, or null if there is none.</summary>
     /// <exception cref="InvalidOperationException">Several samples match.</exception>
     public double? Value(string name, params (string Name, string Value)[] labels)
     {
@@ -68,7 +68,7 @@ internal sealed partial class ExpositionText
         };
     }
 
-    /// <summary>All samples of exactly this name (of a histogram: with its suffix).</summary>
+    /// <summary>Returns all samples with exactly this name. For a histogram, the name includes the suffix.</summary>
     public IEnumerable<Sample> Samples(string name) =>
         _order.SelectMany(family => family.Samples).Where(sample => sample.Name == name);
 
@@ -97,7 +97,7 @@ internal sealed partial class ExpositionText
         var space = rest.IndexOf(' ');
         if (space <= 0 || _pendingName is not null || _families.ContainsKey(rest[..space]))
         {
-            throw new FormatException("HELP without text, doubled, or of an earlier family");
+            throw new FormatException("HELP is empty, duplicated, or belongs to an earlier family");
         }
 
         _pendingName = rest[..space];
@@ -147,7 +147,7 @@ internal sealed partial class ExpositionText
         var sample = new Sample(match.Groups["name"].Value, labels, Number(match.Groups["value"].Value));
         if (_current is null || !_current.Owns(sample.Name))
         {
-            throw new FormatException("the sample stands outside its family's block");
+            throw new FormatException("the sample is outside its family's block");
         }
 
         if (!_series.Add(sample.Key))
@@ -191,7 +191,7 @@ internal sealed partial class ExpositionText
         return plain.ToString();
     }
 
-    // \z, not $: the latter also matches before a final line feed. Timestamps are legal in the format and refused here.
+    // The patterns use \z because $ also matches before a final line feed. Timestamps are valid in the format, but are rejected here.
     private const string Metric = "(?<name>[a-zA-Z_:][a-zA-Z0-9_:]*)";
     private const string Pair = @"[a-zA-Z_][a-zA-Z0-9_]*=""(?:[^""\\]|\\.)*""";
 
@@ -207,7 +207,7 @@ internal sealed partial class ExpositionText
     [GeneratedRegex(@"\A[+-]?(?:[0-9]+(?:\.[0-9]*)?|\.[0-9]+)(?:[eE][+-]?[0-9]+)?\z")]
     private static partial Regex Decimal();
 
-    /// <summary>A block of the text; a summary's and a histogram's samples carry suffixes.</summary>
+    /// <summary>Represents one metric family. The sample names of summaries and histograms have suffixes.</summary>
     public sealed class Family(string name, string type, string? help)
     {
         private readonly List<Sample> _samples = [];
@@ -216,7 +216,7 @@ internal sealed partial class ExpositionText
 
         public string Type { get; } = type;
 
-        /// <summary>Unescaped; null when there is no HELP line.</summary>
+        /// <summary>The unescaped help text, or null if there is no HELP line.</summary>
         public string? Help { get; } = help;
 
         public IReadOnlyList<Sample> Samples => _samples;
@@ -261,7 +261,7 @@ internal sealed partial class ExpositionText
                 var bound = bucket.Labels.TryGetValue("le", out var le) ? Number(le) : double.NaN;
                 if (!(bound > last.Bound) || !(bucket.Value >= last.Count))
                 {
-                    throw new FormatException($"{bucket}: buckets ascend in le and never fall in value");
+                    throw new FormatException($"{bucket}: buckets must ascend in le and never decrease in value");
                 }
 
                 last = (bound, bucket.Value);
@@ -274,7 +274,7 @@ internal sealed partial class ExpositionText
         }
     }
 
-    /// <summary>One line; the labels are unescaped.</summary>
+    /// <summary>Represents one sample line, with unescaped label values.</summary>
     public sealed class Sample(string name, IReadOnlyDictionary<string, string> labels, double value)
     {
         public string Name { get; } = name;
@@ -290,7 +290,7 @@ internal sealed partial class ExpositionText
 
         public override string ToString() => $"{Key} {Value.ToString(CultureInfo.InvariantCulture)}";
 
-        /// <summary>The labels but one, as an unambiguous text.</summary>
+        /// <summary>Formats all labels except the given one as an unambiguous key.</summary>
         internal string KeyWithoutName(string except) =>
             "{" + string.Join(',', Labels.Where(label => label.Key != except).Select(label => $"{label.Key}={Quote(label.Value)}")) + "}";
 

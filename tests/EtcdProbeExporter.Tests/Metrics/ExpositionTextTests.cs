@@ -44,9 +44,9 @@ public sealed class ExpositionTextTests
     [InlineData("# TYPE x gauge\nx 1\n# EOF\n", "neither metadata")]
     [InlineData("# TYPE x info\nx 1\n", "malformed TYPE")]
     [InlineData("# TYPE 1x gauge\n", "malformed TYPE")]
-    [InlineData("# HELP x y\n", "followed by no TYPE")]
+    [InlineData("# HELP x y\n", "not followed by TYPE")]
     [InlineData("# HELP x y\nx 1\n", "between HELP and TYPE")]
-    [InlineData("# HELP x y\n# HELP x y\n", "doubled")]
+    [InlineData("# HELP x y\n# HELP x y\n", "duplicated")]
     [InlineData("# HELP x y\n# TYPE z gauge\nz 1\n", "TYPE follows the HELP of x")]
     [InlineData("# TYPE x gauge\nx 1\n# HELP x y\n", "earlier family")]
     [InlineData("# TYPE x gauge\nx 1\n# TYPE x gauge\n", "the family occurs twice")]
@@ -61,9 +61,9 @@ public sealed class ExpositionTextTests
     [InlineData(Histogram + "h_bucket{le=\"+Inf\"} 1\nh_count 1\n", "one _sum")]
     [InlineData(Histogram + "h_bucket{le=\"+Inf\"} 1\nh_sum 1\n", "one _count")]
     [InlineData(Histogram + "h_bucket{a=\"1\",le=\"+Inf\"} 1\nh_sum{a=\"1\"} 1\nh_count{a=\"2\"} 1\n", "one _count")]
-    [InlineData(Histogram + "h_bucket 1\nh_sum 1\nh_count 1\n", "buckets ascend")]
-    [InlineData(Histogram + "h_bucket{le=\"2.0\"} 1\nh_bucket{le=\"1.0\"} 1\nh_sum 1\nh_count 1\n", "buckets ascend")]
-    [InlineData(Histogram + "h_bucket{le=\"1.0\"} 2\nh_bucket{le=\"+Inf\"} 1\nh_sum 1\nh_count 1\n", "never fall")]
+    [InlineData(Histogram + "h_bucket 1\nh_sum 1\nh_count 1\n", "buckets must ascend")]
+    [InlineData(Histogram + "h_bucket{le=\"2.0\"} 1\nh_bucket{le=\"1.0\"} 1\nh_sum 1\nh_count 1\n", "buckets must ascend")]
+    [InlineData(Histogram + "h_bucket{le=\"1.0\"} 2\nh_bucket{le=\"+Inf\"} 1\nh_sum 1\nh_count 1\n", "never decrease")]
     public void Broken_text_is_refused(string text, string why) =>
         FluentActions.Invoking(() => ExpositionText.Parse(text)).Should().Throw<FormatException>().WithMessage($"*{why}*");
 }

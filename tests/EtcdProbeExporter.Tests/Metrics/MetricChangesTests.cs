@@ -21,7 +21,7 @@ public sealed class MetricChangesTests
             default);
         await reading.Task;
 
-        _changes.Post(() => _made.Add(1)); // returns, or the test would not end
+        _changes.Post(() => _made.Add(1)); // If this blocked, the test would hang.
         _changes.Post(() => _made.Add(2));
         done.SetResult();
         await read;
@@ -29,7 +29,7 @@ public sealed class MetricChangesTests
         _made.Should().Equal(1, 2);
     }
 
-    /// <summary>On one processor the pool has one thread, and every answer of etcd would wait for the scrape.</summary>
+    /// <summary>With one CPU, the pool has one thread, so a scrape on that thread would delay every etcd response.</summary>
     [Fact]
     public async Task A_reader_takes_no_thread_from_the_probes()
     {

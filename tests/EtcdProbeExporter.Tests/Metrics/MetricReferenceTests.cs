@@ -3,10 +3,10 @@ using EtcdProbeExporter.Metrics;
 
 namespace EtcdProbeExporter.Tests.Metrics;
 
-/// <summary>docs/metrics.md is made from the code; run with UPDATE_REFERENCE=1 to write it anew.</summary>
+/// <summary>Verifies docs/metrics.md, which is generated from the code. Run with UPDATE_REFERENCE=1 to regenerate it.</summary>
 public sealed class MetricReferenceTests
 {
-    /// <summary>What users rely on: name, type, labels. A change here breaks their dashboards and alerts.</summary>
+    /// <summary>The name, type and labels of each public metric. Changing an entry breaks users' dashboards and alerts.</summary>
     private static readonly string[] Contract =
     [
         "etcd_probe_attempts_total counter etcd_cluster,etcd_endpoint,operation",

@@ -7,7 +7,7 @@ public sealed class NativeBucketsTests
 {
     private readonly NativeBuckets _buckets = new();
 
-    /// <summary>As Go's client sorts them.</summary>
+    /// <summary>The expected indexes match those of the Go client.</summary>
     [Theory]
     [InlineData(0.0005, -87)]
     [InlineData(0.001, -79)]
@@ -52,7 +52,7 @@ public sealed class NativeBucketsTests
         });
     }
 
-    /// <summary>Whatever comes: no bucket too many, nothing lost, every value within the bounds of its bucket.</summary>
+    /// <summary>For any input, the bucket limit holds and every value is counted in the bucket that contains it.</summary>
     [Fact]
     public void Values_too_far_apart_share_wider_buckets()
     {
@@ -65,15 +65,15 @@ public sealed class NativeBucketsTests
             values.ForEach(buckets.Add);
 
             var histogram = Written(buckets);
-            var width = Math.Pow(2, -histogram.Schema); // of a bucket, in powers of two
+            var width = Math.Pow(2, -histogram.Schema); // The bucket width, as an exponent of two.
             histogram.PositiveDelta.Count.Should().BeLessThanOrEqualTo(NativeBuckets.MostBuckets);
             Counts(histogram).Should().BeEquivalentTo(
                 values.CountBy(v => (int)Math.Ceiling(Math.Log2(v) / width)).ToDictionary(g => g.Key, g => (long)g.Value),
-                "history {0}, schema {1}", history, histogram.Schema);
+                "iteration {0}, schema {1}", history, histogram.Schema);
         }
     }
 
-    /// <summary>Short gaps are filled, longer ones begin a new span.</summary>
+    /// <summary>Short gaps are filled with empty buckets, and longer gaps start a new span.</summary>
     [Fact]
     public void They_are_written_as_spans_of_differences()
     {
@@ -95,7 +95,7 @@ public sealed class NativeBucketsTests
         return histogram;
     }
 
-    /// <summary>Read back, by the index of the bucket; none is empty.</summary>
+    /// <summary>Decodes the counts of the non-empty buckets, keyed by bucket index.</summary>
     private static Dictionary<int, long> Counts(Histogram histogram)
     {
         var (index, count, counts, deltas) = (0, 0L, new Dictionary<int, long>(), new Queue<long>(histogram.PositiveDelta));

@@ -98,7 +98,7 @@ public sealed class ProcessMetricsTests : IDisposable
     {
         _series.Show(state.Now());
         return (await _registry.SeriesAsync()).Where(s => s.Key.StartsWith("process_", StringComparison.Ordinal))
-            .ToDictionary(s => s.Key[..^2], s => s.Value); // without {}
+            .ToDictionary(s => s.Key[..^2], s => s.Value); // Strips the trailing "{}".
     }
 
     private void Write(string file, string text)

@@ -11,7 +11,7 @@ public sealed class ProtobufWriterTests
         .Counter("requests_total", "Requests, \"all\" of them.", ["area"], value => [new Sample(value, "a\n2")])
         .Gauge("temperature", "Degrees.", value => -value / 2)
         .Gauge("empty", "Has no series.", _ => null)
-        .Total("kept_elsewhere_total", "Begins nobody knows when.", value => value)
+        .Total("kept_elsewhere_total", "Has no start time.", value => value)
         .Histogram("latency_seconds", "Latency.", [0.5, 1], ["op"], value => [new Sample(value, "put")]);
 
     private readonly MetricRegistry _registry = new(new FixedTime(Start));

@@ -3,7 +3,7 @@ using EtcdProbeExporter.Metrics;
 
 namespace EtcdProbeExporter.Tests.Metrics;
 
-/// <summary>What a scrape of a registry would say.</summary>
+/// <summary>Scrapes a registry without going through HTTP.</summary>
 internal static class RegistryText
 {
     public static async Task<string> TextAsync(this MetricRegistry registry)
@@ -13,7 +13,7 @@ internal static class RegistryText
         return Encoding.UTF8.GetString(text.ToArray());
     }
 
-    /// <summary>Each series as <c>name{label=value,…}</c> with its value; of a histogram, its count.</summary>
+    /// <summary>Returns the value of each series, keyed by <c>name{label=value,…}</c>. A histogram is represented by its count.</summary>
     public static async Task<Dictionary<string, double>> SeriesAsync(this MetricRegistry registry) =>
         ExpositionText.Parse(await registry.TextAsync()).Families
             .SelectMany(f => f.Samples.Where(s => f.Type != "histogram" || s.Name.EndsWith("_count", StringComparison.Ordinal))

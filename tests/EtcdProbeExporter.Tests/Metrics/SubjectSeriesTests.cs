@@ -38,7 +38,7 @@ public sealed class SubjectSeriesTests
                     .Select(s => KeyValuePair.Create($"g{{n={s.Labels[0]},who=me}}", s.Value!.Value)));
         }
 
-        (await _registry.SeriesAsync()).Should().BeEmpty("no record, no state and nothing to inform of");
+        (await _registry.SeriesAsync()).Should().BeEmpty("the last update has no samples, state or info labels");
     }
 
     [Fact]

@@ -12,7 +12,7 @@ public sealed class ListenersTests
         using var other = new TcpListener(IPAddress.Loopback, 0);
         other.Start();
 
-        Objection(new IPEndPoint(IPAddress.Parse("192.0.2.1"), 10379)).Should() // RFC 5737: no machine has it
+        Objection(new IPEndPoint(IPAddress.Parse("192.0.2.1"), 10379)).Should() // No host has this address (RFC 5737).
             .Be("192.0.2.1:10379: address is not assigned to any interface on this host");
         Objection((IPEndPoint)other.LocalEndpoint).Should()
             .Be($"{other.LocalEndpoint}: address already in use by another process");

@@ -10,7 +10,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace EtcdProbeExporter.Tests.Web;
 
-/// <summary>What etcd would never do: answer too much, too late, half, or with a redirect.</summary>
+/// <summary>Tests the relay against a misbehaving member whose responses are oversized, late, truncated or redirects.</summary>
 public sealed class MemberMetricsEndpointTests
 {
     [Fact]
@@ -164,7 +164,10 @@ public sealed class MemberMetricsEndpointTests
         hang.SetResult();
     }
 
-    /// <summary>Campaign, seed 104, episode 114: the reason of a 504 was compressed as the rest of the member's answer.</summary>
+    /// <summary>
+    /// Regression test for fault-injection seed 104, trial 114, in which the body of a 504 response was compressed as a continuation of the
+    /// member's response.
+    /// </summary>
     [Fact]
     public async Task A_block_that_the_scraper_takes_too_slowly_is_followed_by_no_other_answer()
     {
@@ -187,7 +190,7 @@ public sealed class MemberMetricsEndpointTests
         }
         else
         {
-            await asking.Should().ThrowAsync<HttpRequestException>("the connection breaks within the body");
+            await asking.Should().ThrowAsync<HttpRequestException>("the connection is aborted in the middle of the body");
         }
     }
 
@@ -203,7 +206,7 @@ public sealed class MemberMetricsEndpointTests
         }
         catch (Exception e) when (e is IOException or OperationCanceledException)
         {
-            // the reader has gone, as it should
+            // The client disconnected, as expected.
         }
     }
 
@@ -271,7 +274,7 @@ public sealed class MemberMetricsEndpointTests
         return app;
     }
 
-    /// <summary>Its first write ends when it is given up.</summary>
+    /// <summary>A stream whose first write blocks until it is canceled.</summary>
     private sealed class HeldUp(Stream inner) : MemoryStream
     {
         private bool _wasHeld;

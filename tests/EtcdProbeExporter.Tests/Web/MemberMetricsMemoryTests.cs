@@ -4,7 +4,7 @@ using EtcdProbeExporter.Web;
 
 namespace EtcdProbeExporter.Tests.Web;
 
-/// <summary>Alone, because what is counted is what the whole process allocates.</summary>
+/// <summary>Disables parallel execution for tests that measure the allocations of the whole process.</summary>
 [CollectionDefinition(nameof(Alone), DisableParallelization = true)]
 public sealed class Alone;
 
@@ -39,7 +39,7 @@ public sealed class MemberMetricsMemoryTests
         answers.Where(a => a.Status != HttpStatusCode.ServiceUnavailable).Should()
             .OnlyContain(a => a.Status == HttpStatusCode.OK && a.Length == Size);
         answers.Count(a => a.Status == HttpStatusCode.OK).Should().BeGreaterThanOrEqualTo(1 + MemberMetricsEndpoint.MostWaiting);
-        allocated.Should().BeLessThan(Size * 2, "a buffer per body would be 50 times its size, and more");
+        allocated.Should().BeLessThan(Size * 2, "buffering each body would allocate at least 50 times its size");
     }
 
     private static async Task<(HttpStatusCode Status, long Length)> ReadAsync(HttpClient http, string path)

@@ -18,7 +18,7 @@ public sealed class MetricsEndpointTests : IAsyncLifetime, IDisposable
     private readonly RecordingLogger<MetricsEndpoint> _log = new();
     private TestServer _server = null!;
 
-    // No decompression of its own: the tests look at what is on the wire.
+    // Automatic decompression is off, because the tests inspect the bytes on the wire.
     private readonly HttpClient _client = new(new SocketsHttpHandler { AutomaticDecompression = DecompressionMethods.None });
 
     public MetricsEndpointTests()
@@ -74,7 +74,7 @@ public sealed class MetricsEndpointTests : IAsyncLifetime, IDisposable
         unpacked.ToArray().Should().Equal(plain);
     }
 
-    /// <summary>RFC 9110, section 12.5.3.</summary>
+    /// <summary>The cases follow RFC 9110, section 12.5.3.</summary>
     [Theory]
     [InlineData("", false)]
     [InlineData("gzip", true)]
@@ -135,12 +135,12 @@ public sealed class MetricsEndpointTests : IAsyncLifetime, IDisposable
         using var slow = new TcpClient { ReceiveBufferSize = 4096 };
         await slow.ConnectAsync(IPAddress.Loopback, _server.Address.Port);
         var request = "GET /metrics HTTP/1.1\r\nHost: m\r\n\r\n"u8.ToArray();
-        for (var n = 0; n < 100; n++) // more than all buffers between us hold
+        for (var n = 0; n < 100; n++) // The responses exceed all socket and server buffers.
         {
             await slow.GetStream().WriteAsync(request);
         }
 
-        await slow.GetStream().ReadExactlyAsync(new byte[1]); // the first answer has begun
+        await slow.GetStream().ReadExactlyAsync(new byte[1]); // Waits until the first response has started.
         var changed = new TaskCompletionSource();
         _registry.Changes.Post(changed.SetResult);
         (await _client.GetAsync("/metrics")).StatusCode.Should().Be(HttpStatusCode.OK);

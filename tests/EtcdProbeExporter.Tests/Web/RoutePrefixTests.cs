@@ -7,7 +7,7 @@ using Microsoft.AspNetCore.Builder;
 
 namespace EtcdProbeExporter.Tests.Web;
 
-/// <summary>Behind a proxy that passes paths on as they are.</summary>
+/// <summary>Tests the routes behind a reverse proxy that forwards paths unchanged.</summary>
 public sealed class RoutePrefixTests
 {
     [Theory]

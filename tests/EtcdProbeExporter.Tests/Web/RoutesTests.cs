@@ -9,7 +9,7 @@ using EtcdProbeExporter.Web;
 
 namespace EtcdProbeExporter.Tests.Web;
 
-/// <summary>The exporter's HTTP side as a whole, over real sockets: what hostile or broken requests get.</summary>
+/// <summary>Tests all HTTP routes over real sockets, including hostile and malformed requests.</summary>
 public sealed class RoutesTests : IAsyncDisposable
 {
     private readonly RecordingLogger<Routes> _log = new();
@@ -37,7 +37,7 @@ public sealed class RoutesTests : IAsyncDisposable
     [InlineData("GET", "/", 200)]
     [InlineData("GET", "/api/v1/status", 200)]
     [InlineData("GET", "/?cluster=prod", 200)]
-    [InlineData("GET", "/?cluster=nobody", 404)]
+    [InlineData("GET", "/?cluster=unknown", 404)]
     [InlineData("GET", "/api/v1/incidents", 200)]
     [InlineData("GET", "/api/v1/events?since=2h&cluster=c", 200)]
     [InlineData("GET", "/api/v1/events?since=2026-03-01T03:00:00Z", 200)]
@@ -47,7 +47,7 @@ public sealed class RoutesTests : IAsyncDisposable
     [InlineData("GET", "/api/v1/health?endpoint=m1:2379", 503)]
     [InlineData("GET", "/api/v1/health?endpoint=m2:2379", 200)]
     [InlineData("GET", "/api/v1/health?endpoint=m9:2379", 404)]
-    [InlineData("GET", "/api/v1/health?cluster=nobody", 404)]
+    [InlineData("GET", "/api/v1/health?cluster=unknown", 404)]
     [InlineData("GET", "/sd/etcd", 200)]
     [InlineData("GET", "/etcd/metrics", 404)]
     [InlineData("GET", "/-/healthy", 200)]
@@ -77,7 +77,7 @@ public sealed class RoutesTests : IAsyncDisposable
         answer.Headers.CacheControl!.NoStore.Should().BeTrue();
     }
 
-    /// <summary>Load balancers, container runtimes and uptime monitors ask by any of the three.</summary>
+    /// <summary>Load balancers, container runtimes and uptime monitors may use any of these three methods.</summary>
     [Theory]
     [InlineData("/", 200)]
     [InlineData("/metrics", 200)]
@@ -96,7 +96,7 @@ public sealed class RoutesTests : IAsyncDisposable
         }
     }
 
-    /// <summary>"option httpchk" of HAProxy, alone and as its manual extends it.</summary>
+    /// <summary>These are the requests of HAProxy's "option httpchk", with its defaults and with the variants in its manual.</summary>
     [Theory]
     [InlineData("OPTIONS / HTTP/1.0\r\n\r\n")]
     [InlineData("OPTIONS * HTTP/1.1\r\nHost: www\r\nConnection: close\r\n\r\n")]
@@ -131,11 +131,11 @@ public sealed class RoutesTests : IAsyncDisposable
         (await answer.Content.ReadAsStringAsync()).Should().StartWith(begin);
     }
 
-    /// <summary>What a phone sends, and what it gets: nothing from elsewhere, and the addresses of its cluster.</summary>
+    /// <summary>A phone's browser gets a page that loads no external resources and contains the cluster's addresses.</summary>
     [Theory]
     [InlineData("/runbooks/EtcdEndpointWriteStalled?cluster=prod&endpoint=m1:2379", "Stop member m1 on node m1")]
     [InlineData("/runbooks/EtcdEndpointWriteStalled", "Stop member m1 on node m1")]
-    [InlineData("/runbooks/EtcdEndpointWriteStalled?cluster=nobody", "Stop the affected member")]
+    [InlineData("/runbooks/EtcdEndpointWriteStalled?cluster=unknown", "Stop the affected member")]
     [InlineData("/runbooks/EtcdEndpointWriteStalled?cluster=prod&endpoint=m2:2379", "export ENDPOINT=m2:2379</code>")]
     [InlineData("/runbooks/", "<a href=\"EtcdDiskStalled\">")]
     [InlineData("/runbooks", "<a href=\"runbooks/EtcdDiskStalled\">")]
@@ -169,7 +169,7 @@ public sealed class RoutesTests : IAsyncDisposable
     [Fact]
     public async Task Without_a_name_of_a_cluster_that_it_has_it_says_which_there_are()
     {
-        using var answer = await SendAsync("GET", "/runbooks/EtcdDiskStalled?cluster=nobody");
+        using var answer = await SendAsync("GET", "/runbooks/EtcdDiskStalled?cluster=unknown");
 
         (await answer.Content.ReadAsStringAsync()).Should().Contain("?cluster=NAME to the URL to fill in the endpoints (available: prod).")
             .And.Contain("    # export ETCDCTL_ENDPOINTS=10.0.0.1:2379,").And.NotContain("\n    export ETCDCTL_ENDPOINTS=");
@@ -265,7 +265,7 @@ public sealed class RoutesTests : IAsyncDisposable
         new MetricsEndpoint(new MetricRegistry(TimeProvider.System), () => { }, _errors),
         _errors);
 
-    // Started by the first request: what a test sets is set by then.
+    // The server starts on the first request, so that a test can change its settings first.
     private async Task<TestServer> ServerAsync() => _server ??= await TestServer.StartAsync(app => Routes().Map(app));
 
     private async Task<HttpResponseMessage> SendAsync(string method, string path, params (string Name, string Value)[] headers)
@@ -279,7 +279,7 @@ public sealed class RoutesTests : IAsyncDisposable
         return await (await ServerAsync()).Client.SendAsync(request);
     }
 
-    /// <summary>By hand, since no client library sends such hosts.</summary>
+    /// <summary>Sends a handwritten request, because HTTP clients do not send invalid Host headers.</summary>
     private Task<string> RawAsync(string path, string host) =>
         ExchangeAsync($"GET {path} HTTP/1.1\r\nHost: {host}\r\nConnection: close\r\n\r\n");
 

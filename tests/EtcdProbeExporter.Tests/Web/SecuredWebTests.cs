@@ -17,10 +17,10 @@ using Microsoft.AspNetCore.Connections;
 
 namespace EtcdProbeExporter.Tests.Web;
 
-/// <summary>The exporter's HTTP side with a web configuration file, called over real sockets.</summary>
+/// <summary>Tests the HTTP server with a web configuration file, over real sockets.</summary>
 public sealed class SecuredWebTests : IAsyncDisposable
 {
-    private const string Hash = "$2y$05$abcdefghijklmnopqrstuuOQiyCxlgf/oeuTqixKmWdcYUh4Hjl0a"; // by crypt(3), of "secret"
+    private const string Hash = "$2y$05$abcdefghijklmnopqrstuuOQiyCxlgf/oeuTqixKmWdcYUh4Hjl0a"; // The crypt(3) hash of "secret".
     private const string Tls = "tls_server_config: { cert_file: server.pem, key_file: server-key.pem";
 
     private readonly TestCertificates _certificates = new();
@@ -33,14 +33,14 @@ public sealed class SecuredWebTests : IAsyncDisposable
     [InlineData("alice:secret", 200)]
     [InlineData("alice:wrong", 401)]
     [InlineData("alice:", 401)]
-    [InlineData("nobody:secret", 401)]
+    [InlineData("unknown:secret", 401)]
     [InlineData("alice", 401)]
     [InlineData(null, 401)]
     public async Task Passwords_are_asked_for_everywhere(string? user, int status)
     {
         await StartAsync($"basic_auth_users: {{ alice: {Hash} }}");
 
-        for (var i = 0; i < 2; i++) // the second time from what is remembered
+        for (var i = 0; i < 2; i++) // The second request is served from the cache.
         {
             using var answer = await GetAsync("metrics", user);
 
@@ -78,12 +78,12 @@ public sealed class SecuredWebTests : IAsyncDisposable
     [InlineData("client", "RequireAndVerifyClientCert", "", 200)]
     [InlineData("client", "RequireAndVerifyClientCert", ", client_allowed_sans: [127.0.0.1]", 200)]
     [InlineData("client", "RequireAndVerifyClientCert", ", client_allowed_sans: [prometheus]", null)]
-    [InlineData("stranger", "RequireAndVerifyClientCert", "", null)]
-    [InlineData("stranger", "VerifyClientCertIfGiven", "", null)]
-    [InlineData("stranger", "RequireAnyClientCert", "", 200)]
+    [InlineData("untrusted", "RequireAndVerifyClientCert", "", null)]
+    [InlineData("untrusted", "VerifyClientCertIfGiven", "", null)]
+    [InlineData("untrusted", "RequireAnyClientCert", "", 200)]
     [InlineData(null, "VerifyClientCertIfGiven", "", 200)]
     [InlineData(null, "RequestClientCert", "", 200)]
-    [InlineData(null, "RequireAnyClientCert", "", 403)] // from this machine, which may ask for its health; from elsewhere no connection
+    [InlineData(null, "RequireAnyClientCert", "", 403)] // A local client may connect, but only for health checks.
     [InlineData(null, "RequireAndVerifyClientCert", "", 403)]
     public async Task Clients_show_the_certificate_that_is_asked_for(string? client, string type, string more, int? status)
     {
@@ -107,7 +107,7 @@ public sealed class SecuredWebTests : IAsyncDisposable
         }
     }
 
-    /// <summary>From the command line to the answer; the endpoint is a port of the test that accepts nothing.</summary>
+    /// <summary>Runs the whole exporter from the command line. Its endpoint is a local port that never accepts a connection.</summary>
     [Fact]
     public async Task The_exporter_serves_as_the_file_says_and_a_broken_one_ends_it_with_exit_code_2()
     {
@@ -137,7 +137,7 @@ public sealed class SecuredWebTests : IAsyncDisposable
         (await CommandLine.RunAsync(arguments, ExporterHost.RunAsync, CheckRound.RunAsync, environment)).Should().Be(ExitCode.Usage);
     }
 
-    /// <summary>Of all loopback addresses the server's own alone counts as this machine's.</summary>
+    /// <summary>A client is local only if its address equals the server's. Other loopback addresses do not count.</summary>
     [Theory]
     [InlineData("127.0.0.1", true)]
     [InlineData("127.0.0.2", false)]
@@ -159,7 +159,7 @@ public sealed class SecuredWebTests : IAsyncDisposable
         await (isAnswered ? asking.Should().NotThrowAsync() : (Task)asking.Should().ThrowAsync<HttpRequestException>());
     }
 
-    /// <summary>As SslStream asks when the first key share of a client does not suit.</summary>
+    /// <summary>SslStream requests the options twice if the client's first key share is unsuitable.</summary>
     [Fact]
     public async Task A_client_that_says_hello_twice_meets_the_same_options()
     {
@@ -181,7 +181,7 @@ public sealed class SecuredWebTests : IAsyncDisposable
         await StartAsync($"{Tls} }}");
         var first = await ShownAsync();
 
-        _certificates.Sign("server").Certificate.Dispose(); // writes the same files anew
+        _certificates.Sign("server").Certificate.Dispose(); // Overwrites the same files.
         var second = await ShownAsync();
         await File.WriteAllTextAsync(System.IO.Path.Combine(_certificates.Folder, "server.pem"), "-----BEGIN CERTIFICATE-----\nMII");
         var third = await ShownAsync();
@@ -268,7 +268,7 @@ public sealed class SecuredWebTests : IAsyncDisposable
             (1, $"error: {_server!.Address}api/v1/incidents returned HTTP 401; set the username and password in --http.config.file\n"));
     }
 
-    /// <summary>As for etcd: the flags that its objections name.</summary>
+    /// <summary>The report subcommand must accept the TLS and user flags that its error messages mention.</summary>
     [Fact]
     public async Task Report_takes_the_flags_that_check_takes()
     {
@@ -302,7 +302,7 @@ public sealed class SecuredWebTests : IAsyncDisposable
             (1, $"error: 127.0.0.1:{port} expects HTTP, but the request used HTTPS; use http://127.0.0.1:{port}\n"));
     }
 
-    /// <summary>Asked beside etcd, an exporter is trusted by the authority of etcd, which one company often has for both.</summary>
+    /// <summary>The exporter is verified with etcd's CA, because organizations often use one CA for both.</summary>
     [Fact]
     public async Task The_certificates_of_etcd_are_good_for_the_exporter_and_the_password_is_not_sent()
     {
@@ -357,7 +357,7 @@ public sealed class SecuredWebTests : IAsyncDisposable
         return (code, error.ToString());
     }
 
-    /// <summary>On a connection of its own.</summary>
+    /// <summary>Sends a GET request on a new connection.</summary>
     private async Task<HttpResponseMessage> GetAsync(string path, string? user = null, X509Certificate2? certificate = null)
     {
         using var handler = Handler(_ => { });
@@ -386,7 +386,7 @@ public sealed class SecuredWebTests : IAsyncDisposable
         return serial!;
     }
 
-    /// <summary>Trusts the test's own authority.</summary>
+    /// <summary>Creates a handler that trusts the test CA.</summary>
     private SocketsHttpHandler Handler(Action<X509Certificate> seen) => new()
     {
         SslOptions =

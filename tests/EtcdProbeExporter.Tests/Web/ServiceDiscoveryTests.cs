@@ -41,7 +41,9 @@ public sealed class ServiceDiscoveryTests
             .Contain("\"targets\":[\"m1:2381\"]").And.Contain("\"__scheme__\":\"http\"").And.Contain(
                 "\"__metrics_path__\":\"/metrics\"").And.NotContain("__param");
 
-    /// <summary>Prometheus gets a query by labels alone, and its release 2 refuses the whole answer for a name that is none.</summary>
+    /// <summary>
+    /// Prometheus takes query parameters only from labels, and Prometheus 2 rejects a response with an invalid label name.
+    /// </summary>
     [Fact]
     public void The_query_of_a_metrics_url_goes_along()
     {
@@ -76,7 +78,7 @@ public sealed class ServiceDiscoveryTests
     public void An_IPv6_host_stays_in_its_brackets() =>
         MetricsUrlTemplate.Resolve(Cluster, new EndpointAddress("http", "::1", 2379)).Should().Be(new Uri("http://[::1]:2381/metrics"));
 
-    /// <summary>One endpoint for each number, which leads to that member.</summary>
+    /// <summary>Creates an exporter with one endpoint for each given member ID.</summary>
     private static ShownExporter Probing(ClusterConfiguration cluster, params ulong[] members) => new()
     {
         Cluster = cluster,

@@ -7,14 +7,14 @@ using EtcdProbeExporter.Web;
 
 namespace EtcdProbeExporter.Tests.Web;
 
-/// <summary>An exporter that watches the cluster prod, whose first member hangs, unless it is told otherwise.</summary>
+/// <summary>A fake exporter. By default, it monitors the cluster "prod", whose first member is hung.</summary>
 internal sealed class ShownExporter : IServedExporter
 {
     public ClusterConfiguration Cluster { get; init; } = new() { Name = "prod", Endpoints = [new EndpointAddress("http", "m1", 2379)] };
 
     public Round Round { get; init; } = Reported.HungLeader();
 
-    /// <summary>What asking for the clusters throws; null: nothing.</summary>
+    /// <summary>The exception to throw when the cluster states are requested, or null to succeed.</summary>
     public Exception? Defect { get; set; }
 
     public int Reloads { get; private set; }
@@ -27,7 +27,7 @@ internal sealed class ShownExporter : IServedExporter
 
     public IReadOnlyList<Round> Rounds() => Defect is null ? [Diagnosis.Of(Round)] : throw Defect;
 
-    /// <summary>One that probes the only endpoint of that cluster.</summary>
+    /// <summary>Creates a fake exporter that probes the cluster's only endpoint.</summary>
     public static ShownExporter Probing(ClusterConfiguration cluster)
     {
         var round = Reported.Cluster([Reported.Endpoint(1, null) with { Address = cluster.Endpoints.Single() }]);

@@ -10,7 +10,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace EtcdProbeExporter.Tests.Web;
 
-/// <summary>A real server on a port of its own.</summary>
+/// <summary>Runs a real Kestrel server on a free port.</summary>
 internal sealed class TestServer : IAsyncDisposable
 {
     private readonly WebApplication _app;
@@ -31,9 +31,9 @@ internal sealed class TestServer : IAsyncDisposable
 
     public static Task<TestServer> StartAsync(RequestDelegate handle) => StartAsync(app => app.Run(handle));
 
-    /// <summary>With what the exporter's own routes need.</summary>
-    /// <param name="map">Adds the answers.</param>
-    /// <param name="listen">Null: on loopback, without TLS.</param>
+    /// <summary>Starts a server with the services that the exporter's routes require.</summary>
+    /// <param name="map">Registers the middleware and routes.</param>
+    /// <param name="listen">Configures the listeners. If null, the server listens on loopback without TLS.</param>
     public static async Task<TestServer> StartAsync(Action<WebApplication> map, Action<KestrelServerOptions>? listen = null)
     {
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());

@@ -14,7 +14,7 @@ public sealed class TurnsAtMembersTests : IDisposable
         var waiting = Enumerable.Range(0, MemberMetricsEndpoint.MostWaiting).Select(_ => TakeAsync("a")).ToList();
 
         waiting.Should().OnlyContain(turn => !turn.IsCompleted);
-        (await TakeAsync("a")).IsAcquired.Should().BeFalse("more are turned away");
+        (await TakeAsync("a")).IsAcquired.Should().BeFalse("the queue is full");
         first.Dispose();
         foreach (var turn in waiting)
         {
