@@ -4,43 +4,47 @@ using EtcdProbeExporter.Verdicts;
 namespace EtcdProbeExporter.Findings;
 
 /// <summary>
-/// One way in which things go wrong: a row of <see cref="EndpointCauses"/> or <see cref="ClusterCauses"/>. Evidence chooses the row once a
-/// round, and everything that speaks says what stands in it: page, JSON, <c>check</c>, <c>report</c>, alerts and runbooks.
+/// The definition of one failure mode, declared in <see cref="EndpointCauses"/> or <see cref="ClusterCauses"/>. Each evaluation selects a
+/// cause once, from the evidence. The status page, the JSON API, <c>check</c>, <c>report</c>, alerts and runbooks all use that cause.
 /// </summary>
-/// <param name="Name">Of this row: a label of metrics, and what the section Do now of its runbook calls it.</param>
-/// <param name="Alert">Of the same matter. Its severity is how bad it is, its runbook says what to do.</param>
-/// <param name="Verb">What to do first, and to what. The sentence for it is in the runbook.</param>
-/// <param name="Object">What is to be treated so.</param>
+/// <param name="Name">The public name. It is a metric label value, and it selects the step in the "Do now" section of the runbook.</param>
+/// <param name="Alert">The corresponding alert, which provides the severity and the runbook.</param>
+/// <param name="Verb">The action of the first step. The text of the step is in the runbook.</param>
+/// <param name="Object">The target of the action.</param>
 internal sealed record Cause(string Name, Alert Alert, Verb Verb, Thing Object = Thing.Nothing)
 {
-    /// <summary>What its subject does while it is so: <c>does not answer</c>. Empty of what is no fault.</summary>
+    /// <summary>
+    /// The predicate of a sentence about the ongoing fault, such as <c>is unresponsive</c>. Empty if the cause is not a fault.
+    /// </summary>
     public string Now { get; init; } = "";
 
-    /// <summary>The same when it is over: <c>did not answer</c>.</summary>
+    /// <summary>The same predicate for a resolved fault, such as <c>was unresponsive</c>.</summary>
     public string Past { get; init; } = "";
 
     /// <summary>A short form for lists of members, such as <c>down</c>. If null, the name of the endpoint state is used.</summary>
     public string? Brief { get; init; }
 
-    /// <summary>The state of the endpoint that it belongs to; null: the state of one that is well, or it is about the cluster.</summary>
+    /// <summary>The endpoint state to which the cause applies. Null if it applies to a healthy endpoint or to the cluster.</summary>
     public EndpointState? State { get; init; }
 
-    /// <summary>Where the member hangs; empty: wherever.</summary>
+    /// <summary>The stall locations to which the cause applies. If empty, it applies to any location.</summary>
     public IReadOnlyList<StallSite> Sites { get; init; } = [];
 
-    /// <summary>What else proves it; null: nothing has to, it is what is left of its state.</summary>
+    /// <summary>The additional evidence that the cause requires, or null if it is the fallback for its state.</summary>
     public Func<EndpointVerdict, Round, bool>? IsProven { get; init; }
 
-    /// <summary>How well it explains what else fails.</summary>
+    /// <summary>How well the cause explains other faults.</summary>
     public Specificity Explains { get; init; }
 
-    /// <summary>It is about who the exporter is, or how it asks: clients of etcd may be well.</summary>
+    /// <summary>
+    /// Whether the problem is in the exporter's configuration, credentials or environment. Other etcd clients may be unaffected.
+    /// </summary>
     public bool IsOurs { get; init; }
 
-    /// <summary>While it is so, the cluster as a whole takes no writes, whatever the last probe found.</summary>
+    /// <summary>Whether the cause implies that the whole cluster accepts no writes, regardless of the latest probe result.</summary>
     public bool StopsWrites { get; init; }
 
-    /// <summary>There is no connection: also of a member that somebody restarts for another reason.</summary>
+    /// <summary>Whether the endpoint cannot be connected to. This also applies to a member that is restarted for another reason.</summary>
     public bool IsAbsence => State is { } state && StateTraits.Of(state).IsGone;
 
     public Severity Level => Alert.Severity;
@@ -48,13 +52,13 @@ internal sealed record Cause(string Name, Alert Alert, Verb Verb, Thing Object =
     public bool Fits(EndpointState state, StallSite? site) =>
         State == state && (Sites.Count == 0 || (site is { } where && Sites.Contains(where)));
 
-    /// <summary>What its runbook says to do first, with placeholders.</summary>
+    /// <summary>The first step from the runbook, with its placeholders not yet filled in.</summary>
     public string Advice => DoNow.Of(Alert.Name).For([Name]);
 
-    /// <summary>The row of a fault that was written down.</summary>
-    /// <param name="name">Null: by a release that had no names for them.</param>
-    /// <param name="alert">By which that release told of it.</param>
-    /// <param name="state">Of the endpoint; null: it is about the cluster.</param>
+    /// <summary>Returns the definition that matches a recorded fault.</summary>
+    /// <param name="name">The name of the cause, or null if the fault was recorded by a release that did not name causes.</param>
+    /// <param name="alert">The alert name that was recorded with the fault.</param>
+    /// <param name="state">The state of the endpoint, or null for a cluster-wide fault.</param>
     public static Cause Of(string? name, string alert, EndpointState? state, StallSite? site) =>
         Named(name, alert)
             ?? (state is { } known
@@ -70,24 +74,26 @@ internal sealed record Cause(string Name, Alert Alert, Verb Verb, Thing Object =
             .OrderBy(row => row.Alert.Name != alert).FirstOrDefault();
 }
 
-/// <summary>How well a fault explains others, best first.</summary>
+/// <summary>How well a fault explains other faults, best first.</summary>
 internal enum Specificity
 {
     Specific,
     Vague,
 
-    /// <summary>It can only follow from something else.</summary>
+    /// <summary>The fault is always the result of another fault.</summary>
     Follows,
 }
 
 /// <summary>
-/// What to do first, the quickest and safest before the others: of several members that fail, the one that only needs to be started is
-/// brought back first. Each sentence of a section Do now begins with its verb.
+/// The action of a first step, ordered with the quickest and safest first. If several members fail, one that only needs to be started is
+/// brought back first. The member names are public JSON values and must not change.
 /// </summary>
 internal enum Verb
 {
     Start,
     Restart,
+
+    /// <summary>Restore connectivity.</summary>
     Open,
     Repair,
     Renew,
@@ -96,56 +102,58 @@ internal enum Verb
     Disarm,
     Replace,
     Stop,
+
+    /// <summary>Reduce the load.</summary>
     Relieve,
 
-    /// <summary>It ends by itself.</summary>
+    /// <summary>The problem resolves itself.</summary>
     Wait,
 
-    /// <summary>Somebody has to look before anything can be done.</summary>
+    /// <summary>Investigate, because the remediation is not known yet.</summary>
     Look,
 }
 
-/// <summary>What is to be started, opened or renewed.</summary>
+/// <summary>The target of a remediation action. The member names are public JSON values and must not change.</summary>
 internal enum Thing
 {
     Nothing,
 
-    /// <summary>Its process.</summary>
+    /// <summary>The member's process.</summary>
     Member,
 
-    /// <summary>What reads the member's log.</summary>
+    /// <summary>The process that reads the member's log output.</summary>
     LogReader,
 
-    /// <summary>From clients to the endpoint.</summary>
+    /// <summary>The network path from clients to the endpoint.</summary>
     Way,
 
-    /// <summary>Between this member and the others.</summary>
+    /// <summary>The network between this member and its peers.</summary>
     Network,
 
-    /// <summary>How names become addresses.</summary>
+    /// <summary>DNS resolution.</summary>
     Names,
 
-    /// <summary>What the endpoint shows its clients.</summary>
+    /// <summary>The certificate that the endpoint presents to clients.</summary>
     Certificate,
 
-    /// <summary>What the member shows the other members.</summary>
+    /// <summary>The certificate that the member presents to its peers.</summary>
     PeerCertificate,
 
-    /// <summary>The exporter's own.</summary>
+    /// <summary>The exporter's client certificate.</summary>
     ClientCertificate,
 
-    /// <summary>The exporter's: addresses and how they are asked.</summary>
+    /// <summary>The exporter's endpoint addresses and connection settings.</summary>
     Configuration,
 
     /// <summary>The exporter's user, password, certificate or CA.</summary>
     Credentials,
 
-    /// <summary>In the database.</summary>
+    /// <summary>Space in the backend database.</summary>
     Space,
 
-    /// <summary>That etcd has raised.</summary>
+    /// <summary>An alarm that etcd has raised.</summary>
     Alarm,
 
-    /// <summary>That of the member's node.</summary>
+    /// <summary>The disk of the member's node.</summary>
     Disk,
 }

@@ -3,7 +3,9 @@ using EtcdProbeExporter.Rules;
 
 namespace EtcdProbeExporter.Findings;
 
-/// <summary>What is to be said of certificates that end soon, by the shares and times of the alerts. Pure.</summary>
+/// <summary>
+/// Reports certificates that expire soon, using the alerts' thresholds for the remaining time and the remaining fraction of the lifetime.
+/// </summary>
 internal static class CertificateFindings
 {
     private static readonly (double Seconds, double Share) Page = Limit("EtcdCertificateExpiring.page");

@@ -2,7 +2,7 @@ using EtcdProbeExporter.Rules;
 
 namespace EtcdProbeExporter.Findings;
 
-/// <summary>What can be wrong with a cluster as a whole. Most of it follows from what is wrong with its members.</summary>
+/// <summary>The causes that apply to a whole cluster. Most of them are consequences of member failures.</summary>
 internal static class ClusterCauses
 {
     public static readonly Cause QuorumLost = new("quorum_lost", Alerts.QuorumLost, Verb.Look)
@@ -49,7 +49,7 @@ internal static class ClusterCauses
         Past = "did not apply entries",
     };
 
-    // What hangs in one member's disk costs it the leadership: where all answer and the leader stays, their messages do not arrive.
+    // A leader with a stalled disk loses its leadership. If all members respond and the leader stays, peer messages are not arriving.
     public static readonly Cause NothingCommitted =
         new("nothing_committed", Alerts.EndpointWriteStalled, Verb.Repair, Thing.Network)
         {
@@ -83,8 +83,8 @@ internal static class ClusterCauses
 }
 
 /// <summary>
-/// What no client feels yet, and somebody has to mend: it opens no incident. What has no sentence of its own in its runbook is called
-/// <c>otherwise</c> there.
+/// The causes that need fixing but do not affect clients yet, so they open no incident. A cause that has no step of its own in its runbook
+/// uses the <c>otherwise</c> step.
 /// </summary>
 internal static class Conditions
 {

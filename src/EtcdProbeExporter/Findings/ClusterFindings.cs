@@ -6,15 +6,15 @@ using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Findings;
 
-/// <summary>What is to be said of a cluster as a whole. Pure.</summary>
+/// <summary>Produces the findings that concern a whole cluster.</summary>
 internal static class ClusterFindings
 {
     /// <summary>
-    /// How long a violation is reported. What was served wrongly stays wrong, but the page must show what is so now.
+    /// How long a violation or a restore is reported. Its effects remain, but the status page must show the current state.
     /// </summary>
     private static readonly TimeSpan Memory = TimeSpan.FromHours(1);
 
-    /// <summary>A start alone takes less.</summary>
+    /// <summary>The lowest throttled ratio that is reported. Startup alone stays below it.</summary>
     private const double ThrottledEnough = 0.01;
 
     private const int MostNames = 12;
@@ -34,7 +34,7 @@ internal static class ClusterFindings
         ];
     }
 
-    // It changes nothing for etcd, and what is measured meanwhile is left out: only alerts on latency have less to go by.
+    // This is only a note, because throttling does not affect etcd. Throttled probes are excluded, so latency alerts have fewer samples.
     private static IEnumerable<Finding> Throttling(Round round) => round.ThrottledShare < ThrottledEnough ? [] :
     [
         Note(
@@ -44,12 +44,12 @@ internal static class ClusterFindings
             + "resources.limits.cpu and any LimitRange, which sets a default limit"),
     ];
 
-    // Nothing fails yet: what was read before is in force. It will, when the old secret is no longer accepted.
+    // This is not a fault yet. The previously loaded credentials work until etcd stops accepting them.
     private static IEnumerable<Finding> Credentials(Round round) => round.CredentialObjections.Select(objection => Finding.Of(
         Conditions.CredentialsUnusable, null,
         "the credential files are unusable, so the previously loaded credentials remain in use", objection));
 
-    /// <summary>Backups that are missing, old or cut off, by the thresholds of the alerts.</summary>
+    /// <summary>Reports missing, old or truncated backups, using the thresholds of the alerts.</summary>
     private static IEnumerable<Finding> Backups(Round round) => round.Backups.SelectMany(backup => Backups(backup, round.At));
 
     private static IEnumerable<Finding> Backups(BackupState backup, DateTimeOffset now)
@@ -107,7 +107,7 @@ internal static class ClusterFindings
         }
     }
 
-    // A leader that is only cut off steps down within two election timeouts; one that cannot write its log cannot even do that.
+    // A partitioned leader steps down within two election timeouts. A leader that cannot write its WAL cannot step down.
     private static string Cause(Round round, LeaderClaim claim) =>
         round.Endpoint(claim.Endpoint)?.Stall is StallSite.Log or StallSite.Disk
             ? "its disk is likely stalled"
@@ -154,7 +154,7 @@ internal static class ClusterFindings
         }
     }
 
-    // What was restored is not wrong: it explains why terms and revisions are lower than before.
+    // A restore is not a fault. The note explains why terms and revisions are lower than before.
     private static IEnumerable<Finding> Restorations(Round round) =>
         round.Restorations.Where(r => round.At - r.At < Memory).Select(r => Note(
             Alerts.ConsistencyViolation, $"the cluster was restored at {r.At.UtcDateTime:yyyy-MM-dd HH:mm:ss} UTC: {r.Restoration}"));
@@ -214,7 +214,7 @@ internal static class ClusterFindings
         }
     }
 
-    // A member list may be long, a line on a page may not.
+    // The list is truncated so that a long member list still fits on a line of the status page.
     private static string Few(IReadOnlyList<string> names) =>
         names.Count <= MostNames
             ? string.Join(", ", names)
@@ -241,9 +241,9 @@ internal static class ClusterFindings
         }
     }
 
-    // They run for years, and whoever runs them has no other sign of it before data are gone.
+    // Such releases stay in use for years, and operators get no other warning before data is lost.
     private static IEnumerable<Finding> Releases(Round round) =>
-        round.View.Members.All(member => !EtcdReleaseNotes.MayLoseData(member.Status.Version)) ? [] : // nearly always
+        round.View.Members.All(member => !EtcdReleaseNotes.MayLoseData(member.Status.Version)) ? [] : // The common case.
         from release in RunningReleases.Of(round).Groups
         let notes = EtcdReleaseNotes.Of(release.Key, ReleaseMatter.LosesData).OrderBy(note => note.IsRare).ToList()
         where notes.Count > 0
@@ -260,10 +260,12 @@ internal static class ClusterFindings
     private static Finding Note(Alert alert, string text) => Finding.Note(alert, null, text);
 }
 
-/// <summary>What is said of the quorum: how many are there, how many are needed, and whom to bring back. Pure.</summary>
+/// <summary>Describes the quorum: how many members participate, how many are required, and which ones to bring back.</summary>
 internal static class QuorumWords
 {
-    /// <summary><c>1 of 3 voting members responds, and quorum requires 2. Bring back m1 (down) or m2 (unresponsive)</c>.</summary>
+    /// <summary>
+    /// Describes a lost quorum: <c>1 of 3 voting members responds, and quorum requires 2. Bring back m1 (down) or m2 (unresponsive)</c>.
+    /// </summary>
     public static string Lost(Round round)
     {
         var view = round.View;
@@ -280,7 +282,8 @@ internal static class QuorumWords
     }
 
     /// <summary>
-    /// One more failure would stop all writes. One or two voters never had any reserve: that is how the cluster was built.
+    /// Returns a fault if one more member failure would stop all writes. Clusters with one or two voting members are excluded, because they
+    /// tolerate no failure by design.
     /// </summary>
     public static IEnumerable<Finding> Reserve(Round round)
     {
@@ -301,7 +304,7 @@ internal static class QuorumWords
 
     private static IEnumerable<string> Missing(Round round) => round.View.Voters!
         .Where(v => !v.TakesPart(round.View.IsLed))
-        .OrderBy(v => v.DisplayName, StringComparer.Ordinal) // the list is in the order of ids, which mean nothing to people
+        .OrderBy(v => v.DisplayName, StringComparer.Ordinal) // The member list is ordered by ID.
         .Select(v => $"{v.DisplayName} ({Why(v, round)})");
 
     private static string Why(Voter voter, Round round) =>

@@ -6,26 +6,28 @@ using EtcdProbeExporter.Settings;
 namespace EtcdProbeExporter.Findings;
 
 /// <summary>
-/// What happened to one cluster: its last events and incidents. Gets rounds one at a time and probe results from any thread; may be read by
-/// any thread.
+/// Records the recent events and incidents of one cluster. Evaluations must be recorded one at a time. Probe results may be reported, and
+/// the history may be read, from any thread.
 /// </summary>
-/// <param name="time">The clock that rounds are timed by.</param>
-/// <param name="write">Gets every event, and an incident whenever it has changed.</param>
+/// <param name="time">The clock that times the evaluations.</param>
+/// <param name="write">Receives every event, and each incident when it changes.</param>
 internal sealed class ClusterHistory(string cluster, TimeProvider time, Action<JournalLine> write)
 {
     public const int MostEvents = 250;
 
     public const int MostIncidents = 20;
 
-    /// <summary>Rounds are a second apart at most: the exporter itself stood still, and knows nothing of that time.</summary>
+    /// <summary>
+    /// Evaluations are at most one second apart. A gap longer than this means that the exporter was paused and has no data.
+    /// </summary>
     private static readonly TimeSpan StoodStill = TimeSpan.FromSeconds(5);
 
-    /// <summary>A clock that is only adjusted is off by less from one round to the next.</summary>
+    /// <summary>The smallest clock jump between evaluations that counts as setting the clock. Gradual adjustments stay below it.</summary>
     private static readonly TimeSpan ClockWasSet = TimeSpan.FromSeconds(2);
 
     /// <summary>
-    /// An incident that goes on is written anew after a tenth of its age, within these limits: then a process that is killed takes little
-    /// of its cost along, and a cluster that is dead for days does not fill the journal.
+    /// An open incident is rewritten after a tenth of its age, within these limits. A killed process then loses little of the recorded
+    /// impact, and an outage of several days does not fill the journal.
     /// </summary>
     private static readonly (TimeSpan Least, TimeSpan Most) WriteEvery = (TimeSpan.FromSeconds(15), TimeSpan.FromHours(1));
 
@@ -44,13 +46,13 @@ internal sealed class ClusterHistory(string cluster, TimeProvider time, Action<J
 
     public string Cluster => cluster;
 
-    /// <summary>What is to be said of the exporter itself, and of where it runs.</summary>
+    /// <summary>Provides the findings about the exporter itself and its node.</summary>
     public Func<IReadOnlyList<Finding>> OfExporter { private get; init; } = static () => [];
 
-    /// <summary>The last ones, oldest first.</summary>
+    /// <summary>The most recent events, oldest first.</summary>
     public IReadOnlyList<TimelineEvent> Events => Volatile.Read(ref _events);
 
-    /// <summary>The last ones, oldest first; one that goes on is the last.</summary>
+    /// <summary>The most recent incidents, oldest first. An open incident is last.</summary>
     public IReadOnlyList<Incident> Incidents
     {
         get
@@ -62,10 +64,8 @@ internal sealed class ClusterHistory(string cluster, TimeProvider time, Action<J
         }
     }
 
-    /// <summary>
-    /// It is watched from now on, for the first time or once more: what is known of it by now may be old.
-    /// </summary>
-    /// <param name="probe">How. An incident is over after ten good slots, as an endpoint is that was slow.</param>
+    /// <summary>Starts or resumes recording. The previous cluster state is discarded, because it may be out of date.</summary>
+    /// <param name="probe">The probe settings. An incident closes after ten successful ticks, as a slow endpoint recovers.</param>
     public void Begin(ProbeConfiguration probe)
     {
         var calm = TimeSpan.FromSeconds(Math.Clamp(probe.Interval.TotalSeconds * OperationState.JudgedSlots, 10, 60));
@@ -76,8 +76,8 @@ internal sealed class ClusterHistory(string cluster, TimeProvider time, Action<J
         }
     }
 
-    /// <summary>What an earlier process wrote down. To be called before anything else.</summary>
-    /// <param name="firstSeen">And first; null: not before the first of the events.</param>
+    /// <summary>Restores the history that an earlier process wrote. Call this before any other method.</summary>
+    /// <param name="firstSeen">The start of the period that the journal covers. If null, the time of the first event is used.</param>
     public void Restore(
         IReadOnlyList<TimelineEvent> events, IReadOnlyList<Incident> incidents, DateTimeOffset lastSeen, DateTimeOffset? firstSeen = null)
     {
@@ -91,7 +91,7 @@ internal sealed class ClusterHistory(string cluster, TimeProvider time, Action<J
         }
     }
 
-    /// <summary>It is not watched any more.</summary>
+    /// <summary>Closes the open incident because the cluster is no longer monitored.</summary>
     public void End(string why)
     {
         lock (_lock)
@@ -105,7 +105,7 @@ internal sealed class ClusterHistory(string cluster, TimeProvider time, Action<J
         }
     }
 
-    /// <summary>Writes down the incident that goes on.</summary>
+    /// <summary>Writes the open incident to the journal.</summary>
     public void Save()
     {
         lock (_lock)
@@ -117,7 +117,7 @@ internal sealed class ClusterHistory(string cluster, TimeProvider time, Action<J
         }
     }
 
-    /// <summary>Takes note of writes that ended.</summary>
+    /// <summary>Tallies completed probe writes.</summary>
     public void Happened(EndpointAddress? endpoint, ProbeEvent happened)
     {
         if (happened is ProbeEvent.Finished { Result: { Operation: ProbeOperation.Put } put })
@@ -129,19 +129,19 @@ internal sealed class ClusterHistory(string cluster, TimeProvider time, Action<J
         }
     }
 
-    /// <summary>Takes the next round down.</summary>
-    /// <returns>The same with its findings and its past.</returns>
+    /// <summary>Diagnoses and records the next cluster state.</summary>
+    /// <returns>A copy of the state with its findings, incidents and events.</returns>
     public Round After(Round seen)
     {
         var round = Diagnosis.Of(seen, OfExporter());
         lock (_lock)
         {
-            if (_before is not null || round.Probes.RoundDone) // nothing can be said before
+            if (_before is not null || round.Probes.RoundDone) // Wait for the first complete set of probe results.
             {
                 Record(round, time.Now());
             }
 
-            // What was before the oldest event may be forgotten, once there are as many as are remembered.
+            // Once the event list is full, events before the oldest one may have been dropped.
             var knownSince = _events.Count < MostEvents ? _knownSince : _events[0].At;
             return round with { Incidents = Incidents, Events = _events, KnownSince = knownSince };
         }

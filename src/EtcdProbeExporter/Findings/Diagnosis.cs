@@ -1,16 +1,16 @@
 namespace EtcdProbeExporter.Findings;
 
-/// <summary>What follows from what a round saw: its findings, and what to do first. Pure.</summary>
+/// <summary>Derives the findings and the recommended first step from a cluster state.</summary>
 internal static class Diagnosis
 {
-    // What hurts most first.
+    // The causes that affect clients directly, ordered by decreasing impact.
     private static readonly List<Cause> Felt =
     [
         ClusterCauses.WritesFail, ClusterCauses.ReadsFail, ClusterCauses.QuorumLost, ClusterCauses.NoReserve, ClusterCauses.NoLeader,
     ];
 
-    /// <param name="ofExporter">What is to be said of the exporter itself, and of where it runs.</param>
-    /// <returns>The same round with its findings.</returns>
+    /// <param name="ofExporter">Additional findings about the exporter itself and its node.</param>
+    /// <returns>A copy of the state with its findings and first step.</returns>
     public static Round Of(Round round, params IEnumerable<Finding> ofExporter)
     {
         var findings = ClusterFindings.Of(round)
@@ -21,14 +21,16 @@ internal static class Diagnosis
             .ToList();
         var first = FirstStep.Of(findings, round);
 
-        // What only follows is repaired where it comes from. The step of its own runbook is for those who do not see the other findings.
+        // A consequence is fixed at its root cause, so it gets the overall first step. The step in its own runbook is meant for readers who
+        // cannot see the other findings.
         return round with { Findings = [.. findings.Select(f => Follows(f) ? f with { Step = first } : f)], FirstStep = first };
 
         static bool Follows(Finding finding) => finding is { Cause.Explains: Specificity.Follows, Endpoint: null };
     }
 
     /// <summary>
-    /// The findings as they are told, with their evidence: what follows from another one, or is so of another endpoint as well, in short.
+    /// Returns each finding with the text and the step to display. The evidence is omitted for a consequence of another finding and for a
+    /// cause that was already listed.
     /// </summary>
     public static IEnumerable<(Finding Finding, string Text, string DoNow)> Told(Round round)
     {
@@ -43,7 +45,7 @@ internal static class Diagnosis
         }
     }
 
-    /// <summary>Of findings as bad as each other: what clients feel stands before what explains it.</summary>
+    /// <summary>Orders findings of equal severity so that the impact on clients comes before its explanation.</summary>
     private static int Urgency(Finding finding) =>
         finding.Cause is { } cause && Felt.IndexOf(cause) is >= 0 and var place ? place : Felt.Count;
 }

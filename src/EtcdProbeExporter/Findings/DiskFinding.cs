@@ -5,15 +5,18 @@ using EtcdProbeExporter.Rules;
 namespace EtcdProbeExporter.Findings;
 
 /// <summary>
-/// What the disk beside the exporter does. It is evidence for what the members' own findings say, which tell what to do: no more than a
-/// note. Pure.
+/// Reports a problem with the disk on the exporter's node. The finding is only a note, because it is evidence for the members' own
+/// findings, which provide the first step.
 /// </summary>
 internal static class DiskFinding
 {
-    /// <summary>One in a hundred is what etcd allows; one in ten of a few dozen is no chance any more.</summary>
+    /// <summary>
+    /// The disk is slow if one in this many writes is slow. etcd allows 1 in 100, and 1 in 10 of a few dozen writes is unlikely to be
+    /// chance.
+    /// </summary>
     private const int SlowOf = 10;
 
-    /// <summary>Null: it is as it should be.</summary>
+    /// <summary>Returns a note, or null if the disk is healthy.</summary>
     public static Finding? Of(DiskSnapshot disk)
     {
         var slow = disk.Recent.Where(took => took >= SyncedFile.Recommended).ToList();

@@ -7,14 +7,14 @@ using EtcdProbeExporter.Verdicts;
 namespace EtcdProbeExporter.Findings;
 
 /// <summary>
-/// What can be wrong with one endpoint. Of the rows that fit its state the first one that is proven is the cause, so what is known exactly
-/// stands before what is left. Pure.
+/// The causes that apply to one endpoint. The first definition that matches the endpoint's state and whose condition holds is selected.
+/// Declaration order therefore matters: specific causes must precede the fallback for their state.
 /// </summary>
 internal static class EndpointCauses
 {
     private static readonly List<Cause> Rows = [];
 
-    // Behind a proxy or a balancer are several members. What one of them does is not true of the address.
+    // A proxy or load balancer fronts several members, so the behavior of one member cannot be attributed to the endpoint.
     public static readonly Cause PartHangs = Add(new("part_hangs", Alerts.EndpointDown, Verb.Look)
     {
         Now = "times out on some requests (a member behind it is likely unresponsive)",
@@ -56,7 +56,7 @@ internal static class EndpointCauses
         IsProven = Meets(Obstacle.NameUnknown),
     });
 
-    // Its process answers its peers, and no client: whoever restarted it would change nothing.
+    // The member responds to its peers but not to clients, so a restart would not help.
     public static readonly Cause CutFromClients = Add(new("cut_from_clients", Alerts.EndpointDown, Verb.Open, Thing.Way)
     {
         Now = "is unreachable for clients",
@@ -84,7 +84,8 @@ internal static class EndpointCauses
         Brief = "wrong scheme",
         State = EndpointState.Unreachable,
         IsOurs = true,
-        IsProven = static (endpoint, _) => Meets(endpoint, Obstacle.Wordless) && endpoint.Probes.Kind is null, // it has never answered
+        // It has never responded.
+        IsProven = static (endpoint, _) => Meets(endpoint, Obstacle.Wordless) && endpoint.Probes.Kind is null,
     });
 
     public static readonly Cause NoBackend = Add(new("no_backend", Alerts.EndpointDown, Verb.Open, Thing.Way)
@@ -125,7 +126,7 @@ internal static class EndpointCauses
         State = EndpointState.Unreachable,
     });
 
-    // It serves no client before it has caught up with the others (etcd server/embed/serve.go waits for ReadyNotify).
+    // A member serves no clients until it has caught up with its peers (etcd server/embed/serve.go waits for ReadyNotify).
     public static readonly Cause CannotJoin = Add(new("cannot_join", Alerts.EndpointDown, Verb.Repair, Thing.Network)
     {
         Now = "is running but cannot join the cluster",
@@ -133,7 +134,8 @@ internal static class EndpointCauses
         Brief = "cannot join",
         State = EndpointState.Unresponsive,
         IsProven = static (endpoint, round) => endpoint.CameFrom == EndpointState.Unreachable && endpoint.Probes.AcceptsConnections == true
-            && round.Peers?.IsAlive(endpoint) is not null, // where it is cut off the others do not hear it either
+            // Either result counts: peers get no traffic from a partitioned member.
+            && round.Peers?.IsAlive(endpoint) is not null,
     });
 
     public static readonly Cause SilentAddress = Add(CutFromClients with
@@ -141,11 +143,11 @@ internal static class EndpointCauses
         State = EndpointState.Unresponsive,
         IsProven = static (endpoint, round) =>
             endpoint.Probes is { AcceptsConnections: false } or { AnswersLate: true } || LivesForPeers(endpoint, round)
-            // It was ended and started, and is as silent as before: that was not its process, if nobody is there who could tell.
+            // The member was restarted and is still unresponsive. Without peer traffic to check, assume that its process is not the cause.
             || (endpoint.CameFrom == EndpointState.Unreachable && endpoint.Probes.AcceptsConnections == true && round.Peers is null),
     });
 
-    // Whether its process hangs or the way to it is gone shows when another connection was tried, and the other members miss it or do not.
+    // A hung process and a broken network path look the same until a new connection has been attempted and peer traffic has been sampled.
     public static readonly Cause Silent = Add(new("silent", Alerts.EndpointDown, Verb.Wait)
     {
         Now = "is unresponsive",
@@ -155,7 +157,7 @@ internal static class EndpointCauses
             || (round.Peers is { } peers && peers.IsAlive(endpoint) is null && endpoint.Probes.LastMemberId is not null),
     });
 
-    // No other member could miss it: only on its own node it shows whether it answers.
+    // A single member has no peers that could notice its absence. Only a check on its own node shows whether it responds.
     public static readonly Cause SilentAlone = Add(new("silent_alone", Alerts.EndpointDown, Verb.Restart, Thing.Member)
     {
         Now = "is unresponsive",
@@ -269,7 +271,7 @@ internal static class EndpointCauses
         IsOurs = true,
     });
 
-    // What the others have decided since has not reached it.
+    // The member has not received the entries that the other members have committed since the alarm.
     public static readonly Cause FullNoMore = Add(new("alarm_is_over", Alerts.AlarmNoSpace, Verb.Stop, Thing.Member)
     {
         Now = "still reports a disarmed alarm (it likely has a stalled disk or is partitioned from its peers)",
@@ -329,7 +331,7 @@ internal static class EndpointCauses
         State = EndpointState.Foreign,
     });
 
-    // Heartbeats are small. What a tunnel takes of each packet, and nobody told the network card, is missing for entries.
+    // Heartbeats are small and still arrive. Packets with entries are dropped if the interface MTU does not allow for a tunnel's overhead.
     public static readonly Cause EntriesLost = Add(new("entries_lost", Alerts.EndpointWriteStalled, Verb.Repair, Thing.Network)
     {
         Now = "receives heartbeats but no entries from the leader",
@@ -340,7 +342,7 @@ internal static class EndpointCauses
         IsProven = static (endpoint, _) => endpoint.Probes.Storage is { AnswersLeader: true, ReadsWait: true },
     });
 
-    // What takes entries in may wait for a line of the log to get out, while heartbeats go their own way.
+    // The code that receives entries can block on writing log output, while heartbeats take a separate path.
     public static readonly Cause LogUnread = Add(new("log_unread", Alerts.EndpointWriteStalled, Verb.Start, Thing.LogReader)
     {
         Now = "receives heartbeats but does not append entries",
@@ -351,7 +353,7 @@ internal static class EndpointCauses
         IsProven = static (endpoint, _) => endpoint.Probes.Storage is { AnswersLeader: true } sight && sight.Lasted >= ReadsAreCounted,
     });
 
-    // A log to which nothing is written looks the same whether its disk hangs or nothing arrives.
+    // An idle WAL looks the same whether the disk is stalled or no entries arrive.
     public static readonly Cause LogStands = Add(new("log_stands", Alerts.EndpointWriteStalled, Verb.Wait)
     {
         Now = "is not writing to its WAL",
@@ -381,7 +383,8 @@ internal static class EndpointCauses
         Sites = [StallSite.Database],
     });
 
-    // Its own metrics would tell a defragmentation from a disk, and cannot be had: the time of a long one is waited.
+    // The member's metrics would distinguish a defragmentation from a stalled disk, but they are unavailable. This cause therefore applies
+    // only after the time that a long defragmentation takes.
     public static readonly Cause BackendHangsForLong = Add(DatabaseHangs with
     {
         Now = "has a stalled backend or disk",
@@ -423,7 +426,7 @@ internal static class EndpointCauses
         IsProven = WaitsForNoDisk,
     });
 
-    // It follows the leader and completes nothing in time: what is left is a disk that crawls.
+    // The member has a leader but completes no write in time. The remaining explanation is a very slow disk.
     public static readonly Cause Crawls = Add(new("crawls", Alerts.EndpointWriteStalled, Verb.Relieve, Thing.Disk)
     {
         Now = "is too slow to complete writes within the timeout",
@@ -445,7 +448,7 @@ internal static class EndpointCauses
         Explains = Specificity.Vague,
     });
 
-    // All members apply the same entries, so it is no large request. Applying a change of members logs a line, and waits for that.
+    // All members apply the same entries, so a large request is not the cause. Applying a membership change blocks on writing log output.
     public static readonly Cause ApplyHangs = Add(new("apply_hangs", Alerts.EndpointWriteStalled, Verb.Start, Thing.LogReader)
     {
         Now = "stopped applying entries minutes ago, while other members continue",
@@ -470,7 +473,7 @@ internal static class EndpointCauses
         State = EndpointState.Defragmenting,
     });
 
-    // The state stays until each call that failed was made again, which is an interval later.
+    // The state persists until each failed probe has been repeated, which is one interval later.
     public static readonly Cause LeaderChanged = Add(new("leader_changed", Alerts.EndpointDown, Verb.Wait)
     {
         Now = "failed requests while it waited for a leader, and now has one",
@@ -507,7 +510,7 @@ internal static class EndpointCauses
         IsProven = static (endpoint, _) => endpoint.Probes.Storage?.ReadsWait == true,
     });
 
-    // etcd counts a read that the leader does not answer after five seconds and more.
+    // etcd counts a read that gets no response from the leader only after five seconds or more.
     public static readonly Cause ReadsStand = Add(new("reads_stand", Alerts.EndpointReadStalled, Verb.Wait)
     {
         Now = "is not serving linearizable reads",
@@ -523,7 +526,7 @@ internal static class EndpointCauses
         State = EndpointState.ReadStalled,
     });
 
-    // It is called slow until ten slots were good again.
+    // The endpoint stays in the slow state until ten ticks have succeeded again.
     public static readonly Cause SlowNoMore = Add(new("slow_no_more", Alerts.ProbeSlowWrites, Verb.Wait)
     {
         Now = "was slow and is recovering",
@@ -543,7 +546,8 @@ internal static class EndpointCauses
         IsProven = static (endpoint, _) => IsShared(endpoint),
     });
 
-    // Where slots are so short that they are lost before a call is late: a local read and the status wait for no log and no other member.
+    // With a very short interval, ticks are missed before a request counts as slow. The fallback uses serializable reads and status
+    // requests, which wait for neither the WAL nor another member.
     public static readonly Cause SlowWay = Add(new("slow_way", Alerts.ProbeSlowWrites, Verb.Open, Thing.Way)
     {
         Now = "is slow, even for requests that do not use the disk",
@@ -554,7 +558,7 @@ internal static class EndpointCauses
             operation => endpoint.Probes.Operation(operation)?.Slots.Any(slot => slot.End is SlotEnd.TimedOut or SlotEnd.Skipped) == true),
     });
 
-    // Whoever takes a write, it waits for the disk of a leader that is slow.
+    // A write through any member waits for the disk of a slow leader.
     public static readonly Cause SlowWithLeader = Add(new("slow_with_leader", Alerts.ProbeSlowWrites, Verb.Look)
     {
         Now = "is slow, and so is the leader",
@@ -614,7 +618,7 @@ internal static class EndpointCauses
         Explains = Specificity.Vague,
     });
 
-    // What follows has no state of its own: the endpoint is in that of one that is well.
+    // The remaining causes have no state of their own. They apply while the endpoint is in a healthy state.
     public static readonly Cause ComesAndGoes = Add(new("comes_and_goes", Alerts.EndpointDown, Verb.Look)
     {
         Now = "is flapping",
@@ -634,7 +638,7 @@ internal static class EndpointCauses
         Past = "did not renew leases",
     });
 
-    // The leader renews the leases of all members (etcd server/lease/lessor.go: only the primary lessor does).
+    // The leader renews leases on behalf of all members (etcd server/lease/lessor.go: only the primary lessor renews).
     public static readonly Cause LeasesWaitForLeader = Add(new("leader_hangs", Alerts.LeaseNotRenewed, Verb.Wait)
     {
         Now = "is not renewing leases while the leader is stalled",
@@ -682,38 +686,39 @@ internal static class EndpointCauses
 
     private static readonly TimeSpan Soon = TimeSpan.FromMilliseconds(500);
 
-    /// <summary>A long defragmentation, delete or compaction takes so long.</summary>
+    /// <summary>The time that a long defragmentation, delete or compaction takes.</summary>
     private static readonly TimeSpan LongWork = TimeSpan.FromMinutes(2);
 
     public static IReadOnlyList<Cause> All => Rows;
 
-    /// <summary>What is wrong with an endpoint, by its state and what else is known of it; null: nothing that its state shows.</summary>
+    /// <summary>Returns the cause that matches the endpoint's state and evidence, or null if the state shows no problem.</summary>
     public static Cause? Of(EndpointVerdict endpoint, Round round)
     {
-        // Who lets no new client in because of its certificate, or ours, is told of as one whose TLS fails.
+        // An endpoint that fails new connections because of its certificate, or the exporter's, is treated as having a TLS error.
         var state = endpoint.Probes.NewConnectionObjection is { Kind: GrpcFailureKind.Tls } ? EndpointState.TlsError : endpoint.State;
         return Rows.Find(row => row.Fits(state, endpoint.Stall) && row.IsProven?.Invoke(endpoint, round) != false);
     }
 
-    /// <summary>How bad a state is: as bad as its alert; info where there is none.</summary>
-    /// <param name="isLed">A quorum of the cluster names a leader.</param>
+    /// <summary>Returns the severity of the alert for a state, or info if the state has no alert.</summary>
+    /// <param name="isLed">Whether a quorum of the cluster agrees on a leader.</param>
     public static Severity LevelOf(EndpointState state, bool isLed) =>
         state == EndpointState.NoLeader && isLed ? CutFromPeers.Level
             : Rows.FindLast(row => row.State == state)?.Level ?? Severity.Info;
 
-    /// <summary>By the hashes of all members; etcd itself may not have noticed.</summary>
+    /// <summary>Whether the member's hash differs from the other members' hashes. etcd itself may not have detected the mismatch.</summary>
     public static bool HasOtherData(EndpointVerdict endpoint, Round round) =>
         round.Data?.Differing.Contains(endpoint.Label) == true;
 
-    /// <summary>Its writes wait, by the metrics of all members not for a disk.</summary>
+    /// <summary>Whether a write through the endpoint was delayed while the metrics of all members showed fast fsyncs.</summary>
     public static bool WaitsForNoDisk(EndpointVerdict endpoint, Round round) => round.Disks?.SawWriteWait(endpoint.Probes) == true;
 
-    /// <summary>Its process answers the other members, whatever clients meet.</summary>
+    /// <summary>Whether the member responds to its peers, regardless of whether clients can reach it.</summary>
     private static bool LivesForPeers(EndpointVerdict endpoint, Round round) => round.Peers?.IsAlive(endpoint) == true;
 
     /// <summary>
-    /// It has named a leader, or served a call that needs one, since it last said that it has none. "leader changed" does not say so: with
-    /// that a member ends its reads when it learns of a new one (etcd server/etcdserver/v3_server.go, leaderChangedNotifier).
+    /// Whether the member has reported a leader, or served a request that needs one, since it last reported having none. A "leader changed"
+    /// error does not count as having none: a member fails its pending reads with it when it learns of a new leader (etcd
+    /// server/etcdserver/v3_server.go, leaderChangedNotifier).
     /// </summary>
     private static bool IsLedAgain(EndpointVerdict endpoint)
     {
@@ -725,11 +730,11 @@ internal static class EndpointCauses
                 o => o is { Operation: ProbeOperation.Put or ProbeOperation.Get, Last: { Succeeded: true } last } && last.Sent > without);
     }
 
-    /// <summary>Another member has applied more, and shows no alarm.</summary>
+    /// <summary>Whether another member has applied more entries and reports no alarm.</summary>
     private static bool HasOldAlarm(EndpointVerdict endpoint, Round round) => endpoint.Probes.Status is { } own
         && round.View.Members.Any(other => other.Status.RaftAppliedIndex > own.RaftAppliedIndex && other.Status.Alarms.Count == 0);
 
-    /// <summary>Several members may be behind it.</summary>
+    /// <summary>Whether the endpoint may front several members.</summary>
     private static bool IsShared(EndpointVerdict endpoint) => endpoint.Probes.Kind is EndpointKind.Gateway or EndpointKind.Proxy;
 
     private static Func<EndpointVerdict, Round, bool> Meets(params Obstacle[] obstacles) =>

@@ -8,13 +8,13 @@ using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Findings;
 
-/// <summary>What is to be said of one endpoint. Pure.</summary>
+/// <summary>Produces the findings that concern one endpoint.</summary>
 internal static class EndpointFindings
 {
-    /// <summary>From here on a write is worth a word.</summary>
+    /// <summary>The write latency, in excess of the baseline, at which a note is reported.</summary>
     public static readonly TimeSpan Slow = TimeSpan.FromSeconds(RuleValues.Default.Of("EtcdProbeSlowWrites.slow"));
 
-    /// <summary>As slow as this, a disk costs leaders their terms.</summary>
+    /// <summary>The excess write latency at which a warning is reported. A disk this slow causes leader elections.</summary>
     public static readonly TimeSpan TooSlow = TimeSpan.FromSeconds(RuleValues.Default.Of("EtcdWalFsyncSlow.page"));
 
     private static readonly double QuotaNotice = RuleValues.Default.Of("EtcdDatabaseQuotaLow.ticket");
@@ -35,8 +35,8 @@ internal static class EndpointFindings
     ];
 
     /// <summary>
-    /// A loopback address that means this member here and another one on every other node: exporters beside their members would all call
-    /// them by the same name. Null: there is no reason to warn.
+    /// Returns a warning for an unnamed loopback endpoint whose member advertises another address, or null. Exporters that run next to
+    /// their members would all report different members under the same endpoint label.
     /// </summary>
     public static string? LoopbackObjection(EndpointSnapshot endpoint, ClusterView view)
     {
@@ -54,7 +54,7 @@ internal static class EndpointFindings
                 + $"the same. Use the node's address, or name the endpoint: {(isNamed ? member.Name : "NAME")}={endpoint.Address}";
     }
 
-    // What it is decides what can be said of it, so it is said, though nothing is wrong with it.
+    // These are not problems, but the kind of an endpoint limits what can be reported about it.
     private static IEnumerable<Finding> Kind(EndpointVerdict endpoint, Round round)
     {
         if (endpoint.Probes.Kind is { } kind && kind.Explain() is { Length: > 0 } what)
@@ -86,7 +86,8 @@ internal static class EndpointFindings
         }
         else if (EndpointCauses.Of(endpoint, round) is { } cause)
         {
-            if (cause != EndpointCauses.AppliesNothing || !StallWords.AllApplyNothing(round)) // said once, of the cluster
+            // Reported once, for the cluster.
+            if (cause != EndpointCauses.AppliesNothing || !StallWords.AllApplyNothing(round))
             {
                 var (summary, evidence) = Describe(cause, endpoint, round);
                 yield return Finding.Fault(cause, label, summary, evidence);
@@ -105,7 +106,7 @@ internal static class EndpointFindings
         }
     }
 
-    /// <summary>What is wrong with it, and by what that is known.</summary>
+    /// <summary>Returns the summary and the evidence for the cause of an endpoint's state.</summary>
     private static (string Summary, string Evidence) Describe(Cause cause, EndpointVerdict endpoint, Round round)
     {
         var (probes, who) = (endpoint.Probes, Wording.Who(endpoint.Probes, round.View));
@@ -190,7 +191,8 @@ internal static class EndpointFindings
     private static IEnumerable<Finding> LargeValues(EndpointVerdict endpoint, Round round)
     {
         var probes = endpoint.Probes;
-        if (probes.AreLargeValuesLost == true && endpoint.State != EndpointState.Unauthorized) // who is refused tries none
+        // An unauthorized endpoint does not attempt large values.
+        if (probes.AreLargeValuesLost == true && endpoint.State != EndpointState.Unauthorized)
         {
             yield return Finding.Fault(
                 EndpointCauses.LargePacketsLost,
@@ -248,7 +250,10 @@ internal static class EndpointFindings
         ];
     }
 
-    /// <summary>Also now and then: one whose database is slow loses puts of its own while those through the others are served.</summary>
+    /// <summary>
+    /// Whether the leader is stalled, even intermittently. A leader with a slow backend fails its own puts while puts through other members
+    /// succeed.
+    /// </summary>
     private static bool LeaderHangs(Round round) => round.Endpoint(round.View.Leader?.Endpoint) is { } leader
         && (!leader.Traits.IsUsable || (leader.Probes.IsWaySlow != true && LostSlots.Any(leader.Probes, since: TimeSpan.Zero)));
 

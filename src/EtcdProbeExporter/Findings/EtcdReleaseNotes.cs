@@ -4,36 +4,39 @@ using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Findings;
 
-/// <summary>What a note on releases of etcd is about.</summary>
+/// <summary>The kind of problem that a release note describes.</summary>
 internal enum ReleaseMatter
 {
-    /// <summary>Members that run it can lose data, or come to differ from each other.</summary>
+    /// <summary>Members that run the release can lose data or become inconsistent.</summary>
     LosesData,
 
-    /// <summary>The next minor version goes wrong for who comes from it.</summary>
+    /// <summary>An upgrade from the release to the next minor version can go wrong.</summary>
     BlocksNext,
 
-    /// <summary>It may fail for who comes from the minor version before.</summary>
+    /// <summary>The release may fail to start after an upgrade from the previous minor version.</summary>
     FailsToStart,
 
-    /// <summary>It asks for preparation by who comes from the minor version before.</summary>
+    /// <summary>An upgrade from the previous minor version requires preparation.</summary>
     Changes,
 }
 
-/// <summary>One row of what is known about releases of etcd.</summary>
-/// <param name="From">The first release that it is true of.</param>
-/// <param name="To">The last one; null: every later one of that minor version.</param>
-/// <param name="What">What happens, as part of a sentence.</param>
-/// <param name="Source">Where etcd says so.</param>
+/// <summary>A known issue of a range of etcd releases.</summary>
+/// <param name="From">The first affected release.</param>
+/// <param name="To">The last affected release, or null if all later releases of the minor version are affected.</param>
+/// <param name="What">The description, as a clause that can be embedded in a sentence.</param>
+/// <param name="Source">The URL of the etcd source.</param>
 internal sealed record EtcdReleaseNote(Version From, Version? To, ReleaseMatter Matter, string What, string Source)
 {
-    /// <summary>True only where auth is on.</summary>
+    /// <summary>Whether the issue applies only if authentication is enabled.</summary>
     public bool WithAuth { get; init; }
 
-    /// <summary>Takes a crash at one moment of many: worth knowing, and no reason to call a cluster ill for years.</summary>
+    /// <summary>
+    /// Whether the issue requires a crash at a precise moment. Such an issue is only a note, so that a cluster is not reported as unhealthy
+    /// for years.
+    /// </summary>
     public bool IsRare { get; init; }
 
-    /// <summary>The first patch release without it; null: there is none.</summary>
+    /// <summary>The first patch release with the fix, or null if there is none.</summary>
     public Version? FixedIn => To is null ? null : new(To.Major, To.Minor, To.Build + 1);
 
     public bool IsOf(Version release) =>
@@ -41,8 +44,9 @@ internal sealed record EtcdReleaseNote(Version From, Version? To, ReleaseMatter 
 }
 
 /// <summary>
-/// What etcd's changelogs, guides and announcements say of its releases, as far as it matters to who runs or upgrades them. Left out is
-/// what only fault injection has shown, such as a defragmentation while a snapshot arrives (issue 20271, to 3.5.22 and 3.6.4).
+/// The known issues from etcd's changelogs, guides and announcements that matter when running or upgrading a release. Issues that only
+/// fault injection has reproduced are omitted, such as a defragmentation while a snapshot is received (etcd issue 20271, up to 3.5.22 and
+/// 3.6.4).
 /// </summary>
 internal static class EtcdReleaseNotes
 {
@@ -57,10 +61,10 @@ internal static class EtcdReleaseNotes
     private const string StatusForRoot =
         "with auth enabled, only root can request member status. Give the exporter a user with the root role, or use a later patch release";
 
-    /// <summary>Of this day is the newest release in the changelogs that the rows were last held against.</summary>
+    /// <summary>The date of the latest release in the changelogs when the notes were last reviewed.</summary>
     public static readonly DateOnly AsOf = new(2026, 10, 22);
 
-    /// <summary>For so long the rows are believed: etcd has a patch release every month.</summary>
+    /// <summary>How long the notes are considered up to date. etcd publishes a patch release every month.</summary>
     public static readonly TimeSpan Believed = TimeSpan.FromDays(180);
 
     public static readonly IReadOnlyList<EtcdReleaseNote> All =
@@ -107,26 +111,30 @@ internal static class EtcdReleaseNotes
         Row("3.6.0", "3.6.11", ReleaseMatter.Changes, StatusForRoot, Pull + "21811") with { WithAuth = true },
     ];
 
-    /// <summary>Whether a member that names this release can lose data.</summary>
+    /// <summary>Whether the version that a member reports has a known data loss bug.</summary>
     public static bool MayLoseData(string told) => Parse(told) is { } release && Of(release, ReleaseMatter.LosesData).Any();
 
-    /// <summary>What is known of a release in these matters.</summary>
+    /// <summary>Returns the notes of the given kinds that apply to a release.</summary>
     public static IEnumerable<EtcdReleaseNote> Of(Version release, params IEnumerable<ReleaseMatter> matters) =>
         All.Where(note => note.IsOf(release) && matters.Contains(note.Matter));
 
-    /// <summary>The first patch release of a minor version that keeps its data, starts, and can be upgraded further.</summary>
+    /// <summary>
+    /// Returns the first patch release of a minor version that has all known fixes for data loss, startup and further upgrades.
+    /// </summary>
     public static Version Recommended(Version minor) =>
         All.Where(note => UpgradeTarget.Minor(note.From) == minor && note.Matter != ReleaseMatter.Changes)
             .Select(note => note.FixedIn).OfType<Version>()
             .Append(new Version(minor.Major, minor.Minor, 0))
             .Max()!;
 
-    /// <summary>What to read before going from one release to another.</summary>
+    /// <summary>Returns the URL of the upgrade guide for a new minor version, or of the changelog for a patch upgrade.</summary>
     public static string Guide(Version minor, bool isNewMinor) => isNewMinor
         ? $"{Docs}v{minor}/upgrades/upgrade_{minor.ToString().Replace('.', '_')}/"
         : $"https://github.com/etcd-io/etcd/blob/main/CHANGELOG/CHANGELOG-{minor}.md";
 
-    /// <summary>The release that a member names, without what a build adds (<c>3.6.0-rc.1</c>); null: it names none.</summary>
+    /// <summary>
+    /// Parses a member's version and ignores any suffix, as in <c>3.6.0-rc.1</c>. Returns null if it is not a valid version.
+    /// </summary>
     public static Version? Parse(string told)
     {
         var end = told.AsSpan().IndexOfAny('-', '+');
@@ -139,14 +147,14 @@ internal static class EtcdReleaseNotes
         new(Version.Parse(from), to is null ? null : Version.Parse(to), matter, what, source);
 }
 
-/// <summary>Who runs which release of etcd, as far as the members tell it. Pure.</summary>
+/// <summary>The etcd release of each member that reports a valid version.</summary>
 internal sealed record RunningReleases(IReadOnlyList<RunningRelease> Members)
 {
     public Version Lowest => Members.Min(m => m.Release)!;
 
     public Version Highest => Members.Max(m => m.Release)!;
 
-    /// <summary>The members of each release, the oldest release first.</summary>
+    /// <summary>The members grouped by release, oldest release first.</summary>
     public IEnumerable<IGrouping<Version, RunningRelease>> Groups => Members.GroupBy(m => m.Release).OrderBy(group => group.Key);
 
     public static RunningReleases Of(Round round) => new(
@@ -159,13 +167,13 @@ internal sealed record RunningReleases(IReadOnlyList<RunningRelease> Members)
            select new RunningRelease(name, release, member.Status),
     ]);
 
-    /// <summary><c>m1 and m2 run etcd 3.5.16</c>.</summary>
+    /// <summary>Formats a group of members: <c>m1 and m2 run etcd 3.5.16</c>.</summary>
     public static string Say(IGrouping<Version, RunningRelease> group) =>
         $"{Wording.List([.. group.Select(m => m.Name)])} {(group.Count() == 1 ? "runs" : "run")} etcd {group.Key}";
 
-    /// <summary>Whether all run the same minor version.</summary>
+    /// <summary>Whether all members run the same minor version.</summary>
     public bool IsOneMinor => UpgradeTarget.Minor(Lowest) == UpgradeTarget.Minor(Highest);
 }
 
-/// <summary>One member, by the name that people know it by.</summary>
+/// <summary>The display name, release and status of one member.</summary>
 internal sealed record RunningRelease(string Name, Version Release, MemberStatus Status);

@@ -3,8 +3,8 @@ using EtcdProbeExporter.Rules;
 namespace EtcdProbeExporter.Findings;
 
 /// <summary>
-/// Something worth saying, in a sentence with its evidence. <paramref name="Endpoint"/> is null when it concerns the cluster;
-/// <paramref name="Runbook"/> names the alert of the same matter, whose page in <c>rules/runbooks</c> says what to do.
+/// A problem or a note, with its evidence. <paramref name="Endpoint"/> is null if the finding concerns the whole cluster.
+/// <paramref name="Runbook"/> is the name of the corresponding alert, whose page in <c>rules/runbooks</c> describes the remediation.
 /// </summary>
 internal sealed record Finding(Severity Level, string? Endpoint, string Summary, string Runbook)
 {
@@ -19,40 +19,40 @@ internal sealed record Finding(Severity Level, string? Endpoint, string Summary,
 
     public string RunbookUrl(Uri? exporter) => RunbookLink.UrlOrCommand(exporter, Runbook, Cluster, Endpoint);
 
-    /// <summary>The cluster that it is about; null: not known yet.</summary>
+    /// <summary>The name of the cluster, or null until <see cref="Diagnosis"/> sets it.</summary>
     public string? Cluster { get; init; }
 
-    /// <summary>What is wrong; null of a note, which gives no reason to act.</summary>
+    /// <summary>The cause, or null for a note, which requires no action.</summary>
     public Cause? Cause { get; init; }
 
-    /// <summary>What to do first; null: nothing.</summary>
+    /// <summary>The recommended first step, or null if there is none.</summary>
     public FirstStep? Step { get; init; }
 
-    /// <summary>The same in one sentence with the endpoint and the member in it; empty: nothing.</summary>
+    /// <summary>The text of <see cref="Step"/> with the endpoint and member filled in, or empty if there is no step.</summary>
     public string DoNow => Step?.Text ?? "";
 
     /// <summary>
-    /// Something fails now, or would with the next failure: it opens an incident. False: a condition to be mended that no client feels yet,
-    /// such as a certificate that ends soon.
+    /// Whether the finding opens an incident, because something is failing now or will with the next member failure. False for a problem
+    /// that does not affect clients yet, such as a certificate that expires soon.
     /// </summary>
     public bool IsFault { get; init; }
 
-    /// <summary>What an alert is about, by whatever severity that alert has: a page here is a page there.</summary>
+    /// <summary>Creates a finding with the same severity as the alert of its cause.</summary>
     public static Finding Of(Cause cause, string? endpoint, string summary, string evidence = "") =>
         new(cause.Level, endpoint, summary, cause.Alert.Name) { Cause = cause, Evidence = evidence };
 
-    /// <summary>The same of something that fails now.</summary>
+    /// <summary>Creates a finding that opens an incident.</summary>
     public static Finding Fault(Cause cause, string? endpoint, string summary, string evidence = "") =>
         Of(cause, endpoint, summary, evidence) with { IsFault = true };
 
-    /// <summary>Worth knowing, and no reason to act; more is in the alert's runbook.</summary>
+    /// <summary>Creates an informational finding that links to the runbook of the alert.</summary>
     public static Finding Note(Alert alert, string? endpoint, string text) => new(Severity.Info, endpoint, text, alert.Name);
 }
 
 /// <summary>Identifies a certificate warning across evaluations, so that the timeline records it once.</summary>
 internal sealed record CertificateExpiry(string Cause, bool IsCa, DateTimeOffset NotAfter, bool HasExpired);
 
-/// <summary>Where the runbook of an alert is.</summary>
+/// <summary>Builds links to the runbook of an alert.</summary>
 internal static class RunbookLink
 {
     /// <summary>The URL of the runbook on the exporter, or the command that prints it if the exporter's address is unknown.</summary>
@@ -63,10 +63,10 @@ internal static class RunbookLink
     /// <summary>The command that prints the runbook embedded in the binary.</summary>
     public static string Command(string alert) => $"etcd-probe-exporter runbook {alert}";
 
-    /// <summary>Relative to the status page: a proxy may serve it under a path of its own.</summary>
+    /// <summary>Returns a path relative to the status page, because a proxy may serve the exporter under a prefix.</summary>
     public static string Path(string alert, string? cluster, string? endpoint) => $"runbooks/{alert}{Query(cluster, endpoint)}";
 
-    /// <summary>By this the exporter's page of a runbook knows whose addresses belong into its commands.</summary>
+    /// <summary>Returns the query string from which the runbook page determines the addresses to use in its commands.</summary>
     public static string Query(string? cluster, string? endpoint) => cluster is null ? ""
         : $"?cluster={Uri.EscapeDataString(cluster)}{(endpoint is null ? "" : $"&endpoint={Uri.EscapeDataString(endpoint)}")}";
 }

@@ -6,8 +6,8 @@ using EtcdProbeExporter.Verdicts.Consensus;
 namespace EtcdProbeExporter.Findings;
 
 /// <summary>
-/// What to do first: a verb with an object, and the sentence of the runbook with the names of this cluster in it. Whoever does it and knows
-/// nothing else must not do harm: no member is to be ended without which the cluster takes no writes.
+/// The recommended first step: an action, its target, and the runbook's text with this cluster's names filled in. The step must be safe to
+/// follow without any other knowledge, so it never stops or restarts a member that the cluster needs for quorum.
 /// </summary>
 internal sealed record FirstStep(Cause Cause, string Text)
 {
@@ -15,20 +15,21 @@ internal sealed record FirstStep(Cause Cause, string Text)
 
     public Thing Object { get; init; } = Cause.Object;
 
-    /// <summary>The endpoint that it is done to, and its member and node as far as they are known; null: it is about the cluster.</summary>
+    /// <summary>The endpoint to act on, or null if the step concerns the whole cluster.</summary>
     public string? Endpoint { get; private init; }
 
+    /// <summary>The name of the endpoint's member, or empty if it is unknown or not unique.</summary>
     public string Member { get; private init; } = "";
 
     public string Node { get; private init; } = "";
 
-    /// <summary>What is done to each member, one after the other: their endpoints, the leader's last.</summary>
+    /// <summary>For a step that is repeated on each member, the endpoints in order, with the leader last.</summary>
     public IReadOnlyList<string> Order { get; private init; } = [];
 
-    /// <summary>Nothing changes by it: others come first.</summary>
+    /// <summary>Whether the step changes nothing. Steps that make a change take precedence.</summary>
     private bool IsIdle => Verb is Verb.Wait or Verb.Look;
 
-    /// <param name="round">In which that was found.</param>
+    /// <param name="round">The cluster state that produced the finding.</param>
     public static FirstStep? Of(Finding finding, Round round)
     {
         if (finding.Cause is not { } cause)
@@ -42,7 +43,7 @@ internal sealed record FirstStep(Cause Cause, string Text)
         var isEnd = endpoint is not null && cause is { Verb: Verb.Restart or Verb.Stop, Object: Thing.Member };
         if (isEnd && IsSilentPart(endpoint!, round))
         {
-            cause = EndpointCauses.CutFromClients; // then it is well, and only the way to it is not
+            cause = EndpointCauses.CutFromClients; // The member is healthy but unreachable.
         }
 
         var isNeeded = isEnd && cause.Object == Thing.Member && IsNeeded(endpoint!, round);
@@ -70,8 +71,8 @@ internal sealed record FirstStep(Cause Cause, string Text)
     }
 
     /// <summary>
-    /// The one to take of several: what changes something before what only waits, etcd before the exporter, the worst before the rest, and
-    /// what is done at once before what takes long. Without a quorum it does not matter how bad a member is, only how soon it is back.
+    /// Selects the step to take first. It prefers a change to waiting, an etcd problem to an exporter problem, a higher severity to a lower
+    /// one, and a quick action to a slow one. Without quorum, severity is ignored, because only the time to bring a member back matters.
     /// </summary>
     public static FirstStep? Of(IReadOnlyList<Finding> findings, Round round) => findings
         .Where(finding => finding is { Step: not null, Cause: not null })
@@ -84,8 +85,8 @@ internal sealed record FirstStep(Cause Cause, string Text)
         .FirstOrDefault()?.Step;
 
     /// <summary>
-    /// The host of the endpoint. A loopback address says nothing elsewhere: there it is the host under which the other members reach its
-    /// member, or else what the configuration calls the endpoint.
+    /// Returns the host of the endpoint. A loopback address is meaningless on another machine, so it is replaced with the host of the
+    /// member's peer URL or, failing that, the configured endpoint name.
     /// </summary>
     public static string NodeOf(Probes.EndpointSnapshot endpoint, ClusterView view)
     {
@@ -100,18 +101,21 @@ internal sealed record FirstStep(Cause Cause, string Text)
             : endpoint.Address.Name ?? endpoint.Address.Host;
     }
 
-    /// <summary>The cluster takes writes, and would not without this member.</summary>
+    /// <summary>Whether the cluster is writable and would lose quorum without this member.</summary>
     private static bool IsNeeded(EndpointVerdict endpoint, Round round) =>
         Part(endpoint, round) is var (takesPart, part, quorum) && takesPart && part <= quorum;
 
     /// <summary>
-    /// The cluster takes writes although fewer members seem to take part than a quorum needs: one that is silent to us does. It is
-    /// not this one where the other members miss it as well.
+    /// Whether this member may participate in quorum although it does not respond to the exporter. If the cluster is writable with fewer
+    /// visible participants than a quorum, an unresponsive member participates. A member that sends no peer traffic is ruled out.
     /// </summary>
     private static bool IsSilentPart(EndpointVerdict endpoint, Round round) =>
         Part(endpoint, round) is var (takesPart, part, quorum) && !takesPart && part < quorum && round.Peers?.IsAlive(endpoint) != false;
 
-    /// <summary>Whether the member takes part in the quorum, how many do, and how many must; null: nothing can be written anyway.</summary>
+    /// <summary>
+    /// Returns whether the member participates in quorum, the number of participants and the quorum size. Returns null if the cluster is
+    /// not writable or the endpoint is not a known voting member.
+    /// </summary>
     private static (bool TakesPart, int Part, int Quorum)? Part(EndpointVerdict endpoint, Round round) =>
         round.Probes.Writable != false && round.View is { Voters: { } voters, QuorumSize: { } quorum, IsLed: var isLed }
             && voters.FirstOrDefault(v => v.Endpoint?.Label == endpoint.Label) is { } own

@@ -6,10 +6,10 @@ using EtcdProbeExporter.Settings;
 namespace EtcdProbeExporter.Findings;
 
 /// <summary>
-/// What happened to all clusters and to the exporter itself. A cluster that is configured anew goes on with its history. Safe for use by
-/// many threads.
+/// Stores the events and incidents of all clusters and of the exporter itself. A cluster keeps its history when it is reconfigured. This
+/// class is thread-safe.
 /// </summary>
-/// <param name="journal">Where all of it is written down, and what earlier processes wrote there; null: nowhere.</param>
+/// <param name="journal">The journal that persists the history and provides that of earlier processes, or null if there is none.</param>
 internal sealed class History(TimeProvider time, Journal? journal)
 {
     private const string Removed = "the cluster was removed from the configuration";
@@ -18,34 +18,36 @@ internal sealed class History(TimeProvider time, Journal? journal)
     private readonly ConcurrentQueue<TimelineEvent> _own = new();
     private volatile JournalContent? _past = journal?.TakePast();
 
-    /// <summary>By the clock of the events.</summary>
+    /// <summary>The current time on the clock that timestamps the events.</summary>
     public DateTimeOffset Now => time.GetUtcNow();
 
-    /// <summary>Null: what happens is written down, or is to be written nowhere.</summary>
+    /// <summary>The journal's backlog, or null if journal writes succeed or there is no journal.</summary>
     public JournalBacklog? Backlog => journal?.Backlog;
 
-    /// <summary>What is known of the disk beside the exporter; null: nothing.</summary>
+    /// <summary>Provides the latest results of the disk probe on the exporter's node, or null if there are none.</summary>
     public Func<DiskSnapshot?> Disk { private get; set; } = static () => null;
 
-    /// <summary>Why the newest configuration is not in force; empty: it is.</summary>
+    /// <summary>The errors of the latest configuration reload. Empty if that configuration is in effect.</summary>
     public IReadOnlyList<string> ConfigurationObjections { private get; set; } = [];
 
-    /// <summary>Lines of the journal that are not in its file yet; null where there is none.</summary>
+    /// <summary>The number of journal lines not yet written, or null if there is no journal.</summary>
     public int? PendingLines => journal?.Pending;
 
-    /// <summary>Incidents of all clusters in the order in which they began, of one cluster if it is named.</summary>
+    /// <summary>Returns the incidents of the named cluster, or of all clusters, in the order in which they began.</summary>
     public IReadOnlyList<Incident> Incidents(string? cluster = null, DateTimeOffset? since = null) =>
     [
         .. Of(cluster).SelectMany(c => c.Incidents).Where(i => i.Ended is null || since is null || i.Ended >= since).OrderBy(i => i.Began),
     ];
 
-    /// <summary>The same of events; those of the exporter itself belong to every cluster.</summary>
+    /// <summary>
+    /// Returns the events of the named cluster, or of all clusters, oldest first. The exporter's own events are always included.
+    /// </summary>
     public IReadOnlyList<TimelineEvent> Events(string? cluster = null, DateTimeOffset? since = null) =>
     [
         .. _own.Concat(Of(cluster).SelectMany(c => c.Events)).Where(e => since is null || e.At >= since).OrderBy(e => e.At),
     ];
 
-    /// <summary>The cluster is watched from now on.</summary>
+    /// <summary>Starts or resumes recording the history of a cluster.</summary>
     public ClusterHistory Begin(ClusterConfiguration cluster)
     {
         var history = _clusters.GetOrAdd(cluster.Name, Make);
@@ -54,8 +56,8 @@ internal sealed class History(TimeProvider time, Journal? journal)
     }
 
     /// <summary>
-    /// The others are not watched any more, and forgotten. To be called once all clusters of a configuration have begun: what an earlier
-    /// process wrote belongs to those of the first one. One that is added later was not watched before.
+    /// Discards all clusters except the given ones and closes their incidents. Call this after all clusters of a configuration have been
+    /// started. The history from the journal is restored only for the clusters of the first configuration.
     /// </summary>
     public void Keep(IReadOnlyCollection<string> clusters)
     {
@@ -75,7 +77,7 @@ internal sealed class History(TimeProvider time, Journal? journal)
         }
     }
 
-    /// <summary>The exporter stops: incidents that go on are written down as they are now.</summary>
+    /// <summary>Writes the open incidents and a shutdown event to the journal.</summary>
     public void Stop()
     {
         foreach (var cluster in _clusters.Values)
@@ -86,7 +88,7 @@ internal sealed class History(TimeProvider time, Journal? journal)
         Add(EventKind.Exporter, "the exporter stopped");
     }
 
-    /// <summary>Something happened to the exporter itself.</summary>
+    /// <summary>Records an event about the exporter itself.</summary>
     public void Add(EventKind kind, string text)
     {
         var happened = new TimelineEvent { At = time.GetUtcNow(), Cluster = null, Kind = kind, Text = text };
@@ -101,7 +103,7 @@ internal sealed class History(TimeProvider time, Journal? journal)
 
     private IEnumerable<ClusterHistory> Of(string? cluster) => _clusters.Values.Where(c => cluster is null || c.Cluster == cluster);
 
-    /// <summary>It is nothing of etcd's: no more than a note on a cluster.</summary>
+    /// <summary>Returns a finding for a failed reload, or null. It is only a note, because etcd is unaffected.</summary>
     private Finding? RefusedConfiguration() => ConfigurationObjections is { Count: > 0 } objections
         ? Finding.Note(
             Alerts.ConfigRefused,

@@ -5,14 +5,14 @@ using System.Text.Json.Serialization;
 
 namespace EtcdProbeExporter.Findings;
 
-/// <summary>What <c>/api/v1/incidents</c> answers.</summary>
+/// <summary>The response of <c>/api/v1/incidents</c>.</summary>
 internal sealed record IncidentsDocument
 {
     [Description("Incidents in the order in which they began. An open incident has no end time.")]
     public required IReadOnlyList<Incident> Incidents { get; init; }
 }
 
-/// <summary>What <c>/api/v1/events</c> answers.</summary>
+/// <summary>The response of <c>/api/v1/events</c>.</summary>
 internal sealed record EventsDocument
 {
     [Description("Events, oldest first.")]
@@ -25,16 +25,17 @@ internal sealed record EventsDocument
 [JsonSerializable(typeof(EventsDocument))]
 internal sealed partial class HistoryJsonContext : JsonSerializerContext;
 
+/// <summary>The JSON serializer contexts for incidents and events.</summary>
 internal static class HistoryJson
 {
-    // "<" and what is not ASCII stay as they are: none of it is put into HTML.
+    // "<" and non-ASCII characters are not escaped, because this JSON is never embedded in HTML.
     private static readonly JsonSerializerOptions Readable =
         new(HistoryJsonContext.Default.Options) { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
-    /// <summary>One line each.</summary>
+    /// <summary>Writes each document on one line.</summary>
     public static HistoryJsonContext Compact { get; } = new(new JsonSerializerOptions(Readable));
 
-    /// <summary>The same without what follows from the rest, such as the sentence of an incident.</summary>
+    /// <summary>Writes each document on one line and omits computed properties, such as the headline of an incident.</summary>
     public static HistoryJsonContext Stored { get; } = new(new JsonSerializerOptions(Readable) { IgnoreReadOnlyProperties = true });
 
     public static HistoryJsonContext Indented { get; } = new(new JsonSerializerOptions(Readable) { WriteIndented = true });

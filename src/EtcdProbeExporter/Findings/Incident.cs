@@ -7,8 +7,9 @@ using EtcdProbeExporter.Verdicts;
 namespace EtcdProbeExporter.Findings;
 
 /// <summary>
-/// From the moment a cluster leaves health until it has been healthy for a while: what was first, what followed, what it cost, what ended
-/// it. Immutable; the same shape is kept, written to the journal and served by <c>/api/v1/incidents</c>.
+/// A period from the moment a cluster becomes unhealthy until it has been healthy for a while, with its faults, its impact and the event
+/// that ended it. This immutable record is also written to the journal and served by <c>/api/v1/incidents</c>, so its property names are
+/// public.
 /// </summary>
 [Description("A period that starts when a cluster becomes unhealthy and is closed once the cluster has stayed healthy for a while.")]
 internal sealed record Incident
@@ -54,7 +55,7 @@ internal sealed record Incident
     [Description("Number of events dropped from the middle of a long timeline.")]
     public int EventsLeftOut { get; init; }
 
-    /// <summary>How long it took, or has taken so far.</summary>
+    /// <summary>The duration of the incident, or its duration so far.</summary>
     [JsonIgnore]
     public TimeSpan Lasted => TimeSpan.FromSeconds(DurationSeconds);
 }
@@ -101,11 +102,11 @@ internal sealed record Fault
     [Description("Total time for which the fault was active, excluding gaps.")]
     public required double Seconds { get; init; }
 
-    /// <summary>What there is to say of it.</summary>
+    /// <summary>The definition of the fault's cause.</summary>
     [JsonIgnore]
     public Cause Row => Findings.Cause.Of(Cause, Alert, EnumLabels.Find<EndpointState>(State), EnumLabels.Find<StallSite>(Stall));
 
-    /// <summary>Users of the cluster feel it.</summary>
+    /// <summary>Whether the fault has critical severity, which means that clients are affected.</summary>
     [JsonIgnore]
     public bool IsCritical => EnumLabels.Find<Severity>(Level) == Severity.Critical;
 }
@@ -140,16 +141,18 @@ internal sealed record EndpointCost
 }
 
 /// <summary>
-/// Which of the faults of an incident explains the others. What is specific (a disk that hangs, a process that is gone) explains what is
-/// vague (slow) and what can only follow (no leader, quorum lost), although these often show first: followers miss their leader at once,
-/// and that it is frozen shows when the first call to it runs out of time. Pure.
+/// Selects the fault that explains the other faults of an incident. A specific fault (a stalled disk, a dead process) explains vague faults
+/// (slow) and consequences (no leader, quorum lost), even though those often appear first. For example, followers notice a hung leader
+/// immediately, but the exporter detects the hang only when a request times out.
 /// </summary>
 internal static class IncidentCause
 {
-    /// <summary>What is specific and begins within that time explains what was there before; later it must weigh more.</summary>
+    /// <summary>
+    /// A specific fault that begins within this time of the first fault explains the earlier faults. A later one must outweigh them.
+    /// </summary>
     public static readonly TimeSpan ShowsWithin = TimeSpan.FromSeconds(30);
 
-    // What says most of them first.
+    // The alerts of the consequences, most informative first.
     private static readonly List<string> Following =
     [
         .. new[]
@@ -160,12 +163,13 @@ internal static class IncidentCause
     ];
 
     /// <summary>
-    /// The alerts whose runbooks say what to do, the first one first: where a quorum was lost, it matters in which order what is done.
+    /// Returns the alerts whose runbooks apply, in the order to follow them. The runbook for a lost quorum comes first, because the order
+    /// of the steps then matters.
     /// </summary>
     public static IEnumerable<string> Runbooks(Incident incident) => new[] { ClusterCauses.QuorumLost.Alert.Name, incident.Cause.Alert }
         .Where(alert => incident.Faults.Any(f => f.Alert == alert)).Distinct();
 
-    /// <summary>Of what fails now, as long as something does: a fault that is over explains nothing that is still so.</summary>
+    /// <summary>Returns the root cause. While any fault is ongoing, resolved faults are ignored, because they cannot explain it.</summary>
     public static Fault Of(Incident incident)
     {
         var all = incident.Ended is null && incident.Faults.Any(f => f.Until is null)
@@ -173,7 +177,8 @@ internal static class IncidentCause
             : incident.Faults;
         var first = all.Min(f => f.Since);
         var faults = all.ToLookup(f => f.Row.Explains);
-        var vague = faults[Specificity.Vague].MaxBy(f => f.Seconds); // all miss a leader that is cut off; it alone goes on without one
+        // When the leader is partitioned, all members lose their leader, but only the partitioned one stays without a leader.
+        var vague = faults[Specificity.Vague].MaxBy(f => f.Seconds);
         var possible = faults[Specificity.Specific].Where(f => vague is null || !IsOutlasted(f, vague)).ToList();
         var early = possible.FindAll(f => f.Since - first <= ShowsWithin);
         var specific = early.Count > 0 ? early : possible.FindAll(f => vague is null || Outweighs(f, vague, all));
@@ -182,17 +187,20 @@ internal static class IncidentCause
             ?? faults[Specificity.Follows].MinBy(f => Following.IndexOf(f.Alert))
             ?? all[0];
 
-        // A member that is going down passes through several states: the one that lasted says what was wrong with it.
+        // A failing member passes through several states. The longest one best describes its problem.
         return specific.Where(f => f.Endpoint == earliest.Endpoint).MaxBy(f => f.Seconds) ?? earliest;
     }
 
-    /// <summary>A member that sees no leader for long, while the others have one, does not do so because another was away.</summary>
+    /// <summary>
+    /// Whether a member stayed without a leader, while the others had one, for much longer than another member's fault lasted. That fault
+    /// then cannot be the explanation.
+    /// </summary>
     private static bool IsOutlasted(Fault specific, Fault vague) => vague.Row.Name == EndpointCauses.CutFromPeers.Name
         && specific.Until is not null && specific.Endpoint != vague.Endpoint && vague.Seconds - specific.Seconds > ShowsWithin.TotalSeconds;
 
     /// <summary>
-    /// Whether something specific matters more than the vague fault that was there long before it. A member that was slow for an hour and
-    /// is restarted for it refuses connections for a moment: that is over soon, and explains nothing.
+    /// Whether a specific fault matters more than a vague fault that began long before it. For example, a member that is restarted after
+    /// being slow for an hour briefly refuses connections, but that does not explain the incident.
     /// </summary>
     private static bool Outweighs(Fault specific, Fault vague, IReadOnlyList<Fault> all) =>
         specific.Until is null

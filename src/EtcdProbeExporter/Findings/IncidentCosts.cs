@@ -4,7 +4,7 @@ using EtcdProbeExporter.Verdicts;
 
 namespace EtcdProbeExporter.Findings;
 
-/// <summary>Probe writes that failed in some span of time, and the slowest that was acknowledged.</summary>
+/// <summary>The number of failed probe writes in a period, and the latency of the slowest acknowledged write.</summary>
 internal readonly record struct WriteTally(long Failed, TimeSpan? Slowest)
 {
     public WriteTally With(ProbeResult put) =>
@@ -15,8 +15,8 @@ internal readonly record struct WriteTally(long Failed, TimeSpan? Slowest)
 }
 
 /// <summary>
-/// Probe writes by the round that met them. What is judged by several slots has failed before there is an incident: until one opens, the
-/// writes of the last two minutes are kept for it. One thread at a time.
+/// Keeps the write tallies of the last two minutes while no incident is open. Some faults are detected only after several ticks, so writes
+/// fail before their incident opens. This class is not thread-safe.
 /// </summary>
 internal sealed class WritesBefore
 {
@@ -37,15 +37,15 @@ internal sealed class WritesBefore
     public void Clear() => _rounds.Clear();
 }
 
-/// <summary>What an incident costs clients, added up round by round. Pure.</summary>
+/// <summary>Accumulates the impact of an incident on clients, one evaluation at a time.</summary>
 /// <param name="Acknowledged">
-/// While no write is acknowledged: when the last one was, or <see cref="DateTimeOffset.MinValue"/> if none ever was. Null: writes are
-/// acknowledged, or that is not known.
+/// During a write outage, the time of the last acknowledged write, or <see cref="DateTimeOffset.MinValue"/> if there never was one. Null if
+/// writes succeed or their status is unknown.
 /// </param>
 internal readonly record struct IncidentCosts(IncidentCost Cost, DateTimeOffset? Acknowledged)
 {
-    /// <param name="since">What lies between it and the one before.</param>
-    /// <param name="begins">It is the first of the incident.</param>
+    /// <param name="since">What happened since the previous evaluation.</param>
+    /// <param name="begins">Whether this is the first evaluation of the incident.</param>
     public IncidentCosts After(Round round, SinceLastRound since, bool begins)
     {
         var (seconds, acknowledged) = NotWritableFor(round, since.Elapsed);
@@ -92,15 +92,15 @@ internal readonly record struct IncidentCosts(IncidentCost Cost, DateTimeOffset?
         return endpoints;
     }
 
-    /// <summary>It could be written through until this round.</summary>
+    /// <summary>Whether the endpoint accepted writes until this evaluation.</summary>
     private static bool HasBecome(SinceLastRound since, string endpoint) => since.Events.Any(
         e => e.Kind == EventKind.State && e.Endpoint == endpoint
             && !(EnumLabels.Find<EndpointState>(e.Before) is { } before && StateTraits.Of(before).LosesWrites));
 
     /// <summary>
-    /// From the last write that was acknowledged to the next one, once the cluster's own put has failed: that probe asks every endpoint, so
-    /// no other client was served either. The cluster is called not writable only an interval and a timeout after the last acknowledgement,
-    /// which a short loss of all writes never reaches.
+    /// Returns the total time without writes. Once the cluster probe's put has failed, the outage is measured from the last acknowledged
+    /// write to the next. That probe tries every endpoint, so no other client could write either. The cluster is marked not writable only
+    /// one interval plus one timeout after the last acknowledgment, which would miss short outages.
     /// </summary>
     private (double? Seconds, DateTimeOffset? Acknowledged) NotWritableFor(Round round, TimeSpan elapsed)
     {

@@ -7,51 +7,52 @@ using EtcdProbeExporter.Verdicts;
 
 namespace EtcdProbeExporter.Findings;
 
-/// <summary>What lies between a round and the one before.</summary>
-/// <param name="Elapsed">On the monotonic clock; zero where the exporter did not look in between.</param>
+/// <summary>What happened between the previous evaluation and the current one.</summary>
+/// <param name="Elapsed">The observed time on the monotonic clock. Zero if the exporter was not probing in between.</param>
 internal sealed record SinceLastRound(IReadOnlyList<TimelineEvent> Events, TimeSpan Elapsed, WriteTally Writes)
 {
     public static readonly SinceLastRound Nothing = new([], TimeSpan.Zero, default);
 
-    /// <summary>What happened before, oldest first.</summary>
+    /// <summary>The events recorded by earlier evaluations, oldest first.</summary>
     public IReadOnlyList<TimelineEvent> Earlier { get; init; } = [];
 
-    /// <summary>On the same clock, whether the exporter looked or not.</summary>
+    /// <summary>The total time since the previous evaluation, including any time in which the exporter was not probing.</summary>
     public TimeSpan Passed { get; init; }
 }
 
 /// <summary>
-/// The incident of a cluster, as a fold over its rounds: opens with the first fault, closes when there has been none for
-/// <paramref name="Calm"/>, or for a minute where an endpoint was away more than once lately: what comes and goes is one incident. When
-/// nothing is left of what began it and something else fails, that is another one. Pure.
+/// Tracks the current incident of a cluster. The tracker is immutable and performs no I/O: each evaluation returns a new tracker. An
+/// incident opens with the first fault and closes after <paramref name="Calm"/> without faults. After repeated recent outages of an
+/// endpoint, that period is one minute, so that flapping is a single incident. An unrelated fault starts a new incident once the original
+/// faults have cleared.
 /// </summary>
 internal sealed record IncidentFold(TimeSpan Calm)
 {
-    /// <summary>What matters most of a long incident is how it began and how it is now.</summary>
+    /// <summary>The maximum length of a timeline. A longer timeline keeps its first and its latest events.</summary>
     public const int MostEvents = 120;
 
-    /// <summary>Behind so many of its events those are missing that are not kept.</summary>
+    /// <summary>The number of events that are always kept at the start of a timeline. Excess events are dropped after them.</summary>
     public const int FirstEvents = 60;
 
     public const int MostFaults = 60;
 
     private static readonly TimeSpan MostCalm = TimeSpan.FromMinutes(1);
 
-    /// <summary>A first sign is looked for so far back.</summary>
+    /// <summary>How far back the first symptom of a fault may lie.</summary>
     public static readonly TimeSpan Longest = TimeSpan.FromMinutes(2);
 
-    /// <summary>What can end an incident, the most telling first.</summary>
+    /// <summary>The kinds of event that can end an incident, most informative first.</summary>
     private static readonly EventKind[] Ends = [EventKind.State, EventKind.Leader, EventKind.Verdict, EventKind.Alarm];
 
-    /// <summary>The newest incident; it has an end once it is closed. Null: there was none.</summary>
+    /// <summary>The latest incident, which has an end time once it is closed. Null if there is none.</summary>
     public Incident? Incident { get; init; }
 
     public bool IsOpen => Incident is { Ended: null };
 
-    /// <summary>The one before, where another one began in this round.</summary>
+    /// <summary>The incident that this evaluation closed when it split off a new one, or null.</summary>
     public Incident? Before { get; init; }
 
-    /// <summary>Since when nothing fails, and how old the incident was then; null: something does.</summary>
+    /// <summary>When the last fault cleared, and the age of the incident in seconds at that time. Null while there is a fault.</summary>
     private (DateTimeOffset At, double Age)? Healthy { get; init; }
 
     private TimeSpan HealthyFor { get; init; }
@@ -61,7 +62,7 @@ internal sealed record IncidentFold(TimeSpan Calm)
     /// <summary>See <see cref="IncidentCosts"/>.</summary>
     private DateTimeOffset? Acknowledged { get; init; }
 
-    /// <summary>For how many seconds each endpoint was in each state that is a fault.</summary>
+    /// <summary>The number of seconds that each endpoint has spent in each faulty state.</summary>
     private ImmutableDictionary<StateOfFault, double> States { get; init; } = ImmutableDictionary<StateOfFault, double>.Empty;
 
     public IncidentFold After(Round round, SinceLastRound since)
@@ -93,7 +94,7 @@ internal sealed record IncidentFold(TimeSpan Calm)
         var calm = Healthy is null ? TimeSpan.Zero : HealthyFor + since.Elapsed;
         var recovery = Recovery ?? Ends.Select(kind => incident.Timeline.LastOrDefault(e => e.Kind == kind && e.At == round.At))
             .FirstOrDefault(e => e is not null)?.Text
-            // An endpoint that was removed is not asked any more.
+            // A removed endpoint is no longer probed, so it has no recovery event.
             ?? incident.Timeline.LastOrDefault(e => e is { Kind: EventKind.Membership, Endpoint: null })?.Text
             ?? "all faults cleared";
         return next with
@@ -107,8 +108,9 @@ internal sealed record IncidentFold(TimeSpan Calm)
     }
 
     /// <summary>
-    /// Whether what fails now by itself has nothing to do with what began the incident: all of that was over before anything of this began,
-    /// or has been over for a while. A hang shows a timeout after it began: what it caused meanwhile may be over by then.
+    /// Whether the ongoing faults are unrelated to the faults that opened the incident. The original faults must have cleared before the
+    /// ongoing ones began, or must have been clear for a while. A stall is detected one timeout after it begins, and its consequences may
+    /// have cleared by then.
     /// </summary>
     private bool IsAnother(Incident incident, DateTimeOffset now)
     {
@@ -121,14 +123,14 @@ internal sealed record IncidentFold(TimeSpan Calm)
             && (Healthy is not null || over.TrueForAll(o => now - o.Until >= Calm));
     }
 
-    /// <summary>What fails now goes on as an incident of its own, from the moment at which it began.</summary>
+    /// <summary>Closes the incident and moves the ongoing faults to a new one, which begins with the earliest specific fault.</summary>
     private IncidentFold Split(DateTimeOffset now)
     {
         var (incident, known) = (Incident!, Incident!.Faults);
         var began = known.Where(f => f.Until is null && f.Row.Explains == Specificity.Specific).Min(f => f.Since);
         List<Fault> left = [.. known.Where(f => f.Until is null).Select(f => f.Since >= began ? f : f with
         {
-            Since = began, // what follows from the one follows from the other now
+            Since = began, // The consequence now belongs to the new cause.
             Seconds = Math.Min(f.Seconds, (now - began).TotalSeconds),
         })];
         var ended = known.Max(f => f.Until) ?? began;
@@ -169,7 +171,8 @@ internal sealed record IncidentFold(TimeSpan Calm)
     }
 
     /// <summary>
-    /// The machine's clock was set: all moments are told by the new one, so that what lasted for seconds does not last for hours.
+    /// Shifts the timestamps of the open incident after the system clock was set, so that an incident of seconds does not appear to last
+    /// hours.
     /// </summary>
     public IncidentFold Shifted(TimeSpan by) => Incident is not { Ended: null } open ? this : this with
     {
@@ -184,8 +187,8 @@ internal sealed record IncidentFold(TimeSpan Calm)
     };
 
     /// <summary>
-    /// The first round after a time in which no exporter watched: what went on may have ended in it. It takes as long as ever to be sure of
-    /// that: slow endpoints and silent watches show only after several slots.
+    /// Processes the first evaluation after exporter downtime, during which the incident may have ended. The usual recovery period still
+    /// applies, because slow endpoints and stalled watches are detected only after several ticks.
     /// </summary>
     public IncidentFold AfterAbsence(Round round, SinceLastRound since)
     {
@@ -193,7 +196,7 @@ internal sealed record IncidentFold(TimeSpan Calm)
         return now is { IsOpen: true, Recovery: not null } ? now with { Recovery = "recovered while the exporter was down" } : now;
     }
 
-    /// <summary>The cluster is not watched any more.</summary>
+    /// <summary>Closes the open incident because the cluster is no longer monitored.</summary>
     public IncidentFold Closed(DateTimeOffset at, string why) =>
         IsOpen ? this with { Incident = Incident! with { Ended = at, EndedBy = why } } : this;
 
@@ -209,7 +212,7 @@ internal sealed record IncidentFold(TimeSpan Calm)
             Began = began,
             DurationSeconds = (round.At - began - since.Passed).TotalSeconds,
             Faults = [],
-            // A leader that froze is replaced before the first call to it has run out of time.
+            // Earlier events are included, because a hung leader is replaced before the first request to it times out.
             Timeline = [.. since.Earlier.Where(e => e.At >= began).TakeLast(FirstEvents)],
         };
     }
@@ -233,7 +236,7 @@ internal sealed record IncidentFold(TimeSpan Calm)
             events.RemoveRange(FirstEvents, surplus);
         }
 
-        // What shows later may have begun earlier.
+        // A fault that is detected later may have begun earlier.
         var began = faults.Select(f => f.Since).Append(incident.Began).Min();
         return incident with
         {
@@ -245,20 +248,25 @@ internal sealed record IncidentFold(TimeSpan Calm)
         };
     }
 
-    /// <summary>The fault of the incident that goes on with this one; its alert may be another while its state is the same.</summary>
+    /// <summary>
+    /// Returns the recorded fault that the current fault continues, or null. The alert may differ if the state is the same.
+    /// </summary>
     private static Fault? Known(Fault now, IReadOnlyList<Fault> faults) =>
         faults.FirstOrDefault(f => f.Alert == now.Alert && f.Endpoint == now.Endpoint && !IsLeftBehind(f, now))
             ?? faults.FirstOrDefault(f => f.Endpoint == now.Endpoint && f.State == now.State && f.State is not null
                 && f.Row.State == now.Row.State && f.Row.State is not null);
 
-    /// <summary>Who was down and now sees no leader is down no more, though that says more: one has ended, the other begins.</summary>
+    /// <summary>
+    /// Whether a specific fault has given way to a less specific one in another state. For example, a member that was down and now has no
+    /// leader is no longer down, so one fault ends and another begins.
+    /// </summary>
     private static bool IsLeftBehind(Fault known, Fault now) =>
         known.State != now.State && known.Row.Explains == Specificity.Specific && now.Row.Explains != Specificity.Specific;
 
     private static ImmutableDictionary<StateOfFault, double> Lasted(
         ImmutableDictionary<StateOfFault, double> states, IReadOnlyList<Fault> known, List<Fault> faults, TimeSpan elapsed)
     {
-        foreach (var fault in known.Where(f => !states.ContainsKey(StateOfFault.Of(f)))) // from the journal
+        foreach (var fault in known.Where(f => !states.ContainsKey(StateOfFault.Of(f)))) // Restored from the journal.
         {
             states = states.Add(StateOfFault.Of(fault), fault.Seconds);
         }
@@ -271,8 +279,9 @@ internal sealed record IncidentFold(TimeSpan Calm)
     }
 
     /// <summary>
-    /// What was known more exactly stays, and of states that say as much the one that lasted longest: who restarts a member that hung has
-    /// it refuse connections for a moment. The name of a member that has been removed stays too, and the worst level.
+    /// Merges a current fault into the recorded one. The more specific description wins, and between equally specific ones the state that
+    /// lasted longest, because restarting a hung member briefly makes it refuse connections. The name of a removed member and the highest
+    /// severity are kept.
     /// </summary>
     private static Fault Continued(Fault known, Fault now, ImmutableDictionary<StateOfFault, double> states)
     {
@@ -326,7 +335,7 @@ internal sealed record IncidentFold(TimeSpan Calm)
         return [.. found.Concat(broken).DistinctBy(f => (f.Alert, f.Endpoint))];
     }
 
-    /// <summary>When the first sign was seen or, of a call that is judged when its time is over, sent.</summary>
+    /// <summary>Returns the time of the first symptom. For a request that timed out, that is when the request was sent.</summary>
     public static DateTimeOffset FirstSign(IReadOnlyList<OperationSnapshot> operations, EndpointState? state, ClusterSnapshot round)
     {
         var now = round.TakenAt;
@@ -338,9 +347,9 @@ internal sealed record IncidentFold(TimeSpan Calm)
     }
 
     /// <summary>
-    /// Since when a member is gone, as far as this result shows it. A call may have waited for the leader, whose end came first, before its
-    /// own member went and broke the connection: then that moment counts, not when it was sent. What etcd answered or kept waiting says
-    /// nothing.
+    /// Returns since when the result shows the member to be unreachable, or null. A request may have been waiting for a leader that failed
+    /// earlier when its own member failed and broke the connection, so the end of that request counts. An etcd error or a timeout does not
+    /// show that the member is unreachable.
     /// </summary>
     private static DateTimeOffset? GoneSince(ProbeResult result, DateTimeOffset ended) => result.Failure switch
     {

@@ -22,16 +22,18 @@ internal static class IncidentWords
         return $"{string.Join(". ", sentences)}.";
     }
 
-    /// <summary>An incident whose faults are all over goes on until it is certain that they do not come back.</summary>
+    /// <summary>Whether any fault is ongoing. An incident stays open for a recovery period after its last fault clears.</summary>
     public static bool Fails(Incident incident) => incident.Ended is null && incident.Faults.Any(f => f.Until is null);
 
-    /// <summary>Whom a fault is about: the member's name, or its endpoint while that is not known.</summary>
+    /// <summary>Returns the subject of a fault: the member's name, the endpoint if the name is unknown, or the cluster.</summary>
     public static string Subject(Fault fault) =>
         fault.Member.Length > 0 ? fault.Member : fault.Endpoint ?? "the cluster";
 
     private static string Predicate(Fault fault, bool now) => now ? fault.Row.Now : fault.Row.Past;
 
-    /// <summary>Other members that fail by themselves: now, or of an incident that is over at any time.</summary>
+    /// <summary>
+    /// Describes the other endpoints that have specific faults. While any fault is ongoing, only ongoing faults are included.
+    /// </summary>
     private static IEnumerable<string> Others(Incident incident, bool now)
     {
         var cause = incident.Cause;
@@ -46,7 +48,7 @@ internal static class IncidentWords
             : different.Select(f => $"{Subject(f)} {Predicate(f, now)}"));
     }
 
-    /// <summary>Who failed earlier and is well again, while others fail.</summary>
+    /// <summary>Describes the endpoints that failed earlier and have recovered while others still fail.</summary>
     private static IEnumerable<string> Over(Incident incident)
     {
         var fail = incident.Faults.Where(f => f.Until is null).Select(Subject).ToHashSet(StringComparer.Ordinal);
@@ -56,7 +58,7 @@ internal static class IncidentWords
             : over.Select(f => $"{Subject(f)} {Predicate(f, now: false)} for {Span(f.Seconds)} and has recovered");
     }
 
-    /// <summary>It ended because its endpoint was not probed any more.</summary>
+    /// <summary>Whether the fault ended because its endpoint is no longer probed.</summary>
     private static bool WasDropped(Fault fault, Incident incident) =>
         incident.Timeline.Any(e => e.Kind == EventKind.Membership && e.Endpoint == fault.Endpoint && e.At == fault.Until);
 
@@ -73,7 +75,7 @@ internal static class IncidentWords
                 : [now ? "Writes are not probed" : "Writes were not probed"];
         }
 
-        // Of what refuses us, or has several members behind it, it is not known whether others are served.
+        // If the problem is specific to the exporter, or the endpoint fronts several members, other clients may be unaffected.
         var isOurs = cause.IsOurs || cause.Name == EndpointCauses.PartHangs.Name;
         var fails = now && incident.Faults.Any(f => f.Until is null && f.Row.StopsWrites);
         var failing = incident.Faults.Where(f => f.Until is null).Select(f => f.Endpoint).ToHashSet();
@@ -92,7 +94,7 @@ internal static class IncidentWords
             return [$"{writes} are failing on all endpoints"];
         }
 
-        if (incident.Faults.Any(f => f.Row.StopsWrites)) // no probe was sent while it was so
+        if (incident.Faults.Any(f => f.Row.StopsWrites)) // No probe was sent during the outage.
         {
             return worst is null ? ["Writes may have failed briefly"]
                 : [Alone(worst, isSo), "Writes through other endpoints may also have failed"];

@@ -6,23 +6,23 @@ using EtcdProbeExporter.Settings;
 namespace EtcdProbeExporter.Findings;
 
 /// <summary>
-/// Writes what happens into a file, by itself: what reports something never waits for a disk. What cannot be written waits until it can,
-/// up to <see cref="MostWaiting"/> lines; nothing else suffers.
+/// Appends events and incidents to a file in the background, so that callers never wait for the disk. If the file cannot be written, up to
+/// <see cref="MostWaiting"/> lines are buffered in memory, and the rest of the exporter is unaffected.
 /// </summary>
 internal sealed partial class Journal : IAsyncDisposable
 {
     private const int MostWaiting = 10_000;
 
-    /// <summary>The last incidents are written again after so many bytes at most, and take no more than that themselves.</summary>
+    /// <summary>The maximum number of bytes between checkpoints, which is also the maximum size of a checkpoint.</summary>
     private const long MostBetween = 1 << 20;
 
-    /// <summary>Has the last incidents of all clusters for certain, wherever the file was put aside.</summary>
+    /// <summary>The number of bytes read at startup. It is enough to include a full checkpoint, wherever the file was rotated.</summary>
     private const long ReadAtStart = 4 * MostBetween;
 
-    /// <summary>A line at least so often shows until when the exporter ran, however it ended.</summary>
+    /// <summary>A line is written at least this often, so that the journal shows how long the exporter ran even after a crash.</summary>
     private static readonly TimeSpan SignOfLife = TimeSpan.FromMinutes(1);
 
-    /// <summary>A disk that hangs must not hold up the end of the process: without one more line in that time it ends.</summary>
+    /// <summary>Shutdown stops waiting if no line is written within this time, so that a stalled disk cannot block it.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromMilliseconds(300);
 
     private readonly Channel<JournalLine> _lines = Channel.CreateBounded<JournalLine>(MostWaiting);
@@ -33,8 +33,8 @@ internal sealed partial class Journal : IAsyncDisposable
     private readonly Task _writing;
     private readonly LastIncidents _last;
     private JournalContent? _past;
-    private readonly Queue<byte[]> _unwritten = []; // used by the writing task alone
-    private volatile int _waiting; // how many they are
+    private readonly Queue<byte[]> _unwritten = []; // Accessed only by the writer task.
+    private volatile int _waiting; // The length of the queue, for other threads.
     private volatile JournalBacklog? _broken;
     private long _lost;
 
@@ -44,13 +44,13 @@ internal sealed partial class Journal : IAsyncDisposable
         _writing = WriteAsync();
     }
 
-    /// <summary>Lines that are not in the file yet; for a moment there may always be some.</summary>
+    /// <summary>The number of lines not yet written. It can briefly be nonzero in normal operation.</summary>
     public int Pending => _waiting + _lines.Reader.Count;
 
-    /// <summary>Null: it is written as things happen.</summary>
+    /// <summary>The backlog while the file is not writable, or null if writes succeed.</summary>
     public JournalBacklog? Backlog => _broken is { } broken ? broken with { Lines = Pending } : null;
 
-    /// <summary>The journal, or why it cannot be written; neither where none is configured.</summary>
+    /// <summary>Returns the journal, or the error that prevents opening it. Both are null if no journal is configured.</summary>
     public static (Journal? Journal, string? Objection) Open(
         JournalConfiguration configuration, InternalErrors errors, TimeProvider time, ILogger logger)
     {
@@ -71,7 +71,7 @@ internal sealed partial class Journal : IAsyncDisposable
         }
     }
 
-    /// <summary>Why <see cref="Open"/> would refuse it; null: it would not. Nothing is written.</summary>
+    /// <summary>Returns the error that <see cref="Open"/> would report, or null if there is none. Nothing is written.</summary>
     public static string? ObjectionTo(JournalConfiguration configuration)
     {
         try
@@ -89,7 +89,7 @@ internal sealed partial class Journal : IAsyncDisposable
         }
     }
 
-    /// <summary>What an earlier process wrote, once: it is not needed for longer.</summary>
+    /// <summary>Returns the content written by earlier processes and releases it. Later calls return null.</summary>
     public JournalContent? TakePast() => Interlocked.Exchange(ref _past, null);
 
     public void Add(JournalLine line)
@@ -100,7 +100,7 @@ internal sealed partial class Journal : IAsyncDisposable
         }
     }
 
-    /// <summary>Writes what waits.</summary>
+    /// <summary>Flushes the pending lines.</summary>
     public async ValueTask DisposeAsync()
     {
         _lines.Writer.TryComplete();
@@ -137,7 +137,8 @@ internal sealed partial class Journal : IAsyncDisposable
                 {
                     if (_file.Append(next))
                     {
-                        _last.StartAnew(); // logrotate may have packed what was written so far, and then no start finds it
+                        // logrotate may have compressed the old file, so its checkpoint cannot be read at startup.
+                        _last.StartAnew();
                     }
 
                     _unwritten.Dequeue();
@@ -177,7 +178,7 @@ internal sealed partial class Journal : IAsyncDisposable
         _broken = new JournalBacklog(0, _time.GetUtcNow(), why);
     }
 
-    /// <summary>Null: there will be no more.</summary>
+    /// <summary>Returns the next line, a heartbeat if none arrives in time, or null once the journal is closed.</summary>
     private async Task<JournalLine?> NextAsync()
     {
         using var silence = new CancellationTokenSource(SignOfLife, _time);
@@ -205,12 +206,12 @@ internal sealed partial class Journal : IAsyncDisposable
     }
 }
 
-/// <summary>The journal cannot be written, because its disk is full, say.</summary>
-/// <param name="Lines">That wait in memory until it can.</param>
-/// <param name="Why">By the system's word.</param>
+/// <summary>Describes a journal that cannot be written, for example because the disk is full.</summary>
+/// <param name="Lines">The number of lines buffered in memory.</param>
+/// <param name="Why">The error message from the operating system.</param>
 internal sealed record JournalBacklog(int Lines, DateTimeOffset Since, string Why)
 {
-    /// <summary>It is nothing of etcd's, and nothing is lost as long as the exporter runs.</summary>
+    /// <summary>Returns only a note, because etcd is unaffected and nothing is lost while the exporter keeps running.</summary>
     public Finding ToFinding() => Finding.Note(
         Alerts.ProbeInternalError,
         null,

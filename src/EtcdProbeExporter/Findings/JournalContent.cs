@@ -1,12 +1,12 @@
 namespace EtcdProbeExporter.Findings;
 
-/// <summary>What a journal holds.</summary>
-/// <param name="Events">In the order in which they happened.</param>
-/// <param name="Incidents">In the order in which they began, with their timelines.</param>
-/// <param name="LastSeen">When the last line was written; null: there is none.</param>
+/// <summary>The events and incidents read from a journal.</summary>
+/// <param name="Events">The events in the order in which they occurred.</param>
+/// <param name="Incidents">The incidents in the order in which they began, with their timelines.</param>
+/// <param name="LastSeen">When the last line was written, or null if the journal is empty.</param>
 internal sealed record JournalContent(IReadOnlyList<TimelineEvent> Events, IReadOnlyList<Incident> Incidents, DateTimeOffset? LastSeen)
 {
-    /// <summary>Events that show shortly before the first call fails are the incident's all the same.</summary>
+    /// <summary>Events up to this long before the first failed request also belong to the incident.</summary>
     private static readonly TimeSpan Before = TimeSpan.FromSeconds(5);
 
     public static JournalContent Of(IEnumerable<string> lines)
@@ -27,7 +27,7 @@ internal sealed record JournalContent(IReadOnlyList<TimelineEvent> Events, IRead
                 events.Add(happened);
             }
 
-            // Of two exporters that write here, one may not have seen the end.
+            // If two exporters write to the same journal, one of them may not have seen the incident end.
             if (written.Incident is { Faults.Count: > 0 } incident && incidents.GetValueOrDefault(incident.Id).Incident is var known
                 && !(known is { Ended: not null } && incident.Ended is null))
             {
@@ -40,7 +40,9 @@ internal sealed record JournalContent(IReadOnlyList<TimelineEvent> Events, IRead
             events, [.. incidents.Values.Select(i => Whole(i.Incident, i.At, events, seen!.Value)).OrderBy(i => i.Began)], seen);
     }
 
-    /// <summary>An incident that goes on was written some time before the last line: it has aged since, and more has happened.</summary>
+    /// <summary>
+    /// Brings an open incident up to date with the time that has passed and the events that were written since its last line.
+    /// </summary>
     private static Incident Whole(Incident incident, DateTimeOffset written, List<TimelineEvent> events, DateTimeOffset seen)
     {
         if (incident.Ended is not null)

@@ -4,8 +4,9 @@ using System.Text.Json.Serialization;
 namespace EtcdProbeExporter.Findings;
 
 /// <summary>
-/// One line of the journal: an event, an incident as it was then, or neither, which shows that the exporter ran. An incident has many
-/// lines, of which the last one counts. While it goes on most are without its timeline, whose events have lines of their own.
+/// One line of the journal. It holds an event, a snapshot of an incident, or neither, which makes it a heartbeat of the exporter. An
+/// incident is written many times, and its last line wins. Most lines of an open incident omit the timeline, because the events have their
+/// own lines.
 /// </summary>
 internal sealed record JournalLine
 {
@@ -17,10 +18,10 @@ internal sealed record JournalLine
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Incident? Incident { get; init; }
 
-    /// <summary>With its line break.</summary>
+    /// <summary>Serializes the line as UTF-8, including the trailing newline.</summary>
     public byte[] ToBytes() => [.. JsonSerializer.SerializeToUtf8Bytes(this, HistoryJson.Stored.JournalLine), (byte)'\n'];
 
-    /// <summary>Null: it is no whole line, because its writer was killed in the middle of it.</summary>
+    /// <summary>Parses a line, or returns null if it is incomplete, for example because the writer was killed while writing it.</summary>
     public static JournalLine? Parse(string line)
     {
         try

@@ -1,22 +1,25 @@
 namespace EtcdProbeExporter.Findings;
 
 /// <summary>
-/// Which lines to write so that the end of a journal always has the last incidents of every cluster, with their timelines: older ones are
-/// written again from time to time. What is read at a start is bounded, and a file that was put aside is lost with the next one. Not safe
-/// for use by two threads.
+/// Periodically rewrites the recent incidents of every cluster, with their timelines, so that the end of the journal always contains them.
+/// This is necessary because only the end is read at startup, and each rotation discards the previously rotated file. This class is not
+/// thread-safe.
 /// </summary>
-/// <param name="most">In bytes, from one time to the next, and for all of them together.</param>
+/// <param name="most">The number of bytes between checkpoints, which is also the maximum size of a checkpoint.</param>
 internal sealed class LastIncidents(IReadOnlyList<Incident> past, long most)
 {
     private readonly Dictionary<string, List<Incident>> _clusters =
         past.GroupBy(i => i.Cluster).ToDictionary(g => g.Key, g => g.TakeLast(ClusterHistory.MostIncidents).ToList());
 
-    private long? _since; // null: nothing is written yet; a process that is killed again and again never writes much
+    // Null forces a checkpoint with the first line, because a process in a crash loop may never write enough to reach one.
+    private long? _since;
 
-    /// <summary>All are due again with the next line, since the file is a new one.</summary>
+    /// <summary>Forces a checkpoint before the next line. Called when the journal file is new.</summary>
     public void StartAnew() => _since = null;
 
-    /// <summary>The line as it is written, after those that are due again. They stay due until all of them have been taken.</summary>
+    /// <summary>
+    /// Returns the serialized line, preceded by a checkpoint if one is due. The checkpoint stays due until it has been fully enumerated.
+    /// </summary>
     public IEnumerable<byte[]> With(JournalLine line)
     {
         if (line.Incident is { } incident)
@@ -55,7 +58,9 @@ internal sealed class LastIncidents(IReadOnlyList<Incident> past, long most)
         }
     }
 
-    /// <summary>The newest of each cluster first, then the one before it, as far as there is room.</summary>
+    /// <summary>
+    /// Serializes the latest incident of each cluster, then the second latest, and so on until the size limit is reached.
+    /// </summary>
     private IEnumerable<byte[]> Again(DateTimeOffset now)
     {
         var left = most;

@@ -7,115 +7,121 @@ using EtcdProbeExporter.Verdicts.Consensus;
 namespace EtcdProbeExporter.Findings;
 
 /// <summary>
-/// Everything there is to say of one cluster, as one round found it. All that is shown anywhere (metrics, page, JSON, tables) is read from
-/// this record, which is made and judged once, so that no two parts of it contradict each other.
+/// The immutable result of one evaluation of a cluster. The metrics, the status page, the JSON API and the tables all read from this
+/// record, so they cannot contradict each other.
 /// </summary>
 internal sealed record Round(
     ClusterSnapshot Probes, IReadOnlyList<EndpointVerdict> Endpoints, ClusterView View, SplitBrainVerdict SplitBrain)
 {
-    /// <summary>What it added to the history of the cluster.</summary>
+    /// <summary>The changes that this evaluation added to the history of the cluster.</summary>
     public RoundNews News { get; init; } = RoundNews.None;
 
-    /// <summary>The violations noticed last, oldest first; a few, since the start.</summary>
+    /// <summary>The last few consistency violations detected since startup, oldest first.</summary>
     public IReadOnlyList<PastViolation> Violations { get; init; } = [];
 
-    /// <summary>The restores noticed last, oldest first; a few, since the start.</summary>
+    /// <summary>The last few snapshot restores detected since startup, oldest first.</summary>
     public IReadOnlyList<PastRestoration> Restorations { get; init; } = [];
 
-    /// <summary>
-    /// When this exporter first saw a quorum name the present leader, others having led before or none; null while none is named.
-    /// </summary>
+    /// <summary>When the exporter first saw a quorum agree on the current leader, or null while there is no leader.</summary>
     public DateTimeOffset? LeaderSince { get; init; }
 
     /// <summary>
-    /// The leader before the present one or, while none is named, the last; null when this exporter saw none.
+    /// The leader before the current one, or the last leader while there is none. Null if the exporter has not seen such a leader.
     /// </summary>
     public LeaderClaim? LeaderBefore { get; init; }
 
-    /// <summary>What the newest comparison of all members' data brought; null: there was none.</summary>
+    /// <summary>The result of the latest hash comparison between the members, or null if there has been none.</summary>
     public DataComparison? Data { get; init; }
 
-    /// <summary>What members hear of each other while one answers no client; null: all do, or that is not known.</summary>
+    /// <summary>
+    /// Samples of peer traffic, taken while a member does not respond to clients. Null if all members respond or no samples are available.
+    /// </summary>
     public PeerSight? Peers { get; init; }
 
-    /// <summary>What members say of their syncs while writes are slow; null: none are, or that is not known.</summary>
+    /// <summary>
+    /// Evidence that the members' fsyncs are fast while writes are slow. Null if writes are not slow or there is no such evidence.
+    /// </summary>
     public QuickDisks? Disks { get; init; }
 
-    /// <summary>Why credential files cannot be used at present; see <see cref="ClusterCredentials.Objections"/>.</summary>
+    /// <summary>The errors that currently make the credential files unusable. See <see cref="ClusterCredentials.Objections"/>.</summary>
     public IReadOnlyList<string> CredentialObjections { get; init; } = [];
 
-    /// <summary>For how much of the last minutes the exporter's own CPU limit kept it from running, 0 to 1.</summary>
+    /// <summary>The fraction of the last few minutes, from 0 to 1, for which the exporter's CPU limit throttled it.</summary>
     public double ThrottledShare { get; init; }
 
-    /// <summary>What there is of backups, for each pattern that was looked at.</summary>
+    /// <summary>The state of the backups for each pattern that has been checked.</summary>
     public IReadOnlyList<BackupState> Backups { get; init; } = [];
 
-    /// <summary>How many members of the list are not probed because there are more than <see cref="Discovery.MostDiscovered"/>.</summary>
+    /// <summary>The number of members that are not probed because the member list exceeds <see cref="Discovery.MostDiscovered"/>.</summary>
     public int LeftUndiscovered { get; init; }
 
-    /// <summary>What follows from all of that, the worst first. Made by <see cref="Diagnosis"/>.</summary>
+    /// <summary>The findings, most severe first. Set by <see cref="Diagnosis"/>.</summary>
     public IReadOnlyList<Finding> Findings { get; init; } = [];
 
-    /// <summary>What to do before anything else; null: nothing asks for action.</summary>
+    /// <summary>The recommended first step, or null if no finding requires action.</summary>
     public FirstStep? FirstStep { get; init; }
 
-    /// <summary>The incident that goes on; null: none does, or nobody was watching.</summary>
+    /// <summary>The open incident, or null if there is none or no history is recorded.</summary>
     public Incident? Incident => Incidents is [.., { Ended: null } open] ? open : null;
 
-    /// <summary>The last ones, oldest first; one that goes on is the last.</summary>
+    /// <summary>The most recent incidents, oldest first. An open incident is last.</summary>
     public IReadOnlyList<Incident> Incidents { get; init; } = [];
 
-    /// <summary>The last ones, oldest first.</summary>
+    /// <summary>The most recent timeline events, oldest first.</summary>
     public IReadOnlyList<TimelineEvent> Events { get; init; } = [];
 
-    /// <summary>From when on a time without events was calm: nothing can be said of what was before. Null: nobody was watching.</summary>
+    /// <summary>
+    /// The start of the period that <see cref="Events"/> covers. Nothing is known about earlier times. Null if no history is recorded.
+    /// </summary>
     public DateTimeOffset? KnownSince { get; init; }
 
-    /// <summary>What stands in the way of upgrading etcd; null: that was not asked.</summary>
+    /// <summary>The result of the etcd upgrade check, or null if the check was not requested.</summary>
     public UpgradePlan? Upgrade { get; init; }
 
-    /// <summary>Of the cluster, as it is configured.</summary>
+    /// <summary>The configured name of the cluster.</summary>
     public string Name => Probes.Name;
 
     public DateTimeOffset At => Probes.TakenAt;
 
-    /// <summary>Nothing is wrong: there may be findings, but none that asks for action.</summary>
+    /// <summary>Whether no finding requires action. There may still be informational findings.</summary>
     public bool IsHealthy => Findings.All(f => f.Level == Severity.Info);
 
     /// <summary>
-    /// What is wrong, in one sentence, by this round alone; an incident knows more. Null: nothing fails.
+    /// An incident headline built from this evaluation alone, without the history that a tracked incident has. Null if there is no fault.
     /// </summary>
     public string? Sentence => new IncidentFold(TimeSpan.Zero).After(this, SinceLastRound.Nothing).Incident?.Sentence;
 
-    /// <summary>The one with that label; null: there is none.</summary>
+    /// <summary>Returns the endpoint with the given label, or null if there is none.</summary>
     public EndpointVerdict? Endpoint(string? label) => label is null ? null : Endpoints.FirstOrDefault(e => e.Label == label);
 
-    /// <summary>What fails at an endpoint; null: nothing.</summary>
+    /// <summary>Returns the most severe fault of the endpoint, or null if it has none.</summary>
     public Finding? FaultAt(EndpointVerdict endpoint) =>
         Findings.FirstOrDefault(f => f.IsFault && f.Endpoint == endpoint.Label);
 }
 
-/// <summary>A violation and when it was noticed.</summary>
+/// <summary>A consistency violation and the time at which it was detected.</summary>
 internal sealed record PastViolation(DateTimeOffset At, Violation Violation);
 
-/// <summary>A restore and when it was noticed.</summary>
+/// <summary>A snapshot restore and the time at which it was detected.</summary>
 internal sealed record PastRestoration(DateTimeOffset At, Restoration Restoration);
 
-/// <summary>What one round added to the history of a cluster.</summary>
+/// <summary>The changes that one evaluation added to the history of a cluster.</summary>
 internal sealed record RoundNews(LeadershipChanges Leadership, IReadOnlyList<Violation> Violations)
 {
     public static readonly RoundNews None = new(LeadershipChanges.None, []);
 
-    /// <summary>Whether it has anything that is counted.</summary>
+    /// <summary>Whether any of the changes increments a counter.</summary>
     public bool Counts => Violations.Count > 0
         || Leadership is not { LeaderChanged: false, TermRose: false, Leaderless.Ticks: 0, TermRoseOn.Count: 0 };
 
-    /// <summary>Set in the round in which it became certain that the cluster was restored.</summary>
+    /// <summary>The restore that this evaluation confirmed, or null.</summary>
     public Restoration? Restored { get; init; }
 
-    /// <summary>Set in the round in which most endpoints led to another cluster.</summary>
+    /// <summary>The change of cluster ID that this evaluation detected, or null.</summary>
     public ClusterExchange? Exchanged { get; init; }
 }
 
-/// <summary>Most endpoints that had shown one cluster id show another one: restored under a new token, or built anew.</summary>
+/// <summary>
+/// Most endpoints now report a different cluster ID, because the cluster was rebuilt or was restored with a new cluster token.
+/// </summary>
 internal sealed record ClusterExchange(ulong Before, ulong After);

@@ -6,7 +6,7 @@ using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Findings;
 
-/// <summary>What is different from one round to the next, as events. Pure.</summary>
+/// <summary>Creates timeline events from the differences between two consecutive cluster states.</summary>
 internal static class RoundChanges
 {
     public static IReadOnlyList<TimelineEvent> Between(Round before, Round now) =>
@@ -24,8 +24,8 @@ internal static class RoundChanges
         .. Credentials(before, now),
     ];
 
-    /// <summary>What is not well in the first round that is known.</summary>
-    /// <param name="faults">Of the incident that went on before a reload or a restart.</param>
+    /// <summary>Creates events for the problems that are already present in the first evaluation.</summary>
+    /// <param name="faults">The faults of the incident that was open before a reload or a restart.</param>
     public static IReadOnlyList<TimelineEvent> First(Round now, params IEnumerable<Fault> faults) =>
     [
         .. faults.Where(f => f is { Until: null, Endpoint: not null } && now.Endpoint(f.Endpoint) is null)
@@ -65,7 +65,8 @@ internal static class RoundChanges
             var changed = endpoint.State != state
                 && !(IsNew(endpoint.Probes) || (state == EndpointState.Unknown && endpoint.Traits.IsWell));
 
-            // A hang may be reported before its place is known. The report names the place, so its timeline must come to name it too.
+            // A stall may be reported before its location is known. The incident report names the location, so the timeline must record it
+            // too.
             var located = last?.Stall?.IsLocated() == false && endpoint.Stall?.IsLocated() == true;
             if (changed || located)
             {
@@ -97,7 +98,7 @@ internal static class RoundChanges
                 + (last is null || endpoint.Entered <= last.Entered || last.Traits.IsWell ? ""
                     : $" again after {Wording.OfSpan(endpoint.Entered - last.Entered)} in state {last.State.Label()}");
 
-    /// <summary>No probe of it has ended yet.</summary>
+    /// <summary>Whether no probe of the endpoint has completed yet.</summary>
     private static bool IsNew(EndpointSnapshot endpoint) => endpoint.Operations.All(o => o.Last is null);
 
     private static IEnumerable<TimelineEvent> Writable(Round before, Round now)
@@ -130,7 +131,7 @@ internal static class RoundChanges
         }
         else if (now.News.Leadership.TermRose && leader is not null)
         {
-            // Statuses are of different moments: the first one of a new term comes while the others still name the old leader.
+            // Statuses are sampled at different times. The first status with a new term arrives while others still report the old leader.
             var who = leader.Term < now.View.MaxTerm
                 ? $"the last agreed leader was {Name(leader, now)} at term {leader.Term}"
                 : $"{Name(leader, now)} is still the leader";
@@ -158,7 +159,7 @@ internal static class RoundChanges
     {
         if (before.View.Members.Count == 0 || now.View.Members.Count == 0)
         {
-            yield break; // no member reports alarms, which is no sign that there are none
+            yield break; // Without a member status, the alarms are unknown.
         }
 
         var (was, alarms) = (AlarmsOf(before.View), AlarmsOf(now.View));
@@ -182,7 +183,7 @@ internal static class RoundChanges
             yield break;
         }
 
-        // First: of a member that was replaced both may be seen in one round.
+        // Removals come first, because one evaluation may see both the removal and the addition of a replaced member.
         foreach (var removed in was.Where(m => list.All(l => l.Id != m.Id)))
         {
             yield return Of(now, EventKind.Membership, $"member {MemberNames.Of(removed.Id, was)} was removed");

@@ -8,12 +8,12 @@ using EtcdProbeExporter.Verdicts.Consensus;
 namespace EtcdProbeExporter.Findings;
 
 /// <summary>
-/// Makes one record of everything that is known of a cluster, round by round, with what earlier rounds have to say to it: who led, which
-/// claims were seen when, what was acknowledged, which members there are. A fold: no I/O, no clock of its own. Rounds come one at a time;
-/// <see cref="Happened"/> may be called by any thread.
+/// Turns each snapshot of probe results into a <see cref="Round"/>. It keeps the context that later evaluations need: past leaders,
+/// leadership claims, acknowledged writes and the member list. This class performs no I/O and reads no clock. Evaluations must not overlap,
+/// but <see cref="Happened"/> may be called from any thread.
 /// </summary>
 /// <param name="claimMemory">See <see cref="SplitBrainJudge"/>.</param>
-/// <param name="patience">See <see cref="EndpointJudge"/>; null: the longest.</param>
+/// <param name="patience">See <see cref="EndpointJudge"/>. If null, the maximum grace period is used.</param>
 internal sealed class RoundJudge(TimeSpan claimMemory, StallPatience? patience = null)
 {
     private const int Remembered = 5;
@@ -24,8 +24,8 @@ internal sealed class RoundJudge(TimeSpan claimMemory, StallPatience? patience =
     private readonly SplitBrainJudge _splitBrain = new(claimMemory);
     private readonly LeadershipLedger _ledger = new();
     private readonly ConsistencyChecker _consistency = new();
-    private readonly Lock _lock = new(); // the checker hears of many probes
-    private readonly List<Violation> _found = []; // since the newest round
+    private readonly Lock _lock = new(); // Probes report to the consistency checker concurrently.
+    private readonly List<Violation> _found = []; // Reported since the latest evaluation.
     private IReadOnlyList<EndpointVerdict> _verdicts = [];
     private ImmutableList<PastViolation> _violations = [];
     private ImmutableList<PastRestoration> _restorations = [];
@@ -35,10 +35,10 @@ internal sealed class RoundJudge(TimeSpan claimMemory, StallPatience? patience =
     private ulong? _clusterId;
     private TimeSpan? _leaderlessSince;
 
-    /// <summary>Whether the newest round shows anything that wants a second look at once.</summary>
+    /// <summary>Whether the latest evaluation found something that needs an immediate status refresh.</summary>
     public bool WantsAnotherLook => _splitBrain.WantsAnotherLook || _verdicts.Any(verdict => verdict.WantsLook);
 
-    /// <param name="now">On the monotonic clock of the samples.</param>
+    /// <param name="now">The current time on the monotonic clock that the samples use.</param>
     public Round Judge(ClusterSnapshot probes, TimeSpan now)
     {
         var changed = _clusterId is { } before && probes.ClusterId is { } after && before != after
@@ -98,7 +98,7 @@ internal sealed class RoundJudge(TimeSpan claimMemory, StallPatience? patience =
         };
     }
 
-    /// <summary>Takes note of what an answered probe proves.</summary>
+    /// <summary>Passes an acknowledged write or a linearizable read to the consistency checker.</summary>
     public void Happened(EndpointAddress? endpoint, ProbeEvent happened)
     {
         if (happened is not ProbeEvent.Finished { Result: { Answer: { Evidence: { } evidence } answer } result })
@@ -119,7 +119,7 @@ internal sealed class RoundJudge(TimeSpan claimMemory, StallPatience? patience =
         }
     }
 
-    /// <summary>A violation that was found in another way than by rounds: the next one tells of it. May be called by any thread.</summary>
+    /// <summary>Adds a violation that was detected elsewhere to the next evaluation. May be called from any thread.</summary>
     public void Found(Violation violation)
     {
         lock (_lock)
@@ -129,8 +129,8 @@ internal sealed class RoundJudge(TimeSpan claimMemory, StallPatience? patience =
     }
 
     /// <summary>
-    /// Where no member leads although an election should be over, it is not known how many more may fail: five that are cut into two,
-    /// two and one all answer, and none of them takes a write.
+    /// Marks the failure tolerance as unknown if there is still no leader after an election should have finished. For example, five members
+    /// partitioned into groups of two, two and one all respond, but none accepts writes.
     /// </summary>
     private ClusterView WithoutHope(ClusterView view, TimeSpan now)
     {
@@ -154,7 +154,7 @@ internal sealed class RoundJudge(TimeSpan claimMemory, StallPatience? patience =
 
     private void Restart()
     {
-        _superseded = []; // a snapshot may hold any of them
+        _superseded = []; // A snapshot may contain any of the superseded lists.
         _splitBrain.Restart();
         _ledger.Restart();
     }

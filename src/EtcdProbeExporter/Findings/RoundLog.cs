@@ -5,7 +5,8 @@ using EtcdProbeExporter.Verdicts.Consensus;
 namespace EtcdProbeExporter.Findings;
 
 /// <summary>
-/// One log line for each change between rounds: the leader, the verdict with the members it names, violations, restores, what is probed.
+/// Writes one log line for each change between evaluations: the leader, the split-brain status and the members involved, consistency
+/// violations, restores and discovered endpoints.
 /// </summary>
 internal sealed partial class RoundLog(string cluster, ILoggerFactory loggerFactory)
 {
@@ -45,7 +46,7 @@ internal sealed partial class RoundLog(string cluster, ILoggerFactory loggerFact
         }
     }
 
-    /// <summary>Each endpoint that is added or dropped, and that the member list has become too long.</summary>
+    /// <summary>Logs each added or removed endpoint, and logs once when the member list exceeds the discovery limit.</summary>
     public void Write(DiscoveryChanges changes)
     {
         if (changes.Left > 0 && !_tooMany)
@@ -72,7 +73,7 @@ internal sealed partial class RoundLog(string cluster, ILoggerFactory loggerFact
         }
     }
 
-    // Who is stale and who is followed belong to the verdict: when they change, what was logged before is no longer true.
+    // The stale leaders and the true leader are part of the key, because the logged evidence is out of date when they change.
     private void Verdict(SplitBrainVerdict verdict)
     {
         var now = verdict.State == SplitBrainState.None ? ""

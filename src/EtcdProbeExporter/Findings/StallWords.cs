@@ -5,7 +5,7 @@ using EtcdProbeExporter.Verdicts;
 namespace EtcdProbeExporter.Findings;
 
 /// <summary>
-/// What is said of a member that hangs, is slow, or is deaf: where, by which evidence, and what follows for the cluster. Pure.
+/// Describes a member that is stalled, is slow or delivers no watch events: the stall location, the evidence and the impact on the cluster.
 /// </summary>
 internal static class StallWords
 {

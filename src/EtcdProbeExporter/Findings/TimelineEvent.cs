@@ -4,7 +4,8 @@ using System.Text.Json.Serialization;
 namespace EtcdProbeExporter.Findings;
 
 /// <summary>
-/// One thing that happened: a line of the timeline, of the journal and of <c>/api/v1/events</c>, all in this one shape.
+/// An event in the timeline. This record is also written to the journal and served by <c>/api/v1/events</c>, so its property names are
+/// public.
 /// </summary>
 [Description("A timeline event.")]
 internal sealed record TimelineEvent
@@ -36,52 +37,52 @@ internal sealed record TimelineEvent
     public required string Text { get; init; }
 }
 
-/// <summary>What an event is about.</summary>
+/// <summary>The kind of change that a timeline event records.</summary>
 [JsonConverter(typeof(JsonStringEnumConverter<EventKind>))]
 internal enum EventKind
 {
-    /// <summary>Of an endpoint.</summary>
+    /// <summary>The state of an endpoint changed.</summary>
     [JsonStringEnumMemberName("state")]
     State,
 
-    /// <summary>Whether any endpoint acknowledges writes.</summary>
+    /// <summary>The cluster became writable or stopped being writable.</summary>
     [JsonStringEnumMemberName("writable")]
     Writable,
 
     [JsonStringEnumMemberName("leader")]
     Leader,
 
-    /// <summary>It rose and the leader stayed: an election that changed nothing.</summary>
+    /// <summary>The term increased, but the leader stayed the same.</summary>
     [JsonStringEnumMemberName("term")]
     Term,
 
-    /// <summary>On who leads: stale leader, split brain.</summary>
+    /// <summary>The split-brain status changed, for example because a stale leader was detected.</summary>
     [JsonStringEnumMemberName("verdict")]
     Verdict,
 
     [JsonStringEnumMemberName("alarm")]
     Alarm,
 
-    /// <summary>Of the member list, and of what is probed because of it.</summary>
+    /// <summary>The member list or the set of probed endpoints changed.</summary>
     [JsonStringEnumMemberName("membership")]
     Membership,
 
-    /// <summary>A consistency guarantee that was violated.</summary>
+    /// <summary>A consistency guarantee was violated.</summary>
     [JsonStringEnumMemberName("violation")]
     Violation,
 
-    /// <summary>From a snapshot; or another cluster is behind the endpoints.</summary>
+    /// <summary>The cluster was restored from a snapshot, or the endpoints now point to a different cluster.</summary>
     [JsonStringEnumMemberName("restore")]
     Restore,
 
     [JsonStringEnumMemberName("certificate")]
     Certificate,
 
-    /// <summary>Loaded, refused, or a file that it names cannot be used.</summary>
+    /// <summary>The configuration was loaded or rejected, or a file that it refers to is unusable.</summary>
     [JsonStringEnumMemberName("configuration")]
     Configuration,
 
-    /// <summary>Started, stopped, stood still.</summary>
+    /// <summary>The exporter started, stopped or was paused, or the system clock was set.</summary>
     [JsonStringEnumMemberName("exporter")]
     Exporter,
 }

@@ -3,12 +3,12 @@ using EtcdProbeExporter.Settings;
 namespace EtcdProbeExporter.Findings;
 
 /// <summary>
-/// What stands in the way of upgrading etcd: how its members are (<see cref="UpgradeHealth"/>), and what is known of the releases on the
-/// way (<see cref="EtcdReleaseNotes"/>). Pure.
+/// Checks whether etcd can be upgraded, based on the health of the cluster (<see cref="UpgradeHealth"/>) and the known issues of the
+/// releases on the upgrade path (<see cref="EtcdReleaseNotes"/>).
 /// </summary>
 internal static class UpgradeCheck
 {
-    /// <summary>Why the members cannot be upgraded to that release, whatever is done first; null: they can.</summary>
+    /// <summary>Returns an error if the target is not an upgrade for this cluster, or null if it is.</summary>
     public static string? Refusal(Round round, Version target)
     {
         var running = RunningReleases.Of(round);
@@ -17,7 +17,7 @@ internal static class UpgradeCheck
             return null;
         }
 
-        // Without a patch release it is the minor version that counts: who runs 3.6.4 is at 3.6.
+        // If the target has no patch number, only minor versions are compared: a member that runs 3.6.4 is already at 3.6.
         Version AsAsked(Version release) => target.Build < 0 ? UpgradeTarget.Minor(release) : release;
         var isNewer = AsAsked(running.Highest) > target;
         if (!isNewer && AsAsked(running.Lowest) < target)
@@ -31,8 +31,8 @@ internal static class UpgradeCheck
             + Wording.List([.. possible, $"later patch releases of {minor}"]);
     }
 
-    /// <param name="target">With or without a patch release.</param>
-    /// <param name="hasAuth">Whether etcd asks who calls; null: that cannot be told from here.</param>
+    /// <param name="target">The target version, with or without a patch number.</param>
+    /// <param name="hasAuth">Whether etcd has authentication enabled, or null if that is unknown.</param>
     public static UpgradePlan Of(Round round, Version target, bool? hasAuth)
     {
         var running = RunningReleases.Of(round);
@@ -76,7 +76,7 @@ internal static class UpgradeCheck
         }
     }
 
-    /// <summary>What goes wrong for who comes from the release that members run now.</summary>
+    /// <summary>Reports the known problems of upgrading from the releases that the members run now.</summary>
     private static IEnumerable<UpgradePoint> Leaving(RunningReleases running, UpgradeStep step)
     {
         foreach (var group in running.Groups.Where(group => step.IsNewMinor && UpgradeTarget.Minor(group.Key) == step.From))
@@ -92,7 +92,7 @@ internal static class UpgradeCheck
         }
     }
 
-    /// <summary>A patch release that was asked for by name, and is not the one to take.</summary>
+    /// <summary>Reports the known bugs of an explicitly requested patch release.</summary>
     private static IEnumerable<UpgradePoint> Choice(UpgradeStep step, Version target)
     {
         ReleaseMatter[] matters = step.IsNewMinor ? [ReleaseMatter.LosesData, ReleaseMatter.FailsToStart] : [ReleaseMatter.LosesData];
@@ -105,7 +105,7 @@ internal static class UpgradeCheck
         }
     }
 
-    /// <summary>What a minor version asks of those who come from the one before.</summary>
+    /// <summary>Reports the preparation that a new minor version requires when upgrading from the previous one.</summary>
     private static IEnumerable<UpgradePoint> Arriving(UpgradeStep step, bool? hasAuth) =>
         from note in step.IsNewMinor ? EtcdReleaseNotes.Of(step.Install, ReleaseMatter.FailsToStart, ReleaseMatter.Changes) : []
         let isCertain = !note.WithAuth || hasAuth == true
@@ -127,10 +127,10 @@ internal static class UpgradeCheck
     private static string Whats(IEnumerable<EtcdReleaseNote> notes) => string.Join("; ", notes.Select(note => note.What));
 }
 
-/// <summary>What can be done in one go: to the next minor version, or to a later patch release of the same.</summary>
-/// <param name="From">The minor version of the member that is furthest behind.</param>
+/// <summary>A single upgrade, either to the next minor version or to a later patch release of the current one.</summary>
+/// <param name="From">The oldest minor version that any member runs.</param>
 /// <param name="To">The minor version of the release to install.</param>
-/// <param name="Install">That release: the one that was asked for, or the first that can be recommended.</param>
+/// <param name="Install">The release to install: the requested one, or the earliest recommended one.</param>
 internal sealed record UpgradeStep(Version From, Version To, Version Install)
 {
     public bool IsNewMinor => To > From;
@@ -139,30 +139,33 @@ internal sealed record UpgradeStep(Version From, Version To, Version Install)
     {
         var last = UpgradeTarget.Minor(target);
         var from = running.Members.Count > 0 ? UpgradeTarget.Minor(running.Lowest)
-            : UpgradeTarget.Known.LastOrDefault(minor => minor < last) ?? last; // nobody tells: the usual step
+            // If no member reports its version, assume the one before the target.
+            : UpgradeTarget.Known.LastOrDefault(minor => minor < last) ?? last;
         var to = UpgradeTarget.Known.FirstOrDefault(minor => minor > from && minor <= last) ?? last;
         return new UpgradeStep(from, to, to == last && target.Build >= 0 ? target : EtcdReleaseNotes.Recommended(to));
     }
 }
 
-/// <summary>What there is to say to people who are about to upgrade etcd itself; <see cref="UpgradeCheck"/> makes it.</summary>
-/// <param name="Points">What must be done before, and what deserves a look.</param>
+/// <summary>The result of <see cref="UpgradeCheck"/>.</summary>
+/// <param name="Points">The blockers and notes.</param>
 internal sealed record UpgradePlan(Version Target, IReadOnlyList<UpgradePoint> Points)
 {
-    /// <summary>The release to install in the next step: this one where it was asked for, else this or a later patch release.</summary>
+    /// <summary>
+    /// The release to install in the next step. Unless it was requested explicitly, a later patch release is also suitable.
+    /// </summary>
     public required Version Install { get; init; }
 
-    /// <summary>The members that it is to be installed on, in that order: the leader last.</summary>
+    /// <summary>The members to upgrade, in order, with the leader last.</summary>
     public required IReadOnlyList<string> Order { get; init; }
 
-    /// <summary>What etcd says of that step.</summary>
+    /// <summary>The URL of etcd's documentation for this step.</summary>
     public required string Guide { get; init; }
 
     public IReadOnlyList<UpgradePoint> First => [.. Points.Where(point => point.ComesFirst)];
 
     public bool IsReady => First.Count == 0;
 
-    /// <summary>The answer in one sentence.</summary>
+    /// <summary>A one-line summary of the result.</summary>
     public string Sentence => IsReady
         ? $"The cluster is ready to upgrade to etcd {Release}. Save a snapshot, then upgrade {Wording.List(Order)}"
             + (Order.Count > 1 ? " in that order, with the leader last. Wait for each member to become healthy before you continue." : ".")
@@ -171,10 +174,10 @@ internal sealed record UpgradePlan(Version Target, IReadOnlyList<UpgradePoint> P
     private string Release => Target == Install ? $"{Target}" : $"{Target} (use {Install} or later)";
 }
 
-/// <summary>One thing to do before an upgrade, or to look at.</summary>
-/// <param name="ComesFirst">It must be done; otherwise it deserves a look, and stops no upgrade.</param>
-/// <param name="Text">What, why, and what to do: a sentence without its full stop.</param>
-/// <param name="Source">Where etcd says so; null: it follows from what the members say.</param>
+/// <summary>A blocker or a note about an upgrade.</summary>
+/// <param name="ComesFirst">Whether the problem must be resolved before the upgrade. Otherwise it is only a note.</param>
+/// <param name="Text">The problem and the recommended action, without a final period.</param>
+/// <param name="Source">The URL of the etcd source, or null if the advice is based on the members' status.</param>
 internal sealed record UpgradePoint(bool ComesFirst, string Text, string? Source = null)
 {
     public static UpgradePoint First(string text, string? source = null) => new(ComesFirst: true, text, source);

@@ -8,8 +8,7 @@ using EtcdProbeExporter.Verdicts.Consensus;
 namespace EtcdProbeExporter.Findings;
 
 /// <summary>
-/// What is wrong with a cluster that is about to be upgraded, whatever the release: one member after the other will be away, and come back
-/// to what the others say of it. Pure.
+/// Finds the release-independent problems that affect a rolling upgrade, in which each member goes offline in turn and rejoins its peers.
 /// </summary>
 internal static class UpgradeHealth
 {
@@ -71,7 +70,7 @@ internal static class UpgradeHealth
                 $"{Subject(unseen)} not probed and cannot be checked. List every member's endpoint, or add --discover");
         }
 
-        // Such a cluster never had a member to spare, and can be upgraded all the same.
+        // Such a cluster tolerates no failure by design, so this does not block the upgrade.
         if (round.View is { Voters: { Count: 1 or 2 } voters, FailureTolerance: 0 })
         {
             yield return UpgradePoint.Look(
@@ -104,7 +103,7 @@ internal static class UpgradeHealth
         }
     }
 
-    // 3.6 reads from another store than 3.5 who is a learner, and by default does not start with two of them
+    // etcd 3.6 reads the learner status from a different store than 3.5, and by default does not start with two learners
     // (https://etcd.io/blog/2025/upgrade_from_3.5_to_3.6_issue).
     private static IEnumerable<UpgradePoint> Learners(Round round, UpgradeStep step)
     {
@@ -138,7 +137,7 @@ internal static class UpgradeHealth
                 $"a downgrade to etcd {downgrade} is in progress. Finish it first, or cancel it with etcdctl downgrade cancel");
         }
 
-        // The storage follows the version of the cluster, which rises once the last member is upgraded.
+        // The storage version follows the cluster version, which increases once the last member has been upgraded.
         var behind = running.Members.Where(m => EtcdReleaseNotes.Parse(m.Status.StorageVersion ?? "") is { } storage
             && UpgradeTarget.Minor(storage) < UpgradeTarget.Minor(m.Release)).ToList();
         if (behind.Count > 0 && running.IsOneMinor && downgrades.Count == 0)
@@ -151,7 +150,7 @@ internal static class UpgradeHealth
 
     private static IEnumerable<UpgradePoint> Room(RunningReleases running)
     {
-        // A full one has raised its alarm, which is told already.
+        // A full database has raised an alarm, which is already reported.
         var hasRoom = running.Members.All(m => m.Status.Alarms.All(alarm => alarm.Kind != AlarmKind.NoSpace));
         var filling = running.Members.Where(m => FilledOf(m) >= NearlyFull).OrderByDescending(FilledOf).ToList();
         if (hasRoom && filling is [var fullest, ..])

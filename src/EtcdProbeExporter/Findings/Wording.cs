@@ -6,12 +6,12 @@ using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Findings;
 
-/// <summary>How facts are written for people: the same words in the table, on the page and in findings.</summary>
+/// <summary>Formats values for display, so that the tables, the status page and the findings use the same text.</summary>
 internal static class Wording
 {
     private static readonly string[] Units = ["B", "kB", "MB", "GB", "TB"];
 
-    /// <summary>Milliseconds below one second, with the precision that can be trusted: 0.42 ms, 4.2 ms, 42 ms, 4.20 s.</summary>
+    /// <summary>Formats a latency with no more precision than is meaningful: 0.42 ms, 4.2 ms, 42 ms, 4.20 s.</summary>
     public static string Of(TimeSpan duration) => duration.TotalMilliseconds switch
     {
         < 1 => $"{duration.TotalMilliseconds:0.00} ms",
@@ -20,7 +20,7 @@ internal static class Wording
         _ => $"{duration.TotalSeconds:0.00} s",
     };
 
-    /// <summary>How long something lasted, in its two largest units: 42 s, 3 min 5 s, 2 h 10 min, 3 d 4 h.</summary>
+    /// <summary>Formats a duration in its two largest units: 42 s, 3 min 5 s, 2 h 10 min, 3 d 4 h.</summary>
     public static string OfSpan(TimeSpan span)
     {
         var seconds = (long)Math.Max(0, Math.Round(span.TotalSeconds));
@@ -38,13 +38,13 @@ internal static class Wording
             : $"{small / perLarge} {large} {small % perLarge} {unit}";
     }
 
-    /// <summary>A moment to the second: 2026-03-01 03:00:05 UTC.</summary>
+    /// <summary>Formats a timestamp to the second: 2026-03-01 03:00:05 UTC.</summary>
     public static string OfMoment(DateTimeOffset at) => at.UtcDateTime.ToString("yyyy-MM-dd HH:mm:ss 'UTC'");
 
-    /// <summary>A moment to the minute: 2026-03-01 03:00 UTC.</summary>
+    /// <summary>Formats a timestamp to the minute: 2026-03-01 03:00 UTC.</summary>
     public static string OfMinute(DateTimeOffset at) => at.UtcDateTime.ToString("yyyy-MM-dd HH:mm 'UTC'");
 
-    /// <summary>Bytes as etcdctl writes them: 20 kB, 2.1 GB; powers of 1000.</summary>
+    /// <summary>Formats a size in powers of 1000, as etcdctl does: 20 kB, 2.1 GB.</summary>
     public static string OfBytes(long bytes)
     {
         var (value, unit) = ((double)bytes, 0);
@@ -56,21 +56,21 @@ internal static class Wording
         return value.ToString(value < 10 && unit > 0 ? "0.0" : "0", CultureInfo.InvariantCulture) + " " + Units[unit];
     }
 
-    /// <summary>Names as people list them: <c>m1, m2 and m3</c>.</summary>
+    /// <summary>Joins names into an English list: <c>m1, m2 and m3</c>.</summary>
     public static string List(IReadOnlyList<string> names) =>
         names.Count < 2 ? string.Concat(names) : $"{string.Join(", ", names.SkipLast(1))} and {names[^1]}";
 
-    /// <summary>The version a member runs, and the layout of its database where that is another: <c>3.7.3, storage 3.6</c>.</summary>
+    /// <summary>Formats the member's version, and its storage version if that differs: <c>3.7.3, storage 3.6</c>.</summary>
     public static string OfVersion(MemberStatus status) =>
         status.StorageVersion is { } storage && MajorMinor(storage) is var layout && layout != MajorMinor(status.Version)
             ? $"{status.Version}, storage {layout}"
             : status.Version;
 
-    /// <summary>Size of the database, and the quota where the member reports it.</summary>
+    /// <summary>Formats the database size, and the quota if the member reports it.</summary>
     public static string OfSize(MemberStatus status) =>
         status.DbSizeQuota is { } quota ? $"{OfBytes(status.DbSize)} of {OfBytes(quota)}" : OfBytes(status.DbSize);
 
-    /// <summary>A latency, or why there is none; "-" when the operation is not probed there.</summary>
+    /// <summary>Formats the latency or the failure reason of the latest probe, or "-" if the operation has no result.</summary>
     public static string Of(OperationSnapshot? operation) => operation?.Last switch
     {
         null => "-",
@@ -78,24 +78,26 @@ internal static class Wording
         { } last => Of(last.Duration),
     };
 
-    /// <summary>The same, or how long the probe under way has been waiting, once that is longer than a second.</summary>
+    /// <summary>
+    /// Formats the elapsed time of a probe that has been in flight for more than a second, or otherwise the latest result.
+    /// </summary>
     public static string OfRunning(OperationSnapshot? operation) =>
         operation is { InFlight.TotalSeconds: > 1 } ? $"waiting for {Of(operation.InFlight)}" : Of(operation);
 
-    /// <summary>What a failed probe had to say: <c>timeout after 5.00 s</c>, <c>no connection: connection refused</c>.</summary>
+    /// <summary>Formats the error of a failed probe: <c>timeout after 5.00 s</c>, <c>connect error: connection refused</c>.</summary>
     public static string Failure(ProbeResult result) => Failure(result, Of);
 
-    /// <summary>The same with the label of the reason, for programs that look for it.</summary>
+    /// <summary>Formats the error of a failed probe with the label value of its reason, for scripts that match on it.</summary>
     public static string LabelledFailure(ProbeResult result) => Failure(result, reason => reason.Label());
 
-    /// <summary>Operation as people say it.</summary>
+    /// <summary>Returns the display name of an operation.</summary>
     public static string Of(ProbeOperation operation) => operation switch
     {
         ProbeOperation.GetLocal => "serializable read",
         var other => other.Label(),
     };
 
-    /// <summary>As an operator would say it, in a few words that fit a table. Alerts go by the labels.</summary>
+    /// <summary>Returns a display name that fits in a table cell. Alerts use the label value instead.</summary>
     public static string Of(FailureReason reason) => reason switch
     {
         FailureReason.Dns => "DNS error",
@@ -116,18 +118,18 @@ internal static class Wording
         _ => reason.Label(),
     };
 
-    /// <summary>The endpoint, and the name of the member behind it where that is known: <c>10.0.0.1:2379 (m1)</c>.</summary>
+    /// <summary>Formats the endpoint with the name of its member, if known: <c>10.0.0.1:2379 (m1)</c>.</summary>
     public static string Who(EndpointSnapshot endpoint, ClusterView view) =>
         NameOf(endpoint, view) is { Length: > 0 } name ? $"{endpoint.Address.Label} ({name})" : endpoint.Address.Label;
 
-    /// <summary>Name of the member that answers here, or last did; empty when that is not known.</summary>
+    /// <summary>Returns the name of the member that last responded at the endpoint, or empty if it is unknown.</summary>
     public static string NameOf(EndpointSnapshot endpoint, ClusterView view) => view.MemberAt(endpoint)?.Name ?? "";
 
-    /// <summary>The same where it says which member is meant: empty when others are called so, too.</summary>
+    /// <summary>Returns the name of the endpoint's member, or empty if it is unknown or another member has the same name.</summary>
     public static string OwnNameOf(EndpointSnapshot endpoint, ClusterView view) =>
         NameOf(endpoint, view) is var name && MemberNames.IsShared(name, view.MemberList) ? "" : name;
 
-    /// <summary>Who is behind an endpoint, for a table: the member's name, or what else is there.</summary>
+    /// <summary>Describes the server at an endpoint for a table: the member's name, or the kind of server.</summary>
     public static string Behind(EndpointSnapshot endpoint, ClusterView view) => endpoint.Kind switch
     {
         EndpointKind.Gateway => $"gateway to {NameOf(endpoint, view)}",
@@ -136,7 +138,7 @@ internal static class Wording
         _ => NameOf(endpoint, view),
     };
 
-    /// <summary>The cluster in one line: can it be used, who leads, what may still fail.</summary>
+    /// <summary>Summarizes the cluster in one line: whether it is writable, its leader and its failure tolerance.</summary>
     public static string Summary(Round round)
     {
         var view = round.View;
