@@ -30,11 +30,11 @@ public sealed class BackupFindingsTests
             (Severity.Warning, "EtcdBackupOld", "no backup found: no complete file matches /b/*.db"));
 
         var unknown = Diagnosis.Of(
-            Reported.Healthy() with { Backups = [new BackupState("/b/*.db", null) { Objection = "no such folder" }] }).Findings.Single();
+            Reported.Healthy() with { Backups = [new BackupState("/b/*.db", null) { Objection = "no such directory" }] }).Findings.Single();
 
-        unknown.Text.Should().Be("cannot list the backups matching /b/*.db: no such folder");
+        unknown.Text.Should().Be("cannot list the backups matching /b/*.db: no such directory");
         unknown.DoNow.Should().StartWith("Find out why the exporter cannot list the backups of cluster prod");
-        unknown.IsFault.Should().BeFalse("no client feels it");
+        unknown.IsFault.Should().BeFalse("clients are not affected");
     }
 
     private static IEnumerable<(Severity Level, string Runbook, string Text)> Of(BackupState backup) =>

@@ -11,7 +11,7 @@ using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Tests.Findings;
 
-/// <summary>What holds for each row of the table of causes, and that evidence leads to the right one.</summary>
+/// <summary>Tests the invariants of the cause definitions, and that the evidence selects the right cause.</summary>
 public sealed class CauseTableTests
 {
     private static readonly ProbeOperation[] All =
@@ -20,7 +20,7 @@ public sealed class CauseTableTests
     internal static IEnumerable<Cause> Rows => EndpointCauses.All.Concat(ClusterCauses.All)
         .Concat(typeof(Conditions).GetFields().Select(condition => (Cause)condition.GetValue(null)!));
 
-    /// <summary>The words are the runbook's, the verb is the table's: they must not contradict each other.</summary>
+    /// <summary>The text comes from the runbook and the action from the definition, and they must agree.</summary>
     [Fact]
     public void Each_sentence_begins_with_the_verb_of_its_row() => Rows.Should().AllSatisfy(row =>
     {
@@ -58,7 +58,6 @@ public sealed class CauseTableTests
         }
     }
 
-    /// <summary>What is wrong, by what the connection showed, and what to do first about it.</summary>
     [Theory]
     [InlineData(FailureReason.Dns, Obstacle.NameServerSilent, "name_server_silent", "repair names")]
     [InlineData(FailureReason.Dns, Obstacle.NameUnknown, "name_unknown", "correct configuration")]
@@ -94,7 +93,7 @@ public sealed class CauseTableTests
         EndpointCauses.Of(new(probes, EndpointState.Unreachable) { CameFrom = before }, Reported.Healthy())!.Name.Should().Be(cause);
     }
 
-    /// <summary>A process that hangs leaves its kernel to accept connections; a machine that is gone accepts none.</summary>
+    /// <summary>The kernel still accepts connections for a hung process. A machine that is down accepts none.</summary>
     [Theory]
     [InlineData(true, "frozen", "restart member")]
     [InlineData(false, "cut_from_clients", "open way")]
@@ -106,7 +105,7 @@ public sealed class CauseTableTests
         (status.FirstStep!.Cause.Name, Step(status)).Should().Be((cause, step));
     }
 
-    /// <summary>Its last get failed at the second 0; the others have a leader.</summary>
+    /// <summary>The member's last get failed at second 0, and the other members have a leader.</summary>
     [Theory]
     [InlineData(FailureReason.LeaderChanged, 3, -1, -1, "leader_changed")]
     [InlineData(FailureReason.LeaderChanged, 0, 1, -1, "cut_from_peers")]
@@ -116,7 +115,7 @@ public sealed class CauseTableTests
     [InlineData(FailureReason.NoLeader, 0, 2, 1, "cut_from_peers")]
     internal void A_member_that_has_a_leader_again_is_not_cut_off(FailureReason get, ulong names, int askedAt, int putAt, string cause)
     {
-        var member = Reported.Endpoint(1, Told.Status(1, names), 3, (ProbeOperation.Get, get, "told"));
+        var member = Reported.Endpoint(1, Told.Status(1, names), 3, (ProbeOperation.Get, get, "test error"));
         var (put, asked) = (member.Operations[0], TimeSpan.FromSeconds(askedAt));
         member = member with
         {
@@ -136,7 +135,7 @@ public sealed class CauseTableTests
         var frozen = Failing(FailureReason.Timeout, null) with { AcceptsConnections = true };
         var down = Failing(FailureReason.Connect, Obstacle.Refused, 2);
 
-        // Writes are acknowledged, and only one member can be seen to take part: a silent one does.
+        // Writes are acknowledged although only one member visibly participates, so the unresponsive member must also participate.
         var status = Diagnosis.Of(Reported.Cluster([frozen, down, Reported.Endpoint(3, Told.Status(3, 3))]));
 
         Step(status).Should().Be("start member");
@@ -144,7 +143,7 @@ public sealed class CauseTableTests
         status.Findings.Single(f => f.Endpoint == "m1:2379").DoNow.Should().StartWith("Restore connectivity to m1:2379");
     }
 
-    /// <summary>Writes go on, so one of the two takes part: not the one of which the leader hears nothing.</summary>
+    /// <summary>Writes succeed, so one of the two members participates. It cannot be the one that sends no traffic to the leader.</summary>
     [Fact]
     public void Of_two_silent_members_the_one_that_its_peers_miss_is_restarted()
     {
@@ -156,11 +155,11 @@ public sealed class CauseTableTests
         (Step(round), round.FirstStep!.Endpoint).Should().Be(("restart member", "m1:2379"));
     }
 
-    /// <summary>Its database hangs, and it still saves what a quorum needs of it.</summary>
+    /// <summary>The member's backend is stalled, but it still persists entries and counts toward quorum.</summary>
     [Fact]
     public void One_that_hangs_and_still_counts_is_left_alone_until_another_is_back()
     {
-        var hung = Reported.Endpoint(1, Told.Status(1, 3), 3, (ProbeOperation.Put, FailureReason.Timeout, "told"));
+        var hung = Reported.Endpoint(1, Told.Status(1, 3), 3, (ProbeOperation.Put, FailureReason.Timeout, "test error"));
         var status = Diagnosis.Of(Reported.Cluster(
             [hung, Failing(FailureReason.Connect, Obstacle.Refused, 2), Reported.Endpoint(3, Told.Status(3, 3))],
             verdicts: (1, EndpointState.WriteStalled, StallSite.Database)));
@@ -170,7 +169,7 @@ public sealed class CauseTableTests
         status.Findings.Single(f => f.Endpoint == "m1:2379").DoNow.Should().StartWith("Leave member m1");
     }
 
-    /// <summary>The other members hear it: whoever restarted it would change nothing.</summary>
+    /// <summary>The peers receive traffic from the member, so a restart would not help.</summary>
     [Theory]
     [InlineData(FailureReason.Timeout, null)]
     [InlineData(FailureReason.Connect, Obstacle.Refused)]
@@ -183,7 +182,7 @@ public sealed class CauseTableTests
         CauseAndStep(round with { Peers = Hearing(2, 0) }).Cause.Should().NotBe("cut_from_clients");
     }
 
-    /// <summary>Until the others are known to miss it nobody is sent to restart one that may be well.</summary>
+    /// <summary>The member may be healthy, so no restart is recommended until its peer traffic is known to have stopped.</summary>
     [Theory]
     [InlineData(1, 0, "silent", "wait ")]
     [InlineData(2, 0, "frozen", "restart member")]
@@ -191,7 +190,7 @@ public sealed class CauseTableTests
         CauseAndStep(With(Failing(FailureReason.Timeout, null) with { AcceptsConnections = true }) with { Peers = Hearing(seconds, more) })
             .Should().Be((cause, step));
 
-    /// <summary>It was started, and waits for what the others have to send.</summary>
+    /// <summary>The member was just started and is waiting for data from its peers.</summary>
     [Theory]
     [InlineData(300)]
     [InlineData(0)]
@@ -208,12 +207,12 @@ public sealed class CauseTableTests
         {
             Endpoints = [round.Endpoints[0] with { CameFrom = EndpointState.Unreachable }, .. round.Endpoints.Skip(1)],
             Peers = Hearing(1, 0),
-        }).Should().Be(("silent", "wait "), "the others are about to tell");
+        }).Should().Be(("silent", "wait "), "the peer traffic samples are not conclusive yet");
     }
 
     /// <summary>
-    /// Nobody can be asked what a lone member does for its peers, so its own node is. A restart that changed nothing shows that it was not
-    /// its process.
+    /// A single member has no peer traffic to check, so it must be checked on its own node. A restart that changes nothing shows that the
+    /// process was not the cause.
     /// </summary>
     [Theory]
     [InlineData(EndpointState.Healthy, "silent_alone", "restart member")]
@@ -228,7 +227,7 @@ public sealed class CauseTableTests
         CauseAndStep(round with { Endpoints = [round.Endpoints[0] with { CameFrom = before }] }).Should().Be((cause, step));
     }
 
-    /// <summary>Every write waits for the leader's disk, so that is the one to relieve, in whatever order endpoints became slow.</summary>
+    /// <summary>Every write waits for the leader's disk, regardless of the order in which the endpoints became slow.</summary>
     [Fact]
     public void Of_slow_members_the_leader_is_seen_to_first()
     {
@@ -251,7 +250,7 @@ public sealed class CauseTableTests
         };
     }
 
-    /// <summary>One that is cut off has not heard that an alarm was disarmed: to disarm it again changes nothing.</summary>
+    /// <summary>A partitioned member has not learned that the alarm was disarmed, so disarming it again would not help.</summary>
     [Theory]
     [InlineData(AlarmKind.Corrupt, EndpointState.Corrupt)]
     [InlineData(AlarmKind.NoSpace, EndpointState.NoSpace)]
@@ -268,7 +267,7 @@ public sealed class CauseTableTests
         (round.FirstStep!.Cause.Name, Step(round)).Should().Be(("alarm_is_over", "stop member"));
     }
 
-    /// <summary>Heartbeats are small: whoever answers them has no disk that hangs.</summary>
+    /// <summary>A member that responds to heartbeats does not have a stalled disk.</summary>
     [Theory]
     [InlineData(3, 40, 0, "disk_hangs", "stop member")]
     [InlineData(3, 900, 0, "log_stands", "wait ")]
@@ -285,7 +284,7 @@ public sealed class CauseTableTests
 
         static (string, string) Cause(StorageSight storage)
         {
-            var hung = Reported.Endpoint(1, Told.Status(1, 3), 3, (ProbeOperation.Put, FailureReason.Timeout, "told")) with
+            var hung = Reported.Endpoint(1, Told.Status(1, 3), 3, (ProbeOperation.Put, FailureReason.Timeout, "test error")) with
             {
                 Storage = storage,
             };
@@ -296,7 +295,9 @@ public sealed class CauseTableTests
         }
     }
 
-    /// <summary>etcd counts a read that the leader left unanswered, behind a line of the log that must have got out.</summary>
+    /// <summary>
+    /// etcd counts a read that gets no response from the leader only after logging it, so the count shows that log output is not blocked.
+    /// </summary>
     [Theory]
     [InlineData(2, 7, "reads_stand", "wait ")]
     [InlineData(12, 7, "reads_hang", "start log_reader")]
@@ -328,11 +329,11 @@ public sealed class CauseTableTests
         Step(status).Should().Be("correct credentials");
     }
 
-    /// <summary>It follows a leader, and the cluster takes writes: one that completes nothing in time waits for its disk.</summary>
+    /// <summary>The member has a leader and the cluster is writable, so its writes must be waiting for its disk.</summary>
     [Fact]
     public void A_member_that_crawls_has_a_disk_to_relieve()
     {
-        var slow = Reported.Endpoint(1, Told.Status(1, 2), 3, (ProbeOperation.Put, FailureReason.Timeout, "told"));
+        var slow = Reported.Endpoint(1, Told.Status(1, 2), 3, (ProbeOperation.Put, FailureReason.Timeout, "test error"));
 
         var status = Diagnosis.Of(Reported.Cluster(
             [slow, Reported.Endpoint(2, Told.Status(2, 2)), Reported.Endpoint(3, Told.Status(3, 2))],
@@ -346,7 +347,7 @@ public sealed class CauseTableTests
         Step(Diagnosis.Of(Reported.Cluster(
             [Reported.Endpoint(1, Told.Status(1, 1), 1)], verdicts: (1, EndpointState.Corrupt, null)))).Should().Be("disarm alarm");
 
-    /// <summary>What is true of one member is not true of an address that leads to several.</summary>
+    /// <summary>The behavior of one member cannot be attributed to an endpoint that fronts several members.</summary>
     [Fact]
     public void Of_a_balancer_no_disk_is_accused()
     {
@@ -361,7 +362,7 @@ public sealed class CauseTableTests
 
     private static EndpointSnapshot Failing(FailureReason reason, Obstacle? obstacle, int number = 1)
     {
-        var endpoint = Reported.Endpoint(number, null, 3, [.. All.Select(operation => (operation, reason, "told"))]);
+        var endpoint = Reported.Endpoint(number, null, 3, [.. All.Select(operation => (operation, reason, "test error"))]);
         return endpoint with
         {
             Operations = [.. endpoint.Operations.Select(o => o with { Last = o.Last!.Value with { Obstacle = obstacle } })],
@@ -377,7 +378,7 @@ public sealed class CauseTableTests
         return (told.FirstStep!.Cause.Name, Step(told));
     }
 
-    /// <summary>What the leader has heard of member 1 in so many seconds.</summary>
+    /// <summary>Creates samples in which the leader received the given number of bytes from member 1 in the given time.</summary>
     private static PeerSight Hearing(double seconds, double more) => new(
     [
         new PeerReading(TimeSpan.FromSeconds(5), 2, 2, new Dictionary<ulong, double> { [1] = 100 }),

@@ -5,7 +5,7 @@ using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Tests.Findings;
 
-/// <summary>Every line of discovery, word by word, and that a list that stays too long is told once.</summary>
+/// <summary>Tests the exact log lines for discovery, and that exceeding the discovery limit is logged once.</summary>
 public sealed class DiscoveryLogTests : IDisposable
 {
     private readonly RecordingLoggerFactory _logger = new();

@@ -8,7 +8,7 @@ public sealed class DiskFindingTests
 {
     [Theory]
     [InlineData(0, null)]
-    [InlineData(1, null)] // one may be chance, however few there are
+    [InlineData(1, null)] // A single slow write may be chance.
     [InlineData(2, null)]
     [InlineData(3, "is slow: 3 of the last 30 writes took 10 ms or longer, up to 40 ms")]
     public void A_disk_is_slow_when_a_tenth_of_its_writes_is(int slow, string? what) =>
@@ -19,13 +19,13 @@ public sealed class DiskFindingTests
 
     [Fact]
     public void A_write_that_does_not_return_is_told_before_all_else() =>
-        About(Disk(30, 30) with { InFlight = TimeSpan.FromSeconds(5), Trouble = "a write does not return" })
+        About(Disk(30, 30) with { InFlight = TimeSpan.FromSeconds(5), Trouble = "a write is blocked" })
             .Should().Be("EtcdDiskStalled the disk on the exporter's node (/data) is stalled: a write has been blocked for 5 s");
 
     [Fact]
     public void A_disk_that_cannot_be_measured_says_why() =>
-        About(Disk(0, 0) with { Trouble = "no such folder" })
-            .Should().Be("EtcdDiskStalled the disk on the exporter's node (/data) cannot be probed: no such folder");
+        About(Disk(0, 0) with { Trouble = "no such directory" })
+            .Should().Be("EtcdDiskStalled the disk on the exporter's node (/data) cannot be probed: no such directory");
 
     [Fact]
     public void It_is_evidence_and_changes_no_exit_code() =>

@@ -19,7 +19,7 @@ public sealed class EtcdReleaseNotesTests
         }
     }
 
-    /// <summary>Who follows the advice is not told to upgrade again.</summary>
+    /// <summary>An operator who follows the advice must not be advised to upgrade again.</summary>
     [Fact]
     public void A_release_that_is_recommended_has_none_of_these_troubles()
     {

@@ -20,7 +20,7 @@ public sealed class FindingsTests
         status.IsHealthy.Should().BeTrue();
     }
 
-    /// <summary>As a ticket; or as a note, where it takes a crash at one moment of many.</summary>
+    /// <summary>The finding is a warning, or a note if the bug requires a crash at a precise moment.</summary>
     [Theory]
     [InlineData("3.5.2", Severity.Warning)]
     [InlineData("3.5.13", Severity.Info)]
@@ -37,7 +37,7 @@ public sealed class FindingsTests
         finding.DoNow.Should().StartWith(level is Severity.Warning ? "Compare the members' data" : "");
     }
 
-    /// <summary>Members 150 ms apart, or an exporter that is so far away.</summary>
+    /// <summary>The baseline of 150 ms represents distant members or a distant exporter.</summary>
     [Theory]
     [InlineData(160, 150, null)]
     [InlineData(90, 0, null)]
@@ -123,7 +123,7 @@ public sealed class FindingsTests
         Diagnosis.Of(report).Findings.Single(f => f.Runbook == "EtcdQuorumLost").Text.Should().Be($"quorum lost: {words}");
     }
 
-    /// <summary>The first moments after two of three were killed: the last write that was acknowledged is not old yet.</summary>
+    /// <summary>Two of three members were just killed, so the last acknowledged write is still recent.</summary>
     [Fact]
     public void While_writes_are_acknowledged_no_quorum_is_counted_that_is_not_seen()
     {
@@ -204,7 +204,7 @@ public sealed class FindingsTests
         findings.Select(f => ((object)f.Level, f.Runbook)).Should().Equal(level is null ? [] : [(level, "EtcdProbeSlowWrites")]);
     }
 
-    /// <summary>Days that a certificate lives, hours that are left of it, and which alert it is a matter of.</summary>
+    /// <summary>The arguments are the certificate's lifetime in days, its remaining hours and the expected severity.</summary>
     [Theory]
     [InlineData(365, 31 * 24, null)]
     [InlineData(365, 29 * 24, Severity.Warning)]

@@ -5,7 +5,7 @@ using EtcdProbeExporter.Tests.Views;
 
 namespace EtcdProbeExporter.Tests.Findings;
 
-/// <summary>What a finding says is to be done first.</summary>
+/// <summary>Tests the first step that findings recommend.</summary>
 public sealed class FirstStepTests
 {
     [Fact]

@@ -6,7 +6,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace EtcdProbeExporter.Tests.Findings;
 
-/// <summary>What becomes of the past of clusters that come and go with the configuration.</summary>
+/// <summary>Tests the history of clusters that are added to or removed from the configuration.</summary>
 public sealed class HistoryTests : IDisposable
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("etcd-probe-history-").FullName;
@@ -21,14 +21,14 @@ public sealed class HistoryTests : IDisposable
             history =>
             {
                 Watch(history, "a", Reported.HungLeader());
-                history.Incidents("a").Should().ContainSingle("it goes on").Which.Timeline.Should()
+                history.Incidents("a").Should().ContainSingle("the incident continues").Which.Timeline.Should()
                     .Contain(e => e.Text.StartsWith("no data since ", StringComparison.Ordinal));
 
                 history.Keep([]);
                 history.Begin(Cluster("a"));
                 history.Begin(Cluster("b"));
                 history.Keep(["a", "b"]);
-                history.Incidents().Should().BeEmpty("a was removed, and came back as a new one");
+                history.Incidents().Should().BeEmpty("cluster a was removed and then added as a new cluster");
                 Watch(history, "b", Reported.HungLeader());
                 history.Events("b").Should().NotContain(e => e.Text.StartsWith("no data since ", StringComparison.Ordinal));
             },
@@ -58,7 +58,7 @@ public sealed class HistoryTests : IDisposable
 
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
-    /// <summary>From the start of an exporter to its end.</summary>
+    /// <summary>Simulates one run of the exporter, from startup to shutdown.</summary>
     private async Task RunAsync(Action<History> happen, params string[] clusters)
     {
         await using var journal = Open();
@@ -71,7 +71,8 @@ public sealed class HistoryTests : IDisposable
         history.Keep(clusters);
         happen(history);
         history.Stop();
-        await Condition.EventuallyAsync(() => journal.Pending == 0, "all is in the file"); // at its end a journal does not wait for long
+        // A journal waits only briefly when it is disposed.
+        await Condition.EventuallyAsync(() => journal.Pending == 0, "all lines are written");
     }
 
     private Journal Open()

@@ -4,12 +4,12 @@ using EtcdProbeExporter.Tests.Views;
 
 namespace EtcdProbeExporter.Tests.Findings;
 
-/// <summary>What an incident cost, and what its sentence makes of that.</summary>
+/// <summary>Tests the measured impact of an incident and how the headline reports it.</summary>
 public sealed class IncidentCostTests
 {
     private readonly WatchedRounds _rounds = new();
 
-    /// <summary>Shorter than an interval and a timeout, after which a cluster is called not writable.</summary>
+    /// <summary>The outage is shorter than one interval plus one timeout, so the cluster is never marked not writable.</summary>
     [Theory]
     [InlineData(4, "Writes failed on all endpoints for 6 s")]
     [InlineData(0, "Writes through other endpoints may also have failed")]
@@ -24,7 +24,7 @@ public sealed class IncidentCostTests
         _rounds.Newest.Sentence.Should().Contain(told).And.NotContain("remained writable");
     }
 
-    /// <summary>An endpoint is judged by several slots: when an incident opens, writes have failed for a while.</summary>
+    /// <summary>Some faults are detected only after several ticks, so writes fail before the incident opens.</summary>
     [Theory]
     [InlineData(5, 2)]
     [InlineData(119, 2)]
@@ -41,7 +41,9 @@ public sealed class IncidentCostTests
         _rounds.Newest.Cost.WritesFailed.Should().Be(failed);
     }
 
-    /// <summary>Called writable, though the cluster's own put failed so many seconds after the last one that was acknowledged.</summary>
+    /// <summary>
+    /// Marks the cluster as writable, although the cluster probe's put failed the given number of seconds after the last acknowledgment.
+    /// </summary>
     private static Round Still(Round report, int failedAfter) => report with
     {
         Probes = report.Probes with

@@ -7,7 +7,7 @@ using EtcdProbeExporter.Verdicts;
 
 namespace EtcdProbeExporter.Tests.Findings;
 
-/// <summary>What an incident says of itself: what was first, what followed, what it cost, what ended it.</summary>
+/// <summary>Tests the cause, faults, impact and end of an incident.</summary>
 public sealed class IncidentTests
 {
     private readonly WatchedRounds _rounds = new();
@@ -26,11 +26,11 @@ public sealed class IncidentTests
         (open.Cause.Alert, open.Cause.Endpoint, open.Cause.Stall).Should().Be(("EtcdEndpointWriteStalled", "m1:2379", "log"));
         open.Faults.Select(f => f.Alert).Should().Equal("EtcdEndpointWriteStalled", "EtcdFaultToleranceExhausted", "EtcdStaleLeader");
         open.Level.Should().Be("critical");
-        open.Began.Should().Be(Reported.Now.AddSeconds(-5), "then the first call was sent that ran out of time");
+        open.Began.Should().Be(Reported.Now.AddSeconds(-5), "the first request that timed out was sent then");
 
         _rounds.Watch(Reported.Healthy(), 10);
-        _rounds.Newest.Ended.Should().BeNull("ten good seconds are not over");
-        _rounds.Newest.Sentence.Should().StartWith("m1 could not write its WAL to disk.", "it can now");
+        _rounds.Newest.Ended.Should().BeNull("the ten-second recovery period has not elapsed");
+        _rounds.Newest.Sentence.Should().StartWith("m1 could not write its WAL to disk.", "the fault has cleared");
         _rounds.Watch(Reported.Healthy());
         var over = _rounds.Newest;
 
@@ -43,7 +43,7 @@ public sealed class IncidentTests
         _rounds.History.Incidents.Should().HaveCount(1);
     }
 
-    /// <summary>The state of the endpoint is that of one that is well: the alert says what fails.</summary>
+    /// <summary>The endpoint state is healthy, so only the alert identifies the failure.</summary>
     [Theory]
     [InlineData("EtcdLeaseFailing", "m1 did not renew leases. m2 had the same problem. ")]
     [InlineData("EtcdLargePacketsLost", "m1 was unreachable for large packets. m2 had the same problem. ")]
@@ -73,7 +73,7 @@ public sealed class IncidentTests
     {
         _rounds.Watch(Reported.Healthy());
         _rounds.Watch(WatchedRounds.Down(leader: 0), 2);
-        _rounds.Newest.Cause.Alert.Should().Be("EtcdNoLeader", "nothing else is known yet");
+        _rounds.Newest.Cause.Alert.Should().Be("EtcdNoLeader", "no other fault is known yet");
 
         _rounds.Watch(WatchedRounds.Down(leader: 2, 1), 5);
 
@@ -92,7 +92,9 @@ public sealed class IncidentTests
         _rounds.Newest.Faults.Select(f => f.Alert).Should().Contain(["EtcdQuorumLost", "EtcdClusterWritesFailing"]);
     }
 
-    /// <summary>The leader went first: what the second member was asked meanwhile ends with it, or with its word, or not at all.</summary>
+    /// <summary>
+    /// The leader fails first. A pending write on the second member then times out, fails with the connection or returns an etcd error.
+    /// </summary>
     [Theory]
     [InlineData(FailureReason.Timeout)]
     [InlineData(FailureReason.Unavailable)]
@@ -131,7 +133,7 @@ public sealed class IncidentTests
         _rounds.Newest.Faults.Should().ContainSingle(f => f.Endpoint == "m1:2379").Which.Until.Should().BeNull();
     }
 
-    /// <summary>One member sees no leader while the others follow one, then none of them has any: two alerts, and one fault.</summary>
+    /// <summary>First one member has no leader, then no member has one. That involves two alerts but is a single fault.</summary>
     [Fact]
     public void What_goes_from_one_alert_to_the_next_is_told_once()
     {
@@ -155,7 +157,7 @@ public sealed class IncidentTests
         _rounds.Newest.Faults.Select(f => f.Text).Should().ContainMatch("*Unavailable: m1:2379 (down)");
         _rounds.Texts.Should().ContainMatch("m3:2379 is the leader at term * (previous leader: m1:2379)");
 
-        // As etcd names members that are started without --name.
+        // etcd gives this name to members that are started without --name.
         static Round NotNamed(Round report) => Reported.Cluster([.. report.Endpoints.Select(e => e.Probes with
         {
             Members = e.Probes.Members?.Select(m => m with { Name = "default" }).ToList(),
@@ -172,7 +174,7 @@ public sealed class IncidentTests
         }
 
         _rounds.History.Events.Should().HaveCount(ClusterHistory.MostEvents);
-        _rounds.History.Incidents.Should().HaveCount(ClusterHistory.MostIncidents + 1, "and the one that goes on");
+        _rounds.History.Incidents.Should().HaveCount(ClusterHistory.MostIncidents + 1, "the open incident is kept in addition");
 
         _rounds.Watch(Reported.Healthy(), 12);
         for (var i = 0; i < 100; i++)
@@ -182,7 +184,7 @@ public sealed class IncidentTests
         }
 
         (_rounds.Newest.Timeline.Count, _rounds.Newest.EventsLeftOut).Should().Be(
-            (IncidentFold.MostEvents, 400 - IncidentFold.MostEvents), "a state and a leader changed each time");
+            (IncidentFold.MostEvents, 400 - IncidentFold.MostEvents), "each evaluation changed an endpoint state and the leader");
     }
 
     [Fact]
@@ -216,7 +218,7 @@ public sealed class IncidentTests
 
         var (cost, first) = (_rounds.Newest.Cost, _rounds.Newest.Faults[0]);
         (cost.WritesFailed, cost.SlowestWriteSeconds, cost.NotWritableSeconds).Should().Be(
-            (1, 1.5, 14), "the last write was acknowledged three rounds before");
+            (1, 1.5, 14), "the last write was acknowledged three evaluations earlier");
         cost.Endpoints.Select(e => (e.Endpoint, e.NotWritableSeconds)).Should().Contain(("m1:2379", 14.005));
         (first.Until, Math.Round(first.Seconds)).Should().Be((null, 14));
     }
@@ -234,7 +236,7 @@ public sealed class IncidentTests
         _rounds.Texts.Should().Contain("the exporter was paused for 40 s and has no data for that time");
     }
 
-    /// <summary>Who believes that a member is down which is well, and restarts it, loses the quorum.</summary>
+    /// <summary>An operator who restarts a healthy member that is wrongly reported as down would lose quorum.</summary>
     [Fact]
     public void After_a_rolling_restart_only_the_one_that_stays_away_is_called_down()
     {
@@ -303,7 +305,7 @@ public sealed class IncidentTests
         rounds.History.Incidents.Should().ContainSingle().Which.Sentence.Should().Contain("m1 was down");
     }
 
-    /// <summary>Both began together, and one goes on after the other has long been over.</summary>
+    /// <summary>The two faults overlap, and the second continues long after the first has cleared.</summary>
     [Fact]
     public void What_goes_on_when_nothing_is_left_of_the_beginning_is_an_incident_of_its_own()
     {
@@ -358,11 +360,11 @@ public sealed class IncidentTests
         _rounds.Newest.Began.Should().BeAfter(Reported.Now.AddSeconds(-1));
 
         _rounds.Watch(Reported.HungLeader(), 10);
-        _rounds.Newest.Began.Should().Be(Reported.Now.AddSeconds(-5), "a call that was sent then has run out of time meanwhile");
+        _rounds.Newest.Began.Should().Be(Reported.Now.AddSeconds(-5), "a request that was sent then has since timed out");
 
         _rounds.Pass(TimeSpan.FromHours(1));
         _rounds.Watch(Reported.HungLeader(), 10);
-        _rounds.Newest.DurationSeconds.Should().Be(36, "the wall clock was set");
+        _rounds.Newest.DurationSeconds.Should().Be(36, "setting the wall clock does not affect the duration");
     }
 
     [Theory]

@@ -7,14 +7,14 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace EtcdProbeExporter.Tests.Findings;
 
-/// <summary>What is written down comes back, whatever happened to the writer.</summary>
+/// <summary>Tests that the journal can be read back after restarts, crashes, rotation and write failures.</summary>
 public sealed class JournalTests : IDisposable
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("etcd-probe-journal-").FullName;
 
     private string File => Path.Combine(_folder, "journal");
 
-    /// <summary>Format 1, as these revisions wrote it. Every later one opens it whole.</summary>
+    /// <summary>The fixtures are in format 1, as written by these revisions. Every later release must read them completely.</summary>
     [Theory]
     [InlineData("f7983b2", 5)]
     [InlineData("2085fcd", 5)]
@@ -27,7 +27,7 @@ public sealed class JournalTests : IDisposable
         var content = JournalContent.Of(lines);
         content.Events.Should().HaveCount(events);
         var incident = content.Incidents.Should().ContainSingle().Subject;
-        incident.Ended.HasValue.Should().Be(revision == "f7983b2", "the other exporter was stopped meanwhile");
+        incident.Ended.HasValue.Should().Be(revision == "f7983b2", "the other fixture's exporter was stopped during the incident");
         incident.Sentence.Should().NotBeEmpty();
     }
 
@@ -45,7 +45,7 @@ public sealed class JournalTests : IDisposable
         second.History.Incidents.Should().ContainSingle().Which.Id.Should().Be(first.Newest.Id);
         second.Newest.Ended.Should().BeNull();
         second.Newest.Timeline.Select(e => e.Text).Should().ContainMatch("no data since *: the exporter was not running");
-        second.Newest.Timeline.Should().HaveCountGreaterThan(first.Newest.Timeline.Count, "what was before is there");
+        second.Newest.Timeline.Should().HaveCountGreaterThan(first.Newest.Timeline.Count, "the events from before the restart are kept");
     }
 
     [Fact]
@@ -58,14 +58,14 @@ public sealed class JournalTests : IDisposable
         var second = new WatchedRounds(Content(first));
         second.Pass(TimeSpan.FromSeconds(60));
         second.Watch(Reported.Healthy(), 10);
-        second.Newest.Ended.Should().BeNull("ten good seconds are not over");
+        second.Newest.Ended.Should().BeNull("the ten-second recovery period has not elapsed");
         second.Watch(Reported.Healthy());
 
         var over = second.History.Incidents.Should().ContainSingle().Subject;
         (over.Id, over.EndedBy).Should().Be((first.Newest.Id, "recovered while the exporter was down"));
     }
 
-    /// <summary>A writer may be killed in the middle of a line, wherever that is.</summary>
+    /// <summary>A writer may be killed at any byte of a line.</summary>
     [Fact]
     public void A_torn_line_is_the_only_one_that_is_lost()
     {
@@ -103,7 +103,7 @@ public sealed class JournalTests : IDisposable
     {
         var file = new AppendFile(File, 400);
         file.Append(Line("first").ToBytes());
-        Directory.CreateDirectory(AppendFile.Aside(File) + "/in the way");
+        Directory.CreateDirectory(AppendFile.Aside(File) + "/blocker");
 
         for (var i = 0; i < 2; i++)
         {
@@ -128,7 +128,7 @@ public sealed class JournalTests : IDisposable
         System.IO.File.ReadAllBytes(File).Should().Equal(torn);
     }
 
-    /// <summary>While a new exporter takes over from an old one, both write.</summary>
+    /// <summary>While a new exporter replaces an old one, both write to the file.</summary>
     [Fact]
     public async Task Two_writers_lose_nothing_of_each_other()
     {
@@ -153,7 +153,7 @@ public sealed class JournalTests : IDisposable
         rounds.Watch(Reported.Healthy());
         rounds.Watch(Reported.HungLeader(), 3600);
 
-        rounds.Lines.Where(l => l.Incident is not null).Should().HaveCountLessThan(60, "and not 240");
+        rounds.Lines.Where(l => l.Incident is not null).Should().HaveCountLessThan(60, "a fixed interval would write 240 lines");
         Content(rounds).Incidents.Should().ContainSingle().Which.DurationSeconds.Should().BeGreaterThan(3200);
     }
 
@@ -179,7 +179,7 @@ public sealed class JournalTests : IDisposable
         var past = journal!.TakePast()!;
         await journal.DisposeAsync();
 
-        past.Events.Should().HaveCountLessThan(9000, "the file was put aside several times");
+        past.Events.Should().HaveCountLessThan(9000, "the file was rotated several times");
         past.Incidents.Should().BeEquivalentTo(rounds.History.Incidents);
 
         async Task WriteAsync(IReadOnlyList<JournalLine> lines)
@@ -211,13 +211,13 @@ public sealed class JournalTests : IDisposable
         restored.EventsLeftOut.Should().BePositive();
     }
 
-    /// <summary>What logrotate, rm, mv and a truncating editor do to a file that is being written.</summary>
+    /// <summary>Simulates logrotate, rm, mv and a truncating editor acting on the open file.</summary>
     [Theory]
     [InlineData("moved")]
     [InlineData("removed")]
     [InlineData("replaced")]
     [InlineData("emptied")]
-    [InlineData("moved with its folder")]
+    [InlineData("moved with its directory")]
     public async Task What_others_do_to_the_file_costs_neither_lines_nor_incidents(string change)
     {
         var folder = Path.Combine(_folder, "log");
@@ -233,7 +233,7 @@ public sealed class JournalTests : IDisposable
             journal!.Add(line);
         }
 
-        await Condition.EventuallyAsync(() => journal!.Pending == 0, "all is written");
+        await Condition.EventuallyAsync(() => journal!.Pending == 0, "all lines are written");
         switch (change)
         {
             case "moved":
@@ -279,30 +279,30 @@ public sealed class JournalTests : IDisposable
         JournalContent.Of(AppendFile.ReadLines(File)).Events.Should().HaveCount(500);
     }
 
-    /// <summary>A folder stands where the file is to be put aside: it fails as a full disk does.</summary>
+    /// <summary>A directory at the path of the rotated file makes writes fail, as a full disk would.</summary>
     [Fact]
     public async Task What_waits_for_the_disk_is_told_until_it_is_written()
     {
         var (journal, _) = Open(File, 400);
         journal!.Add(Line("first"));
-        await Condition.EventuallyAsync(() => System.IO.File.Exists(File) && new FileInfo(File).Length > 0, "the first is written");
+        await Condition.EventuallyAsync(() => System.IO.File.Exists(File) && new FileInfo(File).Length > 0, "the first line is written");
         journal.Backlog.Should().BeNull();
-        Directory.CreateDirectory(AppendFile.Aside(File) + "/in the way");
+        Directory.CreateDirectory(AppendFile.Aside(File) + "/blocker");
 
         journal.Add(Line("second"));
         journal.Add(Line("third"));
-        await Condition.EventuallyAsync(() => journal.Backlog is { Lines: 2 }, "two wait");
+        await Condition.EventuallyAsync(() => journal.Backlog is { Lines: 2 }, "two lines are buffered");
 
         journal.Pending.Should().Be(2);
         var finding = journal.Backlog!.ToFinding();
         finding.Text.Should().Match("journal writes are failing: the file has not been writable since 2* (?*). 2 entries are buffered*");
         var status = Diagnosis.Of(Reported.Healthy(), finding);
         status.Findings.Should().Equal(finding with { Cluster = status.Probes.Name });
-        status.IsHealthy.Should().BeTrue("etcd has nothing to do with it");
+        status.IsHealthy.Should().BeTrue("a journal failure does not affect etcd");
 
         Directory.Delete(AppendFile.Aside(File), recursive: true);
         journal.Add(Line("fourth"));
-        await Condition.EventuallyAsync(() => journal.Backlog is null && journal.Pending == 0, "all is written");
+        await Condition.EventuallyAsync(() => journal.Backlog is null && journal.Pending == 0, "all lines are written");
         await journal.DisposeAsync();
     }
 

@@ -8,7 +8,7 @@ using Microsoft.Extensions.Logging;
 
 namespace EtcdProbeExporter.Tests.Findings;
 
-/// <summary>A judge that gets one round a second, and the log of what it finds.</summary>
+/// <summary>Runs one evaluation per simulated second through a <see cref="RoundJudge"/> and captures the log output.</summary>
 internal sealed class JudgedRounds : IDisposable
 {
     private readonly StringWriter _text = new();
@@ -26,7 +26,7 @@ internal sealed class JudgedRounds : IDisposable
 
     public string[] Lines => _text.ToString().Split('\n', StringSplitOptions.RemoveEmptyEntries);
 
-    /// <summary>What the next rounds say of when they were taken.</summary>
+    /// <summary>The wall-clock timestamp of subsequent evaluations.</summary>
     public DateTimeOffset TakenAt { get; set; } = Reported.Now;
 
     public static (ulong Member, ulong Leader, ulong Term, long Revision)[] All(ulong leader, ulong term, long revision) =>
@@ -55,10 +55,10 @@ internal sealed class JudgedRounds : IDisposable
         return round;
     }
 
-    /// <summary>What the judge makes of other probes right after the newest round.</summary>
+    /// <summary>Evaluates another snapshot immediately after the latest evaluation.</summary>
     public Round Judged(ClusterSnapshot probes) => Judge.Judge(probes, TimeSpan.FromSeconds(_now + 0.1));
 
-    /// <summary>The answer of a probe, which is held against the next rounds.</summary>
+    /// <summary>Reports a probe result, which subsequent evaluations check for consistency.</summary>
     public void Witness(ProbeResult result) => Judge.Happened(null, new ProbeEvent.Finished(result));
 
     public static ClusterSnapshot Snapshot(ulong cluster, IReadOnlyList<EndpointSnapshot> endpoints) =>
@@ -67,8 +67,8 @@ internal sealed class JudgedRounds : IDisposable
     public ProbeResult Put(long revision) =>
         Result(ProbeOperation.Put, revision, new KeyEvidence("k", null), _now);
 
-    /// <param name="revision">Of the key, and of the answer.</param>
-    /// <param name="after">When it was sent, in seconds after the newest round.</param>
+    /// <param name="revision">The revision of both the key and the response.</param>
+    /// <param name="after">When the request was sent, in seconds after the latest evaluation.</param>
     public ProbeResult Get(long revision, double after) =>
         Result(ProbeOperation.Get, revision, new KeyEvidence("k", revision), _now + after);
 

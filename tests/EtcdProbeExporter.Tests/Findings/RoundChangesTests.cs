@@ -10,7 +10,7 @@ using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Tests.Findings;
 
-/// <summary>Which events two rounds after each other make, each with its words and what was before and after.</summary>
+/// <summary>Tests the events that two consecutive cluster states produce, including their text and their before and after values.</summary>
 public sealed class RoundChangesTests
 {
     private static readonly Round Healthy = Reported.Healthy();
@@ -70,7 +70,7 @@ public sealed class RoundChangesTests
         var begins = Reported.Cluster(
             [fresh, .. Healthy.Endpoints.Skip(1).Select(e => e.Probes)], verdicts: (1, EndpointState.Unknown, null));
 
-        Events(begins, Healthy).Should().BeEmpty("it is well from its first probe on");
+        Events(begins, Healthy).Should().BeEmpty("the endpoint is healthy from its first probe");
         RoundChanges.First(Diagnosis.Of(begins)).Should().BeEmpty();
         RoundChanges.First(Diagnosis.Of(WatchedRounds.Down(leader: 2, 1))).Should().ContainSingle()
             .Which.After.Should().Be("unreachable");
@@ -100,7 +100,7 @@ public sealed class RoundChangesTests
             "Leader m2:2379 m1>m2: m2 is the leader at term 2 (previous leader: m1)");
         Events(nobody, first with { LeaderBefore = first.View.Leader }).Should().Equal("Leader m1:2379 m1>m1: m1 is the leader at term 2");
         Events(nobody, nameless).Should().Equal("Leader >ab: ab is the leader at term 7");
-        Events(first, nobody with { View = nobody.View with { HasLeader = null } }).Should().BeEmpty("nobody knows");
+        Events(first, nobody with { View = nobody.View with { HasLeader = null } }).Should().BeEmpty("the leader is unknown");
         Events(first, first, RoundNews.None with { Leadership = LeadershipChanges.None with { TermRose = true } }).Should().Equal(
             "Term: the term increased to 2, and m1 is still the leader");
     }
@@ -140,7 +140,7 @@ public sealed class RoundChangesTests
             "Alarm: alarm CORRUPT was raised for m2", "Alarm: alarm NOSPACE was raised for the cluster");
         Events(alarmed, Healthy).Where(IsAlarm).Should().Equal(
             "Alarm: alarm CORRUPT was disarmed for m2", "Alarm: alarm NOSPACE was disarmed for the cluster");
-        Events(alarmed, silent).Concat(Events(silent, alarmed)).Where(IsAlarm).Should().BeEmpty("who is silent reports none");
+        Events(alarmed, silent).Concat(Events(silent, alarmed)).Where(IsAlarm).Should().BeEmpty("no member responds");
 
         static bool IsAlarm(string happened) => happened.StartsWith("Alarm", StringComparison.Ordinal);
     }
@@ -165,7 +165,7 @@ public sealed class RoundChangesTests
     {
         var news = RoundNews.None with
         {
-            Violations = [new Violation(ViolationKind.LostWrite, "a write is gone")],
+            Violations = [new Violation(ViolationKind.LostWrite, "a write was lost")],
             Restored = new Restoration(7, 2, 270, 36),
             Exchanged = new ClusterExchange(0xa, 0xb),
         };
@@ -174,7 +174,7 @@ public sealed class RoundChangesTests
         Events(Healthy, Healthy, news).Should().Equal(
             "Restore: the cluster was restored from a snapshot: term 7 → 2, revision 270 → 36, at least 234 revisions lost",
             "Restore: most endpoints now point to a different cluster: the cluster ID changed from a to b",
-            "Violation: a consistency guarantee was violated (lost_write): a write is gone");
+            "Violation: a consistency guarantee was violated (lost_write): a write was lost");
         Events(Healthy, objected).Should().Equal("Configuration: the credential files are unusable: tls.ca_file: empty");
         Events(objected, objected).Should().BeEmpty();
         Events(objected, Healthy).Should().Equal("Configuration: the credential files are usable again");
@@ -194,9 +194,9 @@ public sealed class RoundChangesTests
 
         Events(Showing(300), Showing(365)).Should().Equal(
             "Certificate m1:2379: m1:2379 (m1) presents a new certificate, valid until 2027-03-01 03:00 UTC");
-        Events(Showing(300, EndpointKind.Gateway), Showing(365, EndpointKind.Gateway)).Should().BeEmpty("each member has its own");
+        Events(Showing(300, EndpointKind.Gateway), Showing(365, EndpointKind.Gateway)).Should().BeEmpty("it fronts several members");
         Events(Showing(300), Showing(10)).Should().HaveCount(2).And.Contain(e => e.Contains("expires at", StringComparison.Ordinal));
-        Events(Showing(10), Showing(10)).Should().BeEmpty("it was said");
+        Events(Showing(10), Showing(10)).Should().BeEmpty("the expiry was already recorded");
     }
 
     private static Round Since(Round report, int seconds) => report with

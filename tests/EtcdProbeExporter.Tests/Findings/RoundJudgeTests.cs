@@ -8,7 +8,7 @@ using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Tests.Findings;
 
-/// <summary>One record a round, with what earlier rounds have to say to it, and one log line a change.</summary>
+/// <summary>Tests that each evaluation takes earlier evaluations into account, and that each change is logged once.</summary>
 public sealed class RoundJudgeTests : IDisposable
 {
     private readonly JudgedRounds _rounds = new();
@@ -31,7 +31,7 @@ public sealed class RoundJudgeTests : IDisposable
         _rounds.HungLeader(1, 2);
         _rounds.HungLeader(1, 2);
         _rounds.HungLeader(1, 2);
-        _rounds.Lines.Count(l => l.Contains("stale_leader", StringComparison.Ordinal)).Should().Be(1, "one line a change, not one a round");
+        _rounds.Lines.Count(l => l.Contains("stale_leader", StringComparison.Ordinal)).Should().Be(1, "each change is logged once");
 
         for (var i = 0; i < 3; i++)
         {
@@ -97,7 +97,7 @@ public sealed class RoundJudgeTests : IDisposable
         report.SplitBrain.State.Should().Be(SplitBrainState.Confirmed);
         report.SplitBrain.Evidence.Should().StartWith("a linearizable read through member 1 returned revision 269");
         report.Violations.Single().Should().Be(new PastViolation(Reported.Now, report.News.Violations.Single()));
-        _rounds.Round(1, (1, 1, 7, 271)).Violations.Should().HaveCount(1, "it is remembered");
+        _rounds.Round(1, (1, 1, 7, 271)).Violations.Should().HaveCount(1, "the violation is retained");
     }
 
     [Fact]
@@ -144,7 +144,7 @@ public sealed class RoundJudgeTests : IDisposable
         {
             _rounds.Judge.Found(new Violation(ViolationKind.HashMismatch, $"{i}"));
             _rounds.TakenAt = Reported.Now.AddSeconds(i);
-            _rounds.Round(1, (1, 1, 7, 270)).News.Violations.Should().ContainSingle("the next round tells of it, and no other");
+            _rounds.Round(1, (1, 1, 7, 270)).News.Violations.Should().ContainSingle("each violation is reported once");
         }
 
         _rounds.Round(1, (1, 1, 7, 270)).Violations.Select(v => (v.Violation.What, v.At.Second)).Should()
@@ -176,7 +176,7 @@ public sealed class RoundJudgeTests : IDisposable
         var other = _rounds.Round(0xc2, JudgedRounds.All(2, 9, 36)).News;
         (other.Exchanged, other.Leadership.LeaderChanged, other.Leadership.TermRose).Should()
             .Be((new ClusterExchange(1, 0xc2), false, false));
-        _rounds.Round(0xc2, JudgedRounds.All(2, 9, 37)).News.Exchanged.Should().BeNull("it is told once");
+        _rounds.Round(0xc2, JudgedRounds.All(2, 9, 37)).News.Exchanged.Should().BeNull("the change is reported once");
     }
 
     [Fact]
@@ -186,7 +186,7 @@ public sealed class RoundJudgeTests : IDisposable
 
         _rounds.Round(1, (2, 2, 2, 36), (3, 2, 2, 36)).News.Restored.Should().NotBeNull();
 
-        _rounds.Judge.WantsAnotherLook.Should().BeFalse("the old leader has not answered since, and its claim was of another history");
+        _rounds.Judge.WantsAnotherLook.Should().BeFalse("the old leader's claim predates the restore");
     }
 
     [Fact]
@@ -214,8 +214,8 @@ public sealed class RoundJudgeTests : IDisposable
     {
         At(0, leader: 1).Should().Be((0, 0));
         At(10, leader: 1).Should().Be((0, 0));
-        At(20, leader: 0).Should().Be((20, null), "it says that nobody leads");
-        At(30, leader: 1).Should().Be((30, 0), "the same leader again is no change");
+        At(20, leader: 0).Should().Be((20, null), "the member reports no leader");
+        At(30, leader: 1).Should().Be((30, 0), "a reelection is not a leader change");
         At(40, leader: 2).Should().Be((30, 40));
 
         (double State, double? Leader) At(double seconds, ulong leader)
@@ -232,7 +232,7 @@ public sealed class RoundJudgeTests : IDisposable
         _rounds.Round(1, JudgedRounds.All(1, 8, 270)).LeaderBefore.Should().BeNull();
         _rounds.Round(1, JudgedRounds.All(2, 9, 270)).LeaderBefore!.MemberId.Should().Be(1);
         _rounds.Round(1, JudgedRounds.All(0, 9, 270)).LeaderBefore!.MemberId.Should().Be(2);
-        _rounds.Round(1, JudgedRounds.All(2, 10, 270)).LeaderBefore!.MemberId.Should().Be(1, "the same leader again is no change");
+        _rounds.Round(1, JudgedRounds.All(2, 10, 270)).LeaderBefore!.MemberId.Should().Be(1, "a reelection is not a leader change");
     }
 
     [Fact]
@@ -246,7 +246,7 @@ public sealed class RoundJudgeTests : IDisposable
 
     public void Dispose() => _rounds.Dispose();
 
-    /// <summary>A member that has just come back, or is busy, tells who belonged to the cluster before.</summary>
+    /// <summary>A member that has just restarted, or is busy, reports an outdated member list.</summary>
     [Fact]
     public void The_old_list_of_a_member_that_lags_is_no_news()
     {

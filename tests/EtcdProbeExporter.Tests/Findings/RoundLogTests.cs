@@ -6,7 +6,7 @@ using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Tests.Findings;
 
-/// <summary>Every line that rounds write, word by word, and that nothing is written twice.</summary>
+/// <summary>Tests the exact log lines for cluster state changes, second detail no change is logged twice.</summary>
 public sealed class RoundLogTests : IDisposable
 {
     private static readonly LeaderClaim M1 = new(1, "m1", "m1:2379", 7);
@@ -27,7 +27,7 @@ public sealed class RoundLogTests : IDisposable
         Round(leader: 1).Should().BeEmpty();
         Round(leader: 0).Should().Equal("level=warn msg=\"cluster has no leader\" logger=Health cluster=prod");
         Round(leader: 0).Should().BeEmpty();
-        Silence().Should().BeEmpty("nobody answers: that says nothing of a leader");
+        Silence().Should().BeEmpty("the leader is unknown while no member responds");
         Round(leader: 2).Should().Equal("level=info msg=\"leader changed\" logger=Health leader=m2 member_id=2 cluster=prod term=7");
         Silence().Should().BeEmpty();
         Round(leader: 2).Should().BeEmpty();
@@ -47,10 +47,10 @@ public sealed class RoundLogTests : IDisposable
 
         Round(1, Stale([M1], M2)).Should()
             .Equal("level=warn msg=\"split-brain state changed\" logger=Health cluster=prod state=stale_leader evidence=why");
-        Round(1, Stale([M1 with { Term = 8 }], M2) with { Evidence = "the same in other words" }).Should().BeEmpty();
-        Round(1, Stale([M1, M3], M2)).Should().HaveCount(1, "another one is stale too");
-        Round(1, Stale([M3, M1], M2)).Should().BeEmpty("in whatever order");
-        Round(1, Stale([M1, M3], null)).Should().HaveCount(1, "nobody knows who leads any more");
+        Round(1, Stale([M1 with { Term = 8 }], M2) with { Evidence = "reworded evidence" }).Should().BeEmpty();
+        Round(1, Stale([M1, M3], M2)).Should().HaveCount(1, "a second member is now a stale leader");
+        Round(1, Stale([M3, M1], M2)).Should().BeEmpty("the order of the claims does not matter");
+        Round(1, Stale([M1, M3], null)).Should().HaveCount(1, "the true leader is no longer known");
         Round(1, Stale([M1, M3], null) with { State = SplitBrainState.Confirmed }).Should()
             .Equal("level=warn msg=\"split-brain state changed\" logger=Health cluster=prod state=confirmed evidence=why");
         Round(1).Should().Equal("level=info msg=\"split-brain state cleared\" logger=Health cluster=prod");
@@ -63,7 +63,7 @@ public sealed class RoundLogTests : IDisposable
         Round(leader: 1);
         var news = new RoundNews(
             LeadershipChanges.None,
-            [new Violation(ViolationKind.LostWrite, "this is gone"), new Violation(ViolationKind.TermRegression, "and that")])
+            [new Violation(ViolationKind.LostWrite, "first detail"), new Violation(ViolationKind.TermRegression, "second detail")])
         {
             Exchanged = new ClusterExchange(0xab, 0xcd),
             Restored = new Restoration(7, 2, 270, 36),
@@ -73,8 +73,8 @@ public sealed class RoundLogTests : IDisposable
             "level=warn msg=\"cluster ID changed\" logger=Health cluster=prod before=ab after=cd",
             "level=warn msg=\"cluster restored from a snapshot; earlier writes are no longer verified\" logger=Health "
                 + "cluster=prod what=\"term 7 → 2, revision 270 → 36, at least 234 revisions lost\"",
-            "level=error msg=\"consistency violation detected\" logger=Health cluster=prod kind=lost_write what=\"this is gone\"",
-            "level=error msg=\"consistency violation detected\" logger=Health cluster=prod kind=term_regression what=\"and that\"");
+            "level=error msg=\"consistency violation detected\" logger=Health cluster=prod kind=lost_write what=\"first detail\"",
+            "level=error msg=\"consistency violation detected\" logger=Health cluster=prod kind=term_regression what=\"second detail\"");
     }
 
     private static SplitBrainVerdict Stale(IReadOnlyList<LeaderClaim> stale, LeaderClaim? leader) =>

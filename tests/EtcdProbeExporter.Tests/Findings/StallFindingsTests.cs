@@ -7,7 +7,7 @@ using EtcdProbeExporter.Verdicts;
 
 namespace EtcdProbeExporter.Tests.Findings;
 
-/// <summary>What is said of a member that hangs, is slow, or is deaf, and that each is told apart from the others.</summary>
+/// <summary>Tests that the findings distinguish members that are stalled, are slow or deliver no watch events.</summary>
 public sealed class StallFindingsTests
 {
     private static readonly (ProbeOperation, FailureReason, string)[] Writes =
@@ -83,7 +83,7 @@ public sealed class StallFindingsTests
             + "read and status timed out after 5.00 s. Member list requests still succeed. Writes fail for clients that use only this "
             + "endpoint, but succeed through other endpoints");
         findings.Skip(1).Select(f => f.Split(':')[0]).Should().Equal(
-            missing ? ["Warning EtcdFaultToleranceExhausted"] : [], "tolerance follows from where it hangs");
+            missing ? ["Warning EtcdFaultToleranceExhausted"] : [], "the failure tolerance depends on the stall location");
     }
 
     [Fact]
@@ -101,7 +101,7 @@ public sealed class StallFindingsTests
         report.View.FailureTolerance.Should().Be(1);
     }
 
-    /// <summary>Their peers lose large packets: heartbeats arrive, so the leader stays, and no write is ever agreed on.</summary>
+    /// <summary>The peer network drops large packets. Heartbeats arrive, so the leader stays, but no write is committed.</summary>
     [Fact]
     public void Members_that_answer_and_agree_on_no_write_have_a_network_to_repair()
     {

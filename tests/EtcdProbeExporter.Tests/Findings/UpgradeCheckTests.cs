@@ -39,7 +39,7 @@ public sealed class UpgradeCheckTests
     public void What_is_known_of_the_releases_on_the_way_comes_first(string from, string to, string first) =>
         string.Join('|', Plan(Cluster(from), to).First.Select(point => point.Text).DefaultIfEmpty("ready")).Should().Match(first);
 
-    /// <summary>From any release to any other: refused, or a way that ends there, one minor version at a time.</summary>
+    /// <summary>Each pair of releases is either rejected or gets a plan that advances one minor version at a time.</summary>
     [Fact]
     public void Every_pair_of_releases_has_an_answer()
     {
@@ -60,7 +60,7 @@ public sealed class UpgradeCheckTests
 
                 var plan = UpgradeCheck.Of(status, to, hasAuth: false);
                 plan.Install.Should().BeGreaterThan(from);
-                (plan.Install.Minor - from.Minor).Should().BeInRange(0, 1, "etcd goes from one minor version to the next");
+                (plan.Install.Minor - from.Minor).Should().BeInRange(0, 1, "etcd is upgraded one minor version at a time");
                 plan.Order.Should().HaveCount(3).And.EndWith("m1");
                 if (plan.IsReady)
                 {
@@ -90,7 +90,7 @@ public sealed class UpgradeCheckTests
         plan.Points.Should().ContainSingle(p => p.Text == "an upgrade is in progress: m1 and m2 run etcd 3.5.32, m3 runs etcd 3.6.16");
     }
 
-    /// <summary>Each condition by itself is the one thing that comes first.</summary>
+    /// <summary>Each condition on its own is the only blocker.</summary>
     [Theory]
     [InlineData("nospace", "a NOSPACE alarm is active for m2, so etcd rejects writes. Free space and disarm the alarm first")]
     [InlineData("corrupt", "a CORRUPT alarm is active for m2. Repair *")]
@@ -156,19 +156,19 @@ public sealed class UpgradeCheckTests
         plan.IsReady.Should().Be(!comesFirst);
     }
 
-    /// <summary>Whatever makes check say that a cluster is ill is no moment for an upgrade.</summary>
+    /// <summary>Anything that makes <c>check</c> report an unhealthy cluster also blocks an upgrade.</summary>
     [Fact]
     public void A_cluster_that_is_not_well_is_never_ready()
     {
         var hung = Diagnosis.Of(Reported.HungLeader());
         var other = Cluster("3.6.16") with
         {
-            Findings = [new Finding(Severity.Critical, null, "a promise was broken", "EtcdConsistencyViolation")],
+            Findings = [new Finding(Severity.Critical, null, "a guarantee was violated", "EtcdConsistencyViolation")],
         };
 
         Plan(hung, "3.5.30").First.Select(p => p.Text).Should().ContainMatch("m1:2379 (m1) is unhealthy (write_stalled), *");
         Plan(other, "3.7").First.Should().ContainSingle().Which.Text
-            .Should().Be("the cluster is unhealthy (a promise was broken). Fix that first");
+            .Should().Be("the cluster is unhealthy (a guarantee was violated). Fix that first");
     }
 
     [Theory]
@@ -198,13 +198,13 @@ public sealed class UpgradeCheckTests
     [Fact]
     public void The_exit_code_says_whether_something_must_be_done_first()
     {
-        var ready = Cluster("3.6.16") with { Findings = [new Finding(Severity.Warning, null, "ends soon", "EtcdCertificateExpiring")] };
+        var ready = Cluster("3.6.16") with { Findings = [new Finding(Severity.Warning, null, "expires soon", "EtcdCertificateExpiring")] };
 
         CheckRound.ExitCodeOf([With(ready, "3.7")], FailOn.Warning).Should().Be(0);
         CheckRound.ExitCodeOf([With(ready, "3.7"), With(Cluster("3.6.2"), "3.7")], FailOn.Critical).Should().Be(1);
     }
 
-    /// <summary>An exporter that nobody has updated for a year must not say "ready" as if it knew.</summary>
+    /// <summary>An exporter that has not been updated for a year must not report "ready" without a caveat.</summary>
     [Theory]
     [InlineData(179, "the built-in etcd release notes were last updated on 2026-10-22. See the etcd changelog for later releases")]
     [InlineData(400, "the built-in etcd release notes were last updated on 2026-10-22, 13 months ago, and may be out of date. *")]
@@ -246,7 +246,7 @@ public sealed class UpgradeCheckTests
     private static UpgradePlan Plan(Round status, string target) =>
         UpgradeCheck.Of(status, Version.Parse(target), hasAuth: false);
 
-    /// <summary>Three members of one release, m1 leads; some say something else.</summary>
+    /// <summary>Creates a three-member cluster on one release, with m1 as the leader and optional status overrides.</summary>
     private static Round Cluster(string release, params (int Number, Func<MemberStatus, MemberStatus> Says)[] others)
     {
         var report = Reported.Cluster([.. Enumerable.Range(1, 3).Select(n => Reported.Endpoint(n, Of(n)))]);

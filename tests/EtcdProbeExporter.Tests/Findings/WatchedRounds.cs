@@ -7,7 +7,10 @@ using EtcdProbeExporter.Tests.Views;
 
 namespace EtcdProbeExporter.Tests.Findings;
 
-/// <summary>A history that gets one round a second, with an interval of a second: an incident is over after ten good ones.</summary>
+/// <summary>
+/// Feeds one cluster state per simulated second to a <see cref="ClusterHistory"/>. The probe interval is one second, so an incident closes
+/// after ten healthy seconds.
+/// </summary>
 internal sealed class WatchedRounds
 {
     private readonly ManualTime _time = new();
@@ -28,19 +31,21 @@ internal sealed class WatchedRounds
 
     public List<JournalLine> Lines { get; } = [];
 
-    /// <summary>The last round, as the history returned it.</summary>
+    /// <summary>The latest cluster state, as returned by the history.</summary>
     public Round? Last { get; private set; }
 
     public Incident Newest => History.Incidents[^1];
 
-    /// <summary>Each round finds what has ended just then, and not what the first one found.</summary>
+    /// <summary>
+    /// Whether each evaluation gets probe results that have just completed. Otherwise the results keep their original timestamps.
+    /// </summary>
     public bool AreNew { get; init; }
 
     public IEnumerable<string> Texts => History.Events.Select(e => e.Text);
 
-    /// <param name="report">What each of them finds.</param>
-    /// <param name="rounds">How many.</param>
-    /// <param name="every">Seconds before each.</param>
+    /// <param name="report">The cluster state to record.</param>
+    /// <param name="rounds">The number of evaluations.</param>
+    /// <param name="every">The number of seconds that pass before each evaluation.</param>
     public void Watch(Round report, int rounds = 1, double every = 1)
     {
         for (var i = 0; i < rounds; i++)
@@ -64,7 +69,7 @@ internal sealed class WatchedRounds
         Detail = "",
     }));
 
-    /// <summary>Members by number; those that are down refuse connections.</summary>
+    /// <summary>Creates a three-member cluster in which the members with the given numbers refuse connections.</summary>
     public static Round Down(ulong leader, params int[] down)
     {
         var endpoints = Enumerable.Range(1, 3).Select(i => down.Contains(i)

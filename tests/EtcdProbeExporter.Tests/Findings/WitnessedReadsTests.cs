@@ -8,7 +8,7 @@ using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Tests.Findings;
 
-/// <summary>What the answer of a probe proves is held against later ones.</summary>
+/// <summary>Tests that probe responses are checked for consistency with earlier responses.</summary>
 public sealed class WitnessedReadsTests
 {
     private static readonly EndpointAddress Endpoint = new("http", "m1", 2379);
