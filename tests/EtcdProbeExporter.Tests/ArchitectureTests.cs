@@ -57,7 +57,7 @@ public sealed partial class ArchitectureTests
     {
         var files = Directory.GetFiles(Path.Combine(Repository.Root, "src/EtcdProbeExporter"), "*.cs", SearchOption.AllDirectories)
             .Concat(Directory.GetFiles(Path.Combine(Repository.Root, "tests"), "*.cs", SearchOption.AllDirectories)).ToList();
-        var named = new[] { "docs/architecture.md", "docs/mutation.md", "docs/testing.md", "CONTRIBUTING.md" }
+        var named = new[] { "docs/architecture.md", "docs/testing.md", "CONTRIBUTING.md" }
             .SelectMany(document =>
                 NamedFile().Matches(File.ReadAllText(Path.Combine(Repository.Root, document))).Select(m => m.Groups[1].Value)).ToList();
 

@@ -3,7 +3,9 @@ using EtcdProbeExporter.Common;
 
 namespace EtcdProbeExporter.Rules;
 
-/// <summary>The catalog of all alerts. It is parsed from the embedded rule templates, which are the only definition of the alerts.</summary>
+/// <summary>
+/// The catalog of all alerts. It is parsed from the embedded rule templates, which are the only definition of the alerts.
+/// </summary>
 internal static partial class Alerts
 {
     /// <summary>The rule templates, each with the name of the file that is generated from it in the <c>rules</c> directory.</summary>

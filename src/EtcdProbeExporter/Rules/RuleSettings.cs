@@ -34,7 +34,9 @@ internal sealed record RuleSetting(string Key, string Kind, string Default, stri
 {
     public RuleForm Form => RuleForm.ByName[Kind];
 
-    /// <summary>The allowed range (<c>1ms to 8s</c>, <c>at least 1</c>, <c>at most 1h</c>), or null if any valid value is allowed.</summary>
+    /// <summary>
+    /// The allowed range (<c>1ms to 8s</c>, <c>at least 1</c>, <c>at most 1h</c>), or null if any valid value is allowed.
+    /// </summary>
     public string? Limits { get; init; }
 
     /// <summary>The key of another setting that this value must be less than, or null if there is no such constraint.</summary>

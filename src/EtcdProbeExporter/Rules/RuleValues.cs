@@ -2,7 +2,9 @@ using EtcdProbeExporter.Settings;
 
 namespace EtcdProbeExporter.Rules;
 
-/// <summary>The effective values of the rule settings for one deployment: the user's overrides by key, and otherwise the defaults.</summary>
+/// <summary>
+/// The effective values of the rule settings for one deployment: the user's overrides by key, and otherwise the defaults.
+/// </summary>
 internal sealed class RuleValues(IReadOnlyDictionary<string, string> given)
 {
     /// <summary>The prefix of the keys that define custom labels.</summary>

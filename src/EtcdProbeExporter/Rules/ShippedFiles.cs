@@ -5,8 +5,8 @@ using YamlDotNet.RepresentationModel;
 namespace EtcdProbeExporter.Rules;
 
 /// <summary>
-/// Provides the files that the <c>rules</c> subcommand writes: the generated rules and the other files that are embedded in the binary. With
-/// the default values, the output is identical to the files in the repository's <c>rules</c> directory.
+/// Provides the files that the <c>rules</c> subcommand writes: the generated rules and the other files that are embedded in the binary.
+/// With the default values, the output is identical to the files in the repository's <c>rules</c> directory.
 /// </summary>
 internal static partial class ShippedFiles
 {

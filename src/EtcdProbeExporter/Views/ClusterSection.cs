@@ -54,7 +54,9 @@ internal static class ClusterSection
 
     public static string Word(Round round) => round.IsHealthy ? "healthy" : round.Findings[0].Level.Label();
 
-    /// <summary>Formats the incident's duration, unless its summary already says how long writes failed. Two durations would be confusing.</summary>
+    /// <summary>
+    /// Formats the incident's duration, unless its summary already says how long writes failed. Two durations would be confusing.
+    /// </summary>
     private static string Duration(Incident open) =>
         open.Cost.NotWritableSeconds > 0 || open.Cost.Endpoints.Count > 0 ? "" : $", for {Wording.OfSpan(open.Lasted)}";
 

@@ -102,7 +102,8 @@ internal sealed record StateBand(DateTimeOffset From, DateTimeOffset To, Endpoin
 internal static class EndpointDay
 {
     /// <summary>
-    /// Returns contiguous bands, newest first. The method walks backward from the current state, because an endpoint that stays healthy has no events. After a gap in monitoring, only unhealthy states are recorded as events.
+    /// Returns contiguous bands, newest first. The method walks backward from the current state, because an endpoint that stays healthy has
+    /// no events. After a gap in monitoring, only unhealthy states are recorded as events.
     /// </summary>
     public static IReadOnlyList<StateBand> Of(EndpointVerdict endpoint, Round round, DateTimeOffset from)
     {

@@ -8,7 +8,8 @@ using EtcdProbeExporter.Verdicts;
 namespace EtcdProbeExporter.Views;
 
 /// <summary>
-/// Renders a cluster's endpoints as cards. Unhealthy endpoints are expanded and the others are collapsed to one line. Wide screens also show the <c>etcdctl endpoint status</c> table, and narrow screens show its values in each card.
+/// Renders a cluster's endpoints as cards. Unhealthy endpoints are expanded and the others are collapsed to one line. Wide screens also
+/// show the <c>etcdctl endpoint status</c> table, and narrow screens show its values in each card.
 /// </summary>
 internal static class EndpointCards
 {
@@ -69,7 +70,9 @@ internal static class EndpointCards
         HistoryStrip.Write(html, HistoryStrip.Telling(endpoint.Probes));
     }
 
-    /// <summary>Returns when the endpoint's state began. The open incident's time is preferred, because it counts from the first failed request.</summary>
+    /// <summary>
+    /// Returns when the endpoint's state began. The open incident's time is preferred, because it counts from the first failed request.
+    /// </summary>
     private static DateTimeOffset Since(EndpointVerdict endpoint, Round round) =>
         round.Incident?.Faults.FirstOrDefault(f => f.Until is null && f.Endpoint == endpoint.Label)?.Since ?? endpoint.Since;
 
@@ -109,7 +112,8 @@ internal static class EndpointCards
 }
 
 /// <summary>
-/// Renders an endpoint's recent probes as a bar chart over time. Height shows latency on a logarithmic scale, and color shows whether the probe was ok, slow or failed.
+/// Renders an endpoint's recent probes as a bar chart over time. Height shows latency on a logarithmic scale, and color shows whether the
+/// probe was ok, slow or failed.
 /// </summary>
 internal static class HistoryStrip
 {

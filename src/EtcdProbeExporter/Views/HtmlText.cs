@@ -8,7 +8,8 @@ using EtcdProbeExporter.Findings;
 namespace EtcdProbeExporter.Views;
 
 /// <summary>
-/// Builds HTML from interpolated strings. Literal parts are markup and interpolated values are HTML-encoded, so names and error messages from etcd cannot inject markup.
+/// Builds HTML from interpolated strings. Literal parts are markup and interpolated values are HTML-encoded, so names and error messages
+/// from etcd cannot inject markup.
 /// </summary>
 internal sealed class HtmlText
 {

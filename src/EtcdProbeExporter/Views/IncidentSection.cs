@@ -59,7 +59,8 @@ internal static class IncidentSection
 }
 
 /// <summary>
-/// Renders an incident as a chart over time. It has a row for cluster writability, a row for each endpoint that changed state, and a mark for each leader change. Only the bands are stretched to the screen width, because stretched text would be unreadable.
+/// Renders an incident as a chart over time. It has a row for cluster writability, a row for each endpoint that changed state, and a mark
+/// for each leader change. Only the bands are stretched to the screen width, because stretched text would be unreadable.
 /// </summary>
 internal static class IncidentDrawing
 {

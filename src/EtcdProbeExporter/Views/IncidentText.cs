@@ -113,7 +113,8 @@ internal static class IncidentText
     }
 
     /// <summary>
-    /// Returns the runbook's URL for the affected cluster and endpoint, or the command that prints the runbook if there is no exporter address.
+    /// Returns the runbook's URL for the affected cluster and endpoint, or the command that prints the runbook if there is no exporter
+    /// address.
     /// </summary>
     /// <param name="exporter">The address of the exporter that serves the runbooks, or null if it is unknown.</param>
     private static string RunbookOf(string alert, Incident incident, Uri? exporter)

@@ -4,7 +4,8 @@ using EtcdProbeExporter.Rules;
 namespace EtcdProbeExporter.Views;
 
 /// <summary>
-/// Parses the subset of Markdown that the runbooks use. Blocks are a title, section headings, paragraphs, hyphen lists, command blocks and tables. Inline elements are code, bold text and links to other runbooks. Anything else is plain text, so parsing never fails.
+/// Parses the subset of Markdown that the runbooks use. Blocks are a title, section headings, paragraphs, hyphen lists, command blocks and
+/// tables. Inline elements are code, bold text and links to other runbooks. Anything else is plain text, so parsing never fails.
 /// </summary>
 internal static partial class Markdown
 {
@@ -162,7 +163,9 @@ internal static class RunbookSections
         return [.. sections.OrderBy(section => Array.IndexOf(First, section.Title) is >= 0 and var rank ? rank : First.Length)];
     }
 
-    /// <summary>Moves the first block of variable assignments into its own section. The remedy uses them too, and would otherwise precede them.</summary>
+    /// <summary>
+    /// Moves the first block of variable assignments into its own section. The remedy uses them too, and would otherwise precede them.
+    /// </summary>
     private static void MoveVariables(List<RunbookSection> sections)
     {
         foreach (var blocks in sections.Select(section => section.Blocks))

@@ -9,7 +9,9 @@ using EtcdProbeExporter.Verdicts.Consensus;
 namespace EtcdProbeExporter.Views;
 
 /// <summary>
-/// The cluster details that are substituted into a runbook. They come from the configuration alone or from an exporter that monitors the cluster. The exporter serves them as <c>/runbooks/NAME.json</c> for a remote <c>runbook</c> subcommand, so the property names are JSON fields. This type never contains secrets.
+/// The cluster details that are substituted into a runbook. They come from the configuration alone or from an exporter that monitors the
+/// cluster. The exporter serves them as <c>/runbooks/NAME.json</c> for a remote <c>runbook</c> subcommand, so the property names are JSON
+/// fields. This type never contains secrets.
 /// </summary>
 internal sealed record RunbookFacts
 {
@@ -30,7 +32,10 @@ internal sealed record RunbookFacts
     /// <summary>The affected endpoint, or null if there is none or it is unknown.</summary>
     public RunbookEndpoint? Concerned { get; init; }
 
-    /// <summary>The members in the order for a disruptive rolling operation, with the leader last. Empty if the leader or a member's address is unknown.</summary>
+    /// <summary>
+    /// The members in the order for a disruptive rolling operation, with the leader last. Empty if the leader or a member's address is
+    /// unknown.
+    /// </summary>
     public IReadOnlyList<RunbookMember> Order { get => field ?? []; init; } = [];
 
     /// <summary>All members and their peer URLs in the format of etcd's <c>--initial-cluster</c> flag, or null if unknown.</summary>
@@ -144,7 +149,10 @@ internal sealed record RunbookFacts
         };
     }
 
-    /// <summary>Lists each member once, with the leader last, by its probed address or else an advertised one. The list is empty unless every member has an address, because the reader would not notice an omitted member.</summary>
+    /// <summary>
+    /// Lists each member once, with the leader last, by its probed address or else an advertised one. The list is empty unless every member
+    /// has an address, because the reader would not notice an omitted member.
+    /// </summary>
     private static List<RunbookMember> Ordered(Round round)
     {
         var view = round.View;

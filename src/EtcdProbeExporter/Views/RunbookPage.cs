@@ -4,7 +4,8 @@ using EtcdProbeExporter.Rules;
 namespace EtcdProbeExporter.Views;
 
 /// <summary>
-/// Renders a runbook as a phone-friendly page, with actions before explanations and with the cluster's own addresses filled in. Like the status page, it is a single document without external assets.
+/// Renders a runbook as a phone-friendly page, with actions before explanations and with the cluster's own addresses filled in. Like the
+/// status page, it is a single document without external assets.
 /// </summary>
 internal static partial class RunbookPage
 {

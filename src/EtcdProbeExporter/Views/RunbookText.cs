@@ -101,7 +101,8 @@ internal static class RunbookText
 }
 
 /// <summary>
-/// Builds the command line that prints a finding's runbook with the cluster's own addresses. It is meant to be pasted into the shell that ran <c>check</c>. It never includes a password, because the runbook does not need one.
+/// Builds the command line that prints a finding's runbook with the cluster's own addresses. It is meant to be pasted into the shell that
+/// ran <c>check</c>. It never includes a password, because the runbook does not need one.
 /// </summary>
 internal static class RunbookLine
 {

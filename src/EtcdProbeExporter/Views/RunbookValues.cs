@@ -4,7 +4,9 @@ using EtcdProbeExporter.Rules;
 namespace EtcdProbeExporter.Views;
 
 /// <summary>
-/// Substitutes a cluster's values for the examples and placeholders in a runbook. Values go into the <c>export</c> lines of commands, shell-quoted. Commands must be safe to paste when a value is unknown, so its <c>export</c> line is commented out and commands that need it fail.
+/// Substitutes a cluster's values for the examples and placeholders in a runbook. Values go into the <c>export</c> lines of commands,
+/// shell-quoted. Commands must be safe to paste when a value is unknown, so its <c>export</c> line is commented out and commands that need
+/// it fail.
 /// </summary>
 internal sealed partial class RunbookValues
 {
@@ -76,7 +78,10 @@ internal sealed partial class RunbookValues
         return Unnamed.Aggregate(text, (said, one) => said.Replace(one.Phrase, one.Instead, StringComparison.Ordinal));
     }
 
-    /// <summary>Substitutes values into a command line. The result can have several lines, because credential settings are added and a loop over members is unrolled.</summary>
+    /// <summary>
+    /// Substitutes values into a command line. The result can have several lines, because credential settings are added and a loop over
+    /// members is unrolled.
+    /// </summary>
     public IEnumerable<string> Commands(string line)
     {
         if (Loop().Match(line) is { Success: true } loop && Facts.Order.Count > 0 && Facts.Order.All(m => Quoted(m.Address) is not null))
@@ -131,7 +136,10 @@ internal sealed partial class RunbookValues
         }
     }
 
-    /// <summary>Makes a command fail if a variable with an unknown value is unset, because an empty value could target the wrong member or all members. Also adds TLS options to curl commands that fetch metrics directly from the member.</summary>
+    /// <summary>
+    /// Makes a command fail if a variable with an unknown value is unset, because an empty value could target the wrong member or all
+    /// members. Also adds TLS options to curl commands that fetch metrics directly from the member.
+    /// </summary>
     private string Guarded(string line)
     {
         var guarded = Use().Replace(

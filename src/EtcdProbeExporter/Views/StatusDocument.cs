@@ -12,7 +12,9 @@ using EtcdProbeExporter.Verdicts.Consensus;
 namespace EtcdProbeExporter.Views;
 
 /// <summary>
-/// The JSON output of <c>check -o json</c> and <c>/api/v1/status</c>. Properties are serialized in declaration order and read directly from the cluster state. <c>docs/status.schema.json</c> is generated from these types and their descriptions. Durations are in seconds. Unknown values are null, never omitted.
+/// The JSON output of <c>check -o json</c> and <c>/api/v1/status</c>. Properties are serialized in declaration order and read directly from
+/// the cluster state. <c>docs/status.schema.json</c> is generated from these types and their descriptions. Durations are in seconds.
+/// Unknown values are null, never omitted.
 /// </summary>
 internal sealed class StatusDocument
 {
@@ -42,7 +44,9 @@ internal sealed class StatusDocument
 internal sealed record ToldStatus(IReadOnlyList<ToldStatus.Cluster> Clusters)
 {
     /// <summary>
-    /// Finds the entry for a locally probed cluster, even if the exporter uses a different name. Returns null if there is no match or the match is ambiguous. Neither IDs nor addresses are unique: clusters bootstrapped from the same file share an ID, and every host may reach its member at <c>localhost:2379</c>.
+    /// Finds the entry for a locally probed cluster, even if the exporter uses a different name. Returns null if there is no match or the
+    /// match is ambiguous. Neither IDs nor addresses are unique: clusters bootstrapped from the same file share an ID, and every host may
+    /// reach its member at <c>localhost:2379</c>.
     /// </summary>
     public Cluster? Of(Round round)
     {

@@ -4,7 +4,9 @@ using EtcdProbeExporter.Rules;
 namespace EtcdProbeExporter.Views;
 
 /// <summary>
-/// Renders the status page as a single document without external assets. The page works without JavaScript, and with JavaScript it refreshes its content every two seconds. <see cref="ContentSecurityPolicy"/> restricts what it can run or load. All links are relative, because a proxy may serve the page under a path prefix.
+/// Renders the status page as a single document without external assets. The page works without JavaScript, and with JavaScript it
+/// refreshes its content every two seconds. <see cref="ContentSecurityPolicy"/> restricts what it can run or load. All links are relative,
+/// because a proxy may serve the page under a path prefix.
 /// </summary>
 /// <param name="version">The exporter's version.</param>
 /// <param name="telemetryPath">The target of the metrics link.</param>

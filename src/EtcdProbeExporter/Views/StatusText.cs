@@ -7,7 +7,8 @@ using EtcdProbeExporter.Settings;
 namespace EtcdProbeExporter.Views;
 
 /// <summary>
-/// Formats a cluster's status for a terminal. Problems and the first step come first, followed by each endpoint's probe results and the equivalent of <c>etcdctl endpoint status -w table</c>.
+/// Formats a cluster's status for a terminal. Problems and the first step come first, followed by each endpoint's probe results and the
+/// equivalent of <c>etcdctl endpoint status -w table</c>.
 /// </summary>
 internal static class StatusText
 {
@@ -104,7 +105,8 @@ internal static class StatusText
 
         if (round.FirstStep is { } firstStep)
         {
-            // Cluster findings can share an endpoint's step. An endpoint finding owns its step, even if the step's cause was changed to protect quorum.
+            // Cluster findings can share an endpoint's step. An endpoint finding owns its step, even if the step's cause was changed to
+            // protect quorum.
             var first = round.Findings.First(f => f.Step == firstStep && (f.Endpoint is not null || f.Cause == firstStep.Cause));
             text.Append(Paint(Bold, "runbook:", colour)).Append(' ')
                 .Append(cluster is null ? RunbookLink.Command(first.Runbook) : RunbookLine.Of(first, round, cluster))
@@ -136,13 +138,15 @@ internal static class StatusText
 }
 
 /// <summary>
-/// Writes aligned columns that fit the terminal width. Long cells wrap. Columns that do not fit move to another block below, which repeats the first column. Columns that are empty in every row are omitted.
+/// Writes aligned columns that fit the terminal width. Long cells wrap. Columns that do not fit move to another block below, which repeats
+/// the first column. Columns that are empty in every row are omitted.
 /// </summary>
 internal static class TextTable
 {
     private const string Gap = "  ";
 
-    /// <param name="paint">Styles a padded cell, given its severity and whether it is a heading. It must not change the visible width.</param>
+    /// <param name="paint">Styles a padded cell, given its severity and whether it is a heading. It must not change the visible
+    /// width.</param>
     public static void Write(StringBuilder to, FactTable table, int width, Func<string, Severity?, bool, string> paint)
     {
         var headings = table.Columns.Select(c => new Fact(c.ToUpperInvariant())).ToList();

@@ -5,8 +5,8 @@ public sealed class CheckDiskCommandTests
 {
     [Theory]
     [InlineData("check-disk", "error: DIR: missing argument; for example: ")]
-    [InlineData("check-disk /nowhere/at/all", "error: /nowhere/at/all: no such folder\n")]
-    [InlineData("check-disk /etc/passwd", "error: /etc/passwd: a file, not a folder\n")]
+    [InlineData("check-disk /nowhere/at/all", "error: /nowhere/at/all: no such directory\n")]
+    [InlineData("check-disk /etc/passwd", "error: /etc/passwd: not a directory\n")]
     [InlineData("check-disk / -o xml", "error: --output \"xml\": expected one of table, json\n")]
     public async Task What_cannot_be_written_to_is_refused(string line, string error)
     {
@@ -31,6 +31,6 @@ public sealed class CheckDiskCommandTests
         Directory.GetFiles(data, "*", SearchOption.AllDirectories).Should().BeEmpty();
         Directory.Delete(data, recursive: true);
         (cli.ExitCode, cli.Output).Should().Be((2, ""));
-        cli.Error.Should().Contain("etcd alone writes there");
+        cli.Error.Should().Contain("the directory is reserved for etcd");
     }
 }

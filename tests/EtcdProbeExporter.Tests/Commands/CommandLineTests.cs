@@ -64,14 +64,14 @@ public sealed class CommandLineTests
     [Fact]
     public async Task Check_config_shows_warnings_on_standard_error() =>
         (await CommandRun.OfAsync("check-config --user root:hunter2")).Error.Should().Be(
-            "warning: --user \"root\": the password travels unencrypted to http://127.0.0.1:2379\n");
+            "warning: --user \"root\": the password is sent unencrypted to http://127.0.0.1:2379\n");
 
     [Theory]
     [InlineData("--probe.intervall 5s", "error: --probe.intervall: unknown flag; did you mean --probe.interval?\n")]
-    [InlineData("--dial-timeout 2s", "error: --dial-timeout: unknown flag; here --probe.timeout bounds a probe, connecting included\n")]
-    [InlineData("--timeout 5s", "error: --timeout: unknown flag; here --probe.timeout\n")]
+    [InlineData("--dial-timeout 2s", "error: --dial-timeout: unknown flag; use --probe.timeout, which includes the time to connect\n")]
+    [InlineData("--timeout 5s", "error: --timeout: unknown flag; use --probe.timeout\n")]
     [InlineData("--config x.yml", "error: --config: unknown flag; did you mean --config.file?\n")]
-    [InlineData("--endpoint=a:1", "error: --endpoint: unknown flag; here --endpoints\n")]
+    [InlineData("--endpoint=a:1", "error: --endpoint: unknown flag; use --endpoints\n")]
     [InlineData(
         "endpoint health", "error: \"endpoint\": unknown subcommand; use 'etcd-probe-exporter check' to show health, status, "
             + "members and alarms, or run this command with etcdctl\n")]
@@ -96,7 +96,7 @@ public sealed class CommandLineTests
     [InlineData("--web.enable-lifecycle=", "error: --web.enable-lifecycle \"\": expected true or false\n")]
     [InlineData("--config.file=", "error: --config.file \"\": the value is empty\n")]
     [InlineData("--log.level info --log.level debug", "error: --log.level: specified more than once\n")]
-    [InlineData("--probe.timeout 5", "error: --probe.timeout \"5\": a duration needs a unit: 5s or 5ms\n")]
+    [InlineData("--probe.timeout 5", "error: --probe.timeout \"5\": the duration has no unit; use 5s or 5ms, for example\n")]
     [InlineData("--log.format xml --wat x", "error: --wat: unknown flag\nerror: --log.format \"xml\": expected one of logfmt, json\n")]
     [InlineData(
         "--web.config.file x",
@@ -147,7 +147,7 @@ public sealed class CommandLineTests
         good.ExitCode.Should().Be(0);
         Directory.GetFileSystemEntries(folder).Should().BeEmpty();
         bad.ExitCode.Should().Be(2);
-        bad.Error.Should().StartWith($"error: journal.file \"{folder}/missing/journal\": cannot be written: ");
+        bad.Error.Should().StartWith($"error: journal.file \"{folder}/missing/journal\": cannot write to the file: ");
         Directory.Delete(folder);
     }
 
@@ -316,7 +316,7 @@ public sealed class CommandLineTests
     public async Task A_cluster_may_have_the_name_of_a_command(string line) => (await CommandRun.OfAsync(line)).Error.Should().BeEmpty();
 
     [Theory]
-    [InlineData("--cacert /empty/a --cert /empty/a --key /pki/k", "--cacert \"/empty/a\": holds no", "--cert \"/empty/a\": holds no")]
+    [InlineData("--cacert /empty/a --cert /empty/a --key /pki/k", "--cacert \"/empty/a\": no PEM", "--cert \"/empty/a\": no PEM")]
     [InlineData($"--web.config.file {Settings.Loading.Path}", "cert_file \"/c\": no such file", "key_file \"/k\": no such file")]
     public async Task Each_bad_certificate_or_key_is_told_at_its_own_setting(string line, string first, string second) =>
         (await CommandRun.OfAsync(line, readFile: Settings.Loading.Files("tls_server_config: { cert_file: /c, key_file: /k }"))).Error

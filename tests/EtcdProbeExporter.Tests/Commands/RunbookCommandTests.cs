@@ -19,7 +19,7 @@ public sealed class RunbookCommandTests
 
         cli.ExitCode.Should().Be(0);
         cli.Error.Should().BeEmpty();
-        cli.Output.Should().StartWith("EtcdDiskStalled\nThe disk of one etcd member hangs.\n\nDo now\n  ")
+        cli.Output.Should().StartWith("EtcdDiskStalled\netcd member disk is stalled.\n\nDo now\n  ")
             .And.Contain("Stop the affected member: ")
             .And.MatchRegex("(?s)\nDo now\n.*\nRemedy\n.*\nDo not\n.*\nWhat it means\n.*\nDiagnosis\n");
     }
@@ -93,13 +93,15 @@ public sealed class RunbookCommandTests
     [InlineData("--config.file c.yml", "warning: cannot fill in the endpoints; select a cluster with --cluster (available: a and b)\n")]
     [InlineData(
         "--config.file c.yml --cluster c", "warning: cannot fill in the endpoints; select a cluster with --cluster (available: a and b)\n")]
-    [InlineData("--exporter http://127.0.0.1:1", "warning: request to http://127.0.0.1:1/runbooks/EtcdEndpointDown.json? failed: ")]
+    [InlineData("--exporter http://CLOSED", "warning: request to http://CLOSED/runbooks/EtcdEndpointDown.json? failed: ")]
     public async Task What_cannot_be_had_is_said_and_the_runbook_printed(string flags, string warning)
     {
-        var cli = await CommandRun.OfAsync("runbook EtcdEndpointDown " + flags, null, File);
+        using var port = new ClosedPort();
+
+        var cli = await CommandRun.OfAsync("runbook EtcdEndpointDown " + flags.Replace("CLOSED", port.Address), null, File);
 
         cli.ExitCode.Should().Be(0);
-        cli.Error.Should().StartWith(warning);
+        cli.Error.Should().StartWith(warning.Replace("CLOSED", port.Address));
         cli.Output.Should().StartWith("EtcdEndpointDown\n");
     }
 
@@ -117,8 +119,8 @@ public sealed class RunbookCommandTests
     [Theory]
     [InlineData("runbook EtcdDiskStaled", "error: \"EtcdDiskStaled\": unknown runbook; did you mean EtcdDiskStalled?\n")]
     [InlineData("runbook x", "error: \"x\": unknown runbook; run 'etcd-probe-exporter runbook' to list all runbooks\n")]
-    [InlineData("runbook EtcdNoLeader --endpoints ftp://a", "error: --endpoints \"ftp://a\": only http")]
-    [InlineData("runbook EtcdNoLeader --endpoint a/b", "error: --endpoint \"a/b\": an endpoint is host:port")]
+    [InlineData("runbook EtcdNoLeader --endpoints ftp://a", "error: --endpoints \"ftp://a\": unsupported scheme")]
+    [InlineData("runbook EtcdNoLeader --endpoint a/b", "error: --endpoint \"a/b\": an endpoint must not contain a path")]
     [InlineData("runbook EtcdNoLeader --config.file none", "error: --config.file \"none\": ")]
     [InlineData("runbook EtcdNoLeader --exporter a", "error: --exporter \"a\": ")]
     [InlineData("runbook EtcdNoLeader EtcdQuorumLost", "error: \"EtcdQuorumLost\": unknown subcommand")]

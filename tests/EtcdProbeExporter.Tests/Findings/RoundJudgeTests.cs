@@ -55,10 +55,8 @@ public sealed class RoundJudgeTests : IDisposable
             .Be("term 7 → 2, revision 270 → 36, at least 234 revisions lost");
         report.Violations.Should().BeEmpty();
         report.SplitBrain.State.Should().Be(SplitBrainState.None);
-        _rounds.Lines.Should()
-            .Contain(l =>
-            l.Contains(
-                "prod was restored from a snapshot: term 7 → 2, revision 270 → 36, at least 234 revisions lost", StringComparison.Ordinal));
+        _rounds.Lines.Should().ContainMatch(
+            "*cluster restored from a snapshot*cluster=prod what=\"term 7 → 2, revision 270 → 36, at least 234 revisions lost*");
     }
 
     [Fact]
@@ -71,7 +69,7 @@ public sealed class RoundJudgeTests : IDisposable
 
         report.Violations.Should().BeEmpty();
         report.View.MainClusterId.Should().Be(0xc2);
-        _rounds.Lines.Should().Contain(l => l.Contains("prod is another cluster now", StringComparison.Ordinal));
+        _rounds.Lines.Should().ContainMatch("*cluster ID changed*cluster=prod*");
     }
 
     [Fact]

@@ -45,7 +45,7 @@ public sealed class HashComparisonTests : IAsyncLifetime, IDisposable
         _time.GetElapsedTime(started).Should().BeGreaterThanOrEqualTo(HashComparison.AgainAfter);
         violation.Should().Be(new Violation(
             ViolationKind.HashMismatch,
-            $"different data at revision 47: {_first.Address.Label} 00000abc, {_second.Address.Label} 00000def"));
+            $"data hashes differ at revision 47: {_first.Address.Label} 00000abc, {_second.Address.Label} 00000def"));
     }
 
     [Fact]

@@ -10,8 +10,7 @@ namespace EtcdProbeExporter.Tests.Host;
 /// <summary>Tests a monitored cluster whose only endpoint is unreachable.</summary>
 public sealed class WatchedClusterTests : IDisposable
 {
-    private static readonly ClusterConfiguration Cluster = new() { Name = "c", Endpoints = [new EndpointAddress("http", "127.0.0.1", 1)] };
-
+    private readonly ClosedPort _port = new();
     private readonly ProductMetrics _metrics = new(TimeProvider.System, ("1", "2"), TestParts.Errors());
     private readonly WatchedCluster _cluster;
 
@@ -26,7 +25,7 @@ public sealed class WatchedClusterTests : IDisposable
 
         round.Should().BeSameAs(_cluster.Monitor.Newest);
         round.IsHealthy.Should().BeFalse();
-        round.Incident!.Sentence.Should().Contain("127.0.0.1:1");
+        round.Incident!.Sentence.Should().Contain(_port.Address);
     }
 
     [Fact]
@@ -34,7 +33,7 @@ public sealed class WatchedClusterTests : IDisposable
     {
         var cluster = Watch();
         (await SeriesAsync()).Should()
-            .Contain("etcd_probe_endpoint_configured{etcd_cluster=c,etcd_endpoint=127.0.0.1:1,source=configured}", 1)
+            .Contain($"etcd_probe_endpoint_configured{{etcd_cluster=c,etcd_endpoint={_port.Address},source=configured}}", 1)
             .And.Contain("etcd_probe_cluster_leader_changes_total{etcd_cluster=c}", 0)
             .And.Contain("etcd_probe_cluster_incident_open{etcd_cluster=c}", 0);
 
@@ -54,10 +53,17 @@ public sealed class WatchedClusterTests : IDisposable
         first.Dispose();
 
         (await SeriesAsync()).Should().BeEquivalentTo(before).And.NotBeEmpty();
-        before["etcd_probe_attempts_total{etcd_cluster=c,etcd_endpoint=127.0.0.1:1,operation=put}"].Should().Be(0, "the counter restarts");
+        before[$"etcd_probe_attempts_total{{etcd_cluster=c,etcd_endpoint={_port.Address},operation=put}}"].Should()
+            .Be(0, "the counter restarts");
     }
 
-    public void Dispose() => _cluster.Dispose();
+    public void Dispose()
+    {
+        _cluster.Dispose();
+        _port.Dispose();
+    }
+
+    private ClusterConfiguration Cluster => new() { Name = "c", Endpoints = [new EndpointAddress("http", "127.0.0.1", _port.Number)] };
 
     private WatchedCluster Watch() => new(TestParts.Context(Cluster), _metrics, new History(TimeProvider.System, null));
 

@@ -95,7 +95,7 @@ public sealed class CpuThrottlingTests
 
         status.IsHealthy.Should().BeTrue();
         status.Findings.Should().ContainSingle().Which.Text.Should()
-            .StartWith("the exporter's CPU limit is too low: for 23% of the last minutes it kept the exporter from running.");
+            .StartWith("the exporter's CPU limit is too low: the exporter was throttled for 23% of the last few minutes.");
         Diagnosis.Of(Reported.Healthy() with { ThrottledShare = 0.002 }).Findings.Should().BeEmpty();
     }
 }

@@ -36,7 +36,7 @@ public sealed class DiskProbeTests : IDisposable
     {
         var folder = Path.Combine(_folder, "later");
         await using var probe = Start(folder);
-        await Condition.EventuallyAsync(() => probe.Now is { Failures: > 1, Trouble: "no such folder" }, "the probe fails");
+        await Condition.EventuallyAsync(() => probe.Now is { Failures: > 1, Trouble: "no such directory" }, "the probe fails");
         _synced.Should().BeEmpty();
 
         Directory.CreateDirectory(folder);

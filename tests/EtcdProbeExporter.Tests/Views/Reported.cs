@@ -16,7 +16,8 @@ internal static class Reported
     public static readonly DateTimeOffset Now = new(2026, 3, 1, 3, 0, 0, TimeSpan.Zero);
 
     /// <summary>
-    /// Creates endpoint <c>mN:2379</c> for member N. Operations succeed unless a failure is given. A null status means that the member did not respond.
+    /// Creates endpoint <c>mN:2379</c> for member N. Operations succeed unless a failure is given. A null status means that the member did
+    /// not respond.
     /// </summary>
     public static EndpointSnapshot Endpoint(
         int number, MemberStatus? status, int members = 3, params (
@@ -101,7 +102,9 @@ internal static class Reported
     public static Round Healthy() =>
         Cluster([Endpoint(1, Told.Status(1, 1)), Endpoint(2, Told.Status(2, 1)), Endpoint(3, Told.Status(3, 1))]);
 
-    /// <summary>Creates a cluster whose old leader has a hung disk and still claims leadership after the others elected a new leader.</summary>
+    /// <summary>
+    /// Creates a cluster whose old leader has a hung disk and still claims leadership after the others elected a new leader.
+    /// </summary>
     public static Round HungLeader() => Cluster(
         [
             Endpoint(

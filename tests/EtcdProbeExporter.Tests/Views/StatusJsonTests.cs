@@ -39,7 +39,8 @@ public sealed class StatusJsonTests
     }
 
     /// <summary>
-    /// Each case lists the exporter's clusters as name, ID and endpoint. The local cluster is named prod and has ID c and endpoints m1 to m3.
+    /// Each case lists the exporter's clusters as name, ID and endpoint. The local cluster is named prod and has ID c and endpoints m1 to
+    /// m3.
     /// </summary>
     [Theory]
     [InlineData("other c x", "other", "the ID matches")]

@@ -48,7 +48,10 @@ public sealed class StatusTextTests
             """);
     }
 
-    /// <summary>Two of three members appear stalled while writes succeed. Neither must be stopped, so the first step has a different cause than their findings.</summary>
+    /// <summary>
+    /// Two of three members appear stalled while writes succeed. Neither must be stopped, so the first step has a different cause than
+    /// their findings.
+    /// </summary>
     [Fact]
     public void A_first_step_that_spares_the_quorum_leads_to_the_runbook_of_its_finding()
     {

@@ -55,16 +55,23 @@ public sealed class MemberMetricsEndpointTests
     [Fact]
     public async Task A_redirect_is_not_followed()
     {
+        var followed = false;
+        await using var target = await TestServer.StartAsync(_ =>
+        {
+            followed = true;
+            return Task.CompletedTask;
+        });
         await using var member = await StartAsync(context =>
         {
-            context.Response.Redirect("http://169.254.169.254/");
+            context.Response.Redirect(target.Address.ToString());
             return Task.CompletedTask;
         });
 
         using var answer = await AskAsync(member);
 
         answer.StatusCode.Should().Be(HttpStatusCode.BadGateway);
-        (await answer.Content.ReadAsStringAsync()).Should().Contain("answered 302");
+        (await answer.Content.ReadAsStringAsync()).Should().Contain("returned HTTP 302");
+        followed.Should().BeFalse();
     }
 
     [Theory]

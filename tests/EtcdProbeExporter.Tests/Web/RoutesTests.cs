@@ -5,6 +5,7 @@ using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Findings;
 using EtcdProbeExporter.Metrics;
 using EtcdProbeExporter.Settings;
+using EtcdProbeExporter.Tests.Common;
 using EtcdProbeExporter.Web;
 
 namespace EtcdProbeExporter.Tests.Web;
@@ -12,7 +13,7 @@ namespace EtcdProbeExporter.Tests.Web;
 /// <summary>Tests all HTTP routes over real sockets, including hostile and malformed requests.</summary>
 public sealed class RoutesTests : IAsyncDisposable
 {
-    private readonly RecordingLogger<Routes> _log = new();
+    private readonly RecordingLoggerFactory _log = new();
     private readonly InternalErrors _errors;
     private readonly ShownExporter _exporter = new();
     private TestServer? _server;
@@ -20,7 +21,7 @@ public sealed class RoutesTests : IAsyncDisposable
 
     public RoutesTests()
     {
-        _errors = new InternalErrors(TimeProvider.System, _log);
+        _errors = new InternalErrors(TimeProvider.System, _log.CreateLogger("InternalErrors"));
     }
 
     public async ValueTask DisposeAsync()
@@ -255,7 +256,7 @@ public sealed class RoutesTests : IAsyncDisposable
         status.StatusCode.Should().Be(HttpStatusCode.InternalServerError);
         healthy.StatusCode.Should().Be(HttpStatusCode.OK);
         _errors.Count(ExporterPart.Page).Should().Be(2);
-        _log.Entries.Should().Contain(e => e.Message.Contains("page (/)") && e.Exception is InvalidOperationException);
+        _log.Lines.Should().ContainMatch("*where=page what=/ err=\"InvalidOperationException*");
     }
 
     private Routes Routes() => new(

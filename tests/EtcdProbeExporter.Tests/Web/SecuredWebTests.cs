@@ -11,6 +11,7 @@ using EtcdProbeExporter.Host;
 using EtcdProbeExporter.Metrics;
 using EtcdProbeExporter.Settings;
 using EtcdProbeExporter.Tests.Etcd.Connection;
+using EtcdProbeExporter.Tests.Common;
 using EtcdProbeExporter.Web;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Connections;
@@ -24,7 +25,7 @@ public sealed class SecuredWebTests : IAsyncDisposable
     private const string Tls = "tls_server_config: { cert_file: server.pem, key_file: server-key.pem";
 
     private readonly TestCertificates _certificates = new();
-    private readonly RecordingLogger<WebConfigWatch> _log = new();
+    private readonly RecordingLoggerFactory _log = new();
     private TestServer? _server;
 
     private string Path => System.IO.Path.Combine(_certificates.Folder, "web.yml");
@@ -165,7 +166,7 @@ public sealed class SecuredWebTests : IAsyncDisposable
     {
         _certificates.Sign("server").Certificate.Dispose();
         await File.WriteAllTextAsync(Path, $"{Tls}, client_auth_type: RequireAnyClientCert }}");
-        var config = new WebConfigWatch(Path, RegularFile.ReadAllText, _log);
+        var config = new WebConfigWatch(Path, RegularFile.ReadAllText, _log.CreateLogger("Web"));
         await using var connection = new DefaultConnectionContext();
 
         var first = ServerHandshake.Options(config, connection);
@@ -189,8 +190,8 @@ public sealed class SecuredWebTests : IAsyncDisposable
 
         second.Should().NotBe(first);
         third.Should().Be(second);
-        _log.Entries.Select(entry => entry.Message).Should().HaveCount(2).And.ContainInOrder("web configuration loaded again")
-            .And.Contain(line => line.StartsWith("web configuration not loaded, the old one stays") && line.Contains("server.pem"));
+        LoggedMessages().Should().HaveCount(2).And.ContainInOrder("web config reloaded")
+            .And.Contain(line => line.StartsWith("web config reload failed") && line.Contains("server.pem"));
     }
 
     [Fact]
@@ -211,11 +212,11 @@ public sealed class SecuredWebTests : IAsyncDisposable
         answer.StatusCode.Should().Be(HttpStatusCode.OK);
         answer.Headers.GetValues("X-Frame-Options").Should().Equal("deny");
         answer.Headers.GetValues("X-Content-Type-Options").Should().Equal("nosniff");
-        _log.Entries.Select(entry => entry.Message).Should().Equal(
-            "web configuration loaded again",
-            $"web configuration not loaded, the old one stays in force: {Path}: TLS is turned on and off by a restart only",
-            $"web configuration not loaded, the old one stays in force: --web.config.file \"{Path}\": no such file",
-            "web configuration loaded again");
+        LoggedMessages().Should().Equal(
+            "web config reloaded",
+            $"web config reload failed; keeping the previous config: {Path}: enabling or disabling TLS requires a restart",
+            $"web config reload failed; keeping the previous config: --web.config.file \"{Path}\": no such file",
+            "web config reloaded");
 
         async Task<HttpStatusCode> StatusAsync()
         {
@@ -281,9 +282,10 @@ public sealed class SecuredWebTests : IAsyncDisposable
         (await ReportAsync($"{ca} {pair} --user alice:secret")).Should().Be((0, ""));
         (await ReportAsync($"{ca} {pair} --user alice --password secret")).Should().Be((0, ""));
         (await ReportAsync($"--insecure-skip-tls-verify {pair} --user alice:secret")).Should().Be((0, ""));
-        (await ReportAsync($"{pair} --user alice:secret")).Error.Should().Contain("name its CA with --cacert");
-        (await ReportAsync($"{ca} {pair} --user alice")).Error.Should().StartWith("error: --user \"alice\": the user has no password");
-        (await ReportAsync($"{ca} --cert {cert}")).Error.Should().StartWith("error: --cert: a certificate and its key go together");
+        (await ReportAsync($"{pair} --user alice:secret")).Error.Should().Contain("Set the CA with --cacert");
+        (await ReportAsync($"{ca} {pair} --user alice")).Error.Should()
+            .StartWith("error: --user \"alice\": no password is set for this user");
+        (await ReportAsync($"{ca} --cert {cert}")).Error.Should().StartWith("error: --cert: --cert and --key must be set together");
         (await ReportAsync("--cacert none")).Error.Should().StartWith("error: --cacert \"none\": ");
     }
 
@@ -307,9 +309,10 @@ public sealed class SecuredWebTests : IAsyncDisposable
     public async Task The_certificates_of_etcd_are_good_for_the_exporter_and_the_password_is_not_sent()
     {
         await StartAsync($"{Tls} }}\nbasic_auth_users: {{ root: {Hash} }}");
+        using var etcd = new ClosedPort();
         string[] line =
         [
-            "runbook", "EtcdNoLeader", "--endpoints", "https://127.0.0.1:1", "--cacert", _certificates.CaFile, "--user", "root:secret",
+            "runbook", "EtcdNoLeader", "--endpoints", $"https://{etcd.Address}", "--cacert", _certificates.CaFile, "--user", "root:secret",
             "--exporter", $"{_server!.Address}",
         ];
         using var error = new StringWriter() { NewLine = "\n" };
@@ -329,13 +332,16 @@ public sealed class SecuredWebTests : IAsyncDisposable
         _certificates.Dispose();
     }
 
+    private IEnumerable<string> LoggedMessages() =>
+        _log.Entries.Select(fields => fields.TryGetValue("error", out var error) ? $"{fields["msg"]}: {error}" : $"{fields["msg"]}");
+
     private async Task StartAsync(string config)
     {
         _certificates.Sign("server").Certificate.Dispose();
         await File.WriteAllTextAsync(Path, config);
-        var webConfig = new WebConfigWatch(Path, RegularFile.ReadAllText, _log);
+        var webConfig = new WebConfigWatch(Path, RegularFile.ReadAllText, _log.CreateLogger("Web"));
         webConfig.AtStart.Should().BeEmpty();
-        var errors = new InternalErrors(TimeProvider.System, _log);
+        var errors = new InternalErrors(TimeProvider.System, _log.CreateLogger("Web"));
         var scrapes = new MetricsEndpoint(new MetricRegistry(TimeProvider.System), () => { }, errors);
         _server = await TestServer.StartAsync(
             app =>
@@ -408,7 +414,7 @@ public sealed class SecuredWebTests : IAsyncDisposable
 
         public override void Write(string? value)
         {
-            if (value?.Contains("listening on") == true)
+            if (value?.Contains("msg=listening") == true)
             {
                 _listening.TrySetResult();
             }

@@ -77,7 +77,8 @@ public sealed class GrpcStreamTests
     [InlineData(-1)]
     public async Task A_stream_for_which_no_time_is_left_fails_as_a_call_does(int milliseconds)
     {
-        using var connection = new GrpcConnection(new Uri("http://127.0.0.1:1"), null, Long, _ => { }, TimeProvider.System);
+        using var port = new ClosedPort();
+        using var connection = new GrpcConnection(new Uri($"http://{port.Address}"), null, Long, _ => { }, TimeProvider.System);
 
         var opened = await connection.WatchAsync(TimeSpan.FromMilliseconds(milliseconds));
 

@@ -48,7 +48,7 @@ public sealed class TrustedCertificatesTests
             Key = new PemFile("tls.key", rsa.ExportPkcs8PrivateKeyPem()),
         });
 
-        objection.Should().Be("tls.key: this key does not belong to the certificate in tls.crt: it is of another kind");
+        objection.Should().Be("tls.key: the private key does not match the certificate in tls.crt (different key type)");
     }
 
     private static X509Certificate2 Sign(string name, X509Certificate2? issuer)
