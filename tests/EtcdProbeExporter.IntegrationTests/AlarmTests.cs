@@ -3,7 +3,9 @@ using EtcdProbeExporter.Harness;
 
 namespace EtcdProbeExporter.IntegrationTests;
 
-/// <summary>etcd's two alarms: both stop all writes, neither stops reads, and both are told by the member they name.</summary>
+/// <summary>
+/// Tests the NOSPACE and CORRUPT alarms. Both block all writes, and the exporter reports the member that each was raised for.
+/// </summary>
 [Trait("Truth", "table")]
 public sealed class AlarmTests
 {
@@ -14,17 +16,17 @@ public sealed class AlarmTests
         await using var etcd = await EtcdCluster.StartAsync(arguments: ["--quota-backend-bytes", "20971520"]);
         await using var exporter = await ExporterProcess.StartAsync(etcd);
         await using var witnessed = Witnessed.Start(exporter);
-        await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all are healthy");
+        await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy");
 
         await BulkKeys.FillAsync(etcd.Members[0]);
         var during = await exporter.EventuallyAsync(s =>
                 etcd.Members.All(m => s.State(m) == "no_space" && s.Failures(m, "put", "no_space") >= 1)
-                && s.Cluster("writable") == 0, "nobody takes writes", 40);
+                && s.Cluster("writable") == 0, "all members reject writes", 40);
 
         during.Text.Samples("etcd_probe_member_alarm").Should().NotBeEmpty().And.OnlyContain(s => s.Labels["alarm"] == "NOSPACE");
         during.Text.Samples("etcd_probe_member_alarm").Select(s => s.Labels["alarm_member_id"]).Should()
             .BeSubsetOf(during.Text.Samples("etcd_probe_member_info").Select(s => s.Labels["member_id"]));
-        etcd.Members.Should().OnlyContain(m => during.Success(m, "get") == 1 && during.Success(m, "get_local") == 1, "reads go on");
+        etcd.Members.Should().OnlyContain(m => during.Success(m, "get") == 1 && during.Success(m, "get_local") == 1, "reads still succeed");
         during.Cluster("success", ("operation", "get")).Should().Be(1);
 
         var held = await exporter.EventuallyAsync(s =>
@@ -33,7 +35,7 @@ public sealed class AlarmTests
                     "etcd_probe_skipped_total",
                     ("etcd_endpoint", m.Endpoint),
                     ("operation", "put"),
-                    ("reason", "alarm")) >= 2), "writes are held back");
+                    ("reason", "alarm")) >= 2), "puts are skipped during the alarm");
         held.ClusterFailures("get").Should().Be(0);
 
         await etcd.EtcdctlAsync(["compact", (await etcd.RevisionAsync()).ToString(CultureInfo.InvariantCulture)]);
@@ -44,7 +46,7 @@ public sealed class AlarmTests
 
         await etcd.EtcdctlAsync(["alarm", "disarm"]);
         var after = await exporter.EventuallyAsync(
-            s => etcd.Members.All(m => s.State(m) == "healthy") && s.Cluster("writable") == 1, "all are healthy again", 40);
+            s => etcd.Members.All(m => s.State(m) == "healthy") && s.Cluster("writable") == 1, "all members are healthy again", 40);
         after.Text.Samples("etcd_probe_member_alarm").Should().BeEmpty();
         after.Violations.Should().Be(0);
         witnessed.Verdicts.Should().Equal("none");
@@ -55,13 +57,13 @@ public sealed class AlarmTests
     {
         await using var etcd = await EtcdCluster.StartAsync();
         await using var exporter = await ExporterProcess.StartAsync(etcd);
-        var before = await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all are healthy");
+        var before = await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy");
         var id = before.Text.Samples("etcd_probe_member_info")
             .Single(s => s.Has(("etcd_endpoint", etcd.Members[1].Endpoint))).Labels["member_id"];
 
         await RaiseAsync(etcd, "CORRUPT", ulong.Parse(id, NumberStyles.HexNumber, CultureInfo.InvariantCulture));
         var during = await exporter.EventuallyAsync(
-            s => etcd.Members.All(m => s.State(m) == "corrupt") && s.Cluster("writable") == 0, "everybody tells of it", 40);
+            s => etcd.Members.All(m => s.State(m) == "corrupt") && s.Cluster("writable") == 0, "all members report the alarm", 40);
 
         during.Text.Samples("etcd_probe_member_alarm").Should()
             .OnlyContain(s => s.Labels["alarm"] == "CORRUPT" && s.Labels["alarm_member_id"] == id);
@@ -69,11 +71,11 @@ public sealed class AlarmTests
 
         await etcd.EtcdctlAsync(["alarm", "disarm"]);
         var after = await exporter.EventuallyAsync(
-            s => etcd.Members.All(m => s.State(m) == "healthy") && s.Cluster("writable") == 1, "all are healthy again", 40);
+            s => etcd.Members.All(m => s.State(m) == "healthy") && s.Cluster("writable") == 1, "all members are healthy again", 40);
         (after.Verdict, after.Violations).Should().Be(("none", 0));
     }
 
-    /// <summary>etcdctl can list and disarm alarms, and raise none.</summary>
+    /// <summary>Raises an alarm through the JSON gateway, because etcdctl can only list and disarm alarms.</summary>
     internal static async Task RaiseAsync(EtcdCluster etcd, string alarm, ulong member)
     {
         using var http = new HttpClient();

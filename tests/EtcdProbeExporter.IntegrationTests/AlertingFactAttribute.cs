@@ -2,7 +2,7 @@ using EtcdProbeExporter.Harness;
 
 namespace EtcdProbeExporter.IntegrationTests;
 
-/// <summary>A fact that needs all that an operator runs.</summary>
+/// <summary>A fact that needs etcd, Prometheus, Alertmanager and strace.</summary>
 [AttributeUsage(AttributeTargets.Method)]
 public sealed class AlertingFactAttribute : FactAttribute
 {

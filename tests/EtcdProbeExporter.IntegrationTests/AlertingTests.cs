@@ -4,7 +4,9 @@ using Xunit.Abstractions;
 
 namespace EtcdProbeExporter.IntegrationTests;
 
-/// <summary>From a real fault to the webhook: which alerts arrive where, which are kept back, and that all of them end.</summary>
+/// <summary>
+/// Follows a real fault to the webhook and checks which alerts reach each receiver, which are inhibited, and that they resolve.
+/// </summary>
 public sealed class AlertingTests(ITestOutputHelper output)
 {
     private Task<AlertingStack> StartAsync(string timeout = "3s", params string[] arguments) =>
@@ -60,8 +62,9 @@ public sealed class AlertingTests(ITestOutputHelper output)
         await stack.ResolveAsync(Stopwatch.GetTimestamp());
     }
 
-    /// <summary>As a compaction of a large database does it: every write waits, none fails, and no member is in a bad state for
-    /// long.</summary>
+    /// <summary>
+    /// Simulates the compaction of a large database: writes are delayed but none fails, and no member stays unhealthy for long.
+    /// </summary>
     [AlertingFact]
     public async Task Stalls_of_seconds_that_fail_no_write_burn_the_latency_budget()
     {
@@ -75,7 +78,7 @@ public sealed class AlertingTests(ITestOutputHelper output)
                 await Task.WhenAll(stack.Etcd.Members.Select(m => m.FreezeAsync()));
                 await Task.Delay(TimeSpan.FromSeconds(1.5));
                 await Task.WhenAll(stack.Etcd.Members.Select(m => m.ThawAsync()));
-                await Task.Delay(TimeSpan.FromSeconds(1.5)); // five in the shortened five minutes, where the rule wants three
+                await Task.Delay(TimeSpan.FromSeconds(1.5)); // Five stalls per accelerated 5m window; the rule needs three.
             }
         });
         try
@@ -91,7 +94,7 @@ public sealed class AlertingTests(ITestOutputHelper output)
         stack.Receiver.EverAt("pager").Should().NotContain("EtcdClusterWritesFailing").And.NotContain("EtcdWriteErrorBudgetBurn");
     }
 
-    /// <summary>An election takes etcd its seconds, however fast the rules are.</summary>
+    /// <summary>Uses a minimum rule duration, because an election takes seconds no matter how much the rules are accelerated.</summary>
     [AlertingFact]
     public async Task A_rolling_restart_is_nobodys_business()
     {
@@ -102,18 +105,17 @@ public sealed class AlertingTests(ITestOutputHelper output)
             await member.StopAsync();
             member.Start();
 
-            // The next one goes when this one is back, as whoever restarts a cluster waits: only the rules' times are shortened, not
-            // etcd's.
+            // Wait for this member before restarting the next, as an operator would. Only the rules are accelerated, not etcd.
             await Condition.EventuallyAsync(
                 () =>
                     stack.Prometheus.QueryAsync(
                         "etcd_probe_cluster_failure_tolerance == 1 and on () (etcd_probe_cluster_members_healthy == 3)"),
                 tolerance => tolerance is [1],
                 TimeSpan.FromSeconds(60),
-                "the member is back");
+                "the member has rejoined");
         }
 
-        // Nothing is on its way to firing any more, and nothing has fired.
+        // Once no alert is pending, check that none has fired.
         await Condition.EventuallyAsync(
             () => stack.Prometheus.QueryAsync("ALERTS{alertstate=\"pending\"} or vector(0)"),
             pending => pending is [0],
@@ -123,7 +125,7 @@ public sealed class AlertingTests(ITestOutputHelper output)
             await stack.Prometheus.LabelsAsync(
                 "count_over_time(ALERTS{alertstate=\"firing\",alertname!=\"EtcdProbeWatchdog\"}[5m])", "alertname")).Should().BeEmpty();
         (await stack.Prometheus.QueryAsync("count(count_over_time(ALERTS{alertstate=\"pending\"}[5m])) > 0")).Should()
-            .NotBeEmpty("the restart was seen");
+            .NotBeEmpty("the restart made an alert pending");
         stack.Receiver.EverAt("pager").Should().BeEmpty();
         stack.Receiver.EverAt("tickets").Should().BeEmpty();
     }

@@ -1,5 +1,5 @@
 using EtcdProbeExporter.IntegrationTests;
 
-// Every test starts processes and mostly waits for what they do in real time; with more than five at a time two cores are late.
+// The tests start processes and mostly wait in real time. More than five at once overload a machine with two cores.
 [assembly: CollectionBehavior(MaxParallelThreads = 5)]
 [assembly: TestCollectionOrderer("EtcdProbeExporter.IntegrationTests." + nameof(LongestFirst), "EtcdProbeExporter.IntegrationTests")]

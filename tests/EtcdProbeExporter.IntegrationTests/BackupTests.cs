@@ -2,7 +2,7 @@ using EtcdProbeExporter.Harness;
 
 namespace EtcdProbeExporter.IntegrationTests;
 
-/// <summary>Backups that etcdctl made, on the page, in the metrics and by check.</summary>
+/// <summary>Tests how snapshots saved by etcdctl are reported in the metrics, the findings and the output of check.</summary>
 public sealed class BackupTests : IDisposable
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("backups-").FullName;
@@ -15,7 +15,7 @@ public sealed class BackupTests : IDisposable
         await using var etcd = await EtcdCluster.StartAsync(members: 1);
         var monday = await SaveAsync(etcd, "etcd-monday.db", hoursAgo: 30);
         var tuesday = await SaveAsync(etcd, "etcd-tuesday.db", hoursAgo: 6);
-        await File.WriteAllTextAsync(Path.Combine(_folder, "etcd-wednesday.db"), "is being written");
+        await File.WriteAllTextAsync(Path.Combine(_folder, "etcd-wednesday.db"), "partial snapshot");
         await using var file = new ConfigurationFile($"""
             clusters:
               - endpoints: [{etcd.Endpoints}]
@@ -25,7 +25,7 @@ public sealed class BackupTests : IDisposable
         {
             double? Backup(Scrape scrape, string name) =>
                 scrape.Text.Value("etcd_probe_backup_" + name, ("pattern", $"{_folder}/etcd-*.db"));
-            var scrape = await exporter.EventuallyAsync(s => Backup(s, "listed") == 1, "it has looked");
+            var scrape = await exporter.EventuallyAsync(s => Backup(s, "listed") == 1, "the backups are listed");
 
             Backup(scrape, "files").Should().Be(2);
             Backup(scrape, "newest_timestamp_seconds").Should()

@@ -3,41 +3,45 @@ using System.Text.RegularExpressions;
 namespace EtcdProbeExporter.IntegrationTests;
 
 /// <summary>
-/// The tests of the rules with inputs as they are at sites that differ a little from the one that each test describes. What must fire then
-/// follows from the test itself, so a new rule is held to all of this by its own tests.
+/// Derives variants of the promtool rule tests that simulate slightly different deployments. The expected alerts follow from the original
+/// test, so the tests of a new rule get these variants automatically.
 /// </summary>
 internal static partial class ChangedRuleTests
 {
     private const string Copy = "prometheus_replica";
 
-    /// <summary>These are made for something that is missing.</summary>
+    /// <summary>Alerts that fire because a series is missing.</summary>
     private static readonly HashSet<string> AboutAbsence = ["EtcdProbeExporterDown", "EtcdProbeStale", "EtcdProbeBucketsMissing"];
 
-    /// <summary>What fires all the same, or sooner, where a metric is not there.</summary>
+    /// <summary>Alerts that still fire, or fire sooner, when the given metric is missing.</summary>
     private static readonly HashSet<(string Alert, string Metric)> BecauseUnknown =
     [
-        // Where the probes do not know the quota, etcd says it itself.
+        // If the exporter does not report the quota, the rules use etcd's own metric.
         ("EtcdDatabaseFillingUp", "etcd_probe_member_db_quota_bytes"),
         ("EtcdDatabaseGrowing", "etcd_probe_member_db_quota_bytes"),
 
-        // A member that hangs does not say whether it has a leader: its log alone tells then.
+        // A hung member does not report whether it has a leader, so the rule then relies on the WAL alone.
         ("EtcdDiskStalled", "etcd_probe_member_has_leader"),
 
-        // Without the number of voters nobody can say that all of them hang: each is told by itself.
+        // Without the number of voting members, the rule cannot detect that all are stalled, so it fires for each.
         ("EtcdEndpointWriteStalled", "etcd_probe_cluster_members"),
 
-        // Only a stall that is known to be in the backend is given the time of a defragmentation.
+        // Only a stall that is known to be in the backend gets the grace period for a defragmentation.
         ("EtcdEndpointWriteStalled", "etcd_probe_endpoint_stall_info"),
     ];
 
-    /// <summary>Tests with more metrics show one cluster to every alert; the alerts' own tests have each metric.</summary>
+    /// <summary>
+    /// Tests with more metrics than this run one cluster against every alert. They are skipped because the test of each alert already
+    /// covers its metrics.
+    /// </summary>
     private const int MostMetrics = 9;
 
-    /// <summary>These speak of one exporter, which the next one is not.</summary>
+    /// <summary>Alerts about one exporter instance, which do not carry over to its replacement.</summary>
     private static readonly HashSet<string> AboutOneExporter = [.. AboutAbsence, "EtcdProbeInternalError"];
 
-    /// <param name="tests">A file for <c>promtool test rules</c>.</param>
-    /// <param name="all">All changes, which take minutes; else each series twice, which takes as long as the tests themselves.</param>
+    /// <param name="tests">The contents of a file for <c>promtool test rules</c>.</param>
+    /// <param name="all">Whether to generate all variants, which take minutes to run. Otherwise only the variant with duplicated series is
+    /// generated, which takes as long as the original tests.</param>
     public static string Of(string tests, bool all) => RuleTest.Write(
         tests, RuleTest.Read(tests).SelectMany(test => all ? Changed(test) : [Doubled(test)]).Where(test => test.Queries.Count > 0));
 
@@ -45,9 +49,9 @@ internal static partial class ChangedRuleTests
         [Doubled(test), Replaced(test), Interrupted(test), .. WithoutEachMetric(test), .. WithoutValues(test)];
 
     /// <summary>
-    /// As where two Prometheus servers are read as one, or a target is found through two Services. Prometheus fails a rule that cannot
-    /// match such series, and says so in its own log only. The same alerts fire at the same times; whether one of them fires once for each
-    /// copy does not matter.
+    /// Duplicates every series, as happens when two Prometheus servers are queried together or a target is discovered through two Services.
+    /// Prometheus fails a rule that cannot match such series and reports that only in its own log. The same alerts must fire at the same
+    /// times. An alert may fire once per copy.
     /// </summary>
     private static RuleTest Doubled(RuleTest test) => test with
     {
@@ -57,8 +61,8 @@ internal static partial class ChangedRuleTests
     };
 
     /// <summary>
-    /// The pod of the exporter is replaced shortly before the last moment at which something fires, or halfway where nothing does: its
-    /// series end, and go on with another instance and pod. What fired goes on, and nothing else begins.
+    /// Replaces the exporter's pod just before the last step at which an alert fires, or halfway through if none does. Its series end and
+    /// continue with different instance and pod labels. Firing alerts must keep firing, and no others may start.
     /// </summary>
     private static RuleTest Replaced(RuleTest test)
     {
@@ -75,10 +79,7 @@ internal static partial class ChangedRuleTests
         };
     }
 
-    /// <summary>
-    /// After an alert has fired, the cause is gone for one moment, with all that tells of it: the operator must not be told that it is
-    /// over.
-    /// </summary>
+    /// <summary>Removes every series for one step after an alert has fired. The alert must not resolve.</summary>
     private static RuleTest Interrupted(RuleTest test)
     {
         var at = test.Alerts.Where(a => a.Firing.Count > 0).Select(a => test.Moment(a.At)).DefaultIfEmpty(-1).Max();
@@ -101,13 +102,16 @@ internal static partial class ChangedRuleTests
 
         if (after is not null)
         {
-            // Another port: by the host, alerts name the node.
+            // Change only the port, because alerts derive the node from the host.
             var instance = Port().Replace(series.Label("instance") ?? "", "") + ":2";
             yield return series.With("pod", "second").With("instance", instance) with { Values = $"_x{at} {after}" };
         }
     }
 
-    /// <summary>Releases of etcd and of the exporter differ in their metrics: what is not known is no reason to fire.</summary>
+    /// <summary>
+    /// Removes each metric in turn, because metrics differ between releases of etcd and of the exporter. A missing metric must not fire an
+    /// alert.
+    /// </summary>
     private static IEnumerable<RuleTest> WithoutEachMetric(RuleTest test) =>
         from metric in test.Series.Select(s => s.Metric).Distinct()
         where test.Series.Select(s => s.Metric).Distinct().Count() is > 1 and <= MostMetrics
@@ -119,7 +123,7 @@ internal static partial class ChangedRuleTests
                 .Select(NothingElse)],
         };
 
-    /// <summary>No quota, no size and no date are written as 0 or -1.</summary>
+    /// <summary>Sets quotas, sizes and timestamps to 0 and -1, which stand for "not set".</summary>
     private static IEnumerable<RuleTest> WithoutValues(RuleTest test) =>
         from metric in test.Series.Select(s => s.Metric).Distinct().Where(m => CanBeNone().IsMatch(m))
         from none in new[] { 0, -1 }
@@ -137,8 +141,8 @@ internal static partial class ChangedRuleTests
             .Select(labels => (labels.Replace("ALERTS", "", StringComparison.Ordinal), "1"))]);
 
     /// <summary>
-    /// Of the alert, only what the test expects of the same cluster or instance, if that. Whom it names may come from the metric that is
-    /// missing.
+    /// Checks that the alert fires at most for the clusters and instances that the test expects. Other labels are ignored because they may
+    /// come from the missing metric.
     /// </summary>
     private static QueryCheck NothingElse(ExpectedAlerts expected) => new(
         expected.At,

@@ -3,13 +3,13 @@ using EtcdProbeExporter.Harness;
 
 namespace EtcdProbeExporter.IntegrationTests;
 
-/// <summary>The verb check-disk on disks that are slow, hang, or cannot be written to. It leaves nothing behind.</summary>
+/// <summary>Tests the check-disk subcommand on slow, hung and unwritable disks, and that it leaves no file behind.</summary>
 [Trait("NeedsEtcd", "no")]
 public sealed class CheckDiskTests : IDisposable
 {
     private static readonly TimeSpan Forever = TimeSpan.FromMinutes(5);
 
-    // Beside the tests, because a folder for temporary files may be in memory, which is no disk.
+    // Use the test output directory, because the temporary directory may be on an in-memory file system.
     private readonly string _folder = Directory.CreateDirectory(
         Path.Combine(AppContext.BaseDirectory, $"disk-{Guid.NewGuid():N}")).FullName;
 
@@ -46,7 +46,7 @@ public sealed class CheckDiskTests : IDisposable
                 () => Task.FromResult(check.Output),
                 output => output.Contains("hangs: a write does not return", StringComparison.Ordinal),
                 TimeSpan.FromSeconds(60),
-                "it says that the disk hangs");
+                "check-disk reports the hung disk");
         }
 
         await check.WaitAsync(TimeSpan.FromSeconds(20));
@@ -63,7 +63,7 @@ public sealed class CheckDiskTests : IDisposable
         await using (slow)
         {
             await Condition.EventuallyAsync(
-                () => Task.FromResult(Directory.GetFiles(_folder).Length == 1), TimeSpan.FromSeconds(20), "it writes its file");
+                () => Task.FromResult(Directory.GetFiles(_folder).Length == 1), TimeSpan.FromSeconds(20), "the test file exists");
             await check.SignalAsync("INT");
             await check.WaitAsync(TimeSpan.FromSeconds(20));
         }
@@ -103,7 +103,10 @@ public sealed class CheckDiskTests : IDisposable
         }
     }
 
-    /// <summary>Every fdatasync of it is delayed, the first one too: it stands still until it is traced.</summary>
+    /// <summary>
+    /// Starts check-disk with every fdatasync delayed. The process is paused until strace has attached, so that the first call is delayed
+    /// too.
+    /// </summary>
     private async Task<(RunningProcess Check, IAsyncDisposable Delay)> StartAsync(TimeSpan delay, params string[] arguments)
     {
         var process = RunningProcess.Start(

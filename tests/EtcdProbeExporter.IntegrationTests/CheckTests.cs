@@ -4,7 +4,7 @@ using EtcdProbeExporter.Harness;
 
 namespace EtcdProbeExporter.IntegrationTests;
 
-/// <summary>The verb check on real clusters: what it says, how long it takes, what it leaves behind.</summary>
+/// <summary>Tests the output, duration and side effects of the check subcommand on real clusters.</summary>
 public sealed class CheckTests
 {
     [EtcdFact]
@@ -19,7 +19,7 @@ public sealed class CheckTests
         output.Should().Contain("Nothing is wrong.").And.Contain("tolerates 1 failure").And.NotContain("\e");
         output.Should().ContainAll(etcd.Members.Select(m => m.Endpoint));
         output.Split('\n').Count(line => line.StartsWith("ENDPOINT", StringComparison.Ordinal)).Should().Be(
-            2, "in a pipe none of the two tables is cut in two");
+            2, "neither table is split when the output is piped");
         (code, _, errors) = await ExporterProcess.RunAsync(["check", "--hash", "--endpoints", etcd.Endpoints]);
         (code, errors).Should().Be((0, ""), "all members have the same data");
         (await etcd.EtcdctlAsync(["get", "/etcd-probe/", "--prefix", "--keys-only"])).Split('\n', StringSplitOptions.RemoveEmptyEntries)
@@ -51,13 +51,13 @@ public sealed class CheckTests
         var watch = Stopwatch.StartNew();
         var (code, output, _) = await ExporterProcess.RunAsync(["check", "--endpoints", etcd.Endpoints, "--probe.timeout", "4s"]);
 
-        watch.Elapsed.Should().BeLessThan(TimeSpan.FromSeconds(8), "two timeouts would take as long");
+        watch.Elapsed.Should().BeLessThan(TimeSpan.FromSeconds(8), "the check waits for one timeout, not two");
         code.Should().Be(1);
         output.Should()
             .Contain($"{frozen.Endpoint} (").And.Contain("does not answer").And.Contain("tolerates 0 failures");
     }
 
-    /// <param name="discovers">One follower is given, and names the others.</param>
+    /// <param name="discovers">Whether only one follower is configured and the other members are discovered.</param>
     [EtcdTheory("strace")]
     [InlineData(false)]
     [InlineData(true)]
@@ -77,11 +77,11 @@ public sealed class CheckTests
                 }
                 catch (InvalidOperationException)
                 {
-                    return false; // the election is not over
+                    return false; // The election is still in progress.
                 }
             },
             TimeSpan.FromSeconds(20),
-            "the others have elected a leader that commits");
+            "the other members have elected a leader that commits");
 
         string[] endpoints = discovers ? ["--discover", "--endpoints", others.Split(',')[0]] : ["--endpoints", etcd.Endpoints];
         var (code, output, _) = await Condition.EventuallyAsync(
@@ -89,7 +89,7 @@ public sealed class CheckTests
             run => run.Output.Contains("\"verdict\": \"stale_leader\"", StringComparison.Ordinal)
                 && run.Output.Contains("\"writable\": true", StringComparison.Ordinal),
             TimeSpan.FromSeconds(60),
-            "a check that meets no election: on a busy machine the others may hold another one");
+            "a check runs between elections (a busy machine may cause another one)");
 
         code.Should().Be(1);
         using var json = JsonDocument.Parse(output);

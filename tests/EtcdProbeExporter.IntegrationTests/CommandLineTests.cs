@@ -2,7 +2,7 @@ using EtcdProbeExporter.Harness;
 
 namespace EtcdProbeExporter.IntegrationTests;
 
-/// <summary>The binary itself: exit codes and what a user reads.</summary>
+/// <summary>Tests the exit codes and error messages of the binary.</summary>
 [Trait("NeedsEtcd", "no")]
 [Trait("Run", "quick")]
 public sealed class CommandLineTests

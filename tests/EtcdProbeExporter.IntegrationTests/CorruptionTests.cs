@@ -9,8 +9,8 @@ public sealed class CorruptionTests
     [EtcdFact]
     public async Task A_value_that_differs_on_one_member_is_found_by_comparing_hashes()
     {
-        const string Good = "a-value-that-is-nowhere-else-1";
-        const string Bad = "a-value-that-is-nowhere-else-2";
+        const string Good = "unique-marker-value-1";
+        const string Bad = "unique-marker-value-2";
         await using var etcd = await EtcdCluster.StartAsync();
         await etcd.EtcdctlAsync(["put", "victim", Good]);
         var corrupted = await etcd.FollowerAsync();
@@ -18,7 +18,7 @@ public sealed class CorruptionTests
         Replace(Path.Combine(etcd.DataFolder, corrupted.Name, "member/snap/db"), Good, Bad);
         corrupted.Start();
         await Condition.EventuallyAsync(
-            async () => await EtcdCluster.AnswersStatusAsync(corrupted) is not null, TimeSpan.FromSeconds(20), "it is back");
+            async () => await EtcdCluster.AnswersStatusAsync(corrupted) is not null, TimeSpan.FromSeconds(20), "the member responds");
         var (code, checkedNow, errors) = await ExporterProcess.RunAsync(["check", "--hash", "--endpoints", etcd.Endpoints]);
         (code, errors).Should().Be((1, ""));
         checkedNow.Should().Contain("different data at revision");
@@ -33,7 +33,7 @@ public sealed class CorruptionTests
 
         scrape.Text.Samples("etcd_probe_consistency_violations_total").Where(s => s.Labels["kind"] != "hash_mismatch").Should()
             .OnlyContain(s => s.Value == 0);
-        etcd.Members.Should().OnlyContain(m => scrape.State(m) == "healthy", "etcd itself has noticed nothing");
+        etcd.Members.Should().OnlyContain(m => scrape.State(m) == "healthy", "etcd has not detected the corruption");
         exporter.Log.Should().Contain("violated a consistency guarantee, hash_mismatch").And.Contain(corrupted.Endpoint);
     }
 

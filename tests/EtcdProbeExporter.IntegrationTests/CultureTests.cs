@@ -2,7 +2,7 @@ using EtcdProbeExporter.Harness;
 
 namespace EtcdProbeExporter.IntegrationTests;
 
-/// <summary>Numbers are written in one way, whatever the machine's language is.</summary>
+/// <summary>Tests that number formatting does not depend on the machine's locale.</summary>
 [Trait("NeedsEtcd", "no")]
 public sealed class CultureTests
 {
@@ -20,6 +20,6 @@ public sealed class CultureTests
     private sealed class IcuFactAttribute : FactAttribute
     {
         public IcuFactAttribute() => Skip = Directory.GetDirectories("/usr/lib", "*-linux-*")
-            .Any(folder => Directory.GetFiles(folder, "libicuuc.so*").Length > 0) ? null : "without libicu the runtime knows no cultures";
+            .Any(folder => Directory.GetFiles(folder, "libicuuc.so*").Length > 0) ? null : "requires libicu for culture data";
     }
 }

@@ -4,17 +4,17 @@ using EtcdProbeExporter.Harness;
 
 namespace EtcdProbeExporter.IntegrationTests;
 
-/// <summary>What an operator looks at every morning, and where that is not all there is.</summary>
+/// <summary>Tests the status that an operator checks routinely, and the note shown when it does not cover every member.</summary>
 public sealed class DailyViewTests
 {
-    /// <summary>All that <c>etcdctl endpoint status</c> shows.</summary>
+    /// <summary>Compares the exporter's output with that of <c>etcdctl endpoint status</c>.</summary>
     [EtcdFact]
     [Trait("Run", "quick")]
     public async Task Every_endpoint_is_shown_with_the_facts_that_etcdctl_has()
     {
         await using var etcd = await EtcdCluster.StartAsync();
         await using var exporter = await ExporterProcess.StartAsync(etcd);
-        await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all are healthy");
+        await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy");
         var leader = await etcd.LeaderAsync();
 
         var before = await StatusesAsync(etcd);
@@ -58,15 +58,15 @@ public sealed class DailyViewTests
             var rows = table.Split('\n').Where(l => l.StartsWith(member.Endpoint, StringComparison.Ordinal))
                 .Select(l => l[member.Endpoint.Length..]).ToList();
             rows[0].Should().MatchRegex($" {member.Name} +healthy +[0-9]");
-            string.Concat(rows.Skip(1)).Should().MatchRegex( // from 3.6 on also the quota, and the storage's version until it has caught up
+            string.Concat(rows.Skip(1)).Should().MatchRegex( // etcd 3.6+ adds the quota, and the storage version if it lags.
                 $" {id} +{version}(, storage [0-9.]+)? +[0-9.]+ [kM]B( of [0-9.]+ GB)? "
                     + $"+{(leads ? "true" : "false")} +false( +[0-9]+){{3}}");
         }
 
-        (await Story.AllAsync(exporter)).Where(s => s.Cause.State != "slow").Should().BeEmpty("nothing was wrong");
+        (await Story.AllAsync(exporter)).Where(s => s.Cause.State != "slow").Should().BeEmpty("there was no fault");
     }
 
-    /// <summary>The member list names three, two are looked at.</summary>
+    /// <summary>The cluster has three members, but only two are probed.</summary>
     [EtcdFact]
     public async Task A_member_that_nobody_probes_is_named()
     {
@@ -77,7 +77,7 @@ public sealed class DailyViewTests
             ["--endpoints", two, "--probe.interval", "1s", "--probe.timeout", "3s"]);
 
         var scrape = await exporter.EventuallyAsync(
-            s => s.Cluster("member_mismatch", ("kind", "not_probed")) == 1 && s.Cluster("members_healthy") == 2, "the third is missed");
+            s => s.Cluster("member_mismatch", ("kind", "not_probed")) == 1 && s.Cluster("members_healthy") == 2, "one member is not probed");
         var findings = await exporter.FindingsAsync();
         var (_, table, _) = await ExporterProcess.RunAsync(["check", "--endpoints", two]);
 
@@ -85,7 +85,7 @@ public sealed class DailyViewTests
         findings.Should().ContainSingle(f => !f.Contains("can lose data", StringComparison.Ordinal)).Which.Should()
             .StartWith("info EtcdMemberListMismatch: not probed, though the member list names it: ").And.Contain(forgotten.Name);
         table.Should().Contain($"not probed, though the member list names it: {forgotten.Name}");
-        (await Story.AllAsync(exporter)).Where(s => s.Cause.State != "slow").Should().BeEmpty("that is no incident");
+        (await Story.AllAsync(exporter)).Where(s => s.Cause.State != "slow").Should().BeEmpty("an unprobed member is not an incident");
     }
 
     private static async Task<IReadOnlyDictionary<string, JsonElement>> StatusesAsync(EtcdCluster etcd)

@@ -5,15 +5,15 @@ using EtcdProbeExporter.Tests.Rules;
 
 namespace EtcdProbeExporter.IntegrationTests;
 
-/// <summary>Every query of every dashboard, asked of a real Prometheus that has seen a real fault.</summary>
+/// <summary>Runs every dashboard query against a real Prometheus that has recorded a real fault.</summary>
 public sealed class DashboardQueryTests
 {
-    /// <summary>Panels that may be empty here, and why.</summary>
+    /// <summary>Panels and metrics that may have no data in this test, with the reason.</summary>
     private static readonly Dictionary<string, string> MayBeEmpty = new()
     {
-        ["Certificates: time left"] = "the members speak plain text",
-        ["Quota filled"] = "releases before 3.6 do not tell their quota",
-        ["etcd_network_snapshot_send_failures"] = "it has a series for each member to which sending has failed",
+        ["Certificates: time left"] = "the members do not use TLS",
+        ["Quota filled"] = "releases before 3.6 do not report their quota",
+        ["etcd_network_snapshot_send_failures"] = "the series exists only after a snapshot send has failed",
     };
 
     [EtcdFact("prometheus")]
@@ -33,7 +33,7 @@ public sealed class DashboardQueryTests
             () => prometheus.QueryAsync("count_over_time(etcd_server_has_leader[1m]) > 10"),
             members => members.Count == 3,
             TimeSpan.FromSeconds(60),
-            "samples of all members");
+            "Prometheus has samples from all members");
         var frozen = await etcd.LeaderAsync();
         await frozen.FreezeAsync();
         await Condition.EventuallyAsync(
@@ -42,14 +42,14 @@ public sealed class DashboardQueryTests
                 + "and on () etcd_probe_endpoint_state{state=\"unresponsive\"} == 1"),
             values => values.Count > 0,
             TimeSpan.FromSeconds(40),
-            "Prometheus has seen the election");
+            "Prometheus has recorded the election");
         await frozen.ThawAsync();
-        await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all are healthy again", 40);
+        await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy again", 40);
         await Condition.EventuallyAsync(
             () => prometheus.QueryAsync("min_over_time(etcd_probe_cluster_members_healthy[5s])"),
             values => values is [3],
             TimeSpan.FromSeconds(40),
-            "Prometheus has seen that");
+            "Prometheus has recorded the recovery");
 
         var problems = new List<string>();
         foreach (var dashboard in Dashboards.All)

@@ -3,11 +3,13 @@ using EtcdProbeExporter.Tests.Rules;
 
 namespace EtcdProbeExporter.IntegrationTests;
 
-/// <summary>EtcdProbeWatchdog where kube-prometheus-stack's Alertmanager routes it: its absence pages, so nothing may mute it.</summary>
+/// <summary>
+/// Tests EtcdProbeWatchdog with the Alertmanager configuration of kube-prometheus-stack. Its absence pages, so it must never be inhibited.
+/// </summary>
 [Trait("NeedsEtcd", "no")]
 public sealed class DeadMansSwitchTests
 {
-    /// <summary>The inhibitions that the stack comes with. Its InfoInhibitor fires while an alert of severity info is alone.</summary>
+    /// <summary>The default inhibit rules of kube-prometheus-stack. InfoInhibitor fires while only info alerts are firing.</summary>
     private const string OfTheStack = """
         inhibit_rules:
           - { source_matchers: ['severity = critical'], target_matchers: ['severity =~ warning|info'], equal: [namespace, alertname] }

@@ -2,7 +2,7 @@ using EtcdProbeExporter.Harness;
 
 namespace EtcdProbeExporter.IntegrationTests;
 
-/// <summary>Puts and gets through one endpoint are fine, and no event of a watch comes through it.</summary>
+/// <summary>Tests an endpoint that serves puts and gets but delivers no watch events.</summary>
 [Trait("Truth", "table")]
 public sealed class DeafMemberTests
 {
@@ -20,14 +20,14 @@ public sealed class DeafMemberTests
             .Single(x => x.Has(("etcd_endpoint", proxy.Endpoint)) && x.Value == 1).Labels["state"];
         bool AllHealthy(Scrape s) => StateOf(s) == "healthy" && others.All(m => s.State(m) == "healthy");
         double Delivered(Scrape s) => s.Text.Value("etcd_probe_watch_delivery_seconds_count", ("etcd_endpoint", proxy.Endpoint)) ?? 0;
-        await exporter.EventuallyAsync(s => AllHealthy(s) && Delivered(s) >= 2, "all is well through the proxy", 60);
+        await exporter.EventuallyAsync(s => AllHealthy(s) && Delivered(s) >= 2, "events arrive through the proxy", 60);
 
         proxy.BeDeaf();
 
         var during = await exporter.EventuallyAsync(
             s => StateOf(s) == "watch_stalled"
                 && s.Text.Value("etcd_probe_success", ("etcd_endpoint", proxy.Endpoint), ("operation", "put")) == 1,
-            "it is said to be deaf, though puts succeed",
+            "the endpoint is watch_stalled while puts succeed",
             40);
         during.Cluster("failure_tolerance").Should().Be(1);
         others.Should().OnlyContain(m => during.State(m) == "healthy");
@@ -39,6 +39,6 @@ public sealed class DeafMemberTests
                 StringComparison.Ordinal));
 
         proxy.Hear();
-        await exporter.EventuallyAsync(AllHealthy, "it hears again", 60);
+        await exporter.EventuallyAsync(AllHealthy, "watch events arrive again", 60);
     }
 }

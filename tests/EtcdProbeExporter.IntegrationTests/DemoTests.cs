@@ -4,8 +4,8 @@ using EtcdProbeExporter.Tests;
 
 namespace EtcdProbeExporter.IntegrationTests;
 
-/// <summary>What a newcomer runs first: it must be there when he has opened its page.</summary>
-[Trait("NeedsEtcd", "no")] // of the release that is tested: it takes the one that is installed
+/// <summary>Tests the demo script, which must still be running when the user opens its status page.</summary>
+[Trait("NeedsEtcd", "no")] // The demo uses the installed etcd, not the release under test.
 public sealed class DemoTests
 {
     [EtcdFact("setsid", "curl")]
@@ -16,10 +16,10 @@ public sealed class DemoTests
             ["--fault", "freeze"],
             new Dictionary<string, string> { ["EXPORTER_PROGRAM"] = string.Join(' ', ExporterProcess.Command) });
 
-        // It says so after the time in which it used to mend the fault.
+        // The demo prints this line after it has reported the fault.
         await Condition.EventuallyAsync(
             () => Task.FromResult(demo.Output), output => output.Contains("stays as it is", StringComparison.Ordinal),
-            TimeSpan.FromMinutes(2), "the demo has told what happened");
+            TimeSpan.FromMinutes(2), "the demo has reported the fault");
         var page = Regex.Match(demo.Output, @"status page +(\S+)").Groups[1].Value;
         using var http = new HttpClient();
 

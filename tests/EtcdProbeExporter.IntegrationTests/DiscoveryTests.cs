@@ -2,7 +2,7 @@ using EtcdProbeExporter.Harness;
 
 namespace EtcdProbeExporter.IntegrationTests;
 
-/// <summary>Endpoints that the member list names.</summary>
+/// <summary>Tests the discovery of endpoints from the member list.</summary>
 public sealed class DiscoveryTests
 {
     [EtcdFact]
@@ -17,18 +17,18 @@ public sealed class DiscoveryTests
 
         var found = await exporter.EventuallyAsync(s =>
                 s.Text.Samples("etcd_probe_endpoint_configured").Count() == 3
-                && etcd.Members.All(m => s.State(m) == "healthy"), "all three are probed", 40);
+                && etcd.Members.All(m => s.State(m) == "healthy"), "all three members are probed", 40);
         found.Cluster("failure_tolerance").Should().Be(1);
         found.Cluster("member_mismatch", ("kind", "not_probed")).Should().Be(0);
         found.Text.Value("etcd_probe_endpoint_configured", ("etcd_endpoint", configured.Endpoint), ("source", "configured")).Should().Be(1);
 
         var leaving = etcd.Members.First(m => m != configured);
         var id = found.Text.Samples("etcd_probe_member_info").Single(s => s.Has(("etcd_endpoint", leaving.Endpoint))).Labels["member_id"];
-        await Condition.EventuallyAsync(() => RemovedAsync(etcd, configured, id), TimeSpan.FromSeconds(20), "the cluster lets it go");
+        await Condition.EventuallyAsync(() => RemovedAsync(etcd, configured, id), TimeSpan.FromSeconds(20), "the member is removed");
 
         var after = await exporter.EventuallyAsync(
             s => !s.Series.Any(x => x.Contains(leaving.Endpoint, StringComparison.Ordinal)) && s.Cluster("members", ("role", "voter")) == 2,
-            "nothing tells of it any more",
+            "the series of the removed member are gone",
             40);
         after.Cluster("failure_tolerance").Should().Be(0);
         after.ClusterFailures("put").Should().Be(0);
@@ -43,9 +43,9 @@ public sealed class DiscoveryTests
         await using var exporter = await ExporterProcess.StartAsync(
             ["--endpoints", configured.Endpoint, "--probe.interval", "1s", "--probe.timeout", "3s"]);
 
-        var scrape = await exporter.EventuallyAsync(s => s.Cluster("member_mismatch", ("kind", "not_probed")) == 2, "two are not probed");
+        var scrape = await exporter.EventuallyAsync(s => s.Cluster("member_mismatch", ("kind", "not_probed")) == 2, "two are unprobed");
 
-        scrape.Cluster("failure_tolerance").Should().BeNull("nobody knows how the others are");
+        scrape.Cluster("failure_tolerance").Should().BeNull("the health of the other members is unknown");
         scrape.Cluster("has_leader").Should().Be(1);
     }
 
@@ -58,7 +58,7 @@ public sealed class DiscoveryTests
         }
         catch (InvalidOperationException)
         {
-            return false; // for some seconds after the start etcd answers "unhealthy cluster"
+            return false; // For a few seconds after startup, etcd responds with "unhealthy cluster".
         }
     }
 }

@@ -4,7 +4,7 @@ using Xunit.Abstractions;
 
 namespace EtcdProbeExporter.IntegrationTests;
 
-/// <summary>The same as <see cref="AlertingTests"/> for disks, by itself so that both halves run at once.</summary>
+/// <summary>The disk scenarios of <see cref="AlertingTests"/>, in a separate class so that the two run in parallel.</summary>
 public sealed class DiskAlertingTests(ITestOutputHelper output)
 {
     private Task<AlertingStack> StartAsync(string timeout = "3s") => AlertingStack.StartAsync(output.WriteLine, timeout);
@@ -12,7 +12,8 @@ public sealed class DiskAlertingTests(ITestOutputHelper output)
     [AlertingFact]
     public async Task A_slow_disk_pages_for_fdatasync_and_not_for_a_stall()
     {
-        // Syncs queue behind each other, and a minute of stall is three seconds here: the timeout must not make a slow disk a stalled one.
+        // Fsyncs queue up, and the accelerated rules turn one minute into three seconds. A long timeout keeps the slow disk from being
+        // classified as stalled.
         await using var stack = await StartAsync(timeout: "9s");
         var slow = await stack.Etcd.FollowerAsync();
 
@@ -28,7 +29,7 @@ public sealed class DiskAlertingTests(ITestOutputHelper output)
         await stack.ResolveAsync(Stopwatch.GetTimestamp());
     }
 
-    /// <summary>Everything cluster-wide is green, and the clients of one endpoint lose their writes.</summary>
+    /// <summary>All cluster-level signals are healthy, but writes through one endpoint fail.</summary>
     [AlertingFact]
     [Trait("Run", "quick")]
     public async Task A_follower_whose_log_hangs_pages_with_its_name()

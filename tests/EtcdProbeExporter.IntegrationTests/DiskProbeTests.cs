@@ -2,13 +2,13 @@ using EtcdProbeExporter.Harness;
 
 namespace EtcdProbeExporter.IntegrationTests;
 
-/// <summary>An exporter that measures the disk beside it, while that disk is slow and while it hangs. No etcd is needed.</summary>
+/// <summary>Tests the probe of the exporter's local disk while that disk is slow or hung. These tests do not need etcd.</summary>
 [Trait("NeedsEtcd", "no")]
 public sealed class DiskProbeTests : IDisposable
 {
     private const string Durations = "etcd_probe_disk_sync_duration_seconds";
 
-    // Beside the tests, because a folder for temporary files may be in memory, which is no disk.
+    // Use the test output directory, because the temporary directory may be on an in-memory file system.
     private readonly string _folder = Directory.CreateDirectory(
         Path.Combine(AppContext.BaseDirectory, $"disk-{Guid.NewGuid():N}")).FullName;
 
@@ -18,7 +18,7 @@ public sealed class DiskProbeTests : IDisposable
     public async Task A_disk_that_hangs_shows_at_once_and_holds_up_nothing_else()
     {
         await using var exporter = await StartAsync();
-        await exporter.EventuallyAsync(s => s.Text.Value(Durations + "_count") > 1, "it writes");
+        await exporter.EventuallyAsync(s => s.Text.Value(Durations + "_count") > 1, "the disk probe has written");
 
         await using (await DelayedCalls.StartAsync(exporter.Id, "fdatasync", TimeSpan.FromMinutes(5)))
         {
@@ -27,12 +27,12 @@ public sealed class DiskProbeTests : IDisposable
             await exporter.EventuallyAsync(
                 s => s.Text.Value("etcd_probe_disk_in_flight_seconds") > hung.Text.Value("etcd_probe_disk_in_flight_seconds")
                     && Probes(s) > Probes(hung) + 1,
-                "its age rises and the probes go on");
+                "the in-flight time increases while etcd probes continue");
             hung.Text.Value("etcd_probe_disk_in_flight_seconds").Should().BeGreaterThanOrEqualTo(5);
             (await FindingAsync(exporter)).Should().StartWith("info EtcdDiskStalled: the disk beside this exporter (").And.Contain("hangs");
         }
 
-        await exporter.EventuallyAsync(s => s.Text.Value("etcd_probe_disk_in_flight_seconds") < 5, "the write has returned");
+        await exporter.EventuallyAsync(s => s.Text.Value("etcd_probe_disk_in_flight_seconds") < 5, "the write has completed");
         (await exporter.StopAsync()).Should().Be(0);
         Directory.GetFiles(_folder).Should().BeEmpty();
     }
@@ -44,7 +44,7 @@ public sealed class DiskProbeTests : IDisposable
 
         await using (await DelayedCalls.StartAsync(exporter.Id, "fdatasync", TimeSpan.FromMilliseconds(50)))
         {
-            await exporter.EventuallyAsync(s => Slower(s, "0.05") > 2, "three writes took longer than they were delayed", 60);
+            await exporter.EventuallyAsync(s => Slower(s, "0.05") > 2, "three writes took longer than the injected delay", 60);
         }
 
         (await FindingAsync(exporter)).Should().StartWith("info EtcdWalFsyncSlow: the disk beside this exporter (").And.Contain("slow: ");
@@ -54,24 +54,24 @@ public sealed class DiskProbeTests : IDisposable
     public async Task An_exporter_stops_while_its_disk_hangs()
     {
         await using var exporter = await StartAsync();
-        await exporter.EventuallyAsync(s => s.Text.Value(Durations + "_count") > 0, "it writes");
+        await exporter.EventuallyAsync(s => s.Text.Value(Durations + "_count") > 0, "the disk probe has written");
 
         await using (await DelayedCalls.StartAsync(exporter.Id, "fdatasync", TimeSpan.FromMinutes(5)))
         {
             await exporter.EventuallyAsync(s => s.Text.Value("etcd_probe_disk_in_flight_seconds") > 1, "a write hangs");
             await exporter.SignalAsync("TERM");
 
-            // All of it but the thread that hangs, which the tracer keeps as a kernel would.
+            // Every thread exits except the hung one, which strace holds just as the kernel would.
             await Condition.EventuallyAsync(
                 async () => (await File.ReadAllTextAsync($"/proc/{exporter.Id}/stat")).Contains(") Z ", StringComparison.Ordinal),
                 TimeSpan.FromSeconds(20),
-                "the process has ended");
+                "the process has exited");
         }
 
         (await exporter.EndAsync()).Should().Be(0);
     }
 
-    /// <summary>It writes every second; its one endpoint never answers.</summary>
+    /// <summary>Starts an exporter that probes the disk every second. Its only etcd endpoint is a closed port.</summary>
     private async Task<ExporterProcess> StartAsync()
     {
         await using var file = new ConfigurationFile($$"""

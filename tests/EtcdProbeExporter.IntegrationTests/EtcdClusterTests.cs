@@ -3,7 +3,7 @@ using EtcdProbeExporter.Harness;
 
 namespace EtcdProbeExporter.IntegrationTests;
 
-/// <summary>The tools of the other tests: a fault that is not really there would let them pass for nothing.</summary>
+/// <summary>Tests the harness itself. If a fault were not really injected, the other tests would pass without checking anything.</summary>
 public sealed class EtcdClusterTests
 {
     private static readonly string[] Put = ["put", "k", "v"];

@@ -2,7 +2,7 @@ using EtcdProbeExporter.Harness;
 
 namespace EtcdProbeExporter.IntegrationTests;
 
-/// <summary>A theory that needs real etcd, and the other tools that it names.</summary>
+/// <summary>A theory that needs real etcd and the listed tools.</summary>
 [AttributeUsage(AttributeTargets.Method)]
 public sealed class EtcdTheoryAttribute : TheoryAttribute
 {

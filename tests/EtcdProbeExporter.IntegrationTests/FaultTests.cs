@@ -3,7 +3,8 @@ using EtcdProbeExporter.Harness;
 namespace EtcdProbeExporter.IntegrationTests;
 
 /// <summary>
-/// Real members, really broken: what the exporter says before, during and after, without a restart and without losing a series.
+/// Injects faults into real members and checks what the exporter reports before, during and after each one. The exporter must recover
+/// without a restart and without dropping a series.
 /// </summary>
 [Trait("Truth", "table")]
 public sealed class FaultTests
@@ -21,7 +22,7 @@ public sealed class FaultTests
         await frozen.FreezeAsync();
         await exporter.EventuallyAsync(s =>
                 s.InFlight(frozen, "put") > 1
-                && s.Success(frozen, "put") == 1, "the put in flight is older than a second before it has failed");
+                && s.Success(frozen, "put") == 1, "the put has been in flight for over a second without failing yet");
         var during = await exporter.EventuallyAsync(
             s => s.State(frozen) == "unresponsive"
                 && new[] { "put", "get", "get_local", "status" }.All(
@@ -29,16 +30,16 @@ public sealed class FaultTests
             "every operation has timed out");
 
         during.Cluster("failure_tolerance").Should().Be(0);
-        during.Text.Value("etcd_probe_member_raft_term", ("etcd_endpoint", frozen.Endpoint)).Should().BeNull("its term is not known now");
+        during.Text.Value("etcd_probe_member_raft_term", ("etcd_endpoint", frozen.Endpoint)).Should().BeNull("its term is unknown");
         foreach (var other in others)
         {
             during.AllFailures(other).Should().Be(before.AllFailures(other));
-            during.Skipped(other).Should().Be(before.Skipped(other), "slots of others keep their times");
+            during.Skipped(other).Should().Be(before.Skipped(other), "other endpoints stay on schedule");
             during.Attempts(other, "put").Should().BeGreaterThanOrEqualTo(before.Attempts(other, "put") + 3);
             during.State(other).Should().Be("healthy");
         }
 
-        during.ClusterFailures("put").Should().Be(before.ClusterFailures("put"), "another member serves");
+        during.ClusterFailures("put").Should().Be(before.ClusterFailures("put"), "the cluster probe fails over");
         during.ClusterFailures("get").Should().Be(before.ClusterFailures("get"));
         during.Cluster("writable").Should().Be(1);
         during.Cluster("incident_open").Should().Be(1);
@@ -65,7 +66,7 @@ public sealed class FaultTests
         await frozen.FreezeAsync();
         var during = await exporter.EventuallyAsync(s =>
                 s.State(frozen) == "unresponsive" && s.Cluster("leader_changes_total") == 1
-                && s.Cluster("has_leader") == 1, "another one leads");
+                && s.Cluster("has_leader") == 1, "another member is the leader");
 
         during.Verdict.Should().Be("none");
         during.Cluster("leaders_claimed").Should().Be(1);
@@ -94,7 +95,7 @@ public sealed class FaultTests
         var later = await exporter.EventuallyAsync(
             s => s.Failures(killed, "put", "connect") >= during.Failures(killed, "put", "connect") + 3, "three more puts were refused");
 
-        later.Skipped(killed).Should().Be(during.Skipped(killed), "a refusal takes far less than a slot");
+        later.Skipped(killed).Should().Be(during.Skipped(killed), "a refused connection fails well within one interval");
         later.InFlight(killed, "put").Should().BeLessThan(0.5);
         later.Cluster("failure_tolerance").Should().Be(0);
         later.Cluster("member_mismatch", ("kind", "not_probed")).Should().Be(0, "a member that is down is still probed");
@@ -114,7 +115,7 @@ public sealed class FaultTests
         var before = await AllHealthyAsync(exporter, etcd);
 
         await etcd.Members[1].KillAsync();
-        await exporter.EventuallyAsync(s => s.State(etcd.Members[1]) == "unreachable", "the first one is missed");
+        await exporter.EventuallyAsync(s => s.State(etcd.Members[1]) == "unreachable", "the first killed member is unreachable");
         await etcd.Members[2].KillAsync();
         var during = await exporter.EventuallyAsync(
             s => s.State(survivor) == "no_leader" && s.Success(survivor, "put") == 0 && s.Success(survivor, "get") == 0
@@ -130,7 +131,7 @@ public sealed class FaultTests
         during.Cluster("failure_tolerance").Should().Be(-1, "one returning member is enough");
         (during.Cluster("members_answering"), during.Cluster("members_healthy")).Should().Be((1, 0));
         await exporter.EventuallyAsync(
-            s => s.Cluster("leaderless_seconds_total") > during.Cluster("leaderless_seconds_total"), "leaderless time goes on");
+            s => s.Cluster("leaderless_seconds_total") > during.Cluster("leaderless_seconds_total"), "leaderless time increases");
         var story = await Story.EventuallyAsync(exporter, etcd.Members[1], "unreachable", "is down, m2 too");
         story.Cost.NotWritableSeconds.Should().BePositive();
         story.Faults.Select(f => f.Alert).Should().Contain(["EtcdQuorumLost", "EtcdClusterWritesFailing"]);
@@ -154,7 +155,7 @@ public sealed class FaultTests
             var during = await exporter.EventuallyAsync(s =>
                     s.State(stalled) == "write_stalled" && s.Failures(stalled, "put", "timeout") >= 1
                     && s.Failures(stalled, "get", "timeout") >= 1,
-                "puts and linearizable gets time out there");
+                "puts and linearizable gets time out on the stalled member");
             during.Verdict.Should().Be("none");
             during.Cluster("writable").Should().Be(1);
             during.Cluster("failure_tolerance").Should().Be(0);
@@ -200,7 +201,7 @@ public sealed class FaultTests
                             && etcd.Members.Where(m => m != stalled).All(m => s.State(m) == "healthy")
                         && ((s.Success(stalled, "status") == 0 && !logOnly) || s.Verdict == "stale_leader");
                 },
-                "the others have a new leader, and the old one is stale or silent",
+                "the other members have a new leader, and the old leader is stale or unresponsive",
                 30);
 
             during.Cluster("failure_tolerance").Should().Be(0);
@@ -208,18 +209,18 @@ public sealed class FaultTests
             during.Text.Samples("etcd_probe_cluster_leader_info").Should().ContainSingle().Which.Labels["leader_endpoint"].Should()
                 .NotBe(stalled.Endpoint);
             var story = await Story.EventuallyAsync(exporter, stalled, "write_stalled", "cannot write to its disk");
-            story.Cause.Stall.Should().BeOneOf(logOnly ? ["log"] : ["log", "disk"], "the log shows first");
+            story.Cause.Stall.Should().BeOneOf(logOnly ? ["log"] : ["log", "disk"], "the WAL stall is detected first");
             await Condition.EventuallyAsync(
                 () => Story.NewestAsync(exporter),
                 i => i!.Sentence.Contains(
                     $"clients that use {stalled.Name} alone have lost their writes", StringComparison.OrdinalIgnoreCase),
                 TimeSpan.FromSeconds(30),
-                "it costs the clients of that member more than those of the others, who have a new leader");
+                "the headline reports failed writes through the stalled member");
             if (during.Verdict == "stale_leader")
             {
                 during.Cluster("leaders_claimed").Should().Be(2);
                 during.Cluster("leaders_claimed_in_max_term").Should().Be(1);
-                during.Cluster("term_spread").Should().BeGreaterThanOrEqualTo(1, "a split vote costs a term more");
+                during.Cluster("term_spread").Should().BeGreaterThanOrEqualTo(1, "a split vote adds a term");
                 exporter.Log.Should().Contain($"stale leader: {stalled.Name} ({stalled.Endpoint}) at term");
             }
 
@@ -247,14 +248,14 @@ public sealed class FaultTests
                     verdicts.Add(s.Verdict);
                     return s.State(member) == "unreachable";
                 },
-                "it is down");
+                "the member is down");
             member.Start();
             await exporter.EventuallyAsync(s =>
                 {
                     verdicts.Add(s.Verdict);
                     return etcd.Members.All(m => s.State(m) == "healthy");
                 },
-                "all are healthy again",
+                "all members are healthy again",
                 40);
         }
 
@@ -267,17 +268,16 @@ public sealed class FaultTests
             etcd.Members.All(m => s.State(m) == "healthy") && s.Cluster("writable") == 1
             && s.Cluster("failure_tolerance") == (etcd.Members.Count - 1) / 2
             && s.Cluster("success", ("operation", "get")) == 1,
-        "everything is healthy",
+        "the cluster is healthy",
         40);
 
-    /// <summary>Healthy again, and every series that was there before is there.</summary>
+    /// <summary>Waits until the cluster is healthy and every series from before the fault is present again.</summary>
     private static async Task<Scrape> RecoveredAsync(ExporterProcess exporter, EtcdCluster etcd, Scrape before)
     {
         await AllHealthyAsync(exporter, etcd);
 
-        // What a member says of itself comes with its status, which may be the last of its probes to succeed again.
-        // Labels that may change: who leads, and the version of the storage, which a new member of etcd 3.6 and later raises some seconds
-        // after its start.
+        // Member series come from the status probe, which may be the last probe to recover. Two metrics are excluded because their labels
+        // may change: the leader, and the storage version, which a new member of etcd 3.6 or later raises a few seconds after it starts.
         var stable = before.Series.Where(
             s => !s.Contains("leader_info", StringComparison.Ordinal) && !s.Contains("storage_info", StringComparison.Ordinal)).ToList();
         return await exporter.EventuallyAsync(s => !stable.Except(s.Series).Any(), $"every series is back: {string.Join(' ', stable)}");

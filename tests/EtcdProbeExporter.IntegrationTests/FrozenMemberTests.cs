@@ -2,7 +2,7 @@ using EtcdProbeExporter.Harness;
 
 namespace EtcdProbeExporter.IntegrationTests;
 
-/// <summary>A process that stands still and one whose log hangs look alike for a while: neither is ever called the other.</summary>
+/// <summary>A frozen process and a stalled WAL look alike at first. Neither may ever be classified as the other.</summary>
 [Trait("Truth", "table")]
 public sealed class FrozenMemberTests
 {
@@ -44,10 +44,10 @@ public sealed class FrozenMemberTests
         await HealthyAsync(exporter, etcd);
 
         await frozen.FreezeAsync();
-        var before = await exporter.EventuallyAsync(s => s.State(frozen) == "unresponsive", "it is found silent");
+        var before = await exporter.EventuallyAsync(s => s.State(frozen) == "unresponsive", "the member is unresponsive");
         var after = await exporter.EventuallyAsync(s => ClusterPuts(s, "+Inf") >= ClusterPuts(before, "+Inf") + 9, "nine more puts", 40);
 
-        // Asking the frozen one first in every third slot took those a whole patience of a second or so.
+        // If the cluster probe tried the frozen member first on every third tick, those puts would take the hedge delay (about 1s).
         (ClusterPuts(after, "0.5") - ClusterPuts(before, "0.5")).Should().Be(ClusterPuts(after, "+Inf") - ClusterPuts(before, "+Inf"));
         (after.ClusterAttempts("put") - before.ClusterAttempts("put")).Should().BeInRange(9, 10);
     }
@@ -56,9 +56,9 @@ public sealed class FrozenMemberTests
         .Single(s => s.Has(("operation", "put"), ("le", bound))).Value;
 
     private static Task<Scrape> HealthyAsync(ExporterProcess exporter, EtcdCluster etcd) =>
-        exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "everything is healthy", 40);
+        exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "the cluster is healthy", 40);
 
-    /// <summary>The states that follow each other within ten seconds.</summary>
+    /// <summary>Returns the sequence of states that the member goes through in the next ten seconds.</summary>
     private static async Task<List<string>> StatesAsync(ExporterProcess exporter, EtcdMember member)
     {
         var states = new List<string>();

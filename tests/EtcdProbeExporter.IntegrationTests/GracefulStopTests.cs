@@ -3,12 +3,12 @@ using EtcdProbeExporter.Harness;
 namespace EtcdProbeExporter.IntegrationTests;
 
 /// <summary>
-/// A member that is told to stop waits for open streams, seven seconds at the longest, and hands its leadership over only then. Ours is a
-/// stream that never ends by itself.
+/// On a graceful stop, a member waits up to seven seconds for open streams before it transfers leadership. The exporter's watch stream
+/// never ends on its own, so the exporter has to close it.
 /// </summary>
 public sealed class GracefulStopTests
 {
-    /// <summary>Far from seven, and far from the few hundredths of a second that it takes alone.</summary>
+    /// <summary>Well below seven seconds, and well above the tens of milliseconds that a stop takes without open streams.</summary>
     private static readonly TimeSpan WithoutWaiting = TimeSpan.FromSeconds(3);
 
     [EtcdFact]
@@ -19,13 +19,13 @@ public sealed class GracefulStopTests
             ["--endpoints", etcd.Endpoints, "--probe.interval", "1s", "--probe.timeout", "3s"]);
         var leader = await etcd.LeaderAsync();
         await exporter.EventuallyAsync(
-            s => s.Text.Value("etcd_probe_watch_delivery_seconds_count", ("etcd_endpoint", leader.Endpoint)) > 1, "its watch delivers");
+            s => s.Text.Value("etcd_probe_watch_delivery_seconds_count", ("etcd_endpoint", leader.Endpoint)) > 1, "watch events arrive");
 
         var began = TimeProvider.System.GetTimestamp();
         await leader.StopAsync();
 
         TimeProvider.System.GetElapsedTime(began).Should().BeLessThan(WithoutWaiting);
         leader.Start();
-        await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "the watch goes on when it is back", 60);
+        await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy again", 60);
     }
 }

@@ -5,15 +5,16 @@ using EtcdProbeExporter.Harness;
 
 namespace EtcdProbeExporter.IntegrationTests;
 
-/// <summary>What happened survives the exporter, and can be read without it.</summary>
+/// <summary>Tests that incidents survive a restart of the exporter and can be read from the journal file.</summary>
 public sealed class HistoryTests : IDisposable
 {
-    /// <summary>Size of a journal, in bytes.</summary>
+    /// <summary>The minimum size limit of the journal, in bytes.</summary>
     private const int Smallest = 1 << 20;
 
     /// <summary>
-    /// Of one exporter, before its kill is sent and again while it is on its way. A count and no time: the lines of two exporters,
-    /// 220 bytes each, must fit into half of the journal on the fastest machine, or the oldest of them are rightly forgotten.
+    /// The maximum number of reloads per exporter, both before the kill signal is sent and while it is being delivered. The limit is a
+    /// count rather than a duration because the entries of two exporters (220 bytes each) must fit into half of the journal even on the
+    /// fastest machine. Otherwise rotation drops the oldest entries.
     /// </summary>
     private const int MostReloads = 150;
 
@@ -35,7 +36,7 @@ public sealed class HistoryTests : IDisposable
             await Condition.EventuallyAsync(
                 () => Task.FromResult(AppendFile.ReadLines(JournalFile).Any(line => line.Contains(id, StringComparison.Ordinal))),
                 TimeSpan.FromSeconds(10),
-                "it is written down"); // by itself: whoever reports waits for no disk
+                "the incident is in the journal"); // The journal is written in the background.
             await first.SignalAsync("KILL");
         }
 
@@ -46,7 +47,7 @@ public sealed class HistoryTests : IDisposable
             async () => (await Story.AllAsync(second))[^1].Timeline.Any(
                 e => e.Text.StartsWith("no data since ", StringComparison.Ordinal)),
             TimeSpan.FromSeconds(10),
-            "the timeline says that the exporter was away");
+            "the timeline shows that the exporter was not running");
 
         var url = string.Create(CultureInfo.InvariantCulture, $"http://127.0.0.1:{second.Port}");
         var report = await ExporterProcess.RunAsync(["report", "--url", url]);
@@ -65,8 +66,8 @@ public sealed class HistoryTests : IDisposable
     }
 
     /// <summary>
-    /// Each attempt to load a configuration is a line, and somebody reloads all the time. How often it is killed: JOURNAL_KILLS. The file
-    /// is almost full at first, and put aside shortly before a kill or in it.
+    /// Kills the exporter during a series of reloads, each of which writes a journal entry. JOURNAL_KILLS sets the number of kills. The
+    /// file starts almost full, so it is rotated shortly before or during a kill.
     /// </summary>
     [Fact]
     [Trait("NeedsEtcd", "no")]
@@ -93,7 +94,7 @@ public sealed class HistoryTests : IDisposable
             await Condition.EventuallyAsync(
                 () => Task.FromResult(Reloads(AppendFile.ReadLines(JournalFile)) == lines + settled),
                 TimeSpan.FromSeconds(20),
-                "each reload is written down");
+                "every reload is in the journal");
 
             var reloading = ReloadAsync(exporter, MostReloads);
             await exporter.SignalAsync("KILL");
@@ -104,7 +105,7 @@ public sealed class HistoryTests : IDisposable
             written.Take(written.Count - 1).Where(line => JournalLine.Parse(line) is null).Should().HaveCountLessThanOrEqualTo(starts);
             JournalContent.Of(written).Events.Where(e => e.Text.StartsWith("the exporter started", StringComparison.Ordinal))
                 .Should().HaveCount(++starts);
-            Reloads(written).Should().BeInRange(lines + settled, lines + settled + MostReloads, "what was written down stays");
+            Reloads(written).Should().BeInRange(lines + settled, lines + settled + MostReloads, "written entries survive the kill");
             lines = Reloads(written);
         }
 
@@ -120,7 +121,7 @@ public sealed class HistoryTests : IDisposable
         }
     }
 
-    /// <summary>A disk that is full when the exporter starts, and has room later.</summary>
+    /// <summary>The disk is full when the exporter starts, and space is freed later.</summary>
     [RootFact("mount")]
     public async Task A_full_disk_costs_the_journal_and_nothing_else()
     {
@@ -134,7 +135,7 @@ public sealed class HistoryTests : IDisposable
             await Condition.EventuallyAsync(
                 () => Task.FromResult(exporter.Log.Contains("the journal cannot be written", StringComparison.Ordinal)),
                 TimeSpan.FromSeconds(10),
-                "the log says so");
+                "the write failure is logged");
             await Condition.EventuallyAsync(
                 async () =>
                 {
@@ -142,23 +143,23 @@ public sealed class HistoryTests : IDisposable
                     return (await status.Content.ReadAsStringAsync()).Contains("the journal falls behind: ", StringComparison.Ordinal);
                 },
                 TimeSpan.FromSeconds(10),
-                "a finding says so");
+                "a finding reports the write failure");
             (await exporter.ScrapeAsync()).Text.Value("etcd_probe_exporter_journal_pending_lines").Should().BePositive();
 
             File.Delete(other);
             await Condition.EventuallyAsync(
                 async () =>
                 {
-                    using var answer = await exporter.PostAsync("/-/reload"); // a line each, until there is no room again
+                    using var answer = await exporter.PostAsync("/-/reload"); // Each reload adds an entry until the disk is full again.
                     return exporter.Log.Split("the journal cannot be written").Length > 2;
                 },
                 TimeSpan.FromSeconds(30),
-                "it was written for a while");
+                "journal writes resume and then fail again");
 
             exporter.Log.Should().Contain("the journal is written again");
             AppendFile.ReadLines(JournalFile).Should().HaveCountGreaterThan(10).And.OnlyContain(line => JournalLine.Parse(line) != null);
             JournalContent.Of(AppendFile.ReadLines(JournalFile)).Events.Should().Contain(
-                e => e.Text.StartsWith("the exporter started", StringComparison.Ordinal), "what happened without room is written later");
+                e => e.Text.StartsWith("the exporter started", StringComparison.Ordinal), "buffered entries are written later");
         }
         finally
         {
@@ -168,7 +169,7 @@ public sealed class HistoryTests : IDisposable
 
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
-    /// <summary>A journal of that size, of nothing but signs of life.</summary>
+    /// <summary>Creates a journal of the given size in bytes that contains only heartbeat entries.</summary>
     private async Task FillAsync(int size)
     {
         var line = new JournalLine { At = DateTimeOffset.UnixEpoch }.ToBytes();

@@ -2,7 +2,7 @@ using EtcdProbeExporter.Harness;
 
 namespace EtcdProbeExporter.IntegrationTests;
 
-/// <summary>One request that keeps every member applying for seconds, as a job that deletes a million keys does.</summary>
+/// <summary>Tests a single request that takes every member seconds to apply, such as a delete of a million keys.</summary>
 [Collection(WholeMachine.Name)]
 public sealed class LargeDeleteTests
 {
@@ -19,7 +19,7 @@ public sealed class LargeDeleteTests
 
         var delete = BulkKeys.DeleteAsync(await etcd.LeaderAsync());
         var during = await exporter.EventuallyAsync(
-            s => etcd.Members.All(m => s.State(m) == "apply_stalled"), "all of them do not apply", 40);
+            s => etcd.Members.All(m => s.State(m) == "apply_stalled"), "all members are apply_stalled", 40);
         var findings = await exporter.FindingsAsync();
 
         during.Cluster("failure_tolerance").Should().Be(1);
@@ -32,7 +32,7 @@ public sealed class LargeDeleteTests
         await delete;
         await HealthyAsync(exporter, etcd);
 
-        // Where so much work kept etcd itself from its heartbeats, an election went on beside it, by etcd's own word.
+        // The load can delay etcd's heartbeats and cause an election. Allow the states of an election only if etcd's term changed.
         string[] election = await etcd.TermAsync() == term ? [] : ["no_leader", "write_stalled"];
         foreach (var member in etcd.Members)
         {
@@ -42,5 +42,5 @@ public sealed class LargeDeleteTests
 
     private static Task<Scrape> HealthyAsync(ExporterProcess exporter, EtcdCluster etcd) =>
         exporter.EventuallyAsync(
-            s => etcd.Members.All(m => s.State(m) == "healthy") && s.Cluster("failure_tolerance") == 1, "everything is healthy", 90);
+            s => etcd.Members.All(m => s.State(m) == "healthy") && s.Cluster("failure_tolerance") == 1, "the cluster is healthy", 90);
 }

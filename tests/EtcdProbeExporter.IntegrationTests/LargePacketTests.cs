@@ -2,7 +2,7 @@ using EtcdProbeExporter.Harness;
 
 namespace EtcdProbeExporter.IntegrationTests;
 
-/// <summary>A way to one member that drops large packets, as overlays do whose MTU is too large.</summary>
+/// <summary>Tests a network path that drops large packets, as an overlay network does when its MTU is too large.</summary>
 public sealed class LargePacketTests
 {
     [RootFact("ip", "nft")]
@@ -17,7 +17,7 @@ public sealed class LargePacketTests
         double? Lost(Scrape scrape, int member) => scrape.Text.Samples("etcd_probe_endpoint_large_values_lost")
             .SingleOrDefault(s => s.Has(("etcd_endpoint", etcd.Endpoints[member])))?.Value;
         var during = await exporter.EventuallyAsync(
-            s => Enumerable.Range(0, 3).All(i => Lost(s, i) == (i == follower ? 1 : 0)), "they are missed on that way alone", 60);
+            s => Enumerable.Range(0, 3).All(i => Lost(s, i) == (i == follower ? 1 : 0)), "large values fail only on that path", 60);
 
         during.Text.Samples("etcd_probe_endpoint_state").Where(s => s.Value == 1).Select(s => s.Labels["state"]).Should()
             .Equal("healthy", "healthy", "healthy");
@@ -25,6 +25,6 @@ public sealed class LargePacketTests
             .StartWith($"warning EtcdLargePacketsLost: values of 4 KiB do not get through to {etcd.Endpoints[follower]}");
 
         await etcd.LetPassAsync(follower);
-        await exporter.EventuallyAsync(s => Lost(s, follower) == 0, "they get through again", 60);
+        await exporter.EventuallyAsync(s => Lost(s, follower) == 0, "large values succeed again", 60);
     }
 }

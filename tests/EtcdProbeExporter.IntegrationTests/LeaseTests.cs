@@ -2,10 +2,10 @@ using EtcdProbeExporter.Harness;
 
 namespace EtcdProbeExporter.IntegrationTests;
 
-/// <summary>The lease that the exporter holds through each endpoint, on real members.</summary>
+/// <summary>Tests the lease that the exporter holds through each endpoint, against real members.</summary>
 public sealed class LeaseTests
 {
-    /// <summary>Renewals go from a follower to its leader by HTTP, writes on the streams of raft.</summary>
+    /// <summary>A follower forwards lease renewals to the leader over HTTP, whereas writes use the raft streams.</summary>
     [RootFact("ip", "nft")]
     public async Task Followers_whose_renewals_do_not_reach_the_leader_take_writes_and_lose_leases()
     {
@@ -44,7 +44,7 @@ public sealed class LeaseTests
             () => LeasesAsync(etcd),
             l => l.Count == 6,
             TimeSpan.FromSeconds(20),
-            "through each endpoint one is held and one was left alone");
+            "each endpoint has one renewed lease and one that is left to expire");
 
         foreach (var lease in leases)
         {
@@ -54,10 +54,10 @@ public sealed class LeaseTests
         await exporter.EventuallyAsync(
             s => s.Text.Samples("etcd_probe_endpoint_lease_info").Select(i => i.Labels["trouble"])
                 .SequenceEqual(Enumerable.Repeat("ended_early", 3)),
-            "those that were held are missed");
+            "the revoked leases are reported as ended_early");
         (await exporter.FindingsAsync()).Where(f => f.StartsWith("warning EtcdLeaseFailing: ", StringComparison.Ordinal)).Should()
             .HaveCount(3);
-        await Condition.EventuallyAsync(() => LeasesAsync(etcd), l => l.Count == 3, TimeSpan.FromSeconds(20), "others are held");
+        await Condition.EventuallyAsync(() => LeasesAsync(etcd), l => l.Count == 3, TimeSpan.FromSeconds(20), "new leases are granted");
 
         (await exporter.StopAsync()).Should().Be(0);
         (await LeasesAsync(etcd)).Should().BeEmpty();

@@ -5,7 +5,8 @@ using EtcdProbeExporter.Harness;
 namespace EtcdProbeExporter.IntegrationTests;
 
 /// <summary>
-/// Started and stopped as badly as shells, containers and service managers do it: an exit code means what it always means.
+/// Starts and stops the exporter under the adverse conditions that shells, containers and service managers create. Exit codes must keep
+/// their meaning.
 /// </summary>
 [Trait("NeedsEtcd", "no")]
 public sealed class LifeOfTheProcessTests
@@ -93,7 +94,7 @@ public sealed class LifeOfTheProcessTests
     [Trait("Run", "quick")]
     public async Task It_serves_on_the_sockets_that_systemd_opens()
     {
-        // As sd_listen_fds(3) has it, by a language that every Debian has.
+        // Passes a socket as described in sd_listen_fds(3). The script uses Perl because every Debian system has it.
         const string Open = """
             use Socket; use POSIX; $^F = 9; socket(S, PF_INET, SOCK_STREAM, 0); bind(S, sockaddr_in(shift, INADDR_LOOPBACK)) or die $!;
             listen(S, 16); dup2(fileno(S), 3); $ENV{LISTEN_PID} = $$; $ENV{LISTEN_FDS} = 1; exec @ARGV;
@@ -109,7 +110,7 @@ public sealed class LifeOfTheProcessTests
             () => Task.FromResult(process.Errors),
             log => log.Contains("listening on the sockets of systemd", StringComparison.Ordinal),
             TimeSpan.FromSeconds(20),
-            "the log, which is read beside, says so");
+            "the log output, which is read asynchronously, reports the systemd sockets");
 
         var (exitCode, _, errors) = await ExporterProcess.RunAsync(flags);
         exitCode.Should().Be(2);
@@ -123,7 +124,7 @@ public sealed class LifeOfTheProcessTests
         {
             await using var process = Start("127.0.0.1:0");
             await Condition.EventuallyAsync(
-                () => Task.FromResult(HandlesSignals(process.Id)), TimeSpan.FromSeconds(20), "before that nobody can hear a signal");
+                () => Task.FromResult(HandlesSignals(process.Id)), TimeSpan.FromSeconds(20), "the signal handlers are installed");
 
             await process.SignalAsync("TERM");
 
@@ -145,13 +146,13 @@ public sealed class LifeOfTheProcessTests
 
         process.ExitCode.Should().Be(1);
         var errors = process.Errors.Split('\n').Where(line => line.Contains("level=error", StringComparison.Ordinal))
-            .Where(line => !line.Contains("through any endpoint", StringComparison.Ordinal)); // probing begins before, and finds no etcd
+            .Where(line => !line.Contains("through any endpoint", StringComparison.Ordinal)); // Probing starts first and finds no etcd.
         errors.Should().ContainSingle().Which.Should().Contain($"cannot listen on --web.listen-address {other.LocalEndpoint}");
     }
 
-    /// <summary>One that keepalived has not set up yet, say: a service manager tries again after exit code 1.</summary>
+    /// <summary>The address may be one that keepalived has not assigned yet. Exit code 1 makes a service manager retry.</summary>
     [Theory]
-    [InlineData("192.0.2.1:10379")] // RFC 5737 and 3849: no machine has them
+    [InlineData("192.0.2.1:10379")] // Documentation addresses (RFC 5737 and RFC 3849), which no host has.
     [InlineData("[2001:db8::1]:10379")]
     public async Task An_address_that_is_not_there_yet_is_told_in_one_line(string address)
     {
@@ -178,7 +179,7 @@ public sealed class LifeOfTheProcessTests
 
         await process.SignalAsync("TERM");
 
-        await process.WaitAsync(TimeSpan.FromSeconds(4)); // a second of ours, and a slow machine; it was more than five
+        await process.WaitAsync(TimeSpan.FromSeconds(4)); // The exporter waits 1s; the rest is margin. The regression took over 5s.
         process.ExitCode.Should().Be(0);
     }
 
@@ -228,12 +229,12 @@ public sealed class LifeOfTheProcessTests
                 }
             },
             TimeSpan.FromSeconds(20),
-            "it listens");
+            "the exporter accepts connections");
         return connected!;
     }
 
-    // The first thing that the program does of its own, and long before its host is there.
-    // .NET starts this thread with the first handler.
+    // The exporter registers its signal handlers first, long before the host starts. .NET starts this thread when the first handler is
+    // registered.
     private static bool HandlesSignals(int process) =>
         Directory.EnumerateDirectories($"/proc/{process}/task").Any(t => File.ReadAllText(Path.Combine(t, "comm")) == ".NET SigHandler\n");
 }

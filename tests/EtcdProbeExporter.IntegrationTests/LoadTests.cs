@@ -3,8 +3,8 @@ using Xunit.Abstractions;
 
 namespace EtcdProbeExporter.IntegrationTests;
 
-/// <summary>A cluster that is worked hard is slow at most, and what is said of it stands for a while.</summary>
-[Trait("NeedsEtcd", "no")] // once is enough
+/// <summary>Tests that a heavily loaded cluster is at worst reported as slow, and that its states do not flap.</summary>
+[Trait("NeedsEtcd", "no")] // One etcd release is enough.
 [Collection(WholeMachine.Name)]
 public sealed class LoadTests(ITestOutputHelper output)
 {
@@ -16,9 +16,9 @@ public sealed class LoadTests(ITestOutputHelper output)
         await using var etcd = await EtcdCluster.StartAsync(arguments: BulkKeys.Arguments);
         await BulkKeys.PutAsync(await etcd.LeaderAsync(), 10_000);
 
-        // On two processors such a cluster takes up to five seconds for a write, and one that takes longer than the timeout does hang.
+        // On two CPUs, a write can take five seconds under this load. A write that exceeds the timeout would count as stalled.
         await using var exporter = await ExporterProcess.StartAsync(etcd, "10s");
-        await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all are healthy", 60);
+        await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy", 60);
         await using var witnessed = Witnessed.Start(exporter);
         var states = etcd.Members.ToDictionary(m => m.Endpoint, _ => new List<string>());
 
@@ -29,7 +29,7 @@ public sealed class LoadTests(ITestOutputHelper output)
                 var scrape = await exporter.ScrapeAsync();
                 foreach (var (endpoint, seen) in states)
                 {
-                    // Members that get no processor hold elections: then nobody leads indeed, and that is not what is asked here.
+                    // Members that are starved of CPU hold elections. The no_leader state is correct then, so it is ignored.
                     if (scrape.State(endpoint) is not "no_leader" and var state && (seen.Count == 0 || seen[^1] != state))
                     {
                         seen.Add(state);
@@ -43,12 +43,12 @@ public sealed class LoadTests(ITestOutputHelper output)
         foreach (var (endpoint, seen) in states)
         {
             output.WriteLine($"{endpoint}: {string.Join(" ", seen)}");
-            seen.Count.Should().BeLessThanOrEqualTo(3, "two changes at most");
+            seen.Count.Should().BeLessThanOrEqualTo(3, "the state changes at most twice");
             seen.Should().BeSubsetOf(["healthy", "slow"]);
         }
 
         witnessed.Verdicts.Should().BeSubsetOf(["none", "stale_leader"]);
-        var after = await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all are healthy again", 60);
+        var after = await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy again", 60);
         after.Violations.Should().Be(0);
     }
 }

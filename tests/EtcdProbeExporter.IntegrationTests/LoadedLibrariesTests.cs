@@ -2,7 +2,7 @@ using EtcdProbeExporter.Harness;
 
 namespace EtcdProbeExporter.IntegrationTests;
 
-/// <summary>A library costs memory as soon as something asks for it.</summary>
+/// <summary>Tests that native libraries are loaded only when needed, because each one costs memory.</summary>
 public sealed class LoadedLibrariesTests
 {
     [EtcdFact]

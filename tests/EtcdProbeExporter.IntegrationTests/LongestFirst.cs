@@ -3,7 +3,8 @@ using Xunit.Abstractions;
 namespace EtcdProbeExporter.IntegrationTests;
 
 /// <summary>
-/// The tests of a class run one after the other: a class of minutes that is begun last is waited for by an idle machine.
+/// Starts the slowest test classes first. The tests of a class run sequentially, so a slow class that starts last leaves the machine mostly
+/// idle.
 /// </summary>
 public sealed class LongestFirst : ITestCollectionOrderer
 {

@@ -6,7 +6,7 @@ using Xunit.Abstractions;
 
 namespace EtcdProbeExporter.IntegrationTests;
 
-/// <summary>A member that is probed by name gets another address, as one does whose machine is replaced.</summary>
+/// <summary>Tests a member that is probed by host name and moves to a new IP address, as when its machine is replaced.</summary>
 public sealed class MovedMemberTests(ITestOutputHelper output)
 {
     [EtcdFact("unshare")]
@@ -23,16 +23,16 @@ public sealed class MovedMemberTests(ITestOutputHelper output)
                 "--endpoints", $"{moving},{etcd.Members[1].Endpoint},{etcd.Members[2].Endpoint}", "--probe.interval", "1s",
                 "--probe.timeout", "3s",
             ], hosts: hosts);
-        await exporter.EventuallyAsync(s => s.State(moving) == "healthy", "it is healthy at its old address", 40);
+        await exporter.EventuallyAsync(s => s.State(moving) == "healthy", "the member is healthy at its old address", 40);
 
         await old.SwitchAsync(RelayMode.Silent);
-        await exporter.EventuallyAsync(s => s.State(moving) == "unresponsive", "it is silent", 40);
+        await exporter.EventuallyAsync(s => s.State(moving) == "unresponsive", "the member is unresponsive", 40);
         await using var now = new Relay(RelayMode.Forward, target, new IPEndPoint(IPAddress.Parse("127.0.0.3"), port));
         await File.WriteAllTextAsync(hosts, "127.0.0.3 moving.test\n");
         var since = Stopwatch.StartNew();
 
         var bound = TimeSpan.FromSeconds((2 * 3) + (2 * 1));
-        await exporter.EventuallyAsync(s => s.State(moving) == "healthy", "it is healthy at its new address", (int)bound.TotalSeconds + 1);
-        output.WriteLine($"healthy after {since.Elapsed.TotalSeconds:0.0} s, promised within {bound.TotalSeconds:0} s");
+        await exporter.EventuallyAsync(s => s.State(moving) == "healthy", "healthy at the new address", (int)bound.TotalSeconds + 1);
+        output.WriteLine($"healthy after {since.Elapsed.TotalSeconds:0.0} s, expected within {bound.TotalSeconds:0} s");
     }
 }

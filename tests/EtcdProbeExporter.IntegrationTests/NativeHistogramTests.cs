@@ -3,7 +3,7 @@ using EtcdProbeExporter.Harness;
 
 namespace EtcdProbeExporter.IntegrationTests;
 
-/// <summary>A Prometheus that stores native histograms takes ours, and gives the quantiles that the classic ones confirm.</summary>
+/// <summary>Tests that Prometheus ingests the native histograms and that their quantiles agree with the classic buckets.</summary>
 public sealed class NativeHistogramTests
 {
     [EtcdTheory("prometheus", Tools.NewerPrometheus)]
@@ -29,13 +29,13 @@ public sealed class NativeHistogramTests
             "fifty puts in a native histogram");
         var median = (await prometheus.QueryAsync("histogram_quantile(0.5, etcd_probe_duration_seconds{operation=\"put\"})")).Single();
 
-        // What a Prometheus without them gets: at most a few more puts, so the median may be one classic bucket further on.
+        // Compare with the classic buckets. This scrape may include a few more puts, so the median may be off by one bucket.
         var buckets = (await exporter.ScrapeAsync()).Text.Samples("etcd_probe_duration_seconds_bucket")
             .Where(s => s.Has(("operation", "put")) && s.Labels["le"] != "+Inf")
             .Select(s => (Bound: double.Parse(s.Labels["le"], CultureInfo.InvariantCulture), Count: s.Value)).ToList();
         var middle = buckets.FindIndex(b => b.Count >= buckets[^1].Count / 2);
         median.Should().BeInRange(middle < 2 ? 0 : buckets[middle - 2].Bound, buckets[Math.Min(middle + 1, buckets.Count - 1)].Bound);
         (await prometheus.QueryAsync("etcd_probe_duration_seconds_bucket")).Should()
-            .BeEmpty("unless told otherwise it keeps one of the two");
+            .BeEmpty("by default, Prometheus drops the classic buckets of a native histogram");
     }
 }

@@ -7,8 +7,7 @@ using Xunit.Abstractions;
 namespace EtcdProbeExporter.IntegrationTests;
 
 /// <summary>
-/// What nobody notices for hours: the alerts about it, fired by the real thing. The rules run 120 times as fast. One release of etcd is
-/// enough for that.
+/// Fires the alerts for slow-developing problems on a real cluster, with the rules accelerated 120 times. One etcd release is enough.
 /// </summary>
 [Trait("NeedsEtcd", "no")]
 public sealed class NeglectedClusterTests(ITestOutputHelper output)
@@ -20,7 +19,7 @@ public sealed class NeglectedClusterTests(ITestOutputHelper output)
     {
         string[] shortLog = ["--snapshot-count", "50", "--experimental-snapshot-catchup-entries", "50"];
         var etcd = await EtcdCluster.StartAsync(arguments: [.. BulkKeys.Arguments, .. shortLog]);
-        await using var learner = await etcd.AddLearnerAsync(); // and nobody promotes it
+        await using var learner = await etcd.AddLearnerAsync(); // The learner is never promoted.
         await using var stack = await StartAsync(etcd, learner);
         var leader = await etcd.LeaderAsync();
         var (upgraded, full) = (etcd.Members.First(m => m != leader), etcd.Members.Last(m => m != leader));
@@ -30,17 +29,17 @@ public sealed class NeglectedClusterTests(ITestOutputHelper output)
             etcd.Release.Etcdctl, ["--endpoints", leader.Endpoint, "watch", "--prefix", "bulk/"]);
         await full.StopAsync();
         await BulkKeys.PutLargeAsync(leader, 10);
-        await Condition.EventuallyAsync(() => Task.FromResult(watcher.Output.Length > 0), TimeSpan.FromSeconds(20), "events come");
-        await watcher.SignalAsync("STOP"); // a client that has stopped to read
+        await Condition.EventuallyAsync(() => Task.FromResult(watcher.Output.Length > 0), TimeSpan.FromSeconds(20), "watch events arrive");
+        await watcher.SignalAsync("STOP"); // Simulates a client that has stopped reading.
         await BulkKeys.PutLargeAsync(leader, 150);
 
-        // It needs a snapshot of 160 MB now, and has no place for it.
+        // The member now needs a 160 MB snapshot, which does not fit on its disk.
         full.Release = await OnSmallDiskAsync(etcd, full, megabytes: 60);
         full.Start();
         await stack.ArriveAsync("tickets", fault, "EtcdSnapshotSendFailing");
 
         await upgraded.StopAsync();
-        upgraded.Release = EtcdRelease.Of(EtcdRelease.StatusForRoot); // another patch release
+        upgraded.Release = EtcdRelease.Of(EtcdRelease.StatusForRoot); // A different patch release.
         upgraded.Start();
         await BulkKeys.DeleteAsync(leader);
         await etcd.EtcdctlAsync(["compact", (await etcd.RevisionAsync()).ToString(CultureInfo.InvariantCulture)], leader.Endpoint);
@@ -69,7 +68,7 @@ public sealed class NeglectedClusterTests(ITestOutputHelper output)
     private Task<AlertingStack> StartAsync(EtcdCluster etcd, params EtcdMember[] learners) =>
         AlertingStack.StartAsync(etcd, output.WriteLine, new AlertingOptions { Factor = Faster, Learners = learners });
 
-    /// <summary>The same release for a member whose snapshots and database lie on a small file system, with what it has so far.</summary>
+    /// <summary>Returns a release wrapper that starts the member with its existing snapshots and database on a small tmpfs.</summary>
     private static async Task<EtcdRelease> OnSmallDiskAsync(EtcdCluster etcd, EtcdMember member, int megabytes)
     {
         var folder = Path.Combine(etcd.DataFolder, member.Name, "member/snap");

@@ -2,7 +2,9 @@ using EtcdProbeExporter.Harness;
 
 namespace EtcdProbeExporter.IntegrationTests;
 
-/// <summary>An endpoint of another cluster among ours: nothing is written to it, and it never becomes the cluster.</summary>
+/// <summary>
+/// Tests a configured endpoint that belongs to another cluster. The exporter must not write to it or mistake it for the monitored cluster.
+/// </summary>
 public sealed class OtherClusterTests
 {
     [EtcdFact]
@@ -18,7 +20,7 @@ public sealed class OtherClusterTests
         var during = await exporter.EventuallyAsync(s =>
                 s.State(foreign) == "foreign" && etcd.Members.All(m => s.State(m) == "healthy")
                 && s.Failures(foreign, "put", "cluster_mismatch") > 2,
-            "one is foreign, and its puts are not made",
+            "the endpoint is foreign and its puts are not sent",
             40);
         during.Cluster("writable").Should().Be(1);
         during.ClusterFailures("put").Should().Be(0);
@@ -29,7 +31,7 @@ public sealed class OtherClusterTests
         }
 
         await exporter.EventuallyAsync(
-            s => s.Cluster("writable") == 0 && s.Cluster("failure_tolerance") == -2 && s.State(foreign) == "foreign", "a total outage", 30);
+            s => s.Cluster("writable") == 0 && s.Cluster("failure_tolerance") == -2 && s.State(foreign) == "foreign", "all are down", 30);
         (await other.RevisionAsync()).Should().Be(before);
         (await other.EtcdctlAsync(["get", "--prefix", "/etcd-probe", "--keys-only"])).Trim().Should().BeEmpty();
     }

@@ -5,7 +5,9 @@ using EtcdProbeExporter.Harness;
 
 namespace EtcdProbeExporter.IntegrationTests;
 
-/// <summary>What speaks etcd's API and is no member: recognised, measured, and never judged as one.</summary>
+/// <summary>
+/// Tests servers that implement the etcd API but are not members. They are detected and probed, but not evaluated as members.
+/// </summary>
 public sealed class OtherServersTests
 {
     private static readonly string[] OfMembers =
@@ -71,7 +73,7 @@ public sealed class OtherServersTests
         await using var witnessed = Witnessed.Start(exporter);
 
         var scrape = await exporter.EventuallyAsync(
-            s => s.State(endpoint) == "healthy" && Kind(s, endpoint) == "gateway", "it is recognised", 40);
+            s => s.State(endpoint) == "healthy" && Kind(s, endpoint) == "gateway", "the gateway is detected", 40);
         scrape = await AllServedAsync(exporter, endpoint, ["put", "get", "get_local", "status"]);
 
         scrape.Cluster("failure_tolerance").Should().Be(1);
@@ -82,8 +84,8 @@ public sealed class OtherServersTests
         await SaysAsync(exporter, endpoint, "is a TCP gateway or load balancer");
 
         await gateway.SignalAsync("KILL");
-        var without = await exporter.EventuallyAsync(s => s.State(endpoint) == "unreachable", "the gateway is gone", 40);
-        without.Cluster("failure_tolerance").Should().Be(1, "no member went with it");
+        var without = await exporter.EventuallyAsync(s => s.State(endpoint) == "unreachable", "the gateway is unreachable", 40);
+        without.Cluster("failure_tolerance").Should().Be(1, "all members are still running");
     }
 
     [EtcdFact(EtcdRelease.Kine)]
@@ -104,7 +106,7 @@ public sealed class OtherServersTests
         output.Should().Contain("healthy").And.Contain("speaks its API").And.NotContain("leader ").And.NotContain("split brain");
     });
 
-    /// <summary>It has transactions, and not the one that is never carried out.</summary>
+    /// <summary>kine supports transactions, but not the no-op transaction that write mode commit sends.</summary>
     [EtcdFact(EtcdRelease.Kine)]
     public Task Where_kine_has_no_write_of_the_configured_kind_nothing_is_said_of_writes() => ThroughKineAsync(async endpoint =>
     {
@@ -141,7 +143,7 @@ public sealed class OtherServersTests
             await Condition.EventuallyAsync(
                 () => Task.FromResult(kine.Errors.Contains("available at", StringComparison.Ordinal)),
                 TimeSpan.FromSeconds(30),
-                "kine serves");
+                "kine is ready");
 
             await test(endpoint);
         }
@@ -159,7 +161,7 @@ public sealed class OtherServersTests
             ["grpc-proxy", "start", "--endpoints", etcd.Endpoints, "--listen-addr", endpoint, "--advertise-client-url", endpoint]);
     }
 
-    /// <summary>The exporter is there sooner than they are, and would report that.</summary>
+    /// <summary>Waits for the server to listen. The exporter starts faster and would otherwise log connection failures.</summary>
     private static Task ListensAsync(string endpoint) => Condition.EventuallyAsync(
         async () =>
         {
@@ -175,22 +177,22 @@ public sealed class OtherServersTests
             }
         },
         TimeSpan.FromSeconds(20),
-        $"something listens on {endpoint}");
+        $"the server listens on {endpoint}");
 
     private static string Local(int port) => string.Create(CultureInfo.InvariantCulture, $"127.0.0.1:{port}");
 
     private static Task<ExporterProcess> StartAsync(string endpoints) =>
         ExporterProcess.StartAsync(["--endpoints", endpoints, "--probe.interval", "500ms", "--probe.timeout", "3s"]);
 
-    /// <summary>Ten rounds in which everything through the endpoint succeeds.</summary>
+    /// <summary>Waits for ten probes of each operation through the endpoint, and asserts that all succeed.</summary>
     private static async Task<Scrape> AllServedAsync(ExporterProcess exporter, string endpoint, string[] operations)
     {
         var before = await exporter.EventuallyAsync(s =>
                 s.State(endpoint) == "healthy"
                 && operations.All(o =>
-                Attempts(s, endpoint, o) >= 1 && Success(s, endpoint, o) == 1), "it is healthy, and everything has been served once", 40);
+                Attempts(s, endpoint, o) >= 1 && Success(s, endpoint, o) == 1), "the endpoint is healthy and every operation succeeded", 40);
         var after = await exporter.EventuallyAsync(
-            s => operations.All(o => Attempts(s, endpoint, o) >= Attempts(before, endpoint, o) + 10), "ten more rounds", 40);
+            s => operations.All(o => Attempts(s, endpoint, o) >= Attempts(before, endpoint, o) + 10), "ten more probes have run", 40);
         foreach (var operation in operations)
         {
             Success(after, endpoint, operation).Should().Be(1, $"{operation}\n{exporter.Log}");
@@ -216,7 +218,7 @@ public sealed class OtherServersTests
 
     private static IEnumerable<string> Judged(Scrape scrape) => OfMembers.Where(name => scrape.Text.Samples(name).Any());
 
-    /// <summary>In one log line, and on the page.</summary>
+    /// <summary>Asserts that the text appears in exactly one log line and on the status page.</summary>
     private static async Task SaysAsync(ExporterProcess exporter, string endpoint, string words)
     {
         exporter.Log.Split('\n').Count(l => l.Contains(words, StringComparison.Ordinal) && l.Contains(endpoint, StringComparison.Ordinal))

@@ -2,7 +2,7 @@ using EtcdProbeExporter.Harness;
 
 namespace EtcdProbeExporter.IntegrationTests;
 
-/// <summary>The exporter itself stands still beside a healthy cluster: that is neither etcd's latency nor its failure.</summary>
+/// <summary>Pauses the exporter while the cluster is healthy. The pause must not be recorded as etcd latency or as a failure.</summary>
 public sealed class OwnPauseTests
 {
     [EtcdTheory]
@@ -13,10 +13,10 @@ public sealed class OwnPauseTests
         await using var etcd = await EtcdCluster.StartAsync();
         await using var exporter = await ExporterProcess.StartAsync(etcd);
         var before = await exporter.EventuallyAsync(
-            s => etcd.Members.All(m => s.State(m) == "healthy") && s.Cluster("writable") == 1, "everything is healthy", 40);
+            s => etcd.Members.All(m => s.State(m) == "healthy") && s.Cluster("writable") == 1, "the cluster is healthy", 40);
 
         await exporter.SignalAsync("STOP");
-        await Task.Delay(TimeSpan.FromSeconds(seconds)); // the pause itself
+        await Task.Delay(TimeSpan.FromSeconds(seconds)); // This delay is the pause under test.
         await exporter.SignalAsync("CONT");
 
         await Condition.ThroughoutAsync(TimeSpan.FromSeconds(5), async () =>
@@ -33,7 +33,7 @@ public sealed class OwnPauseTests
         Above(after, "etcd_probe_watch_delivery_seconds").Should().Be(Above(before, "etcd_probe_watch_delivery_seconds"));
         Sum(after, "etcd_probe_skipped_total", ("reason", "paused")).Should()
             .BeGreaterThan(Sum(before, "etcd_probe_skipped_total", ("reason", "paused")));
-        after.Attempts(etcd.Members[0], "put").Should().BeGreaterThan(before.Attempts(etcd.Members[0], "put") + 2, "probing goes on");
+        after.Attempts(etcd.Members[0], "put").Should().BeGreaterThan(before.Attempts(etcd.Members[0], "put") + 2, "probing resumes");
     }
 
     private static double Above(Scrape scrape, string histogram) =>

@@ -4,7 +4,7 @@ using EtcdProbeExporter.Harness;
 
 namespace EtcdProbeExporter.IntegrationTests;
 
-/// <summary>The network between members is cut, the network to clients is not.</summary>
+/// <summary>Tests network partitions between members while clients can still reach every member.</summary>
 [Trait("Truth", "table")]
 public sealed class PartitionTests
 {
@@ -18,7 +18,7 @@ public sealed class PartitionTests
             scrape.Text.Samples("etcd_probe_endpoint_state")
                 .Single(s => s.Has(("etcd_endpoint", endpoint)) && s.Value == 1).Labels["state"];
         bool Healthy(Scrape scrape) => etcd.Endpoints.All(e => State(scrape, e) == "healthy");
-        await exporter.EventuallyAsync(Healthy, "all are healthy");
+        await exporter.EventuallyAsync(Healthy, "all members are healthy");
         var old = await etcd.LeaderAsync();
         await using var witnessed = Witnessed.Start(exporter);
 
@@ -27,7 +27,7 @@ public sealed class PartitionTests
             s => etcd.Endpoints.All(e => State(s, e) == (e == etcd.Endpoints[old] ? "no_leader" : "healthy"))
                 && s.Text.Samples("etcd_probe_cluster_leader_info")
                     .Any(l => l.Labels["leader_endpoint"] is { Length: > 0 } now && now != etcd.Endpoints[old]),
-            "the others follow another leader, and the old one knows that it is none",
+            "the other members follow a new leader, and the old leader has stepped down",
             40);
 
         during.Cluster("writable").Should().Be(1);
@@ -39,19 +39,21 @@ public sealed class PartitionTests
             i => i?.Cause.Endpoint == etcd.Endpoints[old]
                 && Regex.IsMatch(i.Sentence, "lients that use m[0-9] alone have lost their writes for .*: m[0-9] sees no leader"),
             TimeSpan.FromSeconds(30),
-            "the incident is about the member that was cut off, and about its clients once the others have a leader");
+            "the incident names the partitioned member and reports failed writes through it");
         story!.Cost.Endpoints.Should().Contain(e => e.Endpoint == etcd.Endpoints[old]);
 
         await etcd.HealAsync(old);
         var after = await exporter.EventuallyAsync(
-            s => Healthy(s) && s.Verdict == "none" && s.Cluster("term_spread") == 0, "all is well again", 60);
+            s => Healthy(s) && s.Verdict == "none" && s.Cluster("term_spread") == 0, "the cluster has recovered", 60);
 
         after.Violations.Should().Be(0);
         after.Cluster("failure_tolerance").Should().Be(1);
         witnessed.Verdicts.Should().BeSubsetOf(["none", "stale_leader"]);
     }
 
-    /// <summary>Without pre-vote a member that misses its peers saves a new term, and hangs in that before it hears of a leader.</summary>
+    /// <summary>
+    /// Without pre-vote, a member that loses its peers persists a new term. If that write hangs, the member never learns of a new leader.
+    /// </summary>
     [EtcdFact("strace")]
     public async Task A_member_whose_disk_hangs_in_an_election_is_not_called_cut_off()
     {
@@ -62,29 +64,29 @@ public sealed class PartitionTests
         var others = etcd.Members.Where(other => other != member).ToList();
         bool Has(Scrape scrape, string metric, string label, string value) =>
             scrape.Text.Samples(metric).Any(s => s.Has(("etcd_endpoint", member.Endpoint), (label, value)) && s.Value == 1);
-        await exporter.EventuallyAsync(s => Has(s, "etcd_probe_endpoint_state", "state", "healthy"), "it is healthy");
+        await exporter.EventuallyAsync(s => Has(s, "etcd_probe_endpoint_state", "state", "healthy"), "the member is healthy");
 
         await Task.WhenAll(others.Select(other => other.KillAsync()));
-        await exporter.EventuallyAsync(s => Has(s, "etcd_probe_endpoint_state", "state", "no_leader"), "it sees no leader");
+        await exporter.EventuallyAsync(s => Has(s, "etcd_probe_endpoint_state", "state", "no_leader"), "the member has no leader");
         var (elections, since) = (0, new Stopwatch());
         await using (await member.DelayLogSyncAsync(TimeSpan.FromMinutes(5)))
         {
             since.Start();
             await Condition.EventuallyAsync(
-                () => Task.FromResult(StandsStill()), stands => stands, TimeSpan.FromSeconds(30), "it stands for election no more");
+                () => Task.FromResult(StandsStill()), stands => stands, TimeSpan.FromSeconds(30), "the member stops campaigning");
             others.ForEach(other => other.Start());
 
             var during = await exporter.EventuallyAsync(
-                s => Has(s, "etcd_probe_endpoint_cause_info", "cause", "disk_hangs"), "its disk is named", 40);
+                s => Has(s, "etcd_probe_endpoint_cause_info", "cause", "disk_hangs"), "the cause is disk_hangs", 40);
             Has(during, "etcd_probe_endpoint_state", "state", "write_stalled").Should().BeTrue();
             during.Text.Samples("etcd_probe_member_has_leader").Single(s => s.Has(("etcd_endpoint", member.Endpoint))).Value.Should().Be(0);
             var check = await ExporterProcess.RunAsync(["check", "--endpoints", etcd.Endpoints, "--probe.timeout", "2s"]);
             check.Output.Should().Contain($"{member.Name} cannot write to its disk");
         }
 
-        await exporter.EventuallyAsync(s => Has(s, "etcd_probe_endpoint_state", "state", "healthy"), "it is well again", 60);
+        await exporter.EventuallyAsync(s => Has(s, "etcd_probe_endpoint_state", "state", "healthy"), "the member has recovered", 60);
 
-        // It does every one or two seconds, until saving one of these terms hangs.
+        // The member becomes a candidate every one or two seconds, until persisting a term hangs.
         bool StandsStill()
         {
             if (Regex.Count(member.Log, "became candidate") is var now && now != elections)

@@ -2,7 +2,7 @@ using EtcdProbeExporter.Harness;
 
 namespace EtcdProbeExporter.IntegrationTests;
 
-/// <summary>What probes leave in etcd.</summary>
+/// <summary>Tests what the probes write to etcd in each write mode.</summary>
 public sealed class ProbeWriteTests
 {
     [EtcdFact]
@@ -19,7 +19,7 @@ public sealed class ProbeWriteTests
         etcd.Members.Should().OnlyContain(m => after.Success(m, "put") == 1 && after.AllFailures(m) == 0);
         (await etcd.RevisionAsync()).Should().Be(revision);
         (await etcd.EtcdctlAsync(["get", "--prefix", "--keys-only", ""])).Trim().Should().BeEmpty();
-        after.Text.Samples("etcd_probe_member_raft_index").Max(s => s.Value).Should().BeGreaterThan(30, "the proposals were real");
+        after.Text.Samples("etcd_probe_member_raft_index").Max(s => s.Value).Should().BeGreaterThan(30, "the transactions went through raft");
     }
 
     [EtcdFact]
@@ -28,7 +28,7 @@ public sealed class ProbeWriteTests
     {
         await using var etcd = await EtcdCluster.StartAsync();
         await using var exporter = await ExporterProcess.StartAsync(etcd);
-        await exporter.EventuallyAsync(s => etcd.Members.All(m => s.Attempts(m, "put") >= 5), "several rounds", 30);
+        await exporter.EventuallyAsync(s => etcd.Members.All(m => s.Attempts(m, "put") >= 5), "several probes have run", 30);
 
         var keys = (await etcd.EtcdctlAsync(["get", "--prefix", "--keys-only", ""])).Split('\n', StringSplitOptions.RemoveEmptyEntries);
 
@@ -44,7 +44,7 @@ public sealed class ProbeWriteTests
         var revision = await etcd.RevisionAsync();
         await using var exporter = await ExporterProcess.StartAsync(["--config.file", configuration.Path]);
 
-        var after = await exporter.EventuallyAsync(s => s.Attempts(etcd.Members[0], "get") >= 3, "several rounds");
+        var after = await exporter.EventuallyAsync(s => s.Attempts(etcd.Members[0], "get") >= 3, "several probes have run");
 
         (await etcd.RevisionAsync()).Should().Be(revision);
         after.State(etcd.Members[0]).Should().Be("healthy");
@@ -59,10 +59,10 @@ public sealed class ProbeWriteTests
         await using var exporter = await ExporterProcess.StartAsync(etcd);
         double Puts(Scrape s) => etcd.Members.Sum(m => s.Attempts(m, "put")) + (s.Cluster("attempts_total", ("operation", "put")) ?? 0);
         double Index(Scrape s) => s.Text.Samples("etcd_probe_member_raft_index").Max(x => x.Value);
-        var first = await exporter.EventuallyAsync(s => etcd.Members.All(m => s.Attempts(m, "put") >= 2), "warmed up", 30);
-        var last = await exporter.EventuallyAsync(s => Puts(s) >= Puts(first) + 40, "ten rounds", 30);
+        var first = await exporter.EventuallyAsync(s => etcd.Members.All(m => s.Attempts(m, "put") >= 2), "two puts have run", 30);
+        var last = await exporter.EventuallyAsync(s => Puts(s) >= Puts(first) + 40, "ten more probe intervals have passed", 30);
 
-        // Indexes are as old as the newest status, up to a round; nothing but probes writes here.
+        // The indexes come from the latest status, which can be one interval old. Only the probes write to this cluster.
         (Index(last) - Index(first)).Should().BeInRange(40 - 8, Puts(last) - Puts(first) + 8);
     }
 }

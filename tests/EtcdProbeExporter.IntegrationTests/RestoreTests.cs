@@ -3,10 +3,13 @@ using Xunit.Abstractions;
 
 namespace EtcdProbeExporter.IntegrationTests;
 
-/// <summary>Disaster recovery: a cluster that was put back to a snapshot is no split brain and broke no promise.</summary>
+/// <summary>Tests that a restore from a snapshot is reported neither as split brain nor as a consistency violation.</summary>
 public sealed class RestoreTests(ITestOutputHelper output)
 {
-    /// <summary>Members, whether revisions are bumped as advised for Kubernetes (3.4 cannot), interval.</summary>
+    /// <summary>
+    /// Each case has the member count, whether to bump the revision as recommended for Kubernetes (not supported by 3.4), and the probe
+    /// interval.
+    /// </summary>
     public static TheoryData<int, bool, string> Restores()
     {
         TheoryData<int, bool, string> rows = new() { { 3, false, "1s" }, { 1, false, "1s" }, { 5, false, "1s" }, { 3, false, "5s" } };
@@ -27,20 +30,20 @@ public sealed class RestoreTests(ITestOutputHelper output)
         await using var exporter = await ExporterProcess.StartAsync(
             ["--endpoints", etcd.Endpoints, "--probe.interval", interval, "--probe.timeout", "3s"]);
         await using var witnessed = Witnessed.Start(exporter);
-        var before = await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all are healthy", 40);
+        var before = await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy", 40);
         var snapshot = await Restore.SnapshotAsync(etcd);
         await exporter.EventuallyAsync(
-            s => s.Attempts(etcd.Members[0], "put") >= before.Attempts(etcd.Members[0], "put") + 3, "writes go on behind the snapshot", 40);
+            s => s.Attempts(etcd.Members[0], "put") >= before.Attempts(etcd.Members[0], "put") + 3, "writes follow the snapshot", 40);
 
         await Restore.RestoreAsync(etcd, snapshot, bump ? 1_000_000_000 : 0);
         await Condition.EventuallyAsync(
             () => Task.FromResult(exporter.Log.Contains("was restored from a snapshot", StringComparison.Ordinal)),
             TimeSpan.FromSeconds(40),
-            "it is told as restored");
-        var restored = await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all are healthy again", 40);
+            "the restore is logged");
+        var restored = await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy again", 40);
         var after = await exporter.EventuallyAsync(s =>
                 etcd.Members.All(
-                    m => s.Attempts(m, "get") >= restored.Attempts(m, "get") + 3), "reads that could accuse have been made", 40);
+                    m => s.Attempts(m, "get") >= restored.Attempts(m, "get") + 3), "reads have run after the restore", 40);
 
         output.WriteLine(exporter.Log.Split('\n').First(l => l.Contains("was restored", StringComparison.Ordinal)));
         after.Violations.Should().Be(0, exporter.Log);
@@ -55,20 +58,20 @@ public sealed class RestoreTests(ITestOutputHelper output)
         await using var etcd = await EtcdCluster.StartAsync();
         await using var exporter = await ExporterProcess.StartAsync(etcd);
         await using var witnessed = Witnessed.Start(exporter);
-        var before = await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all are healthy", 40);
+        var before = await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy", 40);
         var snapshot = await Restore.SnapshotAsync(etcd);
         await exporter.EventuallyAsync(
-            s => s.Attempts(etcd.Members[0], "put") >= before.Attempts(etcd.Members[0], "put") + 3, "writes go on behind the snapshot", 40);
+            s => s.Attempts(etcd.Members[0], "put") >= before.Attempts(etcd.Members[0], "put") + 3, "writes follow the snapshot", 40);
 
         await Restore.RestoreAsync(etcd, snapshot, between: async () =>
         {
             var now = await exporter.ScrapeAsync();
             await exporter.EventuallyAsync(
-                s => s.Attempts(etcd.Members[0], "status") >= now.Attempts(etcd.Members[0], "status") + 4, "some rounds pass", 40);
+                s => s.Attempts(etcd.Members[0], "status") >= now.Attempts(etcd.Members[0], "status") + 4, "several probes have run", 40);
         });
-        var restored = await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all are healthy again", 40);
+        var restored = await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy again", 40);
         var after = await exporter.EventuallyAsync(
-            s => etcd.Members.All(m => s.Attempts(m, "get") >= restored.Attempts(m, "get") + 3), "reads have been made", 40);
+            s => etcd.Members.All(m => s.Attempts(m, "get") >= restored.Attempts(m, "get") + 3), "reads have run after the restore", 40);
 
         after.Violations.Should().Be(0, exporter.Log);
         witnessed.Verdicts.Should().BeSubsetOf(["none", "stale_leader"]);
@@ -81,12 +84,12 @@ public sealed class RestoreTests(ITestOutputHelper output)
     {
         await using var etcd = await EtcdCluster.StartAsync();
         await using var exporter = await ExporterProcess.StartAsync(etcd);
-        await exporter.EventuallyAsync(s => s.Cluster("failure_tolerance") == 1, "all are healthy", 40);
+        await exporter.EventuallyAsync(s => s.Cluster("failure_tolerance") == 1, "all members are healthy", 40);
 
         await Task.WhenAll(etcd.Members.Select(m => m.KillAsync()));
         var dead = await exporter.EventuallyAsync(
             s => etcd.Members.All(m => s.State(m) == "unreachable") && s.Cluster("writable") == 0,
-            "all are dead, and the last acknowledgement is old",
+            "all members are down and the cluster is not writable",
             40);
 
         (
@@ -94,7 +97,7 @@ public sealed class RestoreTests(ITestOutputHelper output)
             dead.Cluster("quorum_size"),
             dead.Cluster("members_answering"),
             dead.Cluster("members", ("role", "voter"))).Should().Be((-2, 2, 0, 3));
-        dead.Cluster("has_leader").Should().Be(0, "nobody leads a cluster that is known and silent");
+        dead.Cluster("has_leader").Should().Be(0, "a known cluster whose members are all down has no leader");
         (await Story.AllAsync(exporter)).Should().ContainSingle().Which.Sentence.Should()
             .MatchRegex(@"^No client could write to the cluster for .* so far: m\d is down, m\d and m\d too\.$");
         using var page = await exporter.GetAsync("/api/v1/status");

@@ -2,7 +2,7 @@ using EtcdProbeExporter.Harness;
 
 namespace EtcdProbeExporter.IntegrationTests;
 
-/// <summary>A fact that needs root, for network namespaces or mounts, and the tools that it names.</summary>
+/// <summary>A fact that needs the listed tools, and root privileges for network namespaces or mounts.</summary>
 [AttributeUsage(AttributeTargets.Method)]
 public sealed class RootFactAttribute : FactAttribute
 {

@@ -6,7 +6,7 @@ using YamlDotNet.RepresentationModel;
 
 namespace EtcdProbeExporter.IntegrationTests;
 
-/// <summary>One test of a file for <c>promtool test rules</c>.</summary>
+/// <summary>One test case in a file for <c>promtool test rules</c>.</summary>
 internal sealed partial record RuleTest(
     string Name,
     string Interval,
@@ -28,7 +28,7 @@ internal sealed partial record RuleTest(
             q["expr"].ToString(),
             [.. Items(q, "exp_samples").Select(s => (Labels(s), s["value"].ToString()))]))]))];
 
-    /// <summary>A file with these tests, that checks queries only.</summary>
+    /// <summary>Formats a test file with the given tests. It contains only their query checks.</summary>
     public static string Write(string original, IEnumerable<RuleTest> tests)
     {
         var text = new StringBuilder($"rule_files: []\nevaluation_interval: {Root(original)["evaluation_interval"]}\ntests:\n");
@@ -39,7 +39,7 @@ internal sealed partial record RuleTest(
             text.Append("    promql_expr_test:\n");
             foreach (var query in test.Queries)
             {
-                // Of a query that fails, promtool prints the text alone, and not which test it is of.
+                // For a failing query, promtool prints the expression but not the test name, so the name is added as a PromQL comment.
                 var samples = query.Samples.Select(s => $"{{ labels: {Quoted(s.Labels)}, value: {s.Value} }}");
                 text.Append($"      - eval_time: {query.At}\n        expr: {Quoted($"# {test.Name}\n{query.Expression}")}\n");
                 text.Append($"        exp_samples: [{string.Join(", ", samples)}]\n");
@@ -49,13 +49,13 @@ internal sealed partial record RuleTest(
         return text.ToString();
     }
 
-    /// <summary>How many times the interval lies in a duration.</summary>
+    /// <summary>Converts a duration since the start of the test to a step number.</summary>
     public int Moment(string duration) => (int)(Seconds(duration) / Seconds(Interval));
 
-    /// <summary>The duration after which that moment is.</summary>
+    /// <summary>Converts a step number to a duration since the start of the test.</summary>
     public string Time(int moment) => FormattableString.Invariant($"{moment * Seconds(Interval):0}s");
 
-    /// <summary>A JSON string is one of YAML, too, and of PromQL.</summary>
+    /// <summary>Quotes text as a JSON string, which is also valid in YAML and PromQL.</summary>
     public static string Quoted(string text) => JsonSerializer.Serialize(text);
 
     private static double Seconds(string duration) => Parts().Matches(duration).Sum(part =>
@@ -83,7 +83,7 @@ internal sealed partial record InputSeries(string Name, string Values)
 {
     public string Metric => Name.Split('{')[0];
 
-    /// <summary>The same series with a label more, or with another value of one that it has.</summary>
+    /// <summary>Returns a copy of the series with the label added or replaced.</summary>
     public InputSeries With(string label, string value)
     {
         var has = new Regex($"(?<=[{{,]\\s*){label}=\"[^\"]*\"");
@@ -100,9 +100,9 @@ internal sealed partial record InputSeries(string Name, string Values)
         Regex.Match(Name, $"[{{,]\\s*{label}=\"([^\"]*)\"") is { Success: true } found ? found.Groups[1].Value : null;
 }
 
-/// <param name="At">When, since the start of the test.</param>
+/// <param name="At">The evaluation time, relative to the start of the test.</param>
 /// <param name="Alert">The name of the alert.</param>
-/// <param name="Firing">The labels of those that fire.</param>
+/// <param name="Firing">The labels of each alert that is expected to fire.</param>
 internal sealed record ExpectedAlerts(string At, string Alert, IReadOnlyList<IReadOnlyDictionary<string, string>> Firing);
 
 internal sealed record QueryCheck(string At, string Expression, IReadOnlyList<(string Labels, string Value)> Samples);

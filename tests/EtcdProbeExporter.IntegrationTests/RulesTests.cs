@@ -3,15 +3,13 @@ using EtcdProbeExporter.Tests;
 
 namespace EtcdProbeExporter.IntegrationTests;
 
-/// <summary>The shipped files as the tools of Prometheus and Alertmanager see them.</summary>
+/// <summary>Validates the shipped rules and Alertmanager configuration with promtool and amtool.</summary>
 [Trait("NeedsEtcd", "no")]
 public sealed class RulesTests
 {
     private static readonly string Folder = Path.Combine(Repository.Root, "rules");
 
-    /// <summary>
-    /// The oldest and the newest Prometheus that the rules are for: the distribution's, and the one that eng/fetch-newer.sh unpacks.
-    /// </summary>
+    /// <summary>The oldest and the newest supported promtool: the distribution's, and the one that eng/fetch-newer.sh unpacks.</summary>
     public static TheoryData<string> Promtools { get; } = ["promtool", Newest];
 
     private static string Newest => Path.Combine(Repository.Root, "artifacts/promtool-new/usr/bin/promtool");
@@ -29,12 +27,13 @@ public sealed class RulesTests
             .MatchRegex(@"==> (\d{2,}) of \1 tests passed");
 
     /// <summary>
-    /// The newest Prometheus runs these, and the oldest the tests as they stand. All changes are tried in a <see cref="Thorough"/> run.
+    /// The newest promtool runs the variants, and the oldest runs the original tests. Only a <see cref="Thorough"/> run covers all
+    /// variants.
     /// </summary>
     [EtcdFact("promtool")]
     public async Task Every_alert_does_as_its_tests_say_at_sites_that_differ_a_little()
     {
-        var folder = Directory.CreateTempSubdirectory("changed-rule-tests-");
+        var folder = Directory.CreateTempSubdirectory("rule-test-variants-");
         try
         {
             foreach (var file in Directory.GetFiles(Path.Combine(Folder, "tests"), "*.test.yml"))
@@ -64,7 +63,7 @@ public sealed class RulesTests
     [InlineData("probe_selector=job=~\"a|b\"", "etcd_selector=env!=\"x\"", "scrape_interval=2m", "runbook_url=http://a/{name}?x=1#y")]
     public async Task Whatever_a_site_sets_loads(params string[] sets)
     {
-        var folder = Directory.CreateTempSubdirectory("rules-of-a-site-");
+        var folder = Directory.CreateTempSubdirectory("custom-rules-");
         try
         {
             var (exitCode, _, errors) = await ExporterProcess.RunAsync(

@@ -3,20 +3,20 @@ using EtcdProbeExporter.Tests;
 
 namespace EtcdProbeExporter.IntegrationTests;
 
-/// <summary>Something in a runbook that people paste into a shell: a line of a block, or what stands between backticks.</summary>
+/// <summary>A command in a runbook that operators paste into a shell: either a line of a code block or an inline code span.</summary>
 /// <param name="Page">The name of the runbook.</param>
 /// <param name="Text">The command.</param>
-/// <param name="Setup">The lines of its page that set variables.</param>
+/// <param name="Setup">The lines of the runbook that export variables.</param>
 internal sealed partial record RunbookCommand(string Page, string Text, string Setup)
 {
-    /// <summary>Each command once, as the first page has it.</summary>
+    /// <summary>Every distinct command, attributed to the first runbook that contains it.</summary>
     public static IReadOnlyList<RunbookCommand> All { get; } =
     [
         .. Directory.GetFiles(Path.Combine(Repository.Root, "rules/runbooks"), "*.md").Order(StringComparer.Ordinal)
             .SelectMany(Of).DistinctBy(c => c.Text),
     ];
 
-    /// <summary>What it looks for in the metrics of a member, each alternative by itself.</summary>
+    /// <summary>The patterns that the command greps for in a member's metrics, with alternations expanded.</summary>
     public IEnumerable<string> SoughtInMetrics => MetricSearch().Match(Text) is { Success: true } search
         ? Alternatives(search.Groups["pattern"].Value).Distinct()
         : [];
@@ -42,7 +42,7 @@ internal sealed partial record RunbookCommand(string Page, string Text, string S
     [GeneratedRegex("`([^`\n]+)`")]
     private static partial Regex Inline();
 
-    /// <summary>Lines of logs, settings, parts of commands and queries: nothing that is pasted as it is.</summary>
+    /// <summary>Matches inline code that is not a complete command: log lines, settings, flags and queries.</summary>
     [GeneratedRegex(
         @"^(?:-|\d|[\w-]+:|\w+\(|apply request |can only |dial tcp |failed to |leader changed|lost TCP |member |no leader|prober found "
             + @"|slow fdatasync|waiting for )")]

@@ -5,24 +5,24 @@ using EtcdProbeExporter.Harness;
 namespace EtcdProbeExporter.IntegrationTests;
 
 /// <summary>
-/// Every command of every runbook, pasted into a shell. What asks etcd or the exporter runs, against a real cluster. For programs that need
-/// another system, or change this one, a stand-in notes how it was called, and that is held against their usage. Nothing else is in the
-/// shell's path, so a command without a check is one that is not found.
+/// Runs every runbook command in a shell. Commands that query etcd or the exporter run against a real cluster. Programs that need another
+/// system or would modify this one are replaced by a stub, whose recorded arguments are checked against the program's usage. PATH contains
+/// nothing else, so an unchecked command fails with "command not found".
 /// </summary>
 public sealed class RunbookCommandTests
 {
     private const string StandIn = """
         #!/bin/bash
         name=${0##*/} code=0
-        trap : TERM # of timeout, which ends the program that is run here, too
+        trap : TERM # Survive an outer timeout, which also signals the program that runs here.
         case $name in
           etcdctl)
             PATH=$REAL_PATH timeout 20 "$REAL_ETCDCTL" "$@"; code=$?
-            if [ "$1" = watch ]; then code=0; fi ;; # goes on until it is stopped
+            if [ "$1" = watch ]; then code=0; fi ;; # watch runs until it is stopped.
           etcd-probe-exporter)
-            [ "$1" = check-disk ] || # loads the disk of this machine for seconds
+            [ "$1" = check-disk ] || # check-disk would load this machine's disk for seconds.
             PATH=$REAL_PATH timeout 60 $REAL_EXPORTER "$@"; code=$?
-            case "$code $*" in [12]' '*--upgrade-to*) code=0 ;; esac ;; # something comes first, or the members are newer
+            case "$code $*" in [12]' '*--upgrade-to*) code=0 ;; esac ;; # There is a blocker, or the members are newer.
           curl) case "${*: -1}" in "http://$ASKED/"*) PATH=$REAL_PATH timeout 20 curl -f "$@"; code=$? ;; esac ;;
           pidof | pgrep) echo "$MEMBER_PID" ;;
           crictl) case " $* " in *' -q '*) echo 0123456789abc ;; esac ;;
@@ -36,7 +36,7 @@ public sealed class RunbookCommandTests
         "awk", "cat", "cut", "grep", "head", "ls", "sed", "seq", "sha256sum", "sort", "tail", "timeout", "tr", "uniq", "wc",
     ];
 
-    /// <summary>How a program is called, by its own help or manual page.</summary>
+    /// <summary>The valid arguments of each stubbed program, according to its help or man page.</summary>
     private static readonly Dictionary<string, string> Usages = new(StringComparer.Ordinal)
     {
         ["etcdctl"] = ".+",
@@ -44,13 +44,13 @@ public sealed class RunbookCommandTests
         ["amtool"] = @"--alertmanager\.url=\S+ alert query \w+",
         ["crictl"] = @"(--runtime-endpoint unix://\S+ )?(ps( -a)? --name \S+( -q)?|logs --since \d+m \w+|inspect \w+)",
 
-        // Besides members: the exporter's routes, and https://prometheus.io/docs/prometheus/latest/querying/api/
+        // Requests to members really run. These are the exporter's routes and https://prometheus.io/docs/prometheus/latest/querying/api/
         ["curl"] = @"-s http://[\w.:]+/(metrics|-/healthy|api/v1/status/(config|flags))",
         ["chown"] = @"-R --reference=/\S+ /\S+",
         ["cp"] = @"-a /\S+ /\S+",
         ["df"] = @"-h /\S+",
         ["dmesg"] = "-T",
-        ["etcdutl"] = @"snapshot (status \S+ -w table|restore .+)", // RunbookRemedyTests restores
+        ["etcdutl"] = @"snapshot (status \S+ -w table|restore .+)", // RunbookRemediationTests runs the restore.
         ["ethtool"] = @"\w+",
         ["iostat"] = @"-x \d+( \d+)?",
         ["ip"] = @"-s link show \w+",
@@ -59,7 +59,7 @@ public sealed class RunbookCommandTests
         // https://docs.k3s.io/cli/etcd-snapshot
         ["k3s"] = @"crictl …|server --cluster-reset --cluster-reset-restore-path=\S+",
 
-        // One certificate, or all: https://kubernetes.io/docs/reference/setup-tools/kubeadm/kubeadm-certs/
+        // Renews one certificate or all: https://kubernetes.io/docs/reference/setup-tools/kubeadm/kubeadm-certs/
         ["kubeadm"] = "certs (check-expiration|renew (all|etcd-server|etcd-peer|etcd-healthcheck-client))",
         ["kubectl"] = @"apply|(-n [\w-]+ )?(logs (-n \w+ )?(-l \S+ --prefix|etcd-\S+ -c \S+|deploy(ment)?/\S+)( --since \d+m)?"
             + @"|exec etcd-\S+ -c etcd -- etcdctl .+|rollout restart (ds|deploy)/\S+|get \S+( \S+)? (-A|-o yaml))",
@@ -80,7 +80,7 @@ public sealed class RunbookCommandTests
         ["top"] = @"(-b -n 1|-H) -p \d+",
     };
 
-    /// <summary>Has no series before the first snapshot is sent (etcd, server/etcdserver/api/rafthttp/metrics.go).</summary>
+    /// <summary>These metrics have no series until the first snapshot is sent (etcd, server/etcdserver/api/rafthttp/metrics.go).</summary>
     private const string AppearLater = "etcd_network_snapshot_";
 
     [EtcdFact("curl")]
@@ -155,20 +155,20 @@ public sealed class RunbookCommandTests
     {
         if (calls.Length == 0 || Regex.IsMatch(errors, "command not found|syntax error"))
         {
-            yield return $"no command, or one that has no check: {errors}";
+            yield return $"not a command, or a program without a stub: {errors}";
         }
 
         foreach (var call in calls.Select(line => line.Split('\t')))
         {
             var (name, code, arguments) = (call[0], call[1], call[2]);
-            // Only the release above the one that it names takes it, and it would begin a downgrade.
+            // A downgrade command may fail, because only the minor release directly above its target accepts it.
             if (code != "0" && !arguments.StartsWith("downgrade ", StringComparison.Ordinal))
             {
-                yield return $"{name} ended with {code}: {errors}";
+                yield return $"{name} exited with code {code}: {errors}";
             }
             else if (!Regex.IsMatch(arguments, $"^(?:{Usages[name]})$"))
             {
-                yield return $"{name} takes no {arguments}";
+                yield return $"invalid arguments for {name}: {arguments}";
             }
         }
     }

@@ -6,7 +6,7 @@ using EtcdProbeExporter.Harness;
 namespace EtcdProbeExporter.IntegrationTests;
 
 /// <summary>
-/// Remedies whose commands belong together, pasted from the exporter's page in their order while real etcd is really ill.
+/// Copies multi-step procedures from the exporter's runbook pages and runs them in order against a real cluster with a real fault.
 /// </summary>
 public sealed partial class RunbookRemedyTests
 {
@@ -17,7 +17,7 @@ public sealed partial class RunbookRemedyTests
         await using var etcd = await EtcdCluster.StartAsync(3, ["--quota-backend-bytes", "3000000"]);
         await using var exporter = await ExporterProcess.StartAsync(etcd);
         await FillAsync(etcd);
-        await exporter.EventuallyAsync(s => s.State(etcd.Members[0]) == "no_space", "the alarm is seen");
+        await exporter.EventuallyAsync(s => s.State(etcd.Members[0]) == "no_space", "the NOSPACE alarm is reported");
         var leader = await etcd.LeaderAsync();
 
         var blocks = await BlocksAsync(exporter, "EtcdAlarmNoSpace");
@@ -30,7 +30,7 @@ public sealed partial class RunbookRemedyTests
         (await etcd.EtcdctlAsync(["put", "a", "b"])).Should().StartWith("OK");
     }
 
-    /// <summary>Two of three are gone for good, and the snapshot is that of the third.</summary>
+    /// <summary>Two of three members are permanently lost, and the snapshot comes from the third.</summary>
     [EtcdFact]
     public async Task A_lost_quorum_is_restored_with_its_names_and_addresses()
     {
@@ -43,7 +43,7 @@ public sealed partial class RunbookRemedyTests
         var blocks = await BlocksAsync(exporter, "EtcdQuorumLost");
         var variables = blocks[0].Replace("/var/tmp", etcd.DataFolder, StringComparison.Ordinal);
         variables.Should().Contain($"export ONE={etcd.Members[0].Endpoint}\n")
-            .And.NotContain("export MEMBER", "nobody knows which node this is");
+            .And.NotContain("export MEMBER", "the exporter cannot know which node the commands run on");
         await PasteAsync(etcd, $"{variables}\n{blocks[1]}");
         await etcd.Members[0].StopAsync();
         foreach (var member in etcd.Members)
@@ -62,8 +62,8 @@ public sealed partial class RunbookRemedyTests
     }
 
     /// <summary>
-    /// As systemd's <c>set-environment</c> brings it to the process. The survivor is stopped and not killed: which entries are committed
-    /// stands in its log only after the next write or an orderly end, and it drops the others.
+    /// Passes the variable as systemd's <c>set-environment</c> would. The survivor is stopped rather than killed because its WAL records
+    /// the commit index only on the next write or a graceful stop, and it drops the entries after that index.
     /// </summary>
     [EtcdFact]
     public async Task One_survivor_goes_on_alone_by_the_variable_that_is_set_for_it()
@@ -76,13 +76,13 @@ public sealed partial class RunbookRemedyTests
 
         survivor.Start(new Dictionary<string, string> { ["ETCD_FORCE_NEW_CLUSTER"] = "true" });
         await Condition.EventuallyAsync(
-            async () => await EtcdCluster.AnswersStatusAsync(survivor) is not null, TimeSpan.FromSeconds(20), "it answers");
+            async () => await EtcdCluster.AnswersStatusAsync(survivor) is not null, TimeSpan.FromSeconds(20), "the member responds");
 
         (await etcd.EtcdctlAsync(["get", "known"], survivor.Endpoint)).Should().Be("known\nbefore\n");
         (await etcd.EtcdctlAsync(["member", "list"], survivor.Endpoint)).Trim().Split('\n').Should().HaveCount(1);
     }
 
-    /// <summary>What the button of each block copies.</summary>
+    /// <summary>Returns the text that the copy button of each command block copies.</summary>
     private static async Task<string[]> BlocksAsync(ExporterProcess exporter, string runbook)
     {
         var page = await exporter.GetPageAsync($"/runbooks/{runbook}");
@@ -100,7 +100,7 @@ public sealed partial class RunbookRemedyTests
             ["PATH"] = $"{Path.GetDirectoryName(etcd.Release.Etcdctl)}:{Environment.GetEnvironmentVariable("PATH")}",
         });
 
-    /// <summary>Until etcd refuses more.</summary>
+    /// <summary>Writes until etcd reports that the quota is exceeded.</summary>
     private static async Task FillAsync(EtcdCluster etcd)
     {
         var value = new string('x', 60_000);

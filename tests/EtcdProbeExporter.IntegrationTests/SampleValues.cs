@@ -4,11 +4,12 @@ using System.Text.RegularExpressions;
 namespace EtcdProbeExporter.IntegrationTests;
 
 /// <summary>
-/// The values of a series as <c>promtool test rules</c> writes them: <c>0+12x600</c> is 601 values, <c>_x3</c> none at three moments.
+/// Manipulates series values in the notation of <c>promtool test rules</c>: <c>0+12x600</c> is 601 values, and <c>_x3</c> is three missing
+/// samples.
 /// </summary>
 internal static partial class SampleValues
 {
-    /// <summary>What comes before that moment, and what from it on; null: no value.</summary>
+    /// <summary>Splits the values into those before the given step and the rest. A part without samples is null.</summary>
     public static (string? Before, string? After) Split(string values, int at)
     {
         var (before, after) = (new List<Run>(), new List<Run>());
@@ -23,7 +24,7 @@ internal static partial class SampleValues
         return (Joined(before), Joined(after));
     }
 
-    /// <summary>The series ends at that moment, and is there again at the next.</summary>
+    /// <summary>Replaces the sample at the given step with a staleness marker. The series resumes at the next step.</summary>
     public static string Without(string values, int at)
     {
         var (before, after) = (new List<Run>(), new List<Run>());
@@ -39,7 +40,7 @@ internal static partial class SampleValues
         return string.Join(' ', [.. before, new Run("stale", 0, 0, 1), .. after]);
     }
 
-    /// <summary>The same moments with one value throughout.</summary>
+    /// <summary>Replaces every sample with the given value, keeping the gaps.</summary>
     public static string Constant(string values, int value) =>
         string.Join(' ', Runs(values).Select(run => run.Word is null ? run with { First = value, Step = 0 } : run));
 
@@ -48,7 +49,7 @@ internal static partial class SampleValues
     private static IEnumerable<Run> Runs(string values) => values.Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(text =>
     {
         var run = Notation().Match(text);
-        return !run.Success ? throw new FormatException($"no value of a series: {text}")
+        return !run.Success ? throw new FormatException($"invalid series value: {text}")
             : run.Groups["word"] is { Success: true, Value: var word } ? new Run(word, 0, 0, Times(run, 1))
             : new Run(null, Number(run, "first"), Number(run, "step"), Times(run, 0) + 1);
     });
@@ -62,10 +63,10 @@ internal static partial class SampleValues
     [GeneratedRegex(@"^(?:(?<word>_|stale)|(?<first>-?[0-9.]+(?:e[+-]?\d+)?)(?<step>[+-][0-9.]+(?:e[+-]?\d+)?)?)(?:x(?<times>\d+))?$")]
     private static partial Regex Notation();
 
-    /// <summary>Equal steps from the first value on, or, with a word, no values or the end of the series.</summary>
+    /// <summary>An arithmetic sequence of samples or, if <c>Marker</c> is set, missing samples or a staleness marker.</summary>
     private sealed record Run(string? Word, decimal First, decimal Step, int Count)
     {
-        /// <summary>The part between two moments; none where that is empty.</summary>
+        /// <summary>Returns the part between two steps, or nothing if that range is empty.</summary>
         public IEnumerable<Run> From(int first, int end) =>
             end > first ? [this with { First = First + (Step * first), Count = end - first }] : [];
 

@@ -2,12 +2,12 @@ using EtcdProbeExporter.Harness;
 
 namespace EtcdProbeExporter.IntegrationTests;
 
-/// <summary>What others do with the exporter's output.</summary>
+/// <summary>Tests the exporter's HTTP interface as Prometheus and other clients use it, including config reloads.</summary>
 public sealed class ScrapeTests
 {
     /// <summary>
-    /// As it comes, Prometheus asks for OpenMetrics; with native histograms switched on, for protobuf, and keeps no classic ones. The
-    /// dashboards ask for either.
+    /// By default, Prometheus requests OpenMetrics. With native histograms enabled, it requests protobuf and drops the classic buckets. The
+    /// dashboards query both forms.
     /// </summary>
     [EtcdTheory("prometheus")]
     [InlineData("application/openmetrics-text;version=1.0.0")]
@@ -61,9 +61,9 @@ public sealed class ScrapeTests
 
         scrape.Text.Value("etcd_probe_endpoint_configured", ("source", "configured")).Should().Be(1);
         scrape.Text.Samples("etcd_probe_failures_total").Should()
-            .HaveCount(15 + 14 + 9 + 8 + 9 + 15, "no name, no TLS, and no write but by a put");
+            .HaveCount(15 + 14 + 9 + 8 + 9 + 15, "DNS and TLS reasons do not apply, and write errors apply only to puts");
         scrape.Text.Samples("etcd_probe_skipped_total").Should().HaveCount(4 + (4 * 2) + 1);
-        scrape.Text.Samples("etcd_probe_member_info").Should().BeEmpty("nobody has answered");
+        scrape.Text.Samples("etcd_probe_member_info").Should().BeEmpty("no member has responded");
         scrape.Text.Samples("etcd_probe_last_success_timestamp_seconds").Should().BeEmpty("nothing has succeeded");
         scrape.Cluster("writable").Should().Be(0);
     }
@@ -88,7 +88,7 @@ public sealed class ScrapeTests
         (await exporter.StopAsync()).Should().Be(0);
     }
 
-    /// <summary>As in a pod, whose ConfigMap changes and to which nobody can send a signal.</summary>
+    /// <summary>Simulates a pod whose ConfigMap changes and that cannot be sent a signal.</summary>
     [EtcdFact]
     public async Task A_changed_file_is_loaded_by_itself_and_an_empty_one_is_not()
     {
@@ -101,18 +101,18 @@ public sealed class ScrapeTests
         await exporter.EventuallyAsync(s => Has(s, "a"), "the first cluster is probed");
 
         file.Write($"clusters:\n  - {{ name: b, {cluster}");
-        await exporter.EventuallyAsync(s => Has(s, "b") && !Has(s, "a"), "the file is followed");
+        await exporter.EventuallyAsync(s => Has(s, "b") && !Has(s, "a"), "the changed file is loaded");
 
         file.Write("# a template that rendered nothing\n");
-        await exporter.EventuallyAsync(s => Loaded(s) == 0 && Has(s, "b"), "it is refused, and the old configuration stays in force");
+        await exporter.EventuallyAsync(s => Loaded(s) == 0 && Has(s, "b"), "the reload fails and the previous config stays in effect");
         await Condition.EventuallyAsync(
             exporter.FindingsAsync,
             findings => findings.Any(f => f.StartsWith("info EtcdProbeConfigRefused: ", StringComparison.Ordinal)),
             TimeSpan.FromSeconds(10),
-            "the page says so");
+            "a finding reports the failed reload");
 
         file.Write($"clusters:\n  - {{ name: b, {cluster}");
-        await exporter.EventuallyAsync(s => Loaded(s) == 1, "the file is good again");
+        await exporter.EventuallyAsync(s => Loaded(s) == 1, "the valid file is loaded");
     }
 
     [EtcdFact]
@@ -135,9 +135,9 @@ public sealed class ScrapeTests
         }
 
         var both = await exporter.EventuallyAsync(s => Puts(s, "b") >= 1, "the new cluster is probed");
-        Puts(both, "a").Should().BeGreaterThanOrEqualTo(3, "the other cluster went on");
+        Puts(both, "a").Should().BeGreaterThanOrEqualTo(3, "the counters of the existing cluster are kept");
 
-        file.Write(first + "    nonsense: 1\n");
+        file.Write(first + "    unknown_key: 1\n");
         using (var refused = await exporter.PostAsync("/-/reload"))
         {
             ((int)refused.StatusCode).Should().Be(500);
@@ -145,7 +145,7 @@ public sealed class ScrapeTests
         }
 
         (await exporter.ScrapeAsync()).Text.Value("etcd_probe_exporter_config_last_reload_successful").Should().Be(0);
-        await exporter.EventuallyAsync(s => Puts(s, "b") >= 2, "the old configuration is in force");
+        await exporter.EventuallyAsync(s => Puts(s, "b") >= 2, "the previous config is still in effect");
 
         file.Write(first);
         await exporter.SignalAsync("HUP");

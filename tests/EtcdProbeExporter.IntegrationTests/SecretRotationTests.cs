@@ -3,14 +3,14 @@ using EtcdProbeExporter.Tests.Etcd.Connection;
 
 namespace EtcdProbeExporter.IntegrationTests;
 
-/// <summary>Secrets that are swapped while the exporter runs, in the unhappy orders that real rotations have.</summary>
+/// <summary>Rotates credentials while the exporter runs, including the inconsistent intermediate states of real rotations.</summary>
 public sealed class SecretRotationTests
 {
     [EtcdFact]
     public async Task A_password_file_that_is_away_when_a_login_is_due_ends_nothing()
     {
         await using var etcd = await EtcdCluster.StartAsync();
-        var follower = await etcd.FollowerAsync(); // some releases tell it to nobody without a token
+        var follower = await etcd.FollowerAsync(); // Some releases require a token for the status request once auth is enabled.
         await EnableAuthAsync(etcd);
         await using var password = new ConfigurationFile("secret");
         await using var file = new ConfigurationFile($$"""
@@ -21,9 +21,9 @@ public sealed class SecretRotationTests
         await HealthyAsync(exporter, etcd);
 
         File.Delete(password.Path);
-        await follower.StopAsync(); // simple tokens live in a member's memory: after a restart a login is due
+        await follower.StopAsync(); // Simple tokens are kept in memory, so a restart forces reauthentication.
         follower.Start();
-        await HealthyAsync(exporter, etcd, "with the password that was read before");
+        await HealthyAsync(exporter, etcd, "with the previously loaded password");
         await PageSaysAsync(exporter, "credential files cannot be used");
 
         password.Write("secret\n");
@@ -31,7 +31,7 @@ public sealed class SecretRotationTests
         await SoundAsync(exporter);
         exporter.Log.Should().NotContain("secret ");
         exporter.Log.Split('\n').Count(l => l.Contains("the old ones stay in force", StringComparison.Ordinal)).Should()
-            .Be(1, "one line, not one per login");
+            .Be(1, "the failure is logged once, not on every authentication");
     }
 
     [EtcdFact]
@@ -54,7 +54,7 @@ public sealed class SecretRotationTests
         await HealthyAsync(exporter, etcd);
         var (ca, failures) = (File.ReadAllText(caFile), AllFailures(await exporter.ScrapeAsync()));
 
-        // The new certificate is there before its key; a member appears meanwhile, whose connections need credentials.
+        // The new certificate arrives before its key, and the config is reloaded in between.
         File.Copy(next.CertFile, first.CertFile, overwrite: true);
         await PageSaysAsync(exporter, "this key does not belong to the certificate");
         await exporter.SignalAsync("HUP");
@@ -74,16 +74,16 @@ public sealed class SecretRotationTests
         File.WriteAllText(caFile, ca);
         await PageSaysNotAsync(exporter, "credential files cannot be used");
 
-        // A CA that did not sign the servers' certificates can be read, and serves nothing: the connections that work stay in use.
+        // This CA parses but did not sign the server certificates. New connections fail, so the working ones stay in use.
         File.Copy(stranger.CaFile, caFile, overwrite: true);
         await Condition.EventuallyAsync(
             () => Task.FromResult(exporter.Log.Contains("serves nothing, the old one stays in use", StringComparison.Ordinal)),
             TimeSpan.FromSeconds(30),
-            "a fresh connection fails");
+            "a new connection fails validation");
         File.WriteAllText(caFile, ca);
 
         var after = await HealthyAsync(exporter, etcd);
-        AllFailures(after).Should().Be(failures, "no probe noticed: {0}", exporter.Log);
+        AllFailures(after).Should().Be(failures, "no probe should fail: {0}", exporter.Log);
         await SoundAsync(exporter);
     }
 
@@ -100,14 +100,14 @@ public sealed class SecretRotationTests
                 tls: { ca_file: {{caFile}}, cert_file: {{client.CertFile}}, key_file: {{client.KeyFile}} }
                 probe: { interval: 1s, timeout: 3s }
             """);
-        // Frozen, the first member tells no list: the others are discovered only after the files have gone.
+        // The frozen member cannot return the member list, so the others are discovered only after the files become unusable.
         await etcd.Members[0].FreezeAsync();
         await using var exporter = await ExporterProcess.StartAsync(["--config.file", file.Path]);
         File.Delete(client.KeyFile);
         File.WriteAllText(caFile, "");
         await etcd.Members[0].ThawAsync();
 
-        await HealthyAsync(exporter, etcd, "discovered without files");
+        await HealthyAsync(exporter, etcd, "with the previously loaded credentials");
         await SoundAsync(exporter);
     }
 
@@ -115,7 +115,7 @@ public sealed class SecretRotationTests
 
     private static Task<Scrape> HealthyAsync(ExporterProcess exporter, EtcdCluster etcd, string how = "") => exporter.EventuallyAsync(s =>
             s.Text.Samples("etcd_probe_endpoint_configured").Count() == etcd.Members.Count
-            && etcd.Members.All(m => s.State(m) == "healthy"), $"all are healthy {how}", 40);
+            && etcd.Members.All(m => s.State(m) == "healthy"), $"all members are healthy {how}", 40);
 
     private static Task PageSaysAsync(ExporterProcess exporter, string words) => PageAsync(exporter, words, true);
 
@@ -128,7 +128,7 @@ public sealed class SecretRotationTests
             return (await answer.Content.ReadAsStringAsync()).Contains(words, StringComparison.Ordinal) == says;
         },
         TimeSpan.FromSeconds(30),
-        $"the page says{(says ? "" : " no longer")}: {words}");
+        $"the status {(says ? "contains" : "no longer contains")}: {words}");
 
     private static async Task SoundAsync(ExporterProcess exporter)
     {
@@ -137,7 +137,7 @@ public sealed class SecretRotationTests
         (await exporter.StopAsync()).Should().Be(0);
     }
 
-    /// <summary>The members read the authority's own file.</summary>
+    /// <summary>Copies the CA file for the exporter, so that a test can modify it without affecting the members.</summary>
     private static string OwnCopy(TestCertificates authority)
     {
         var copy = Path.Combine(authority.Folder, "exporter-ca.pem");

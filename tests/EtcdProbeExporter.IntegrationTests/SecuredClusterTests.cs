@@ -3,7 +3,7 @@ using EtcdProbeExporter.Tests.Etcd.Connection;
 
 namespace EtcdProbeExporter.IntegrationTests;
 
-/// <summary>Real etcd behind TLS with client certificates, and with auth switched on.</summary>
+/// <summary>Tests real clusters that require TLS client certificates or authentication.</summary>
 public sealed class SecuredClusterTests
 {
     [EtcdFact]
@@ -19,7 +19,7 @@ public sealed class SecuredClusterTests
                 "--endpoints", etcd.Endpoints, "--cacert", authority.CaFile, "--cert", client.CertFile, "--key", client.KeyFile,
                 "--probe.interval", "1s", "--probe.timeout", "3s",
             ]);
-        var scrape = await exporter.EventuallyAsync(s => s.State(etcd.Members[0]) == "healthy", "it is healthy", 40);
+        var scrape = await exporter.EventuallyAsync(s => s.State(etcd.Members[0]) == "healthy", "the member is healthy", 40);
 
         scrape.Text.Value("etcd_probe_connect_duration_seconds_count", ("phase", "tls")).Should().BeGreaterThanOrEqualTo(1);
         scrape.Text.Value("etcd_probe_tls_peer_certificate_not_after_timestamp_seconds").Should()
@@ -28,7 +28,9 @@ public sealed class SecuredClusterTests
             .BeApproximately(DateTimeOffset.UtcNow.AddDays(10).ToUnixTimeSeconds(), 3600);
     }
 
-    /// <summary>Peers that ask for certificates of their own CA, which neither knows us nor is known to us.</summary>
+    /// <summary>
+    /// The members require peer certificates from a separate CA. They do not trust the exporter, and the exporter does not trust them.
+    /// </summary>
     [EtcdFact]
     public async Task The_certificate_that_members_show_each_other_is_seen_though_they_refuse_us()
     {
@@ -43,7 +45,7 @@ public sealed class SecuredClusterTests
         await using var exporter = await ExporterProcess.StartAsync(etcd);
 
         var scrape = await exporter.EventuallyAsync(
-            s => s.Text.Samples("etcd_probe_tls_peer_certificate_not_after_timestamp_seconds").Count() == 3, "all three are seen", 40);
+            s => s.Text.Samples("etcd_probe_tls_peer_certificate_not_after_timestamp_seconds").Count() == 3, "three peer certificates", 40);
 
         foreach (var member in etcd.Members)
         {
@@ -60,7 +62,7 @@ public sealed class SecuredClusterTests
 
     [EtcdTheory]
     [InlineData("none")]
-    [InlineData("stranger")]
+    [InlineData("untrusted client")]
     [InlineData("expired")]
     [InlineData("untrusted server")]
     [Trait("Run", "quick")]
@@ -71,7 +73,7 @@ public sealed class SecuredClusterTests
         await using var etcd = await StartTlsAsync(authority);
         var client = fault switch
         {
-            "stranger" => other.Sign("client"),
+            "untrusted client" => other.Sign("client"),
             "expired" => authority.Sign("client", notAfter: DateTimeOffset.UtcNow.AddHours(-1)),
             _ => authority.Sign("client"),
         };
@@ -81,7 +83,7 @@ public sealed class SecuredClusterTests
         await using var exporter = await ExporterProcess.StartAsync(
             ["--endpoints", etcd.Endpoints, "--cacert", ca, .. pair, "--probe.interval", "1s", "--probe.timeout", "3s"]);
         var member = etcd.Members[0];
-        var scrape = await exporter.EventuallyAsync(s => s.Failures(member, "put", "tls") >= 3, "puts fail for tls", 40);
+        var scrape = await exporter.EventuallyAsync(s => s.Failures(member, "put", "tls") >= 3, "puts fail with reason tls", 40);
 
         scrape.State(member).Should().Be("tls_error");
         scrape.AllFailures(member).Should().Be(
@@ -99,7 +101,7 @@ public sealed class SecuredClusterTests
         await using var exporter = await ExporterProcess.StartAsync(
             ["--endpoints", etcd.Endpoints, "--probe.interval", "1s", "--probe.timeout", "3s"]);
         var member = etcd.Members[0];
-        var scrape = await exporter.EventuallyAsync(s => s.AllFailures(member) >= 8, "it fails", 40);
+        var scrape = await exporter.EventuallyAsync(s => s.AllFailures(member) >= 8, "probes fail", 40);
 
         scrape.Success(member, "put").Should().Be(0);
         (scrape.Failures(member, "put", "protocol") + scrape.Failures(member, "put", "unavailable")).Should().BeGreaterThan(0);
@@ -110,14 +112,14 @@ public sealed class SecuredClusterTests
     public async Task A_user_with_a_role_on_the_prefix_is_enough_and_survives_a_restart_of_the_member()
     {
         await using var etcd = await EtcdCluster.StartAsync();
-        var restarted = await etcd.FollowerAsync(); // some releases tell it to nobody without a token
+        var restarted = await etcd.FollowerAsync(); // Some releases require a token for the status request once auth is enabled.
         await EnableAuthAsync(etcd);
 
         await using var exporter = await ExporterProcess.StartAsync(etcd, "3s", "--user", "prober:secret");
-        var before = await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all are healthy", 40);
+        var before = await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy", 40);
         before.Cluster("has_leader").Should().Be(1);
 
-        // Simple tokens live in the memory of the member: it must be asked for a new one.
+        // Simple tokens are kept in the member's memory, so the exporter needs a new one after a restart.
         await restarted.StopAsync();
         restarted.Start();
         await exporter.EventuallyAsync(s =>
@@ -133,7 +135,7 @@ public sealed class SecuredClusterTests
 
         await using var exporter = await ExporterProcess.StartAsync(etcd, "3s", "--user", "prober:secret");
         var scrape = await exporter.EventuallyAsync(
-            s => etcd.Members.All(m => s.State(m) == "healthy" && s.Attempts(m, "status") >= 3), "all are healthy without a status", 40);
+            s => etcd.Members.All(m => s.State(m) == "healthy" && s.Attempts(m, "status") >= 3), "members are healthy without status", 40);
 
         foreach (var member in etcd.Members)
         {
@@ -142,7 +144,7 @@ public sealed class SecuredClusterTests
             scrape.Text.Value("etcd_probe_member_is_leader", ("etcd_endpoint", member.Endpoint)).Should().BeNull();
         }
 
-        scrape.Cluster("has_leader").Should().BeNull("nobody told");
+        scrape.Cluster("has_leader").Should().BeNull("no member returned its status");
         scrape.Cluster("writable").Should().Be(1);
         scrape.Cluster("cluster_ids").Should().Be(1);
         scrape.Cluster("failure_tolerance").Should().Be(1);
@@ -161,13 +163,13 @@ public sealed class SecuredClusterTests
 
         await Task.WhenAll(etcd.Members.Skip(1).Select(m => m.KillAsync()));
         await exporter.EventuallyAsync(
-            s => s.State(etcd.Members[0]) == "no_leader", "that it sees no leader it says to everybody who requires one", 40);
+            s => s.State(etcd.Members[0]) == "no_leader", "the member rejects requests that require a leader", 40);
     }
 
     [EtcdTheory]
     [InlineData("", "unauthenticated")]
     [InlineData("prober:wrong", "unauthenticated")]
-    [InlineData("nobody:secret", "permission_denied")]
+    [InlineData("norole:secret", "permission_denied")]
     public async Task Without_the_right_to_write_the_endpoint_is_unauthorized(string user, string reason)
     {
         await using var etcd = await EtcdCluster.StartAsync(members: 1);
@@ -175,13 +177,13 @@ public sealed class SecuredClusterTests
         string[] login = user.Length == 0 ? [] : ["--user", user];
 
         await using var exporter = await ExporterProcess.StartAsync(etcd, "3s", login);
-        var scrape = await exporter.EventuallyAsync(s => s.Failures(etcd.Members[0], "put", reason) >= 1, $"puts fail for {reason}", 40);
+        var scrape = await exporter.EventuallyAsync(s => s.Failures(etcd.Members[0], "put", reason) >= 1, $"puts fail: {reason}", 40);
 
         scrape.State(etcd.Members[0]).Should().Be("unauthorized");
         exporter.Log.Should().NotContain("secret").And.NotContain("wrong");
     }
 
-    /// <summary>A login is a raft entry: without a quorum it hangs. The member behind it lives all the same.</summary>
+    /// <summary>Authentication goes through raft, so it hangs without quorum even though the member is running.</summary>
     [EtcdFact]
     public async Task A_member_that_has_lost_its_quorum_is_not_called_silent_where_nobody_can_log_in()
     {
@@ -193,10 +195,10 @@ public sealed class SecuredClusterTests
         await using var exporter = await ExporterProcess.StartAsync(etcd, "2s", "--user", "prober:secret");
         await exporter.EventuallyAsync(s =>
                 s.Failures(survivor, "put", "timeout") >= 2 && s.Attempts(survivor, "status") >= 3
-                && etcd.Members.Skip(1).All(m => s.State(m) == "unreachable"), "writes hang", 40);
+                && etcd.Members.Skip(1).All(m => s.State(m) == "unreachable"), "puts time out", 40);
 
-        // Also in releases that give their status to a login only.
-        (await exporter.EventuallyAsync(s => s.State(survivor) == "no_leader", "it says so to everybody", 20))
+        // This also holds for releases that require authentication for the status request.
+        (await exporter.EventuallyAsync(s => s.State(survivor) == "no_leader", "the member reports that it has no leader", 20))
             .Cluster("writable").Should().Be(0);
     }
 
@@ -220,7 +222,7 @@ public sealed class SecuredClusterTests
             ["role", "grant-permission", "probe", "--prefix=true", "readwrite", "/etcd-probe/"],
             ["user", "add", "prober:secret"],
             ["user", "grant-role", "prober", "probe"],
-            ["user", "add", "nobody:secret"],
+            ["user", "add", "norole:secret"],
             ["auth", "enable"],
         })
         {

@@ -4,7 +4,7 @@ using EtcdProbeExporter.Tests.Etcd.Connection;
 
 namespace EtcdProbeExporter.IntegrationTests;
 
-/// <summary>etcd's own metrics, by way of the exporter.</summary>
+/// <summary>Tests scraping etcd's own metrics through the exporter.</summary>
 public sealed class ServiceDiscoveryTests
 {
     [EtcdFact("prometheus")]
@@ -22,7 +22,7 @@ public sealed class ServiceDiscoveryTests
                 "--endpoints", etcd.Endpoints, "--cacert", authority.CaFile, "--cert", client.CertFile, "--key", client.KeyFile,
                 "--probe.interval", "1s", "--probe.timeout", "3s",
             ]);
-        await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all are healthy", 40);
+        await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy", 40);
 
         await using var prometheus = await PrometheusProcess.StartAsync($$"""
             global: { scrape_interval: 1s, scrape_timeout: 1s }
@@ -36,7 +36,7 @@ public sealed class ServiceDiscoveryTests
                     "count by (etcd_cluster, etcd_member, etcd_endpoint, instance) (etcd_disk_wal_fsync_duration_seconds_count > 0)"),
             values => values.Count == 3,
             TimeSpan.FromSeconds(30),
-            "the fsyncs of three members");
+            "Prometheus has the fsync metrics of three members");
 
         found.Should().Equal(1, 1, 1);
         (

@@ -3,14 +3,14 @@ using EtcdProbeExporter.Harness;
 
 namespace EtcdProbeExporter.IntegrationTests;
 
-/// <summary>Who has a working etcdctl --discovery-srv has a working exporter, whatever the name servers are like.</summary>
+/// <summary>Tests that SRV discovery succeeds exactly when etcdctl --discovery-srv does, for various resolver configurations.</summary>
 public sealed class ServiceRecordsTests
 {
     private const string Good = "127.53.0.1";
     private const string Silent = "127.53.0.2";
     private const string Failing = "127.53.0.3";
 
-    /// <summary>Domain, resolv.conf, ETCDCTL_INSECURE_DISCOVERY, and whether etcdctl reaches etcd with them.</summary>
+    /// <summary>Each case has the domain, resolv.conf, ETCDCTL_INSECURE_DISCOVERY, and whether etcdctl reaches etcd with them.</summary>
     private static readonly (string Domain, string Resolver, string Insecure, bool Works)[] Cases =
     [
         ("plain.test", $"nameserver {Good}", "true", true),
@@ -53,7 +53,7 @@ public sealed class ServiceRecordsTests
         }
     }
 
-    /// <summary>With this /etc/resolv.conf.</summary>
+    /// <summary>Runs the command in a mount namespace in which the given file replaces /etc/resolv.conf.</summary>
     private static async Task<(bool Works, string Said)> RunAsync(string resolver, string insecure, string[] command)
     {
         await using var process = RunningProcess.Start(

@@ -6,7 +6,9 @@ using EtcdProbeExporter.Tests.Metrics;
 
 namespace EtcdProbeExporter.IntegrationTests;
 
-/// <summary>The program as it is shipped: nothing can be written, nobody is root, and etcd is ill.</summary>
+/// <summary>
+/// Tests the binary as it runs in the container image, with a read-only file system and a non-root user, while etcd has faults.
+/// </summary>
 public sealed class ShippedProgramTests
 {
     [EtcdFact("unshare", "setpriv", "chroot")]
@@ -22,21 +24,21 @@ public sealed class ShippedProgramTests
         using var http = new HttpClient { BaseAddress = new Uri($"http://127.0.0.1:{port}"), Timeout = TimeSpan.FromSeconds(5) };
         var members = etcd.Members;
 
-        await EventuallyAsync(["healthy", "healthy", "healthy"], "all are healthy");
+        await EventuallyAsync(["healthy", "healthy", "healthy"], "all members are healthy");
         await members[2].KillAsync();
-        await EventuallyAsync(["healthy", "healthy", "unreachable"], "one refuses connections");
+        await EventuallyAsync(["healthy", "healthy", "unreachable"], "one member refuses connections");
         members[2].Start();
-        await EventuallyAsync(["healthy", "healthy", "healthy"], "it is back");
+        await EventuallyAsync(["healthy", "healthy", "healthy"], "the killed member has recovered");
         await members[1].FreezeAsync();
-        await EventuallyAsync(["healthy", "unresponsive", "healthy"], "one is frozen");
+        await EventuallyAsync(["healthy", "unresponsive", "healthy"], "one member is frozen");
         await members[1].ThawAsync();
-        await EventuallyAsync(["healthy", "healthy", "healthy"], "it is thawed");
+        await EventuallyAsync(["healthy", "healthy", "healthy"], "the frozen member has recovered");
         await using (await members[0].DelayLogSyncAsync(TimeSpan.FromSeconds(60)))
         {
-            await EventuallyAsync(["write_stalled", "healthy", "healthy"], "one hangs in its log");
+            await EventuallyAsync(["write_stalled", "healthy", "healthy"], "one member has a stalled WAL");
         }
 
-        var last = await EventuallyAsync(["healthy", "healthy", "healthy"], "all have recovered");
+        var last = await EventuallyAsync(["healthy", "healthy", "healthy"], "all members have recovered");
         last.Text.Samples("etcd_probe_exporter_internal_errors_total").Should()
             .HaveCount(EnumLabels.All<ExporterPart>().Count).And.OnlyContain(s => s.Value == 0);
         (await container.RunAsync(["healthcheck", "--web.listen-address", Listen(port)])).ExitCode.Should().Be(0);
@@ -75,7 +77,7 @@ public sealed class ShippedProgramTests
                     () => ScrapeAsync(run, http),
                     s => s.Series.Any() && s.State(etcd.Members[0]) == "healthy" && s.State(etcd.Members[1]) == "unresponsive",
                     TimeSpan.FromSeconds(60),
-                    "the frozen member is seen");
+                    "the frozen member is unresponsive");
                 (await container.RunAsync(["healthcheck", "--web.listen-address", Listen(port)], TraceOf("healthcheck"))).ExitCode.Should()
                     .Be(0);
                 (
@@ -87,7 +89,7 @@ public sealed class ShippedProgramTests
             }
             finally
             {
-                await ShippedContainer.StopTracedAsync(run); // the tracer's own end would leave the program running
+                await ShippedContainer.StopTracedAsync(run); // Stopping only strace would leave the exporter running.
             }
 
             run.ExitCode.Should().Be(0, run.Errors);
@@ -111,7 +113,7 @@ public sealed class ShippedProgramTests
         }
         catch (HttpRequestException)
         {
-            return new Scrape(ExpositionText.Parse("")); // not listening yet
+            return new Scrape(ExpositionText.Parse("")); // The exporter is not listening yet.
         }
     }
 
@@ -127,7 +129,7 @@ public sealed class ShippedProgramTests
 
     private static string Listen(int port) => string.Create(CultureInfo.InvariantCulture, $"127.0.0.1:{port}");
 
-    /// <summary>Files under the names that the manifest mounts.</summary>
+    /// <summary>Writes the certificates and the configuration to the paths that the manifest mounts.</summary>
     private static void Install(ShippedContainer container, TestCertificates authority, IEnumerable<string> endpoints)
     {
         var client = authority.Sign("client");

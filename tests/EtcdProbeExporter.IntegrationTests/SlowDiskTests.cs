@@ -2,7 +2,9 @@ using EtcdProbeExporter.Harness;
 
 namespace EtcdProbeExporter.IntegrationTests;
 
-/// <summary>Disks that are slow and do not hang: latency says so, and no verdict is spoken that must not be.</summary>
+/// <summary>
+/// Tests disks that are slow but not hung. The delay must show in the latency metrics and must not be reported as split brain.
+/// </summary>
 [Trait("Truth", "table")]
 public sealed class SlowDiskTests
 {
@@ -17,14 +19,15 @@ public sealed class SlowDiskTests
     {
         await using var etcd = await EtcdCluster.StartAsync();
         await using var exporter = await ExporterProcess.StartAsync(etcd, "5s");
-        await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all are healthy");
+        await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy");
         var slow = leads ? await etcd.LeaderAsync() : await etcd.FollowerAsync();
         var before = await exporter.ScrapeAsync();
         await using var witnessed = Witnessed.Start(exporter);
 
         await using (await slow.DelayFdatasyncAsync(TimeSpan.FromMilliseconds(milliseconds)))
         {
-            // A write through the slow member waits for its own log; the edge below the delay tells fast from slow exactly.
+            // A write through the slow member waits for its WAL fsync, so a bucket bound at or below the delay separates slow puts from
+            // fast ones.
             var edge = milliseconds switch { 50 => "0.05", 500 => "0.5", _ => "1" };
             await exporter.EventuallyAsync(s =>
                     SlowPuts(s, slow, edge) + s.AllFailures(slow) >= SlowPuts(before, slow, edge) + before.AllFailures(slow)
@@ -32,11 +35,11 @@ public sealed class SlowDiskTests
             var during = await exporter.ScrapeAsync();
             during.Cluster("writable").Should().Be(1);
             during.Violations.Should().Be(0);
-            if (milliseconds == 2000 && !leads) // a slow leader may make others slow before it shows itself
+            if (milliseconds == 2000 && !leads) // A slow leader may make other members slow before it is reported itself.
             {
                 await Condition.EventuallyAsync(
                     () => Story.NewestAsync(exporter),
-                    i => i?.Cause.Endpoint == slow.Endpoint, // slow, or stalled where several flushes add up to more than the timeout
+                    i => i?.Cause.Endpoint == slow.Endpoint, // The state is slow, or stalled if queued fsyncs exceed the timeout.
                     TimeSpan.FromSeconds(20),
                     "the incident is about the slow member");
             }
@@ -44,7 +47,7 @@ public sealed class SlowDiskTests
 
         var after = await exporter.EventuallyAsync(s =>
                 etcd.Members.All(m => s.State(m) == "healthy") && s.Verdict == "none" && s.Cluster("has_leader") == 1
-                && s.Cluster("term_spread") == 0, "all is well again", 60);
+                && s.Cluster("term_spread") == 0, "the cluster has recovered", 60);
         after.Violations.Should().Be(0);
         witnessed.Verdicts.Should().BeSubsetOf(["none", "stale_leader"]);
         if (milliseconds == 50)

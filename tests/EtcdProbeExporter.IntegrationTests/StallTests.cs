@@ -3,15 +3,15 @@ using EtcdProbeExporter.Harness;
 namespace EtcdProbeExporter.IntegrationTests;
 
 /// <summary>
-/// A part of a real member made to hang, on a follower and on the leader: told by state, by place, by tolerance and in words, and never as
-/// something else on the way.
+/// Stalls one component of a real follower or leader, and checks the reported state, stall location, failure tolerance and messages. The
+/// member must not be misclassified at any point.
 /// </summary>
 [Trait("Truth", "table")]
 public sealed class StallTests
 {
     private static readonly TimeSpan Long = TimeSpan.FromSeconds(90);
 
-    /// <summary>What the incident says of a member, by where it hangs.</summary>
+    /// <summary>The text of the incident headline for each stall location.</summary>
     private static readonly Dictionary<string, string> Told = new()
     {
         ["log"] = "cannot write to its disk",
@@ -73,7 +73,7 @@ public sealed class StallTests
 
         await using (await hung.DelayDatabaseSyncAsync(Long))
         {
-            await exporter.EventuallyAsync(s => s.Stall(hung) == "backend", "it is known that its backend hangs", 40);
+            await exporter.EventuallyAsync(s => s.Stall(hung) == "backend", "the stall is located in the backend", 40);
             await Condition.ThroughoutAsync(
                 TimeSpan.FromSeconds(8), async () => (await exporter.ScrapeAsync()).Stall(hung).Should().Be("backend"));
             (await exporter.FindingsAsync()).Should()
@@ -92,7 +92,7 @@ public sealed class StallTests
     public async Task A_slow_disk_is_slow_and_does_not_flap(bool leads)
     {
         await using var etcd = await EtcdCluster.StartAsync();
-        // A follower takes three to four seconds for a put then; several that run out of time in a row are a stall.
+        // A put through the slow follower takes three to four seconds. Several consecutive timeouts would count as a stall.
         await using var exporter = await ExporterProcess.StartAsync(etcd, "10s");
         await HealthyAsync(exporter, etcd);
         var slow = leads ? await etcd.LeaderAsync() : await etcd.FollowerAsync();
@@ -100,14 +100,14 @@ public sealed class StallTests
         await using var witnessed = Witnessed.Start(exporter);
         await using (await slow.DelayFdatasyncAsync(TimeSpan.FromMilliseconds(600)))
         {
-            await exporter.EventuallyAsync(s => s.State(slow) == "slow", "it is slow", 60);
+            await exporter.EventuallyAsync(s => s.State(slow) == "slow", "the member is slow", 60);
             await Condition.ThroughoutAsync(TimeSpan.FromSeconds(20), async () =>
             {
                 var scrape = await exporter.ScrapeAsync();
                 scrape.State(slow).Should().Be("slow");
                 scrape.Cluster("failure_tolerance").Should().Be(1);
             });
-            if (!leads) // a slow leader may make others slow before it shows itself
+            if (!leads) // A slow leader may make other members slow before it is reported itself.
             {
                 await Story.EventuallyAsync(exporter, slow, "slow", "is slow");
             }
@@ -134,11 +134,11 @@ public sealed class StallTests
         {
             var during = await exporter.EventuallyAsync(s =>
                     s.Stall(hung) == where && s.Cluster("failure_tolerance") == tolerance && s.Cluster("has_leader") == 1
-                    && s.Cluster("writable") == 1, $"it is known to hang in its {where}", 40);
+                    && s.Cluster("writable") == 1, $"the stall location is {where}", 40);
             states.Should().Contain(during.State(hung));
             var story = await Story.EventuallyAsync(exporter, hung, during.State(hung), Told[where]);
             story.Cause.Stall.Should().Be(where);
-            story.Cost.NotWritableSeconds.Should().BeLessThan(leads ? 15 : 0.001, "nobody can write until there is another leader");
+            story.Cost.NotWritableSeconds.Should().BeLessThan(leads ? 15 : 0.001, "writes fail only until a new leader is elected");
             (await exporter.FindingsAsync()).Should()
                 .Contain(f =>
                 words.All(w => f.Contains(w, StringComparison.Ordinal))
@@ -151,5 +151,5 @@ public sealed class StallTests
 
     private static Task<Scrape> HealthyAsync(ExporterProcess exporter, EtcdCluster etcd) => exporter.EventuallyAsync(s =>
             etcd.Members.All(m => s.State(m) == "healthy") && s.Cluster("failure_tolerance") == 1
-            && s.Cluster("writable") == 1, "everything is healthy", 60);
+            && s.Cluster("writable") == 1, "the cluster is healthy", 60);
 }

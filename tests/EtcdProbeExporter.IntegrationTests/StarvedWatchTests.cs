@@ -3,7 +3,7 @@ using EtcdProbeExporter.Harness;
 
 namespace EtcdProbeExporter.IntegrationTests;
 
-/// <summary>A way to one member that carries little, and an API server's habit of reading much on the connection of its watches.</summary>
+/// <summary>Tests large reads that share a low-bandwidth connection with a watch, as those of a Kubernetes API server do.</summary>
 public sealed class StarvedWatchTests
 {
     private const string Delay = "etcd_probe_endpoint_watch_delay_beside_reads_seconds";
@@ -29,7 +29,7 @@ public sealed class StarvedWatchTests
         double? Waited(Scrape scrape, string endpoint) =>
             scrape.Text.Samples(Delay).SingleOrDefault(s => s.Has(("etcd_endpoint", endpoint)))?.Value;
         var during = await exporter.EventuallyAsync(
-            s => Waited(s, narrow.Endpoint) >= 0.5 && Waited(s, member.Endpoint) < 0.5, "it waits on the narrow way alone", 150);
+            s => Waited(s, narrow.Endpoint) >= 0.5 && Waited(s, member.Endpoint) < 0.5, "only the throttled path delays events", 150);
 
         during.Text.Samples("etcd_probe_endpoint_state").Where(s => s.Value == 1).Select(s => s.Labels["state"]).Should()
             .Equal("healthy", "healthy");

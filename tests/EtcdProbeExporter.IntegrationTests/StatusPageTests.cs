@@ -3,7 +3,7 @@ using EtcdProbeExporter.Harness;
 
 namespace EtcdProbeExporter.IntegrationTests;
 
-/// <summary>The status page of a real incident, in a real browser.</summary>
+/// <summary>Tests the status page in a real browser during a real incident.</summary>
 public sealed class StatusPageTests
 {
     [EtcdFact("chromium")]
@@ -16,7 +16,7 @@ public sealed class StatusPageTests
         healthy.Dom.Should().Contain("Nothing is wrong.").And.Contain("class=\"badge ok\"");
 
         await frozen.FreezeAsync();
-        await exporter.EventuallyAsync(s => s.State(frozen) == "unresponsive", "the frozen member is seen");
+        await exporter.EventuallyAsync(s => s.State(frozen) == "unresponsive", "the frozen member is unresponsive");
         var ill = await BrowseAsync(exporter);
 
         ill.Dom.Should().Contain("<title>PROBLEM")
@@ -28,7 +28,7 @@ public sealed class StatusPageTests
         json.RootElement.GetProperty("healthy").GetBoolean().Should().BeFalse();
     }
 
-    /// <summary>The page as the browser has it after a few refreshes of its own, and what its console said.</summary>
+    /// <summary>Loads the page, lets it refresh itself a few times, and returns the DOM and the console output.</summary>
     private static async Task<(string Dom, string Console)> BrowseAsync(ExporterProcess exporter)
     {
         var profile = Directory.CreateTempSubdirectory("etcd-probe-browser").FullName;

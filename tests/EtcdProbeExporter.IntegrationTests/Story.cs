@@ -4,29 +4,29 @@ using EtcdProbeExporter.Harness;
 
 namespace EtcdProbeExporter.IntegrationTests;
 
-/// <summary>What the exporter says that happened.</summary>
+/// <summary>Reads incidents from the exporter's API.</summary>
 internal static class Story
 {
-    /// <summary>Waits until the incident that goes on has this member as its cause.</summary>
-    /// <param name="exporter">Who is asked.</param>
-    /// <param name="cause">The member that was made ill first.</param>
-    /// <param name="state">In which state it is by the incident.</param>
-    /// <param name="sentence">What is said of it, after its name.</param>
+    /// <summary>Waits until the open incident has the given member as its cause.</summary>
+    /// <param name="exporter">The exporter to query.</param>
+    /// <param name="cause">The member that failed first.</param>
+    /// <param name="state">The expected state of that member in the incident.</param>
+    /// <param name="sentence">The text that must follow the member's name in the headline.</param>
     public static async Task<Incident> EventuallyAsync(ExporterProcess exporter, EtcdMember cause, string state, string sentence)
     {
         var incident = await Condition.EventuallyAsync(
             () => NewestAsync(exporter),
             i => i is { Ended: null } && i.Cause.Endpoint == cause.Endpoint && i.Cause.State == state
-                && i.Sentence.Contains($"{cause.Name} {sentence}", StringComparison.Ordinal), // where it hangs may show later
+                && i.Sentence.Contains($"{cause.Name} {sentence}", StringComparison.Ordinal), // The stall location may be added later.
             TimeSpan.FromSeconds(20),
-            $"an incident that says: {cause.Name} {sentence}");
+            $"an incident headline contains: {cause.Name} {sentence}");
         incident!.Timeline.Should().Contain(e => e.Endpoint == cause.Endpoint && e.After == state);
         return incident;
     }
 
-    /// <summary>Waits until no incident goes on, and returns the last one.</summary>
+    /// <summary>Waits until the latest incident has ended, and returns it.</summary>
     public static async Task<Incident> OverAsync(ExporterProcess exporter) => (await Condition.EventuallyAsync(
-        () => NewestAsync(exporter), i => i is { Ended: not null }, TimeSpan.FromSeconds(40), "the incident is over"))!;
+        () => NewestAsync(exporter), i => i is { Ended: not null }, TimeSpan.FromSeconds(40), "the incident has ended"))!;
 
     public static async Task<IReadOnlyList<Incident>> AllAsync(ExporterProcess exporter)
     {

@@ -4,11 +4,11 @@ using EtcdProbeExporter.Harness;
 
 namespace EtcdProbeExporter.IntegrationTests;
 
-/// <summary>What check --upgrade-to says of real clusters, before somebody touches them.</summary>
-[Trait("NeedsEtcd", "no")] // it names its releases: once is enough
+/// <summary>Tests check --upgrade-to against real clusters.</summary>
+[Trait("NeedsEtcd", "no")] // These tests choose their own etcd releases, so they run only once.
 public sealed class UpgradeCheckTests
 {
-    /// <summary>Debian's releases of 3.5 are too old to be left for 3.6, and can be left for later ones of 3.5.</summary>
+    /// <summary>Debian's 3.5 releases are too old to upgrade directly to 3.6, but they can be upgraded to a later 3.5 release.</summary>
     [EtcdFact(EtcdRelease.StatusForRoot)]
     public async Task From_3_5_to_3_6_the_patch_release_decides()
     {
@@ -42,7 +42,7 @@ public sealed class UpgradeCheckTests
 
         code.Should().Be(1, text);
         var first = upgrade.GetProperty("first").EnumerateArray().Select(point => point.GetProperty("text").GetString()).ToList();
-        first.Should().HaveCount(3, text); // the third is that the release is too old
+        first.Should().HaveCount(3, text); // The third blocker is that the release is too old.
         first[0].Should().StartWith("no writes are taken, by a NOSPACE alarm for m");
         first[1].Should().StartWith("m3 is still a learner");
     }

@@ -2,11 +2,13 @@ using EtcdProbeExporter.Harness;
 
 namespace EtcdProbeExporter.IntegrationTests;
 
-/// <summary>A probed cluster goes from release to release, member by member, and back: nothing is wrong all the while.</summary>
-[Trait("NeedsEtcd", "no")] // it names its releases: once is enough
+/// <summary>
+/// Tests rolling upgrades and a downgrade of a probed cluster. The exporter must not report a consistency violation or split brain.
+/// </summary>
+[Trait("NeedsEtcd", "no")] // These tests choose their own etcd releases, so they run only once.
 public sealed class UpgradeTests
 {
-    // 3.7 cannot read what a log of 3.5 holds: a snapshot must have been taken since, and is after so many entries.
+    // etcd 3.7 cannot read WAL entries written by 3.5, so a snapshot must be taken in between. This flag triggers one every 20 entries.
     private static readonly string[] SnapshotSoon = ["--snapshot-count=20"];
 
     [EtcdFact("3.6", "3.7")]
@@ -27,21 +29,21 @@ public sealed class UpgradeTests
         await exporter.EventuallyAsync(s =>
                 s.Text.Samples("etcd_probe_member_downgrade_info")
                 .Count(d => d.Labels["target_version"].StartsWith("3.6", StringComparison.Ordinal)) == 3,
-            "every member tells of the downgrade",
+            "every member reports the downgrade",
             40);
         using var page = await exporter.GetAsync("/");
         (await page.Content.ReadAsStringAsync()).Should().Contain("a downgrade to etcd 3.6.0 is under way");
         await HealthyAsync(exporter, etcd, "3.7", "3.6");
         await RollAsync(exporter, etcd, "3.6");
         var after = await HealthyAsync(exporter, etcd, "3.6", "3.6");
-        await exporter.EventuallyAsync(s => !s.Text.Samples("etcd_probe_member_downgrade_info").Any(), "the downgrade is over", 60);
+        await exporter.EventuallyAsync(s => !s.Text.Samples("etcd_probe_member_downgrade_info").Any(), "the downgrade is done", 60);
 
         after.Violations.Should().Be(0, exporter.Log);
         after.Text.Samples("etcd_probe_member_db_quota_bytes").Should().HaveCount(3).And.OnlyContain(s => s.Value > 0);
         witnessed.Verdicts.Should().BeSubsetOf(["none", "stale_leader"]);
     }
 
-    /// <summary>One member after the other, each when all are healthy.</summary>
+    /// <summary>Restarts the members on the given release one at a time, waiting for all to be healthy after each.</summary>
     private static async Task RollAsync(ExporterProcess exporter, EtcdCluster etcd, string release)
     {
         foreach (var member in etcd.Members)
@@ -62,11 +64,14 @@ public sealed class UpgradeTests
         await exporter.EventuallyAsync(
             s => etcd.Members.All(m => s.Text.Value("etcd_probe_member_raft_index", ("etcd_endpoint", m.Endpoint))
                 > before.Text.Value("etcd_probe_member_raft_index", ("etcd_endpoint", m.Endpoint)) + 60),
-            "enough entries for snapshots",
+            "enough entries are committed to trigger a snapshot",
             120);
     }
 
-    /// <summary>All are healthy, run this release, and have this layout of the database; null: it is not told.</summary>
+    /// <summary>
+    /// Waits until all members are healthy and have the given release and storage version. A null storage version means that none is
+    /// reported.
+    /// </summary>
     private static Task<Scrape> HealthyAsync(ExporterProcess exporter, EtcdCluster etcd, string release, string? storage) =>
         exporter.EventuallyAsync(
             s => etcd.Members.All(m => s.State(m) == "healthy" && VersionOf(s, m).StartsWith(release, StringComparison.Ordinal))
@@ -74,7 +79,7 @@ public sealed class UpgradeTests
                 && (storage is null ? !s.Text.Samples("etcd_probe_member_storage_info").Any()
                     : s.Text.Samples("etcd_probe_member_storage_info")
                         .Count(i => i.Labels["storage_version"].StartsWith(storage, StringComparison.Ordinal)) == 3),
-            $"all run {release} with storage {storage}",
+            $"all members run {release} with storage version {storage}",
             60);
 
     private static string VersionOf(Scrape scrape, EtcdMember member) =>

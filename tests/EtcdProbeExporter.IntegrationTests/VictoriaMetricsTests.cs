@@ -5,7 +5,7 @@ using Xunit.Abstractions;
 
 namespace EtcdProbeExporter.IntegrationTests;
 
-/// <summary>The shipped rules where VictoriaMetrics is in the place of Prometheus. One release of etcd is enough for that.</summary>
+/// <summary>Tests the shipped rules with VictoriaMetrics instead of Prometheus. One etcd release is enough.</summary>
 [Trait("NeedsEtcd", "no")]
 public sealed class VictoriaMetricsTests(ITestOutputHelper output)
 {
@@ -13,7 +13,7 @@ public sealed class VictoriaMetricsTests(ITestOutputHelper output)
     public async Task Vmalert_loads_every_rule() => await RunningProcess.RunAsync(
         Tools.Unpacked("vmalert"), [$"-rule={Repository.Root}/rules/*.rules.yml", "-dryRun"]);
 
-    /// <summary>Recorded series, joins and queries in the description all take part.</summary>
+    /// <summary>Exercises recording rules, joins and the queries in the alert description.</summary>
     [EtcdFact("victoria-metrics", "prometheus-alertmanager", "strace")]
     public async Task A_follower_whose_log_hangs_pages_with_its_name()
     {

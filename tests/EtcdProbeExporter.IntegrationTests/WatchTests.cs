@@ -2,7 +2,7 @@ using EtcdProbeExporter.Harness;
 
 namespace EtcdProbeExporter.IntegrationTests;
 
-/// <summary>The watch on the cluster's probe key, through every endpoint.</summary>
+/// <summary>Tests the watch on the cluster probe key through every endpoint.</summary>
 public sealed class WatchTests
 {
     [EtcdFact]
@@ -12,7 +12,7 @@ public sealed class WatchTests
         await using var etcd = await EtcdCluster.StartAsync();
         await using var exporter = await ExporterProcess.StartAsync(etcd);
 
-        var scrape = await exporter.EventuallyAsync(s => etcd.Members.All(m => Delivered(s, m) >= 5), "five events through each", 40);
+        var scrape = await exporter.EventuallyAsync(s => etcd.Members.All(m => Delivered(s, m) >= 5), "five events per endpoint", 40);
 
         foreach (var member in etcd.Members)
         {
@@ -28,10 +28,10 @@ public sealed class WatchTests
         await using var etcd = await EtcdCluster.StartAsync();
         await using var exporter = await ExporterProcess.StartAsync(etcd, "2s");
         var frozen = await etcd.FollowerAsync();
-        var before = await exporter.EventuallyAsync(s => etcd.Members.All(m => Delivered(s, m) >= 2), "events come", 40);
+        var before = await exporter.EventuallyAsync(s => etcd.Members.All(m => Delivered(s, m) >= 2), "watch events arrive", 40);
 
         await frozen.FreezeAsync();
-        var during = await exporter.EventuallyAsync(s => s.Failures(frozen, "watch", "timeout") >= 3, "events are overdue");
+        var during = await exporter.EventuallyAsync(s => s.Failures(frozen, "watch", "timeout") >= 3, "watch events time out");
 
         during.Success(frozen, "watch").Should().Be(0);
         foreach (var other in etcd.Members.Where(m => m != frozen))
@@ -42,7 +42,7 @@ public sealed class WatchTests
 
         await frozen.ThawAsync();
         await exporter.EventuallyAsync(
-            s => s.Success(frozen, "watch") == 1 && Delivered(s, frozen) > Delivered(during, frozen) + 2, "events come again", 40);
+            s => s.Success(frozen, "watch") == 1 && Delivered(s, frozen) > Delivered(during, frozen) + 2, "watch events arrive again", 40);
     }
 
     [EtcdFact]
@@ -50,14 +50,14 @@ public sealed class WatchTests
     {
         await using var etcd = await EtcdCluster.StartAsync();
         await using var exporter = await ExporterProcess.StartAsync(etcd, "2s");
-        await exporter.EventuallyAsync(s => etcd.Members.All(m => Delivered(s, m) >= 2), "events come", 40);
+        await exporter.EventuallyAsync(s => etcd.Members.All(m => Delivered(s, m) >= 2), "watch events arrive", 40);
         var killed = await etcd.LeaderAsync();
 
         await killed.KillAsync();
-        var down = await exporter.EventuallyAsync(s => WatchFailures(s, killed) >= 2, "its events are overdue", 40);
-        down.Failures(killed, "watch", "connect").Should().BeGreaterThan(0, "the reason is why the stream is down");
+        var down = await exporter.EventuallyAsync(s => WatchFailures(s, killed) >= 2, "its watch probe fails", 40);
+        down.Failures(killed, "watch", "connect").Should().BeGreaterThan(0, "the failure reason is that of the broken stream");
 
-        // While it is away the revisions that its watch wants next are compacted.
+        // While the member is down, compact the revisions from which its watch would resume.
         var revision = await etcd.RevisionAsync();
         await etcd.EtcdctlAsync(["compact", revision.ToString(System.Globalization.CultureInfo.InvariantCulture)],
             string.Join(',', etcd.Members.Where(m => m != killed).Select(m => m.Endpoint)));
@@ -65,7 +65,7 @@ public sealed class WatchTests
 
         await exporter.EventuallyAsync(s =>
                 etcd.Members.All(
-                    m => s.Success(m, "watch") == 1 && Delivered(s, m) > Delivered(down, m) + 2), "events come through all again", 40);
+                    m => s.Success(m, "watch") == 1 && Delivered(s, m) > Delivered(down, m) + 2), "events arrive through all endpoints again", 40);
     }
 
     [EtcdFact]
@@ -76,17 +76,17 @@ public sealed class WatchTests
         await using var witnessed = Witnessed.Start(exporter);
         var snapshot = await Restore.SnapshotAsync(etcd);
         await BulkKeys.PutAgainAsync(etcd.Members[0], "ahead of the snapshot", 300);
-        await exporter.EventuallyAsync(s => etcd.Members.All(m => Delivered(s, m) >= 2), "events come", 40);
+        await exporter.EventuallyAsync(s => etcd.Members.All(m => Delivered(s, m) >= 2), "watch events arrive", 40);
         await Restore.RestoreAsync(etcd, snapshot);
-        var restored = await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all are healthy again", 40);
+        var restored = await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy again", 40);
         var lost = await etcd.RevisionAsync();
         await exporter.EventuallyAsync(
             s => etcd.Members.All(m => Delivered(s, m) >= Delivered(restored, m) + 3 && s.Success(m, "watch") == 1),
-            "events come again",
+            "watch events arrive again",
             40);
 
         (await etcd.RevisionAsync()).Should()
-            .BeLessThan(lost + 200, "the revisions before the restore are not reached again: who waits for them gets nothing");
+            .BeLessThan(lost + 200, "the test must finish before the revision catches up with the one from before the restore");
         etcd.Members.SelectMany(witnessed.States).Should().NotContain("watch_stalled");
     }
 

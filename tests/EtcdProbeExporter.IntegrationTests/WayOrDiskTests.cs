@@ -4,7 +4,7 @@ using EtcdProbeExporter.Harness;
 
 namespace EtcdProbeExporter.IntegrationTests;
 
-/// <summary>Ways and disks make calls slow alike. The first step is for the one that it is.</summary>
+/// <summary>A slow network and a slow disk both increase latency. The first step must address the actual cause.</summary>
 public sealed class WayOrDiskTests
 {
     [EtcdFact]
@@ -15,7 +15,7 @@ public sealed class WayOrDiskTests
         await using var way = new Relay(RelayMode.Forward, int.Parse(member.Endpoint.Split(':')[1], CultureInfo.InvariantCulture));
         await using var exporter = await StartAsync(way.Endpoint, "1s");
 
-        way.Delay = TimeSpan.FromMilliseconds(350); // there and back within a slot: the endpoint stays healthy
+        way.Delay = TimeSpan.FromMilliseconds(350); // The round trip fits in one interval, so the endpoint stays healthy.
 
         (await StepsAsync(exporter, way.Endpoint, calls: 3, "put")).Should().Contain("open").And.NotContain("relieve");
     }
@@ -42,7 +42,7 @@ public sealed class WayOrDiskTests
         await etcd.DropPeerPacketsAsync(follower, percent: 20);
 
         var step = await Condition.EventuallyAsync(
-            () => FirstStepAsync(exporter), told => $"{told?["cause"]}" == "slow_peers", TimeSpan.FromSeconds(120), "it is no disk");
+            () => FirstStepAsync(exporter), told => $"{told?["cause"]}" == "slow_peers", TimeSpan.FromSeconds(120), "the cause is slow_peers");
         $"{step!["verb"]} {step["what"]} {step["endpoint"]}".Should().Be($"repair network {etcd.Endpoints[follower]}");
     }
 
@@ -58,11 +58,11 @@ public sealed class WayOrDiskTests
         await exporter.EventuallyAsync(
             s => s.Text.Samples("etcd_probe_endpoint_state").Count(state => state.Has(("state", "healthy")) && state.Value == 1)
                 == endpoints.Split(',').Length,
-            "all are healthy");
+            "all members are healthy");
         return exporter;
     }
 
-    /// <summary>The verb of every first step that is told until so many calls have taken more than half a second.</summary>
+    /// <summary>Collects the action of every first step reported until the given number of probes have taken more than 500 ms.</summary>
     private static async Task<HashSet<string>> StepsAsync(ExporterProcess exporter, string endpoint, int calls, string operation)
     {
         (string, string)[] labels = [("etcd_endpoint", endpoint), ("operation", operation)];
@@ -77,7 +77,7 @@ public sealed class WayOrDiskTests
                     - scrape.Value("etcd_probe_duration_seconds_bucket", [.. labels, ("le", "0.5")]) >= calls;
             },
             TimeSpan.FromSeconds(60),
-            $"{calls} calls were slow");
+            $"{calls} probes were slow");
         return steps;
     }
 }

@@ -1,11 +1,11 @@
 namespace EtcdProbeExporter.IntegrationTests;
 
 /// <summary>
-/// Tests that keep every processor busy run when all others have ended, one after the other: beside each other they would measure each
-/// other, and others would see members that get no processor.
+/// Tests that use every CPU run sequentially after all other tests. In parallel, they would distort each other's measurements and starve
+/// the members of other tests.
 /// </summary>
 [CollectionDefinition(Name, DisableParallelization = true)]
 public sealed class WholeMachine
 {
-    public const string Name = "whole machine";
+    public const string Name = "exclusive";
 }
