@@ -31,7 +31,7 @@ public sealed class CheckDiskTests : IDisposable
         answer.RootElement.GetProperty("fit").GetBoolean().Should().BeFalse();
         answer.RootElement.GetProperty("p50_seconds").GetDouble().Should().BeGreaterThanOrEqualTo(delay.TotalSeconds);
         answer.RootElement.GetProperty("free_bytes").GetInt64().Should().BePositive();
-        check.Errors.Should().Contain("writes up to 23 MB");
+        check.Errors.Should().Contain("Writing up to 23 MB");
         Directory.GetFiles(_folder).Should().BeEmpty();
     }
 
@@ -44,7 +44,7 @@ public sealed class CheckDiskTests : IDisposable
         {
             await Condition.EventuallyAsync(
                 () => Task.FromResult(check.Output),
-                output => output.Contains("hangs: a write does not return", StringComparison.Ordinal),
+                output => output.Contains("is hung: a write did not complete", StringComparison.Ordinal),
                 TimeSpan.FromSeconds(60),
                 "check-disk reports the hung disk");
         }
@@ -77,7 +77,7 @@ public sealed class CheckDiskTests : IDisposable
     public async Task A_disk_that_is_nearly_full_is_left_alone()
     {
         await RunningProcess.RunAsync("mount", ["-t", "tmpfs", "-o", "size=16m", "tmpfs", _folder]);
-        await RefusedAsync("nearly full: 16 MiB are left, and 256 MiB must be");
+        await RefusedAsync("the disk is nearly full (16 MiB free); 256 MiB must remain free");
     }
 
     [RootFact("mount")]
@@ -85,7 +85,7 @@ public sealed class CheckDiskTests : IDisposable
     {
         await RunningProcess.RunAsync("mount", ["--bind", _folder, _folder]);
         await RunningProcess.RunAsync("mount", ["-o", "remount,bind,ro", _folder]);
-        await RefusedAsync("cannot be written to: Read-only file system");
+        await RefusedAsync("cannot create a file: Read-only file system");
     }
 
     private async Task RefusedAsync(string why)

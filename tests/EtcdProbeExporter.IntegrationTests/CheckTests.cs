@@ -16,7 +16,7 @@ public sealed class CheckTests
         var (code, output, errors) = await ExporterProcess.RunAsync(["check", "--endpoints", etcd.Endpoints]);
 
         (code, errors).Should().Be((0, ""));
-        output.Should().Contain("Nothing is wrong.").And.Contain("tolerates 1 failure").And.NotContain("\e");
+        output.Should().Contain("No problems found.").And.Contain("tolerates 1 failure").And.NotContain("\e");
         output.Should().ContainAll(etcd.Members.Select(m => m.Endpoint));
         output.Split('\n').Count(line => line.StartsWith("ENDPOINT", StringComparison.Ordinal)).Should().Be(
             2, "neither table is split when the output is piped");
@@ -54,7 +54,7 @@ public sealed class CheckTests
         watch.Elapsed.Should().BeLessThan(TimeSpan.FromSeconds(8), "the check waits for one timeout, not two");
         code.Should().Be(1);
         output.Should()
-            .Contain($"{frozen.Endpoint} (").And.Contain("does not answer").And.Contain("tolerates 0 failures");
+            .Contain($"{frozen.Endpoint} (").And.Contain("is unresponsive").And.Contain("tolerates 0 failures");
     }
 
     /// <param name="discovers">Whether only one follower is configured and the other members are discovered.</param>
@@ -99,9 +99,9 @@ public sealed class CheckTests
         cluster.GetProperty("leader").GetProperty("endpoint").GetString().Should().NotBe(old.Endpoint);
         var findings = cluster.GetProperty("findings").EnumerateArray()
             .Select(f => $"{f.GetProperty("level").GetString()}: {f.GetProperty("text").GetString()}").ToList();
-        findings[0].Should().StartWith($"critical: {old.Endpoint} (").And.Contain("completes no writes (write_stalled)");
-        findings.Should().ContainSingle(f => f.Contains("claims leadership at term", StringComparison.Ordinal)).Which
-            .Should().StartWith($"warning: {old.Endpoint} (").And.EndWith("stale leader, most likely a stalled disk");
+        findings[0].Should().StartWith($"critical: {old.Endpoint} (").And.Contain("is not completing writes (write_stalled)");
+        findings.Should().ContainSingle(f => f.Contains("is a stale leader at term", StringComparison.Ordinal)).Which
+            .Should().StartWith($"warning: {old.Endpoint} (").And.EndWith(": its disk is likely stalled");
     }
 
     [EtcdFact]
@@ -120,7 +120,7 @@ public sealed class CheckTests
         code.Should().Be(1);
         output.Should()
             .Contain("NOT WRITABLE").And.Contain(
-                "quorum lost: 1 of 3 members answers, 2 are needed: bring back").And.Contain(" is down");
+                "quorum lost: 1 of 3 voting members responds, and quorum requires 2. Bring back").And.Contain(" is down");
     }
 
     [EtcdFact]
@@ -131,9 +131,9 @@ public sealed class CheckTests
         var (code, output, errors) = await ExporterProcess.RunAsync(
             ["check", "--endpoints", etcd.Members[0].Endpoint, "--discover", "-o", "table"]);
 
-        errors.Should().StartWith("writes one small key under /etcd-probe/");
+        errors.Should().StartWith("writing one small key per endpoint under /etcd-probe/");
 
         code.Should().Be(0, output);
-        output.Should().ContainAll(etcd.Members.Select(m => m.Endpoint)).And.Contain("Nothing is wrong.");
+        output.Should().ContainAll(etcd.Members.Select(m => m.Endpoint)).And.Contain("No problems found.");
     }
 }

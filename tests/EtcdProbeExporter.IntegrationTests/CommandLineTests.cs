@@ -57,7 +57,7 @@ public sealed class CommandLineTests
         var (code, output, errors) = await ExporterProcess.RunAsync(["healthcheck", "--web.listen-address", address]);
 
         (code, output).Should().Be((1, ""));
-        errors.Should().Contain($"http://{address}/-/healthy does not answer").And.NotContain("   at ");
+        errors.Should().Contain($"request to http://{address}/-/healthy failed").And.NotContain("   at ");
     }
 
     private static async Task RefusedAsync(string[] arguments, Dictionary<string, string>? environment, params string[] named)

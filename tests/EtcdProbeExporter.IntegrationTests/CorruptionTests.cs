@@ -21,7 +21,7 @@ public sealed class CorruptionTests
             async () => await EtcdCluster.AnswersStatusAsync(corrupted) is not null, TimeSpan.FromSeconds(20), "the member responds");
         var (code, checkedNow, errors) = await ExporterProcess.RunAsync(["check", "--hash", "--endpoints", etcd.Endpoints]);
         (code, errors).Should().Be((1, ""));
-        checkedNow.Should().Contain("different data at revision");
+        checkedNow.Should().Contain("data hashes differ at revision");
 
         await using var file = new ConfigurationFile(
             $"clusters: [{{ endpoints: [{string.Join(", ", etcd.Members.Select(m => m.Endpoint))}], probe: {{ interval: 1s, timeout: 3s, "
@@ -34,7 +34,8 @@ public sealed class CorruptionTests
         scrape.Text.Samples("etcd_probe_consistency_violations_total").Where(s => s.Labels["kind"] != "hash_mismatch").Should()
             .OnlyContain(s => s.Value == 0);
         etcd.Members.Should().OnlyContain(m => scrape.State(m) == "healthy", "etcd has not detected the corruption");
-        exporter.Log.Should().Contain("violated a consistency guarantee, hash_mismatch").And.Contain(corrupted.Endpoint);
+        exporter.Log.Should().MatchRegex("msg=\"consistency violation detected\" .* kind=hash_mismatch ")
+            .And.Contain(corrupted.Endpoint);
     }
 
     private static void Replace(string file, string from, string to)

@@ -82,9 +82,10 @@ public sealed class DailyViewTests
         var (_, table, _) = await ExporterProcess.RunAsync(["check", "--endpoints", two]);
 
         (scrape.Cluster("members", ("role", "voter")), scrape.Cluster("quorum_size")).Should().Be((3, 2));
-        findings.Should().ContainSingle(f => !f.Contains("can lose data", StringComparison.Ordinal)).Which.Should()
-            .StartWith("info EtcdMemberListMismatch: not probed, though the member list names it: ").And.Contain(forgotten.Name);
-        table.Should().Contain($"not probed, though the member list names it: {forgotten.Name}");
+        findings.Should().ContainSingle(f => !f.Contains("known data loss", StringComparison.Ordinal)).Which.Should()
+            .StartWith("info EtcdMemberListMismatch: members that are in the member list but are not probed: ")
+            .And.Contain(forgotten.Name);
+        table.Should().Contain($"members that are in the member list but are not probed: {forgotten.Name}");
         (await Story.AllAsync(exporter)).Where(s => s.Cause.State != "slow").Should().BeEmpty("an unprobed member is not an incident");
     }
 

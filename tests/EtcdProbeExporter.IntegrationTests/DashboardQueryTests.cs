@@ -11,8 +11,8 @@ public sealed class DashboardQueryTests
     /// <summary>Panels and metrics that may have no data in this test, with the reason.</summary>
     private static readonly Dictionary<string, string> MayBeEmpty = new()
     {
-        ["Certificates: time left"] = "the members do not use TLS",
-        ["Quota filled"] = "releases before 3.6 do not report their quota",
+        ["Time until certificate expiry"] = "the members do not use TLS",
+        ["Database quota usage"] = "releases before 3.6 do not report their quota",
         ["etcd_network_snapshot_send_failures"] = "the series exists only after a snapshot send has failed",
     };
 

@@ -31,12 +31,9 @@ public sealed class DeafMemberTests
             40);
         during.Cluster("failure_tolerance").Should().Be(1);
         others.Should().OnlyContain(m => during.State(m) == "healthy");
-        (await exporter.FindingsAsync()).Should()
-            .Contain(f =>
-            f.StartsWith(
-                $"critical EtcdWatchStalled: {proxy.Endpoint} (m0) delivers no watch events (watch_stalled): put and get are fine, and "
-                    + "the last ",
-                StringComparison.Ordinal));
+        var summary = $"critical EtcdWatchStalled: {proxy.Endpoint} (m0) is not delivering watch events (watch_stalled): ";
+        (await exporter.FindingsAsync()).Should().Contain(f => f.StartsWith(summary, StringComparison.Ordinal)
+            && f.Contains("the last ", StringComparison.Ordinal) && f.Contains("Put and get still succeed", StringComparison.Ordinal));
 
         proxy.Hear();
         await exporter.EventuallyAsync(AllHealthy, "watch events arrive again", 60);

@@ -18,7 +18,7 @@ public sealed class DemoTests
 
         // The demo prints this line after it has reported the fault.
         await Condition.EventuallyAsync(
-            () => Task.FromResult(demo.Output), output => output.Contains("stays as it is", StringComparison.Ordinal),
+            () => Task.FromResult(demo.Output), output => output.Contains("is still active", StringComparison.Ordinal),
             TimeSpan.FromMinutes(2), "the demo has reported the fault");
         var page = Regex.Match(demo.Output, @"status page +(\S+)").Groups[1].Value;
         using var http = new HttpClient();

@@ -32,7 +32,7 @@ public sealed class DiscoveryTests
             40);
         after.Cluster("failure_tolerance").Should().Be(0);
         after.ClusterFailures("put").Should().Be(0);
-        exporter.Log.Should().Contain($"no longer names {leaving.Endpoint}");
+        exporter.Log.Should().Contain($"no longer in the member list\" logger=Discovery endpoint={leaving.Endpoint} ");
     }
 
     [EtcdFact]

@@ -29,7 +29,8 @@ public sealed class DiskProbeTests : IDisposable
                     && Probes(s) > Probes(hung) + 1,
                 "the in-flight time increases while etcd probes continue");
             hung.Text.Value("etcd_probe_disk_in_flight_seconds").Should().BeGreaterThanOrEqualTo(5);
-            (await FindingAsync(exporter)).Should().StartWith("info EtcdDiskStalled: the disk beside this exporter (").And.Contain("hangs");
+            (await FindingAsync(exporter)).Should().StartWith("info EtcdDiskStalled: the disk on the exporter's node (")
+                .And.Contain("is stalled: ");
         }
 
         await exporter.EventuallyAsync(s => s.Text.Value("etcd_probe_disk_in_flight_seconds") < 5, "the write has completed");
@@ -47,7 +48,8 @@ public sealed class DiskProbeTests : IDisposable
             await exporter.EventuallyAsync(s => Slower(s, "0.05") > 2, "three writes took longer than the injected delay", 60);
         }
 
-        (await FindingAsync(exporter)).Should().StartWith("info EtcdWalFsyncSlow: the disk beside this exporter (").And.Contain("slow: ");
+        (await FindingAsync(exporter)).Should().StartWith("info EtcdWalFsyncSlow: the disk on the exporter's node (")
+            .And.Contain("slow: ");
     }
 
     [EtcdFact("strace")]

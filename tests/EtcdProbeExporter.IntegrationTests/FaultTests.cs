@@ -44,14 +44,14 @@ public sealed class FaultTests
         during.Cluster("writable").Should().Be(1);
         during.Cluster("incident_open").Should().Be(1);
         var story = await Story.EventuallyAsync(
-            exporter, frozen, "unresponsive", "does not answer, its process is stopped or hangs");
+            exporter, frozen, "unresponsive", "is unresponsive (its process is likely paused or hung)");
         story.Cost.NotWritableSeconds.Should().Be(0);
 
         await frozen.ThawAsync();
         await RecoveredAsync(exporter, etcd, before);
         var over = await Story.OverAsync(exporter);
         over.Id.Should().Be(story.Id);
-        over.EndedBy.Should().StartWith($"{frozen.Endpoint} ({frozen.Name}) is healthy again, it was ");
+        over.EndedBy.Should().StartWith($"{frozen.Endpoint} ({frozen.Name}) is healthy again after ");
         (await exporter.ScrapeAsync()).Cluster("incident_open").Should().Be(0);
     }
 
@@ -73,8 +73,8 @@ public sealed class FaultTests
         during.Cluster("term_changes_total").Should().Be(1);
         during.Text.Samples("etcd_probe_cluster_leader_info").Should().ContainSingle().Which.Labels["leader_endpoint"].Should()
             .NotBe(frozen.Endpoint);
-        var story = await Story.EventuallyAsync(exporter, frozen, "unresponsive", "does not answer");
-        story.Timeline.Should().Contain(e => e.Before == frozen.Name && e.Text.Contains(" leads at term ", StringComparison.Ordinal));
+        var story = await Story.EventuallyAsync(exporter, frozen, "unresponsive", "is unresponsive");
+        story.Timeline.Should().Contain(e => e.Before == frozen.Name && e.Text.Contains(" is the leader at term ", StringComparison.Ordinal));
 
         await frozen.ThawAsync();
         var after = await RecoveredAsync(exporter, etcd, before);
@@ -132,7 +132,7 @@ public sealed class FaultTests
         (during.Cluster("members_answering"), during.Cluster("members_healthy")).Should().Be((1, 0));
         await exporter.EventuallyAsync(
             s => s.Cluster("leaderless_seconds_total") > during.Cluster("leaderless_seconds_total"), "leaderless time increases");
-        var story = await Story.EventuallyAsync(exporter, etcd.Members[1], "unreachable", "is down, m2 too");
+        var story = await Story.EventuallyAsync(exporter, etcd.Members[1], "unreachable", "is down. m2 has the same problem");
         story.Cost.NotWritableSeconds.Should().BePositive();
         story.Faults.Select(f => f.Alert).Should().Contain(["EtcdQuorumLost", "EtcdClusterWritesFailing"]);
 
@@ -208,12 +208,11 @@ public sealed class FaultTests
             during.Cluster("writable").Should().Be(1);
             during.Text.Samples("etcd_probe_cluster_leader_info").Should().ContainSingle().Which.Labels["leader_endpoint"].Should()
                 .NotBe(stalled.Endpoint);
-            var story = await Story.EventuallyAsync(exporter, stalled, "write_stalled", "cannot write to its disk");
+            var story = await Story.EventuallyAsync(exporter, stalled, "write_stalled", "cannot write its WAL to disk");
             story.Cause.Stall.Should().BeOneOf(logOnly ? ["log"] : ["log", "disk"], "the WAL stall is detected first");
             await Condition.EventuallyAsync(
                 () => Story.NewestAsync(exporter),
-                i => i!.Sentence.Contains(
-                    $"clients that use {stalled.Name} alone have lost their writes", StringComparison.OrdinalIgnoreCase),
+                i => i!.Sentence.Contains($"Writes through {stalled.Name} have failed for ", StringComparison.Ordinal),
                 TimeSpan.FromSeconds(30),
                 "the headline reports failed writes through the stalled member");
             if (during.Verdict == "stale_leader")

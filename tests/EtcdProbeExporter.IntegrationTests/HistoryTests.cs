@@ -32,7 +32,7 @@ public sealed class HistoryTests : IDisposable
         await using (var first = await ExporterProcess.StartAsync(etcd, "1s", "--journal.file", JournalFile))
         {
             await frozen.FreezeAsync();
-            id = (await Story.EventuallyAsync(first, frozen, "unresponsive", "does not answer")).Id;
+            id = (await Story.EventuallyAsync(first, frozen, "unresponsive", "is unresponsive")).Id;
             await Condition.EventuallyAsync(
                 () => Task.FromResult(AppendFile.ReadLines(JournalFile).Any(line => line.Contains(id, StringComparison.Ordinal))),
                 TimeSpan.FromSeconds(10),
@@ -41,7 +41,7 @@ public sealed class HistoryTests : IDisposable
         }
 
         await using var second = await ExporterProcess.StartAsync(etcd, "1s", "--journal.file", JournalFile);
-        var incident = await Story.EventuallyAsync(second, frozen, "unresponsive", "does not answer");
+        var incident = await Story.EventuallyAsync(second, frozen, "unresponsive", "is unresponsive");
         incident.Id.Should().Be(id);
         await Condition.EventuallyAsync(
             async () => (await Story.AllAsync(second))[^1].Timeline.Any(
@@ -56,12 +56,12 @@ public sealed class HistoryTests : IDisposable
             ["check", "--endpoints", etcd.Endpoints, "--probe.timeout", "1s", "--exporter", url]);
         (report.ExitCode, journal.ExitCode, check.ExitCode).Should().Be((0, 0, 1), report.Errors + journal.Errors + check.Errors);
         report.Output.ReplaceLineEndings("").Replace("  ", " ", StringComparison.Ordinal).Should().StartWith("default: ")
-            .And.Contain($"{frozen.Name} does not answer").And.Contain($"{url}/runbooks/EtcdEndpointDown");
-        journal.Output.Should().StartWith("# Incidents of etcd\n\n## default, ").And.Contain($"{frozen.Name} does not answer");
+            .And.Contain($"{frozen.Name} is unresponsive").And.Contain($"{url}/runbooks/EtcdEndpointDown");
+        journal.Output.Should().StartWith("# etcd incidents\n\n## default, ").And.Contain($"{frozen.Name} is unresponsive");
         check.Output.Should().Contain($"  since {incident.Began.UtcDateTime:yyyy-MM-dd HH:mm:ss} UTC, for ");
         var json = await ExporterProcess.RunAsync(
             ["check", "--endpoints", etcd.Endpoints, "--probe.timeout", "1s", "--exporter", url, "-o", "json"]);
-        json.Output.Should().Contain($"\"id\": \"{id}\"").And.Contain($"{frozen.Name} does not answer");
+        json.Output.Should().Contain($"\"id\": \"{id}\"").And.Contain($"{frozen.Name} is unresponsive");
         (await ExporterProcess.RunAsync(["report", "--url", "http://127.0.0.1:1"])).ExitCode.Should().Be(1);
     }
 
@@ -133,14 +133,14 @@ public sealed class HistoryTests : IDisposable
             await using var exporter = await ExporterProcess.StartAsync(
                 ["--endpoints", "127.0.0.1:1", "--journal.file", JournalFile, "--web.enable-lifecycle"]);
             await Condition.EventuallyAsync(
-                () => Task.FromResult(exporter.Log.Contains("the journal cannot be written", StringComparison.Ordinal)),
+                () => Task.FromResult(exporter.Log.Contains("journal write failed", StringComparison.Ordinal)),
                 TimeSpan.FromSeconds(10),
                 "the write failure is logged");
             await Condition.EventuallyAsync(
                 async () =>
                 {
                     using var status = await exporter.GetAsync("/api/v1/status");
-                    return (await status.Content.ReadAsStringAsync()).Contains("the journal falls behind: ", StringComparison.Ordinal);
+                    return (await status.Content.ReadAsStringAsync()).Contains("journal writes are failing: ", StringComparison.Ordinal);
                 },
                 TimeSpan.FromSeconds(10),
                 "a finding reports the write failure");
@@ -151,12 +151,12 @@ public sealed class HistoryTests : IDisposable
                 async () =>
                 {
                     using var answer = await exporter.PostAsync("/-/reload"); // Each reload adds an entry until the disk is full again.
-                    return exporter.Log.Split("the journal cannot be written").Length > 2;
+                    return exporter.Log.Split("journal write failed").Length > 2;
                 },
                 TimeSpan.FromSeconds(30),
                 "journal writes resume and then fail again");
 
-            exporter.Log.Should().Contain("the journal is written again");
+            exporter.Log.Should().Contain("journal writes resumed");
             AppendFile.ReadLines(JournalFile).Should().HaveCountGreaterThan(10).And.OnlyContain(line => JournalLine.Parse(line) != null);
             JournalContent.Of(AppendFile.ReadLines(JournalFile)).Events.Should().Contain(
                 e => e.Text.StartsWith("the exporter started", StringComparison.Ordinal), "buffered entries are written later");

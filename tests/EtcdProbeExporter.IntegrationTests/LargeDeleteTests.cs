@@ -25,7 +25,7 @@ public sealed class LargeDeleteTests
         during.Cluster("failure_tolerance").Should().Be(1);
         during.Cluster("has_leader").Should().Be(1);
         findings.Should().Contain(f => f.StartsWith(
-            "critical EtcdEndpointWriteStalled: all 3 members persist committed entries and none of them applies them",
+            "critical EtcdEndpointWriteStalled: all 3 members persist committed entries, but none applies them",
             StringComparison.Ordinal));
         findings.Should()
             .NotContain(f => f.Contains("quorum lost", StringComparison.Ordinal) || f.Contains("disk", StringComparison.Ordinal));

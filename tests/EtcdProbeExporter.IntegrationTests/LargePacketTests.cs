@@ -22,7 +22,7 @@ public sealed class LargePacketTests
         during.Text.Samples("etcd_probe_endpoint_state").Where(s => s.Value == 1).Select(s => s.Labels["state"]).Should()
             .Equal("healthy", "healthy", "healthy");
         (await exporter.FindingsAsync()).Should().ContainSingle(f => !f.StartsWith("info ", StringComparison.Ordinal)).Which.Should()
-            .StartWith($"warning EtcdLargePacketsLost: values of 4 KiB do not get through to {etcd.Endpoints[follower]}");
+            .StartWith($"warning EtcdLargePacketsLost: 4 KiB values fail to reach or return from {etcd.Endpoints[follower]}");
 
         await etcd.LetPassAsync(follower);
         await exporter.EventuallyAsync(s => Lost(s, follower) == 0, "large values succeed again", 60);

@@ -28,7 +28,8 @@ public sealed class LeaseTests
         during.Text.Samples("etcd_probe_endpoint_state").Where(s => s.Value == 1).Select(s => s.Labels["state"]).Should()
             .Equal("healthy", "healthy", "healthy");
         (await exporter.FindingsAsync()).Where(f => f.StartsWith("critical EtcdLeaseFailing: ", StringComparison.Ordinal)).Should()
-            .HaveCount(2).And.OnlyContain(f => f.Contains(" renews no leases (timeout after 2", StringComparison.Ordinal));
+            .HaveCount(2).And.OnlyContain(f => f.Contains(
+                " is not renewing leases, although it accepts writes: keep-alives fail (timeout after 2", StringComparison.Ordinal));
 
         await etcd.LetPassAsync(leader);
         await exporter.EventuallyAsync(s => Enumerable.Range(0, 3).All(i => Trouble(s, i) is null), "leases are renewed again", 60);

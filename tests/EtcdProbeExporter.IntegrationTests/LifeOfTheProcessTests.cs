@@ -14,13 +14,13 @@ public sealed class LifeOfTheProcessTests
     [Theory]
     [InlineData("--bogus 2>&-", 2, "")]
     [InlineData("--bogus 2>/dev/full", 2, "")]
-    [InlineData("--version >&-", 1, "error: standard output cannot be written")]
+    [InlineData("--version >&-", 1, "error: cannot write to standard output")]
     [InlineData("--version <&- >&- 2>&-", 1, "")]
-    [InlineData("check-config >/dev/full", 1, "error: standard output cannot be written: No space left on device")]
+    [InlineData("check-config >/dev/full", 1, "error: cannot write to standard output: No space left on device")]
     [InlineData("check-config 2>&-", 0, "")]
     [InlineData(
         "check --endpoints 127.0.0.1:1 --probe.timeout 1s >/dev/full", 1,
-        "error: standard output cannot be written: No space left on device")]
+        "error: cannot write to standard output: No space left on device")]
     public async Task A_standard_stream_that_is_closed_or_full_changes_no_exit_code(string line, int code, string error)
     {
         var (exitCode, _, errors) = await ShellAsync($"{Exporter} {line}");
@@ -77,7 +77,7 @@ public sealed class LifeOfTheProcessTests
         var (exitCode, _, errors) = await ShellAsync($"ulimit -n 64; {Exporter} {verb}");
 
         (exitCode, errors.Trim()).Should().Be(
-            (2, "error: the limit of open files is 64; 1 endpoint needs about 204: raise LimitNOFILE (systemd) or ulimit -n"));
+            (2, "error: the open file limit is 64, but probing 1 endpoint needs about 204; raise LimitNOFILE (systemd) or ulimit -n"));
     }
 
     [Fact]
@@ -108,13 +108,13 @@ public sealed class LifeOfTheProcessTests
         (await http.GetStringAsync(new Uri($"http://127.0.0.1:{port}/-/healthy"))).Should().Contain("running", process.Errors);
         await Condition.EventuallyAsync(
             () => Task.FromResult(process.Errors),
-            log => log.Contains("listening on the sockets of systemd", StringComparison.Ordinal),
+            log => log.Contains("msg=listening logger=Hosting address=\"systemd sockets\"", StringComparison.Ordinal),
             TimeSpan.FromSeconds(20),
             "the log output, which is read asynchronously, reports the systemd sockets");
 
         var (exitCode, _, errors) = await ExporterProcess.RunAsync(flags);
         exitCode.Should().Be(2);
-        errors.Should().Contain("--web.systemd-socket: systemd has opened no socket for this process");
+        errors.Should().Contain("--web.systemd-socket: systemd did not pass a socket");
     }
 
     [Fact]
@@ -146,8 +146,9 @@ public sealed class LifeOfTheProcessTests
 
         process.ExitCode.Should().Be(1);
         var errors = process.Errors.Split('\n').Where(line => line.Contains("level=error", StringComparison.Ordinal))
-            .Where(line => !line.Contains("through any endpoint", StringComparison.Ordinal)); // Probing starts first and finds no etcd.
-        errors.Should().ContainSingle().Which.Should().Contain($"cannot listen on --web.listen-address {other.LocalEndpoint}");
+            .Where(line => !line.Contains("cluster probe failed", StringComparison.Ordinal)); // Probing starts first and finds no etcd.
+        errors.Should().ContainSingle().Which.Should().Contain("msg=\"failed to listen\"")
+            .And.Contain($"--web.listen-address: {other.LocalEndpoint}");
     }
 
     /// <summary>The address may be one that keepalived has not assigned yet. Exit code 1 makes a service manager retry.</summary>
@@ -161,8 +162,8 @@ public sealed class LifeOfTheProcessTests
         await process.WaitAsync(TimeSpan.FromSeconds(15));
 
         process.ExitCode.Should().Be(1);
-        process.Errors.Should().NotContain("   at ")
-            .And.Contain($"cannot listen on --web.listen-address {address}: this machine does not have that address, or not yet");
+        process.Errors.Should().NotContain("   at ").And.Contain("msg=\"failed to listen\"")
+            .And.Contain($"--web.listen-address: {address}: address is not assigned to any interface on this host");
     }
 
     [Theory]
@@ -193,7 +194,7 @@ public sealed class LifeOfTheProcessTests
             $"d=$(mktemp -d); mkfifo $d/p; {Exporter} check-config {flags.Replace("FIFO", "$d/p", StringComparison.Ordinal)}");
 
         exitCode.Should().Be(2);
-        errors.Should().Contain("the file cannot be read: not a regular file");
+        errors.Should().Contain("cannot read the file: not a regular file");
     }
 
     private static string Exporter => string.Join(' ', ExporterProcess.Command);

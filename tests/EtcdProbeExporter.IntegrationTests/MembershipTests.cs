@@ -78,7 +78,7 @@ public sealed class MembershipTests
         over.Cause.Endpoint.Should().Be(lost.Endpoint);
         over.Cost.NotWritableSeconds.Should().Be(0);
         over.EndedBy.Should().MatchRegex( // The member list may not have been refreshed since the new member published its name.
-            $"^{Regex.Escape(lost.Endpoint)}( \\({lost.Name}\\))? is healthy again, it was ");
+            $"^{Regex.Escape(lost.Endpoint)}( \\({lost.Name}\\))? is healthy again after ");
         var timeline = over.Timeline.Where(e => e.Kind is EventKind.Membership || e.Endpoint == lost.Endpoint).Select(e => e.Text)
             .ToList();
         timeline.Should().HaveCount(4);

@@ -34,7 +34,7 @@ public sealed class OtherServersTests
         Kind(scrape, endpoint).Should().Be("proxy");
         Judged(scrape).Should().BeEmpty();
         scrape.Cluster("writable").Should().Be(1);
-        await SaysAsync(exporter, endpoint, "is no member but a gRPC proxy");
+        await SaysAsync(exporter, endpoint, "is a gRPC proxy, not an etcd member");
 
         exporter.Log.Should().NotContain("level=error").And.NotContain("level=warn");
     }
@@ -98,12 +98,12 @@ public sealed class OtherServersTests
         Kind(scrape, endpoint).Should().Be("compatible");
         Judged(scrape).Should().BeEmpty();
         scrape.Cluster("writable").Should().Be(1);
-        await SaysAsync(exporter, endpoint, "is no member of etcd but a server that speaks its API");
+        await SaysAsync(exporter, endpoint, "is an etcd-compatible server such as kine, not an etcd member");
         exporter.Log.Should().NotContain("level=warn").And.NotContain("level=error");
 
         var (exitCode, output, errors) = await ExporterProcess.RunAsync(["check", "--endpoints", endpoint]);
         exitCode.Should().Be(0, output + errors);
-        output.Should().Contain("healthy").And.Contain("speaks its API").And.NotContain("leader ").And.NotContain("split brain");
+        output.Should().Contain("healthy").And.Contain("server such as kine").And.NotContain("leader ").And.NotContain("split brain");
     });
 
     /// <summary>kine supports transactions, but not the no-op transaction that write mode commit sends.</summary>
@@ -120,7 +120,7 @@ public sealed class OtherServersTests
         Success(scrape, endpoint, "put").Should().BeNull();
         (Attempts(scrape, endpoint, "put"), Failures(scrape, endpoint, "put")).Should().Be((0, 0));
         scrape.ClusterFailures("put").Should().Be(0);
-        await SaysAsync(exporter, endpoint, "does not know the transaction of write mode commit");
+        await SaysAsync(exporter, endpoint, "does not support the transaction used by write mode commit");
         exporter.Log.Should().NotContain("level=warn").And.NotContain("level=error");
 
         var (exitCode, output, errors) = await ExporterProcess.RunAsync(["check", "--config.file", file.Path]);

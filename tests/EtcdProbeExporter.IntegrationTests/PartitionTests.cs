@@ -37,7 +37,7 @@ public sealed class PartitionTests
         var story = await Condition.EventuallyAsync(
             () => Story.NewestAsync(exporter),
             i => i?.Cause.Endpoint == etcd.Endpoints[old]
-                && Regex.IsMatch(i.Sentence, "lients that use m[0-9] alone have lost their writes for .*: m[0-9] sees no leader"),
+                && Regex.IsMatch(i.Sentence, @"^m[0-9] has no leader\. .*Writes through m[0-9] have failed for "),
             TimeSpan.FromSeconds(30),
             "the incident names the partitioned member and reports failed writes through it");
         story!.Cost.Endpoints.Should().Contain(e => e.Endpoint == etcd.Endpoints[old]);
@@ -81,7 +81,7 @@ public sealed class PartitionTests
             Has(during, "etcd_probe_endpoint_state", "state", "write_stalled").Should().BeTrue();
             during.Text.Samples("etcd_probe_member_has_leader").Single(s => s.Has(("etcd_endpoint", member.Endpoint))).Value.Should().Be(0);
             var check = await ExporterProcess.RunAsync(["check", "--endpoints", etcd.Endpoints, "--probe.timeout", "2s"]);
-            check.Output.Should().Contain($"{member.Name} cannot write to its disk");
+            check.Output.Should().Contain($"{member.Name} cannot write its WAL to disk");
         }
 
         await exporter.EventuallyAsync(s => Has(s, "etcd_probe_endpoint_state", "state", "healthy"), "the member has recovered", 60);

@@ -37,7 +37,7 @@ public sealed class RestoreTests(ITestOutputHelper output)
 
         await Restore.RestoreAsync(etcd, snapshot, bump ? 1_000_000_000 : 0);
         await Condition.EventuallyAsync(
-            () => Task.FromResult(exporter.Log.Contains("was restored from a snapshot", StringComparison.Ordinal)),
+            () => Task.FromResult(exporter.Log.Contains("cluster restored from a snapshot", StringComparison.Ordinal)),
             TimeSpan.FromSeconds(40),
             "the restore is logged");
         var restored = await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy again", 40);
@@ -45,7 +45,7 @@ public sealed class RestoreTests(ITestOutputHelper output)
                 etcd.Members.All(
                     m => s.Attempts(m, "get") >= restored.Attempts(m, "get") + 3), "reads have run after the restore", 40);
 
-        output.WriteLine(exporter.Log.Split('\n').First(l => l.Contains("was restored", StringComparison.Ordinal)));
+        output.WriteLine(exporter.Log.Split('\n').First(l => l.Contains("cluster restored", StringComparison.Ordinal)));
         after.Violations.Should().Be(0, exporter.Log);
         witnessed.Verdicts.Should().BeSubsetOf(["none", "stale_leader"]);
         using var page = await exporter.GetAsync("/");
@@ -75,7 +75,7 @@ public sealed class RestoreTests(ITestOutputHelper output)
 
         after.Violations.Should().Be(0, exporter.Log);
         witnessed.Verdicts.Should().BeSubsetOf(["none", "stale_leader"]);
-        exporter.Log.Split('\n').Count(l => l.Contains("was restored from a snapshot", StringComparison.Ordinal)).Should()
+        exporter.Log.Split('\n').Count(l => l.Contains("cluster restored from a snapshot", StringComparison.Ordinal)).Should()
             .Be(1, exporter.Log);
     }
 
@@ -99,10 +99,10 @@ public sealed class RestoreTests(ITestOutputHelper output)
             dead.Cluster("members", ("role", "voter"))).Should().Be((-2, 2, 0, 3));
         dead.Cluster("has_leader").Should().Be(0, "a known cluster whose members are all down has no leader");
         (await Story.AllAsync(exporter)).Should().ContainSingle().Which.Sentence.Should()
-            .MatchRegex(@"^No client could write to the cluster for .* so far: m\d is down, m\d and m\d too\.$");
+            .MatchRegex(@"^m\d is down\. m\d and m\d have the same problem\. Writes have failed on all endpoints for [^.]+\.$");
         using var page = await exporter.GetAsync("/api/v1/status");
         (await page.Content.ReadAsStringAsync()).Should()
             .Contain(
-                "0 of 3 members answer, 2 are needed: bring back 2 of m0 (is down), m1 (is down), m2 (is down)");
+                "0 of 3 voting members respond, and quorum requires 2. Bring back 2 of m0 (down), m1 (down), m2 (down)");
     }
 }

@@ -141,7 +141,7 @@ public sealed class ScrapeTests
         using (var refused = await exporter.PostAsync("/-/reload"))
         {
             ((int)refused.StatusCode).Should().Be(500);
-            (await refused.Content.ReadAsStringAsync()).Should().Contain("the old configuration stays in force");
+            (await refused.Content.ReadAsStringAsync()).Should().Contain("config reload failed; keeping the previous config");
         }
 
         (await exporter.ScrapeAsync()).Text.Value("etcd_probe_exporter_config_last_reload_successful").Should().Be(0);

@@ -24,13 +24,13 @@ public sealed class SecretRotationTests
         await follower.StopAsync(); // Simple tokens are kept in memory, so a restart forces reauthentication.
         follower.Start();
         await HealthyAsync(exporter, etcd, "with the previously loaded password");
-        await PageSaysAsync(exporter, "credential files cannot be used");
+        await PageSaysAsync(exporter, "credential files are unusable");
 
         password.Write("secret\n");
-        await PageSaysNotAsync(exporter, "credential files cannot be used");
+        await PageSaysNotAsync(exporter, "credential files are unusable");
         await SoundAsync(exporter);
         exporter.Log.Should().NotContain("secret ");
-        exporter.Log.Split('\n').Count(l => l.Contains("the old ones stay in force", StringComparison.Ordinal)).Should()
+        exporter.Log.Split('\n').Count(l => l.Contains("keeping the previous credentials", StringComparison.Ordinal)).Should()
             .Be(1, "the failure is logged once, not on every authentication");
     }
 
@@ -56,7 +56,7 @@ public sealed class SecretRotationTests
 
         // The new certificate arrives before its key, and the config is reloaded in between.
         File.Copy(next.CertFile, first.CertFile, overwrite: true);
-        await PageSaysAsync(exporter, "this key does not belong to the certificate");
+        await PageSaysAsync(exporter, "the private key does not match the certificate");
         await exporter.SignalAsync("HUP");
         File.Copy(next.KeyFile, first.KeyFile, overwrite: true);
         await exporter.EventuallyAsync(s =>
@@ -68,16 +68,16 @@ public sealed class SecretRotationTests
         foreach (var broken in new[] { "", ca[..(ca.Length / 2)] })
         {
             File.WriteAllText(caFile, broken);
-            await PageSaysAsync(exporter, broken.Length == 0 ? "holds no certificate" : "is cut off or damaged");
+            await PageSaysAsync(exporter, broken.Length == 0 ? "no PEM certificate found" : "the file is truncated or corrupt");
         }
 
         File.WriteAllText(caFile, ca);
-        await PageSaysNotAsync(exporter, "credential files cannot be used");
+        await PageSaysNotAsync(exporter, "credential files are unusable");
 
         // This CA parses but did not sign the server certificates. New connections fail, so the working ones stay in use.
         File.Copy(stranger.CaFile, caFile, overwrite: true);
         await Condition.EventuallyAsync(
-            () => Task.FromResult(exporter.Log.Contains("serves nothing, the old one stays in use", StringComparison.Ordinal)),
+            () => Task.FromResult(exporter.Log.Contains("new connection failed validation", StringComparison.Ordinal)),
             TimeSpan.FromSeconds(30),
             "a new connection fails validation");
         File.WriteAllText(caFile, ca);

@@ -57,7 +57,7 @@ public sealed class SecuredClusterTests
 
         var (exitCode, output, _) = await ExporterProcess.RunAsync(["check", "--endpoints", etcd.Endpoints]);
         exitCode.Should().Be(1, output);
-        output.Should().Contain("shows the other members").And.Contain("EtcdCertificateExpiring");
+        output.Should().Contain("the peer certificate of").And.Contain("EtcdCertificateExpiring");
     }
 
     [EtcdTheory]
@@ -150,16 +150,16 @@ public sealed class SecuredClusterTests
         scrape.Cluster("failure_tolerance").Should().Be(1);
         scrape.Verdict.Should().Be("none");
         scrape.Violations.Should().Be(0);
-        exporter.Log.Split('\n').Count(l => l.Contains("status through", StringComparison.Ordinal)).Should()
+        exporter.Log.Split('\n').Count(l => l.Contains("operation=status endpoint=", StringComparison.Ordinal)).Should()
             .Be(3, "once per endpoint, not once per probe");
 
         var (code, output, _) = await ExporterProcess.RunAsync(["check", "--endpoints", etcd.Endpoints, "--user", "prober:secret"]);
         code.Should().Be(0, output);
-        output.Should().Contain("withholds its status");
+        output.Should().Contain("denied the status request");
         (code, _, var errors) = await ExporterProcess.RunAsync(
             ["check", "--hash", "--endpoints", etcd.Endpoints, "--user", "prober:secret"]);
         code.Should().Be(1);
-        errors.Should().Contain("error: --hash: cluster default: only 0 of 3 members gave a hash of their data");
+        errors.Should().Contain("error: --hash: cluster default: only 0 of 3 members returned a data hash");
 
         await Task.WhenAll(etcd.Members.Skip(1).Select(m => m.KillAsync()));
         await exporter.EventuallyAsync(

@@ -60,7 +60,8 @@ public sealed class ServiceDiscoveryTests
 
         using var bad = await exporter.GetAsync(path);
         ((int)bad.StatusCode).Should().Be(502);
-        (await bad.Content.ReadAsStringAsync()).Should().Contain("cannot be asked for its metrics: Connection refused");
+        (await bad.Content.ReadAsStringAsync()).Should()
+            .Contain($"failed to fetch metrics from {etcd.Members[0].Endpoint}: Connection refused");
     }
 
     [EtcdFact("promtool")]

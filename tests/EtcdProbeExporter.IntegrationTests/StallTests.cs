@@ -14,8 +14,8 @@ public sealed class StallTests
     /// <summary>The text of the incident headline for each stall location.</summary>
     private static readonly Dictionary<string, string> Told = new()
     {
-        ["log"] = "cannot write to its disk",
-        ["database"] = "cannot write its database",
+        ["log"] = "cannot write its WAL to disk",
+        ["database"] = "cannot commit to its backend database",
         ["defragmentation"] = "is defragmenting its database",
     };
 
@@ -24,17 +24,17 @@ public sealed class StallTests
     [InlineData(true)]
     public async Task A_log_that_hangs_counts_for_no_quorum(bool leads) => await HangsAsync(
         leads, m => m.DelayLogSyncAsync(Long), ["write_stalled"], "log", tolerance: 0,
-        "critical EtcdEndpointWriteStalled", "completes no writes (write_stalled)",
-        "its raft index stands still behind the others': a write to its log does not return");
+        "critical EtcdEndpointWriteStalled", "is not completing writes (write_stalled)",
+        "its raft index has stopped advancing, so a WAL write is likely blocked");
 
     [EtcdTheory("strace")]
     [InlineData(false)]
     [InlineData(true)]
     public async Task A_database_that_hangs_alone_counts(bool leads) => await HangsAsync(
         leads, m => m.DelayDatabaseSyncAsync(Long), ["write_stalled"], "database", tolerance: 1,
-        "critical EtcdEndpointWriteStalled", "completes no writes (write_stalled)",
-        "its own metrics say that its log is written and its database is not",
-        "the quorum still counts it");
+        "critical EtcdEndpointWriteStalled", "is not completing writes (write_stalled)",
+        "its metrics show WAL writes but no backend commits",
+        "The member still counts toward quorum");
 
     [EtcdTheory("strace")]
     [InlineData(false)]
@@ -56,7 +56,8 @@ public sealed class StallTests
             },
             ["defragmenting"], "defragmentation", tolerance: 1,
             "warning EtcdEndpointDown",
-            "is defragmenting its database and answers nothing that needs it until that is done; the quorum still counts it");
+            "is defragmenting its database: requests that need the backend are blocked until it finishes",
+            "The member still counts toward quorum");
         await defragmentation!;
     }
 
@@ -79,7 +80,8 @@ public sealed class StallTests
             (await exporter.FindingsAsync()).Should()
                 .Contain(f =>
                 f.Contains(
-                    "it hangs in its backend: defragmentation, snapshot or disk (its own metrics, which would show it, cannot be read:",
+                    "its backend is blocked, likely by a defragmentation, a snapshot or the disk. "
+                        + "Its metrics would show which, but they are unavailable (",
                     StringComparison.Ordinal));
         }
 
@@ -114,7 +116,7 @@ public sealed class StallTests
 
             (await exporter.FindingsAsync()).Should().Contain(f => f.StartsWith("warning EtcdProbeSlowWrites: ", StringComparison.Ordinal)
                 && f.Contains($"s through {slow.Endpoint} ({slow.Name})", StringComparison.Ordinal)
-                    && f.Contains(" of the last 10 slots were skipped", StringComparison.Ordinal));
+                    && f.Contains(" of the last 10 scheduled probes were skipped", StringComparison.Ordinal));
         }
 
         await HealthyAsync(exporter, etcd);

@@ -34,6 +34,6 @@ public sealed class StarvedWatchTests
         during.Text.Samples("etcd_probe_endpoint_state").Where(s => s.Value == 1).Select(s => s.Labels["state"]).Should()
             .Equal("healthy", "healthy");
         (await exporter.FindingsAsync()).Where(f => f.Contains("EtcdWatchStarved", StringComparison.Ordinal)).Should().ContainSingle()
-            .Which.Should().StartWith("warning EtcdWatchStarved: a watch through ").And.Contain(narrow.Endpoint);
+            .Which.Should().StartWith("warning EtcdWatchStarved: a watch event through ").And.Contain(narrow.Endpoint);
     }
 }

@@ -13,14 +13,14 @@ public sealed class StatusPageTests
         await using var exporter = await ExporterProcess.StartAsync(etcd, "1s");
         var frozen = await etcd.FollowerAsync();
         var healthy = await BrowseAsync(exporter);
-        healthy.Dom.Should().Contain("Nothing is wrong.").And.Contain("class=\"badge ok\"");
+        healthy.Dom.Should().Contain("No problems found.").And.Contain("class=\"badge ok\"");
 
         await frozen.FreezeAsync();
         await exporter.EventuallyAsync(s => s.State(frozen) == "unresponsive", "the frozen member is unresponsive");
         var ill = await BrowseAsync(exporter);
 
         ill.Dom.Should().Contain("<title>PROBLEM")
-            .And.Contain($"{frozen.Endpoint} ({frozen.Name}) does not answer")
+            .And.Contain($"{frozen.Endpoint} ({frozen.Name}) is unresponsive")
             .And.Contain("rect class=\"failed\"");
         healthy.Console.Should().NotContain("Content Security Policy").And.NotContain("Uncaught");
         ill.Console.Should().NotContain("Content Security Policy").And.NotContain("Uncaught");

@@ -26,7 +26,7 @@ public sealed class UnreadLogTests
         others.Should().OnlyContain(m => during.State(m) == "healthy");
         during.Cluster("failure_tolerance").Should().Be(1, "the member still participates in quorum");
         (await exporter.FindingsAsync()).Should().Contain(f => f.StartsWith(
-            $"critical EtcdEndpointReadStalled: {member.Endpoint} ({member.Name}) answers no linearizable reads (read_stalled)",
+            $"critical EtcdEndpointReadStalled: {member.Endpoint} ({member.Name}) is not serving linearizable reads (read_stalled)",
             StringComparison.Ordinal));
 
         await member.ReadLogAsync(true);

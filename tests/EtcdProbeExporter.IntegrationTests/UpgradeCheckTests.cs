@@ -20,7 +20,7 @@ public sealed class UpgradeCheckTests
 
         (blocked, code).Should().Be((1, 0), text);
         first.GetProperty("first").EnumerateArray().Should().ContainSingle().Which.GetProperty("text").GetString()
-            .Should().StartWith("m0, m1 and m2 run etcd 3.5.").And.EndWith("upgrade to 3.5.32 or later first");
+            .Should().StartWith("m0, m1 and m2 run etcd 3.5.").And.EndWith("Upgrade to 3.5.32 or later first");
         upgrade.GetProperty("ready").GetBoolean().Should().BeTrue();
         var leader = await good.LeaderAsync();
         upgrade.GetProperty("order").EnumerateArray().Select(m => m.GetString()).Should().HaveCount(3).And.EndWith(leader.Name);
@@ -43,7 +43,7 @@ public sealed class UpgradeCheckTests
         code.Should().Be(1, text);
         var first = upgrade.GetProperty("first").EnumerateArray().Select(point => point.GetProperty("text").GetString()).ToList();
         first.Should().HaveCount(3, text); // The third blocker is that the release is too old.
-        first[0].Should().StartWith("no writes are taken, by a NOSPACE alarm for m");
+        first[0].Should().StartWith("a NOSPACE alarm is active for m");
         first[1].Should().StartWith("m3 is still a learner");
     }
 

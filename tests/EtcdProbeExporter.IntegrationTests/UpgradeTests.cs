@@ -32,7 +32,7 @@ public sealed class UpgradeTests
             "every member reports the downgrade",
             40);
         using var page = await exporter.GetAsync("/");
-        (await page.Content.ReadAsStringAsync()).Should().Contain("a downgrade to etcd 3.6.0 is under way");
+        (await page.Content.ReadAsStringAsync()).Should().Contain("a downgrade to etcd 3.6.0 is in progress");
         await HealthyAsync(exporter, etcd, "3.7", "3.6");
         await RollAsync(exporter, etcd, "3.6");
         var after = await HealthyAsync(exporter, etcd, "3.6", "3.6");

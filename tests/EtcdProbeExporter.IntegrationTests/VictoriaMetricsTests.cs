@@ -29,6 +29,6 @@ public sealed class VictoriaMetricsTests(ITestOutputHelper output)
         stack.Receiver.EverAt("pager").Should().Equal("EtcdDiskStalled", "EtcdEndpointWriteStalled");
         var page = stack.Receiver.Firing("pager").First(d => d.Name == "EtcdEndpointWriteStalled");
         (page.Labels["etcd_member"], page.Labels["node"]).Should().Be((hung.Name, "127.0.0.1"));
-        page.Annotations["description"].Should().Contain("is write_stalled (where: log)");
+        page.Annotations["description"].Should().Contain("is write_stalled. The member is reachable");
     }
 }
