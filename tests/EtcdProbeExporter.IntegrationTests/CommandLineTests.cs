@@ -49,7 +49,8 @@ public sealed class CommandLineTests
     [EtcdFact]
     public async Task The_health_check_needs_a_running_exporter_and_no_etcd()
     {
-        var exporter = await ExporterProcess.StartAsync(["--endpoints", "127.0.0.1:1", "--probe.interval", "1s", "--probe.timeout", "1s"]);
+        var exporter = await ExporterProcess.StartAsync(
+            ["--endpoints", $"127.0.0.1:{Ports.Next()}", "--probe.interval", "1s", "--probe.timeout", "1s"]);
         var address = $"127.0.0.1:{exporter.Port}";
         (await ExporterProcess.RunAsync(["healthcheck", "--web.listen-address", address])).ExitCode.Should().Be(0);
 

@@ -77,7 +77,7 @@ public sealed class DiskProbeTests : IDisposable
     private async Task<ExporterProcess> StartAsync()
     {
         await using var file = new ConfigurationFile($$"""
-            clusters: [{ endpoints: ["127.0.0.1:1"], probe: { interval: 1s, timeout: 1s } }]
+            clusters: [{ endpoints: ["127.0.0.1:{{Ports.Next()}}"], probe: { interval: 1s, timeout: 1s } }]
             disk: { path: "{{_folder}}", interval: 1s }
             """);
         return await ExporterProcess.StartAsync(["--config.file", file.Path]);

@@ -62,7 +62,7 @@ public sealed class HistoryTests : IDisposable
         var json = await ExporterProcess.RunAsync(
             ["check", "--endpoints", etcd.Endpoints, "--probe.timeout", "1s", "--exporter", url, "-o", "json"]);
         json.Output.Should().Contain($"\"id\": \"{id}\"").And.Contain($"{frozen.Name} is unresponsive");
-        (await ExporterProcess.RunAsync(["report", "--url", "http://127.0.0.1:1"])).ExitCode.Should().Be(1);
+        (await ExporterProcess.RunAsync(["report", "--url", $"http://127.0.0.1:{Ports.Next()}"])).ExitCode.Should().Be(1);
     }
 
     /// <summary>
@@ -85,7 +85,7 @@ public sealed class HistoryTests : IDisposable
             }
 
             await using var configuration = new ConfigurationFile(
-                "{ clusters: [{ name: c, endpoints: [\"127.0.0.1:1\"], probe: { interval: 1s } }], "
+                $"{{ clusters: [{{ name: c, endpoints: [\"127.0.0.1:{Ports.Next()}\"], probe: {{ interval: 1s }} }}], "
                     + $"journal: {{ file: {JournalFile}, max_size: 1MiB }} }}");
             await using var exporter = await ExporterProcess.StartAsync(
                 ["--config.file", configuration.Path, "--web.enable-lifecycle", "--log.level", "error"]);
@@ -131,7 +131,7 @@ public sealed class HistoryTests : IDisposable
             var other = Path.Combine(_folder, "other");
             await File.WriteAllBytesAsync(other, new byte[16 << 10]);
             await using var exporter = await ExporterProcess.StartAsync(
-                ["--endpoints", "127.0.0.1:1", "--journal.file", JournalFile, "--web.enable-lifecycle"]);
+                ["--endpoints", $"127.0.0.1:{Ports.Next()}", "--journal.file", JournalFile, "--web.enable-lifecycle"]);
             await Condition.EventuallyAsync(
                 () => Task.FromResult(exporter.Log.Contains("journal write failed", StringComparison.Ordinal)),
                 TimeSpan.FromSeconds(10),

@@ -11,6 +11,9 @@ namespace EtcdProbeExporter.IntegrationTests;
 [Trait("NeedsEtcd", "no")]
 public sealed class LifeOfTheProcessTests
 {
+    /// <summary>A port that is reserved for these tests and on which nothing listens. Test data refers to it as CLOSED.</summary>
+    private static readonly string ClosedAddress = $"127.0.0.1:{Ports.Next()}";
+
     [Theory]
     [InlineData("--bogus 2>&-", 2, "")]
     [InlineData("--bogus 2>/dev/full", 2, "")]
@@ -19,11 +22,11 @@ public sealed class LifeOfTheProcessTests
     [InlineData("check-config >/dev/full", 1, "error: cannot write to standard output: No space left on device")]
     [InlineData("check-config 2>&-", 0, "")]
     [InlineData(
-        "check --endpoints 127.0.0.1:1 --probe.timeout 1s >/dev/full", 1,
+        "check --endpoints CLOSED --probe.timeout 1s >/dev/full", 1,
         "error: cannot write to standard output: No space left on device")]
     public async Task A_standard_stream_that_is_closed_or_full_changes_no_exit_code(string line, int code, string error)
     {
-        var (exitCode, _, errors) = await ShellAsync($"{Exporter} {line}");
+        var (exitCode, _, errors) = await ShellAsync($"{Exporter} {WithClosedAddress(line)}");
 
         exitCode.Should().Be(code, errors);
         errors.Should().StartWith(error).And.NotContain("   at ");
@@ -34,7 +37,7 @@ public sealed class LifeOfTheProcessTests
     {
         var port = Ports.Next();
         await using var process = RunningProcess.Start(
-            "bash", ["-c", $"exec {Exporter} run --web.listen-address 127.0.0.1:{port} --endpoints 127.0.0.1:1 2>&-"]);
+            "bash", ["-c", $"exec {Exporter} run --web.listen-address 127.0.0.1:{port} --endpoints {ClosedAddress} 2>&-"]);
         await ListeningAsync(port);
 
         await process.SignalAsync("TERM");
@@ -45,13 +48,14 @@ public sealed class LifeOfTheProcessTests
     [Theory]
     [InlineData("--help", 0)]
     [InlineData("check-config", 0)]
-    [InlineData("check --endpoints 127.0.0.1:1 --probe.timeout 1s", 1)]
-    [InlineData("healthcheck --web.listen-address 127.0.0.1:1", 1)]
+    [InlineData("check --endpoints CLOSED --probe.timeout 1s", 1)]
+    [InlineData("healthcheck --web.listen-address CLOSED", 1)]
     [InlineData("run --web.listen-address 127.0.0.1:99999", 2)]
     [InlineData("check-config --config.file relative.yml", 2)]
     public async Task A_working_directory_that_is_gone_is_no_matter(string line, int code)
     {
-        var (exitCode, _, errors) = await ShellAsync($"cd \"$(mktemp -d)\" && rmdir \"$PWD\" && {Exporter} {line}");
+        var (exitCode, _, errors) = await ShellAsync(
+            $"cd \"$(mktemp -d)\" && rmdir \"$PWD\" && {Exporter} {WithClosedAddress(line)}");
 
         exitCode.Should().Be(code, errors);
         errors.Should().NotContain("   at ");
@@ -64,7 +68,7 @@ public sealed class LifeOfTheProcessTests
         await using var process = RunningProcess.Start(
             "bash",
             ["-c", $"cd \"$(mktemp -d)\" && rmdir \"$PWD\" && exec {Exporter} run --web.listen-address 127.0.0.1:{port} --endpoints "
-            + "127.0.0.1:1"]);
+            + ClosedAddress]);
 
         await ListeningAsync(port);
     }
@@ -85,7 +89,7 @@ public sealed class LifeOfTheProcessTests
     {
         var port = Ports.Next();
         await using var process = RunningProcess.Start(
-            "bash", ["-c", $"ulimit -n 204; exec {Exporter} run --web.listen-address 127.0.0.1:{port} --endpoints 127.0.0.1:1"]);
+            "bash", ["-c", $"ulimit -n 204; exec {Exporter} run --web.listen-address 127.0.0.1:{port} --endpoints {ClosedAddress}"]);
 
         await ListeningAsync(port);
     }
@@ -100,7 +104,7 @@ public sealed class LifeOfTheProcessTests
             listen(S, 16); dup2(fileno(S), 3); $ENV{LISTEN_PID} = $$; $ENV{LISTEN_FDS} = 1; exec @ARGV;
             """;
         var port = Ports.Next();
-        string[] flags = ["--web.systemd-socket", "--endpoints", "127.0.0.1:1"];
+        string[] flags = ["--web.systemd-socket", "--endpoints", ClosedAddress];
         await using var process = RunningProcess.Start("perl", ["-e", Open, $"{port}", .. ExporterProcess.Command, .. flags]);
         await ListeningAsync(port);
         using var http = new HttpClient { Timeout = TimeSpan.FromSeconds(30) };
@@ -199,9 +203,11 @@ public sealed class LifeOfTheProcessTests
 
     private static string Exporter => string.Join(' ', ExporterProcess.Command);
 
+    private static string WithClosedAddress(string line) => line.Replace("CLOSED", ClosedAddress, StringComparison.Ordinal);
+
     private static RunningProcess Start(string address) => RunningProcess.Start(
         ExporterProcess.Command[0],
-        [.. ExporterProcess.Command.Skip(1), "run", "--web.listen-address", address, "--endpoints", "127.0.0.1:1"]);
+        [.. ExporterProcess.Command.Skip(1), "run", "--web.listen-address", address, "--endpoints", ClosedAddress]);
 
     private static async Task<(int ExitCode, string Output, string Errors)> ShellAsync(string line)
     {
