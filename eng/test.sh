@@ -115,7 +115,7 @@ fi
 run_on_etcd EtcdProbeExporter.IntegrationTests EtcdProbeExporter.IntegrationTests "FullyQualifiedName~Tests"
 for release in "${releases[@]}"; do
   case $release in
-    *:faults) tests="Truth=table" ;;
+    *:faults) tests="Category=faults" ;;
     *) tests="NeedsEtcd!=no" ;;
   esac
   ETCD_TEST_RELEASE=${release%:faults} run_on_etcd "EtcdProbeExporter.IntegrationTests-${release%:faults}" EtcdProbeExporter.IntegrationTests "$tests"

@@ -6,7 +6,7 @@ namespace EtcdProbeExporter.IntegrationTests;
 /// <summary>
 /// Tests the NOSPACE and CORRUPT alarms. Both block all writes, and the exporter reports the member that each was raised for.
 /// </summary>
-[Trait("Truth", "table")]
+[Trait("Category", "faults")]
 public sealed class AlarmTests
 {
     [EtcdFact]

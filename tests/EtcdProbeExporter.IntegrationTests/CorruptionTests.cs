@@ -3,7 +3,7 @@ using EtcdProbeExporter.Harness;
 
 namespace EtcdProbeExporter.IntegrationTests;
 
-[Trait("Truth", "table")]
+[Trait("Category", "faults")]
 public sealed class CorruptionTests
 {
     [EtcdFact]

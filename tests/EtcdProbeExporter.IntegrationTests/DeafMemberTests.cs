@@ -3,7 +3,7 @@ using EtcdProbeExporter.Harness;
 namespace EtcdProbeExporter.IntegrationTests;
 
 /// <summary>Tests an endpoint that serves puts and gets but delivers no watch events.</summary>
-[Trait("Truth", "table")]
+[Trait("Category", "faults")]
 public sealed class DeafMemberTests
 {
     [EtcdFact]

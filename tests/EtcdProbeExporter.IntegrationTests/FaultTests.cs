@@ -6,7 +6,7 @@ namespace EtcdProbeExporter.IntegrationTests;
 /// Injects faults into real members and checks what the exporter reports before, during and after each one. The exporter must recover
 /// without a restart and without dropping a series.
 /// </summary>
-[Trait("Truth", "table")]
+[Trait("Category", "faults")]
 public sealed class FaultTests
 {
     [EtcdFact]

@@ -3,7 +3,7 @@ using EtcdProbeExporter.Harness;
 namespace EtcdProbeExporter.IntegrationTests;
 
 /// <summary>A frozen process and a stalled WAL look alike at first. Neither may ever be classified as the other.</summary>
-[Trait("Truth", "table")]
+[Trait("Category", "faults")]
 public sealed class FrozenMemberTests
 {
     [EtcdFact]

@@ -5,7 +5,7 @@ using EtcdProbeExporter.Harness;
 namespace EtcdProbeExporter.IntegrationTests;
 
 /// <summary>Tests network partitions between members while clients can still reach every member.</summary>
-[Trait("Truth", "table")]
+[Trait("Category", "faults")]
 public sealed class PartitionTests
 {
     [RootFact("ip")]

@@ -5,7 +5,7 @@ namespace EtcdProbeExporter.IntegrationTests;
 /// <summary>
 /// Tests disks that are slow but not hung. The delay must show in the latency metrics and must not be reported as split brain.
 /// </summary>
-[Trait("Truth", "table")]
+[Trait("Category", "faults")]
 public sealed class SlowDiskTests
 {
     [EtcdTheory("strace")]

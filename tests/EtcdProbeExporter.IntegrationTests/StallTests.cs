@@ -6,7 +6,7 @@ namespace EtcdProbeExporter.IntegrationTests;
 /// Stalls one component of a real follower or leader, and checks the reported state, stall location, failure tolerance and messages. The
 /// member must not be misclassified at any point.
 /// </summary>
-[Trait("Truth", "table")]
+[Trait("Category", "faults")]
 public sealed class StallTests
 {
     private static readonly TimeSpan Long = TimeSpan.FromSeconds(90);

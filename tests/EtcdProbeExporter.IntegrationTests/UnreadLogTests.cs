@@ -3,7 +3,7 @@ using EtcdProbeExporter.Harness;
 namespace EtcdProbeExporter.IntegrationTests;
 
 /// <summary>Tests a member whose log output is no longer read. When it next logs a slow read, its linearizable read loop blocks.</summary>
-[Trait("Truth", "table")]
+[Trait("Category", "faults")]
 public sealed class UnreadLogTests
 {
     [EtcdTheory]
