@@ -28,10 +28,13 @@ public sealed class SlowDiskTests
         {
             // A write through the slow member waits for its WAL fsync, so a bucket bound at or below the delay separates slow puts from
             // fast ones.
-            var edge = milliseconds switch { 50 => "0.05", 500 => "0.5", _ => "1" };
-            await exporter.EventuallyAsync(s =>
-                    SlowPuts(s, slow, edge) + s.AllFailures(slow) >= SlowPuts(before, slow, edge) + before.AllFailures(slow)
-                    + 3, "three slow or failed puts", 60);
+            var edge = milliseconds switch { 50 => "0.05", 500 => "0.5", _ => "1.0" };
+
+            // A put that times out is not observed in the histogram. Timeouts are expected only with the longest delay.
+            double Failures(Scrape scrape) => milliseconds == 2000 ? scrape.AllFailures(slow) : 0;
+            var baseline = (SlowPuts(before, slow, edge) ?? 0) + Failures(before);
+            await exporter.EventuallyAsync(
+                s => SlowPuts(s, slow, edge) + Failures(s) >= baseline + 3, "the histogram has observations and three puts were slow", 60);
             var during = await exporter.ScrapeAsync();
             during.Cluster("writable").Should().Be(1);
             during.Violations.Should().Be(0);
@@ -62,10 +65,11 @@ public sealed class SlowDiskTests
         }
     }
 
-    private static double SlowPuts(Scrape scrape, EtcdMember member, string edge)
+    /// <summary>Counts the puts above the bucket bound. Returns null if the histogram is empty or has no such bucket.</summary>
+    private static double? SlowPuts(Scrape scrape, EtcdMember member, string edge)
     {
         (string, string)[] labels = [("etcd_endpoint", member.Endpoint), ("operation", "put")];
-        return (scrape.Text.Value("etcd_probe_duration_seconds_count", labels) ?? 0)
-            - (scrape.Text.Value("etcd_probe_duration_seconds_bucket", [.. labels, ("le", edge)]) ?? 0);
+        var count = scrape.Text.Value("etcd_probe_duration_seconds_count", labels);
+        return count > 0 ? count - scrape.Text.Value("etcd_probe_duration_seconds_bucket", [.. labels, ("le", edge)]) : null;
     }
 }
