@@ -77,7 +77,8 @@ public sealed class DailyViewTests
             ["--endpoints", two, "--probe.interval", "1s", "--probe.timeout", "3s"]);
 
         var scrape = await exporter.EventuallyAsync(
-            s => s.Cluster("member_mismatch", ("kind", "not_probed")) == 1 && s.Cluster("members_healthy") == 2, "one member is not probed");
+            s => s.Cluster("member_mismatch", ("kind", "not_probed")) == 1 && s.Cluster("members_healthy") == 2,
+            "one member is not probed");
         var findings = await exporter.FindingsAsync();
         var (_, table, _) = await ExporterProcess.RunAsync(["check", "--endpoints", two]);
 

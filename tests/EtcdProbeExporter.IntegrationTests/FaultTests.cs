@@ -74,7 +74,8 @@ public sealed class FaultTests
         during.Text.Samples("etcd_probe_cluster_leader_info").Should().ContainSingle().Which.Labels["leader_endpoint"].Should()
             .NotBe(frozen.Endpoint);
         var story = await Story.EventuallyAsync(exporter, frozen, "unresponsive", "is unresponsive");
-        story.Timeline.Should().Contain(e => e.Before == frozen.Name && e.Text.Contains(" is the leader at term ", StringComparison.Ordinal));
+        story.Timeline.Should()
+            .Contain(e => e.Before == frozen.Name && e.Text.Contains(" is the leader at term ", StringComparison.Ordinal));
 
         await frozen.ThawAsync();
         var after = await RecoveredAsync(exporter, etcd, before);

@@ -48,7 +48,8 @@ public sealed class LoadTests(ITestOutputHelper output)
         }
 
         witnessed.Verdicts.Should().BeSubsetOf(["none", "stale_leader"]);
-        var after = await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy again", 60);
+        var after = await exporter.EventuallyAsync(
+            s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy again", 60);
         after.Violations.Should().Be(0);
     }
 }

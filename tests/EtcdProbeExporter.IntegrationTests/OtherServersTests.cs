@@ -190,7 +190,8 @@ public sealed class OtherServersTests
         var before = await exporter.EventuallyAsync(s =>
                 s.State(endpoint) == "healthy"
                 && operations.All(o =>
-                Attempts(s, endpoint, o) >= 1 && Success(s, endpoint, o) == 1), "the endpoint is healthy and every operation succeeded", 40);
+                Attempts(s, endpoint, o) >= 1 && Success(s, endpoint, o) == 1),
+            "the endpoint is healthy and every operation succeeded", 40);
         var after = await exporter.EventuallyAsync(
             s => operations.All(o => Attempts(s, endpoint, o) >= Attempts(before, endpoint, o) + 10), "ten more probes have run", 40);
         foreach (var operation in operations)

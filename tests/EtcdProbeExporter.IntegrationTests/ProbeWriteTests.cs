@@ -19,7 +19,8 @@ public sealed class ProbeWriteTests
         etcd.Members.Should().OnlyContain(m => after.Success(m, "put") == 1 && after.AllFailures(m) == 0);
         (await etcd.RevisionAsync()).Should().Be(revision);
         (await etcd.EtcdctlAsync(["get", "--prefix", "--keys-only", ""])).Trim().Should().BeEmpty();
-        after.Text.Samples("etcd_probe_member_raft_index").Max(s => s.Value).Should().BeGreaterThan(30, "the transactions went through raft");
+        after.Text.Samples("etcd_probe_member_raft_index").Max(s => s.Value).Should()
+            .BeGreaterThan(30, "the transactions went through raft");
     }
 
     [EtcdFact]

@@ -40,7 +40,8 @@ public sealed class RestoreTests(ITestOutputHelper output)
             () => Task.FromResult(exporter.Log.Contains("cluster restored from a snapshot", StringComparison.Ordinal)),
             TimeSpan.FromSeconds(40),
             "the restore is logged");
-        var restored = await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy again", 40);
+        var restored = await exporter.EventuallyAsync(
+            s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy again", 40);
         var after = await exporter.EventuallyAsync(s =>
                 etcd.Members.All(
                     m => s.Attempts(m, "get") >= restored.Attempts(m, "get") + 3), "reads have run after the restore", 40);
@@ -69,7 +70,8 @@ public sealed class RestoreTests(ITestOutputHelper output)
             await exporter.EventuallyAsync(
                 s => s.Attempts(etcd.Members[0], "status") >= now.Attempts(etcd.Members[0], "status") + 4, "several probes have run", 40);
         });
-        var restored = await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy again", 40);
+        var restored = await exporter.EventuallyAsync(
+            s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy again", 40);
         var after = await exporter.EventuallyAsync(
             s => etcd.Members.All(m => s.Attempts(m, "get") >= restored.Attempts(m, "get") + 3), "reads have run after the restore", 40);
 

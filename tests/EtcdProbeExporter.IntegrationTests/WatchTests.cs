@@ -65,7 +65,8 @@ public sealed class WatchTests
 
         await exporter.EventuallyAsync(s =>
                 etcd.Members.All(
-                    m => s.Success(m, "watch") == 1 && Delivered(s, m) > Delivered(down, m) + 2), "events arrive through all endpoints again", 40);
+                    m => s.Success(m, "watch") == 1 && Delivered(s, m) > Delivered(down, m) + 2),
+                "events arrive through all endpoints again", 40);
     }
 
     [EtcdFact]
@@ -78,7 +79,8 @@ public sealed class WatchTests
         await BulkKeys.PutAgainAsync(etcd.Members[0], "ahead of the snapshot", 300);
         await exporter.EventuallyAsync(s => etcd.Members.All(m => Delivered(s, m) >= 2), "watch events arrive", 40);
         await Restore.RestoreAsync(etcd, snapshot);
-        var restored = await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy again", 40);
+        var restored = await exporter.EventuallyAsync(
+            s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy again", 40);
         var lost = await etcd.RevisionAsync();
         await exporter.EventuallyAsync(
             s => etcd.Members.All(m => Delivered(s, m) >= Delivered(restored, m) + 3 && s.Success(m, "watch") == 1),

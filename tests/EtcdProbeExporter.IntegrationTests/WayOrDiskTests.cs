@@ -42,7 +42,8 @@ public sealed class WayOrDiskTests
         await etcd.DropPeerPacketsAsync(follower, percent: 20);
 
         var step = await Condition.EventuallyAsync(
-            () => FirstStepAsync(exporter), told => $"{told?["cause"]}" == "slow_peers", TimeSpan.FromSeconds(120), "the cause is slow_peers");
+            () => FirstStepAsync(exporter), told => $"{told?["cause"]}" == "slow_peers", TimeSpan.FromSeconds(120),
+            "the cause is slow_peers");
         $"{step!["verb"]} {step["what"]} {step["endpoint"]}".Should().Be($"repair network {etcd.Endpoints[follower]}");
     }
 
