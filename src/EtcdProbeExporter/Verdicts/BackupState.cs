@@ -2,27 +2,27 @@ using EtcdProbeExporter.Common;
 
 namespace EtcdProbeExporter.Verdicts;
 
-/// <summary>What the files of one pattern say of a cluster's backups. Pure.</summary>
-/// <param name="Files">How many complete ones there are; null: they could not be listed.</param>
+/// <summary>Summarizes the backup files of a cluster that match one pattern. This type performs no I/O.</summary>
+/// <param name="Files">The number of complete backup files, or null if the files could not be listed.</param>
 internal sealed record BackupState(string Pattern, int? Files)
 {
-    /// <summary>What changed within this time may still be being written.</summary>
+    /// <summary>A file that was modified more recently than this may still be incomplete.</summary>
     private static readonly TimeSpan Settled = TimeSpan.FromMinutes(1);
 
-    /// <summary>Enough for one that was cut off, or made by hand, to weigh nothing.</summary>
+    /// <summary>The number of earlier backups in the median. One truncated or manual backup among this many does not skew it.</summary>
     private const int Compared = 7;
 
-    /// <summary>The complete one that changed last.</summary>
+    /// <summary>The most recently modified complete backup, or null if there is none.</summary>
     public ListedFile? Newest { get; init; }
 
-    /// <summary>The median size of those before it, in bytes; null: there is none.</summary>
+    /// <summary>The median size in bytes of the backups before the latest one, or null if there are none.</summary>
     public long? UsualSize { get; init; }
 
-    /// <summary>Why the files could not be listed.</summary>
+    /// <summary>The reason that the files could not be listed, or null if they were listed.</summary>
     public string? Objection { get; init; }
 
-    /// <param name="files">All that match.</param>
-    /// <param name="now">By the clock on the wall, as the times of files are.</param>
+    /// <param name="files">All files that match the pattern.</param>
+    /// <param name="now">The wall-clock time, because file timestamps use that clock.</param>
     public static BackupState Of(string pattern, IEnumerable<ListedFile> files, DateTimeOffset now)
     {
         List<ListedFile> complete =

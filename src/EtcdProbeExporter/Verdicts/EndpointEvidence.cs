@@ -4,8 +4,8 @@ using EtcdProbeExporter.Probes;
 namespace EtcdProbeExporter.Verdicts;
 
 /// <summary>
-/// What an endpoint is judged by: the newest result of each operation, as far as it still says anything. One that is not probed, has not
-/// ended yet or is outdated is null. Pure.
+/// The input to endpoint state classification: the latest result of each operation, plus conclusions drawn from several evaluations. A
+/// result is null if the operation is not probed, has not completed yet, or is outdated.
 /// </summary>
 internal readonly record struct EndpointEvidence
 {
@@ -17,37 +17,39 @@ internal readonly record struct EndpointEvidence
 
     public ProbeResult? Status { get; init; }
 
-    /// <summary>The member list was answered from the member's memory: something of it lives even when its disk does not.</summary>
+    /// <summary>
+    /// Whether the member responded to MemberList. etcd serves that call from memory, so it works even when the disk hangs.
+    /// </summary>
     public bool MemberListAnswered { get; init; }
 
-    /// <summary>The newest answer to Status, null when it failed.</summary>
+    /// <summary>The latest Status response, or null if the request failed.</summary>
     public MemberStatus? Member { get; init; }
 
-    /// <summary>Where it hangs, judged over several rounds; null: it does not.</summary>
+    /// <summary>The stall location, determined over several evaluations, or null if the member is not stalled.</summary>
     public StallSite? Stall { get; init; }
 
-    /// <summary>That is why it sees no leader.</summary>
+    /// <summary>Whether the member reports no leader because its WAL is stalled.</summary>
     public bool HangsWithoutLeader { get; init; }
 
-    /// <summary>None of the last linearizable reads ended, while puts, local reads and Status did.</summary>
+    /// <summary>Whether recent linearizable reads all timed out while puts, serializable reads and Status succeeded.</summary>
     public bool AreReadsStalled { get; init; }
 
-    /// <summary>Some of its last ten slots ran out of time or were skipped, and others succeeded.</summary>
+    /// <summary>Whether some of the last ten ticks timed out or were skipped while others succeeded.</summary>
     public bool IsSlow { get; init; }
 
-    /// <summary>The last two events that were due on its watch did not come, while nothing else was wrong.</summary>
+    /// <summary>Whether the watch missed its last two expected events while nothing else was wrong.</summary>
     public bool IsWatchSilent { get; init; }
 
-    /// <summary>Not every operation has ended once: the one that is missing may hang.</summary>
+    /// <summary>Whether some operation has yet to complete its first tick. That operation may be hung.</summary>
     public bool IsNew { get; init; }
 
-    /// <summary>Connections that are made now fail, while an older one goes on.</summary>
+    /// <summary>Whether new connections fail while an established connection still works.</summary>
     public bool IsClosedToNewClients { get; init; }
 
-    /// <summary>The member belongs to another cluster than the endpoints it is configured with.</summary>
+    /// <summary>Whether the member belongs to a different cluster than the other configured endpoints.</summary>
     public bool IsForeign { get; init; }
 
-    /// <summary>Whether this holds for some operation that has ended.</summary>
+    /// <summary>Returns whether any of the available results satisfies the predicate.</summary>
     public bool Any(Func<ProbeResult, bool> holds) => (Put is { } put && holds(put)) || (Get is { } get && holds(get))
         || (GetLocal is { } local && holds(local)) || (Status is { } status && holds(status));
 
@@ -69,8 +71,9 @@ internal readonly record struct EndpointEvidence
     }
 
     /// <summary>
-    /// Since when there is no sign of life, while some call has run out of time; null when there is one. What was answered before the first
-    /// of the calls that ran out of time was sent, or before the member list was asked for in vain, was answered before the silence began.
+    /// Returns when the endpoint stopped responding, or null if no operation timed out or the endpoint has responded since. The period
+    /// starts when the earliest timed-out request was sent, or when a later MemberList request that got no response was sent. Earlier
+    /// responses do not show that the member is still alive.
     /// </summary>
     private static TimeSpan? SilentSince(EndpointSnapshot endpoint)
     {
@@ -83,7 +86,8 @@ internal readonly record struct EndpointEvidence
         var timeouts = ended.FindAll(r => r.Failure == FailureReason.Timeout);
         var since = timeouts.Min(r => r.Sent);
 
-        // That question has half of a timeout: a member that took longer for its last answers may still answer this one.
+        // MemberList gets only half of the probe timeout. If a recent response took longer than that, a missing MemberList response proves
+        // nothing.
         var patience = timeouts.Max(r => r.Ended - r.Sent) / 2;
         var isSlow = ended.Exists(r => !r.Failure.IsSilence() && r.Ended - r.Sent > patience);
         since = endpoint.MembersSilentSince is { } asked && asked > since && !isSlow ? asked : since;
@@ -92,7 +96,7 @@ internal readonly record struct EndpointEvidence
         var gone = ended.Where(IsUnconnected).Max(r => (TimeSpan?)r.Ended);
         if (answered < gone && !(endpoint.MembersAnsweredAt > gone))
         {
-            return since; // it had stopped hanging, and there has been no answer since
+            return since; // The hang ended, but the connection then failed and nothing has responded since.
         }
 
         return listed || answered is not null ? null : since;
@@ -105,8 +109,8 @@ internal readonly record struct EndpointEvidence
             : null;
 
     /// <summary>
-    /// An endpoint that cannot be connected to and one that answers exclude each other: of two results that say so the younger counts, and
-    /// the other is from before the member went or came back. Its own slot comes later, and until then it is as if it had not been probed.
+    /// Returns whether a newer result contradicts this one. A connection failure and a response cannot both be current, so the older of the
+    /// two predates the member going down or coming back. The older operation is treated as not probed until its next tick.
     /// </summary>
     private static bool IsOutdated(EndpointSnapshot endpoint, ProbeResult result)
     {
@@ -128,7 +132,7 @@ internal readonly record struct EndpointEvidence
         return false;
     }
 
-    // Not all that is unavailable: etcd itself answers so too.
+    // FailureReason.Unavailable is not enough, because etcd itself also responds with that code.
     private static bool IsUnconnected(ProbeResult result) =>
         result.IsConnectionLost || result.Failure is FailureReason.Connect or FailureReason.Dns or FailureReason.Tls;
 }

@@ -4,17 +4,18 @@ using EtcdProbeExporter.Probes;
 namespace EtcdProbeExporter.Verdicts;
 
 /// <summary>
-/// From the verdicts of one round to those of the next. What a single moment cannot show is not said before it can: a hang whose place is
-/// not known yet leaves the state as it was, for a while. Pure.
+/// Computes the health of every endpoint from the latest probe results and the previous evaluation. One snapshot often cannot show where a
+/// member is stalled, so a usable endpoint keeps its state until the stall is located or a grace period expires. This class performs no I/O
+/// and keeps no state between calls.
 /// </summary>
-/// <param name="patience">How long a hang may go unsaid.</param>
+/// <param name="patience">How long to delay reporting a stall whose location is unknown.</param>
 internal sealed class EndpointJudge(StallPatience patience)
 {
-    /// <summary>A state that comes and goes more often is of no help: <c>slow</c> is entered once in that time at most.</summary>
+    /// <summary>An endpoint enters <c>slow</c> at most once in this interval, which keeps the state from flapping.</summary>
     public static readonly TimeSpan SlowAtMostEvery = TimeSpan.FromMinutes(1);
 
-    /// <param name="past">Of the round before. Endpoints that are gone are forgotten.</param>
-    /// <param name="now">On the monotonic clock of the samples.</param>
+    /// <param name="past">The result of the previous evaluation. Endpoints that are no longer probed are dropped.</param>
+    /// <param name="now">The current time on the monotonic clock that the samples use.</param>
     public IReadOnlyList<EndpointVerdict> After(IReadOnlyList<EndpointVerdict> past, ClusterSnapshot cluster, TimeSpan now)
     {
         var main = cluster.ClusterId ?? ResponseFacts.MostShown(cluster.Endpoints.Select(e => e.Facts).OfType<ResponseFacts>());
@@ -31,9 +32,9 @@ internal sealed class EndpointJudge(StallPatience patience)
         });
     }
 
-    /// <param name="main">The id of the cluster that is meant.</param>
-    /// <param name="progress">How far the member is now.</param>
-    /// <param name="known">How far the members of the cluster are, this one or not.</param>
+    /// <param name="main">The ID of the monitored cluster, or null if it is not known yet.</param>
+    /// <param name="progress">The current raft progress of this endpoint's member.</param>
+    /// <param name="known">The raft progress of all members of the cluster, which may include this one.</param>
     internal EndpointVerdict After(
         EndpointVerdict before, EndpointSnapshot endpoint, ulong? main, MemberProgress? progress, IReadOnlyList<MemberProgress> known,
         TimeSpan now)
@@ -50,13 +51,14 @@ internal sealed class EndpointJudge(StallPatience patience)
             site = Hang.InStatus(endpoint) ? StallSite.Backend : StallSite.Unclear;
         }
 
-        // Calls that were still under way when it answered again, on a connection that was given up, say nothing of it now.
+        // Requests that were still in flight on an abandoned connection when the endpoint recovered must not make it slow. Neither must
+        // ticks that were missed before a new term, because the election explains them.
         var counted = before.State == EndpointState.Unresponsive || before.Traits.IsGone ? now : before.SlotsCountFrom;
         var count = progress?.Term > before.Progress?.Term && progress.TermSince > counted ? progress.TermSince : counted;
         var areReadsStalled = LostSlots.InReads(endpoint, counted);
         if (before.State == EndpointState.ReadStalled && !areReadsStalled)
         {
-            count = now; // it was said of the reads that were lost: they do not make it slow as well
+            count = now; // The missed reads were already reported as read_stalled, so they must not also make the endpoint slow.
         }
 
         var open = suspected is not null && site is null;
@@ -74,7 +76,8 @@ internal sealed class EndpointJudge(StallPatience patience)
         var stalled = StateTraits.Of(state).Hangs;
         if (open && stalled)
         {
-            // What ran out of time while there was no leader was lost with the old one, and says nothing of this member.
+            // The stall is not located yet, so a usable endpoint keeps its state. Requests that timed out while there was no leader failed
+            // because of the old leader and are not evidence against this member.
             state = before.Traits.IsUsable ? before.State
                 : before.State == EndpointState.NoLeader ? EndpointStates.Of(judged with { Stall = null })
                 : state;
@@ -100,20 +103,22 @@ internal sealed class EndpointJudge(StallPatience patience)
     {
         var (first, noticed) = before.Suspected ?? (now, before.Hang is null ? hang.NoticedAt : now);
 
-        // The put may have been lost to an election, and the process have been stopped since: then Status runs out of time as well, and
-        // soon everything has.
+        // Restart the grace period while Status is slow but has not timed out. The put may have failed because of an election, and the
+        // process may have been paused since then. In that case every request is about to time out and the endpoint is unresponsive, not
+        // stalled.
         return (first, Hang.AwaitsStatus(endpoint) ? now : noticed);
     }
 
-    // Once known it stays known while the hang lasts: between two samples a member that crawls looks now like this and now like that.
-    // One that crawls so slowly that no put ends in time is no slow one, wherever it hangs; one that was slow already has ten slots to show
-    // more.
+    // A known location is kept until the hang ends or another location is found, because the samples of a very slow member are
+    // inconsistent. A member on which no put completes in time is stalled rather than slow, even without a location. If the member was
+    // already slow, that conclusion requires ten missed ticks in a row.
     private static StallSite? SiteOf(
         EndpointVerdict before, EndpointSnapshot endpoint, EndpointEvidence evidence, StallEvidence? stall, bool lasts)
     {
         if (evidence.Put?.Failure == FailureReason.TooManyRequests || evidence.Get?.Failure == FailureReason.TooManyRequests)
         {
-            // Applying is thousands of entries behind, by its own word. In a busy cluster a defragmentation brings that about in seconds.
+            // The member itself reports that apply is thousands of entries behind. In a busy cluster, defragmentation causes that within
+            // seconds.
             return stall?.Site == StallSite.Defragmentation ? StallSite.Defragmentation : StallSite.Apply;
         }
 
@@ -126,7 +131,7 @@ internal sealed class EndpointJudge(StallPatience patience)
     private static IReadOnlyList<MemberProgress> OthersThan(MemberProgress? progress, IReadOnlyList<MemberProgress> known) =>
         [.. known.Where(other => other.MemberId != progress?.MemberId)];
 
-    /// <summary>With since when it is in its state.</summary>
+    /// <summary>Adds the previous state, the time at which the current state was entered, and the outage history.</summary>
     private static EndpointVerdict Timed(EndpointVerdict verdict, EndpointVerdict? before, DateTimeOffset at, TimeSpan now)
     {
         var (cameFrom, since, entered) =

@@ -3,7 +3,7 @@ using EtcdProbeExporter.Probes;
 
 namespace EtcdProbeExporter.Verdicts;
 
-/// <summary>The one word on an endpoint. Which evidence leads to which is in <see cref="EndpointStates"/>.</summary>
+/// <summary>The overall state of an endpoint. <see cref="EndpointStates"/> defines which evidence produces which state.</summary>
 internal enum EndpointState
 {
     Healthy,
@@ -26,25 +26,27 @@ internal enum EndpointState
 }
 
 /// <summary>
-/// Evidence to state. The rules are asked in this order and the first that holds decides. docs/states.md has the same list for operators.
+/// Maps evidence to an endpoint state. The rules are checked in the following order, and the first match wins. docs/states.md describes the
+/// same states for operators.
 /// <list type="number">
-/// <item><c>unknown</c>: no probe has ended yet.</item>
-/// <item><c>tls_error</c>, <c>unreachable</c>, <c>unresponsive</c>: nothing was answered at all; TLS was refused; or no connection; or
-/// silence.</item>
-/// <item><c>foreign</c>: it answers for another cluster, so nothing else it says counts.</item>
-/// <item><c>corrupt</c>, <c>no_space</c>: an alarm names this condition, or a write was refused because of it.</item>
-/// <item><c>learner</c>: it has no vote, and refuses what only voters do.</item>
-/// <item><c>unauthorized</c>: we may not do what we want to probe with.</item>
-/// <item><c>no_leader</c>: it says that it sees no leader, and not because its log hangs.</item>
-/// <item><c>write_stalled</c>, <c>apply_stalled</c>, <c>defragmenting</c>: something of it answers, and writes do not end, by where they
-/// hang; also <c>apply_stalled</c>: it refuses writes because applying is thousands of entries behind.</item>
+/// <item><c>unknown</c>: no probe has completed yet.</item>
+/// <item><c>tls_error</c>, <c>unreachable</c>, <c>unresponsive</c>: no request got a response, because TLS failed, the connection failed,
+/// or the requests timed out, respectively.</item>
+/// <item><c>foreign</c>: the member belongs to another cluster, so the rest of its status is irrelevant.</item>
+/// <item><c>corrupt</c>, <c>no_space</c>: the alarm is active, or a request was rejected because of it.</item>
+/// <item><c>learner</c>: the member has no vote and rejects requests that only voting members serve.</item>
+/// <item><c>unauthorized</c>: the exporter is not allowed to run its probes.</item>
+/// <item><c>no_leader</c>: the member reports no leader. If a stalled WAL is the reason, the state is <c>write_stalled</c>.</item>
+/// <item><c>write_stalled</c>, <c>apply_stalled</c>, <c>defragmenting</c>: the member responds to some requests, but writes hang. The stall
+/// location selects the state. A member that rejects writes because apply is thousands of entries behind is also
+/// <c>apply_stalled</c>.</item>
 /// <item><c>unknown</c>: a probe fails for a reason that is not in this list.</item>
-/// <item><c>unreachable</c>, too: all is served on the connection that is there, and new ones fail.</item>
-/// <item><c>read_stalled</c>: linearizable reads do not end, and all else does, promptly.</item>
-/// <item><c>slow</c>: some of its last ten slots ran out of time or were skipped, and others succeeded.</item>
-/// <item><c>watch_stalled</c>: only its watch is silent.</item>
-/// <item><c>unknown</c>, too: not every operation has ended once.</item>
-/// <item><c>healthy</c>: everything that is probed succeeds (Status may be withheld from us; one slot may have been lost).</item>
+/// <item><c>unreachable</c>: the established connection works, but new connections fail.</item>
+/// <item><c>read_stalled</c>: linearizable reads time out while everything else succeeds promptly.</item>
+/// <item><c>slow</c>: some of the last ten ticks timed out or were skipped while others succeeded.</item>
+/// <item><c>watch_stalled</c>: only the watch fails to deliver events.</item>
+/// <item><c>unknown</c>: some operation has not completed its first tick.</item>
+/// <item><c>healthy</c>: none of the above applies. Status may be denied to the exporter, and an isolated tick may have been missed.</item>
 /// </list>
 /// </summary>
 internal static class EndpointStates
@@ -120,11 +122,11 @@ internal static class EndpointStates
 
     private static bool IsServed(ProbeResult? result) => result is null or { Succeeded: true } or { Failure: FailureReason.Timeout };
 
-    /// <summary>Null when anything at all was answered, be it an error of etcd's own.</summary>
+    /// <summary>Classifies an endpoint that sent no response. Returns null if there was any response, even an error from etcd.</summary>
     private static EndpointState? Unanswered(EndpointEvidence evidence)
     {
-        // The member list separates a hang from silence. Where no connection was had, it is from before that, or ahead of the first probe
-        // after it.
+        // A MemberList response distinguishes a stalled member from an unresponsive one, but it counts only if a probe timed out. If the
+        // probes failed to connect, the response either predates the failure or arrived before the first probe after recovery.
         if (evidence.Any(static v => !v.Failure.IsSilence())
             || (evidence.MemberListAnswered && evidence.Any(static v => v.Failure == FailureReason.Timeout)))
         {
@@ -136,7 +138,8 @@ internal static class EndpointStates
             return EndpointState.TlsError;
         }
 
-        // A mix of refused and timed out is a process that died while a probe hung in it, or one that is coming back: there is no server.
+        // A mix of connection failures and timeouts means that the process died during a probe or is starting up. No server is listening in
+        // either case.
         return evidence.Any(static v => v.Failure is FailureReason.Connect or FailureReason.Dns or FailureReason.Unavailable)
             ? EndpointState.Unreachable
             : EndpointState.Unresponsive;
@@ -144,30 +147,37 @@ internal static class EndpointStates
 }
 
 /// <summary>
-/// Where a member hangs that answers something and ends no write, as far as the evidence shows. The label <c>where</c> of
-/// <c>etcd_probe_endpoint_stall_info</c>.
+/// Where writes are stalled on a member that still responds to some requests, as far as the evidence shows. The member names are the values
+/// of the <c>where</c> label of <c>etcd_probe_endpoint_stall_info</c>.
 /// </summary>
 internal enum StallSite
 {
-    /// <summary>Its raft index stands still behind the others': a write to its log does not return.</summary>
+    /// <summary>A WAL write is blocked. The member's raft index has stopped advancing and is behind that of other members.</summary>
     Log,
 
-    /// <summary>Its raft index goes on and its applied index does not: it persists committed entries but does not apply them.</summary>
+    /// <summary>
+    /// The raft index advances but the applied index does not. The member persists committed entries but does not apply them.
+    /// </summary>
     Apply,
 
-    /// <summary>It says itself that it defragments its database, which holds everything that needs the database.</summary>
+    /// <summary>The member's metrics report a defragmentation, which blocks every request that needs the backend.</summary>
     Defragmentation,
 
-    /// <summary>Status hangs, and syncs of its log go on: what hangs is the database alone.</summary>
+    /// <summary>Status hangs while WAL fsyncs continue, so only the backend database is blocked.</summary>
     Database,
 
-    /// <summary>Status hangs, and syncs of its log stand still as well, while the cluster goes on: the disk as a whole.</summary>
+    /// <summary>Status hangs and WAL fsyncs have stopped while the cluster makes progress, so the whole disk is blocked.</summary>
     Disk,
 
-    /// <summary>Status hangs, and its own metrics could not be had, or not often enough yet: defragmentation, snapshot or disk.</summary>
+    /// <summary>
+    /// Status hangs, and the member's metrics are unavailable or inconclusive. The cause may be a defragmentation, a snapshot or the disk.
+    /// </summary>
     Backend,
 
-    /// <summary>Writes do not end, and nothing else stands still, or its log since it had no leader: its disk, or its peers.</summary>
+    /// <summary>
+    /// Writes hang, but no index has stopped, or the raft index stopped while the member had no leader. The cause may be the disk or the
+    /// peers.
+    /// </summary>
     Unclear,
 }
 
@@ -180,16 +190,16 @@ internal static class StallSites
         _ => EndpointState.WriteStalled,
     };
 
-    /// <summary>It names one place, and no choice of several.</summary>
+    /// <summary>Returns whether the location identifies one component instead of several candidates.</summary>
     public static bool IsLocated(this StallSite site) => site is not (StallSite.Backend or StallSite.Unclear);
 
-    /// <summary>Its log is written all the same, and that is all that a quorum needs of it.</summary>
+    /// <summary>Returns whether the member still writes its WAL, which is all that a quorum needs from it.</summary>
     public static bool SavesLog(this StallSite site) => site is StallSite.Apply or StallSite.Defragmentation or StallSite.Database;
 }
 
-/// <summary>What follows from the state of an endpoint. A new state is a row here, and cannot be forgotten anywhere.</summary>
-/// <param name="Word">As an operator would say it, short enough for a table. Alerts and searches go by the label.</param>
-/// <param name="Vote">Whether a quorum can count on the member.</param>
+/// <summary>The properties of each endpoint state, in one table so that a new state has to be described in only one place.</summary>
+/// <param name="Word">A short name for display in tables. Alerts and queries use the state's label instead.</param>
+/// <param name="Vote">Whether a member in this state counts toward quorum.</param>
 internal sealed record StateTraits(string Word, Vote Vote)
 {
     private static readonly Dictionary<EndpointState, StateTraits> Rows = new()
@@ -210,54 +220,65 @@ internal sealed record StateTraits(string Word, Vote Vote)
         [EndpointState.NoLeader] = new("no leader", Vote.WhileNobodyLeads) { LosesWrites = true },
         [EndpointState.NoSpace] = new("database full", Vote.Counts) { LosesWrites = true, IsAlarmed = true },
         [EndpointState.Corrupt] = new("corrupt", Vote.Counts) { LosesWrites = true, IsAlarmed = true },
-        // Promoted a moment ago: the member list says so before its own status does.
+        // This applies to a learner that was just promoted. The member list shows the promotion before the member's own status does.
         [EndpointState.Learner] = new("learner", Vote.Counts) { IsWell = true },
         [EndpointState.Foreign] = new("foreign cluster", Vote.None),
         [EndpointState.Unknown] = new("unknown", Vote.IfItAnswers),
     };
 
-    /// <summary>Nothing is wrong with it.</summary>
+    /// <summary>Whether the state indicates no problem.</summary>
     public bool IsWell { get; private init; }
 
-    /// <summary>Clients may be sent to it.</summary>
+    /// <summary>Whether clients can be sent to the endpoint.</summary>
     public bool IsUsable { get; private init; }
 
-    /// <summary>Clients that have no other endpoint cannot write, and that is etcd's doing and not that of who we are.</summary>
+    /// <summary>
+    /// Whether writes fail for clients that use only this endpoint. A problem with the exporter's own credentials does not count.
+    /// </summary>
     public bool LosesWrites { get; private init; }
 
     /// <summary>
-    /// The endpoint itself fails. Clients of a member without a leader, or of one that is full, fail as well; but that is the cluster's
-    /// doing, which is told of it.
+    /// Whether the endpoint itself is failing. Clients also fail on a member that has no leader or is out of space, but those are reported
+    /// as cluster problems.
     /// </summary>
     public bool IsOut { get; private init; }
 
-    /// <summary>There is no connection to it.</summary>
+    /// <summary>Whether connections to the endpoint fail.</summary>
     public bool IsGone { get; private init; }
 
-    /// <summary>A client that comes now hears nothing from it, not even a refusal of TLS.</summary>
+    /// <summary>Whether a new client gets no response at all, not even a TLS error.</summary>
     public bool IsSilent { get; private init; }
 
-    /// <summary>It answers something and ends no write: it has a <see cref="StallSite"/>.</summary>
+    /// <summary>
+    /// Whether the member responds to some requests but completes no writes, and therefore has a <see cref="StallSite"/>.
+    /// </summary>
     public bool Hangs { get; private init; }
 
-    /// <summary>Its causes look alike from outside, and differ in the member's own metrics.</summary>
+    /// <summary>Whether the member's own metrics are needed, because the possible causes look the same from outside.</summary>
     public bool MetricsTellWhy { get; private init; }
 
-    /// <summary>An alarm refuses all writes.</summary>
+    /// <summary>Whether an etcd alarm rejects all writes.</summary>
     public bool IsAlarmed { get; private init; }
 
     public static StateTraits Of(EndpointState state) => Rows[state];
 }
 
-/// <summary>Whether the vote of a member in some state can be counted on.</summary>
+/// <summary>Whether a member in a given endpoint state counts toward quorum.</summary>
 internal enum Vote
 {
-    /// <summary>It takes part in raft, whatever clients meet; also one that saves what it is sent and hangs behind that.</summary>
+    /// <summary>
+    /// The member participates in raft regardless of what clients see. This includes a member that writes its WAL and stalls at a later
+    /// stage.
+    /// </summary>
     Counts,
 
-    /// <summary>While there is no leader, every voter that answers may be part of the next quorum.</summary>
+    /// <summary>
+    /// The member counts only while there is no leader, because any voting member that responds may be part of the next quorum.
+    /// </summary>
     WhileNobodyLeads,
 
+    /// <summary>The member counts if it responds.</summary>
     IfItAnswers,
+    /// <summary>The member does not count.</summary>
     None,
 }

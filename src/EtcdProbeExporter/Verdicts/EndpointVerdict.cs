@@ -6,7 +6,8 @@ using EtcdProbeExporter.Probes;
 namespace EtcdProbeExporter.Verdicts;
 
 /// <summary>
-/// An endpoint as a round found it: what probes brought, its state, and what <see cref="EndpointJudge"/> needs of it in the next round.
+/// The result of evaluating one endpoint: its probe results, its state, and the data that <see cref="EndpointJudge"/> carries over to the
+/// next evaluation.
 /// </summary>
 internal sealed record EndpointVerdict(EndpointSnapshot Probes, EndpointState State)
 {
@@ -22,7 +23,7 @@ internal sealed record EndpointVerdict(EndpointSnapshot Probes, EndpointState St
 
     public bool IsHealthy => State == EndpointState.Healthy;
 
-    /// <summary>Something of it answers, be it an error: its process lives.</summary>
+    /// <summary>Whether the process is alive, as shown by any response, even an error.</summary>
     public bool Answers => State switch
     {
         EndpointState.Unresponsive => false,
@@ -31,94 +32,100 @@ internal sealed record EndpointVerdict(EndpointSnapshot Probes, EndpointState St
         _ => true,
     };
 
-    /// <summary>See <see cref="EndpointSnapshot.Facts"/>. Put together once: every view asks for it again and again.</summary>
+    /// <summary>A cached copy of <see cref="EndpointSnapshot.Facts"/>, which every cluster view reads many times.</summary>
     public ResponseFacts? Facts { get; private init; } = Probes.Facts;
 
     /// <summary>
-    /// The member that last answered here, even if it does not answer now; null when none ever did, and at a gateway, which leads to
-    /// another next time.
+    /// The ID of the member that last responded at this endpoint, even if it is not responding now. Null if no member has responded, or if
+    /// the endpoint is a gateway, which may route the next request to a different member.
     /// </summary>
     public ulong? LastMemberId => Probes.Kind == EndpointKind.Gateway ? null : Probes.LastMemberId;
 
-    /// <summary>Where the member hangs; null: it does not.</summary>
+    /// <summary>The stall location, or null if the member is not stalled.</summary>
     public StallSite? Stall { get; init; }
 
-    /// <summary>The state that it was in before; null: it has been in no other.</summary>
+    /// <summary>The state before the current one, or null if the endpoint has had no other state.</summary>
     public EndpointState? CameFrom { get; init; }
 
-    /// <summary>When it entered this state, as this exporter saw it.</summary>
+    /// <summary>The wall-clock time at which this exporter saw the endpoint enter its current state.</summary>
     public DateTimeOffset Since { get; init; }
 
-    /// <summary>The same on the monotonic clock, which nobody sets: durations are made of it.</summary>
+    /// <summary>The same instant as <see cref="Since"/> on the monotonic clock, for computing durations.</summary>
     public TimeSpan Entered { get; init; }
 
-    /// <summary>For how long it has been in this state.</summary>
+    /// <summary>How long the endpoint has been in its current state.</summary>
     public TimeSpan Lasted { get; init; }
 
-    /// <summary>When it could not be used, lately.</summary>
+    /// <summary>The recent periods in which the endpoint was failing.</summary>
     public Outages Outages { get; init; } = Outages.None;
 
-    /// <summary>It hangs, and its next answer will show where.</summary>
+    /// <summary>Whether the member hangs and another Status response would help to locate the stall.</summary>
     public bool WantsLook { get; init; }
 
-    /// <summary>The member's own metrics would show where it hangs.</summary>
+    /// <summary>Whether the member's own metrics would help to locate the stall.</summary>
     public bool WantsMetrics { get; init; }
 
-    /// <summary>An alarm says that data differ: the hashes of all members would show whose.</summary>
+    /// <summary>Whether the endpoint reports corruption. Comparing the hashes of all members would show which member differs.</summary>
     public bool WantsHashes => State == EndpointState.Corrupt;
 
     public MemberProgress? Progress { get; init; }
 
-    /// <summary>The hang that lasts, as it began.</summary>
+    /// <summary>The ongoing hang with its original start time, or null if nothing hangs.</summary>
     public Hang? Hang { get; init; }
 
-    /// <summary>It is known where it hangs: <see cref="Stall"/> stays so while that lasts.</summary>
+    /// <summary>Whether the stall has been classified. If so, <see cref="Stall"/> is carried forward while the hang lasts.</summary>
     public bool IsStallKnown { get; init; }
 
-    /// <summary>Something hangs here and it is not known where: the first round that met it so, and when it was noticed.</summary>
+    /// <summary>
+    /// For a hang that is not classified yet, the time of the first evaluation that saw it and the time at which it was noticed. Otherwise
+    /// null.
+    /// </summary>
     public (TimeSpan First, TimeSpan Noticed)? Suspected { get; init; }
 
-    /// <summary>When it became slow last.</summary>
+    /// <summary>When the endpoint last entered the slow state, or null if it never has.</summary>
     public TimeSpan? SlowEntered { get; init; }
 
-    /// <summary>Slots that were lost before have another explanation: a state that said so, or an election.</summary>
+    /// <summary>Ticks that were missed before this time are ignored, because an earlier state or an election explains them.</summary>
     public TimeSpan SlotsCountFrom { get; init; }
 
-    /// <summary>Events that were due before went missing while more than the watch was wrong.</summary>
+    /// <summary>Watch events that were due before this time are ignored, because more than the watch was failing then.</summary>
     public TimeSpan EventsCountFrom { get; init; }
 
-    /// <summary>Whether it is this member, or was when it last answered, or has one of its addresses.</summary>
+    /// <summary>
+    /// Returns whether the endpoint points to the member. The current or last reported member ID decides. If there is none, the member's
+    /// advertised addresses decide.
+    /// </summary>
     public bool LeadsTo(ClusterMember member) =>
         (Facts?.MemberId ?? LastMemberId) is { } id ? id == member.Id : member.Advertises(Probes.Address.Authority);
 }
 
 /// <summary>
-/// When an endpoint could not be used in the last five minutes: a fold over rounds, pure. One that is down for 30 of every 40 seconds is
-/// well whenever one looks, and of no use to its clients.
+/// An immutable record of when an endpoint was failing in the last five minutes, used to detect flapping. An endpoint that is down for 30
+/// of every 40 seconds can look healthy at a given moment and still be useless to its clients.
 /// </summary>
-/// <param name="Spans">Oldest first, on the monotonic clock; the last one has no end while it goes on.</param>
-/// <param name="Now">The moment of the last round.</param>
+/// <param name="Spans">The outages, oldest first, on the monotonic clock. An ongoing outage has no end time.</param>
+/// <param name="Now">The time of the latest evaluation.</param>
 internal sealed record Outages(ImmutableArray<(TimeSpan Began, TimeSpan? Ended)> Spans, TimeSpan Now)
 {
     public static readonly TimeSpan Window = TimeSpan.FromMinutes(5);
 
     public static readonly Outages None = new([], TimeSpan.Zero);
 
-    /// <summary>A restart is one, and a member may be restarted twice in a row.</summary>
+    /// <summary>A restart causes one outage, and a member may be restarted twice in a row, so flapping starts at three.</summary>
     private const int Several = 3;
 
     private const double GoodPart = 0.25;
 
-    /// <summary>What it was in the newest of them.</summary>
+    /// <summary>The state of the endpoint during the most recent outage.</summary>
     public EndpointState LastState { get; init; }
 
-    /// <summary>Whether it was away again and again, for a good part of the time since it first was.</summary>
+    /// <summary>Whether the endpoint failed repeatedly, and for a significant fraction of the time since the first outage.</summary>
     public bool ComeAndGo => Spans.Length >= Several && Share >= GoodPart;
 
     private double Share =>
         Spans.Sum(s => ((s.Ended ?? Now) - s.Began.AtLeast(Now - Window)).TotalSeconds) / Math.Max(1, Watched.TotalSeconds);
 
-    /// <summary>Since the first of them, or for the whole time that counts.</summary>
+    /// <summary>The time since the first outage began, limited to <see cref="Window"/>.</summary>
     private TimeSpan Watched => (Now - Spans[0].Began).AtMost(Window);
 
     public Outages After(EndpointState state, TimeSpan now)

@@ -5,16 +5,16 @@ using EtcdProbeExporter.Probes;
 namespace EtcdProbeExporter.Verdicts;
 
 /// <summary>
-/// Operations of an endpoint that do not end. <paramref name="Since"/> is when the first of them was sent, <paramref name="NoticedAt"/>
-/// when it ran out of time.
+/// A period in which operations on an endpoint time out. <paramref name="Since"/> is when the first of them was sent, and
+/// <paramref name="NoticedAt"/> is when the timeout revealed the hang.
 /// </summary>
-/// <param name="HoldsPut">A put is among them: something was to be committed.</param>
+/// <param name="HoldsPut">Whether a put is among the operations, which means that there was an entry to commit.</param>
 internal sealed record Hang(TimeSpan Since, TimeSpan NoticedAt, bool HoldsPut)
 {
-    /// <summary>Longer than this an answer from memory does not take.</summary>
+    /// <summary>The longest time that a response served from memory is expected to take.</summary>
     public static readonly TimeSpan Prompt = TimeSpan.FromSeconds(1);
 
-    /// <summary>What needs consensus, or the database, does not end; null: it does.</summary>
+    /// <summary>Returns the hang of operations that need consensus or the backend, or null if there is none.</summary>
     public static Hang? Of(EndpointSnapshot endpoint) => (OfWrites(endpoint), OfDatabase(endpoint)) switch
     {
         (null, var database) => database,
@@ -23,7 +23,10 @@ internal sealed record Hang(TimeSpan Since, TimeSpan NoticedAt, bool HoldsPut)
             new Hang(writes.Since.AtMost(database.Since), writes.NoticedAt.AtMost(database.NoticedAt), writes.HoldsPut),
     };
 
-    /// <summary>The newest put ran out of time; or the newest linearizable read did, and no put has ended well since it was sent.</summary>
+    /// <summary>
+    /// Returns a hang if the latest put timed out, or if the latest linearizable read timed out and no put has succeeded since that read
+    /// was sent.
+    /// </summary>
     public static Hang? OfWrites(EndpointSnapshot endpoint)
     {
         var (put, get) = (endpoint.Operation(ProbeOperation.Put)?.Last, endpoint.Operation(ProbeOperation.Get)?.Last);
@@ -32,12 +35,12 @@ internal sealed record Hang(TimeSpan Since, TimeSpan NoticedAt, bool HoldsPut)
             : null;
     }
 
-    /// <summary>The same hang, in which by now something else hangs as well.</summary>
+    /// <summary>Adds a newer observation of the same hang, keeping the original times.</summary>
     public Hang With(Hang found) => found.HoldsPut ? this with { HoldsPut = true } : this;
 
     /// <summary>
-    /// Puts are made, two at least since it began, and none has ended well, for longer than it may go unsaid. A single one may have been
-    /// lost on its way to a leader that has been replaced since.
+    /// Returns whether the hang has outlasted the grace period, with at least two hung puts and no successful put since it began. One put
+    /// is not enough, because it may have been forwarded to a leader that has since been replaced.
     /// </summary>
     public bool HasLasted(EndpointSnapshot endpoint, TimeSpan patience, TimeSpan now)
     {
@@ -51,22 +54,27 @@ internal sealed record Hang(TimeSpan Since, TimeSpan NoticedAt, bool HoldsPut)
             && since.Count(s => s.End == SlotEnd.TimedOut) + (put.InFlight >= Prompt ? 1 : 0) >= 2;
     }
 
-    /// <summary>None of the last ten writes ended well, or reads where none are made.</summary>
+    /// <summary>
+    /// Returns whether the last ten put ticks all timed out or were skipped. Linearizable reads are used if puts are not probed.
+    /// </summary>
     public static bool IsComplete(EndpointSnapshot endpoint)
     {
         var slots = (endpoint.Operation(ProbeOperation.Put) ?? endpoint.Operation(ProbeOperation.Get))?.Slots ?? [];
         return slots.Count >= OperationState.JudgedSlots && slots.All(s => s.End is SlotEnd.TimedOut or SlotEnd.Skipped);
     }
 
-    /// <summary>Whether Status hangs, rather than not having been asked since.</summary>
+    /// <summary>Returns whether the latest Status request timed out or the current one is overdue.</summary>
     public static bool InStatus(EndpointSnapshot endpoint) => endpoint.Operation(ProbeOperation.Status) is { } status
         && (status.Last is { Failure: FailureReason.Timeout } || status.InFlight >= Prompt);
 
-    /// <summary>Status takes long, and has not run out of time yet.</summary>
+    /// <summary>Returns whether the current Status request is overdue although the previous one did not time out.</summary>
     public static bool AwaitsStatus(EndpointSnapshot endpoint) => endpoint.Operation(ProbeOperation.Status) is { } status
         && status.Last is not { Failure: FailureReason.Timeout } && status.InFlight >= Prompt;
 
-    /// <summary>Status and local reads both ran out of time, and nothing that was sent since has been answered but from memory.</summary>
+    /// <summary>
+    /// Returns a hang if Status and the serializable read both timed out, and no put or linearizable read has succeeded since the first of
+    /// them was sent.
+    /// </summary>
     private static Hang? OfDatabase(EndpointSnapshot endpoint)
     {
         if (endpoint.Operation(ProbeOperation.Status)?.Last is not { Failure: FailureReason.Timeout } status

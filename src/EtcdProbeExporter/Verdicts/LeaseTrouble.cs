@@ -2,23 +2,23 @@ using EtcdProbeExporter.Probes;
 
 namespace EtcdProbeExporter.Verdicts;
 
-/// <summary>What is wrong with leases through an endpoint that takes writes; also the label <c>trouble</c>.</summary>
+/// <summary>A lease problem on an endpoint that accepts writes. The member names are the values of the <c>trouble</c> label.</summary>
 internal enum LeaseTrouble
 {
-    /// <summary>Keep-alives fail: clients that hold leases through it lose them.</summary>
+    /// <summary>Keep-alives fail, so clients that renew leases through this endpoint lose them.</summary>
     NotRenewed,
 
-    /// <summary>A lease ended before its time: its holder did not know.</summary>
+    /// <summary>A lease expired before its TTL elapsed, without its holder knowing.</summary>
     EndedEarly,
 
-    /// <summary>A lease that its holder left goes on: what hangs on it is not freed.</summary>
+    /// <summary>An abandoned lease does not expire, so the keys attached to it are not deleted.</summary>
     NeverEnds,
 }
 
-/// <summary>Finds it. Pure.</summary>
+/// <summary>Detects lease problems from the probe results of one endpoint.</summary>
 internal static class LeaseTroubles
 {
-    /// <summary>Who held a lease that ended early may notice it that much later.</summary>
+    /// <summary>How long an early expiry is reported. The holder of an affected lease may take this long to notice.</summary>
     public static readonly TimeSpan Remembered = TimeSpan.FromMinutes(10);
 
     private const int KeepAlivesThatTell = 3;
@@ -32,12 +32,12 @@ internal static class LeaseTroubles
         _ => null,
     };
 
-    /// <summary>The last three keep-alives or more are lost, while each put since the first of them was made.</summary>
+    /// <summary>Returns whether at least the last three keep-alives failed while every put since the first of them succeeded.</summary>
     private static bool IsNotRenewed(OperationSnapshot keepAlives, OperationSnapshot? put)
     {
         if (keepAlives.Slots is not [.., { End: not SlotEnd.Succeeded }] || put is null)
         {
-            return false; // nearly always
+            return false; // This is the common case.
         }
 
         var lost = keepAlives.Slots.Reverse().TakeWhile(s => s.End != SlotEnd.Succeeded).ToList();

@@ -4,19 +4,23 @@ using EtcdProbeExporter.Probes;
 namespace EtcdProbeExporter.Verdicts;
 
 /// <summary>
-/// The share of slots that an endpoint lost: ran out of time, or were skipped because an earlier probe still ran. Its watch has no slots.
+/// Draws conclusions from the ticks that an endpoint missed. A tick is missed if its probe timed out or if it was skipped because the
+/// previous probe was still running. The watch has no schedule of its own, so it is evaluated separately.
 /// </summary>
 internal static class LostSlots
 {
-    /// <summary>An election of one or two seconds makes slots of one second wait; that many in ten are more than an election.</summary>
+    /// <summary>
+    /// An election of one or two seconds causes one-second ticks to be skipped. This many skips in ten ticks is more than an election
+    /// explains.
+    /// </summary>
     public const int SkippedThatTell = 3;
 
     /// <summary>
-    /// Some of the last ten were lost while others succeeded. Slots that began before <paramref name="since"/> are explained by something
-    /// else.
+    /// Returns whether some tick succeeded while one of the last ten ticks of an operation timed out or several were skipped. Missed ticks
+    /// that began before <paramref name="since"/> have another explanation and are ignored.
     /// </summary>
     public static bool Enough(EndpointSnapshot endpoint, TimeSpan since) =>
-        Any(endpoint, since) && ManyOrTimeouts(endpoint, since); // what nearly no endpoint passes comes first
+        Any(endpoint, since) && ManyOrTimeouts(endpoint, since); // The first check is cheap and almost always false.
 
     private static bool ManyOrTimeouts(EndpointSnapshot endpoint, TimeSpan since) =>
         endpoint.Operations.Any(o => o.Slots.Any(s => s.End == SlotEnd.Succeeded))
@@ -42,9 +46,10 @@ internal static class LostSlots
     }
 
     /// <summary>
-    /// The last three linearizable reads or more ended in nothing, and whatever else was sent since the first of them was served, puts in a
-    /// quarter of the time that the reads had: one loop of a member serves these reads alone, and hangs where the member's log is not read
-    /// (etcd server/etcdserver/v3_server.go: linearizableReadLoop logs each that was slow).
+    /// Returns whether at least the last three linearizable read ticks were missed while every other request since the first of them
+    /// succeeded. The latest put must also have taken less than a quarter of the read's duration. etcd serves linearizable reads from a
+    /// dedicated loop, which blocks if nothing drains the member's log output (etcd server/etcdserver/v3_server.go: linearizableReadLoop
+    /// logs every slow read).
     /// </summary>
     public static bool InReads(EndpointSnapshot endpoint, TimeSpan since)
     {
@@ -61,7 +66,8 @@ internal static class LostSlots
     }
 
     /// <summary>
-    /// The last two events that were due did not come. Those that were due before <paramref name="since"/> are explained by something else.
+    /// Returns whether the last two expected watch events failed to arrive. Events that were due before <paramref name="since"/> have
+    /// another explanation and are ignored.
     /// </summary>
     public static bool InWatch(EndpointSnapshot endpoint, TimeSpan since) =>
         endpoint.Operation(ProbeOperation.Watch)?.Slots is [.., var before, var last]

@@ -3,8 +3,8 @@ using EtcdProbeExporter.Etcd;
 namespace EtcdProbeExporter.Verdicts;
 
 /// <summary>
-/// How far the member behind an endpoint has come by its own word, and since when it stands there. A fold over its samples. Moments are on
-/// the monotonic clock: of asking for a sample, but for <see cref="Known"/>.
+/// The raft progress that the member behind an endpoint reports, and when each value last changed. Times are on the monotonic clock and
+/// refer to when a Status request was sent, except in <see cref="Known"/>, which uses the time of the response.
 /// </summary>
 internal sealed record MemberProgress
 {
@@ -14,7 +14,7 @@ internal sealed record MemberProgress
 
     public required ulong Term { get; init; }
 
-    /// <summary>The first sample that showed this term was asked for then.</summary>
+    /// <summary>When the first sample that showed this term was requested.</summary>
     public required TimeSpan TermSince { get; init; }
 
     public required ulong RaftIndex { get; init; }
@@ -25,32 +25,36 @@ internal sealed record MemberProgress
 
     public required TimeSpan AppliedSince { get; init; }
 
-    /// <summary>Since when the applied index is one and the same, and behind the raft index; null: it is not.</summary>
+    /// <summary>Since when the applied index has been unchanged and behind the raft index, or null if it is not behind.</summary>
     public required TimeSpan? BehindSince { get; init; }
 
-    /// <summary>When the newest sample was asked for.</summary>
+    /// <summary>When the latest sample was requested.</summary>
     public required TimeSpan Seen { get; init; }
 
-    /// <summary>What we have known of its raft index, and since when.</summary>
+    /// <summary>The member's recent raft indexes and when the exporter learned each of them.</summary>
     public required KnownIndex Known { get; init; }
 
     /// <summary>
-    /// It has seen no leader since its log stands still. What it misses may not have reached it yet: after a cut its peers' connections
-    /// for entries may need 20 s more than those for heartbeats, which name the leader (measured on 3.5). One whose log hangs goes on
-    /// naming the leader it had (etcd server/etcdserver/raft.go: both need the same loop).
+    /// Whether the member has reported no leader at some point since its raft index stopped advancing. If so, the missing entries may not
+    /// have reached it yet. After a partition, the peer connections for entries can take 20 s longer to recover than those for heartbeats,
+    /// which identify the leader (measured on 3.5). In contrast, a member with a blocked WAL keeps reporting its last leader, because one
+    /// loop handles both (etcd server/etcdserver/raft.go).
     /// </summary>
     public bool WasLeaderless { get; init; }
 
-    /// <summary>Whom it names; 0: nobody.</summary>
+    /// <summary>The ID of the leader that the member reports, or 0 if it reports none.</summary>
     public ulong Leader { get; init; }
 
-    /// <summary>For how long its log has stood still.</summary>
+    /// <summary>How long the raft index has been unchanged.</summary>
     public TimeSpan LogStands => Seen - RaftSince;
 
-    /// <summary>For how long it has had entries to apply and applied none.</summary>
+    /// <summary>How long the member has had entries to apply without applying any.</summary>
     public TimeSpan ApplyStands => BehindSince is { } since ? Seen - since : TimeSpan.Zero;
 
-    /// <summary>Without a new sample nothing changes; another member behind the endpoint begins anew.</summary>
+    /// <summary>
+    /// Returns the progress after a sample. Nothing changes unless the sample is new. Tracking restarts if a different member responds at
+    /// the endpoint.
+    /// </summary>
     public static MemberProgress? After(MemberProgress? before, MemberSample? sample)
     {
         if (sample is null || sample.Sent <= before?.Seen)
@@ -75,7 +79,8 @@ internal sealed record MemberProgress
             BehindSince = status.RaftAppliedIndex >= status.RaftIndex ? null : applies ? sent : past!.BehindSince ?? sent,
             Seen = sent,
             Leader = status.Leader,
-            // The first heartbeat may move the index: it commits what had arrived before the cut (etcd-io/raft raft.go, sendHeartbeat).
+            // The first heartbeat may advance the index, because it commits entries that arrived before the partition (etcd-io/raft
+            // raft.go, sendHeartbeat).
             WasLeaderless = !status.HasLeader || past is { Leader: 0 } || (!goesOn && past!.WasLeaderless),
             Known = goesOn ? KnownIndex.After(past?.Known, sample.Received, status.RaftIndex) : past!.Known,
         };
@@ -83,12 +88,12 @@ internal sealed record MemberProgress
 }
 
 /// <summary>
-/// A member's raft index as we knew it from a moment on, and what we knew before. Each value holds the one before it: every round of every
-/// endpoint adds one, and copying them all would be the largest part of what a round leaves behind.
+/// The recent raft indexes of a member, each with the time at which the exporter learned it. This is an immutable linked list, newest
+/// first. Every evaluation of every endpoint adds a value, so copying an array would dominate the allocations of an evaluation.
 /// </summary>
 internal sealed class KnownIndex
 {
-    /// <summary>How many values count.</summary>
+    /// <summary>The number of values that a lookup considers.</summary>
     public const int Kept = 32;
 
     private readonly TimeSpan _since;
@@ -100,9 +105,9 @@ internal sealed class KnownIndex
         (_since, _raftIndex, _before, _length) = (since, raftIndex, before, (before?._length ?? 0) + 1);
 
     public static KnownIndex After(KnownIndex? before, TimeSpan since, ulong raftIndex) =>
-        new(since, raftIndex, before is { _length: 2 * Kept } ? before.Newest(Kept) : before); // else the oldest would never go
+        new(since, raftIndex, before is { _length: 2 * Kept } ? before.Newest(Kept) : before); // Trimming frees the oldest.
 
-    /// <summary>The newest value that we knew at a moment; 0 when we knew none, or it is too long ago.</summary>
+    /// <summary>Returns the latest index that was known at the given time, or 0 if none was known or the time is too far back.</summary>
     public ulong At(TimeSpan moment)
     {
         var known = this;

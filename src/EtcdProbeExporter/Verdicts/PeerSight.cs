@@ -1,8 +1,8 @@
 namespace EtcdProbeExporter.Verdicts;
 
 /// <summary>
-/// What one member hears of the others, by its own metrics: the last readings, oldest first. From outside, a process that hangs and a way
-/// that swallows everything look alike, and only one of them is mended by a restart.
+/// The latest samples of the peer traffic that one member receives, oldest first. From outside, a hung process looks the same as a network
+/// path that drops all packets, but a restart fixes only the first. Peer traffic distinguishes the two.
 /// </summary>
 internal sealed record PeerSight(IReadOnlyList<PeerReading> Readings)
 {
@@ -10,18 +10,26 @@ internal sealed record PeerSight(IReadOnlyList<PeerReading> Readings)
 
     private const int Kept = 3;
 
-    /// <summary>Members answer each heartbeat of their leader, ten a second unless etcd is told otherwise.</summary>
+    /// <summary>
+    /// How long a peer must send nothing to be considered down. Followers respond to every heartbeat, ten times per second by default.
+    /// </summary>
     private static readonly TimeSpan Heard = TimeSpan.FromSeconds(1.8);
 
-    /// <summary>Where nobody leads, each member asks for votes when its election timeout is over.</summary>
+    /// <summary>
+    /// The same limit while there is no leader. Members then send only vote requests, each time their election timeout expires.
+    /// </summary>
     private static readonly TimeSpan HeardWithoutLeader = TimeSpan.FromSeconds(3.6);
 
-    /// <summary>A member that is told to end refuses clients before it leaves its peers.</summary>
+    /// <summary>
+    /// A member that is shutting down rejects clients before it disconnects from its peers, so traffic in this period is ignored.
+    /// </summary>
     private static readonly TimeSpan Farewell = TimeSpan.FromSeconds(4);
 
     public PeerSight After(PeerReading reading) => new([.. Readings.TakeLast(Kept - 1), reading]);
 
-    /// <summary>Whether the process behind an endpoint lives that answers no client; null: it does not show, or not yet.</summary>
+    /// <summary>
+    /// Returns whether the process behind an endpoint that serves no clients is alive, or null if the samples are inconclusive.
+    /// </summary>
     public bool? IsAlive(EndpointVerdict endpoint)
     {
         var since = endpoint.Entered + (endpoint.Traits.IsGone ? Farewell : TimeSpan.Zero);
@@ -31,7 +39,7 @@ internal sealed record PeerSight(IReadOnlyList<PeerReading> Readings)
             return null;
         }
 
-        // Two members that both follow have nothing to say to each other.
+        // Two followers exchange no raft messages.
         if (last.Leader != 0 && last.Leader != last.By && last.Leader != id)
         {
             return null;
@@ -44,8 +52,9 @@ internal sealed record PeerSight(IReadOnlyList<PeerReading> Readings)
     }
 }
 
-/// <summary>How much a member has received from each of the others (<c>etcd_network_peer_received_bytes_total</c>).</summary>
-/// <param name="At">When it was asked, on the monotonic clock.</param>
-/// <param name="Leader">Whom it followed then; 0: nobody.</param>
-/// <param name="Received">Bytes, by the id of who sent them.</param>
+/// <summary>The bytes that a member has received from each peer (<c>etcd_network_peer_received_bytes_total</c>).</summary>
+/// <param name="At">When the metrics were requested, on the monotonic clock.</param>
+/// <param name="By">The ID of the sampled member.</param>
+/// <param name="Leader">The leader that the sampled member reported at that time, or 0 if it reported none.</param>
+/// <param name="Received">The total bytes received, keyed by the member ID of the sender.</param>
 internal sealed record PeerReading(TimeSpan At, ulong By, ulong Leader, IReadOnlyDictionary<ulong, double> Received);

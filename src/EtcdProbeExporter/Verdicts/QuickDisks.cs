@@ -4,27 +4,30 @@ using EtcdProbeExporter.Probes;
 namespace EtcdProbeExporter.Verdicts;
 
 /// <summary>
-/// A time in which no member's disk was slow, by their own metrics. From outside, a write that waits for a disk looks like one that waits
-/// for a packet between members; one that waited in this time did not wait for a disk. A fold over readings, pure.
+/// A time window in which no member's metrics show a slow fsync. From outside, a write that waits for a disk looks the same as one that
+/// waits for the peer network. A write that was slow within this window did not wait for a disk.
 /// </summary>
-/// <param name="Readings">The newest one of each member, by its endpoint.</param>
-/// <param name="From">On the monotonic clock.</param>
-/// <param name="Until">Of the readings before the newest: a sync is counted when it ends, and those of that time have ended.</param>
+/// <param name="Readings">The latest sample of each member, keyed by endpoint.</param>
+/// <param name="From">The start of the window, on the monotonic clock.</param>
+/// <param name="Until">The end of the window, which is the time of the second-latest samples. etcd counts an fsync only when it completes,
+/// and those that were running at that time have completed since.</param>
 internal sealed record QuickDisks(IReadOnlyDictionary<string, MemberReading> Readings, TimeSpan From, TimeSpan Until)
 {
-    /// <summary>More than several syncs take that are not slow.</summary>
+    /// <summary>A put that takes this long cannot be explained by several normal fsyncs.</summary>
     private static readonly TimeSpan Waited = TimeSpan.FromMilliseconds(400);
 
-    /// <summary>It begins anew where a sync was slow, or may still be under way, and where other members are asked.</summary>
-    /// <param name="now">When all had answered.</param>
+    /// <summary>
+    /// Extends the window. The window restarts if an fsync was slow or may still be running, or if a new endpoint is sampled.
+    /// </summary>
+    /// <param name="now">The time by which all members had responded.</param>
     public static QuickDisks After(QuickDisks? before, IReadOnlyDictionary<string, MemberReading> readings, TimeSpan now) =>
         before is not null && readings.All(r => before.Readings.TryGetValue(r.Key, out var last) && IsQuick(last, r.Value))
             ? new(readings, before.From, before.Readings.Values.Min(reading => reading.At))
             : new(readings, now, now);
 
     /// <summary>
-    /// Whether one of the endpoint's last puts waited in this time, and not on its way there. A commit of the database that has not ended
-    /// is in no metric, but holds up the status.
+    /// Returns whether one of the endpoint's recent puts was slow within this window, and not because of the network path to the endpoint.
+    /// A backend commit in progress appears in no metric but blocks Status, so Status must be responsive too.
     /// </summary>
     public bool SawWriteWait(EndpointSnapshot endpoint) => endpoint.IsWaySlow != true
         && endpoint.Operation(ProbeOperation.Status) is { Last.Failure: not FailureReason.Timeout } status && status.InFlight < Waited

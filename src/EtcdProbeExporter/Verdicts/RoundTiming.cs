@@ -3,32 +3,33 @@ using EtcdProbeExporter.Settings;
 
 namespace EtcdProbeExporter.Verdicts;
 
-/// <summary>How often a cluster is judged, and for how long what was seen of it counts, by how it is probed. Pure.</summary>
+/// <summary>Derives the evaluation interval and related time limits from the probe interval and timeout.</summary>
 internal sealed class RoundTiming(ProbeConfiguration probe)
 {
     private static readonly TimeSpan Longest = TimeSpan.FromSeconds(1);
 
-    /// <summary>From one round to the next.</summary>
+    /// <summary>The time between two evaluations.</summary>
     public TimeSpan Every => probe.Interval.AtMost(Longest);
 
-    /// <summary>For how long a claim to lead counts that is not seen again; see <see cref="Consensus.SplitBrainJudge"/>.</summary>
+    /// <summary>How long a leadership claim is kept without being seen again. See <see cref="Consensus.SplitBrainJudge"/>.</summary>
     public TimeSpan ClaimMemory => probe.Interval + probe.Timeout;
 
     public StallPatience Patience => StallPatience.For(probe.Interval, probe.Timeout);
 }
 
 /// <summary>
-/// How long to delay reporting a hang whose cause is unknown. A hang is to be reported within the timeout, two intervals and a
-/// second of its beginning: one interval may pass before a probe meets it, and rounds are up to a second apart. Where the wait runs out
-/// between two rounds, or indexes need longer, it is later than that: docs/states.md says by how much.
+/// How long to delay reporting a hang whose location is unknown. The goal is to report a hang within the probe timeout plus two intervals
+/// plus one second of its start: one interval may pass before a probe hits the hang, and evaluations are up to one second apart. The report
+/// comes later if the grace period expires between two evaluations or if the indexes must be observed for longer. docs/states.md gives the
+/// limits.
 /// </summary>
-/// <param name="Indexes">Of a member that reports its indexes, from the first round on that shows the hang: where the timeout is short,
-/// indexes must have stood still for long enough to mean anything.</param>
-/// <param name="Silence">Of one whose Status hangs as well, from when that was noticed: nothing more is to come but its metrics, which
-/// the first round asks for.</param>
+/// <param name="Indexes">The grace period for a member that still reports its indexes, measured from the first evaluation that sees the
+/// hang. With a short probe timeout it is extended, because an index must be unchanged for some time to indicate a stall.</param>
+/// <param name="Silence">The grace period for a member whose Status also hangs, measured from when the hang was noticed. The only further
+/// evidence is the member's metrics, which the first evaluation requests.</param>
 internal readonly record struct StallPatience(TimeSpan Indexes, TimeSpan Silence)
 {
-    /// <summary>Two further looks at the member, or one answer of its metrics.</summary>
+    /// <summary>The upper limit, which allows for two more Status requests or one metrics response.</summary>
     public static readonly StallPatience Longest = new(TimeSpan.FromSeconds(3), TimeSpan.FromSeconds(3));
 
     public static StallPatience For(TimeSpan interval, TimeSpan timeout)
@@ -38,8 +39,8 @@ internal readonly record struct StallPatience(TimeSpan Indexes, TimeSpan Silence
         return new StallPatience(needed.AtLeast(silence).AtMost(Longest.Indexes), silence);
     }
 
-    /// <param name="noticed">When the first operation ran out of time.</param>
-    /// <param name="first">The first round that did not know where it hangs.</param>
+    /// <param name="noticed">When the first operation timed out.</param>
+    /// <param name="first">The time of the first evaluation that could not locate the stall.</param>
     public bool Ends(bool inStatus, TimeSpan noticed, TimeSpan first, TimeSpan now) =>
         inStatus ? now > first && now - noticed >= Silence : now - first >= Indexes;
 }

@@ -4,43 +4,49 @@ using EtcdProbeExporter.Probes;
 namespace EtcdProbeExporter.Verdicts;
 
 /// <summary>
-/// Where a member hangs, from its own answers, as real members of all releases give them when one part of them is made to hang:
+/// Locates a stall from the member's own responses. The signatures below were observed on real members of all releases by making one
+/// component hang.
 /// <list type="table">
-/// <item>log: Status answers; its raft index stands still behind the others', and its applied index beside it; and it did not begin to
-/// while it had no leader, and by its own metrics it answers none</item>
-/// <item>apply: Status answers; its raft index goes on, its applied index stands still</item>
-/// <item>backend: Status hangs; its own metrics show whether it defragments, and whether syncs of its log go on</item>
+/// <item>WAL: Status responds. The raft index has stopped behind that of other members, and the applied index has stopped with it. The
+/// member had a leader the whole time, and its metrics do not show it responding to that leader.</item>
+/// <item>Apply: Status responds. The raft index advances, but the applied index has stopped.</item>
+/// <item>Backend: Status hangs. The member's metrics show whether it is defragmenting and whether WAL fsyncs continue.</item>
 /// </list>
-/// Pure.
 /// </summary>
-/// <param name="Site">Null: not known yet, or it does not hang.</param>
-/// <param name="IsUndecided">Samples that are to come will decide.</param>
-/// <param name="WantsMetrics">The member's own metrics can show more.</param>
+/// <param name="Site">The stall location, or null if it is not known yet or the member is not stalled.</param>
+/// <param name="IsUndecided">Whether more samples are needed to decide.</param>
+/// <param name="WantsMetrics">Whether the member's own metrics could narrow down the location.</param>
 internal sealed record StallEvidence(StallSite? Site, bool IsUndecided = false, bool WantsMetrics = false)
 {
     /// <summary>
-    /// Standing still for less is what a slow disk does: with every sync 600 ms late, the log moves once in one or two seconds (measured).
+    /// How long an index must be unchanged to count as stalled. A slow disk causes shorter pauses: with every fsync delayed by 600 ms, the
+    /// raft index advances once every one to two seconds (measured).
     /// </summary>
     public static readonly TimeSpan Still = TimeSpan.FromSeconds(2);
 
-    /// <summary>The others' index must have been known that long before: a healthy follower learns it with the next heartbeat.</summary>
+    /// <summary>
+    /// Another member's index counts only if it was known this long before the sample. A healthy follower learns it with the next
+    /// heartbeat.
+    /// </summary>
     private static readonly TimeSpan Lag = TimeSpan.FromSeconds(1.5);
 
-    /// <summary>A member that can has taken a heartbeat in by then; less than the time until a second look.</summary>
+    /// <summary>
+    /// A working member processes a heartbeat within this time. It is shorter than the delay before a follow-up Status request.
+    /// </summary>
     private static readonly TimeSpan TakenIn = TimeSpan.FromMilliseconds(200);
 
     private static readonly StallEvidence Undecided = new(null, IsUndecided: true);
     private static readonly StallEvidence Moves = new((StallSite?)null);
 
-    /// <param name="others">How far the other members of the cluster are.</param>
-    /// <param name="now">On the monotonic clock: the moment of the snapshot.</param>
+    /// <param name="others">The raft progress of the other members of the cluster.</param>
+    /// <param name="now">The time of the snapshot, on the monotonic clock.</param>
     public static StallEvidence Of(
         EndpointSnapshot endpoint, Hang hang, MemberProgress? own, IReadOnlyList<MemberProgress> others, TimeSpan now)
     {
         if (endpoint.Kind is not (null or EndpointKind.Member))
         {
-            // One member after another answers, or none: what they say of themselves does not add up, and whose metrics these are nobody
-            // knows.
+            // Behind a gateway or proxy, responses come from varying members or from none. Their indexes are not comparable, and the
+            // metrics cannot be attributed to a member.
             return Hang.IsComplete(endpoint) ? new StallEvidence(StallSite.Unclear) : Moves;
         }
 
@@ -62,7 +68,7 @@ internal sealed record StallEvidence(StallSite? Site, bool IsUndecided = false, 
         return ahead && own.LogStands >= Still ? log
             : own.ApplyStands >= Still ? new StallEvidence(StallSite.Apply)
             : own.AppliedSince > hang.NoticedAt ? Moves
-            // no other member could commit it
+            // No other member is known, so only this one could have committed the put.
             : own.BehindSince is null && standsThroughout && hang.HoldsPut && others.Count == 0 ? log
             : own.Seen - hang.NoticedAt < Still ? Undecided
             : own.BehindSince is null && standsThroughout && hang.HoldsPut ? new StallEvidence(StallSite.Unclear)
@@ -70,12 +76,15 @@ internal sealed record StallEvidence(StallSite? Site, bool IsUndecided = false, 
     }
 
     /// <summary>
-    /// Of a member that sees no leader while others have one: it is cut off, or its log hangs. The loop that saves term and vote is the one
-    /// that takes note of a leader (etcd server/etcdserver/raft.go), so one that hangs in an election names none for as long as it hangs.
-    /// It hangs where the leader's heartbeats arrive, nothing is written, and afterwards it still names nobody and the leader still itself:
-    /// one that a returning member has made step down is named by its followers for some seconds more. Null: it misses no leader.
+    /// Evaluates a member that reports no leader while other members report one. Such a member is either partitioned or has a blocked WAL.
+    /// The loop that persists the term and vote also records the leader (etcd server/etcdserver/raft.go), so a member that blocks during an
+    /// election reports no leader until it unblocks.
+    /// <para>The WAL is blocked if the leader's heartbeats arrive, nothing is written, and afterward the member still reports no leader
+    /// while the leader still claims leadership. The leader's own claim is required because followers keep reporting a leader for several
+    /// seconds after a rejoining member has forced it to step down.</para>
     /// </summary>
-    /// <param name="wasFound">By the round before.</param>
+    /// <param name="wasFound">Whether the previous evaluation found a blocked WAL.</param>
+    /// <returns>The evidence, or null if this case does not apply.</returns>
     public static StallEvidence? WithoutLeader(EndpointSnapshot endpoint, IReadOnlyList<MemberProgress> members, bool wasFound)
     {
         if (endpoint is not { Kind: EndpointKind.Member, Sample: { Status.HasLeader: false } sample } || members.All(m => m.Leader == 0))
@@ -94,9 +103,9 @@ internal sealed record StallEvidence(StallSite? Site, bool IsUndecided = false, 
     }
 
     /// <summary>
-    /// A lone member counts an entry as committed before it is saved: the first put that hangs moves its raft index and leaves the applied
-    /// one behind, whatever hangs. Only those after it decide: they move the index where the log goes on, and do not where it hangs
-    /// (measured on 3.5).
+    /// Evaluates a single-member cluster, which counts an entry as committed before persisting it. The first hung put therefore advances
+    /// the raft index but not the applied index, wherever the stall is. Only later puts are conclusive: they advance the raft index if the
+    /// WAL works and leave it unchanged if the WAL is blocked (measured on 3.5).
     /// </summary>
     private static StallEvidence OfTheOnlyOne(OperationSnapshot put, Hang hang, MemberProgress own, TimeSpan now)
     {
@@ -114,7 +123,8 @@ internal sealed record StallEvidence(StallSite? Site, bool IsUndecided = false, 
     }
 
     /// <summary>
-    /// Of a member that withholds its indexes only its own metrics say more: where its log goes on, it may apply a large delete as well.
+    /// Evaluates a member that rejects Status, using only its metrics. A working WAL does not prove a blocked backend here, because the
+    /// member may be applying a large delete.
     /// </summary>
     private static StallEvidence Withheld(EndpointSnapshot endpoint, Hang hang, IReadOnlyList<MemberProgress> others) =>
         ByItsMetrics(endpoint, hang, others) switch
@@ -130,7 +140,8 @@ internal sealed record StallEvidence(StallSite? Site, bool IsUndecided = false, 
         var readings = sight.Readings.Where(r => r.At >= hang.Since).ToList();
         StallSite? site = readings switch
         {
-            // One that has just ended held what still waits: if that does not end either, the next reading says why.
+            // A defragmentation that just finished explains the requests that are still waiting. If they keep hanging, the next sample
+            // shows why.
             [.., { IsDefragmenting: true }] or [.., { IsDefragmenting: true }, _] => StallSite.Defragmentation,
             [var first, var last] when last.HasWrittenSince(first) =>
                 last.IsDefragmenting is null ? StallSite.Backend : StallSite.Database,

@@ -2,8 +2,8 @@ using EtcdProbeExporter.Etcd;
 
 namespace EtcdProbeExporter.Verdicts.Consensus;
 
-/// <summary>Who claims to lead, since when, and which two claims surely overlap: a fold over rounds.</summary>
-/// <param name="memory">How long a claim is remembered of a member that does not answer; longer than samples are apart.</param>
+/// <summary>Tracks which members claim leadership across evaluations, and which pairs of claims definitely overlap in time.</summary>
+/// <param name="memory">How long to keep the claim of a member that stops responding. It must exceed the sampling interval.</param>
 internal sealed class Claims(TimeSpan memory)
 {
     private readonly Dictionary<ulong, ClaimSpan> _spans = [];
@@ -11,10 +11,10 @@ internal sealed class Claims(TimeSpan memory)
 
     public IReadOnlyCollection<ClaimSpan> Spans => _spans.Values;
 
-    /// <summary>Pairs of claims that overlap.</summary>
+    /// <summary>The pairs of claims that overlap.</summary>
     public IReadOnlyCollection<Rivalry> Rivalries => _rivalries.Values;
 
-    /// <summary>The claim of a member; null: it claims nothing.</summary>
+    /// <summary>Returns the member's current claim, or null if it does not claim leadership.</summary>
     public ClaimSpan? Of(ulong memberId) => _spans.GetValueOrDefault(memberId);
 
     public void Clear()
@@ -40,7 +40,7 @@ internal sealed class Claims(TimeSpan memory)
             }
             else if (answer is null)
             {
-                span.Interrupt(); // no answer is no denial: a stalled disk makes Status hang now and then
+                span.Interrupt(); // A missing response does not end the claim, because a stalled disk makes Status hang intermittently.
             }
         }
 
@@ -90,7 +90,7 @@ internal sealed class Claims(TimeSpan memory)
     }
 }
 
-/// <summary>Two members that surely claimed leadership at one instant and both still do.</summary>
+/// <summary>Two members that definitely claimed leadership at the same instant, and that both still claim it.</summary>
 internal sealed class Rivalry(ClaimSpan a, ClaimSpan b, TimeSpan since)
 {
     private readonly int _risesOfA = a.CommitRises;
@@ -110,22 +110,25 @@ internal sealed class Rivalry(ClaimSpan a, ClaimSpan b, TimeSpan since)
 
     public ulong Term => Math.Max(A.Term, B.Term);
 
-    /// <summary>The claimant with the higher term; of equal terms, <see cref="B"/>.</summary>
+    /// <summary>The claim with the higher term, or <see cref="B"/> if the terms are equal.</summary>
     public ClaimSpan Higher => A.Term > B.Term ? A : B;
 
-    /// <summary>Who of the two claimed in an answer to a question that was sent since.</summary>
+    /// <summary>The claims that were repeated in response to a request sent after the conflict was detected.</summary>
     public IEnumerable<ClaimSpan> SeenAgain => new[] { A, B }.Where(c => c.Last.Sent > Since);
 
-    /// <summary>How long both have shown the same term without a break.</summary>
+    /// <summary>Returns how long both members have continuously reported the same term.</summary>
     public TimeSpan SameTermFor(TimeSpan now) => _sameTermSince is { } start ? now - start : TimeSpan.Zero;
 
-    /// <summary>How often the commit index of one of the two rose since the rivalry began.</summary>
+    /// <summary>Returns how many times the given claimant's commit index has advanced since the conflict was detected.</summary>
     public int CommitRisesOf(ClaimSpan span) => span == A ? A.CommitRises - _risesOfA : B.CommitRises - _risesOfB;
 
-    /// <summary>How often the right to say "I have committed" went from one to the other while both showed the same term.</summary>
+    /// <summary>
+    /// How many times the commit index of one claimant advanced after that of the other, including the very first advance. The count resets
+    /// when the terms differ.
+    /// </summary>
     public int Turns { get; private set; }
 
-    /// <summary>Looks at the newest samples of both.</summary>
+    /// <summary>Updates the conflict from the latest samples of both claimants.</summary>
     public void Observe(TimeSpan now)
     {
         _sameTermSince = SameTerm ? _sameTermSince ?? now : null;
@@ -151,9 +154,9 @@ internal sealed class Rivalry(ClaimSpan a, ClaimSpan b, TimeSpan since)
 }
 
 /// <summary>
-/// An unbroken row of samples in which one member claims to lead. A sample was true at one unknown instant between sending and receiving,
-/// so the member surely claimed from <see cref="FirstReceived"/> to <see cref="LastSent"/>, and at some instant within the first and the
-/// last sample each.
+/// An unbroken sequence of samples in which one member claims leadership. Each sample was true at some unknown instant between its request
+/// and its response. The member therefore definitely claimed leadership from <see cref="FirstReceived"/> to <see cref="LastSent"/>, and at
+/// some instant during each of the first and last samples.
 /// </summary>
 internal sealed class ClaimSpan(MemberSample first)
 {
@@ -163,10 +166,10 @@ internal sealed class ClaimSpan(MemberSample first)
 
     public MemberSample Last { get; private set; } = first;
 
-    /// <summary>How often the commit index was seen to rise while the member claimed.</summary>
+    /// <summary>How many times the commit index advanced between two consecutive responses during the claim.</summary>
     public int CommitRises { get; private set; }
 
-    /// <summary>When the first sample of the claim was asked for: before that, it was not seen.</summary>
+    /// <summary>When the first sample of the claim was requested.</summary>
     public TimeSpan FirstSent => _first.Sent;
 
     public ulong MemberId => _first.Status.MemberId;
@@ -179,7 +182,7 @@ internal sealed class ClaimSpan(MemberSample first)
 
     public void Extend(MemberSample sample)
     {
-        // What happened while it did not answer proves nothing: it may have lost the leadership and won it again.
+        // An advance across a missed response proves nothing, because the member may have lost and regained leadership in between.
         if (sample.Status.RaftIndex > Last.Status.RaftIndex && !_interrupted)
         {
             CommitRises++;
@@ -189,12 +192,12 @@ internal sealed class ClaimSpan(MemberSample first)
         Last = sample;
     }
 
-    /// <summary>The member did not answer the newest question.</summary>
+    /// <summary>Records that the member did not respond to the latest request.</summary>
     public void Interrupt() => _interrupted = true;
 
     /// <summary>
-    /// Whether the two members claimed at one and the same instant, for certain: their sure spans meet, or one's whole sample lies within
-    /// the other's sure span.
+    /// Returns whether both members definitely claimed leadership at the same instant. That is the case if the intervals in which each
+    /// definitely claimed it intersect, or if a whole sample of one member lies within that interval of the other.
     /// </summary>
     public static bool SurelyOverlap(ClaimSpan a, ClaimSpan b) =>
         (a.FirstReceived <= a.LastSent && b.FirstReceived <= b.LastSent && a.FirstReceived <= b.LastSent && b.FirstReceived <= a.LastSent)
@@ -203,10 +206,11 @@ internal sealed class ClaimSpan(MemberSample first)
     private bool SurelyContains(MemberSample sample) => FirstReceived <= sample.Sent && sample.Received <= LastSent;
 }
 
-/// <summary>A member leads, by its own word or by that of a quorum.</summary>
-/// <param name="Endpoint">Where it answers, or answered last, or what it advertises; empty when no endpoint leads to it.</param>
+/// <summary>A member that is the leader according to itself or to a quorum.</summary>
+/// <param name="Endpoint">The endpoint at which the member responds, last responded, or is advertised. Empty if no endpoint points to the
+/// member.</param>
 /// <param name="Term">
-/// The highest of those who say so. That is the term of the last entry that they applied: a new leader shows its predecessor's for the
-/// moments until its first own entry is applied.
+/// The highest term among the members that report this leader. A member reports the term of its last applied entry, so a new leader briefly
+/// shows its predecessor's term until it applies its own first entry.
 /// </param>
 internal sealed record LeaderClaim(ulong MemberId, string MemberName, string Endpoint, ulong Term);

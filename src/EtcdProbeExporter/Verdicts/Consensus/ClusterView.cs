@@ -4,48 +4,53 @@ using EtcdProbeExporter.Probes;
 namespace EtcdProbeExporter.Verdicts.Consensus;
 
 /// <summary>
-/// The cluster as its members report it at one moment, put together: raw facts, not yet a verdict. Everything but <see cref="ClusterIds"/>
-/// and <see cref="Mismatch"/> speaks of the main cluster only, the one that most endpoints answer for.
+/// The cluster as its members report it at one moment, before any debouncing. Every property except <see cref="ClusterIds"/> and
+/// <see cref="Mismatch"/> describes only the main cluster. That is the cluster identified by <see cref="ViewContext.ClusterId"/>, or
+/// otherwise the one that most members report.
 /// </summary>
 internal sealed record ClusterView
 {
-    /// <summary>Distinct ids over all endpoints that answer.</summary>
+    /// <summary>The distinct cluster IDs of all responding endpoints.</summary>
     public required IReadOnlyList<ulong> ClusterIds { get; init; }
 
-    /// <summary>The id of the main cluster; null when no member answers.</summary>
+    /// <summary>The ID of the main cluster, or null if it is not known yet and no member responds.</summary>
     public required ulong? MainClusterId { get; init; }
 
-    /// <summary>The newest sample of each distinct member of the main cluster.</summary>
+    /// <summary>The latest sample of each distinct member of the main cluster.</summary>
     public required IReadOnlyList<MemberSample> Members { get; init; }
 
-    /// <summary>The list that most members have, or had when one was last reported; null when none ever was.</summary>
+    /// <summary>
+    /// The member list that most endpoints report, or the last known list if none reports one. Null if no list has ever been reported.
+    /// </summary>
     public required IReadOnlyList<ClusterMember>? MemberList { get; init; }
 
-    /// <summary>Number of different member lists (ids, roles, client addresses).</summary>
+    /// <summary>The number of distinct member lists, compared by IDs, roles and client URLs.</summary>
     public required int MemberListViews { get; init; }
 
-    /// <summary>The leader a quorum names, or null.</summary>
+    /// <summary>The leader that a quorum agrees on, or null if there is none.</summary>
     public required LeaderClaim? Leader { get; init; }
 
     /// <summary>
-    /// Whether a quorum names a leader; null where that is not known, because voters that answer other questions and do not report their
-    /// status (to us, or now) could make up a quorum with those that do.
+    /// Whether a quorum agrees on a leader. Null if that is unknown, because voting members that respond without reporting their status
+    /// could complete a quorum, or because acknowledged writes show that some leader exists.
     /// </summary>
     public required bool? HasLeader { get; init; }
 
     /// <summary>
-    /// There is a leader: a quorum names it; or it is not known which, because too few members report their status, and writes are
+    /// Whether there is a leader. Either a quorum agrees on one, or too few members report their status to identify it but writes are
     /// acknowledged.
     /// </summary>
     public required bool IsLed { get; init; }
 
-    /// <summary>Who says of itself that it leads, by member id.</summary>
+    /// <summary>The members that claim leadership, ordered by member ID.</summary>
     public required IReadOnlyList<LeaderClaim> Claims { get; init; }
 
-    /// <summary>Number of different leaders that members name, themselves included; a member that sees none does not count.</summary>
+    /// <summary>
+    /// The number of distinct leaders that members report, including themselves. Members that report no leader are not counted.
+    /// </summary>
     public required int LeaderViews { get; init; }
 
-    /// <summary>Highest and lowest visible term; null when no member answers.</summary>
+    /// <summary>The highest reported term, or null if no member responds.</summary>
     public required ulong? MaxTerm { get; init; }
 
     public required ulong? MinTerm { get; init; }
@@ -54,34 +59,34 @@ internal sealed record ClusterView
 
     public required long? MinRevision { get; init; }
 
-    /// <summary>Members with a vote; null while no member list is known.</summary>
+    /// <summary>The voting members, or null if no member list is known.</summary>
     public required IReadOnlyList<Voter>? Voters { get; init; }
 
-    /// <summary>Number of members without a vote; null while no member list is known.</summary>
+    /// <summary>The number of learners, or null if no member list is known.</summary>
     public required int? Learners { get; init; }
 
     public required MemberMismatch Mismatch { get; init; }
 
     /// <summary>
-    /// How many more voters may fail before writes stop; negative: so many are missing. Null when some voter is not probed: it is not known
-    /// then.
+    /// How many more voting members can fail before writes stop. A negative value is the number of members missing for a quorum. Null if no
+    /// member list is known or some voting member is not probed.
     /// </summary>
     public required int? FailureTolerance { get; init; }
 
-    /// <summary>Voters whose endpoint is healthy; null while no member list is known.</summary>
+    /// <summary>The number of voting members with a healthy endpoint, or null if no member list is known.</summary>
     public int? HealthyVoters => Voters?.Count(v => v.Endpoint is { IsHealthy: true });
 
-    /// <summary>Voters whose process answers anything; null while no member list is known.</summary>
+    /// <summary>The number of voting members that respond at all, or null if no member list is known.</summary>
     public int? AnsweringVoters => Voters?.Count(v => v.Answers);
 
-    /// <summary>How many voters must agree; null while no member list is known.</summary>
+    /// <summary>The number of voting members in a quorum, or null if no member list is known.</summary>
     public int? QuorumSize => Voters is { Count: var voters } ? (voters / 2) + 1 : null;
 
     public int ClaimsInMaxTerm => Claims.Count(c => c.Term == MaxTerm);
 
     /// <summary>
-    /// Which member is behind an endpoint: the one that answers, or answered last, or whose address it is by the member list.
-    /// Null when it is not known, or when no single member is behind it; the name is empty where the list does not say it.
+    /// Finds the member behind an endpoint: the one that responds there, last responded there, or advertises the address. Returns null if
+    /// the member is unknown or the endpoint does not represent a single member. The name is empty if the member list does not provide one.
     /// </summary>
     public (ulong Id, string Name)? MemberAt(EndpointSnapshot endpoint)
     {
@@ -101,7 +106,7 @@ internal sealed record ClusterView
         return member is null ? null : (member.Id, member.Name);
     }
 
-    /// <summary>Pure: the same endpoints and context give the same view.</summary>
+    /// <summary>Builds a view. The result depends only on the arguments.</summary>
     public static ClusterView Of(IReadOnlyList<EndpointVerdict> endpoints, ViewContext? context = null)
     {
         context ??= ViewContext.None;
@@ -153,7 +158,7 @@ internal sealed record ClusterView
     public static string NameOf(IReadOnlyList<ClusterMember>? list, ulong memberId) =>
         list?.FirstOrDefault(m => m.Id == memberId)?.Name ?? "";
 
-    /// <summary>The same members in the same roles, wherever they are reached.</summary>
+    /// <summary>Returns whether both lists have the same members in the same roles, ignoring addresses.</summary>
     public static bool AreSame(IReadOnlyList<ClusterMember> one, IReadOnlyList<ClusterMember> other) =>
         one.Count == other.Count && one.All(m => other.Any(o => o.Id == m.Id && o.IsLearner == m.IsLearner));
 
@@ -171,7 +176,7 @@ internal sealed record ClusterView
         var common = lists
             .Where(g => !context.Superseded.Any(old => AreSame(old, g.Key)) || g.Any(e => context.KnowMemberList.Contains(e.Label)))
             .OrderByDescending(g => g.Count())
-            // of equal numbers, the member that has applied more knows better
+            // On a tie, prefer the list from the member that has applied the most entries.
             .ThenByDescending(g => g.Max(e => e.Probes.Sample?.Status.RaftAppliedIndex ?? 0))
             .FirstOrDefault();
         return (common?.First().Probes.Members, lists.Count);
@@ -190,14 +195,15 @@ internal sealed record ClusterView
             return null;
         }
 
-        // The followers say who it is; where it is, we know from when it last answered, or from its advertised address.
+        // The followers identify the leader. If the leader has no current sample, use the endpoint at which it last responded or that it
+        // advertises.
         var endpoint = members.FirstOrDefault(s => s.Status.MemberId == named.Leader)?.Endpoint
             ?? voters?.FirstOrDefault(v => v.Member.Id == named.Leader)?.Endpoint?.Label
             ?? endpoints.FirstOrDefault(e => e.LastMemberId == named.Leader)?.Label;
         return new LeaderClaim(named.Leader, NameOf(list, named.Leader), endpoint ?? "", named.Term);
     }
 
-    // Where only some voters are probed, all of these must agree, up to a quorum: it is the most that can be asked for.
+    // If fewer voting members are probed than form a quorum, all probed members must agree. No stronger evidence is available.
     private static int Needed(List<MemberSample> voting, IReadOnlyList<Voter>? voters)
     {
         var all = voters?.Count ?? voting.Count;
@@ -205,24 +211,23 @@ internal sealed record ClusterView
     }
 
     /// <summary>
-    /// Asked where no quorum names a leader: whether voters that answer without showing their status could be those that are missing for
-    /// one.
+    /// Returns whether voting members that respond without reporting their status could supply the votes that are missing for a quorum.
     /// </summary>
     private static bool CouldLead(List<MemberSample> voting, IReadOnlyList<Voter>? voters, ViewContext context) =>
         LeaderVotes.Most(voting, context.ClaimedSince) + WithoutStatus(voting, voters) >= Needed(voting, voters);
 
-    // No member acknowledges writes without a leader: those that are silent may follow the one that is named, or that is followed by a
-    // member that does not say so.
+    // Writes are not acknowledged without a leader. The unresponsive members may be following the reported leader, or the leader of a
+    // member that does not report its status.
     private static bool ProvedBy(List<MemberSample> voting, IReadOnlyList<Voter>? voters, ViewContext context) =>
         context.Writable == true && LeaderVotes.Most(voting, context.ClaimedSince) + WithoutStatus(voting, voters) > 0;
 
-    /// <summary>Voters that answer without showing their status.</summary>
+    /// <summary>Counts the voting members that respond but do not report their status.</summary>
     private static int WithoutStatus(List<MemberSample> voting, IReadOnlyList<Voter>? voters) =>
         voters?.Count(v => v.Answers && voting.TrueForAll(s => s.Status.MemberId != v.Member.Id)) ?? (voting.Count == 0 ? 1 : 0);
 
     /// <summary>
-    /// Voters that take part less the quorum. Null when some voter is not probed, because nobody knows then. Writes that are acknowledged
-    /// prove a quorum, whatever single members look like from here.
+    /// Returns the number of participating voting members minus the quorum size, or null if some voting member is not probed. Acknowledged
+    /// writes prove that a quorum exists, so the result is then at least zero, however the members look to the exporter.
     /// </summary>
     private static int? Tolerance(IReadOnlyList<Voter>? voters, bool isLed, bool? writable)
     {
@@ -237,38 +242,42 @@ internal sealed record ClusterView
 }
 
 /// <summary>
-/// What a view needs besides the endpoints of its round: what cannot have changed unseen, and when rival claims began. Cluster id and
-/// membership change only by a quorum's decision, so what was known of them stays true while no member answers.
+/// The state that a cluster view needs from earlier evaluations: the cluster ID, the membership, and when each leadership claim began. The
+/// ID and the membership change only by a quorum decision, so their last known values remain valid while no member responds.
 /// </summary>
 internal sealed record ViewContext
 {
     public static readonly ViewContext None = new();
 
-    /// <summary>The id of the cluster that is meant; null while no answer has shown one: then what most endpoints answer with.</summary>
+    /// <summary>
+    /// The ID of the monitored cluster, or null if it is not known yet. If null, the ID that most members report is used.
+    /// </summary>
     public ulong? ClusterId { get; init; }
 
-    /// <summary>The member list that was known last; in force while no member reports one.</summary>
+    /// <summary>The last known member list, which is used while no member reports one.</summary>
     public IReadOnlyList<ClusterMember>? MemberList { get; init; }
 
     /// <summary>
-    /// Lists that were in force before it. Whoever tells one of them lags, unless it has told <see cref="MemberList"/> since: then a member
-    /// that was added has gone again.
+    /// Earlier member lists. An endpoint that reports one of them is lagging, unless it has already reported <see cref="MemberList"/>. In
+    /// that case the membership really changed back, because an added member was removed again.
     /// </summary>
     public IReadOnlyList<IReadOnlyList<ClusterMember>> Superseded { get; init; } = [];
 
-    /// <summary>The endpoints that have told <see cref="MemberList"/> since it is in force.</summary>
+    /// <summary>The endpoints that have reported <see cref="MemberList"/> since it took effect.</summary>
     public IReadOnlySet<string> KnowMemberList { get; init; } = new HashSet<string>();
 
-    /// <summary>By member: when the first sample of its present claim to lead was asked for. See <see cref="LeaderVotes"/>.</summary>
+    /// <summary>
+    /// When the first sample of each current leadership claim was requested, keyed by member ID. See <see cref="LeaderVotes"/>.
+    /// </summary>
     public IReadOnlyDictionary<ulong, TimeSpan> ClaimedSince { get; init; } = new Dictionary<ulong, TimeSpan>();
 
-    /// <summary>Whether writes are acknowledged; null: unknown.</summary>
+    /// <summary>Whether writes are acknowledged, or null if that is unknown.</summary>
     public bool? Writable { get; init; }
 }
 
 /// <summary>
-/// Two member lists with the same ids, roles and client addresses, in whatever order. Names are left out: a member that was added and has
-/// not started has none yet, and gets one without a change of membership.
+/// Compares member lists by IDs, roles and client URLs, in any order. Names are ignored, because a newly added member has no name until it
+/// starts, and getting one is not a membership change.
 /// </summary>
 internal sealed class SameMembership : IEqualityComparer<IReadOnlyList<ClusterMember>>
 {
@@ -283,7 +292,7 @@ internal sealed class SameMembership : IEqualityComparer<IReadOnlyList<ClusterMe
 
         for (var i = 0; i < x.Count; i++)
         {
-            if (!IsSame(x[i], y[i]) && !y.Any(m => IsSame(x[i], m))) // members report them in the same order, nearly always
+            if (!IsSame(x[i], y[i]) && !y.Any(m => IsSame(x[i], m))) // Members almost always use the same order.
             {
                 return false;
             }

@@ -5,23 +5,25 @@ using EtcdProbeExporter.Probes;
 namespace EtcdProbeExporter.Verdicts.Consensus;
 
 /// <summary>
-/// Remembers acknowledged writes and reports later answers that contradict them. A write that timed out may have happened or not, and does
-/// not count. Everything is judged by revision, never by value, so several exporters that write the same keys do not accuse each
-/// other: a foreign write only makes revisions newer. Not safe for use by two threads at once.
-/// <para>A finding is held back until the members have been asked again. If the whole cluster has gone back, it was restored from a
-/// snapshot (<see cref="MemberHistory"/>): nothing that was acknowledged before counts any more. If it has another id, it is another
-/// cluster.</para>
+/// Records acknowledged writes and reports later responses that contradict them. A write that timed out may or may not have been applied,
+/// so it is ignored. All checks compare revisions, never values. Several exporters can therefore write the same keys without false
+/// positives, because another writer only increases revisions. This class is not thread-safe.
+/// <para>A suspected violation is held back until the members have been sampled again. If the whole cluster has regressed, it was restored
+/// from a snapshot (see <see cref="MemberHistory"/>) and all earlier acknowledgments are discarded. The same happens if the cluster ID
+/// changes.</para>
 /// </summary>
 internal sealed class ConsistencyChecker
 {
     /// <summary>
-    /// Pairs of answers in which two members must show the same difference at equal applied indexes: revision and index are not read at
-    /// one instant (etcd server/etcdserver/api/v3rpc/maintenance.go, Status).
+    /// The number of sample pairs in which two members must show the same revision difference at equal applied indexes. One pair is not
+    /// enough, because Status does not read the revision and the index atomically (etcd server/etcdserver/api/v3rpc/maintenance.go,
+    /// Status).
     /// </summary>
     private const int AnswersThatProveDivergence = 3;
 
     /// <summary>
-    /// Rounds without any Status after which none will come: waiting longer would hide every violation from a user who may not ask for it.
+    /// After this many evaluations without any Status response, pending violations are reported anyway. Otherwise an etcd user without
+    /// permission for Status would never see a violation.
     /// </summary>
     private const int RoundsThatProveSilence = 10;
 
@@ -33,9 +35,9 @@ internal sealed class ConsistencyChecker
     private ulong? _clusterId;
     private int _roundsWithoutStatus;
 
-    /// <param name="answer">Who acknowledged, and at which revision.</param>
-    /// <param name="key">The key that was written; null when the write was never carried out (commit mode).</param>
-    /// <param name="at">When the acknowledgement was here.</param>
+    /// <param name="answer">The response header, which identifies the member and the revision.</param>
+    /// <param name="key">The key that was written, or null if the request wrote no key (commit mode).</param>
+    /// <param name="at">When the acknowledgment was received.</param>
     public void Acknowledged(ResponseFacts answer, string? key, TimeSpan at)
     {
         if (!IsThisCluster(answer.ClusterId))
@@ -55,10 +57,11 @@ internal sealed class ConsistencyChecker
         }
     }
 
-    /// <param name="answer">Who answered, and at which revision.</param>
-    /// <param name="modRevision">Revision of the key's last change; null when the key is not there: a user may have deleted it.</param>
+    /// <param name="answer">The response header, which identifies the member and the revision.</param>
+    /// <param name="modRevision">The key's mod revision, or null if the key does not exist. A missing key is not a violation, because a
+    /// user may have deleted it.</param>
     /// <param name="started">When the read was sent.</param>
-    /// <param name="ended">When the answer was here.</param>
+    /// <param name="ended">When the response was received.</param>
     public void LinearizableRead(ResponseFacts answer, string key, long? modRevision, TimeSpan started, TimeSpan ended)
     {
         if (!IsThisCluster(answer.ClusterId))
@@ -88,7 +91,7 @@ internal sealed class ConsistencyChecker
         void Suspect(Violation violation) => _suspicions.Add(new Suspicion(violation, ended));
     }
 
-    /// <summary>Takes a round of samples, and returns what is certain now.</summary>
+    /// <summary>Processes the samples of one evaluation and returns the violations or the restore that they confirm.</summary>
     public ConsistencyFindings Observe(ClusterView view)
     {
         if (view.MainClusterId is not { } cluster)
@@ -134,10 +137,10 @@ internal sealed class ConsistencyChecker
                 var (a, b) = (voters[i].Status, voters[j].Status);
                 var pair = (a.MemberId, b.MemberId);
                 var (known, answers, until) = _offsets.GetValueOrDefault(pair);
-                var isCounted = answers > 0 && (voters[i].Sent <= until || voters[j].Sent <= until); // in an earlier round
+                var isCounted = answers > 0 && (voters[i].Sent <= until || voters[j].Sent <= until); // A sample can be seen again.
                 if (isCounted || a.RaftAppliedIndex != b.RaftAppliedIndex || IsApplying(a) || IsApplying(b))
                 {
-                    continue; // nothing can be said; what was seen before still counts
+                    continue; // This pair is inconclusive, but earlier observations still count.
                 }
 
                 var offset = a.Revision - b.Revision;
@@ -154,12 +157,14 @@ internal sealed class ConsistencyChecker
         }
     }
 
-    // The revision moves while an entry is applied, the index after it: with a million keys deleted by one entry that is many rounds.
+    // The revision changes while an entry is being applied, and the applied index only afterward. For an entry that deletes a million keys,
+    // the gap spans many evaluations.
     private static bool IsApplying(MemberStatus status) => status.RaftIndex > status.RaftAppliedIndex;
 
     /// <summary>
-    /// Suspicions after which members have been asked, and the cluster is still what it was. Where Status is withheld they cannot be asked;
-    /// where it was given before, the members are only away, as all of them are while a snapshot is restored.
+    /// Removes and returns the pending violations that are now confirmed, because a member was sampled afterward and the cluster was not
+    /// restored. If Status has never been available, they are confirmed immediately. If it was available before, the members may only be
+    /// down, as they all are during a snapshot restore, so confirmation waits for a limited time.
     /// </summary>
     private List<Violation> Settled(ClusterView view)
     {
@@ -175,35 +180,35 @@ internal sealed class ConsistencyChecker
     private sealed record Suspicion(Violation Violation, TimeSpan At);
 }
 
-/// <summary>What one round made certain: guarantees that were violated, or that the cluster was restored and begins anew.</summary>
+/// <summary>What one evaluation confirmed: consistency violations, or a restore from a snapshot.</summary>
 internal sealed record ConsistencyFindings(IReadOnlyList<Violation> Violations, Restoration? Restored)
 {
     public static readonly ConsistencyFindings None = new([], null);
 }
 
-/// <summary>One violated guarantee, and a sentence that says what was expected and what came.</summary>
+/// <summary>A violated guarantee, with a description of the expected and the observed values.</summary>
 internal sealed record Violation(ViolationKind Kind, string What)
 {
-    /// <summary>It proves that reads or writes were served by two histories at once.</summary>
+    /// <summary>Whether the violation proves that reads or writes were served from two different histories.</summary>
     public bool BreaksLinearizability => Kind is ViolationKind.StaleLinearizableRead or ViolationKind.LostWrite;
 }
 
-/// <summary>A consistency guarantee of etcd that was violated; the label <c>kind</c>.</summary>
+/// <summary>The etcd consistency guarantee that was violated. The member names are the values of the <c>kind</c> label.</summary>
 internal enum ViolationKind
 {
-    /// <summary>A linearizable read began after a write was acknowledged and answered from before that write.</summary>
+    /// <summary>A linearizable read started after a write was acknowledged but returned an earlier revision.</summary>
     StaleLinearizableRead,
 
-    /// <summary>The store is newer than an acknowledged write and has an older value under its key.</summary>
+    /// <summary>The store revision includes an acknowledged write, but the key has an older value.</summary>
     LostWrite,
 
-    /// <summary>The revision of one member went back.</summary>
+    /// <summary>The revision of a member decreased.</summary>
     RevisionRegression,
 
-    /// <summary>The applied term of one member went back.</summary>
+    /// <summary>The applied term of a member decreased.</summary>
     TermRegression,
 
-    /// <summary>Two members have applied the same entries and do not agree how many changes these made.</summary>
+    /// <summary>Two members have the same applied index but different revisions.</summary>
     RevisionDivergence,
 
     /// <summary>Two members have different data at the same revision.</summary>
@@ -211,29 +216,31 @@ internal enum ViolationKind
 }
 
 /// <summary>
-/// The whole cluster went back to an older state: it was restored from a snapshot. Terms and revisions are the highest that were seen
-/// before and after. <see cref="Lost"/> is null where revisions do not show it (a restore may bump them).
+/// A restore of the whole cluster from a snapshot. The terms and revisions are the highest ones seen before and after the restore.
 /// </summary>
 internal sealed record Restoration(ulong TermBefore, ulong TermAfter, long RevisionBefore, long RevisionAfter)
 {
-    /// <summary>How many revisions are gone; at least, since writes go on after the restore.</summary>
+    /// <summary>
+    /// A lower bound on the number of lost revisions, because writes continue after the restore. Null if the revision did not decrease, as
+    /// when the restore bumps it.
+    /// </summary>
     public long? Lost => RevisionAfter < RevisionBefore ? RevisionBefore - RevisionAfter : null;
 
-    /// <summary>For people: <c>term 7 → 2, revision 270 → 36, at least 234 revisions lost</c>.</summary>
+    /// <summary>Formats the restore for display, as in <c>term 7 → 2, revision 270 → 36, at least 234 revisions lost</c>.</summary>
     public override string ToString() => $"term {TermBefore} → {TermAfter}, revision {RevisionBefore} → "
         + $"{RevisionAfter}{(Lost is { } lost ? $", at least {lost} revisions lost" : "")}";
 }
 
 /// <summary>
-/// Whether members hold the same data, by their hashes at one revision, and whose differ. The majority is right: what most members have was
-/// committed. Pure.
+/// The result of comparing the members' data hashes at one revision. The majority is taken to be correct, because it holds the committed
+/// data.
 /// </summary>
-/// <param name="Members">Of how many a hash could be compared.</param>
-/// <param name="Differing">Endpoints of those whose data are not those of most; empty: all agree, or nobody has a majority.</param>
-/// <param name="AreSame">All that were compared agree.</param>
+/// <param name="Members">The number of members whose hashes were comparable.</param>
+/// <param name="Differing">The endpoints whose hash differs from the majority. Empty if all hashes match or there is no majority.</param>
+/// <param name="AreSame">Whether all compared hashes match.</param>
 internal sealed record DataComparison(int Members, IReadOnlyList<string> Differing, bool AreSame)
 {
-    /// <summary>Null: there are not two hashes that could be compared.</summary>
+    /// <summary>Compares the hashes. Returns null if fewer than two are comparable.</summary>
     public static DataComparison? Of(IReadOnlyList<MemberHash> hashes)
     {
         var comparable = Comparable(hashes);
@@ -250,14 +257,14 @@ internal sealed record DataComparison(int Members, IReadOnlyList<string> Differi
             most.Count() == comparable.Count);
     }
 
-    /// <summary>What is to be said of hashes of that revision that differ; null: they do not.</summary>
+    /// <summary>Returns a violation if the comparable hashes at the revision differ, or null otherwise.</summary>
     public static Violation? Mismatch(long revision, IReadOnlyList<MemberHash> hashes) => Of(hashes) is { AreSame: false }
         ? new Violation(
             ViolationKind.HashMismatch,
             $"data hashes differ at revision {revision}: {string.Join(", ", Comparable(hashes).Select(h => $"{h.Endpoint} {h.Hash:x8}"))}")
         : null;
 
-    // Compaction changes a hash: only those with the compact revision that most of them have are compared.
+    // Compaction changes the hash, so only hashes with the most common compact revision are compared.
     private static List<MemberHash> Comparable(IReadOnlyList<MemberHash> hashes) =>
         hashes.GroupBy(h => h.CompactRevision).MaxBy(g => g.Count())?.ToList() ?? [];
 }

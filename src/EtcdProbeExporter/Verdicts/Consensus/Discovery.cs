@@ -5,32 +5,36 @@ using EtcdProbeExporter.Settings;
 namespace EtcdProbeExporter.Verdicts.Consensus;
 
 /// <summary>
-/// Follows the member list: which endpoints to add, and which of the discovered ones to drop. Configured endpoints always stay, whatever
-/// the list says. No I/O.
+/// Determines from the member list which endpoints to add and which discovered endpoints to remove. Configured endpoints are never removed.
+/// This class performs no I/O.
 /// </summary>
 internal sealed class Discovery(ClusterConfiguration cluster)
 {
     /// <summary>
-    /// A lagging member may show an old list for a moment: an endpoint goes when it was missing in so many rounds in a row.
+    /// An endpoint is removed after it is missing from the list in this many consecutive evaluations, because a lagging member may briefly
+    /// report an old list.
     /// </summary>
     public const int RoundsUntilGone = 5;
 
     /// <summary>
-    /// Raft clusters have some ten members. A list of thousands is a mistake or an attack, and each endpoint costs connections, memory and
-    /// series.
+    /// Raft clusters have about ten members at most. A list of thousands is a mistake or an attack, and every endpoint costs connections,
+    /// memory and time series.
     /// </summary>
     public const int MostDiscovered = 32;
 
     private readonly Dictionary<EndpointAddress, int> _missing = [];
     private readonly bool _secured = cluster.Endpoints.Any(e => e.IsTls);
 
-    /// <summary>Else a member that advertises localhost, or 0.0.0.0, would lead to whatever listens beside the exporter.</summary>
+    /// <summary>
+    /// Loopback addresses are followed only if a configured endpoint is local. Otherwise a member that advertises localhost or 0.0.0.0
+    /// would point the exporter at whatever listens on its own host.
+    /// </summary>
     private readonly bool _onThisMachine = cluster.Endpoints.Any(e => e.IsLoopback);
 
-    /// <summary>How many members of the newest list are not probed.</summary>
+    /// <summary>The number of members in the latest list that are not probed because of <see cref="MostDiscovered"/>.</summary>
     public int Left { get; private set; }
 
-    /// <summary>What the newest list changes.</summary>
+    /// <summary>Returns the endpoint changes that the latest member list requires.</summary>
     public DiscoveryChanges Follow(ClusterView view, IReadOnlyList<EndpointSnapshot> probed)
     {
         var changes = view.MemberList is { } list ? ChangesOf(list, probed) : new DiscoveryChanges([], [], 0);
@@ -52,8 +56,8 @@ internal sealed class Discovery(ClusterConfiguration cluster)
     }
 
     /// <summary>
-    /// A configured endpoint that has not answered yet, under an address that no member advertises: it leads to one of those that nobody
-    /// seems to lead to. What was added for it would stay beside it when it answers.
+    /// Returns whether this is a configured endpoint that has never responded and whose address no member advertises. It likely points to
+    /// one of the members that appear to have no endpoint, so adding an endpoint for that member would create a duplicate.
     /// </summary>
     private bool MayBeAny(EndpointSnapshot endpoint, IReadOnlyList<ClusterMember> list) =>
         endpoint is { Source: EndpointSource.Configured, LastMemberId: null, Kind: not EndpointKind.Gateway }
@@ -79,13 +83,13 @@ internal sealed class Discovery(ClusterConfiguration cluster)
         return gone;
     }
 
-    /// <summary>Whether the endpoint is, or was when it last answered, this member, or has one of its addresses.</summary>
+    /// <summary>Returns whether the member last responded at the endpoint or advertises its address.</summary>
     private bool Leads(EndpointSnapshot endpoint, ClusterMember member) =>
         endpoint.LastMemberId == member.Id || Addresses(member).Any(a => a.Authority == endpoint.Address.Authority);
 
     private EndpointAddress? AddressOf(ClusterMember member) => Addresses(member).FirstOrDefault();
 
-    // A cluster that is configured with TLS is not followed to plain text: a list must not talk us into sending a token in the open.
+    // Only addresses with the configured scheme are used, so that a member list cannot make the exporter send a token in plaintext.
     private IEnumerable<EndpointAddress> Addresses(ClusterMember member) => member.ClientUrls
         .Where(url => _onThisMachine || !EndpointAddress.LeadsBack(url))
         .Select(url => EndpointAddress.Parse(url, _secured).Address).OfType<EndpointAddress>()
@@ -93,11 +97,11 @@ internal sealed class Discovery(ClusterConfiguration cluster)
 }
 
 /// <summary>
-/// What the member list changes in what is probed. <paramref name="Left"/> counts the members that are not probed because there are too
-/// many of them.
+/// The endpoints to add and remove after a member list update. <paramref name="Left"/> is the number of members that are not probed because
+/// the limit on discovered endpoints was reached.
 /// </summary>
 internal sealed record DiscoveryChanges(IReadOnlyList<EndpointAddress> Found, IReadOnlyList<EndpointAddress> Gone, int Left)
 {
-    /// <summary>Those of <see cref="Gone"/> whose member a configured endpoint leads to.</summary>
+    /// <summary>The endpoints in <see cref="Gone"/> that are removed because a configured endpoint points to the same member.</summary>
     public IReadOnlyList<EndpointAddress> Doubled { get; init; } = [];
 }

@@ -3,17 +3,18 @@ using EtcdProbeExporter.Etcd;
 namespace EtcdProbeExporter.Verdicts.Consensus;
 
 /// <summary>
-/// Counts whom the voters name. Statuses are not taken at one instant, so they are not votes of one election: a status from before a
-/// rival's claim may name a leader that has been deposed since (field: a hung leader's frozen word for itself and a follower's old status
-/// made a quorum for it, and its successor was called stale). So a status names no leader when another member claims to lead at the same
-/// visible term or a higher one, and that claim was first seen after the status was asked for. Pure.
+/// Counts which leader the voting members report. Samples are not simultaneous, so they are not votes in one election: a sample taken
+/// before a rival's claim may report a leader that has since been deposed. In one observed case, a hung leader's vote for itself and a
+/// follower's old sample formed a quorum, and the real leader was reported as stale.
+/// <para>A sample is therefore ignored if a member other than the leader it reports claims leadership at the same or a higher term, and
+/// that claim was first seen after the sample was requested.</para>
 /// </summary>
 internal static class LeaderVotes
 {
-    /// <param name="voting">The newest sample of each member with a vote.</param>
-    /// <param name="needed">How many must name the same one.</param>
+    /// <param name="voting">The latest sample of each voting member.</param>
+    /// <param name="needed">The number of members that must report the same leader.</param>
     /// <param name="claimedSince">See <see cref="ViewContext.ClaimedSince"/>.</param>
-    /// <returns>The one that is named, and the highest term that a sample shows that names it; null: none is.</returns>
+    /// <returns>The leader and the highest term among the samples that report it, or null if no leader has enough votes.</returns>
     public static (ulong Leader, ulong Term)? Count(
         IReadOnlyList<MemberSample> voting, int needed, IReadOnlyDictionary<ulong, TimeSpan> claimedSince)
     {
@@ -21,7 +22,7 @@ internal static class LeaderVotes
         return named?.Count() >= needed ? (named.Key, named.Max(s => s.Status.Term)) : null;
     }
 
-    /// <summary>How many name the one that is named most; parameters as above.</summary>
+    /// <summary>Returns the number of votes for the most reported leader. The parameters are the same as for <see cref="Count"/>.</summary>
     public static int Most(IReadOnlyList<MemberSample> voting, IReadOnlyDictionary<ulong, TimeSpan> claimedSince) =>
         MostNamed(voting, claimedSince)?.Count() ?? 0;
 
@@ -42,37 +43,37 @@ internal static class LeaderVotes
     }
 }
 
-/// <summary>Keeps the history that single views do not have: who led before, which terms were seen, how long there was no leader.</summary>
+/// <summary>Tracks what a single cluster view cannot show: the previous leader, term increases, and time without a leader.</summary>
 internal sealed class LeadershipLedger
 {
     private readonly Dictionary<string, (ulong MemberId, ulong Term)> _terms = new(StringComparer.Ordinal);
     private ulong? _maxTerm;
     private TimeSpan? _previous;
 
-    /// <summary>Who was named last, and when that began.</summary>
+    /// <summary>The most recent leader that a quorum agreed on and when it was first seen, or null if there has been none.</summary>
     public (LeaderClaim Leader, DateTimeOffset Since)? Reign { get; private set; }
 
-    /// <summary>Who led before that one.</summary>
+    /// <summary>The leader before <see cref="Reign"/>, or null if there was none.</summary>
     public LeaderClaim? Predecessor { get; private set; }
 
-    /// <summary>Takes the next round and returns what changed since the one before.</summary>
+    /// <summary>Processes the next cluster view and returns the changes since the previous one.</summary>
     public LeadershipChanges Observe(ClusterView view, TimeSpan now, DateTimeOffset at = default)
     {
         var leaderChanged = false;
-        if (view.Leader is { } leader && leader.MemberId != Reign?.Leader.MemberId) // a gap between two reigns of the same is no change
+        if (view.Leader is { } leader && leader.MemberId != Reign?.Leader.MemberId) // Re-election after a gap is not a change.
         {
             (leaderChanged, Predecessor, Reign) = (Reign is not null, Reign?.Leader, (leader, at));
         }
         var termRose = view.MaxTerm > _maxTerm;
         _maxTerm = view.MaxTerm is { } term && (_maxTerm is not { } known || term > known) ? term : _maxTerm;
 
-        // Silence says nothing about a leader: only a round with answers can be leaderless.
+        // Time counts as leaderless only while members respond, because a lack of responses says nothing about the leader.
         var leaderless = view.HasLeader == false && view.Members.Count > 0 && _previous is { } last ? now - last : TimeSpan.Zero;
         _previous = now;
         return new LeadershipChanges(leaderChanged, termRose, leaderless, [.. view.Members.Where(TermRose).Select(s => s.Endpoint)]);
     }
 
-    /// <summary>The cluster was restored, or is another one: its terms begin anew.</summary>
+    /// <summary>Forgets all leaders and terms. Call this after the cluster is restored or replaced, because its terms start over.</summary>
     public void Restart()
     {
         _terms.Clear();
@@ -89,7 +90,8 @@ internal sealed class LeadershipLedger
 }
 
 /// <summary>
-/// What happened between two rounds. <paramref name="TermRoseOn"/>: endpoints whose member shows a higher term than before.
+/// The leadership changes between two evaluations. <paramref name="TermRoseOn"/> lists the endpoints whose member reports a higher term
+/// than before.
 /// </summary>
 internal sealed record LeadershipChanges(bool LeaderChanged, bool TermRose, TimeSpan Leaderless, IReadOnlyList<string> TermRoseOn)
 {

@@ -3,38 +3,40 @@ using EtcdProbeExporter.Etcd;
 namespace EtcdProbeExporter.Verdicts.Consensus;
 
 /// <summary>
-/// Decides whether members went back in time, and whether all of them did. Raft's log never shrinks: a member that applied less than it
-/// had, or shows a lower term, has another log than before.
+/// Detects members whose term or revision decreases, and distinguishes that from a restore of the whole cluster. A member's applied index
+/// and term never decrease in normal operation.
 /// <list type="bullet">
-/// <item><b>Another log</b> (a snapshot was restored): the term went back; or so did the applied index, by more than half, or by more than
-/// the revision explains. A restored log begins at about the number of members whatever its revision, and one entry makes one revision at
-/// most (etcd server/etcdserver/apply), so a log that merely lost its tail loses index and revision together.</item>
-/// <item>When a quorum of the voters has another log and no member goes on with the old one, the cluster was restored. Until that is known,
-/// one way or the other, nothing is said.</item>
-/// <item>When others go on with the old log, the one that went back broke its promise.</item>
+/// <item>A member has a <b>different raft log</b>, as after a snapshot restore, if its term decreased, if its applied index decreased by
+/// more than half or by more than the revision explains, or if its revision was bumped. A restored log starts at an index of about the
+/// member count, whatever its revision. One entry creates at most one revision (etcd server/etcdserver/apply), so a log that only lost its
+/// tail loses index and revision together.</item>
+/// <item>If a quorum of voting members has a different log and no member continues with the old one, the cluster was restored. Nothing is
+/// reported for these members until that is decided.</item>
+/// <item>If other members continue with the old log, the member that regressed has violated consistency.</item>
 /// </list>
-/// Not safe for use by two threads at once.
+/// This class is not thread-safe.
 /// </summary>
 internal sealed class MemberHistory
 {
     /// <summary>
-    /// More new revisions than entries by that much come from a restore that bumps them, by a thousand million (etcdutl snapshot restore).
+    /// If the revision grows by this much more than the applied index, a restore bumped it. The usual bump is one billion (etcdutl snapshot
+    /// restore).
     /// </summary>
     private const long BumpedBy = 1_000_000;
 
     private readonly Dictionary<ulong, MemberSample> _known = [];
     private readonly Dictionary<ulong, MemberSample> _back = [];
 
-    /// <summary>Answers to what was asked before are of the time before a restore.</summary>
+    /// <summary>Responses to requests sent before this time predate the restore and are ignored.</summary>
     private TimeSpan _restoredAt = TimeSpan.MinValue;
 
-    /// <summary>Some member went back, and it is not known yet whether all did.</summary>
+    /// <summary>Whether some member has a different log and it is not yet known whether the whole cluster was restored.</summary>
     public bool Undecided => _back.Count > 0;
 
-    /// <summary>No member has ever reported a revision.</summary>
+    /// <summary>Whether no member has reported a revision since the last reset.</summary>
     public bool KnowsNobody => _known.Count == 0;
 
-    /// <summary>Takes a round. Returns the restoration that it proves, or what members did that they must not.</summary>
+    /// <summary>Processes the samples of one evaluation and returns the restore or the violations that they prove.</summary>
     public (Restoration? Restored, IReadOnlyList<Violation> Violations) Observe(ClusterView view)
     {
         var violations = new List<Violation>();
@@ -50,7 +52,7 @@ internal sealed class MemberHistory
 
             if (sample.Sent < known.Received)
             {
-                continue; // two answers that were under way at once may have been given in either order
+                continue; // The member may have served two concurrent requests in either order.
             }
 
             if (IsAnotherLog(known.Status, sample.Status))
@@ -65,7 +67,7 @@ internal sealed class MemberHistory
             _known[id] = sample;
         }
 
-        // Answers from before the first one of another log may be of the time before the restore.
+        // A response received before the first sample of a different log was requested may predate the restore.
         if (_back.Count > 0 && advanced.Exists(s => s.Received > _back.Values.Min(b => b.Sent)))
         {
             foreach (var (id, sample) in _back)
@@ -85,8 +87,8 @@ internal sealed class MemberHistory
     }
 
     /// <summary>
-    /// Forgets everything: the members begin anew with what they show now. A sample from before the first one of another log is of the time
-    /// before the restore: that member has not been asked since.
+    /// Discards the history and uses the current samples as the baseline. Samples older than the first sample of a different log are
+    /// skipped, because those members have not been sampled since the restore.
     /// </summary>
     public void Restart(ClusterView view)
     {
@@ -137,21 +139,21 @@ internal sealed class MemberHistory
 }
 
 /// <summary>
-/// Revisions that were acknowledged, and when. Answers which of them a read must see that began at a certain time. Keeps a minute of
-/// history: no read runs longer, and the newest revision before that is kept for ever. Only revisions higher than all before them are kept,
-/// so that both an answer and an addition cost the same whatever the number of endpoints.
+/// Records acknowledged revisions with their times, to determine the revision that a read started at a given time must see. The history
+/// covers one minute, which no read exceeds, plus the highest revision before that. Only revisions higher than all earlier ones are stored,
+/// so the cost of a lookup or an insertion does not depend on the number of endpoints.
 /// </summary>
 internal sealed class AcknowledgedWrites
 {
     private static readonly TimeSpan Kept = TimeSpan.FromMinutes(1);
 
-    private readonly List<(TimeSpan At, long Revision)> _recent = []; // both ascend
-    private int _first; // those before it are over
+    private readonly List<(TimeSpan At, long Revision)> _recent = []; // Times and revisions both ascend.
+    private int _first; // Entries before this index have expired.
     private long _before;
 
     public void Add(TimeSpan at, long revision)
     {
-        // Answers come from many threads, now and then not in the order of their times.
+        // Acknowledgments come from many threads and are occasionally out of order.
         var place = _recent.Count;
         while (place > _first && _recent[place - 1].At > at)
         {
@@ -182,7 +184,7 @@ internal sealed class AcknowledgedWrites
         }
     }
 
-    /// <summary>The highest revision acknowledged at or before <paramref name="time"/>; 0 when there is none.</summary>
+    /// <summary>Returns the highest revision acknowledged at or before <paramref name="time"/>, or 0 if there is none.</summary>
     public long NewestAt(TimeSpan time)
     {
         var (low, high) = (_first, _recent.Count);

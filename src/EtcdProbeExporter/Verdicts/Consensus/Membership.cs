@@ -2,33 +2,36 @@ using EtcdProbeExporter.Etcd;
 
 namespace EtcdProbeExporter.Verdicts.Consensus;
 
-/// <summary>How the probed endpoints and the member list differ; each a list of names for people, and its length is the metric.</summary>
+/// <summary>
+/// The differences between the probed endpoints and the member list. Each property is a list of display names, and the length of the list
+/// is the metric value.
+/// </summary>
 internal sealed record MemberMismatch
 {
     /// <summary>
-    /// Endpoints whose member, now or when it last answered, the list does not have: removed, or not yet known to the others.
+    /// Endpoints whose current or last known member is not in the list. The member was removed, or the others do not know it yet.
     /// </summary>
     public required IReadOnlyList<string> NotInMemberList { get; init; }
 
-    /// <summary>Voters that no endpoint leads to.</summary>
+    /// <summary>Voting members that no endpoint points to.</summary>
     public required IReadOnlyList<string> NotProbed { get; init; }
 
-    /// <summary>Learners that no endpoint leads to.</summary>
+    /// <summary>Learners that no endpoint points to.</summary>
     public required IReadOnlyList<string> LearnerNotProbed { get; init; }
 
-    /// <summary>Members that were added and have not started yet: they have neither name nor address.</summary>
+    /// <summary>Members that were added but have not started, and so have no name or client URL.</summary>
     public required IReadOnlyList<string> NeverStarted { get; init; }
 
-    /// <summary>Endpoints whose member says that it is a learner where the list says voter, or the other way round.</summary>
+    /// <summary>Endpoints whose member disagrees with the list about whether it is a learner.</summary>
     public required IReadOnlyList<string> LearnerDisagrees { get; init; }
 
-    /// <summary>Endpoints beyond the first that lead to the same member.</summary>
+    /// <summary>Endpoints that point to the same member as an earlier endpoint.</summary>
     public required IReadOnlyList<string> DuplicateMember { get; init; }
 
-    /// <summary>Endpoints that answer for another cluster.</summary>
+    /// <summary>Endpoints that report a different cluster ID.</summary>
     public required IReadOnlyList<string> ForeignCluster { get; init; }
 
-    /// <summary>Every kind with its label, in the order in which they are published.</summary>
+    /// <summary>Every kind of mismatch with its label, in the order in which they are published.</summary>
     public IEnumerable<(string Kind, IReadOnlyList<string> Names)> Kinds =>
     [
         ("not_in_member_list", NotInMemberList), ("not_probed", NotProbed), ("learner_not_probed", LearnerNotProbed),
@@ -36,7 +39,7 @@ internal sealed record MemberMismatch
         ("foreign_cluster", ForeignCluster),
     ];
 
-    /// <summary>Compares the endpoints with the member list. Pure.</summary>
+    /// <summary>Compares the endpoints with the member list.</summary>
     public static MemberMismatch Of(
         IReadOnlyList<EndpointVerdict> endpoints, ulong? main, IReadOnlyList<ClusterMember>? list, IReadOnlyList<Voter>? voters)
     {
@@ -64,7 +67,7 @@ internal sealed record MemberMismatch
         };
     }
 
-    // etcd ends a removed member within seconds, so its endpoint is silent: the member that answered there last counts.
+    // A removed member shuts down within seconds, so use the ID of the member that last responded at the endpoint.
     private static bool IsOutside(EndpointVerdict endpoint, ulong? main, IReadOnlyList<ClusterMember> list) =>
         (endpoint.Facts is not { } facts || facts.ClusterId == main)
         && (endpoint.Facts?.MemberId ?? endpoint.LastMemberId) is { } id
@@ -77,8 +80,8 @@ internal sealed record MemberMismatch
 }
 
 /// <summary>
-/// What to call a member: its name, or its id as long as it has none. etcd calls each member <c>default</c> that is given no name (its flag
-/// --name): those that share a name are called by their endpoint, or by their id where none is known. Pure.
+/// Chooses the display name of a member: its name, or its ID if it has no name yet. Every member started without --name is called
+/// <c>default</c>, so members that share a name are shown by endpoint, or by ID if no endpoint is known.
 /// </summary>
 internal static class MemberNames
 {
@@ -97,27 +100,28 @@ internal static class MemberNames
 
     public static bool IsShared(string name, IReadOnlyList<ClusterMember>? list) => list?.Count(m => m.Name == name) > 1;
 
-    // Members that advertise localhost share that, too.
+    // Only a URL that is unique in the list identifies a member. Several members may advertise localhost.
     private static string? AddressOf(ClusterMember member, IReadOnlyList<ClusterMember> list) =>
         member.ClientUrls.FirstOrDefault(url => list.Count(m => m.ClientUrls.Contains(url)) == 1) is { } own
             && Uri.TryCreate(own, UriKind.Absolute, out var uri) ? uri.Authority : null;
 }
 
 /// <summary>
-/// A voting member of the list and the endpoint that leads to it. Where none does it is not known how it is; a member that was added and
-/// never started has no address that could be probed.
+/// A voting member and the endpoint that points to it. Without an endpoint, the member's health is unknown, unless the member was added and
+/// never started. Such a member has no address to probe and is known to be down.
 /// </summary>
 internal sealed record Voter(ClusterMember Member, EndpointVerdict? Endpoint, bool Answers)
 {
     public bool IsKnown => Endpoint is not null || Member.NeverStarted;
 
-    /// <summary>As people should read it: see <see cref="MemberNames"/>.</summary>
+    /// <summary>The name to show to users. See <see cref="MemberNames"/>.</summary>
     public string DisplayName { get => field ?? MemberNames.Of(Member.Name, Member.Id, null, null); init; }
 
     /// <summary>
-    /// Whether its vote can be counted on. One whose writes fail for a reason that concerns us or its data (full, alarmed, not authorised,
-    /// a certificate that we refuse) takes part in raft all the same, and so does one that is slow, or hangs behind its log: what it saves
-    /// counts (measured with etcd's failpoints). While there is no leader, every voter that answers may be part of the next quorum.
+    /// Returns whether the member counts toward quorum. A member still participates in raft if writes through it fail because of its data
+    /// or the exporter's setup (out of space, an alarm, missing permissions, a rejected certificate). So does a member that is slow or that
+    /// stalls after writing its WAL (measured with etcd's failpoints). While there is no leader, every voting member that responds may be
+    /// part of the next quorum.
     /// </summary>
     public bool TakesPart(bool isLed) => Endpoint is not null && (Endpoint.Stall?.SavesLog() == true || Endpoint.Traits.Vote switch
     {
@@ -128,8 +132,8 @@ internal sealed record Voter(ClusterMember Member, EndpointVerdict? Endpoint, bo
     });
 
     /// <summary>
-    /// An endpoint that does not answer is matched by the member that answered there before, or by its address; one that never answered,
-    /// under an address that no member advertises, may be any of the members that are left over.
+    /// Matches each voting member to an endpoint. An endpoint that is not responding is matched by the member that last responded there, or
+    /// by its address. An endpoint that has never responded, at an address that no member advertises, is matched to any remaining member.
     /// </summary>
     public static IReadOnlyList<Voter> AllOf(IReadOnlyList<ClusterMember> list, IReadOnlyList<EndpointVerdict> endpoints, ulong? main)
     {
@@ -143,7 +147,7 @@ internal sealed record Voter(ClusterMember Member, EndpointVerdict? Endpoint, bo
             voters.Add(From(member, best, list));
         }
 
-        // Strangers last: every member that is known by id or address has been matched then.
+        // Unidentified endpoints are assigned last, after every match by ID or address has been made.
         return [.. voters.Select(v => v.IsKnown || !strangers.TryDequeue(out var stranger) ? v : From(v.Member, stranger, list))];
     }
 

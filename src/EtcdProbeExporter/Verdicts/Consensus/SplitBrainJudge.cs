@@ -3,48 +3,54 @@ using EtcdProbeExporter.Etcd;
 namespace EtcdProbeExporter.Verdicts.Consensus;
 
 /// <summary>
-/// Tells a stale leader from a split brain. Deterministic: no clock, no I/O; feed it every round of samples.
-/// <para>What raft makes look like a split, and for how long:</para>
+/// Distinguishes a stale leader from a split brain. The detector is deterministic, uses no clock and performs no I/O. The caller must pass
+/// it the samples of every evaluation.
+/// <para>A correct raft cluster can look like a split brain in the following ways:</para>
 /// <list type="bullet">
-/// <item>The visible term is that of the last entry a member applied (etcd server/etcdserver/server.go), so a new leader shows its
-/// predecessor's term until its first own entry is applied: two claims in one term, normally for milliseconds, as long as the new leader
-/// cannot commit or lags in applying at worst.</item>
-/// <item>A leader that is cut off goes on claiming until check-quorum runs: one to two election timeouts (raft tickElection; 1 s each by
-/// default, 1.2 to 1.9 s measured).</item>
-/// <item>A leader whose raft loop hangs in fdatasync cannot step down at all: it claims, at its old term, for as long as the hang lasts
+/// <item>A member reports the term of its last applied entry (etcd server/etcdserver/server.go), so a new leader shows its predecessor's
+/// term until it applies its own first entry. Two claims then have the same term. This normally lasts milliseconds, but continues for as
+/// long as the new leader cannot commit or lags in applying.</item>
+/// <item>A partitioned leader keeps claiming leadership until check-quorum runs, which takes one to two election timeouts (raft
+/// tickElection; 1 s each by default, 1.2 to 1.9 s measured).</item>
+/// <item>A leader whose raft loop is blocked in fdatasync cannot step down. It claims leadership at its old term until the call returns
 /// (etcd issue 13527).</item>
-/// <item>A leader that was frozen answers as one when it wakes, for the moment until it hears of the other. So an overlap shows a stale
-/// leader only when it claims again in an answer to a later question.</item>
-/// <item>Samples are not simultaneous: a claim that ended and one that began later can stand in one round. Only a claim that was seen on
-/// both sides of another is known to have overlapped it (<see cref="ClaimSpan.SurelyOverlap"/>).</item>
+/// <item>A paused leader still responds as the leader when it resumes, until it learns of its successor. An overlap therefore shows a stale
+/// leader only if the member repeats its claim in response to a later request.</item>
+/// <item>Samples are not simultaneous, so one evaluation can contain a claim that has ended and another that began afterward. Two claims
+/// are known to overlap only if one was seen both before and after the other (<see cref="ClaimSpan.SurelyOverlap"/>).</item>
 /// </list>
-/// <para>What none of these can do is commit. Committing as leader takes acknowledgements of a quorum, and a quorum that elected another
-/// has stopped giving them; what was under way arrives at once when a stopped process resumes, which is one rise of the commit index, or
-/// two. So two claimants in one term count as a split only when their commit indexes have risen in turn, now the one and then the other,
-/// <see cref="TurnsThatProve"/> times, over <see cref="ProofTime"/> at least: five times the longest that check-quorum takes by default.
-/// (Rises alone do not prove it, as simulated histories show: two members that lag in applying may lose and win the leadership again
-/// between looks, at terms that are not seen. Each turn would need one such change.)</para>
-/// <para><c>confirmed</c> needs one of: two cluster ids in samples newer than the first sight of the second id; two committing
-/// claimants in the highest term, as above; a linearizable read that missed an acknowledged write. <c>suspected</c>: claimants in one term
-/// for <see cref="SuspicionTime"/> where no quorum says who leads; or two of different terms that both go on committing.
-/// <c>stale_leader</c>: overlapping claims, seen twice, where term or quorum shows who is stale; or one claimant while a quorum names
-/// another, in two rounds at least <see cref="ContradictionTime"/> apart.</para>
-/// <para>A quorum's word shows which of two is stale only if no claimant shows a higher term than those who give it: then it is a word from
-/// before that claimant's election. So the claimant of the highest term is never the stale one.</para>
+/// <para>In none of these cases can the old leader keep committing. A commit needs acknowledgments from a quorum, and a quorum that has
+/// elected another leader no longer sends them. Acknowledgments that were in flight arrive together when a paused process resumes, which
+/// advances its commit index once or twice. Two claimants in one term therefore count as a split brain only if their commit indexes have
+/// advanced alternately <see cref="TurnsThatProve"/> times and they have shared the term for at least <see cref="ProofTime"/>. That is five
+/// times the longest default check-quorum delay.</para>
+/// <para>Simulated histories show that advances without alternation are not proof. Two members that lag in applying can lose and regain
+/// leadership between samples, at terms that are never reported. Each alternation would require one such leader change.</para>
+/// <list type="bullet">
+/// <item><c>confirmed</c>: several cluster IDs are each seen again after the second ID first appeared, two claimants in the highest term
+/// commit as described above, or a linearizable read missed an acknowledged write.</item>
+/// <item><c>suspected</c>: two claimants share a term for <see cref="SuspicionTime"/> and no quorum resolves the conflict, or their terms
+/// differ and the one that the cluster does not follow keeps committing.</item>
+/// <item><c>stale_leader</c>: overlapping claims are seen twice and the terms or a quorum identify the stale one, or one member claims
+/// leadership while a quorum reports another leader, in two evaluations at least <see cref="ContradictionTime"/> apart.</item>
+/// </list>
+/// <para>A quorum identifies the stale claimant only if no claimant reports a higher term than the quorum does. Otherwise the quorum's
+/// samples predate that claimant's election. The claimant with the highest term is therefore never reported as stale.</para>
 /// </summary>
-/// <param name="memory">How long a claim is remembered of a member that does not answer; longer than samples are apart.</param>
+/// <param name="memory">How long to keep the claim of a member that stops responding. It must exceed the sampling interval.</param>
 internal sealed class SplitBrainJudge(TimeSpan memory)
 {
     public static readonly TimeSpan ProofTime = TimeSpan.FromSeconds(10);
     public static readonly TimeSpan SuspicionTime = TimeSpan.FromSeconds(5);
     public static readonly TimeSpan ContradictionTime = TimeSpan.FromMilliseconds(200);
 
-    /// <summary>How long a violation of linearizability keeps the verdict up: long enough to be noticed.</summary>
+    /// <summary>How long a linearizability violation keeps the state at confirmed, so that operators have time to notice it.</summary>
     public static readonly TimeSpan ViolationTime = TimeSpan.FromMinutes(5);
 
+    /// <summary>The number of commit index advances that in-flight acknowledgments can no longer explain.</summary>
     public const int RisesThatProve = 3;
 
-    /// <summary>How often the two must have taken turns in committing.</summary>
+    /// <summary>How many times two claimants must alternate in committing to confirm a split brain.</summary>
     public const int TurnsThatProve = 2 * RisesThatProve;
 
     private readonly Claims _claims = new(memory);
@@ -54,16 +60,16 @@ internal sealed class SplitBrainJudge(TimeSpan memory)
 
     public SplitBrainVerdict Verdict { get; private set; } = SplitBrainVerdict.None;
 
-    /// <summary>See <see cref="ViewContext.ClaimedSince"/>; for the next view.</summary>
+    /// <summary>The value of <see cref="ViewContext.ClaimedSince"/> for the next cluster view.</summary>
     public IReadOnlyDictionary<ulong, TimeSpan> ClaimedSince => _claims.Spans.ToDictionary(c => c.MemberId, c => c.FirstSent);
 
-    /// <summary>Whether the newest round shows anything that wants a second look at once.</summary>
+    /// <summary>Whether the latest evaluation found a conflict that calls for sampling the members again immediately.</summary>
     public bool WantsAnotherLook { get; private set; }
 
-    /// <summary>A linearizable read missed a write that was acknowledged before it began.</summary>
+    /// <summary>Records that a linearizable read missed a write that was acknowledged before the read began.</summary>
     public void LinearizabilityBroken(TimeSpan now, string what) => _violation = (now, what);
 
-    /// <summary>The cluster was restored, or is another one: claims from before say nothing of it.</summary>
+    /// <summary>Forgets all claims. Call this after the cluster is restored or replaced, because earlier claims no longer apply.</summary>
     public void Restart()
     {
         _claims.Clear();
@@ -92,7 +98,7 @@ internal sealed class SplitBrainJudge(TimeSpan memory)
         return Verdict;
     }
 
-    /// <summary>True when every cluster id was seen again after the second one had first been seen.</summary>
+    /// <summary>Returns true if there are several cluster IDs and each was seen again after the second one first appeared.</summary>
     private bool FollowClusterIds(IReadOnlyList<EndpointVerdict> endpoints, ClusterView view, TimeSpan now)
     {
         if (view.ClusterIds.Count < 2)
@@ -110,7 +116,7 @@ internal sealed class SplitBrainJudge(TimeSpan memory)
         return view.ClusterIds.All(id => endpoints.Any(e => e.Probes.Sample is { } s && s.Status.ClusterId == id && s.Sent > since));
     }
 
-    /// <summary>The claimant against whom a quorum names another leader, once that has been seen twice.</summary>
+    /// <summary>Returns the claimant once a quorum has been seen twice to report the same other leader, or null until then.</summary>
     private ClaimSpan? FollowContradiction(ClaimSpan? claimant, ClusterView view, TimeSpan now)
     {
         if (claimant is null)
@@ -122,7 +128,7 @@ internal sealed class SplitBrainJudge(TimeSpan memory)
         var (id, named) = (claimant.MemberId, view.Leader!.MemberId);
         if (_contradiction is not { } known || known.Claimant != id || known.Leader != named)
         {
-            // What it last said before the others elected another contradicts nobody.
+            // A claim that was last seen before the other members reported the new leader is not a contradiction.
             var followedSince = view.Members.Where(m => m.Status.Leader == named).Min(m => m.Sent);
             _contradiction = claimant.Last.Received >= followedSince ? (id, named, now) : null;
             return null;
@@ -164,7 +170,7 @@ internal sealed class SplitBrainJudge(TimeSpan memory)
                         + "agrees on either");
             }
 
-            // Whom the quorum follows may commit; the other may not. Without a quorum's word, the lower term may not.
+            // Only the claimant that the quorum follows may commit. Without a quorum for either, only the one with the higher term may.
             var leads = rivalry.A.MemberId == view.Leader?.MemberId ? rivalry.A
                 : rivalry.B.MemberId == view.Leader?.MemberId ? rivalry.B
                 : rivalry.Higher;
@@ -184,7 +190,7 @@ internal sealed class SplitBrainJudge(TimeSpan memory)
 
     private SplitBrainVerdict? Stale(ClusterView view, TimeSpan now, ClaimSpan? contradicted)
     {
-        // The quorum's word comes first; where there is none that counts, the highest term, and of equal terms it is not known.
+        // A current quorum decides who the leader is. Without one, the highest term decides, and equal terms are inconclusive.
         var counts = QuorumCounts(view);
         var rivals = _claims.Rivalries.Where(r => !r.SameTerm || (counts && QuorumTells(r, view))).ToList();
         var leader = counts ? _claims.Of(view.Leader!.MemberId) : rivals.MaxBy(r => r.Term)?.Higher;
@@ -208,7 +214,10 @@ internal sealed class SplitBrainJudge(TimeSpan memory)
             leader is null ? null : Claim(leader, view));
     }
 
-    /// <summary>A quorum names one of the two, or a third, and who is not named has not committed since: it is stale.</summary>
+    /// <summary>
+    /// Returns whether a quorum reports one of the claimants or a third member as leader, and no other claimant has kept committing. The
+    /// other claimants are then merely stale.
+    /// </summary>
     private static bool QuorumTells(Rivalry rivalry, ClusterView view)
     {
         if (view.Leader is not { } leader || leader.Term < rivalry.Term)
@@ -219,12 +228,15 @@ internal sealed class SplitBrainJudge(TimeSpan memory)
         return new[] { rivalry.A, rivalry.B }.All(c => c.MemberId == leader.MemberId || rivalry.CommitRisesOf(c) < RisesThatProve);
     }
 
-    // A new leader has every entry that an older one has committed. One that applies slowly shows an old term for long; its commit index
-    // shows it.
+    // A new leader has every entry that an older leader committed. A claimant with a higher commit index than the leader is therefore not
+    // stale. It reports an old term only because it is slow to apply.
     private static bool IsAhead(ClaimSpan claimant, ClaimSpan? leader) =>
         leader is not null && claimant.Last.Status.RaftIndex > leader.Last.Status.RaftIndex;
 
-    /// <summary>A quorum names a leader, and no member claims to lead at a higher term than those who name it show.</summary>
+    /// <summary>
+    /// Returns whether a quorum agrees on a leader and no other member claims leadership at a higher term than that quorum or its leader
+    /// reports.
+    /// </summary>
     private bool QuorumCounts(ClusterView view)
     {
         if (view.Leader is not { } leader)
@@ -245,8 +257,8 @@ internal sealed class SplitBrainJudge(TimeSpan memory)
 }
 
 /// <summary>
-/// The verdict, since when it stands (on the clock of the samples), and why, in a sentence for people. <see cref="StaleClaims"/> and
-/// <see cref="TrueLeader"/> are set as far as the evidence shows who is who.
+/// The split-brain state, when it began on the monotonic clock, and a human-readable description of the evidence. <see cref="StaleClaims"/>
+/// and <see cref="TrueLeader"/> are set only if the evidence identifies those members.
 /// </summary>
 internal sealed record SplitBrainVerdict(
     SplitBrainState State, TimeSpan Since, string Evidence, IReadOnlyList<LeaderClaim> StaleClaims, LeaderClaim? TrueLeader)
@@ -254,18 +266,20 @@ internal sealed record SplitBrainVerdict(
     public static readonly SplitBrainVerdict None = new(SplitBrainState.None, TimeSpan.Zero, "", [], null);
 }
 
-/// <summary>The debounced verdict. What leads to which, and after how long, is in <see cref="SplitBrainJudge"/>.</summary>
+/// <summary>The debounced split-brain state. <see cref="SplitBrainJudge"/> defines the conditions and durations for each value.</summary>
 internal enum SplitBrainState
 {
-    /// <summary>Nothing contradicts that there is one leader at most.</summary>
+    /// <summary>There is no evidence of more than one leader.</summary>
     None,
 
-    /// <summary>A member goes on claiming a leadership that it has lost: ugly for its clients, and no danger to the data.</summary>
+    /// <summary>
+    /// A member still claims leadership after losing it. This affects that member's clients but does not endanger the data.
+    /// </summary>
     StaleLeader,
 
-    /// <summary>Claims contradict each other for longer than raft explains, and nothing hard proves a split.</summary>
+    /// <summary>Claims have conflicted for longer than raft explains, but there is no proof of a split brain.</summary>
     Suspected,
 
-    /// <summary>Hard evidence.</summary>
+    /// <summary>There is proof of a split brain.</summary>
     Confirmed,
 }
