@@ -24,7 +24,7 @@ public sealed class BackupStateTests
     [Fact]
     public void Without_any_there_is_no_newest() => Of(File("a", 0.5, 1), File("b", 90, 0)).Should().Be(new BackupState("*.db", 0));
 
-    /// <summary>One that was cut off before, and a large one of long ago, do not move it.</summary>
+    /// <summary>An earlier truncated backup and large old backups do not affect the median.</summary>
     [Fact]
     public void What_is_usual_is_the_median_of_the_seven_before() =>
         Of(

@@ -8,7 +8,7 @@ using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Tests.Verdicts;
 
-/// <summary>Which states follow each other, for each part of a member that may hang: one row per transition.</summary>
+/// <summary>Tests the sequence of endpoint states for each component of a member that can hang.</summary>
 public sealed class EndpointJudgeTests
 {
     [Theory]
@@ -54,7 +54,7 @@ public sealed class EndpointJudgeTests
     [InlineData("database")]
     [InlineData("disk")]
     [InlineData("backend")]
-    [InlineData("unclear")] // its log goes on, too slowly for any put to end in time
+    [InlineData("unclear")] // The WAL advances, but too slowly for any put to complete in time.
     public void With_slots_of_a_second_it_is_said_within_the_timeout_two_intervals_and_a_second(string fault)
     {
         double? said = null;
@@ -89,7 +89,7 @@ public sealed class EndpointJudgeTests
     {
         Run("log", 20, 50, 80).Asked.Should().Be(0);
         Run("slow", 20, 50, 80).Asked.Should().Be(0);
-        Run("defrag", 20, 50, 80).Asked.Should().BeInRange(5, 6, "every five seconds from the moment it is noticed");
+        Run("defrag", 20, 50, 80).Asked.Should().BeInRange(5, 6, "metrics are requested every five seconds once the stall is noticed");
     }
 
     [Theory]
@@ -141,10 +141,10 @@ public sealed class EndpointJudgeTests
 
         Judge(10);
 
-        Judge(15.1)[0].Stall.Should().Be(StallSite.Unclear, "member 2 stands where it stands");
+        Judge(15.1)[0].Stall.Should().Be(StallSite.Unclear, "member 2 is at the same raft index");
     }
 
-    /// <summary>Its put ran out of time at second 13.</summary>
+    /// <summary>Creates a snapshot of an endpoint whose put was sent at second 11 and timed out at second 13.</summary>
     private static EndpointSnapshot HungSince11(double sampled) => At(1, 50, sampled) with
     {
         Operations =

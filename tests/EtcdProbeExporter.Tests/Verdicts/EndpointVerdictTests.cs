@@ -10,8 +10,8 @@ using static EtcdProbeExporter.Tests.Verdicts.ProbedEndpoint;
 namespace EtcdProbeExporter.Tests.Verdicts;
 
 /// <summary>
-/// What one round says of an endpoint because of the rounds before it. All operations end well unless a test says otherwise; patience is a
-/// second; another member stands where this one stands, so that nothing is told by comparing them.
+/// Tests how earlier evaluations affect the health of an endpoint. All operations succeed unless a test specifies otherwise. The grace
+/// period is one second. A second member has the same raft index, so comparing indexes reveals nothing.
 /// </summary>
 public sealed class EndpointVerdictTests
 {
@@ -24,9 +24,9 @@ public sealed class EndpointVerdictTests
     public void A_hang_whose_place_is_not_known_yet_goes_unsaid_until_patience_ends_and_is_looked_at_meanwhile()
     {
         Round(10).Should().Be("healthy");
-        Round(13.3, put: "10-13!").Should().Be("healthy, look");
-        Round(14.2, put: "10-13!").Should().Be("healthy, look");
-        Round(14.3, put: "10-13!").Should().Be("write_stalled unclear, look");
+        Round(13.3, put: "10-13!").Should().Be("healthy, refresh");
+        Round(14.2, put: "10-13!").Should().Be("healthy, refresh");
+        Round(14.3, put: "10-13!").Should().Be("write_stalled unclear, refresh");
         Round(15.5, put: "14.4-15").Should().Be("healthy");
     }
 
@@ -34,9 +34,9 @@ public sealed class EndpointVerdictTests
     public void While_Status_hangs_as_well_its_metrics_are_wanted_and_patience_ends_with_the_backend()
     {
         Round(10);
-        Round(13.3, put: "10-13!", status: "10-13!").Should().Be("healthy, witness");
-        Round(13.9, put: "10-13!", status: "10-13!").Should().Be("healthy, witness");
-        Round(14, put: "10-13!", status: "10-13!").Should().Be("write_stalled backend, witness", "it was noticed a second ago");
+        Round(13.3, put: "10-13!", status: "10-13!").Should().Be("healthy, metrics");
+        Round(13.9, put: "10-13!", status: "10-13!").Should().Be("healthy, metrics");
+        Round(14, put: "10-13!", status: "10-13!").Should().Be("write_stalled backend, metrics", "the grace period has expired");
     }
 
     [Fact]
@@ -44,41 +44,43 @@ public sealed class EndpointVerdictTests
     {
         var defragments = StorageSight.None.After(new MemberReading(TimeSpan.FromSeconds(14.1), true, 1));
         Round(10);
-        Round(14.1, put: "10-13!", status: "10-13!").Should().Be("healthy, witness", "it was noticed over a second ago, between rounds");
-        Round(14.4, put: "10-13!", status: "10-13!", storage: defragments).Should().Be("defragmenting defragmentation, witness");
+        Round(14.1, put: "10-13!", status: "10-13!").Should().Be("healthy, metrics", "the first evaluation never reports a stall");
+        Round(14.4, put: "10-13!", status: "10-13!", storage: defragments).Should().Be("defragmenting defragmentation, metrics");
     }
 
-    /// <summary>Campaign, seed 105, episode 3: a read was lost to an election, and every put after it to a disk.</summary>
+    /// <summary>
+    /// Reproduces fault-injection seed 105, trial 3. A read timed out in an election, and every later put timed out on a blocked disk.
+    /// </summary>
     [Fact]
     public void Puts_that_hang_count_whatever_hung_before_them()
     {
         Round(10);
-        Round(13.3, put: "10-10.1", failures: [(ProbeOperation.Get, FailureReason.Timeout)]).Should().Be("healthy, look");
+        Round(13.3, put: "10-10.1", failures: [(ProbeOperation.Get, FailureReason.Timeout)]).Should().Be("healthy, refresh");
         Round(15.5, put: "13.3-14.3!").Should().StartWith("write_stalled unclear");
     }
 
-    /// <summary>The leader hung: a put that it had been sent is lost, and another leads by the time it runs out.</summary>
+    /// <summary>The leader hung after a put was forwarded to it, and a new leader was elected before the put timed out.</summary>
     [Fact]
     public void What_was_lost_with_the_old_leader_is_no_hang_of_the_member_that_it_was_sent_through()
     {
         Round(10);
         Round(13.3, put: "10-13!", failures: [(ProbeOperation.Get, FailureReason.NoLeader)]).Should().Be("no_leader");
-        Round(13.9, put: "10-13!").Should().Be("healthy, look");
-        Round(14.8, put: "10-13!").Should().Be("healthy, look");
-        Round(14.9, put: "10-13!").Should().Be("write_stalled unclear, look", "it has had a leader for a second");
+        Round(13.9, put: "10-13!").Should().Be("healthy, refresh");
+        Round(14.8, put: "10-13!").Should().Be("healthy, refresh");
+        Round(14.9, put: "10-13!").Should().Be("write_stalled unclear, refresh", "the member has had a leader for a second");
     }
 
     /// <summary>
-    /// Campaign, seed 501, episode 91: the put was lost to an election, a second before the new leader was frozen. Who was frozen was said
-    /// to hang in its disk until the other calls had run out of time too.
+    /// Reproduces fault-injection seed 501, trial 91. A put was dropped in an election one second before the new leader was paused. The
+    /// paused member was misclassified as having a disk stall until its other requests also timed out.
     /// </summary>
     [Fact]
     public void As_long_as_Status_may_still_answer_nothing_is_said_of_its_backend()
     {
         Round(17);
-        Round(19, put: "15.8-18.8!", status: "17.5-17.6+0.5").Should().Be("healthy, look");
-        Round(20, put: "15.8-18.8!", status: "17.5-17.6+1.5").Should().Be("healthy, witness");
-        Round(21, put: "15.8-18.8!", status: "17.5-17.6+2.5").Should().Be("healthy, witness");
+        Round(19, put: "15.8-18.8!", status: "17.5-17.6+0.5").Should().Be("healthy, refresh");
+        Round(20, put: "15.8-18.8!", status: "17.5-17.6+1.5").Should().Be("healthy, metrics");
+        Round(21, put: "15.8-18.8!", status: "17.5-17.6+2.5").Should().Be("healthy, metrics");
         Round(22, all: FailureReason.Timeout).Should().Be("unresponsive");
     }
 
@@ -86,11 +88,11 @@ public sealed class EndpointVerdictTests
     public void Patience_begins_anew_with_another_hang()
     {
         Round(10);
-        Round(13.3, put: "10-13!").Should().Be("healthy, look");
+        Round(13.3, put: "10-13!").Should().Be("healthy, refresh");
         Round(14, put: "13.4-13.5").Should().Be("healthy");
-        Round(17.3, put: "14-17!").Should().Be("healthy, look");
-        Round(18.2, put: "14-17!").Should().Be("healthy, look");
-        Round(18.3, put: "14-17!").Should().Be("write_stalled unclear, look");
+        Round(17.3, put: "14-17!").Should().Be("healthy, refresh");
+        Round(18.2, put: "14-17!").Should().Be("healthy, refresh");
+        Round(18.3, put: "14-17!").Should().Be("write_stalled unclear, refresh");
     }
 
     [Fact]
@@ -98,16 +100,16 @@ public sealed class EndpointVerdictTests
     {
         var defragments = StorageSight.None.After(new MemberReading(TimeSpan.FromSeconds(13.4), true, 1));
         Round(10);
-        Round(14, put: "10-13!", status: "10-13!", storage: defragments).Should().Be("defragmenting defragmentation, witness");
-        Round(15, put: "10-13!", status: "10-13!").Should().Be("defragmenting defragmentation, witness");
+        Round(14, put: "10-13!", status: "10-13!", storage: defragments).Should().Be("defragmenting defragmentation, metrics");
+        Round(15, put: "10-13!", status: "10-13!").Should().Be("defragmenting defragmentation, metrics");
         Round(16, put: "15.1-15.2").Should().Be("healthy");
-        Round(20.1, put: "17-20!", status: "17-20!").Should().Be("healthy, witness");
+        Round(20.1, put: "17-20!", status: "17-20!").Should().Be("healthy, metrics");
     }
 
-    /// <summary>Campaign, seed 120, episode 8: many clients wrote while it was defragmented.</summary>
+    /// <summary>Reproduces fault-injection seed 120, trial 8, in which many clients wrote during a defragmentation.</summary>
     [Theory]
-    [InlineData(true, "defragmenting defragmentation, witness")]
-    [InlineData(false, "apply_stalled apply, witness")]
+    [InlineData(true, "defragmenting defragmentation, metrics")]
+    [InlineData(false, "apply_stalled apply, metrics")]
     public void A_member_that_falls_behind_while_it_defragments_is_still_defragmenting(bool defragments, string expected)
     {
         var storage = StorageSight.None.After(new MemberReading(TimeSpan.FromSeconds(13.4), defragments, 1));
@@ -121,9 +123,9 @@ public sealed class EndpointVerdictTests
     {
         var defragments = StorageSight.None.After(new MemberReading(TimeSpan.FromSeconds(13.4), true, 1));
         Round(10);
-        Round(14, put: "10-13!", status: "10-13!", storage: defragments).Should().Be("defragmenting defragmentation, witness");
+        Round(14, put: "10-13!", status: "10-13!", storage: defragments).Should().Be("defragmenting defragmentation, metrics");
         Round(18, all: FailureReason.Timeout).Should().Be("unresponsive");
-        Round(18.1, put: "14.5-17.5!", status: "14.5-17.5!").Should().Be("write_stalled unclear, witness");
+        Round(18.1, put: "14.5-17.5!", status: "14.5-17.5!").Should().Be("write_stalled unclear, metrics");
     }
 
     [Theory]
@@ -138,7 +140,7 @@ public sealed class EndpointVerdictTests
 
     [Theory]
     [InlineData(2, 15, "slow")]
-    [InlineData(2, 5, "slow")] // although it began before the term was first seen: there was no election
+    [InlineData(2, 5, "slow")] // The tick began before the term was first seen, but there was no election.
     [InlineData(3, 15, "healthy")]
     [InlineData(3, 19.75, "healthy")]
     [InlineData(3, 19.8, "slow")]
@@ -146,8 +148,8 @@ public sealed class EndpointVerdictTests
     {
         Round(10, term: 2);
         Round(20, term: term, slots: [Lost(lost), Good(19.9)]).Should()
-            .Be(state, "the sample that first shows the term is asked for at 19.8");
-        Round(21, term: term, slots: [Lost(lost), Good(20.9)]).Should().Be(state, "it is the same slot");
+            .Be(state, "the first sample with the term is requested at 19.8");
+        Round(21, term: term, slots: [Lost(lost), Good(20.9)]).Should().Be(state, "the missed tick is the same");
     }
 
     [Fact]
@@ -169,7 +171,7 @@ public sealed class EndpointVerdictTests
         Round(10);
         Round(20, all: failure).Should().Be(state);
         Round(21, slots: [Lost(20.5), Good(20.9)]).Should().Be("healthy");
-        Round(26, slots: [Lost(20.5), Lost(21), Good(25.9)]).Should().Be("slow", "one began since");
+        Round(26, slots: [Lost(20.5), Lost(21), Good(25.9)]).Should().Be("slow", "one missed tick began after the recovery");
     }
 
     [Fact]
@@ -190,37 +192,39 @@ public sealed class EndpointVerdictTests
         Round(15, slots: [Lost(10), Good(14.9)]).Should().Be("slow");
     }
 
-    // Two events that were due at 15 and 16 did not come; what the round of 17 met; what the round of 18 says, when all is well but for
-    // them.
+    // The watch misses the events due at seconds 15 and 16. The first two columns are the probe results at second 17. The last column is
+    // the state at second 18, when all other probes succeed.
     [Theory]
     [InlineData(null, null, "watch_stalled")]
-    [InlineData("13.9-16.9!", null, "healthy")] // a put hung, whatever that came to: events need puts
+    [InlineData("13.9-16.9!", null, "healthy")] // Watch events depend on puts, and a put hung.
     [InlineData(null, FailureReason.Connect, "healthy")]
     internal void Events_that_went_missing_while_more_was_wrong_say_nothing_of_the_watch(string? put, FailureReason? all, string state)
     {
         Round(10);
         Round(17, put: put, all: all);
         Round(18, missed: [15, 16]).Should().Be(state);
-        Round(21, missed: [19, 20]).Should().Be("watch_stalled", "these were due since");
+        Round(21, missed: [19, 20]).Should().Be("watch_stalled", "these events were due afterward");
     }
 
     private static PastSlot Lost(double began) => new(SlotEnd.TimedOut, TimeSpan.FromSeconds(began));
 
     private static PastSlot Good(double began) => new(SlotEnd.Succeeded, TimeSpan.FromSeconds(began));
 
-    /// <summary>The state with where it hangs, and what more is wanted of the member.</summary>
-    /// <param name="now">In seconds.</param>
+    /// <summary>
+    /// Runs one evaluation and formats the state, the stall location and any requested follow-up ("refresh" or "metrics").
+    /// </summary>
+    /// <param name="now">The time of the evaluation, in seconds.</param>
     /// <param name="put">
-    /// As "sent-ended" with an exclamation mark when it ran out of time, and "+seconds" when the next one has been under way for so long;
-    /// null: just now.
+    /// The latest put as "sent-ended". A trailing "!" marks a timeout, and "+seconds" gives how long the next request has been in flight.
+    /// Null means that the put just completed.
     /// </param>
-    /// <param name="status">The same.</param>
-    /// <param name="all">Everything failed so, the member list too.</param>
-    /// <param name="failures">Of single operations.</param>
-    /// <param name="term">As the member says it.</param>
-    /// <param name="slots">The last slots of put.</param>
-    /// <param name="missed">When the events were due that did not come.</param>
-    /// <param name="storage">What its metrics said.</param>
+    /// <param name="status">The latest Status request, in the same format.</param>
+    /// <param name="all">The reason that every operation failed, including MemberList.</param>
+    /// <param name="failures">The failures of individual operations.</param>
+    /// <param name="term">The term that the member reports.</param>
+    /// <param name="slots">The recent put ticks.</param>
+    /// <param name="missed">The due times of the watch events that did not arrive.</param>
+    /// <param name="storage">The samples of the member's metrics.</param>
     private string Round(
         double now,
         string? put = null,
@@ -256,8 +260,8 @@ public sealed class EndpointVerdictTests
         var progress = MemberProgress.After(_past.Progress, endpoint.Sample);
         _past = new EndpointJudge(Patience).After(
             _past, endpoint, Told.ClusterId, progress, [.. new[] { progress, Other }.OfType<MemberProgress>()], TimeSpan.FromSeconds(now));
-        return _past.State.Label() + (_past.Stall is { } site ? $" {site.Label()}" : "") + (_past.WantsLook ? ", look" : "")
-            + (_past.WantsMetrics ? ", witness" : "");
+        return _past.State.Label() + (_past.Stall is { } site ? $" {site.Label()}" : "") + (_past.WantsLook ? ", refresh" : "")
+            + (_past.WantsMetrics ? ", metrics" : "");
     }
 
     private static MemberSample SampleOf(ulong member, double sent, ulong term = 2) =>

@@ -24,10 +24,10 @@ public sealed class EvidenceTests
     public void Headers_stand_in_for_a_status_that_is_withheld_and_not_for_one_that_failed()
     {
         Headers(FailureReason.PermissionDenied).Should().Be(new ResponseFacts(Told.ClusterId, 1, 12, 7));
-        Headers(FailureReason.Timeout).Should().BeNull("an old header must not hide that the member has gone silent");
+        Headers(FailureReason.Timeout).Should().BeNull("an old header must not hide that the member stopped responding");
     }
 
-    /// <summary>An exporter that is started while a disk hangs: everything but the put has ended.</summary>
+    /// <summary>The exporter starts while a disk hangs, so every operation except the put has completed.</summary>
     [Fact]
     public void Nothing_is_called_healthy_before_every_operation_has_ended_once()
     {
@@ -106,7 +106,7 @@ public sealed class EvidenceTests
     [Theory]
     [InlineData(null, 1ul)]
     [InlineData(EndpointKind.Member, 1ul)]
-    [InlineData(EndpointKind.Gateway, null)] // the next answer comes from whomever it leads to then
+    [InlineData(EndpointKind.Gateway, null)] // A gateway may route the next request to any member.
     internal void Only_where_one_member_answers_the_last_one_is_the_one(EndpointKind? kind, ulong? member) =>
         new EndpointVerdict(Reported.Endpoint(1, null) with { Kind = kind }, EndpointState.Unknown).LastMemberId.Should().Be(member);
 
@@ -115,7 +115,7 @@ public sealed class EvidenceTests
 
     private static ResponseFacts? Headers(FailureReason statusFailure)
     {
-        var endpoint = Reported.Endpoint(1, null, 3, (ProbeOperation.Status, statusFailure, "told"));
+        var endpoint = Reported.Endpoint(1, null, 3, (ProbeOperation.Status, statusFailure, "error"));
         return (endpoint with
         {
             Operations =

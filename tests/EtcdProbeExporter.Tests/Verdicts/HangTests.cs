@@ -5,31 +5,31 @@ using static EtcdProbeExporter.Tests.Verdicts.ProbedEndpoint;
 
 namespace EtcdProbeExporter.Tests.Verdicts;
 
-/// <summary>What does not end at an endpoint, since when, and when that was noticed.</summary>
+/// <summary>Tests which operations count as a hang, when the hang began, and when it was noticed.</summary>
 public sealed class HangTests
 {
-    // Each operation as "sent-ended", with an exclamation mark when it ran out of time and an x when it failed otherwise.
+    // Each operation is written as "sent-ended". A trailing "!" marks a timeout, and "x" marks any other failure.
     [Theory]
-    [InlineData("10-13!", "-", "-", "-", "10 13 put", "a put that does not end")]
-    [InlineData("10-13!", "8-11!", "-", "-", "10 13 put", "with a read beside it")]
-    [InlineData("-", "10-13!", "-", "-", "10 13", "a read where nothing is written")]
-    [InlineData("9-10", "10-13!", "-", "-", "", "a read, and a put that ended well since")]
-    [InlineData("9-9.9", "10-13!", "-", "-", "10 13", "a read, and the put ended well before it was sent")]
-    [InlineData("11-12x", "10-13!", "-", "-", "10 13", "a read, and the put did not end well")]
-    [InlineData("9-10", "9-10", "9-10", "9-10", "", "all is well")]
-    [InlineData("9-10x", "9-10x", "9-10x", "9-10x", "", "whatever fails at once does not hang")]
-    [InlineData("-", "-", "6-9!", "5-8!", "5 9", "the database: since the first of the two, noticed with the second")]
-    [InlineData("-", "-", "5-8!", "6-9!", "5 9", "in either order")]
-    [InlineData("-", "-", "5-9!", "6-8!", "5 9", "whichever took longer")]
-    [InlineData("-", "-", "6-8!", "5-9!", "5 9", "whichever took longer")]
-    [InlineData("-", "-", "6-9", "5-8!", "", "Status alone hangs")]
-    [InlineData("-", "-", "6-9!", "5-8", "", "a local read alone hangs")]
-    [InlineData("4-5", "-", "6-9!", "5-8!", "", "a put has ended well since")]
-    [InlineData("-", "4-5", "6-9!", "5-8!", "", "a read has ended well since")]
-    [InlineData("4-4.9", "4-4.9", "6-9!", "5-8!", "5 9", "both ended before")]
-    [InlineData("6-7x", "6-7x", "6-9!", "5-8!", "5 9", "neither ended well")]
-    [InlineData("10-13!", "-", "6-9!", "5-8!", "5 9 put", "both: since the first, noticed with the first")]
-    [InlineData("2-5!", "-", "6-9!", "5-8!", "2 5 put", "both: since the first, noticed with the first")]
+    [InlineData("10-13!", "-", "-", "-", "10 13 put", "a put timed out")]
+    [InlineData("10-13!", "8-11!", "-", "-", "10 13 put", "a put and a read timed out")]
+    [InlineData("-", "10-13!", "-", "-", "10 13", "a read timed out and puts are not probed")]
+    [InlineData("9-10", "10-13!", "-", "-", "", "a put succeeded after the read was sent")]
+    [InlineData("9-9.9", "10-13!", "-", "-", "10 13", "the put succeeded before the read was sent")]
+    [InlineData("11-12x", "10-13!", "-", "-", "10 13", "a read timed out and the put failed")]
+    [InlineData("9-10", "9-10", "9-10", "9-10", "", "all operations succeeded")]
+    [InlineData("9-10x", "9-10x", "9-10x", "9-10x", "", "a fast failure is not a hang")]
+    [InlineData("-", "-", "6-9!", "5-8!", "5 9", "a backend hang begins with the first request and is noticed with the second timeout")]
+    [InlineData("-", "-", "5-8!", "6-9!", "5 9", "the order of the requests does not matter")]
+    [InlineData("-", "-", "5-9!", "6-8!", "5 9", "the read timed out last")]
+    [InlineData("-", "-", "6-8!", "5-9!", "5 9", "Status timed out last")]
+    [InlineData("-", "-", "6-9", "5-8!", "", "only Status hangs")]
+    [InlineData("-", "-", "6-9!", "5-8", "", "only the serializable read hangs")]
+    [InlineData("4-5", "-", "6-9!", "5-8!", "", "a put has succeeded since")]
+    [InlineData("-", "4-5", "6-9!", "5-8!", "", "a linearizable read has succeeded since")]
+    [InlineData("4-4.9", "4-4.9", "6-9!", "5-8!", "5 9", "the put and the read succeeded before the hang")]
+    [InlineData("6-7x", "6-7x", "6-9!", "5-8!", "5 9", "the put and the read both failed")]
+    [InlineData("10-13!", "-", "6-9!", "5-8!", "5 9 put", "the backend hang came before the put hang")]
+    [InlineData("2-5!", "-", "6-9!", "5-8!", "2 5 put", "the put hang came before the backend hang")]
     public void An_operation_that_ran_out_of_time_hangs_unless_others_say_otherwise(
         string put, string get, string local, string status, string hang, string because)
     {
@@ -67,17 +67,17 @@ public sealed class HangTests
     }
 
     [Theory]
-    [InlineData("ssstt", 0, true, 6, true, "none has ended well since")]
-    [InlineData("ssst", 1, true, 6, true, "one has not, and another one does not")]
-    [InlineData("ssst", 0.9, true, 6, false, "the other one has just begun")]
-    [InlineData("ssstk", 0, true, 6, false, "a single one was lost: the next slot was skipped because of it")]
-    [InlineData("ssstt", 0, true, 5.9, false, "not for long enough")]
-    [InlineData("ssstst", 0, true, 6, false, "one did")]
-    [InlineData("ssstts", 0, true, 6, false, "the last one did")]
-    [InlineData("ssss", 1, true, 6, false, "the first one did after all")]
-    [InlineData("sttt", 0, true, 6, false, "two of them began before")]
-    [InlineData("ssstt", 0, false, 6, false, "no put was among what hangs")]
-    [InlineData(null, 0, true, 6, false, "none is made")]
+    [InlineData("ssstt", 0, true, 6, true, "two puts timed out and none has succeeded since")]
+    [InlineData("ssst", 1, true, 6, true, "one put timed out and another is overdue")]
+    [InlineData("ssst", 0.9, true, 6, false, "the second put has just been sent")]
+    [InlineData("ssstk", 0, true, 6, false, "only one put timed out, which caused the skipped tick")]
+    [InlineData("ssstt", 0, true, 5.9, false, "the grace period has not expired")]
+    [InlineData("ssstst", 0, true, 6, false, "one put succeeded")]
+    [InlineData("ssstts", 0, true, 6, false, "the last put succeeded")]
+    [InlineData("ssss", 1, true, 6, false, "the first put succeeded after all")]
+    [InlineData("sttt", 0, true, 6, false, "two of the timeouts predate the hang")]
+    [InlineData("ssstt", 0, false, 6, false, "the hang includes no put")]
+    [InlineData(null, 0, true, 6, false, "puts are not probed")]
     public void It_has_lasted_when_no_put_that_began_since_has_ended_well(
         string? put, double inFlight, bool holdsPut, double now, bool lasted, string because)
     {

@@ -3,7 +3,7 @@ using EtcdProbeExporter.Verdicts;
 
 namespace EtcdProbeExporter.Tests.Verdicts;
 
-/// <summary>Round after round, each after the verdicts of the one before.</summary>
+/// <summary>Runs consecutive endpoint evaluations, passing each result to the next evaluation.</summary>
 internal sealed class JudgedEndpoints(StallPatience? patience = null)
 {
     public IReadOnlyList<EndpointVerdict> Newest { get; private set; } = [];

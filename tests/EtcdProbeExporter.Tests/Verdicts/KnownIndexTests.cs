@@ -15,7 +15,7 @@ public sealed class KnownIndexTests
             for (var asked = 0; asked <= second + 1; asked++)
             {
                 var expected = Math.Min(asked, second) is var at && at > Math.Max(0, second - KnownIndex.Kept) ? 10 * (ulong)at : 0;
-                known.At(TimeSpan.FromSeconds(asked + 0.5)).Should().Be(expected, $"of {asked}.5 s at {second} s");
+                known.At(TimeSpan.FromSeconds(asked + 0.5)).Should().Be(expected, $"the lookup is for {asked}.5 s at {second} s");
             }
         }
     }

@@ -8,17 +8,17 @@ using static EtcdProbeExporter.Tests.Verdicts.ProbedEndpoint;
 
 namespace EtcdProbeExporter.Tests.Verdicts;
 
-/// <summary>What is said of leases, by the slots of keep-alives and puts. The first slot began at second 1.</summary>
+/// <summary>Tests lease problem detection from the ticks of keep-alives and puts. The first tick began at second 1.</summary>
 public sealed class LeaseTroublesTests
 {
     [Theory]
     [InlineData("sfff", "ssss", LeaseTrouble.NotRenewed, "")]
     [InlineData("sttt", "ssss", LeaseTrouble.NotRenewed, "")]
-    [InlineData("sstt", "ssss", null, "two may be an election")]
-    [InlineData("sttts", "sssss", null, "the newest one was answered")]
-    [InlineData("sttt", "sttt", null, "nothing is written either")]
-    [InlineData("sttt", "ssts", null, "one write was lost as well")]
-    [InlineData("sttt", "s", null, "no write was tried meanwhile")]
+    [InlineData("sstt", "ssss", null, "an election can explain two failures")]
+    [InlineData("sttts", "sssss", null, "the latest keep-alive succeeded")]
+    [InlineData("sttt", "sttt", null, "puts fail too")]
+    [InlineData("sttt", "ssts", null, "one put timed out too")]
+    [InlineData("sttt", "s", null, "no put was attempted in that period")]
     public void Keep_alives_that_fail_while_every_put_is_made(string keepAlives, string puts, object? trouble, string because) =>
         LeaseTroubles.Of(With(Slots(ProbeOperation.Put, puts)) with { Lease = new(Slots(ProbeOperation.Lease, keepAlives), null, null) })
             .Should().Be((LeaseTrouble?)trouble, because);
@@ -37,11 +37,11 @@ public sealed class LeaseTroublesTests
     [Fact]
     public void Without_a_lease_nothing_is_wrong_with_it() => LeaseTroubles.Of(With(Slots(ProbeOperation.Put, "sss"))).Should().BeNull();
 
-    /// <summary>The leader renews the leases of all members: while it hangs, the network between them is not to blame.</summary>
+    /// <summary>The leader renews leases for all members, so the peer network is not the cause while the leader hangs.</summary>
     [Theory]
     [InlineData(false, "ssss", "not_renewed")]
-    [InlineData(false, "stss", "leader_hangs")] // now and then, in a slow database
-    [InlineData(false, "ssst", "leader_hangs", null)] // no late call has shown yet where it waits
+    [InlineData(false, "stss", "leader_hangs")] // A slow backend causes intermittent timeouts.
+    [InlineData(false, "ssst", "leader_hangs", null)] // No late call has shown yet where the delay is.
     [InlineData(true, "tttt", "leader_hangs")]
     public void While_the_leader_hangs_no_other_member_is_accused(bool hangs, string ownPuts, string cause, bool? isWaySlow = false)
     {
@@ -50,7 +50,7 @@ public sealed class LeaseTroublesTests
             verdicts: hangs ? [(1, EndpointState.WriteStalled, StallSite.Backend)] : []);
         var leader = report.Endpoints[0].Probes with { Operations = [Slots(ProbeOperation.Put, ownPuts)], IsWaySlow = isWaySlow };
         report = report with { Endpoints = [report.Endpoints[0] with { Probes = leader }, .. report.Endpoints.Skip(1)] };
-        var lost = Reported.Endpoint(2, null, 3, (ProbeOperation.Get, FailureReason.Timeout, "told")).Operation(ProbeOperation.Get)!.Last;
+        var lost = Reported.Endpoint(2, null, 3, (ProbeOperation.Get, FailureReason.Timeout, "error")).Operation(ProbeOperation.Get)!.Last;
         var probes = report.Endpoints[1].Probes with
         {
             Operations = [Slots(ProbeOperation.Put, "ssss")],

@@ -4,20 +4,20 @@ using static EtcdProbeExporter.Tests.Verdicts.ProbedEndpoint;
 
 namespace EtcdProbeExporter.Tests.Verdicts;
 
-/// <summary>How many slots must be lost before an endpoint is slow, and which of them count. The first slot began at second 1.</summary>
+/// <summary>Tests how many missed ticks make an endpoint slow, and which ticks count. The first tick began at second 1.</summary>
 public sealed class LostSlotsTests
 {
     [Theory]
-    [InlineData("sst", "sss", 3, true, true, "one timeout tells")]
-    [InlineData("sst", "sss", 3.1, false, false, "it began before")]
-    [InlineData("sskkk", "sss", 3, true, true, "three skipped ones tell")]
-    [InlineData("sskkk", "sss", 3.1, false, true, "one of them began before")]
-    [InlineData("sskk", "skk", 0, false, true, "two of each are an election")]
-    [InlineData("ssk", "sss", 3, false, true, "one that was skipped keeps it slow")]
-    [InlineData("ssk", "sss", 3.1, false, false, "and not one that began before")]
-    [InlineData("ttt", "ttt", 0, false, true, "nothing succeeds: it is not slow")]
-    [InlineData("ttt", "tts", 0, true, true, "something succeeds")]
-    [InlineData("sff", "ssf", 0, false, false, "what fails at once is not slow")]
+    [InlineData("sst", "sss", 3, true, true, "one timeout is enough")]
+    [InlineData("sst", "sss", 3.1, false, false, "the timeout predates the cutoff")]
+    [InlineData("sskkk", "sss", 3, true, true, "three skipped ticks are enough")]
+    [InlineData("sskkk", "sss", 3.1, false, true, "one skipped tick predates the cutoff")]
+    [InlineData("sskk", "skk", 0, false, true, "an election explains two skipped ticks per operation")]
+    [InlineData("ssk", "sss", 3, false, true, "one skipped tick keeps a slow endpoint slow")]
+    [InlineData("ssk", "sss", 3.1, false, false, "the skipped tick predates the cutoff")]
+    [InlineData("ttt", "ttt", 0, false, true, "an endpoint on which nothing succeeds is not slow")]
+    [InlineData("ttt", "tts", 0, true, true, "one tick succeeded")]
+    [InlineData("sff", "ssf", 0, false, false, "fast failures are not slowness")]
     public void Slots_that_are_lost_while_others_succeed(string put, string get, double since, bool enough, bool any, string because)
     {
         var endpoint = With(Slots(ProbeOperation.Put, put), Slots(ProbeOperation.Get, get), Slots(ProbeOperation.Watch, "ttt"));
@@ -38,7 +38,7 @@ public sealed class LostSlotsTests
         LostSlots.InWatch(With(Slots(ProbeOperation.Put, "ttt"), Slots(ProbeOperation.Watch, events)), TimeSpan.FromSeconds(since)).Should()
             .Be(silent);
 
-    // Slots are in the order in which they ended: an event that is given up may have been due before one that has failed already.
+    // Ticks are ordered by completion, so an event that timed out may have been due before one that failed earlier.
     [Theory]
     [InlineData(2, true)]
     [InlineData(2.1, false)]

@@ -2,15 +2,15 @@ using EtcdProbeExporter.Verdicts;
 
 namespace EtcdProbeExporter.Tests.Verdicts;
 
-/// <summary>What comes and goes, from one state a second.</summary>
+/// <summary>Tests flap detection with one state per second.</summary>
 public sealed class OutagesTests
 {
     [Theory]
     [InlineData("a crash loop", 30, 12, 90, true)]
-    [InlineData("a virtual machine that gets no time", 40, 15, 115, true)]
+    [InlineData("a virtual machine starved of CPU", 40, 15, 115, true)]
     [InlineData("a rolling restart of one member", 20, 600, 600, false)]
-    [InlineData("one election in a while", 3, 60, 400, false)]
-    [InlineData("it stays away", 1000, 0, 400, false)]
+    [InlineData("an occasional election", 3, 60, 400, false)]
+    [InlineData("one continuous outage", 1000, 0, 400, false)]
     public void What_is_away_again_and_again_for_a_good_part_of_the_time_is_told(string what, int away, int well, int until, bool told) =>
         After(away, well, until).ComeAndGo.Should().Be(told, what);
 
@@ -28,7 +28,7 @@ public sealed class OutagesTests
             }
         }
 
-        Assert.Fail("it was told for good");
+        Assert.Fail("The endpoint never stopped being reported as flapping.");
     }
 
     [Fact]

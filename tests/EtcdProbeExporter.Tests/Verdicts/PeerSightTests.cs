@@ -5,10 +5,10 @@ using EtcdProbeExporter.Verdicts;
 
 namespace EtcdProbeExporter.Tests.Verdicts;
 
-/// <summary>Whether a member lives that answers no client, by what another one hears of it.</summary>
+/// <summary>Tests whether peer traffic shows that a member that serves no clients is alive.</summary>
 public sealed class PeerSightTests
 {
-    /// <summary>As etcd writes them; what holds a connection open comes from 0.</summary>
+    /// <summary>The lines are in etcd's format. Connection keep-alive traffic is attributed to sender 0.</summary>
     [Fact]
     public void What_was_received_is_read_by_the_id_of_who_sent_it()
     {
@@ -29,11 +29,11 @@ public sealed class PeerSightTests
             .Equal(new Dictionary<ulong, double> { [0] = 160, [0x2ea1df5ab] = 1724 });
     }
 
-    /// <param name="by">Who is asked of member 1.</param>
-    /// <param name="leader">Whom that one follows.</param>
-    /// <param name="seconds">Between two readings.</param>
-    /// <param name="more">What has come meanwhile.</param>
-    /// <param name="isAlive">What that shows.</param>
+    /// <param name="by">The member whose traffic from member 1 is sampled.</param>
+    /// <param name="leader">The leader that the sampled member reports.</param>
+    /// <param name="seconds">The time between the two samples.</param>
+    /// <param name="more">The bytes received between the two samples.</param>
+    /// <param name="isAlive">The expected result.</param>
     [Theory]
     [InlineData(2, 2, 1.0, 300, true)]
     [InlineData(2, 2, 1.0, 0, null)]
@@ -48,10 +48,10 @@ public sealed class PeerSightTests
         var before = Reading(9, 50);
         var first = Reading(10, 100);
 
-        new PeerSight([before]).IsAlive(silent).Should().BeNull("it answered clients then");
+        new PeerSight([before]).IsAlive(silent).Should().BeNull("the sample predates the outage");
         new PeerSight([before, first, Reading(10 + seconds, 100 + more)]).IsAlive(silent).Should().Be(isAlive);
 
-        // It was heard before, and is no more.
+        // Traffic arrived earlier but has stopped.
         new PeerSight([first, Reading(12, 200), Reading(14, 200)]).IsAlive(silent).Should().NotBe(true);
 
         PeerReading Reading(double at, double received) =>

@@ -4,7 +4,7 @@ using EtcdProbeExporter.Tests.Views;
 
 namespace EtcdProbeExporter.Tests.Verdicts;
 
-/// <summary>Snapshots of an endpoint from what its operations brought last; times in seconds.</summary>
+/// <summary>Builds endpoint and operation snapshots for tests. Times are in seconds.</summary>
 internal static class ProbedEndpoint
 {
     public static EndpointSnapshot With(params OperationSnapshot[] operations) =>
@@ -26,7 +26,8 @@ internal static class ProbedEndpoint
             TimeSpan.FromSeconds(inFlight));
 
     /// <summary>
-    /// One letter a slot, oldest first: s(ucceeded), t(imed out), k (skipped), f(ailed). The first began at second 1, the next at 2.
+    /// Builds an operation from one letter per tick, oldest first: s (succeeded), t (timed out), k (skipped) or f (failed). The ticks begin
+    /// at seconds 1, 2, and so on.
     /// </summary>
     public static OperationSnapshot Slots(ProbeOperation operation, string ends) => new(operation, null, null, TimeSpan.Zero)
     {

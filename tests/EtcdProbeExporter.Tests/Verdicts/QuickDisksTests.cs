@@ -5,13 +5,13 @@ using EtcdProbeExporter.Verdicts;
 
 namespace EtcdProbeExporter.Tests.Verdicts;
 
-/// <summary>Two members are read in seconds 10, 12 and 14. A put through the first one takes a second.</summary>
+/// <summary>Two members are sampled at seconds 10, 12 and 14. A put through the first member takes one second.</summary>
 public sealed class QuickDisksTests
 {
     [Theory]
     [InlineData(11, true)]
-    [InlineData(9, false)] // before anybody was asked
-    [InlineData(12, false)] // a sync of that time may not have ended
+    [InlineData(9, false)] // The put predates the first sample.
+    [InlineData(12, false)] // An fsync from that time may not have completed.
     public void A_write_waited_for_no_disk_where_it_did_between_readings_without_a_slow_sync(int sent, bool isNoDisk) =>
         Read(last => last).SawWriteWait(Endpoint(sent)).Should().Be(isNoDisk);
 
@@ -27,7 +27,7 @@ public sealed class QuickDisksTests
     public void A_status_that_waits_may_wait_for_a_commit_that_is_not_counted_yet() =>
         Read(last => last).SawWriteWait(Endpoint(11, statusWaits: 2)).Should().BeFalse();
 
-    /// <param name="change">Of the last reading of the other member.</param>
+    /// <param name="change">Modifies the last sample of the second member.</param>
     private static QuickDisks Read(Func<MemberReading, MemberReading> change)
     {
         QuickDisks? disks = null;
@@ -43,7 +43,7 @@ public sealed class QuickDisksTests
 
     private static EndpointSnapshot Endpoint(int sent, int statusWaits = 0)
     {
-        // After a minute of a long way between members, all of it counts as distance.
+        // After a minute of high peer RTT, the whole duration counts as baseline latency.
         var put = new ProbeResult { Sent = TimeSpan.FromSeconds(sent), Duration = TimeSpan.FromSeconds(1), Way = TimeSpan.FromSeconds(1) };
         return Reported.Healthy().Endpoints[0].Probes with
         {

@@ -7,14 +7,15 @@ using EtcdProbeExporter.Verdicts;
 namespace EtcdProbeExporter.Tests.Verdicts;
 
 /// <summary>
-/// A member that was silent answers again, on a fresh connection: what was still under way on the old one is no slowness.
+/// An unresponsive member responds again on a new connection. Requests that were still in flight on the old connection must not make it
+/// slow.
 /// </summary>
 public sealed class RecoveryTests
 {
     private readonly JudgedEndpoints _judge = new();
 
     [Theory]
-    [InlineData(50.75)] // after the last round that said silent, before the first that does not
+    [InlineData(50.75)] // The tick began between the last unresponsive evaluation and the first healthy one.
     [InlineData(51.4)]
     [InlineData(48)]
     public void A_slot_that_began_before_it_was_known_to_answer_does_not_make_it_slow(double began)

@@ -26,14 +26,16 @@ public sealed class RoundTimingTests
     [InlineData(1, 3, 1, 1)]
     [InlineData(5, 5, 3, 3)]
     [InlineData(60, 5, 3, 3)]
-    [InlineData(1, 1, 1.5, 1)] // indexes must stand still for two seconds before they tell anything
+    [InlineData(1, 1, 1.5, 1)] // An index must be unchanged for two seconds to indicate a stall.
     [InlineData(0.5, 0.2, 2.3, 0.5)]
     public void A_hang_goes_unsaid_for_an_interval_at_most_unless_indexes_need_longer(
         double interval, double timeout, double indexes, double silence) =>
         StallPatience.For(TimeSpan.FromSeconds(interval), TimeSpan.FromSeconds(timeout))
             .Should().Be(new StallPatience(TimeSpan.FromSeconds(indexes), TimeSpan.FromSeconds(silence)));
 
-    /// <summary>The worst case of docs/states.md: the hang begins just after a put, and no second look comes between two rounds.</summary>
+    /// <summary>
+    /// Covers the worst case in docs/states.md. The hang begins just after a put, and Status is not refreshed between evaluations.
+    /// </summary>
     [Fact]
     public void A_hang_that_nothing_explains_is_said_as_late_at_most_as_the_manual_says()
     {
@@ -50,12 +52,13 @@ public sealed class RoundTimingTests
             }
 
             var later = TimeSpan.FromSeconds(timeout.TotalSeconds < 1.5 ? 2.5 : 1);
-            said.Should().BeLessThanOrEqualTo(timeout + (2 * interval) + TimeSpan.FromSeconds(1) + later, $"of {interval} and {timeout}");
+            said.Should().BeLessThanOrEqualTo(timeout + (2 * interval) + TimeSpan.FromSeconds(1) + later, $"at {interval}, {timeout}");
         }
     }
 
     /// <summary>
-    /// A database that hangs under slots and a timeout of a second: met after one, noticed after two, and rounds are a second apart.
+    /// The interval and the timeout are one second each. A probe hits the hang after one second and times out after two. Evaluations are
+    /// one second apart.
     /// </summary>
     [Theory]
     [InlineData(true, 2, 2.9, 2.9, false)]

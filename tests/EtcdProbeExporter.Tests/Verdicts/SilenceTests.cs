@@ -6,18 +6,18 @@ using EtcdProbeExporter.Verdicts;
 
 namespace EtcdProbeExporter.Tests.Verdicts;
 
-/// <summary>Which results still count as evidence when calls run out of time, or connections are lost.</summary>
+/// <summary>Tests which results remain valid evidence when requests time out or connections fail.</summary>
 public sealed class SilenceTests
 {
-    // Seconds: when the put that ran out of time was sent, and when a local read and the member list were answered; when that was asked in
-    // vain.
+    // The columns are times in seconds: the timed-out put was sent, a serializable read completed, MemberList responded, and a MemberList
+    // request that got no response was sent.
     [Theory]
-    [InlineData(10, 9.9, 9.8, null, EndpointState.Unresponsive, "frozen: all answers are older than the silence")]
-    [InlineData(10, 9.9, 9.8, 11.5, EndpointState.Unresponsive, "and the member list says nothing")]
-    [InlineData(10, 10.5, 9.8, null, EndpointState.WriteStalled, "something of it hangs: it reads")]
-    [InlineData(10, 9.9, 11.5, null, EndpointState.WriteStalled, "its backend hangs: only its memory answers")]
-    [InlineData(10, 10.2, 9.8, 11.5, EndpointState.Unresponsive, "frozen right after the put was sent")]
-    [InlineData(10, 12.0, 9.8, 11.5, EndpointState.WriteStalled, "awake again, and the put of before has not been made up for")]
+    [InlineData(10, 9.9, 9.8, null, EndpointState.Unresponsive, "the member is paused and all responses predate the put")]
+    [InlineData(10, 9.9, 9.8, 11.5, EndpointState.Unresponsive, "MemberList got no response either")]
+    [InlineData(10, 10.5, 9.8, null, EndpointState.WriteStalled, "the member still serves reads")]
+    [InlineData(10, 9.9, 11.5, null, EndpointState.WriteStalled, "the backend hangs but MemberList responds")]
+    [InlineData(10, 10.2, 9.8, 11.5, EndpointState.Unresponsive, "the member was paused just after the put was sent")]
+    [InlineData(10, 12.0, 9.8, 11.5, EndpointState.WriteStalled, "the member resumed but no put has succeeded yet")]
     internal void An_answer_from_before_the_silence_is_no_sign_of_life(
         double putSent, double readEnded, double listed, double? askedInVain, EndpointState state, string because)
     {
@@ -48,19 +48,19 @@ public sealed class SilenceTests
         new JudgedEndpoints().Judge(Reported.Snapshot([endpoint]), TimeSpan.FromSeconds(20)).Single().State.Should().Be(state, because);
     }
 
-    // Seconds: when an attempt to connect failed, and when another operation and the member list were answered.
+    // The columns are times in seconds: a connection attempt failed, another operation completed, and MemberList responded.
     [Theory]
     [InlineData(
-        FailureReason.Connect, 10, 10.5, 10.4, EndpointState.Healthy, "it is back, and the put of before has not had its next slot")]
+        FailureReason.Connect, 10, 10.5, 10.4, EndpointState.Healthy, "the member is back and the failed put is outdated")]
     [InlineData(
-        FailureReason.Connect, 10, 9.5, 9.4, EndpointState.Unreachable, "it has gone, and the read of before has not had its next slot")]
-    [InlineData(FailureReason.Dns, 10, 10.5, 9.4, EndpointState.Healthy, "its name is known again")]
-    [InlineData(FailureReason.Tls, 10, 9.5, 9.4, EndpointState.TlsError, "its new certificate is no good")]
-    [InlineData(FailureReason.Unavailable, 10, 10.5, 10.4, EndpointState.Unknown, "it answers one and refuses the other")]
+        FailureReason.Connect, 10, 9.5, 9.4, EndpointState.Unreachable, "the member is down and the earlier read is outdated")]
+    [InlineData(FailureReason.Dns, 10, 10.5, 9.4, EndpointState.Healthy, "the host name resolves again")]
+    [InlineData(FailureReason.Tls, 10, 9.5, 9.4, EndpointState.TlsError, "the new certificate is invalid")]
+    [InlineData(FailureReason.Unavailable, 10, 10.5, 10.4, EndpointState.Unknown, "the member serves one request and rejects another")]
     [InlineData(
-        FailureReason.Unavailable, 10, 10.5, 10.4, EndpointState.Healthy, "its connections were closed, and are not any more", true)]
-    [InlineData(FailureReason.Unavailable, 10, 9.5, 9.4, EndpointState.Unreachable, "its connections are closed now", true)]
-    [InlineData(FailureReason.Connect, 10, null, 11, EndpointState.Unreachable, "its member list is ahead of its first probe")]
+        FailureReason.Unavailable, 10, 10.5, 10.4, EndpointState.Healthy, "connections are no longer being closed", true)]
+    [InlineData(FailureReason.Unavailable, 10, 9.5, 9.4, EndpointState.Unreachable, "connections are now being closed", true)]
+    [InlineData(FailureReason.Connect, 10, null, 11, EndpointState.Unreachable, "MemberList responded before the next probe")]
     internal void Of_no_connection_and_an_answer_the_younger_counts(
         FailureReason failure, double failed, double? answered, double listed, EndpointState state, string because, bool isLost = false)
     {
@@ -94,7 +94,7 @@ public sealed class SilenceTests
         (evidence.Get, evidence.Status).Should().Be((null, null));
     }
 
-    /// <summary>A disk hung until 10 s; at 11 s the connection was closed, and no other slot has come since.</summary>
+    /// <summary>A disk hung until 10 s. The connection was closed at 11 s, and there has been no tick since.</summary>
     [Theory]
     [InlineData(9, EndpointState.Unreachable)]
     [InlineData(11.5, EndpointState.Unknown)]
@@ -132,8 +132,8 @@ public sealed class SilenceTests
     }
 
     [Theory]
-    [InlineData(9.99, false, "an answer from before the first call that ran out of time was sent")]
-    [InlineData(10, true, "an answer of the same moment")]
+    [InlineData(9.99, false, "the response predates the first timed-out request")]
+    [InlineData(10, true, "the response arrived when that request was sent")]
     public void The_silence_begins_with_the_first_call_that_ran_out_of_time(double answered, bool alive, string because)
     {
         var endpoint = Ended(
@@ -159,14 +159,14 @@ public sealed class SilenceTests
 
         EndpointEvidence.Of(endpoint, null).MemberListAnswered.Should().Be(alive);
         EndpointEvidence.Of(endpoint with { MembersAnsweredAt = null }, null).MemberListAnswered.Should()
-            .BeTrue("nobody has said when");
+            .BeTrue("the time of the response is unknown");
         EndpointEvidence.Of(endpoint with { Members = null }, null).MemberListAnswered.Should().BeFalse();
     }
 
     [Theory]
-    [InlineData(11, 10.5, false, "the list was asked for in vain after that")]
-    [InlineData(9, 10.5, true, "the list was asked for in vain before the put, and that says nothing of what came since")]
-    [InlineData(11, 10.5, true, "it takes longer for an answer than the list was waited for (campaign, seed 821, episode 35)", 8.9)]
+    [InlineData(11, 10.5, false, "a later MemberList request got no response")]
+    [InlineData(9, 10.5, true, "the failed MemberList request predates the put and the response")]
+    [InlineData(11, 10.5, true, "responses take longer than the MemberList timeout (fault-injection seed 821, trial 35)", 8.9)]
     public void A_list_that_was_asked_for_in_vain_moves_the_beginning_of_the_silence(
         double askedInVain, double answered, bool alive, string because, double sent = 9)
     {

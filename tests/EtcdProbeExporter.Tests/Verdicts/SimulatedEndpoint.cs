@@ -6,8 +6,8 @@ using EtcdProbeExporter.Tests.Views;
 namespace EtcdProbeExporter.Tests.Verdicts;
 
 /// <summary>
-/// Probes of one endpoint as the real ones would go, a slot a second and three seconds of timeout, against a member of which a part hangs
-/// from one second to another. What each part's hang does to the answers is measured on real etcd; here it only drives the judgement.
+/// Simulates the probes of one endpoint, with one tick per second and a three-second timeout. One component of the member hangs during the
+/// given period. The effect of each fault on the responses was measured on real etcd.
 /// </summary>
 internal sealed class SimulatedEndpoint(int number, string fault, double from, double to)
 {
@@ -30,7 +30,7 @@ internal sealed class SimulatedEndpoint(int number, string fault, double from, d
 
     private bool Ill(double at) => at >= from && at < to;
 
-    /// <summary>The slots of one second.</summary>
+    /// <summary>Runs the ticks of one second.</summary>
     public void Step(double now)
     {
         foreach (var operation in Operations)
@@ -72,7 +72,7 @@ internal sealed class SimulatedEndpoint(int number, string fault, double from, d
         }
     }
 
-    /// <summary>Status outside the slots.</summary>
+    /// <summary>Sends a Status request outside the tick schedule.</summary>
     public void Look(double at)
     {
         if (Takes(ProbeOperation.Status, at) < 0.5)
@@ -81,7 +81,7 @@ internal sealed class SimulatedEndpoint(int number, string fault, double from, d
         }
     }
 
-    /// <summary>The member's own metrics.</summary>
+    /// <summary>Samples the member's own metrics.</summary>
     public void AskMetrics(double at)
     {
         var sight = _storage ?? StorageSight.None;
@@ -106,7 +106,7 @@ internal sealed class SimulatedEndpoint(int number, string fault, double from, d
 
     public static TimeSpan Seconds(double seconds) => TimeSpan.FromSeconds(seconds);
 
-    /// <summary>How long a call takes that is sent then.</summary>
+    /// <summary>Returns the latency in seconds of a request that is sent at the given time.</summary>
     private double Takes(ProbeOperation operation, double at)
     {
         if (!Ill(at))
@@ -156,7 +156,7 @@ internal sealed class SimulatedEndpoint(int number, string fault, double from, d
         return new MemberSample(Label, Told.Status((ulong)number, 3, commit: commit, applied: applied), Seconds(at), Seconds(at + 0.01));
     }
 
-    // Four writes a second.
+    // The cluster commits four writes per second.
     private static ulong IndexAt(double at) => 100 + (ulong)(at * 4);
 
     private void Add(ProbeOperation operation, PastSlot slot) => _slots[operation].Add(slot);

@@ -7,31 +7,32 @@ using static EtcdProbeExporter.Tests.Verdicts.ProbedEndpoint;
 namespace EtcdProbeExporter.Tests.Verdicts;
 
 /// <summary>
-/// Where a member hangs, by each kind of evidence, and how long that must have lasted. A put hangs since second 10, noticed at 13.
+/// Tests how each kind of evidence locates a stall, and how long the evidence must last. A put was sent at second 10 and timed out at
+/// second 13.
 /// </summary>
 public sealed class StallEvidenceTests
 {
     private static readonly Hang Put = new(TimeSpan.FromSeconds(10), TimeSpan.FromSeconds(13), HoldsPut: true);
 
-    // Of the member: since when its raft index, and its applied index, stand at 50, since when it is behind, and when that was seen last.
-    // Of the others: which raft index they had, and since when we knew it.
+    // The first four columns describe the member: since when its raft index and its applied index have been 50, since when apply has been
+    // behind, and when it was last sampled. The fifth lists the raft index of each other member and since when it has been known.
     [Theory]
-    [InlineData(13, 13, null, 15, "51 13.5, 49 1", StallSite.Log, false, "its log stands still, and one of the others went on 1.5 s ago")]
-    [InlineData(13.1, 13, null, 15, "51 13.5", null, false, "it stood still for less than two seconds")]
-    [InlineData(9, 12, null, 15, "51 13.6", StallSite.Unclear, false, "the others have gone on for less than 1.5 s")]
-    [InlineData(9, 12, null, 15, "50 1", StallSite.Unclear, false, "the others stand where it stands")]
-    [InlineData(10, 12, null, 15, "", StallSite.Log, false, "there are no others: its own log it is")]
-    [InlineData(10.1, 12, null, 15, "", null, false, "its log went on after the put was sent")]
-    [InlineData(14, 12, 13.0, 15, "50 1", StallSite.Apply, false, "it has applied nothing for two seconds")]
-    [InlineData(14, 12, 13.1, 15, "50 1", null, false, "for less")]
-    [InlineData(9, 12, 13.1, 15, "50 1", null, false, "and was behind: no place is left to tell")]
-    [InlineData(9, 13.1, null, 14, "50 1", null, false, "it has applied since")]
-    [InlineData(9, 13, null, 14.9, "50 1", null, true, "two seconds have not passed since it was noticed")]
-    [InlineData(9, 13, null, 15, "50 1", StallSite.Unclear, false, "they have")]
-    [InlineData(9, 9, null, 12.9, "50 1", null, true, "its newest sample is from before")]
-    [InlineData(9, 9, null, 13, "50 1", null, true, "or of that moment, and two seconds have not passed")]
-    [InlineData(10, 9, null, 13, "51 11", StallSite.Log, false, "or of that moment, and its log stands still already")]
-    [InlineData(10, 9, null, 12.9, "51 11", null, true, "which it may have done before, without a hang")]
+    [InlineData(13, 13, null, 15, "51 13.5, 49 1", StallSite.Log, false, "another member has been ahead for 1.5 s")]
+    [InlineData(13.1, 13, null, 15, "51 13.5", null, false, "the raft index has been unchanged for less than two seconds")]
+    [InlineData(9, 12, null, 15, "51 13.6", StallSite.Unclear, false, "the other member has been ahead for less than 1.5 s")]
+    [InlineData(9, 12, null, 15, "50 1", StallSite.Unclear, false, "the other member is at the same index")]
+    [InlineData(10, 12, null, 15, "", StallSite.Log, false, "there is no other member")]
+    [InlineData(10.1, 12, null, 15, "", null, false, "the raft index advanced after the put was sent")]
+    [InlineData(14, 12, 13.0, 15, "50 1", StallSite.Apply, false, "nothing has been applied for two seconds")]
+    [InlineData(14, 12, 13.1, 15, "50 1", null, false, "apply has been behind for less than two seconds")]
+    [InlineData(9, 12, 13.1, 15, "50 1", null, false, "the raft index stopped and apply only recently fell behind")]
+    [InlineData(9, 13.1, null, 14, "50 1", null, false, "the member has applied entries since the timeout")]
+    [InlineData(9, 13, null, 14.9, "50 1", null, true, "less than two seconds have passed since the timeout")]
+    [InlineData(9, 13, null, 15, "50 1", StallSite.Unclear, false, "two seconds have passed since the timeout")]
+    [InlineData(9, 9, null, 12.9, "50 1", null, true, "the latest sample predates the timeout")]
+    [InlineData(9, 9, null, 13, "50 1", null, true, "the sample was taken at the timeout, which is too early")]
+    [InlineData(10, 9, null, 13, "51 11", StallSite.Log, false, "the WAL had already stalled at the timeout")]
+    [InlineData(10, 9, null, 12.9, "51 11", null, true, "a sample from before the timeout proves nothing")]
     internal void Indexes_tell_log_from_apply(
         double raftSince, double appliedSince, double? behindSince, double seen, string others, StallSite? site, bool undecided,
         string because)
@@ -41,16 +42,16 @@ public sealed class StallEvidenceTests
         Of(Answering(), Put, own, Others(others)).Should().Be(new StallEvidence(site, undecided), because);
     }
 
-    // Slots of puts, one a second from second 11 on, and for how long one is under way at second 20; since when the raft index stands,
-    // which the applied one is behind since second 11, and when that was seen.
+    // The columns are the put ticks (one per second from second 11), how long a put has been in flight at second 20, since when the raft
+    // index has been unchanged, and when the member was sampled. The applied index has been behind since second 11.
     [Theory]
-    [InlineData("t", 0, 11, 19, null, true, "the first put that hangs moves the index, whatever hangs")]
-    [InlineData("t", 4, 11, 18, StallSite.Log, false, "the second has not, for two seconds")]
-    [InlineData("t", 4, 11, 17.9, null, true, "not for so long")]
-    [InlineData("tt", 0, 11, 19, StallSite.Log, false, "the second has not: it ran out of time")]
-    [InlineData("t", 4, 16, 19, StallSite.Apply, false, "the second has: the log goes on, nothing is applied")]
-    [InlineData("tt", 0, 12, 12.9, null, true, "it has, and was behind for less than two seconds")]
-    [InlineData("sst", 5, 13, 19, StallSite.Log, false, "those that ended well are not counted")]
+    [InlineData("t", 0, 11, 19, null, true, "the first hung put advances the raft index wherever the stall is")]
+    [InlineData("t", 4, 11, 18, StallSite.Log, false, "the second put has not advanced the index for two seconds")]
+    [InlineData("t", 4, 11, 17.9, null, true, "less than two seconds have passed")]
+    [InlineData("tt", 0, 11, 19, StallSite.Log, false, "the second put timed out without advancing the index")]
+    [InlineData("t", 4, 16, 19, StallSite.Apply, false, "the second put advanced the index but nothing was applied")]
+    [InlineData("tt", 0, 12, 12.9, null, true, "apply has been behind for less than two seconds")]
+    [InlineData("sst", 5, 13, 19, StallSite.Log, false, "successful puts are not counted")]
     internal void Of_a_lone_member_the_second_put_that_hangs_tells(
         string puts, double inFlight, double raftSince, double seen, StallSite? site, bool undecided, string because)
     {
@@ -66,10 +67,11 @@ public sealed class StallEvidenceTests
             .Be(new StallEvidence(site, undecided), because);
     }
 
-    // Two puts hang, the log has moved since the second. Since when the applied index stands, and when that was seen.
+    // Two puts hang, and the raft index advanced after the second. The columns are since when the applied index has been unchanged and when
+    // the member was sampled.
     [Theory]
-    [InlineData(14, 15, false, "it applies again: more than what hung at first")]
-    [InlineData(12.5, 14, true, "it has not stood for two seconds, and has not moved since the hang was noticed")]
+    [InlineData(14, 15, false, "the member has applied entries since the timeout")]
+    [InlineData(12.5, 14, true, "the applied index stopped before the timeout, but less than two seconds ago")]
     internal void Of_a_lone_member_that_applies_nothing_is_said_yet(double appliedSince, double seen, bool undecided, string because) =>
         Of(LonePuts(), Put, Progress(1, seen, 12, appliedSince, appliedSince, [(12, 50)]), [])
             .Should().Be(new StallEvidence(null, undecided), because);
@@ -93,12 +95,12 @@ public sealed class StallEvidenceTests
             .Be(new StallEvidence((StallSite?)null));
 
     [Theory]
-    [InlineData(null, false, null, true, "it has not been asked since")]
-    [InlineData(FailureReason.Connect, false, null, true, "nobody was there")]
-    [InlineData(FailureReason.PermissionDenied, false, StallSite.Unclear, false, "it withholds its indexes")]
-    [InlineData(FailureReason.Unauthenticated, false, StallSite.Unclear, false, "it withholds its indexes")]
-    [InlineData(FailureReason.NoLeader, false, StallSite.Unclear, false, "it withholds its indexes")]
-    [InlineData(FailureReason.PermissionDenied, true, StallSite.Unclear, false, "whatever it showed before")]
+    [InlineData(null, false, null, true, "there is no sample since the timeout")]
+    [InlineData(FailureReason.Connect, false, null, true, "the connection failed")]
+    [InlineData(FailureReason.PermissionDenied, false, StallSite.Unclear, false, "the member rejects Status")]
+    [InlineData(FailureReason.Unauthenticated, false, StallSite.Unclear, false, "the member rejects Status")]
+    [InlineData(FailureReason.NoLeader, false, StallSite.Unclear, false, "the member rejects Status")]
+    [InlineData(FailureReason.PermissionDenied, true, StallSite.Unclear, false, "earlier progress is ignored")]
     internal void Without_a_sample_more_is_waited_for_unless_it_is_withheld(
         FailureReason? status, bool progress, StallSite? site, bool undecided, string because) =>
         Of(With(Ended(ProbeOperation.Status, status, 13, 14)), Put, progress ? Progress(1, 15, 9, 12, null, [(9, 50)]) : null, [])
@@ -108,19 +110,20 @@ public sealed class StallEvidenceTests
     public void A_sample_of_nobody_known_is_none() =>
         Of(Answering(), Put, null, []).Should().Be(new StallEvidence(null, IsUndecided: true));
 
-    // Readings: second, syncs of the log, and d when it defragments. The others went on from second 12 to second 17, unless they stand.
+    // Each sample is the time and the WAL fsync count, with "d" if the member is defragmenting. Unless the other members are idle, one of
+    // them advances between seconds 12 and 17.
     [Theory]
-    [InlineData("", null, false, null, "not asked yet")]
-    [InlineData("", "refused", false, StallSite.Backend, "it does not say")]
-    [InlineData("12 5", null, false, StallSite.Backend, "once is not enough")]
-    [InlineData("12 5d", null, false, StallSite.Defragmentation, "it says so")]
-    [InlineData("12 5, 17 6d", null, false, StallSite.Defragmentation, "it says so now")]
-    [InlineData("12 5d, 17 6", null, false, StallSite.Defragmentation, "it has just ended, and probes have not had the time to show it")]
-    [InlineData("12 5, 17 6", null, false, StallSite.Database, "syncs go on")]
-    [InlineData("12 5, 17 5", null, false, StallSite.Disk, "syncs stand still, and one of the others goes on")]
-    [InlineData("12 5, 17 5", null, true, StallSite.Backend, "nobody goes on: there is nothing to sync")]
-    [InlineData("9.9 5, 17 5", null, false, StallSite.Backend, "the first reading is from before the hang")]
-    [InlineData("10 5, 17 5", null, false, StallSite.Disk, "it is of the hang's first moment")]
+    [InlineData("", null, false, null, "the metrics have not been sampled yet")]
+    [InlineData("", "refused", false, StallSite.Backend, "the metrics are unavailable")]
+    [InlineData("12 5", null, false, StallSite.Backend, "one sample is not enough")]
+    [InlineData("12 5d", null, false, StallSite.Defragmentation, "the only sample shows a defragmentation")]
+    [InlineData("12 5, 17 6d", null, false, StallSite.Defragmentation, "the latest sample shows a defragmentation")]
+    [InlineData("12 5d, 17 6", null, false, StallSite.Defragmentation, "the defragmentation just ended and the probes lag behind")]
+    [InlineData("12 5, 17 6", null, false, StallSite.Database, "WAL fsyncs continue")]
+    [InlineData("12 5, 17 5", null, false, StallSite.Disk, "WAL fsyncs stopped while another member advanced")]
+    [InlineData("12 5, 17 5", null, true, StallSite.Backend, "the cluster is idle, so there is nothing to fsync")]
+    [InlineData("9.9 5, 17 5", null, false, StallSite.Backend, "the first sample predates the hang")]
+    [InlineData("10 5, 17 5", null, false, StallSite.Disk, "the first sample was taken when the hang began")]
     internal void Where_status_hangs_its_own_metrics_tell(
         string readings, string? objection, bool othersStand, StallSite? site, string because)
     {
@@ -173,7 +176,8 @@ public sealed class StallEvidenceTests
     }
 
     /// <summary>
-    /// Campaign, seed 108, episode 62: a member that its peers could not reach was paged for its disk, for 20 s after the cut.
+    /// Reproduces fault-injection seed 108, trial 62. A member that its peers could not reach caused a disk alert for 20 s after the
+    /// partition.
     /// </summary>
     [Theory]
     [InlineData(13, "51 13.5")]
@@ -186,7 +190,7 @@ public sealed class StallEvidenceTests
         Of(Answering(), Put, own with { WasLeaderless = true }, Others(others)).Should().Be(new StallEvidence(StallSite.Unclear));
     }
 
-    /// <param name="told">The raft index that the first heartbeat brings.</param>
+    /// <param name="told">The raft index after the first heartbeat.</param>
     [Theory]
     [InlineData(50UL)]
     [InlineData(51UL)]
@@ -207,7 +211,7 @@ public sealed class StallEvidenceTests
     private static StallEvidence Of(EndpointSnapshot endpoint, Hang hang, MemberProgress? own, IReadOnlyList<MemberProgress> others) =>
         StallEvidence.Of(endpoint, hang, own, others, TimeSpan.FromSeconds(20));
 
-    /// <summary>Puts that ran out of time, one a second from second 11 on, of a member that answers.</summary>
+    /// <summary>Creates a responding endpoint with the given put ticks, one per second from second 11.</summary>
     private static EndpointSnapshot LonePuts(string puts = "tt")
     {
         var slots = Slots(ProbeOperation.Put, puts);
@@ -220,7 +224,9 @@ public sealed class StallEvidenceTests
         Sample = new MemberSample("m1:2379", Told.Status(1, leader: 3), Seconds(15), Seconds(15)),
     };
 
-    /// <summary>Members, separated by commas: pairs of a raft index and the second since when it is known.</summary>
+    /// <summary>
+    /// Parses a comma-separated list of members. Each member is a sequence of pairs: a raft index and the second at which it became known.
+    /// </summary>
     private static List<MemberProgress> Others(string text) =>
     [
         .. text.Split(',', StringSplitOptions.RemoveEmptyEntries).Select((member, i) =>

@@ -30,7 +30,7 @@ public sealed class AcknowledgedWritesTests
         Add(10, revision: 9);
         Add(11, revision: 4);
         Add(70, revision: 12);
-        NewestAt(9).Should().Be(0, "a minute is kept in full");
+        NewestAt(9).Should().Be(0, "the last minute is kept in full");
 
         Add(71.1, revision: 13);
         (NewestAt(9), NewestAt(69), NewestAt(70)).Should().Be((9, 9, 12));

@@ -3,23 +3,24 @@ using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Tests.Verdicts.Consensus;
 
-/// <summary>When two members claimed to lead at one instant for certain, from samples that were each true at some instant only.</summary>
+/// <summary>Tests when two claims definitely overlap, given that each sample was true at only one unknown instant.</summary>
 public sealed class ClaimSpanTests
 {
-    // First and last sample of each, as seconds at which it was asked for and answered. One sample: first and last are the same.
+    // Each claim is its first and last sample, written as the request and response times in seconds. A single sample is both the first and
+    // the last.
     [Theory]
     [InlineData("0 1, 4 5", "2 3, 6 7", true, "both claimed from 3 to 4")]
     [InlineData("0 1, 3 4", "2 3, 6 7", true, "both claimed at 3")]
-    [InlineData("0 1, 3 4", "2 3.5, 6 7", false, "the one may have ended at 3 and the other begun at 3.5")]
-    [InlineData("0 1, 3 4", "5 6, 8 9", false, "one after the other")]
-    [InlineData("0 1, 5 6", "2 3", true, "a whole sample within the other's span")]
-    [InlineData("0 1, 5 6", "1 5", true, "exactly within it")]
-    [InlineData("0 1, 5 6", "0.9 3", false, "it may have been true before the other began")]
-    [InlineData("0 1, 5 6", "4 5.1", false, "it may have been true after the other ended")]
-    [InlineData("0 1", "0 1", false, "two single samples have no instant in common for certain")]
-    [InlineData("0 1, 5 6", "0 4.2, 4 4.5", true, "only its last sample lies within")]
-    [InlineData("0 1, 5 6", "2 3, 2.5 7", true, "only its first sample lies within")]
-    [InlineData("0 5, 3 9", "1 2, 6 7", false, "it may have claimed at 1 and at 8 only")]
+    [InlineData("0 1, 3 4", "2 3.5, 6 7", false, "one claim may have ended at 3 and the other begun at 3.5")]
+    [InlineData("0 1, 3 4", "5 6, 8 9", false, "one claim follows the other")]
+    [InlineData("0 1, 5 6", "2 3", true, "a whole sample lies within the other claim")]
+    [InlineData("0 1, 5 6", "1 5", true, "the sample exactly fills the other claim")]
+    [InlineData("0 1, 5 6", "0.9 3", false, "the sample may predate the other claim")]
+    [InlineData("0 1, 5 6", "4 5.1", false, "the sample may postdate the other claim")]
+    [InlineData("0 1", "0 1", false, "two single samples may have been true at different instants")]
+    [InlineData("0 1, 5 6", "0 4.2, 4 4.5", true, "only the last sample lies within the other claim")]
+    [InlineData("0 1, 5 6", "2 3, 2.5 7", true, "only the first sample lies within the other claim")]
+    [InlineData("0 5, 3 9", "1 2, 6 7", false, "the first member may have claimed only at 1 and at 8")]
     [InlineData("0 2, 2 4", "1 2, 3 4", true, "both claimed at 2")]
     public void Two_claims_overlap_only_where_nothing_else_is_possible(string one, string other, bool overlap, string because)
     {
@@ -41,7 +42,7 @@ public sealed class ClaimSpanTests
 
         span.Interrupt();
         span.Extend(Sample("5 6", commit: 20));
-        span.CommitRises.Should().Be(1, "it may have lost the leadership and won it again");
+        span.CommitRises.Should().Be(1, "the member may have lost and regained leadership");
         span.Extend(Sample("6 7", commit: 21));
         span.CommitRises.Should().Be(2);
     }

@@ -4,7 +4,7 @@ using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Tests.Verdicts.Consensus;
 
-/// <summary>Whose word counts where members contradict each other, and what is null because nobody knows it.</summary>
+/// <summary>Tests how the view resolves conflicting reports from members, and which values are null when they are unknown.</summary>
 public sealed class ClusterViewLimitsTests
 {
     [Fact]
@@ -15,7 +15,7 @@ public sealed class ClusterViewLimitsTests
         View(a, b).MainClusterId.Should().Be(0xa);
         View(b, a).MainClusterId.Should().Be(0xb);
         View(a, b, Member(3, cluster: 0xb)).MainClusterId.Should().Be(0xb);
-        View(a, b, b.But(label: "alias:2379")).MainClusterId.Should().Be(0xa, "a member behind two addresses is one");
+        View(a, b, b.But(label: "alias:2379")).MainClusterId.Should().Be(0xa, "a member behind two addresses counts once");
         View(Silent(1)).MainClusterId.Should().BeNull();
         ClusterView.Of([Silent(1), b, a]).MainClusterId.Should().Be(0xb);
     }
@@ -44,9 +44,9 @@ public sealed class ClusterViewLimitsTests
             Member(2, applied: 5, list: large),
             Member(3, applied: 4, list: Told.List(3)),
             Member(4, applied: 9, list: Told.List(2)))
-            .MemberList.Should().BeSameAs(small, "of each list its most advanced member counts");
+            .MemberList.Should().BeSameAs(small, "each list is ranked by its most advanced member");
         View(Member(1, list: small), Withheld(2).But(members: large)).MemberList.Should()
-            .BeSameAs(small, "nothing is known of what the other has applied");
+            .BeSameAs(small, "the applied index of the other member is unknown");
     }
 
     [Fact]
@@ -119,7 +119,7 @@ public sealed class ClusterViewLimitsTests
         var split = View(Member(1, leader: 2), Member(2, leader: 0));
         (split.Leader, split.HasLeader).Should().Be((null, false));
         var untold = View(Withheld(1));
-        (untold.Leader, untold.HasLeader).Should().Be((null, null), "whoever withholds its status may know one");
+        (untold.Leader, untold.HasLeader).Should().Be((null, null), "a member that denies Status may have a leader");
     }
 
     [Fact]
@@ -131,7 +131,7 @@ public sealed class ClusterViewLimitsTests
         View([Told.Endpoint("now:1", Told.Status(1, leader: 1), members: list), .. followers]).Leader!.Endpoint.Should()
             .Be("now:1");
         View([Silent(1).But(label: "last:1"), .. followers]).Leader!.Endpoint.Should().Be("last:1");
-        View(followers).Leader!.Endpoint.Should().Be("", "nobody probes it");
+        View(followers).Leader!.Endpoint.Should().Be("", "the leader is not probed");
     }
 
     [Fact]

@@ -101,7 +101,7 @@ public sealed class ClusterViewsTests
             Told.Endpoint("m4:2379", Told.Status(4, leader: 1, learner: true), members: Told.List(4, 4), state: EndpointState.Learner));
 
         (view.Voters!.Count, view.Learners, view.QuorumSize, view.HealthyVoters).Should().Be((3, 1, 2, 1));
-        view.Leader.Should().BeNull("a learner's word makes no quorum");
+        view.Leader.Should().BeNull("a learner does not count toward quorum");
     }
 
     [Fact]
@@ -192,7 +192,7 @@ public sealed class ClusterViewsTests
             Told.Endpoint("m3:2379", Told.Status(3, leader: 1), members: Told.List(2)));
 
         view.MemberListViews.Should().Be(2);
-        view.Voters.Should().HaveCount(3, "most members have that list");
+        view.Voters.Should().HaveCount(3, "most members report that list");
     }
 
     [Fact]

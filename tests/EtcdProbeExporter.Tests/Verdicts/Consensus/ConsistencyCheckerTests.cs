@@ -86,7 +86,7 @@ public sealed class ConsistencyCheckerTests
         Round(100, 100);
 
         Round(100, 90).Should().ContainSingle().Which.Kind.Should().Be(ViolationKind.RevisionRegression);
-        Round(100, 95).Should().BeEmpty("it rises again from where it fell to");
+        Round(100, 95).Should().BeEmpty("the lower revision is the new baseline");
     }
 
     [Fact]
@@ -166,7 +166,7 @@ public sealed class ConsistencyCheckerTests
         Observe(Sample(1, 112, applied: 75), Sample(2, 113, applied: 75)).Should().BeEmpty();
     }
 
-    /// <summary>With the default interval a status stays the newest one for five rounds.</summary>
+    /// <summary>With the default interval, the same sample is the latest one for five evaluations.</summary>
     [Fact]
     public void One_status_that_was_given_while_an_entry_was_applied_is_no_divergence_however_often_it_is_judged()
     {
@@ -177,7 +177,9 @@ public sealed class ConsistencyCheckerTests
         }
     }
 
-    /// <summary>As members of a campaign stood for eleven seconds while one entry deleted a million keys (seed 801, episode 63).</summary>
+    /// <summary>
+    /// Reproduces fault-injection seed 801, trial 63. Members stayed in this state for 11 seconds while one entry deleted a million keys.
+    /// </summary>
     [Theory]
     [InlineData(362, 357)]
     [InlineData(357, 362)]
@@ -197,7 +199,7 @@ public sealed class ConsistencyCheckerTests
     {
         DataComparison.Mismatch(7, [new("a", 1, 1, 3), new("b", 2, 1, 3)]).Should().BeNull();
         DataComparison.Mismatch(7, [new("a", 1, 1, 3), new("b", 2, 2, 3), new("c", 3, 1, 3)])!.Kind.Should().Be(ViolationKind.HashMismatch);
-        DataComparison.Mismatch(7, [new("a", 1, 1, 3), new("b", 2, 1, 3), new("c", 3, 2, 6)]).Should().BeNull("it was compacted further");
+        DataComparison.Mismatch(7, [new("a", 1, 1, 3), new("b", 2, 1, 3), new("c", 3, 2, 6)]).Should().BeNull("c was compacted further");
         DataComparison.Mismatch(7, [new("a", 1, 1, 3)]).Should().BeNull();
         DataComparison.Mismatch(7, []).Should().BeNull();
     }

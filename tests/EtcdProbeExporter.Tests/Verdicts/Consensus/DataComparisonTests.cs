@@ -6,16 +6,16 @@ using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Tests.Verdicts.Consensus;
 
-/// <summary>Whose data differ, by hashes, and what is to be done then.</summary>
+/// <summary>Tests which member a hash comparison identifies, and the recommended first step.</summary>
 public sealed class DataComparisonTests
 {
-    /// <summary>Hashes of the members in their order, each with its compact revision behind a slash.</summary>
+    /// <summary>Each member is written as its hash, a slash, and its compact revision.</summary>
     [Theory]
     [InlineData("1/5 1/5 1/5", 3, "", true)]
     [InlineData("1/5 2/5 1/5", 3, "m2", false)]
-    [InlineData("1/5 2/5 3/5", 3, "", false)] // nobody has a majority
+    [InlineData("1/5 2/5 3/5", 3, "", false)] // There is no majority.
     [InlineData("1/5 2/5", 2, "", false)]
-    [InlineData("1/5 2/9 1/5", 2, "", true)] // compacted elsewhere: not comparable
+    [InlineData("1/5 2/9 1/5", 2, "", true)] // A different compact revision is not comparable.
     public void The_majority_is_right(string hashes, int members, string differing, bool same)
     {
         var comparison = DataComparison.Of([.. hashes.Split(' ').Select((h, i) => new MemberHash(

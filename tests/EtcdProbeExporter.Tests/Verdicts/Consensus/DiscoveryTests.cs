@@ -90,8 +90,8 @@ public sealed class DiscoveryTests
     {
         _probed.Add(Probed("http://10.0.0.2:2379", EndpointSource.Configured));
 
-        Follow(New(), Told.List(2)).Found.Should().BeEmpty("it may be the one that has not answered");
-        Follow(New(), Told.List(3)).Found.Should().HaveCount(2, "one of them is another");
+        Follow(New(), Told.List(2)).Found.Should().BeEmpty("the unidentified endpoint may point to m2");
+        Follow(New(), Told.List(3)).Found.Should().HaveCount(2, "the unidentified endpoint cannot be both members");
         _probed.Add(Probed("http://m2:2379", EndpointSource.Discovered, member: 2));
         _probed.Add(Probed("http://m3:2379", EndpointSource.Discovered, member: 3));
         _probed[1] = Probed("http://10.0.0.2:2379", EndpointSource.Configured, member: 2);
@@ -130,7 +130,7 @@ public sealed class DiscoveryTests
         (second.Found.Count, second.Gone.Count, second.Left, discovery.Left).Should().Be((0, 0, first.Left, first.Left));
 
         Follow(discovery, Told.List(1 + Discovery.MostDiscovered));
-        discovery.Left.Should().Be(0, "there is room for all of a shorter list");
+        discovery.Left.Should().Be(0, "the shorter list fits within the limit");
     }
 
     [Fact]

@@ -4,7 +4,9 @@ using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Tests.Verdicts.Consensus;
 
-/// <summary>Who counts for a quorum: never more is said than is known, and never that it is lost while it works.</summary>
+/// <summary>
+/// Tests which members count toward quorum. The view must not overstate what is known, or report a working quorum as lost.
+/// </summary>
 public sealed class FailureToleranceTests
 {
     [Theory]
@@ -29,8 +31,8 @@ public sealed class FailureToleranceTests
         View(false, [.. Members(3, 0, _ => EndpointState.NoLeader)]).FailureTolerance.Should().Be(1);
 
     /// <summary>
-    /// Seed 401, episode 22: the old leader's log hangs, another member's database and with it its Status; so nobody knows who leads, and
-    /// for eighteen seconds the one whose log hangs was counted.
+    /// Reproduces fault-injection seed 401, trial 22. The old leader's WAL hung, and another member's backend hung and blocked its Status.
+    /// The leader was therefore unknown, and the member with the hung WAL was wrongly counted for 18 seconds.
     /// </summary>
     [Fact]
     public void Where_writes_are_acknowledged_somebody_leads_though_nobody_knows_who()
@@ -44,7 +46,7 @@ public sealed class FailureToleranceTests
         ];
 
         (View(true, members).HasLeader, View(true, members).FailureTolerance).Should().Be((null, 0));
-        View(false, members).FailureTolerance.Should().Be(1, "everybody who answers may be part of the next quorum");
+        View(false, members).FailureTolerance.Should().Be(1, "every responding voter may be part of the next quorum");
     }
 
     [Fact]
@@ -125,7 +127,7 @@ public sealed class FailureToleranceTests
             context);
 
         (view.FailureTolerance, view.AnsweringVoters, view.QuorumSize, view.MainClusterId).Should().Be((-2, 0, 2, Told.ClusterId));
-        view.Leader.Should().BeNull("a stranger leads nothing of ours");
+        view.Leader.Should().BeNull("the leader of a foreign cluster is ignored");
         view.Mismatch.ForeignCluster.Should().Equal("x:2379");
     }
 

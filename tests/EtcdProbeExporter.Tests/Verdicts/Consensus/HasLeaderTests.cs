@@ -4,18 +4,19 @@ using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Tests.Verdicts.Consensus;
 
-/// <summary>Whether a quorum names a leader: yes, no, or nobody knows.</summary>
+/// <summary>Tests whether a quorum agrees on a leader: true, false or unknown.</summary>
 public sealed class HasLeaderTests
 {
     /// <summary>
-    /// One letter per member of three or five: the leader it names (1 to 5), 0 none, w answers and withholds its status, d is dead.
+    /// Each character describes one member: the leader that it reports (1 to 5), 0 for no leader, w if it responds but denies Status, or d
+    /// if it is down.
     /// </summary>
     [Theory]
     [InlineData("111", true)]
     [InlineData("11d", true)]
     [InlineData("11w", true)]
-    [InlineData("1wd", null)] // the one that withholds may follow member 1
-    [InlineData("0ww", null)] // and two may follow each other
+    [InlineData("1wd", null)] // The member that denies Status may follow member 1.
+    [InlineData("0ww", null)] // One of the two that deny Status may follow the other.
     [InlineData("www", null)]
     [InlineData("0wd", false)]
     [InlineData("1dd", false)]
@@ -45,13 +46,13 @@ public sealed class HasLeaderTests
     }
 
     /// <summary>
-    /// As in a campaign where a machine at its limit kept a follower silent for a second (seed 821, episode 49), and in one where the only
-    /// member that answered withheld its status (seed 110, episode 124).
+    /// Reproduces two fault-injection trials. In seed 821, trial 49, an overloaded host left a follower unresponsive for a second. In seed
+    /// 110, trial 124, the only responding member denied Status.
     /// </summary>
     [Theory]
     [InlineData("1dd", true, null)]
     [InlineData("1dd", false, false)]
-    [InlineData("0dd", true, false)] // it would know
+    [InlineData("0dd", true, false)] // The member would report a leader if there were one.
     [InlineData("wdd", true, null)]
     [InlineData("wdd", false, false)]
     public void Writes_that_are_acknowledged_prove_the_one_that_is_named(string members, bool writable, bool? expected)

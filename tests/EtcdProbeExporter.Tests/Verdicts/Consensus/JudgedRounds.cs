@@ -3,14 +3,14 @@ using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Tests.Verdicts.Consensus;
 
-/// <summary>Rounds of a split-brain judge in short words.</summary>
+/// <summary>A base class for tests that pass a sequence of member reports to a split-brain detector.</summary>
 public abstract class JudgedRounds
 {
     private protected SplitBrainJudge Judge { get; } = new(TimeSpan.FromSeconds(3));
 
     private protected SplitBrainVerdict HungLeader(double now) => Round(now, (1, 1, 7, 10), (2, 2, 8, 10), (3, 2, 8, 10));
 
-    /// <summary>A negative member: its endpoint is silent.</summary>
+    /// <summary>Evaluates one report per member. A negative member number means that the member's endpoint is unreachable.</summary>
     private protected SplitBrainVerdict Round(double now, params (int Member, ulong Leader, ulong Term, int Commit)[] told)
     {
         var list = Told.List(Math.Max(told.Max(t => Math.Abs(t.Member)), 3));

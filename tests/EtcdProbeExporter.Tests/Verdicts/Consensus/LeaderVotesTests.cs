@@ -3,7 +3,7 @@ using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Tests.Verdicts.Consensus;
 
-/// <summary>Statuses of different moments are no votes of one election.</summary>
+/// <summary>Samples taken at different times must not be counted as votes in one election.</summary>
 public sealed class LeaderVotesTests
 {
     private static readonly Dictionary<ulong, TimeSpan> Nothing = [];
@@ -11,14 +11,14 @@ public sealed class LeaderVotesTests
     [Fact]
     public void The_first_demo_run_of_a_hung_leader_names_its_successor_or_nobody()
     {
-        // m0 hangs and goes on claiming; m1's status is from before the election; m2 has won it.
+        // m0 hangs and still claims leadership. The sample of m1 predates the election, which m2 won.
         MemberSample[] samples =
         [
             Sample(0x10, leader: 0x10, term: 2, at: 10.4), Sample(0x11, leader: 0x10, term: 2, at: 9.2),
             Sample(0x12, leader: 0x12, term: 3, at: 10.1),
         ];
 
-        LeaderVotes.Count(samples, needed: 2, Nothing).Should().BeNull("m1 spoke before m2 claimed");
+        LeaderVotes.Count(samples, needed: 2, Nothing).Should().BeNull("m1 was sampled before m2 claimed leadership");
 
         samples[1] = Sample(0x11, leader: 0x12, term: 3, at: 10.6);
         LeaderVotes.Count(samples, needed: 2, Nothing).Should().Be((0x12ul, 3ul));
@@ -38,7 +38,7 @@ public sealed class LeaderVotesTests
     [Fact]
     public void Words_from_after_the_claim_began_count_whenever_the_claimant_was_asked_last()
     {
-        // m1 hangs, and has claimed since second 1; it is asked again and again.
+        // m1 hangs, has claimed leadership since second 1, and is sampled repeatedly.
         MemberSample[] samples =
         [
             Sample(1, leader: 1, term: 5, at: 20), Sample(2, leader: 3, term: 5, at: 12), Sample(3, leader: 3, term: 5, at: 11),
@@ -59,12 +59,13 @@ public sealed class LeaderVotesTests
         LeaderVotes.Count(samples, needed: 2, Nothing).Should().Be((3ul, 5ul));
     }
 
-    // Two of three name m3, and m1 claims: at which term, since which second; m2 was asked at second 12.
+    // Two of three members report m3 as leader, and m2 was sampled at second 12. The columns are the term and start time of a rival claim
+    // by m1.
     [Theory]
-    [InlineData(5, 13, false, "m2 spoke before m1 claimed at its term")]
-    [InlineData(6, 13, false, "or at a higher one")]
-    [InlineData(4, 13, true, "a lower term outdates nobody")]
-    [InlineData(5, 12, true, "m2 was asked when m1 claimed already")]
+    [InlineData(5, 13, false, "m2 was sampled before m1 claimed leadership at the same term")]
+    [InlineData(6, 13, false, "m2 was sampled before m1 claimed leadership at a higher term")]
+    [InlineData(4, 13, true, "a claim at a lower term supersedes no votes")]
+    [InlineData(5, 12, true, "m1 already claimed leadership when m2 was sampled")]
     internal void A_word_is_outdated_by_a_later_claim_at_its_term_or_above(ulong term, double since, bool counts, string because)
     {
         MemberSample[] samples =
@@ -86,7 +87,7 @@ public sealed class LeaderVotesTests
             Sample(1, leader: 3, term: 5, at: 1), Sample(2, leader: 0, term: 9, at: 1), Sample(3, leader: 3, term: 4, at: 1),
         ];
 
-        LeaderVotes.Count(samples, needed, Nothing).Should().Be(named ? (3ul, 5ul) : null, "the term is the highest of those who name it");
+        LeaderVotes.Count(samples, needed, Nothing).Should().Be(named ? (3ul, 5ul) : null, "the term is the highest among its voters");
     }
 
     [Fact]

@@ -16,7 +16,7 @@ public sealed class LeadershipLedgerTests
         Round(3, leader: 2, term: 3).LeaderChanged.Should().BeTrue();
         Round(4, leader: 2, term: 3).LeaderChanged.Should().BeFalse();
         Round(5, leader: 0, term: 3).LeaderChanged.Should().BeFalse();
-        Round(6, leader: 3, term: 4).LeaderChanged.Should().BeTrue("the gap before it does not hide the change");
+        Round(6, leader: 3, term: 4).LeaderChanged.Should().BeTrue("a leaderless gap does not hide the change");
     }
 
     [Fact]
@@ -56,7 +56,7 @@ public sealed class LeadershipLedgerTests
 
         Observe(1, Member(1, "a:1", 3), Member(2, "b:1", 2)).TermRoseOn.Should().Equal("a:1");
         Observe(2, Member(3, "a:1", 9), Member(2, "b:1", 1)).TermRoseOn.Should()
-            .BeEmpty("another member answers there, and a fall is no rise");
+            .BeEmpty("a different member responds at one endpoint and the term decreased at the other");
         Observe(3, Member(3, "a:1", 9), Member(2, "b:1", 2)).TermRoseOn.Should().Equal("b:1");
     }
 

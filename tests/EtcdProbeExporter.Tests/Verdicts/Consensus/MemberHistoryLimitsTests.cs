@@ -3,19 +3,21 @@ using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Tests.Verdicts.Consensus;
 
-/// <summary>Where a lost tail ends and another log begins, and whose word decides between a restore and a broken promise.</summary>
+/// <summary>
+/// Tests the boundary between a lost log tail and a different raft log, and which samples distinguish a restore from a violation.
+/// </summary>
 public sealed class MemberHistoryLimitsTests
 {
     private readonly MemberHistory _history = new();
 
     [Theory]
-    [InlineData(100, 1000, 50, 950, false, "half of the log is lost, and not more")]
-    [InlineData(100, 1000, 49, 949, true, "more than half")]
-    [InlineData(100, 1000, 80, 990, false, "of twenty entries ten made a revision: a tail")]
-    [InlineData(100, 1000, 80, 991, true, "of twenty entries nine did: most of a tail makes revisions")]
-    [InlineData(100, 1000, 100, 999, false, "no entry is gone")]
-    [InlineData(100, 1000, 110, 1_001_010, false, "as many revisions as a bump begins with, and not more")]
-    [InlineData(100, 1000, 110, 1_001_011, true, "bumped")]
+    [InlineData(100, 1000, 50, 950, false, "exactly half of the log is lost")]
+    [InlineData(100, 1000, 49, 949, true, "more than half of the log is lost")]
+    [InlineData(100, 1000, 80, 990, false, "ten revisions in twenty entries are consistent with a lost tail")]
+    [InlineData(100, 1000, 80, 991, true, "nine revisions in twenty entries are too few for a lost tail")]
+    [InlineData(100, 1000, 100, 999, false, "no entry is lost")]
+    [InlineData(100, 1000, 110, 1_001_010, false, "the revision increase is exactly at the bump threshold")]
+    [InlineData(100, 1000, 110, 1_001_011, true, "the revision was bumped")]
     public void Index_and_revision_tell_a_lost_tail_from_another_log(
         ulong appliedBefore, long revisionBefore, ulong applied, long revision, bool another, string because) =>
         MemberHistory.IsAnotherLog(
@@ -30,12 +32,12 @@ public sealed class MemberHistoryLimitsTests
     public void Each_regression_has_its_sentence()
     {
         Observe(5, (0xab, 7, 270, 250), (2, 7, 270, 250));
-        Observe(10, (0xab, 6, 100, 90)).Violations.Should().BeEmpty("it may have been restored");
+        Observe(10, (0xab, 6, 100, 90)).Violations.Should().BeEmpty("the cluster may have been restored");
 
         Observe(15, (0xab, 6, 100, 90), (2, 7, 271, 251)).Violations.Select(v => $"{v.Kind}: {v.What}").Should().Equal(
             "RevisionRegression: the revision of member ab decreased from 250 to 90",
             "TermRegression: the applied term of member ab decreased from 7 to 6");
-        Observe(20, (0xab, 6, 101, 91), (2, 7, 272, 252)).Violations.Should().BeEmpty("it is said once");
+        Observe(20, (0xab, 6, 101, 91), (2, 7, 272, 252)).Violations.Should().BeEmpty("a regression is reported once");
     }
 
     [Fact]
@@ -47,7 +49,7 @@ public sealed class MemberHistoryLimitsTests
 
         var (restored, violations) = Observe(15, (1, 7, 280, 260));
 
-        (restored, violations.Count).Should().Be((null, 0), "what answered in between was somebody else");
+        (restored, violations.Count).Should().Be((null, 0), "a different process responded in between");
         _history.Undecided.Should().BeFalse();
     }
 
@@ -75,7 +77,7 @@ public sealed class MemberHistoryLimitsTests
 
         var view = ClusterView.Of(
             [.. Endpoints(10, (1, 2, 9, 36)), .. Endpoints(9.99, (2, 7, 280, 260))], new ViewContext { MemberList = Told.List(3) });
-        _history.Observe(view).Violations.Should().BeEmpty("it may have been given before the restore");
+        _history.Observe(view).Violations.Should().BeEmpty("the sample may predate the restore");
         _history.Undecided.Should().BeTrue();
         _history.Observe(ClusterView.Of(
             [.. Endpoints(10, (1, 2, 9, 36)), .. Endpoints(10.5, (2, 7, 280, 260))], new ViewContext
@@ -91,7 +93,7 @@ public sealed class MemberHistoryLimitsTests
 
         var view = ClusterView.Of([.. Endpoints(10, (1, 2, 9, 36)), .. Endpoints(14, (2, 2, 9, 36)), .. Endpoints(12, (3, 7, 280, 260))]);
 
-        _history.Observe(view).Violations.Should().HaveCount(4, "the third went on after the first had begun anew");
+        _history.Observe(view).Violations.Should().HaveCount(4, "the third member kept the old log after the first had regressed");
     }
 
     [Fact]
@@ -101,7 +103,7 @@ public sealed class MemberHistoryLimitsTests
             ClusterView.Of([.. Endpoints(at, samples)], new ViewContext { MemberList = Told.List(5) });
         _history.Observe(View(5, (1, 7, 270, 250), (2, 7, 270, 250), (3, 7, 270, 250)));
 
-        _history.Observe(View(10, (1, 2, 9, 36), (2, 2, 9, 36))).Restored.Should().BeNull("two of five");
+        _history.Observe(View(10, (1, 2, 9, 36), (2, 2, 9, 36))).Restored.Should().BeNull("two of five members are not a quorum");
         _history.Observe(View(15, (3, 2, 9, 36))).Restored.Should().NotBeNull();
     }
 
@@ -126,7 +128,7 @@ public sealed class MemberHistoryLimitsTests
         _history.Restart(view);
 
         _history.Undecided.Should().BeFalse();
-        Observe(15, (1, 2, 8, 35), (2, 2, 8, 35), (3, 2, 8, 35)).Violations.Should().HaveCount(2, "the third has shown nothing since");
+        Observe(15, (1, 2, 8, 35), (2, 2, 8, 35), (3, 2, 8, 35)).Violations.Should().HaveCount(2, "the third member has no baseline yet");
     }
 
     private (Restoration? Restored, IReadOnlyList<Violation> Violations) Observe(

@@ -9,15 +9,15 @@ public sealed class MemberHistoryTests
     private int _members;
 
     [Theory]
-    [InlineData(7, 270, 250, 2, 12, 36, true, "the term went back: restored")]
-    [InlineData(2, 270, 250, 2, 12, 36, true, "equal terms, the log begins anew: restored")]
-    [InlineData(2, 270, 250, 3, 12, 1_000_000_036, true, "bumped revisions")]
-    [InlineData(2, 26, 18, 2, 20, 21, true, "a young cluster: fewer entries and more revisions")]
-    [InlineData(2, 26, 18, 2, 30, 1_000_000_021, true, "a young cluster with bumped revisions and many writes since")]
-    [InlineData(2, 270, 250, 2, 255, 236, false, "the tail of the log is lost: index and revision together")]
-    [InlineData(2, 270, 250, 3, 255, 236, false, "and an election since")]
-    [InlineData(2, 270, 250, 2, 270, 250, false, "nothing happened")]
-    [InlineData(2, 270, 250, 3, 9_270, 9_250, false, "it goes on")]
+    [InlineData(7, 270, 250, 2, 12, 36, true, "a lower term indicates a restore")]
+    [InlineData(2, 270, 250, 2, 12, 36, true, "the log restarted at the same term")]
+    [InlineData(2, 270, 250, 3, 12, 1_000_000_036, true, "the revision was bumped")]
+    [InlineData(2, 26, 18, 2, 20, 21, true, "a young cluster has fewer entries but more revisions")]
+    [InlineData(2, 26, 18, 2, 30, 1_000_000_021, true, "a young cluster has a bumped revision and many new writes")]
+    [InlineData(2, 270, 250, 2, 255, 236, false, "a lost tail lowers the index and the revision together")]
+    [InlineData(2, 270, 250, 3, 255, 236, false, "an election followed the lost tail")]
+    [InlineData(2, 270, 250, 2, 270, 250, false, "nothing changed")]
+    [InlineData(2, 270, 250, 3, 9_270, 9_250, false, "the member made normal progress")]
     public void Another_log_is_told_from_a_lost_tail(
         ulong termBefore, ulong appliedBefore, long revisionBefore, ulong term, ulong applied, long revision, bool another, string why) =>
         MemberHistory.IsAnotherLog(
@@ -45,7 +45,7 @@ public sealed class MemberHistoryTests
         Observe((1, 7, 270, 250), (2, 7, 270, 250), (3, 7, 270, 250));
 
         Observe((1, 6, 100, 90)).Should().Be((null, 0));
-        Observe((1, 6, 100, 90), (2, 7, 280, 260)).Should().Be((null, 2), "its term and its revision went back");
+        Observe((1, 6, 100, 90), (2, 7, 280, 260)).Should().Be((null, 2), "both the term and the revision decreased");
         _history.Undecided.Should().BeFalse();
     }
 
@@ -73,7 +73,7 @@ public sealed class MemberHistoryTests
         _history.Observe(view).Restored!.ToString().Should().Be("term 2 → 2, revision 17 → 10, at least 7 revisions lost");
         _history.Restart(view);
 
-        _history.Observe(view).Violations.Should().BeEmpty("its old answer is still the newest");
+        _history.Observe(view).Violations.Should().BeEmpty("the latest sample of m3 predates the restore");
         Observe((1, 2, 14, 14), (2, 2, 14, 14), (3, 2, 20, 14)).Should().Be((null, 0));
     }
 

@@ -4,7 +4,7 @@ using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Tests.Verdicts.Consensus;
 
-/// <summary>How endpoints and member list differ: each kind by itself, and nothing of another kind beside it.</summary>
+/// <summary>Tests each kind of mismatch between the endpoints and the member list in isolation.</summary>
 public sealed class MismatchesTests
 {
     [Fact]

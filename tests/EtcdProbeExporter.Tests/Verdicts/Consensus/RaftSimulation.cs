@@ -4,9 +4,9 @@ using EtcdProbeExporter.Verdicts;
 namespace EtcdProbeExporter.Tests.Verdicts.Consensus;
 
 /// <summary>
-/// A cluster that follows raft's rules under random faults, in steps of 100 ms: one vote per term, so one leader per term; a leader commits
-/// only with a quorum; one that hangs cannot step down; one that is cut off steps down after one to two seconds; the visible term is that
-/// of the last applied entry, and applying may lag for long.
+/// Simulates a cluster that follows the raft rules under random faults, in steps of 100 ms. Each term has at most one leader, and a leader
+/// commits only with a quorum. A hung leader cannot step down, and a partitioned leader steps down after one to two seconds. A member
+/// reports the term of its last applied entry, and apply can lag for a long time.
 /// </summary>
 internal sealed class RaftSimulation
 {
@@ -16,7 +16,7 @@ internal sealed class RaftSimulation
 
     private readonly Random _random;
     private readonly List<SimulatedMember> _members;
-    private readonly List<ulong> _terms = [1]; // the term of each entry of the one committed log
+    private readonly List<ulong> _terms = [1]; // This holds the term of each entry in the committed log.
     private readonly IReadOnlyList<ClusterMember> _list;
     private readonly EndpointVerdict[] _observations;
     private ulong _term = 1;
@@ -34,12 +34,14 @@ internal sealed class RaftSimulation
         Elect();
     }
 
-    /// <summary>No faults at all.</summary>
+    /// <summary>Whether random faults are turned off.</summary>
     public bool Calm { get; set; }
 
     public TimeSpan Now => Step * _now;
 
-    /// <summary>Set by tests that want raft broken: a second leader that commits by itself, at the same term or at its own.</summary>
+    /// <summary>
+    /// A second leader that violates raft by committing on its own, at the same term or a different one. Null unless a test adds one.
+    /// </summary>
     public SimulatedMember? RogueLeader { get; private set; }
 
     public bool RogueShowsSameTerm { get; private set; }
@@ -70,7 +72,7 @@ internal sealed class RaftSimulation
         Append(leader, _random.Next(4));
     }
 
-    /// <summary>Breaks raft: some follower starts to lead and to commit on its own.</summary>
+    /// <summary>Violates raft by making a follower claim leadership and commit on its own.</summary>
     public void AddRogueLeader(bool sameTerm)
     {
         RogueLeader = _members.First(m => !m.Leads);
@@ -79,11 +81,13 @@ internal sealed class RaftSimulation
         RogueShowsSameTerm = sameTerm;
     }
 
-    /// <summary>Since when this member leads, if it was the last to be elected and a quorum takes part with it.</summary>
+    /// <summary>Returns when the member was elected, or null unless it is the latest elected leader and has a quorum.</summary>
     public TimeSpan? LeadsSince(ulong id) =>
         _elected.Id == id && _members.Find(m => m.Id == id) is { Leads: true } leader && HasQuorum(leader) ? _elected.At : null;
 
-    /// <summary>Asks one member, as a status probe would: true at one step between sending and receiving; or no answer.</summary>
+    /// <summary>
+    /// Samples one member as a Status probe would. The sample is true at one step between request and response, or there is no response.
+    /// </summary>
     public void Sample(int index)
     {
         var member = _members[index];
@@ -122,7 +126,7 @@ internal sealed class RaftSimulation
         }
 
         var member = _members[_random.Next(_members.Count)];
-        member = _random.Next(3) == 0 ? _members.Find(m => m.Leads) ?? member : member; // leaders are worth more
+        member = _random.Next(3) == 0 ? _members.Find(m => m.Leads) ?? member : member; // Faults on leaders are more interesting.
         switch (_random.Next(6))
         {
             case 0:
@@ -148,7 +152,7 @@ internal sealed class RaftSimulation
         }
     }
 
-    /// <summary>What a member does by itself in one step: apply, lose patience, hear of a newer leader.</summary>
+    /// <summary>Runs one step of a member: applying entries, timing out, and learning of a newer leader.</summary>
     private void Live(SimulatedMember member)
     {
         if (!member.Up)
@@ -167,7 +171,7 @@ internal sealed class RaftSimulation
             return;
         }
 
-        // A leader of an older term that wakes up hears of the newer one from whomever it reaches first.
+        // A leader from an older term that resumes learns of the newer term from the first member that it reaches.
         if (member.Leads && member.Id != _elected.Id && member.TakesPart && _members.Any(m => m != member && m.TakesPart))
         {
             member.Leads = false;
@@ -179,7 +183,7 @@ internal sealed class RaftSimulation
         {
             if (member.Leads && _random.Next(2) == 0)
             {
-                // Acknowledgements that were under way when it hung arrive before the news of its successor.
+                // Acknowledgments that were in flight when the leader hung arrive before it learns of its successor.
                 member.Commit = Math.Min(member.Commit + 1, (ulong)_terms.Count);
             }
 
@@ -199,7 +203,7 @@ internal sealed class RaftSimulation
         }
     }
 
-    // Only who was elected last can lead: a quorum has voted at its term.
+    // Only the most recently elected member can be the leader, because a quorum has voted at its term.
     private SimulatedMember? Leader() =>
         _members.Find(m => m.Id == _elected.Id && m.Leads && m != RogueLeader && m.TakesPart && HasQuorum(m));
 
@@ -225,7 +229,7 @@ internal sealed class RaftSimulation
             voter.Alone = 0;
         }
 
-        Append(winner, 1); // a leader begins with an empty entry of its own term
+        Append(winner, 1); // A new leader starts with an empty entry at its own term.
     }
 
     private void Append(SimulatedMember leader, int entries)

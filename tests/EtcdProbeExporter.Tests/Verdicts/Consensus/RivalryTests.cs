@@ -3,7 +3,7 @@ using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Tests.Verdicts.Consensus;
 
-/// <summary>Two that claim to lead at once: which of them has the higher term, and who has committed since.</summary>
+/// <summary>Tests two simultaneous leadership claims: which has the higher term, and which claimant has committed since.</summary>
 public sealed class RivalryTests
 {
     private readonly ClaimSpan _a = new(Sample(1, 7, 10, 0));
@@ -63,7 +63,7 @@ public sealed class RivalryTests
         At(rivalry, 1);
         Commit(_a, 12);
         At(rivalry, 2);
-        rivalry.Turns.Should().Be(1, "one alone takes no turns");
+        rivalry.Turns.Should().Be(1, "repeated commits by one claimant count once");
         At(rivalry, 3);
         Commit(_b, 11);
         At(rivalry, 4);

@@ -1,32 +1,32 @@
 namespace EtcdProbeExporter.Tests.Verdicts.Consensus;
 
-/// <summary>One member of a <see cref="RaftSimulation"/>: what raft allows it to be, and what of that an outsider can see.</summary>
+/// <summary>The state of one member in a <see cref="RaftSimulation"/>.</summary>
 internal sealed class SimulatedMember(ulong id)
 {
     public ulong Id { get; } = id;
 
-    /// <summary>The process runs.</summary>
+    /// <summary>Whether the process is running.</summary>
     public bool Up { get; set; } = true;
 
-    /// <summary>The raft loop hangs in fdatasync: no role changes, no commits, and yet it answers.</summary>
+    /// <summary>Whether the raft loop is blocked in fdatasync. The member still responds, but it cannot change roles or commit.</summary>
     public bool Stalled { get; set; }
 
-    /// <summary>Cut off from its peers, not from us.</summary>
+    /// <summary>Whether the member is partitioned from its peers. The exporter can still reach it.</summary>
     public bool CutOff { get; set; }
 
     public bool Leads { get; set; }
 
-    /// <summary>The leader it follows, itself when it leads, 0 when it knows none.</summary>
+    /// <summary>The leader that the member reports: its own ID if it is the leader, or 0 if it knows of none.</summary>
     public ulong Follows { get; set; }
 
     public ulong Commit { get; set; }
 
     public ulong Applied { get; set; }
 
-    /// <summary>Entries applied per step; slow appliers show old terms for long.</summary>
+    /// <summary>The number of entries applied per step. A member that applies slowly reports an old term for a long time.</summary>
     public int ApplyRate { get; set; } = 50;
 
-    /// <summary>Steps since it last heard of a quorum (as leader) or of a leader.</summary>
+    /// <summary>The number of steps since the member last heard from a leader or, as the leader, from a quorum.</summary>
     public int Alone { get; set; }
 
     public bool TakesPart => Up && !Stalled && !CutOff;

@@ -2,7 +2,9 @@ using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Tests.Verdicts.Consensus;
 
-/// <summary>Claimants that commit: how much of it, for how long, and the sentence that tells it.</summary>
+/// <summary>
+/// Tests claimants that commit entries: how many commits over what time change the state, and how the evidence is described.
+/// </summary>
 public sealed class SplitBrainCommitTests : JudgedRounds
 {
     [Fact]
@@ -11,7 +13,7 @@ public sealed class SplitBrainCommitTests : JudgedRounds
         var states = Enumerable.Range(0, 24).Select(i => Round(i * 0.5, (1, 1, 7, 10 + i), (2, 2, 7, 10 + i), (3, 0, 7, 10)).State)
             .ToList();
 
-        // The second look, at half a second, is the first that shows both at one instant.
+        // The second evaluation, at 0.5 s, is the first to show that the claims overlap.
         states.FindIndex(s => s == SplitBrainState.Suspected).Should().Be(11);
         states.FindIndex(s => s == SplitBrainState.Confirmed).Should().Be(21);
         states.Skip(21).Should().OnlyContain(s => s == SplitBrainState.Confirmed);
@@ -52,7 +54,7 @@ public sealed class SplitBrainCommitTests : JudgedRounds
             .Be("m1 (m1:2379) and m2 (m2:2379) both claim leadership at term 7, and no quorum agrees on either");
     }
 
-    // The terms that both claim at, whom the third names at which term, and who commits.
+    // The columns are the terms of the two claimants, the leader and term that the third member reports, and the claimant that commits.
     [Theory]
     [InlineData(7, 8, 2, 8, 1, "m1 (m1:2379) is still committing at term 7 while the cluster follows m2 (m2:2379) at term 8")]
     [InlineData(7, 8, 1, 7, 2, "m2 (m2:2379) is still committing at term 8 while the cluster follows m1 (m1:2379) at term 7")]
@@ -66,7 +68,7 @@ public sealed class SplitBrainCommitTests : JudgedRounds
             i, (1, 1, termOf1, commits == 1 ? 10 + i : 50), (2, 2, termOf2, commits == 2 ? 10 + i : 50), (3, third, itsTerm, 10));
         var states = Enumerable.Range(0, 12).Select(i => Look(i).State).ToList();
 
-        states.FindIndex(s => s == SplitBrainState.Suspected).Should().Be(11, "ten seconds after the second look");
+        states.FindIndex(s => s == SplitBrainState.Suspected).Should().Be(11, "that is ten seconds after the second evaluation");
         Judge.Verdict.Evidence.Should().Be(evidence);
         Judge.Verdict.StaleClaims.Should().BeEmpty();
     }
@@ -99,7 +101,7 @@ public sealed class SplitBrainCommitTests : JudgedRounds
             Round(i, (1, 1, 7, 10 + i), (2, 2, 7, 50), (3, 2, 7, 10));
         }
 
-        Judge.Verdict.State.Should().Be(SplitBrainState.Suspected, "the quorum's word does not explain its commits");
+        Judge.Verdict.State.Should().Be(SplitBrainState.Suspected, "a stale leader could not keep committing");
     }
 
     [Theory]

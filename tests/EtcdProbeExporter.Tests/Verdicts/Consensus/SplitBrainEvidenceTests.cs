@@ -4,7 +4,7 @@ using EtcdProbeExporter.Verdicts.Consensus;
 namespace EtcdProbeExporter.Tests.Verdicts.Consensus;
 
 /// <summary>
-/// Each other kind of evidence by itself: for how long it must be seen, how long it stands, and the sentence that tells it.
+/// Tests each remaining kind of split-brain evidence: how long it must be observed, how long it is kept, and how it is described.
 /// </summary>
 public sealed class SplitBrainEvidenceTests : JudgedRounds
 {
@@ -84,9 +84,9 @@ public sealed class SplitBrainEvidenceTests : JudgedRounds
             Round(i, [(1, 1, 8, 10), (2, 2, 8, 10), .. followers]);
         }
 
-        Judge.Verdict.State.Should().Be(SplitBrainState.StaleLeader, "the one that they name shows its term");
+        Judge.Verdict.State.Should().Be(SplitBrainState.StaleLeader, "the quorum's leader reports the current term");
         Round(4.5, [(-1, 0, 0, 0), (2, 2, 8, 10), .. followers]).State.Should()
-            .Be(SplitBrainState.StaleLeader, "its last answer showed it");
+            .Be(SplitBrainState.StaleLeader, "the leader's last response is still retained");
         Round(6.5, [(-1, 0, 0, 0), (2, 2, 8, 10), .. followers]).State.Should().Be(SplitBrainState.Suspected);
     }
 
@@ -97,7 +97,7 @@ public sealed class SplitBrainEvidenceTests : JudgedRounds
 
         var verdict = Round(2, (1, 1, 7, 10), (2, 2, 7, 10), (3, 1, 7, 10), (4, 1, 7, 10), (5, 5, 8, 10));
 
-        verdict.State.Should().Be(SplitBrainState.None, "m5 may have been elected since, and m2 leads for certain not");
+        verdict.State.Should().Be(SplitBrainState.None, "m5 may have been elected after the quorum was sampled");
         Round(3, (1, 1, 7, 10), (2, 2, 7, 10), (3, 5, 8, 10), (4, 5, 8, 10), (5, 5, 8, 10)).Evidence.Should().Be(
             "stale leader: m1 (m1:2379) at term 7, m2 (m2:2379) at term 7; the cluster follows m5 (m5:2379) at term 8");
     }
@@ -154,7 +154,7 @@ public sealed class SplitBrainEvidenceTests : JudgedRounds
     internal void A_claim_is_remembered_for_as_long_as_was_said(double now, SplitBrainState state)
     {
         HungLeader(0.5);
-        HungLeader(1); // answered at 1.01
+        HungLeader(1); // The response arrives at 1.01.
 
         Round(now, (-1, 0, 0, 0), (2, 2, 8, 10), (3, 2, 8, 10)).State.Should().Be(state);
     }
@@ -181,13 +181,13 @@ public sealed class SplitBrainEvidenceTests : JudgedRounds
 
         Look(1, At(1, 1));
         Judge.WantsAnotherLook.Should().BeTrue();
-        Look(2, At(2, 1)).State.Should().Be(SplitBrainState.None, "the other one has not been asked again");
+        Look(2, At(2, 1)).State.Should().Be(SplitBrainState.None, "the other cluster has not been sampled again");
         Look(3, At(2, 3)).Evidence.Should().Be("the endpoints of one configured cluster report 2 cluster IDs: c1, c2");
         Judge.Restart();
-        Look(4, At(4, 4)).State.Should().Be(SplitBrainState.None, "it begins anew");
+        Look(4, At(4, 4)).State.Should().Be(SplitBrainState.None, "the reset restarts detection");
         Look(5, At(5, 5)).State.Should().Be(SplitBrainState.Confirmed);
         Look(6, At(6, 6)[..1]);
-        Look(7, At(7, 7)).State.Should().Be(SplitBrainState.None, "it begins anew");
+        Look(7, At(7, 7)).State.Should().Be(SplitBrainState.None, "detection restarted when the second ID disappeared");
     }
 
     [Fact]
@@ -216,7 +216,7 @@ public sealed class SplitBrainEvidenceTests : JudgedRounds
         ];
 
         Look(1, At(1)).State.Should().Be(SplitBrainState.None);
-        Look(2, At(1)).State.Should().Be(SplitBrainState.None, "the same answers are no second look");
+        Look(2, At(1)).State.Should().Be(SplitBrainState.None, "the samples are the same as before");
         Look(2.1, At(2)).State.Should().Be(SplitBrainState.StaleLeader);
     }
 
@@ -249,11 +249,11 @@ public sealed class SplitBrainEvidenceTests : JudgedRounds
         Round(1, (1, 1, 5, 10), (2, 1, 5, 10), (3, 1, 5, 10));
         Judge.WantsAnotherLook.Should().BeFalse();
         Round(2, (1, 1, 5, 10), (2, 3, 6, 10), (4, 3, 6, 10), (5, 3, 6, 10), (-3, 0, 0, 0));
-        Judge.WantsAnotherLook.Should().BeTrue("a quorum names another");
+        Judge.WantsAnotherLook.Should().BeTrue("a quorum reports another leader");
         Round(3, (1, 3, 6, 10), (2, 3, 6, 10), (3, 3, 6, 10));
         Judge.WantsAnotherLook.Should().BeFalse();
         Round(4, (1, 1, 7, 10), (2, 3, 6, 10), (3, 3, 6, 10));
-        Judge.WantsAnotherLook.Should().BeTrue("two claim");
+        Judge.WantsAnotherLook.Should().BeTrue("two members claim leadership");
     }
 
     [Fact]
@@ -263,11 +263,11 @@ public sealed class SplitBrainEvidenceTests : JudgedRounds
             [(1, 1, 5, 10), (2, leader, 6, 10), (5, leader, 6, 10), (6, leader, 6, 10), (7, leader, 6, 10), (-3, 0, 0, 0), (-4, 0, 0, 0)];
 
         Round(1, Against(3)).State.Should().Be(SplitBrainState.None);
-        Round(1.15, Against(3)).State.Should().Be(SplitBrainState.None, "too soon");
-        Round(1.3, Against(4)).State.Should().Be(SplitBrainState.None, "another leader is named");
-        Round(1.45, Against(4)).State.Should().Be(SplitBrainState.None, "and for too short a time");
+        Round(1.15, Against(3)).State.Should().Be(SplitBrainState.None, "the contradiction is too recent");
+        Round(1.3, Against(4)).State.Should().Be(SplitBrainState.None, "the quorum reports a different leader");
+        Round(1.45, Against(4)).State.Should().Be(SplitBrainState.None, "the new contradiction is too recent");
         Round(1.5, Against(4)).State.Should().Be(SplitBrainState.StaleLeader);
         Round(1.7, (1, 1, 5, 10), (2, 0, 6, 10), (5, 0, 6, 10)).State.Should().Be(SplitBrainState.None);
-        Round(1.9, Against(4)).State.Should().Be(SplitBrainState.None, "it begins anew");
+        Round(1.9, Against(4)).State.Should().Be(SplitBrainState.None, "the timer restarted when the quorum was lost");
     }
 }

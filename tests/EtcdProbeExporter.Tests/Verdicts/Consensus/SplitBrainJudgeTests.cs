@@ -10,7 +10,7 @@ public sealed class SplitBrainJudgeTests
     [Fact]
     public void The_story_of_two_leaders_at_terms_12082_and_12083_is_a_stale_leader()
     {
-        HungLeader(1.0).State.Should().Be(SplitBrainState.None, "one look cannot tell whether the claims overlapped");
+        HungLeader(1.0).State.Should().Be(SplitBrainState.None, "one evaluation cannot show that the claims overlap");
         _judge.WantsAnotherLook.Should().BeTrue();
 
         var verdict = HungLeader(1.3);
@@ -29,7 +29,7 @@ public sealed class SplitBrainJudgeTests
             HungLeader(second).State.Should().BeOneOf(SplitBrainState.None, SplitBrainState.StaleLeader);
         }
 
-        Round(601, (1, 2, 12131), (2, 2, 12131), (3, 2, 12131)).State.Should().Be(SplitBrainState.None, "it healed by itself");
+        Round(601, (1, 2, 12131), (2, 2, 12131), (3, 2, 12131)).State.Should().Be(SplitBrainState.None, "the hung member recovered");
     }
 
     [Fact]
@@ -96,7 +96,7 @@ public sealed class SplitBrainJudgeTests
         ];
 
         Judge(1, At(1)).State.Should().Be(SplitBrainState.None);
-        Judge(1.3, At(1)).State.Should().Be(SplitBrainState.None, "the same answers are no second look");
+        Judge(1.3, At(1)).State.Should().Be(SplitBrainState.None, "the samples are the same as before");
         Judge(1.6, At(1.5)).State.Should().Be(SplitBrainState.Confirmed);
         Judge(3, [Told.Endpoint("m1:2379", Told.Status(1, leader: 1), 3, Told.List(1))]).State.Should().Be(SplitBrainState.None);
     }
@@ -119,7 +119,7 @@ public sealed class SplitBrainJudgeTests
         HungLeader(1.3).State.Should().Be(SplitBrainState.StaleLeader);
 
         Round(2.3, (2, 2, 12083), (3, 2, 12083)).State.Should().Be(SplitBrainState.StaleLeader);
-        Round(5.0, (2, 2, 12083), (3, 2, 12083)).State.Should().Be(SplitBrainState.None, "after its memory the judge knows nothing of it");
+        Round(5.0, (2, 2, 12083), (3, 2, 12083)).State.Should().Be(SplitBrainState.None, "the claim has expired");
     }
 
     [Fact]

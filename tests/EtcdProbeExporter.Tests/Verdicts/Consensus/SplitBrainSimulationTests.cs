@@ -4,7 +4,9 @@ using Xunit.Abstractions;
 
 namespace EtcdProbeExporter.Tests.Verdicts.Consensus;
 
-/// <summary>Random histories that raft allows must never read as a confirmed split; histories that it forbids must.</summary>
+/// <summary>
+/// Random histories that raft allows must never be confirmed as a split brain. Histories that violate raft must be detected.
+/// </summary>
 public sealed class SplitBrainSimulationTests(ITestOutputHelper output)
 {
     private const int Seed = 20261121;
@@ -17,11 +19,11 @@ public sealed class SplitBrainSimulationTests(ITestOutputHelper output)
     {
         var reached = new int[Enum.GetValues<SplitBrainState>().Length];
         var (accusedLeaders, highestStale) = (0, 0);
-        // Without a limit it would take every thread of the pool, 32 on two cores, and tests beside it would wait for theirs.
+        // Without a limit, the loop takes every thread pool thread (32 on two cores) and starves concurrent tests.
         var everyCore = new ParallelOptions { MaxDegreeOfParallelism = Environment.ProcessorCount };
         Parallel.For(0, Histories, everyCore, i =>
         {
-            // Every second history is sampled as the defaults do it: every five seconds, each member at a time of its own.
+            // Every second history uses the default sampling: every five seconds, staggered across members.
             var interval = i % 2 == 0 ? 1 : 5;
             var judge = new SplitBrainJudge(TimeSpan.FromSeconds(interval == 1 ? 3 : 10));
             var simulation = new RaftSimulation(Seed + i);
@@ -51,11 +53,11 @@ public sealed class SplitBrainSimulationTests(ITestOutputHelper output)
         });
 
         output.WriteLine(string.Join(", ", Enum.GetValues<SplitBrainState>().Select(s => $"{s}: {reached[(int)s]}")));
-        output.WriteLine($"leaders called stale: {accusedLeaders}, claimants of the highest term: {highestStale}");
+        output.WriteLine($"leaders misclassified as stale: {accusedLeaders}, stale claimants of the highest term: {highestStale}");
         reached[(int)SplitBrainState.Confirmed].Should().Be(0);
         highestStale.Should().Be(0, "the claimant of the highest term is never the stale one");
-        accusedLeaders.Should().Be(0, "who leads, and said so after its election, is never the stale one");
-        reached[(int)SplitBrainState.StaleLeader].Should().BeGreaterThan(Histories / 10, "the histories must be interesting");
+        accusedLeaders.Should().Be(0, "a real leader that was sampled after its election is never stale");
+        reached[(int)SplitBrainState.StaleLeader].Should().BeGreaterThan(Histories / 10, "the histories must exercise the detector");
     }
 
     [Theory]
@@ -87,7 +89,7 @@ public sealed class SplitBrainSimulationTests(ITestOutputHelper output)
             Run(Seed + i, 6 * SecondsPerHistory, s => s.AddRogueLeader(sameTerm)).Exists(v => v.State >= atLeast));
 
         output.WriteLine($"{found} of {histories}");
-        found.Should().BeGreaterThan(histories * 2 / 3, "it can hide only while one of the two does not answer or does not commit");
+        found.Should().BeGreaterThan(histories * 2 / 3, "detection fails only while one leader is not responding or not committing");
     }
 
     [Fact]
@@ -140,7 +142,9 @@ public sealed class SplitBrainSimulationTests(ITestOutputHelper output)
         }, () => judge.WantsAnotherLook);
     }
 
-    /// <summary>Each endpoint is asked once a second at a time of its own, and all of them again soon after anything strange.</summary>
+    /// <summary>
+    /// Samples each endpoint once per second at staggered times, and all endpoints again shortly after a refresh is requested.
+    /// </summary>
     private static List<SplitBrainVerdict> Run(
         int seed,
         int seconds,

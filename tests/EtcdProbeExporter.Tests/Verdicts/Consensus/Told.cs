@@ -5,7 +5,7 @@ using EtcdProbeExporter.Verdicts;
 
 namespace EtcdProbeExporter.Tests.Verdicts.Consensus;
 
-/// <summary>Short ways to say what members tell, for tests.</summary>
+/// <summary>Builds member statuses, member lists and evaluated endpoints for tests.</summary>
 internal static class Told
 {
     public const ulong ClusterId = 0xc1;
@@ -30,12 +30,12 @@ internal static class Told
             Alarms = [],
         };
 
-    /// <summary>A member list of m1..mN with client addresses m1:2379 and so on; the named ids are learners.</summary>
+    /// <summary>Creates a list of members m1 to mN with client addresses m1:2379 and so on. The given IDs are learners.</summary>
     public static IReadOnlyList<ClusterMember> List(int members, params ulong[] learners) =>
         [.. Enumerable.Range(1, members).Select(i =>
             new ClusterMember((ulong)i, $"m{i}", [$"http://m{i}:2379"], learners.Contains((ulong)i)))];
 
-    /// <summary>An endpoint of which nothing more is known than what is said here.</summary>
+    /// <summary>Creates an endpoint that has only the given data and no probe results.</summary>
     public static EndpointVerdict Endpoint(
         string endpoint,
         MemberStatus? status,
@@ -60,8 +60,8 @@ internal static class Told
             state);
     }
 
-    /// <summary>The same endpoint with what is given here.</summary>
-    /// <param name="headers">What its answers say of who gave them, while it does not show its status.</param>
+    /// <summary>Returns a copy of the endpoint with the given values replaced.</summary>
+    /// <param name="headers">The response headers of an endpoint that denies Status.</param>
     public static EndpointVerdict But(
         this EndpointVerdict endpoint,
         string? label = null,

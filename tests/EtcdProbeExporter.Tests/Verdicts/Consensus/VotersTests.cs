@@ -4,7 +4,7 @@ using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Tests.Verdicts.Consensus;
 
-/// <summary>Which endpoint leads to which voter, and whose vote can be counted on.</summary>
+/// <summary>Tests how endpoints are matched to voting members, and which members count toward quorum.</summary>
 public sealed class VotersTests
 {
     private static readonly ResponseFacts Facts = new(Told.ClusterId, 1, 10, 2);
@@ -69,12 +69,12 @@ public sealed class VotersTests
     }
 
     [Theory]
-    [InlineData(1, 2, "other:2379", true, "who answers now")]
-    [InlineData(2, 1, "m1:2379", false, "who answers now, whatever its address and its past")]
-    [InlineData(null, 1, "other:2379", true, "who answered last")]
-    [InlineData(null, 2, "m1:2379", false, "who answered last, whatever its address")]
-    [InlineData(null, null, "M1:2379", true, "its address; names of hosts have no case")]
-    [InlineData(null, null, "m1:2380", false, "another port")]
+    [InlineData(1, 2, "other:2379", true, "the current member ID matches")]
+    [InlineData(2, 1, "m1:2379", false, "the current member ID overrides the address and the last ID")]
+    [InlineData(null, 1, "other:2379", true, "the last member ID matches")]
+    [InlineData(null, 2, "m1:2379", false, "the last member ID overrides the address")]
+    [InlineData(null, null, "M1:2379", true, "host names are case-insensitive")]
+    [InlineData(null, null, "m1:2380", false, "the port differs")]
     internal void An_endpoint_leads_to_the_member_that_answers_or_answered_or_has_its_address(
         int? now, int? last, string endpoint, bool leads, string because)
     {
@@ -90,9 +90,9 @@ public sealed class VotersTests
         var (dead, alive, well) = (
             Observed("dead:2379", EndpointState.Unreachable).But(lastMember: 1),
             Observed("alive:2379", EndpointState.WriteStalled).But(lastMember: 1),
-            Observed("well:2379", EndpointState.Healthy).But(lastMember: 1));
+            Observed("healthy:2379", EndpointState.Healthy).But(lastMember: 1));
 
-        Endpoints(1, dead, alive, well).Should().Equal("well:2379");
+        Endpoints(1, dead, alive, well).Should().Equal("healthy:2379");
         Endpoints(1, dead, alive).Should().Equal("alive:2379");
         Endpoints(1, dead).Should().Equal("dead:2379");
         Voter.AllOf(Told.List(1), [dead, alive], Told.ClusterId)[0].Should()

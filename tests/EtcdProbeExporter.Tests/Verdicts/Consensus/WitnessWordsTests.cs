@@ -5,7 +5,7 @@ using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Tests.Verdicts.Consensus;
 
-/// <summary>The sentence of each broken promise, and what accuses nobody.</summary>
+/// <summary>Tests the description of each consistency violation, and situations that must not be reported as one.</summary>
 public sealed class WitnessWordsTests
 {
     private readonly ConsistencyChecker _witness = new();
@@ -143,7 +143,7 @@ public sealed class WitnessWordsTests
         witness.Observe(ClusterView.Of([Withheld])).Violations.Should().HaveCount(1);
     }
 
-    /// <summary>Reads come back before Status does where the interval is long, and it is Status that shows a restore.</summary>
+    /// <summary>With a long interval, reads resume before the next Status sample, and only Status can reveal a restore.</summary>
     [Fact]
     public void While_members_that_told_before_are_silent_nothing_is_said_and_a_restore_that_they_tell_of_then_clears_it()
     {
@@ -176,7 +176,7 @@ public sealed class WitnessWordsTests
     public void One_member_that_was_asked_since_settles_it(double asked, int violations)
     {
         Acknowledge(20);
-        Read(19, null); // its answer was here at second 13
+        Read(19, null); // The response arrives at second 13.
 
         var view = ClusterView.Of(
             [
@@ -194,7 +194,7 @@ public sealed class WitnessWordsTests
         Acknowledge(100);
         Read(20, null);
 
-        Observe((1, 10, 5)).Should().BeEmpty("it may have been restored");
+        Observe((1, 10, 5)).Should().BeEmpty("the cluster may have been restored");
         Observe((1, 11, 6), (2, 101, 51)).Select(v => v.Kind).Should()
             .Equal(ViolationKind.RevisionRegression, ViolationKind.StaleLinearizableRead);
     }
@@ -208,10 +208,10 @@ public sealed class WitnessWordsTests
 
         Observe((1, 30, 5), (2, 30, 6)).Should().BeEmpty();
         Read(31, 3);
-        Observe((1, 40, 10), (2, 41, 10)).Should().BeEmpty("neither revisions nor keys nor differences of before count");
+        Observe((1, 40, 10), (2, 41, 10)).Should().BeEmpty("the restore discarded earlier revisions, keys and differences");
         Acknowledge(50);
         Read(49, null);
-        Observe((1, 50, 20), (2, 51, 20)).Should().HaveCount(1, "and what is acknowledged since does");
+        Observe((1, 50, 20), (2, 51, 20)).Should().HaveCount(1, "writes acknowledged after the restore are checked");
     }
 
     [Fact]
