@@ -1,5 +1,5 @@
 using EtcdProbeExporter.Commands;
 using EtcdProbeExporter.Host;
 
-var stop = ProcessStart.Prepare(); // This must run before any slow initialization.
-return await CommandLine.RunAsync(args, ExporterHost.RunAsync, CheckRound.RunAsync, CliEnvironment.OfProcess(), stop);
+var stop = ProcessSetup.Initialize(); // This must run before any slow initialization.
+return await CommandLine.RunAsync(args, ExporterHost.RunAsync, CheckRunner.RunAsync, CliEnvironment.FromCurrentProcess(), stop);

@@ -4,30 +4,32 @@ using EtcdProbeExporter.Harness;
 namespace EtcdProbeExporter.Benchmarks;
 
 /// <summary>Runs three real members that serve any number of endpoints by using different loopback addresses in 127.0.0.0/8.</summary>
-internal sealed class Fleet : IAsyncDisposable
+internal sealed class BenchmarkCluster : IAsyncDisposable
 {
-    private const string Table = "etcd_probe_benchmark";
+    private const string NftTable = "etcd_probe_benchmark";
 
-    private readonly string _data = Directory.CreateDirectory($"/dev/shm/etcd-probe-benchmark-{Environment.ProcessId}").FullName;
+    private readonly string _dataDirectory = Directory.CreateDirectory($"/dev/shm/etcd-probe-benchmark-{Environment.ProcessId}").FullName;
     private readonly List<RunningProcess> _members = [];
 
-    private Fleet(IReadOnlyList<string> endpoints) => Endpoints = endpoints;
+    private BenchmarkCluster(IReadOnlyList<string> endpoints) => Endpoints = endpoints;
 
     public IReadOnlyList<string> Endpoints { get; }
 
-    public static async Task<Fleet> StartAsync(int endpoints)
+    public static async Task<BenchmarkCluster> StartAsync(int endpoints)
     {
         var ports = Enumerable.Range(0, 3).Select(_ => (Client: Ports.Next(), Peer: Ports.Next())).ToList();
-        var fleet = new Fleet(
-            [.. Enumerable.Range(0, endpoints).Select(i => Text($"127.1.{i / 250}.{(i % 250) + 1}:{ports[i % 3].Client}"))]);
-        var peers = string.Join(',', ports.Select((p, i) => Text($"m{i}=http://127.0.0.1:{p.Peer}")));
+        var fleet = new BenchmarkCluster(
+            [.. Enumerable.Range(0, endpoints).Select(i => FormatInvariant($"127.1.{i / 250}.{(i % 250) + 1}:{ports[i % 3].Client}"))]);
+        var peers = string.Join(',', ports.Select((p, i) => FormatInvariant($"m{i}=http://127.0.0.1:{p.Peer}")));
         foreach (var (i, (client, peer)) in ports.Index())
         {
             fleet._members.Add(RunningProcess.Start(EtcdRelease.UnderTest.Etcd,
             [
-                "--name", $"m{i}", "--data-dir", Path.Combine(fleet._data, $"m{i}"),
-                "--listen-client-urls", Text($"http://0.0.0.0:{client}"), "--advertise-client-urls", Text($"http://127.0.0.1:{client}"),
-                "--listen-peer-urls", Text($"http://127.0.0.1:{peer}"), "--initial-advertise-peer-urls", Text($"http://127.0.0.1:{peer}"),
+                "--name", $"m{i}", "--data-dir", Path.Combine(fleet._dataDirectory, $"m{i}"),
+                "--listen-client-urls", FormatInvariant($"http://0.0.0.0:{client}"), "--advertise-client-urls",
+                FormatInvariant($"http://127.0.0.1:{client}"),
+                "--listen-peer-urls", FormatInvariant($"http://127.0.0.1:{peer}"), "--initial-advertise-peer-urls",
+                FormatInvariant($"http://127.0.0.1:{peer}"),
                 "--initial-cluster", peers, "--logger", "zap", "--log-outputs", "stderr", "--log-level", "error",
             ]));
         }
@@ -40,8 +42,8 @@ internal sealed class Fleet : IAsyncDisposable
                 {
                     try
                     {
-                        using var answer = await http.GetAsync(new Uri(Text($"http://127.0.0.1:{client}/health")));
-                        return answer.IsSuccessStatusCode;
+                        using var response = await http.GetAsync(new Uri(FormatInvariant($"http://127.0.0.1:{client}/health")));
+                        return response.IsSuccessStatusCode;
                     }
                     catch (Exception e) when (e is HttpRequestException or OperationCanceledException)
                     {
@@ -56,13 +58,14 @@ internal sealed class Fleet : IAsyncDisposable
     }
 
     /// <summary>Drops all packets sent to the first <paramref name="endpoints"/> endpoints. Requires root and nftables.</summary>
-    public Task SilenceAsync(int endpoints) => RunningProcess.RunAsync("nft",
+    public Task BlackholeAsync(int endpoints) => RunningProcess.RunAsync("nft",
     [
-        $"add table ip {Table}; add chain ip {Table} in {{ type filter hook input priority 0; }}; add rule ip {Table} in ip daddr {{ "
+        $"add table ip {NftTable}; add chain ip {NftTable} in {{ type filter hook input priority 0; }}; add rule ip {NftTable} in ip daddr "
+            + $"{{ "
             + string.Join(", ", Endpoints.Take(endpoints).Select(e => e.Split(':')[0])) + " } drop",
     ]);
 
-    public static Task HearAsync() => RunningProcess.RunAsync("nft", [$"delete table ip {Table}"]);
+    public static Task RestoreConnectivityAsync() => RunningProcess.RunAsync("nft", [$"delete table ip {NftTable}"]);
 
     public async ValueTask DisposeAsync()
     {
@@ -71,8 +74,8 @@ internal sealed class Fleet : IAsyncDisposable
             await member.DisposeAsync();
         }
 
-        Directory.Delete(_data, recursive: true);
+        Directory.Delete(_dataDirectory, recursive: true);
     }
 
-    private static string Text(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);
+    private static string FormatInvariant(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);
 }

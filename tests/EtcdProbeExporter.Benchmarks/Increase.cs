@@ -5,20 +5,20 @@ namespace EtcdProbeExporter.Benchmarks;
 /// <summary>
 /// Computes the increase between two protobuf scrapes. It covers every request in that period, as Prometheus would see them.
 /// </summary>
-internal sealed class Increase(Stream first, Stream second)
+internal sealed class ScrapeDelta(Stream first, Stream second)
 {
     private readonly ILookup<string, Metric> _before = Read(first);
     private readonly ILookup<string, Metric> _after = Read(second);
 
-    public double Of(string counter) => _after[counter].Sum(m => m.Counter.Value) - _before[counter].Sum(m => m.Counter.Value);
+    public double GetIncrease(string counter) => _after[counter].Sum(m => m.Counter.Value) - _before[counter].Sum(m => m.Counter.Value);
 
     /// <summary>
     /// Returns a quantile in milliseconds across all series of a native histogram. Buckets are 9% wide, and values are interpolated
     /// linearly within a bucket.
     /// </summary>
-    public double Quantile(double quantile, string histogram, string? operation = null)
+    public double GetQuantile(double quantile, string histogram, string? operation = null)
     {
-        var buckets = Buckets(_after, 1).Concat(Buckets(_before, -1))
+        var buckets = GetSignedBuckets(_after, 1).Concat(GetSignedBuckets(_before, -1))
             .GroupBy(b => (b.From, b.To), (bounds, same) => (bounds.From, bounds.To, Count: same.Sum(b => b.Count)))
             .OrderBy(b => b.To)
             .ToList();
@@ -35,14 +35,14 @@ internal sealed class Increase(Stream first, Stream second)
 
         return double.NaN;
 
-        IEnumerable<(double From, double To, long Count)> Buckets(ILookup<string, Metric> scrape, int sign) => scrape[histogram]
+        IEnumerable<(double From, double To, long Count)> GetSignedBuckets(ILookup<string, Metric> scrape, int sign) => scrape[histogram]
             .Where(m => operation is null || m.Label.Any(l => l.Name == "operation" && l.Value == operation))
-            .SelectMany(m => BucketsOf(m.Histogram))
+            .SelectMany(m => DecodeBuckets(m.Histogram))
             .Select(b => b with { Count = sign * b.Count });
     }
 
     // https://prometheus.io/docs/specs/native_histograms/#buckets
-    private static IEnumerable<(double From, double To, long Count)> BucketsOf(Histogram histogram)
+    private static IEnumerable<(double From, double To, long Count)> DecodeBuckets(Histogram histogram)
     {
         yield return (0, 0, (long)histogram.ZeroCount);
         var growth = Math.Pow(2, Math.Pow(2, -histogram.Schema));

@@ -12,10 +12,11 @@ switch (args)
         return 0;
     case ["whole", var endpoints, var interval, .. var exporters]
         when int.TryParse(endpoints, CultureInfo.InvariantCulture, out var count) && count > 0 && exporters.Length > 0
-        && PrometheusDuration.Parse(interval) is (var every, null):
-        await using (var fleet = await Fleet.StartAsync(count))
+        && PrometheusDuration.Parse(interval) is (var probeInterval, null):
+        await using (var fleet = await BenchmarkCluster.StartAsync(count))
         {
-            await new Comparison(fleet, every).RunAsync(exporters, PathIn("ETCD_PROBE_PEER"), PathIn("BENCHMARK_FLOOR"));
+            await new ComparisonBenchmark(fleet, probeInterval)
+                .RunAsync(exporters, GetPathVariable("ETCD_PROBE_PEER"), GetPathVariable("BENCHMARK_FLOOR"));
         }
 
         return 0;
@@ -24,4 +25,4 @@ switch (args)
         return 2;
 }
 
-static string? PathIn(string variable) => Environment.GetEnvironmentVariable(variable) is { Length: > 0 } path ? path : null;
+static string? GetPathVariable(string variable) => Environment.GetEnvironmentVariable(variable) is { Length: > 0 } path ? path : null;

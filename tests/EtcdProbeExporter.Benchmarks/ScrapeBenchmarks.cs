@@ -12,7 +12,7 @@ namespace EtcdProbeExporter.Benchmarks;
 [MemoryDiagnoser]
 public class ScrapeBenchmarks : IDisposable
 {
-    private const int Endpoints = 100;
+    private const int EndpointCount = 100;
 
     private readonly MemoryStream _text = new();
     private readonly MemoryStream _messages = new();
@@ -21,29 +21,29 @@ public class ScrapeBenchmarks : IDisposable
 
     public ScrapeBenchmarks()
     {
-        var errors = new InternalErrors(TimeProvider.System, NullLogger.Instance);
-        var metrics = new ProductMetrics(TimeProvider.System, ("1", "2"), errors);
+        var errors = new InternalErrorReporter(TimeProvider.System, NullLogger.Instance);
+        var metrics = new MetricsCollector(TimeProvider.System, ("1", "2"), errors);
         var instruments = new ClusterInstruments(
             metrics,
             new ClusterConfiguration { Name = "production", Endpoints = [] });
-        for (var i = 0; i < Endpoints; i++)
+        for (var i = 0; i < EndpointCount; i++)
         {
             var address = new EndpointAddress("http", $"10.90.4.{i}", 2379);
-            instruments.Happened(address, new ProbeEvent.Opened(EndpointProber.OperationsOf(new()), address));
+            instruments.OnProbeEvent(address, new ProbeEvent.ProbingStarted(EndpointProber.GetOperations(new()), address));
         }
 
         _registry = metrics.Registry;
-        _protobuf = new ProtobufWriter(_registry, classic: true);
+        _protobuf = new ProtobufWriter(_registry, includeClassicBuckets: true);
     }
 
     /// <summary>
     /// The number of samples in the text format. It is a parameter so that the results show it next to the time, which gives the cost per
     /// series.
     /// </summary>
-    [ParamsSource(nameof(Counted))]
+    [ParamsSource(nameof(SeriesCounts))]
     public int Series { get; set; }
 
-    public IEnumerable<int> Counted
+    public IEnumerable<int> SeriesCounts
     {
         get
         {
@@ -63,7 +63,7 @@ public class ScrapeBenchmarks : IDisposable
     public Task Text()
     {
         _text.SetLength(0);
-        return _registry.Library.CollectAndExportAsTextAsync(_text);
+        return _registry.Inner.CollectAndExportAsTextAsync(_text);
     }
 
     [Benchmark]

@@ -6,26 +6,26 @@ using EtcdProbeExporter.Metrics;
 namespace EtcdProbeExporter.Benchmarks;
 
 /// <summary>Scrapes a process with gzip, as Prometheus does, and reads its CPU time and memory usage from the kernel.</summary>
-internal sealed class ScrapedProcess(int id, int port) : IDisposable
+internal sealed class ScrapedProcess(int processId, int port) : IDisposable
 {
-    public const string Text = "application/openmetrics-text;version=1.0.0";
-    public const string Protobuf = ProtobufWriter.ContentType;
+    public const string TextFormat = "application/openmetrics-text;version=1.0.0";
+    public const string ProtobufFormat = ProtobufWriter.ContentType;
 
     /// <summary>
     /// The number of series to scrape per measurement. The kernel reports CPU time in 10 ms steps, and this many series take about 50
     /// steps.
     /// </summary>
-    private const int EnoughSeries = 2_000_000;
+    private const int SeriesPerMeasurement = 2_000_000;
 
-    private readonly Process _process = Process.GetProcessById(id);
+    private readonly Process _process = Process.GetProcessById(processId);
     private readonly HttpClient _http = new() { BaseAddress = new UriBuilder("http", "127.0.0.1", port).Uri };
 
-    public TimeSpan Cpu => Now.TotalProcessorTime;
+    public TimeSpan CpuTime => RefreshedProcess.TotalProcessorTime;
 
     /// <summary>The resident memory in thousands of KiB, the unit that the Go prober uses.</summary>
-    public double Memory => Now.WorkingSet64 / 1024 / 1000.0;
+    public double Memory => RefreshedProcess.WorkingSet64 / 1024 / 1000.0;
 
-    private Process Now
+    private Process RefreshedProcess
     {
         get
         {
@@ -34,18 +34,18 @@ internal sealed class ScrapedProcess(int id, int port) : IDisposable
         }
     }
 
-    public static MemoryStream Unpack(byte[] scrape)
+    public static MemoryStream Decompress(byte[] scrape)
     {
-        using var packed = new GZipStream(new MemoryStream(scrape), CompressionMode.Decompress);
-        var plain = new MemoryStream();
-        packed.CopyTo(plain);
-        plain.Position = 0;
-        return plain;
+        using var gzip = new GZipStream(new MemoryStream(scrape), CompressionMode.Decompress);
+        var decompressed = new MemoryStream();
+        gzip.CopyTo(decompressed);
+        decompressed.Position = 0;
+        return decompressed;
     }
 
-    public Task ReadyAsync() => Condition.EventuallyAsync(IsReadyAsync, TimeSpan.FromSeconds(60), "the process is ready");
+    public Task WaitUntilReadyAsync() => Condition.EventuallyAsync(IsReadyAsync, TimeSpan.FromSeconds(60), "the process is ready");
 
-    public Task<string> ReadAsync() => _http.GetStringAsync("/metrics");
+    public Task<string> GetMetricsTextAsync() => _http.GetStringAsync("/metrics");
 
     /// <summary>
     /// Scrapes the given number of times and returns the last response. The response stays compressed, because decompressing it would take
@@ -59,22 +59,22 @@ internal sealed class ScrapedProcess(int id, int port) : IDisposable
             using var request = new HttpRequestMessage(HttpMethod.Get, "/metrics");
             request.Headers.Add("Accept", format);
             request.Headers.Add("Accept-Encoding", "gzip");
-            using var answer = await _http.SendAsync(request);
-            body = await answer.EnsureSuccessStatusCode().Content.ReadAsByteArrayAsync();
+            using var response = await _http.SendAsync(request);
+            body = await response.EnsureSuccessStatusCode().Content.ReadAsByteArrayAsync();
         }
 
         return body;
     }
 
     /// <summary>Returns the CPU time per scraped series in microseconds.</summary>
-    /// <param name="busy">The fraction of a core that the process spends on other work during the measurement.</param>
-    public async Task<double> CostAsync(string format, int series, double busy)
+    /// <param name="backgroundCpu">The fraction of a core that the process spends on other work during the measurement.</param>
+    public async Task<double> MeasureCpuPerSeriesAsync(string format, int series, double backgroundCpu)
     {
-        var times = (EnoughSeries / series) + 1;
+        var times = (SeriesPerMeasurement / series) + 1;
         await ScrapeAsync(format); // The first scrape builds the labels of all series.
-        var (before, began) = (Cpu, Stopwatch.GetTimestamp());
+        var (before, startedAt) = (CpuTime, Stopwatch.GetTimestamp());
         await ScrapeAsync(format, times);
-        return (Cpu - before - (busy * Stopwatch.GetElapsedTime(began))).TotalMicroseconds / times / series;
+        return (CpuTime - before - (backgroundCpu * Stopwatch.GetElapsedTime(startedAt))).TotalMicroseconds / times / series;
     }
 
     public void Dispose()
@@ -87,8 +87,8 @@ internal sealed class ScrapedProcess(int id, int port) : IDisposable
     {
         try
         {
-            using var answer = await _http.GetAsync("/-/ready");
-            return answer.IsSuccessStatusCode;
+            using var response = await _http.GetAsync("/-/ready");
+            return response.IsSuccessStatusCode;
         }
         catch (HttpRequestException)
         {

@@ -8,13 +8,14 @@ using EtcdProbeExporter.Tests;
 namespace EtcdProbeExporter.Campaign;
 
 /// <summary>Runs fault-injection trials for the requested time and prints a summary.</summary>
-internal static class CampaignRun
+internal static class FaultInjectionRunner
 {
     /// <summary>Returns true if at least one trial was conclusive and none was misclassified.</summary>
-    public static async Task<bool> RunAsync(CampaignOptions options)
+    public static async Task<bool> RunAsync(FaultInjectionOptions options)
     {
-        var alerting = options.Alerts && Tools.Find("prometheus") is not null && Tools.Find("prometheus-alertmanager") is not null;
-        var faults = AtHand(Catalogue.All, options);
+        var alerting = options.IsAlertingEnabled && Tools.Find("prometheus") is not null
+            && Tools.Find("prometheus-alertmanager") is not null;
+        var faults = SelectFaults(FaultCatalog.All, options);
         if (faults.Count == 0)
         {
             Console.WriteLine("none of the selected faults can be injected on this machine");
@@ -23,43 +24,43 @@ internal static class CampaignRun
 
         List<string> releases = [.. EtcdRelease.All.Select(r => r.Name)];
         Console.WriteLine($"etcd {string.Join(", ", releases)}; seed {options.Seed}{(alerting ? "" : "; alerting disabled")}");
-        var draw = new Draw(faults, releases, alerting);
-        var origin = new Origin(await RevisionAsync(), releases, options.DrawArguments);
-        var progress = new Progress(options);
-        if (options.Episode is { } only)
+        var generator = new TrialGenerator(faults, releases, alerting);
+        var runInfo = new RunInfo(await GetRevisionAsync(), releases, options.GeneratorArguments);
+        var progress = new ProgressReporter(options);
+        if (options.TrialNumber is { } trialNumber)
         {
-            progress.Add(await RunOneAsync(draw.Episode(options.Seed, only), origin), isReplay: true);
-            return progress.Tell();
+            progress.Add(await RunTrialAsync(generator.CreatePlan(options.Seed, trialNumber), runInfo), isReplay: true);
+            return progress.PrintSummary();
         }
 
-        await Schedule.RunAsync(options, number =>
+        await TrialScheduler.RunAsync(options, number =>
         {
-            var plan = draw.Episode(options.Seed, number);
-            return (plan.Heavy ? options.Units : plan.Cost, async () => progress.Add(await RunOneAsync(plan, origin)));
+            var plan = generator.CreatePlan(options.Seed, number);
+            return (plan.IsHeavy ? options.Units : plan.Cost, async () => progress.Add(await RunTrialAsync(plan, runInfo)));
         });
-        return progress.Tell();
+        return progress.PrintSummary();
     }
 
     /// <summary>Returns the requested faults that can be injected on this machine.</summary>
-    public static IReadOnlyList<Fault> AtHand(IReadOnlyList<Fault> all, CampaignOptions options)
+    public static IReadOnlyList<Fault> SelectFaults(IReadOnlyList<Fault> all, FaultInjectionOptions options)
     {
-        all.Select(f => (f, Catalogue.Obstacle(f))).Where(f => f.Item2 is not null).ToList()
+        all.Select(f => (f, FaultCatalog.GetSkipReason(f))).Where(f => f.Item2 is not null).ToList()
             .ForEach(f => Console.WriteLine($"skipping fault '{f.f}': {f.Item2}"));
         return
         [
-            .. all.Where(f => Catalogue.Obstacle(f) is null && !(options.Quick && (f.Heavy || f.Long))
+            .. all.Where(f => FaultCatalog.GetSkipReason(f) is null && !(options.IsQuick && (f.IsHeavy || f.IsLongRunning))
                 && (options.Faults.Count == 0 || options.Faults.Contains(f.Name))),
         ];
     }
 
-    private static Task<(EpisodeResult Result, string Evidence)> RunOneAsync(EpisodePlan plan, Origin origin)
+    private static Task<(TrialResult Result, string Evidence)> RunTrialAsync(TrialPlan plan, RunInfo runInfo)
     {
-        Console.WriteLine($"{DateTime.UtcNow:HH:mm:ss}  {plan.Number,4} started: {plan}");
-        return new Episode(plan, origin).RunAsync();
+        Console.WriteLine($"{DateTime.UtcNow:HH:mm:ss}  {plan.TrialNumber,4} started: {plan}");
+        return new Trial(plan, runInfo).RunAsync();
     }
 
     /// <summary>Returns the latest commit that changed the exporter, followed by "+" if there are uncommitted changes.</summary>
-    public static async Task<string> RevisionAsync()
+    public static async Task<string> GetRevisionAsync()
     {
         try
         {

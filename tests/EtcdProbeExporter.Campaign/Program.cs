@@ -3,45 +3,46 @@ using EtcdProbeExporter.Campaign.Blind;
 using EtcdProbeExporter.Campaign.Faults;
 using EtcdProbeExporter.Campaign.Reports;
 
-var (options, error) = CampaignOptions.Parse(args);
+var (options, error) = FaultInjectionOptions.Parse(args);
 if (options is null)
 {
-    await Console.Error.WriteLineAsync($"error: {error}\n{CampaignOptions.Usage}");
+    await Console.Error.WriteLineAsync($"error: {error}\n{FaultInjectionOptions.Usage}");
     return 2;
 }
 
 // EtcdRelease reads this variable once, on first use.
-var named = Environment.GetEnvironmentVariable("ETCD_RELEASES") ?? "";
-options = options with { Releases = named };
+var etcdReleases = Environment.GetEnvironmentVariable("ETCD_RELEASES") ?? "";
+options = options with { EtcdReleasesVariable = etcdReleases };
 Environment.SetEnvironmentVariable(
-    "ETCD_RELEASES", string.Join(':', new[] { named }.Where(n => !string.IsNullOrEmpty(n)).Concat(options.Etcd)));
-if (options.Faults.FirstOrDefault(f => BlindFaults.All.All(a => a.Name != f)) is { } unknown)
+    "ETCD_RELEASES", string.Join(':', new[] { etcdReleases }.Where(n => !string.IsNullOrEmpty(n)).Concat(options.EtcdDirectories)));
+if (options.Faults.FirstOrDefault(f => RemediationFaults.All.All(a => a.Name != f)) is { } unknown)
 {
     await Console.Error.WriteLineAsync($"error: --faults: unknown fault '{unknown}'; use --list to see the available faults");
     return 2;
 }
 
-if (options.List)
+if (options.ListsFaults)
 {
-    foreach (var fault in options.Blind ? BlindFaults.All : Catalogue.All)
+    foreach (var fault in options.IsRemediation ? RemediationFaults.All : FaultCatalog.All)
     {
-        Console.WriteLine($"{fault.Name,-40} {Catalogue.Obstacle(fault)}");
+        Console.WriteLine($"{fault.Name,-40} {FaultCatalog.GetSkipReason(fault)}");
     }
 }
 
-var right = !(options.Minutes > 0 || options.Episode is not null)
-    || await (options.Blind ? BlindRun.RunAsync(options) : CampaignRun.RunAsync(options));
-if (options.Write)
+var passed = !(options.Minutes > 0 || options.TrialNumber is not null)
+    || await (options.IsRemediation ? RemediationRunner.RunAsync(options) : FaultInjectionRunner.RunAsync(options));
+if (options.WritesReport)
 {
-    var figures = AccuracyReport.Format(Results.ReadTrials(Results.Folder), Results.ReadRemediationTrials(Results.Folder));
-    if (!AccuracyReport.TryUpdate(File.ReadAllText(AccuracyReport.File), figures, out var page, out var problem))
+    var figures = AccuracyReport.Format(
+        ResultStore.ReadTrials(ResultStore.DirectoryPath), ResultStore.ReadRemediationTrials(ResultStore.DirectoryPath));
+    if (!AccuracyReport.TryUpdate(File.ReadAllText(AccuracyReport.FilePath), figures, out var page, out var problem))
     {
         await Console.Error.WriteLineAsync($"error: --write: {problem}");
         return 2;
     }
 
-    File.WriteAllText(AccuracyReport.File, page);
-    Console.WriteLine($"updated the figures in {AccuracyReport.File}");
+    File.WriteAllText(AccuracyReport.FilePath, page);
+    Console.WriteLine($"updated the figures in {AccuracyReport.FilePath}");
 }
 
-return right ? 0 : 1;
+return passed ? 0 : 1;

@@ -3,27 +3,27 @@ using System.Diagnostics;
 namespace EtcdProbeExporter.Campaign;
 
 /// <summary>Starts trials, as many at a time as the concurrency budget allows, until the requested time has elapsed.</summary>
-internal static class Schedule
+internal static class TrialScheduler
 {
     /// <summary>The p90 duration of a trial. Only the first trial may start when less than this time remains.</summary>
-    private static readonly TimeSpan EpisodeTakes = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan TypicalTrialDuration = TimeSpan.FromMinutes(1);
 
     /// <summary>Runs trials and waits for all of them to finish.</summary>
     /// <param name="options">The duration of the run and the concurrency budget.</param>
-    /// <param name="episode">Maps a trial number to the trial's cost and the function that runs it.</param>
-    public static async Task RunAsync(CampaignOptions options, Func<int, (int Cost, Func<Task> RunAsync)> episode)
+    /// <param name="createTrial">Maps a trial number to the trial's cost and the function that runs it.</param>
+    public static async Task RunAsync(FaultInjectionOptions options, Func<int, (int Cost, Func<Task> RunAsync)> createTrial)
     {
-        using var units = new Units(options.Units);
+        using var budget = new WeightedSemaphore(options.Units);
         var running = new List<Task>();
-        var lasted = Stopwatch.StartNew();
-        var lastBegins = TimeSpan.FromMinutes(options.Minutes) - EpisodeTakes;
-        for (var number = 0; number == 0 || lasted.Elapsed < lastBegins; number++)
+        var stopwatch = Stopwatch.StartNew();
+        var latestStart = TimeSpan.FromMinutes(options.Minutes) - TypicalTrialDuration;
+        for (var number = 0; number == 0 || stopwatch.Elapsed < latestStart; number++)
         {
-            var (cost, runAsync) = episode(number);
-            await units.TakeAsync(cost);
-            if (number > 0 && lasted.Elapsed >= lastBegins)
+            var (cost, runAsync) = createTrial(number);
+            await budget.AcquireAsync(cost);
+            if (number > 0 && stopwatch.Elapsed >= latestStart)
             {
-                units.Give(cost);
+                budget.Release(cost);
                 break;
             }
 
@@ -35,7 +35,7 @@ internal static class Schedule
                 }
                 finally
                 {
-                    units.Give(cost);
+                    budget.Release(cost);
                 }
             }));
         }
@@ -44,20 +44,20 @@ internal static class Schedule
     }
 
     /// <summary>A semaphore from which a single caller acquires several units at a time.</summary>
-    private sealed class Units(int count) : IDisposable
+    private sealed class WeightedSemaphore(int count) : IDisposable
     {
-        private readonly SemaphoreSlim _free = new(count);
+        private readonly SemaphoreSlim _available = new(count);
 
-        public async Task TakeAsync(int units)
+        public async Task AcquireAsync(int units)
         {
             for (var i = 0; i < units; i++)
             {
-                await _free.WaitAsync();
+                await _available.WaitAsync();
             }
         }
 
-        public void Give(int units) => _free.Release(units);
+        public void Release(int units) => _available.Release(units);
 
-        public void Dispose() => _free.Dispose();
+        public void Dispose() => _available.Dispose();
     }
 }

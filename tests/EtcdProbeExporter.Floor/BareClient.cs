@@ -22,18 +22,19 @@ internal static class BareClient
         ("Lease/LeaseKeepAlive", [0x08, 0x01]), // The lease does not exist.
     ];
 
-    private static readonly byte[] WatchedKey = [0x0a, (byte)Rounds.WatchedKey.Length, .. Encoding.ASCII.GetBytes(Rounds.WatchedKey)];
+    private static readonly byte[] EncodedWatchedKey =
+        [0x0a, (byte)BaselineProber.WatchedKey.Length, .. Encoding.ASCII.GetBytes(BaselineProber.WatchedKey)];
 
     /// <summary>Generates one event per interval for every watch, as the exporter's cluster probe does.</summary>
-    public static async Task MakeEventsAsync(string endpoint, TimeSpan interval, CancellationToken ended)
+    public static async Task GenerateEventsAsync(string endpoint, TimeSpan interval, CancellationToken cancellationToken)
     {
-        using var client = Client();
+        using var client = CreateInvoker();
         using var timer = new PeriodicTimer(interval);
         try
         {
-            while (await timer.WaitForNextTickAsync(ended))
+            while (await timer.WaitForNextTickAsync(cancellationToken))
             {
-                await CallAsync(client, UrlOf(endpoint, "KV/Put"), [.. WatchedKey, 0x12, 0x01, (byte)'v']);
+                await CallAsync(client, GetMethodUrl(endpoint, "KV/Put"), [.. EncodedWatchedKey, 0x12, 0x01, (byte)'v']);
             }
         }
         catch (OperationCanceledException)
@@ -43,22 +44,24 @@ internal static class BareClient
     }
 
     /// <summary>Creates a client that uses plain HTTP/2.</summary>
-    public static IEndpointCaller Open(string endpoint) => new HttpCaller(endpoint);
+    public static IEndpointCaller Create(string endpoint) => new HttpCaller(endpoint);
 
-    private static async Task WatchAsync(HttpMessageInvoker client, Uri url, CancellationToken ended)
+    private static async Task WatchAsync(HttpMessageInvoker client, Uri url, CancellationToken cancellationToken)
     {
-        using var request = Request(url, new OpenContent(Framed([0x0a, (byte)WatchedKey.Length, .. WatchedKey]), ended));
-        using var answer = await client.SendAsync(request, CancellationToken.None);
-        var events = await answer.Content.ReadAsStreamAsync(CancellationToken.None);
+        using var request = CreateRequest(
+            url, new OpenStreamContent(AddGrpcFrame([0x0a, (byte)EncodedWatchedKey.Length, .. EncodedWatchedKey]), cancellationToken));
+        using var response = await client.SendAsync(request, CancellationToken.None);
+        var events = await response.Content.ReadAsStreamAsync(CancellationToken.None);
         var buffer = new byte[1024];
         try
         {
-            while (await events.ReadAsync(buffer, ended) > 0)
+            while (await events.ReadAsync(buffer, cancellationToken) > 0)
             {
                 // Discard the event.
             }
         }
-        catch (Exception e) when (e is OperationCanceledException or HttpRequestException or IOException && ended.IsCancellationRequested)
+        catch (Exception e) when (e is OperationCanceledException or HttpRequestException or IOException
+            && cancellationToken.IsCancellationRequested)
         {
             return;
         }
@@ -68,22 +71,22 @@ internal static class BareClient
 
     private static async Task CallAsync(HttpMessageInvoker client, Uri url, byte[] message)
     {
-        using var request = Request(url, new ByteArrayContent(Framed(message)));
-        using var answer = await client.SendAsync(request, CancellationToken.None);
-        var body = await answer.Content.ReadAsByteArrayAsync(CancellationToken.None);
+        using var request = CreateRequest(url, new ByteArrayContent(AddGrpcFrame(message)));
+        using var response = await client.SendAsync(request, CancellationToken.None);
+        var body = await response.Content.ReadAsByteArrayAsync(CancellationToken.None);
         if (body.Length == 0)
         {
             throw new InvalidOperationException($"{url} returned an empty response");
         }
     }
 
-    private static HttpMessageInvoker Client() => new(new SocketsHttpHandler { UseProxy = false, ActivityHeadersPropagator = null });
+    private static HttpMessageInvoker CreateInvoker() => new(new SocketsHttpHandler { UseProxy = false, ActivityHeadersPropagator = null });
 
-    private static Uri UrlOf(string endpoint, string method) => new($"http://{endpoint}/etcdserverpb.{method}");
+    private static Uri GetMethodUrl(string endpoint, string method) => new($"http://{endpoint}/etcdserverpb.{method}");
 
-    private static byte[] Framed(byte[] message) => [0, 0, 0, 0, (byte)message.Length, .. message];
+    private static byte[] AddGrpcFrame(byte[] message) => [0, 0, 0, 0, (byte)message.Length, .. message];
 
-    private static HttpRequestMessage Request(Uri url, HttpContent content)
+    private static HttpRequestMessage CreateRequest(Uri url, HttpContent content)
     {
         var request = new HttpRequestMessage(HttpMethod.Post, url)
         {
@@ -98,25 +101,25 @@ internal static class BareClient
 
     private sealed class HttpCaller(string endpoint) : IEndpointCaller
     {
-        private readonly HttpMessageInvoker _client = Client();
-        private readonly List<Uri> _urls = [.. Calls.Select(c => UrlOf(endpoint, c.Method))];
+        private readonly HttpMessageInvoker _client = CreateInvoker();
+        private readonly List<Uri> _urls = [.. Calls.Select(c => GetMethodUrl(endpoint, c.Method))];
 
         public Task CallAsync(int call) => BareClient.CallAsync(_client, _urls[call], Calls[call].Message);
 
-        public Task WatchAsync(CancellationToken ended) =>
-            BareClient.WatchAsync(_client, UrlOf(endpoint, "Watch/Watch"), ended);
+        public Task WatchAsync(CancellationToken cancellationToken) =>
+            BareClient.WatchAsync(_client, GetMethodUrl(endpoint, "Watch/Watch"), cancellationToken);
 
         public void Dispose() => _client.Dispose();
     }
 
     /// <summary>Sends one message and keeps the request stream open, because etcd ends a watch when the client closes its side.</summary>
-    private sealed class OpenContent(byte[] message, CancellationToken ended) : HttpContent
+    private sealed class OpenStreamContent(byte[] message, CancellationToken cancellationToken) : HttpContent
     {
         protected override async Task SerializeToStreamAsync(Stream stream, TransportContext? context)
         {
-            await stream.WriteAsync(message, ended);
-            await stream.FlushAsync(ended);
-            await Task.Delay(Timeout.Infinite, ended).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await stream.WriteAsync(message, cancellationToken);
+            await stream.FlushAsync(cancellationToken);
+            await Task.Delay(Timeout.Infinite, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
 
         protected override bool TryComputeLength(out long length)

@@ -8,7 +8,7 @@ namespace EtcdProbeExporter.Floor;
 /// <summary>The baseline for scrape cost. Kestrel sends a prerecorded scrape from memory in blocks.</summary>
 internal static class BareServer
 {
-    private const int Block = 64 * 1024;
+    private const int BlockSize = 64 * 1024;
 
     /// <summary>Serves a file on loopback until the process is terminated.</summary>
     public static async Task RunAsync(string path, int port)
@@ -17,9 +17,9 @@ internal static class BareServer
         await using var app = Build(port);
         app.Run(async context =>
         {
-            for (var at = 0; at < text.Length; at += Block)
+            for (var offset = 0; offset < text.Length; offset += BlockSize)
             {
-                await context.Response.BodyWriter.WriteAsync(text.AsMemory(at, Math.Min(Block, text.Length - at)));
+                await context.Response.BodyWriter.WriteAsync(text.AsMemory(offset, Math.Min(BlockSize, text.Length - offset)));
             }
         });
         await app.RunAsync();

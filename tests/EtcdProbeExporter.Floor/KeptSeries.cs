@@ -6,7 +6,7 @@ namespace EtcdProbeExporter.Floor;
 /// <summary>
 /// The baseline for the memory and scrape cost of series. prometheus-net stores and serves the series, and their values never change.
 /// </summary>
-internal static class KeptSeries
+internal static class StaticSeriesServer
 {
     /// <summary>Serves the series at every path on loopback until the process is terminated.</summary>
     /// <param name="path">
@@ -29,7 +29,7 @@ internal static class KeptSeries
 
     private static void Add(MetricFactory factory, string[] series)
     {
-        var (type, name, labels) = (series[0], series[1], Texts(series[2]));
+        var (type, name, labels) = (series[0], series[1], SplitList(series[2]));
         // The exporter also stores each label value only once.
         string[] values = labels is [] ? [] : [.. series[3].Split('|').Select(string.Intern)];
         switch (type)
@@ -43,12 +43,12 @@ internal static class KeptSeries
             default:
                 var bounds = new HistogramConfiguration
                 {
-                    Buckets = [.. Texts(series[4]).Select(bound => double.Parse(bound, CultureInfo.InvariantCulture))],
+                    Buckets = [.. SplitList(series[4]).Select(bound => double.Parse(bound, CultureInfo.InvariantCulture))],
                 };
                 factory.CreateHistogram(name, name, labels, bounds).WithLabels(values).Publish();
                 break;
         }
     }
 
-    private static string[] Texts(string all) => all.Split('|', StringSplitOptions.RemoveEmptyEntries);
+    private static string[] SplitList(string list) => list.Split('|', StringSplitOptions.RemoveEmptyEntries);
 }

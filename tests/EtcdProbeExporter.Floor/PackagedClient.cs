@@ -9,31 +9,31 @@ namespace EtcdProbeExporter.Floor;
 /// <summary>
 /// The baseline for CPU cost with the exporter's libraries. It sends the same requests through dotnet-etcd and discards the responses.
 /// </summary>
-internal sealed class PackagedClient : IEndpointCaller
+internal sealed class LibraryClient : IEndpointCaller
 {
     private static readonly ByteString Key = ByteString.CopyFromUtf8("k");
 
     /// <summary>The lease renewal method. Like the exporter, this client uses a unary call instead of a stream with one message.</summary>
-    private static readonly Method<LeaseKeepAliveRequest, LeaseKeepAliveResponse> Renewal = new(
+    private static readonly Method<LeaseKeepAliveRequest, LeaseKeepAliveResponse> LeaseKeepAliveMethod = new(
         MethodType.Unary,
         "etcdserverpb.Lease",
         "LeaseKeepAlive",
         new Marshaller<LeaseKeepAliveRequest>(request => request.ToByteArray(), LeaseKeepAliveRequest.Parser.ParseFrom),
-        new Marshaller<LeaseKeepAliveResponse>(answer => answer.ToByteArray(), LeaseKeepAliveResponse.Parser.ParseFrom));
+        new Marshaller<LeaseKeepAliveResponse>(response => response.ToByteArray(), LeaseKeepAliveResponse.Parser.ParseFrom));
 
     private readonly GrpcChannel _channel;
-    private readonly CallInvoker _calls;
+    private readonly CallInvoker _invoker;
     private readonly IConnection _etcd;
 
-    public PackagedClient(string endpoint)
+    public LibraryClient(string endpoint)
     {
         _channel = GrpcChannel.ForAddress($"http://{endpoint}", new GrpcChannelOptions
         {
             HttpClient = new HttpClient(new SocketsHttpHandler { UseProxy = false, ActivityHeadersPropagator = null }),
             DisposeHttpClient = true,
         });
-        _calls = _channel.CreateCallInvoker();
-        _etcd = new dotnet_etcd.EtcdClient(_calls).GetConnection();
+        _invoker = _channel.CreateCallInvoker();
+        _etcd = new dotnet_etcd.EtcdClient(_invoker).GetConnection();
     }
 
     public async Task CallAsync(int call)
@@ -53,24 +53,25 @@ internal sealed class PackagedClient : IEndpointCaller
                 await _etcd.ClusterClient.MemberListAsync(new MemberListRequest());
                 break;
             default:
-                await _calls.AsyncUnaryCall(Renewal, null, default, new LeaseKeepAliveRequest { ID = 1 }); // The lease does not exist.
+                // The lease does not exist.
+                await _invoker.AsyncUnaryCall(LeaseKeepAliveMethod, null, default, new LeaseKeepAliveRequest { ID = 1 });
                 break;
         }
     }
 
-    public async Task WatchAsync(CancellationToken ended)
+    public async Task WatchAsync(CancellationToken cancellationToken)
     {
-        using var watch = _etcd.WatchClient.Watch(cancellationToken: ended);
+        using var watch = _etcd.WatchClient.Watch(cancellationToken: cancellationToken);
         try
         {
-            var create = new WatchCreateRequest { Key = ByteString.CopyFromUtf8(Rounds.WatchedKey) };
-            await watch.RequestStream.WriteAsync(new WatchRequest { CreateRequest = create }, ended);
-            while (await watch.ResponseStream.MoveNext(ended))
+            var create = new WatchCreateRequest { Key = ByteString.CopyFromUtf8(BaselineProber.WatchedKey) };
+            await watch.RequestStream.WriteAsync(new WatchRequest { CreateRequest = create }, cancellationToken);
+            while (await watch.ResponseStream.MoveNext(cancellationToken))
             {
                 // Discard the event.
             }
         }
-        catch (RpcException) when (ended.IsCancellationRequested)
+        catch (RpcException) when (cancellationToken.IsCancellationRequested)
         {
             // The measurement has ended.
         }

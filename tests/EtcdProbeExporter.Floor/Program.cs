@@ -3,23 +3,23 @@ using EtcdProbeExporter.Floor;
 
 // The benchmarks run this baseline as a separate process. It sends the exporter's requests with plain HTTP/2 or the exporter's libraries,
 // or it serves a scrape.
-var series = Task.CompletedTask;
-if (args is [.. var calls, "keep", var kept, var at])
+var seriesServer = Task.CompletedTask;
+if (args is [.. var calls, "keep", var seriesFile, var seriesPort])
 {
-    (args, series) = (calls, KeptSeries.ServeAsync(kept, int.Parse(at, CultureInfo.InvariantCulture)));
+    (args, seriesServer) = (calls, StaticSeriesServer.ServeAsync(seriesFile, int.Parse(seriesPort, CultureInfo.InvariantCulture)));
 }
 
 switch (args)
 {
-    case [("bare" or "packaged") and var client, var addresses, var interval, var span]
-        when double.TryParse(interval, CultureInfo.InvariantCulture, out var seconds)
-        && double.TryParse(span, CultureInfo.InvariantCulture, out var measured):
-        await Rounds.RunAsync(
+    case [("bare" or "packaged") and var client, var addresses, var interval, var duration]
+        when double.TryParse(interval, CultureInfo.InvariantCulture, out var intervalSeconds)
+        && double.TryParse(duration, CultureInfo.InvariantCulture, out var durationSeconds):
+        await BaselineProber.RunAsync(
             addresses.Split(','),
-            TimeSpan.FromSeconds(seconds),
-            TimeSpan.FromSeconds(measured),
-            client == "bare" ? BareClient.Open : static endpoint => new PackagedClient(endpoint),
-            series);
+            TimeSpan.FromSeconds(intervalSeconds),
+            TimeSpan.FromSeconds(durationSeconds),
+            client == "bare" ? BareClient.Create : static endpoint => new LibraryClient(endpoint),
+            seriesServer);
         return 0;
     case ["serve", var path, var listen] when int.TryParse(listen, CultureInfo.InvariantCulture, out var port):
         await BareServer.RunAsync(path, port);

@@ -3,7 +3,7 @@ namespace EtcdProbeExporter.Floor;
 /// <summary>Computes exact quantiles from individual samples.</summary>
 internal static class Quantiles
 {
-    public static double Of(IEnumerable<double> values, double quantile)
+    public static double Compute(IEnumerable<double> values, double quantile)
     {
         var sorted = values.Order().ToList();
         return sorted.Count == 0 ? double.NaN : sorted[(int)Math.Min(sorted.Count - 1, sorted.Count * quantile)];

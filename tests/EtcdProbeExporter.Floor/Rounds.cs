@@ -7,7 +7,7 @@ using EtcdProbeExporter.Common;
 namespace EtcdProbeExporter.Floor;
 
 /// <summary>Measures the minimum cost of the exporter's requests by using a client that discards the responses.</summary>
-internal static class Rounds
+internal static class BaselineProber
 {
     /// <summary>
     /// The key that this baseline and the Go prober watch on every endpoint. It is the Go prober's prefix followed by "cluster".
@@ -20,62 +20,64 @@ internal static class Rounds
     /// </summary>
     /// <param name="endpoints">The endpoints to probe.</param>
     /// <param name="interval">The interval in which each request is sent once.</param>
-    /// <param name="span">The duration of the warm-up and of the measurement.</param>
-    /// <param name="open">Creates the client for an endpoint.</param>
-    /// <param name="goesOn">After the measurement, requests continue until this task completes.</param>
+    /// <param name="duration">The duration of the warm-up and of the measurement.</param>
+    /// <param name="createClient">Creates the client for an endpoint.</param>
+    /// <param name="keepRunning">After the measurement, requests continue until this task completes.</param>
     public static async Task RunAsync(
-        IReadOnlyList<string> endpoints, TimeSpan interval, TimeSpan span, Func<string, IEndpointCaller> open, Task goesOn)
+        IReadOnlyList<string> endpoints, TimeSpan interval, TimeSpan duration, Func<string, IEndpointCaller> createClient, Task keepRunning)
     {
-        using var ended = new CancellationTokenSource();
-        var made = new ConcurrentBag<(int Call, double Lag, double Took)>();
-        var step = interval / IEndpointCaller.Calls;
-        var clients = endpoints.Select((endpoint, i) => AskAsync(open(endpoint), i, step, i / (double)endpoints.Count, made, ended.Token))
+        using var stop = new CancellationTokenSource();
+        var samples = new ConcurrentBag<(int Call, double Lag, double Latency)>();
+        var step = interval / IEndpointCaller.CallsPerInterval;
+        var clients =
+            endpoints.Select((endpoint, i) => ProbeAsync(createClient(endpoint), i, step, i / (double)endpoints.Count, samples, stop.Token))
             .ToList();
-        await Task.Delay(span);
+        await Task.Delay(duration);
         using var process = Process.GetCurrentProcess();
         var cpu = process.TotalProcessorTime;
-        made.Clear();
-        await Task.Delay(span);
+        samples.Clear();
+        await Task.Delay(duration);
         process.Refresh();
-        var measured = made.ToArray();
-        double[] figures =
+        var measured = samples.ToArray();
+        double[] results =
         [
-            (process.TotalProcessorTime - cpu).TotalMilliseconds / (measured.Length / (double)IEndpointCaller.Calls),
+            (process.TotalProcessorTime - cpu).TotalMilliseconds / (measured.Length / (double)IEndpointCaller.CallsPerInterval),
             process.WorkingSet64 / 1e6,
-            Quantiles.Of(measured.Where(m => m.Call == 0).Select(m => m.Took), 0.5),
-            Quantiles.Of(measured.Where(m => m.Call == 0).Select(m => m.Took), 0.99),
-            Quantiles.Of(measured.Where(m => m.Call == 1).Select(m => m.Took), 0.5),
-            Quantiles.Of(measured.Where(m => m.Call == 1).Select(m => m.Took), 0.99),
-            Quantiles.Of(measured.Select(m => m.Lag), 0.99),
+            Quantiles.Compute(measured.Where(m => m.Call == 0).Select(m => m.Latency), 0.5),
+            Quantiles.Compute(measured.Where(m => m.Call == 0).Select(m => m.Latency), 0.99),
+            Quantiles.Compute(measured.Where(m => m.Call == 1).Select(m => m.Latency), 0.5),
+            Quantiles.Compute(measured.Where(m => m.Call == 1).Select(m => m.Latency), 0.99),
+            Quantiles.Compute(measured.Select(m => m.Lag), 0.99),
         ];
-        Console.WriteLine(string.Join(' ', figures.Select(f => f.ToString("0.000", CultureInfo.InvariantCulture))));
-        await goesOn;
-        await ended.CancelAsync();
+        Console.WriteLine(string.Join(' ', results.Select(f => f.ToString("0.000", CultureInfo.InvariantCulture))));
+        await keepRunning;
+        await stop.CancelAsync();
         await Task.WhenAll(clients);
     }
 
     /// <summary>
     /// Sends each request at its own offset, as the exporter does, because requests that start together delay each other.
     /// </summary>
-    private static async Task AskAsync(
-        IEndpointCaller caller, int place, TimeSpan step, double phase, ConcurrentBag<(int Call, double Lag, double Took)> made,
-        CancellationToken ended)
+    private static async Task ProbeAsync(
+        IEndpointCaller caller, int endpointIndex, TimeSpan step, double phase,
+        ConcurrentBag<(int Call, double Lag, double Latency)> samples,
+        CancellationToken cancellationToken)
     {
         using var client = caller;
-        var watch = caller.WatchAsync(ended);
+        var watch = caller.WatchAsync(cancellationToken);
         try
         {
             var time = PreciseTimeProvider.Instance;
-            var slots = SlotSchedule.Create(time, step, phase);
+            var schedule = TickSchedule.Create(time, step, phase);
             var due = Channel.CreateUnbounded<bool>(new() { AllowSynchronousContinuations = true });
-            await using var timer = time.CreateTimer(_ => due.Writer.TryWrite(true), null, slots.First - time.Now(), step);
-            for (var number = 0; await due.Reader.ReadAsync(ended); number++)
+            await using var timer = time.CreateTimer(_ => due.Writer.TryWrite(true), null, schedule.FirstDueAt - time.Now(), step);
+            for (var number = 0; await due.Reader.ReadAsync(cancellationToken); number++)
             {
-                var call = (place + number) % IEndpointCaller.Calls;
-                var lag = TimeSpan.FromTicks((time.Now() - slots.First).Ticks % step.Ticks); // Missed ticks do not add to the lag.
-                var sent = Stopwatch.GetTimestamp();
+                var call = (endpointIndex + number) % IEndpointCaller.CallsPerInterval;
+                var lag = TimeSpan.FromTicks((time.Now() - schedule.FirstDueAt).Ticks % step.Ticks); // Missed ticks do not add to the lag.
+                var sentAt = Stopwatch.GetTimestamp();
                 await caller.CallAsync(call);
-                made.Add((call, lag.TotalMilliseconds, Stopwatch.GetElapsedTime(sent).TotalMilliseconds));
+                samples.Add((call, lag.TotalMilliseconds, Stopwatch.GetElapsedTime(sentAt).TotalMilliseconds));
             }
         }
         catch (OperationCanceledException)

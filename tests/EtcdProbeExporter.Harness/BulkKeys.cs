@@ -6,43 +6,44 @@ namespace EtcdProbeExporter.Harness;
 /// <summary>Writes and deletes large numbers of keys through etcd's JSON gateway.</summary>
 internal static class BulkKeys
 {
-    private const int PerTransaction = 5000;
+    private const int KeysPerTransaction = 5000;
 
     /// <summary>The etcd flags that members need to accept transactions of this size.</summary>
-    public static readonly string[] Arguments = ["--max-txn-ops=10000", "--max-request-bytes=10485760", "--quota-backend-bytes=8589934592"];
+    public static readonly string[] EtcdArguments =
+        ["--max-txn-ops=10000", "--max-request-bytes=10485760", "--quota-backend-bytes=8589934592"];
 
     /// <summary>Puts the given number of keys under <c>bulk/</c>.</summary>
-    public static async Task PutAsync(EtcdMember member, int keys)
+    public static async Task PutAsync(EtcdMember member, int count)
     {
-        using var http = Client(member);
-        for (var first = 0; first < keys; first += PerTransaction)
+        using var http = CreateClient(member);
+        for (var first = 0; first < count; first += KeysPerTransaction)
         {
-            var puts = Enumerable.Range(first, PerTransaction)
-                .Select(i => Base64(string.Create(CultureInfo.InvariantCulture, $"bulk/{i:d9}")))
+            var puts = Enumerable.Range(first, KeysPerTransaction)
+                .Select(i => ToBase64(string.Create(CultureInfo.InvariantCulture, $"bulk/{i:d9}")))
                 .Select(key => $$$"""{"requestPut":{"key":"{{{key}}}","value":"dmFsdWU="}}""");
             await PostAsync(http, "/v3/kv/txn", $$"""{"success":[{{string.Join(',', puts)}}]}""");
         }
     }
 
     /// <summary>Puts the given number of keys under <c>bulk/</c>, one per request, each with a 1 MB value.</summary>
-    public static async Task PutLargeAsync(EtcdMember member, int keys)
+    public static async Task PutLargeAsync(EtcdMember member, int count)
     {
-        using var http = Client(member);
-        var value = Base64(new string('x', 1_000_000));
-        for (var i = 0; i < keys; i++)
+        using var http = CreateClient(member);
+        var value = ToBase64(new string('x', 1_000_000));
+        for (var i = 0; i < count; i++)
         {
-            var key = Base64(string.Create(CultureInfo.InvariantCulture, $"bulk/{i:d9}"));
+            var key = ToBase64(string.Create(CultureInfo.InvariantCulture, $"bulk/{i:d9}"));
             await PostAsync(http, "/v3/kv/put", $$"""{"key":"{{key}}","value":"{{value}}"}""");
         }
     }
 
     /// <summary>Writes the same key repeatedly. Each write creates a revision.</summary>
-    public static async Task PutAgainAsync(EtcdMember member, string key, int times, string value = "value")
+    public static async Task PutRepeatedlyAsync(EtcdMember member, string key, int times, string value = "value")
     {
-        using var http = Client(member);
+        using var http = CreateClient(member);
         for (var i = 0; i < times; i++)
         {
-            await PostAsync(http, "/v3/kv/put", $$"""{"key":"{{Base64(key)}}","value":"{{Base64(value)}}"}""");
+            await PostAsync(http, "/v3/kv/put", $$"""{"key":"{{ToBase64(key)}}","value":"{{ToBase64(value)}}"}""");
         }
     }
 
@@ -50,11 +51,11 @@ internal static class BulkKeys
     /// Overwrites one key until the backend quota is exceeded. The writes are small enough that the database is actually full at that
     /// point. Compaction followed by defragmentation frees the space.
     /// </summary>
-    public static async Task FillAsync(EtcdMember member)
+    public static async Task FillQuotaAsync(EtcdMember member)
     {
         try
         {
-            await PutAgainAsync(member, "filler", 10_000, new string('x', 100_000));
+            await PutRepeatedlyAsync(member, "filler", 10_000, new string('x', 100_000));
         }
         catch (InvalidOperationException e) when (e.Message.Contains("database space exceeded", StringComparison.Ordinal))
         {
@@ -69,23 +70,23 @@ internal static class BulkKeys
     /// </summary>
     public static async Task DeleteAsync(EtcdMember member)
     {
-        using var http = Client(member);
-        using var body = new StringContent($$"""{"key":"{{Base64("bulk/")}}","range_end":"{{Base64("bulk0")}}"}""");
-        using var answer = await http.PostAsync(new Uri("/v3/kv/deleterange", UriKind.Relative), body);
+        using var http = CreateClient(member);
+        using var body = new StringContent($$"""{"key":"{{ToBase64("bulk/")}}","range_end":"{{ToBase64("bulk0")}}"}""");
+        using var response = await http.PostAsync(new Uri("/v3/kv/deleterange", UriKind.Relative), body);
     }
 
-    private static HttpClient Client(EtcdMember member) =>
+    private static HttpClient CreateClient(EtcdMember member) =>
         new() { BaseAddress = new Uri($"http://{member.Endpoint}"), Timeout = TimeSpan.FromMinutes(2) };
 
     private static async Task PostAsync(HttpClient http, string path, string json)
     {
         using var body = new StringContent(json);
-        using var answer = await http.PostAsync(new Uri(path, UriKind.Relative), body);
-        if (!answer.IsSuccessStatusCode)
+        using var response = await http.PostAsync(new Uri(path, UriKind.Relative), body);
+        if (!response.IsSuccessStatusCode)
         {
-            throw new InvalidOperationException($"{path}: {(int)answer.StatusCode} {await answer.Content.ReadAsStringAsync()}");
+            throw new InvalidOperationException($"{path}: {(int)response.StatusCode} {await response.Content.ReadAsStringAsync()}");
         }
     }
 
-    private static string Base64(string text) => Convert.ToBase64String(Encoding.UTF8.GetBytes(text));
+    private static string ToBase64(string text) => Convert.ToBase64String(Encoding.UTF8.GetBytes(text));
 }

@@ -5,42 +5,42 @@ namespace EtcdProbeExporter.Harness;
 /// <summary>Polling helpers for tests that run real processes.</summary>
 internal static class Condition
 {
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(50);
 
     /// <summary>
-    /// Polls until <paramref name="holds"/> is true and returns the matching value. On timeout, the exception includes the last value.
+    /// Polls until <paramref name="predicate"/> is true and returns the matching value. On timeout, the exception includes the last value.
     /// </summary>
-    public static async Task<T> EventuallyAsync<T>(Func<Task<T>> look, Func<T, bool> holds, TimeSpan deadline, string what)
+    public static async Task<T> EventuallyAsync<T>(Func<Task<T>> poll, Func<T, bool> predicate, TimeSpan timeout, string description)
     {
-        var waited = Stopwatch.StartNew();
+        var stopwatch = Stopwatch.StartNew();
         while (true)
         {
-            var seen = await look();
-            if (holds(seen))
+            var value = await poll();
+            if (predicate(value))
             {
-                return seen;
+                return value;
             }
 
-            if (waited.Elapsed > deadline)
+            if (stopwatch.Elapsed > timeout)
             {
-                throw new TimeoutException($"Condition not met within {deadline.TotalSeconds} s: {what}. Last value: {seen}");
+                throw new TimeoutException($"Condition not met within {timeout.TotalSeconds} s: {description}. Last value: {value}");
             }
 
-            await Task.Delay(Pause);
+            await Task.Delay(PollInterval);
         }
     }
 
-    public static Task EventuallyAsync(Func<Task<bool>> holds, TimeSpan deadline, string what) =>
-        EventuallyAsync(holds, h => h, deadline, what);
+    public static Task EventuallyAsync(Func<Task<bool>> predicate, TimeSpan timeout, string description) =>
+        EventuallyAsync(predicate, h => h, timeout, description);
 
     /// <summary>Runs the assertion repeatedly for the given duration.</summary>
     public static async Task ThroughoutAsync(TimeSpan duration, Func<Task> assert)
     {
-        var waited = Stopwatch.StartNew();
-        while (waited.Elapsed < duration)
+        var stopwatch = Stopwatch.StartNew();
+        while (stopwatch.Elapsed < duration)
         {
             await assert();
-            await Task.Delay(Pause);
+            await Task.Delay(PollInterval);
         }
     }
 }

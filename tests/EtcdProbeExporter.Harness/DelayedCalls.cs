@@ -3,45 +3,45 @@ using System.Globalization;
 namespace EtcdProbeExporter.Harness;
 
 /// <summary>Uses strace to delay system calls of a running process, which simulates a slow or hung disk.</summary>
-internal static class DelayedCalls
+internal static class SyscallDelay
 {
     /// <summary>Delays the system calls until the result is disposed. Returns once every thread is traced.</summary>
-    /// <param name="id">The ID of the target process.</param>
-    /// <param name="calls">A comma-separated list of system call names.</param>
+    /// <param name="processId">The ID of the target process.</param>
+    /// <param name="syscalls">A comma-separated list of system call names.</param>
     /// <param name="delay">The delay before each call.</param>
     /// <param name="filter">Additional strace arguments that select which calls are delayed.</param>
-    public static async Task<IAsyncDisposable> StartAsync(int id, string calls, TimeSpan delay, params IEnumerable<string> filter)
+    public static async Task<IAsyncDisposable> StartAsync(int processId, string syscalls, TimeSpan delay, params IEnumerable<string> filter)
     {
         var microseconds = (long)delay.TotalMicroseconds;
         var strace = RunningProcess.Start("strace",
         [
-            "-f", "-qq", "-o", "/dev/null", "-e", "trace=" + calls,
-            "-e", string.Create(CultureInfo.InvariantCulture, $"inject={calls}:delay_enter={microseconds}"),
-            "-p", id.ToString(CultureInfo.InvariantCulture), .. filter,
+            "-f", "-qq", "-o", "/dev/null", "-e", "trace=" + syscalls,
+            "-e", string.Create(CultureInfo.InvariantCulture, $"inject={syscalls}:delay_enter={microseconds}"),
+            "-p", processId.ToString(CultureInfo.InvariantCulture), .. filter,
         ]);
         try
         {
             await Condition.EventuallyAsync(
                 () =>
                     Task.FromResult(
-                        strace.HasExited ? throw new InvalidOperationException($"strace exited: {strace.Errors}") : IsTraced(id)),
+                        strace.HasExited ? throw new InvalidOperationException($"strace exited: {strace.Errors}") : IsTraced(processId)),
                 TimeSpan.FromSeconds(10),
                 "strace attached to every thread");
         }
         catch
         {
-            await new Trace(id, strace).DisposeAsync(); // Otherwise the delay would remain in effect.
+            await new StraceSession(processId, strace).DisposeAsync(); // Otherwise the delay would remain in effect.
             throw;
         }
 
-        return new Trace(id, strace);
+        return new StraceSession(processId, strace);
     }
 
-    private static bool IsTraced(int id)
+    private static bool IsTraced(int processId)
     {
         try
         {
-            return Directory.GetDirectories($"/proc/{id}/task").All(
+            return Directory.GetDirectories($"/proc/{processId}/task").All(
                 task => !File.ReadLines(Path.Combine(task, "status")).Contains("TracerPid:\t0", StringComparer.Ordinal));
         }
         catch (IOException)
@@ -51,11 +51,11 @@ internal static class DelayedCalls
     }
 
     /// <summary>Returns whether the process is gone or is a zombie whose only remaining threads are traced.</summary>
-    private static bool HasEnded(int id)
+    private static bool HasExited(int processId)
     {
         try
         {
-            return File.ReadAllText($"/proc/{id}/stat").Contains(") Z ", StringComparison.Ordinal);
+            return File.ReadAllText($"/proc/{processId}/stat").Contains(") Z ", StringComparison.Ordinal);
         }
         catch (IOException)
         {
@@ -63,7 +63,7 @@ internal static class DelayedCalls
         }
     }
 
-    private sealed class Trace(int id, RunningProcess strace) : IAsyncDisposable
+    private sealed class StraceSession(int processId, RunningProcess strace) : IAsyncDisposable
     {
         public async ValueTask DisposeAsync()
         {
@@ -82,7 +82,7 @@ internal static class DelayedCalls
 
             // If the process exited during a delayed call, strace would wait for the rest of the delay.
             await Condition.EventuallyAsync(
-                () => Task.FromResult(strace.HasExited || HasEnded(id)), TimeSpan.FromSeconds(20), "strace has detached");
+                () => Task.FromResult(strace.HasExited || HasExited(processId)), TimeSpan.FromSeconds(20), "strace has detached");
             await strace.DisposeAsync();
         }
     }

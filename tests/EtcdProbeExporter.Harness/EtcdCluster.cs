@@ -6,21 +6,21 @@ namespace EtcdProbeExporter.Harness;
 /// <summary>Runs a real etcd cluster on loopback with temporary data directories.</summary>
 internal sealed class EtcdCluster : IAsyncDisposable
 {
-    private static readonly TimeSpan StartDeadline = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(30);
 
-    private readonly string _data;
+    private readonly string _dataDirectory;
     private readonly List<EtcdMember> _members = [];
 
     private EtcdCluster(EtcdRelease release, string data)
     {
         Release = release;
-        _data = data;
+        _dataDirectory = data;
     }
 
     public EtcdRelease Release { get; }
 
     /// <summary>The directory that contains one data directory per member, named after the member.</summary>
-    public string DataFolder => _data;
+    public string DataDirectory => _dataDirectory;
 
     public IReadOnlyList<EtcdMember> Members => _members;
 
@@ -35,7 +35,7 @@ internal sealed class EtcdCluster : IAsyncDisposable
     {
         var root = Directory.Exists("/dev/shm") ? "/dev/shm" : Path.GetTempPath();
         var data = Directory.CreateDirectory(Path.Combine(root, "etcd-probe-test-" + Guid.NewGuid().ToString("N"))).FullName;
-        var cluster = new EtcdCluster(release is null ? EtcdRelease.UnderTest : EtcdRelease.Of(release), data);
+        var cluster = new EtcdCluster(release is null ? EtcdRelease.UnderTest : EtcdRelease.Get(release), data);
         var ports = Enumerable.Range(0, members).Select(_ => (Client: Ports.Next(), Peer: Ports.Next())).ToList();
         var peerScheme = arguments?.Contains("--peer-cert-file") == true ? "https" : "http";
         var peers = string.Join(',', ports.Select((p, i) => $"m{i}={peerScheme}://127.0.0.1:{p.Peer}"));
@@ -59,7 +59,7 @@ internal sealed class EtcdCluster : IAsyncDisposable
             cluster._members.ForEach(m => m.Start());
             if (scheme == "http")
             {
-                await cluster.LeaderAsync();
+                await cluster.WaitForLeaderAsync();
             }
             else
             {
@@ -67,7 +67,7 @@ internal sealed class EtcdCluster : IAsyncDisposable
                 // listens would refuse connections.
                 await Condition.EventuallyAsync(
                     () => Task.FromResult(cluster._members.All(m => m.Log.Contains("serving client traffic", StringComparison.Ordinal))),
-                    StartDeadline,
+                    StartTimeout,
                     "every member serves clients");
             }
 
@@ -82,26 +82,26 @@ internal sealed class EtcdCluster : IAsyncDisposable
     }
 
     /// <summary>Waits until a quorum agrees on a leader that also responds to status requests, and returns that member.</summary>
-    public async Task<EtcdMember> LeaderAsync()
+    public async Task<EtcdMember> WaitForLeaderAsync()
     {
         var found = await Condition.EventuallyAsync(
             async () =>
             {
-                var told = await Task.WhenAll(_members.Select(StatusAsync));
-                var leader = told.Where(t => t.Leader is not (null or "0")).GroupBy(t => t.Leader).MaxBy(g => g.Count());
+                var statuses = await Task.WhenAll(_members.Select(GetStatusAsync));
+                var leader = statuses.Where(t => t.Leader is not (null or "0")).GroupBy(t => t.Leader).MaxBy(g => g.Count());
                 return leader is not null && leader.Count() > _members.Count / 2
-                    ? told.FirstOrDefault(t => t.Id == leader.Key).Member
+                    ? statuses.FirstOrDefault(t => t.Id == leader.Key).Member
                     : null;
             },
             m => m is not null,
-            StartDeadline,
+            StartTimeout,
             "a quorum agrees on a leader");
         return found!;
     }
 
-    public async Task<EtcdMember> FollowerAsync()
+    public async Task<EtcdMember> GetFollowerAsync()
     {
-        var leader = await LeaderAsync();
+        var leader = await WaitForLeaderAsync();
         return _members.First(m => m != leader);
     }
 
@@ -122,11 +122,11 @@ internal sealed class EtcdCluster : IAsyncDisposable
         var id = list.RootElement.GetProperty("members").EnumerateArray().Single(m => m.GetProperty("name").GetString() == member.Name)
             .GetProperty("ID").GetUInt64();
         await EtcdctlAsync(["member", "remove", id.ToString("x", CultureInfo.InvariantCulture)], others[0].Endpoint);
-        Directory.Delete(Path.Combine(_data, member.Name), recursive: true);
-        var at = _members.IndexOf(member);
-        _members.RemoveAt(at);
+        Directory.Delete(Path.Combine(_dataDirectory, member.Name), recursive: true);
+        var index = _members.IndexOf(member);
+        _members.RemoveAt(index);
         var joined = await JoinAsync(member.Name, member.ClientPort, member.PeerPort, [.. others.Select(m => (m.Name, m.PeerPort))]);
-        _members.Insert(at, joined);
+        _members.Insert(index, joined);
         return joined;
     }
 
@@ -148,12 +148,12 @@ internal sealed class EtcdCluster : IAsyncDisposable
                     return false; // etcd returns "unhealthy cluster" for a few seconds after startup.
                 }
             },
-            StartDeadline,
+            StartTimeout,
             $"{name} is added to the cluster");
         using var json = JsonDocument.Parse(added);
         var id = json.RootElement.GetProperty("member").GetProperty("ID").GetUInt64();
         var peers = string.Join(',', others.Select(m => $"{m.Name}=http://127.0.0.1:{m.PeerPort}").Append($"{name}={peer}"));
-        var data = Path.Combine(_data, name);
+        var data = Path.Combine(_dataDirectory, name);
         var member = new EtcdMember(Release, name, clientPort, peerPort, data,
         [
             "--name", name, "--data-dir", data, "--listen-client-urls", client, "--advertise-client-urls", client,
@@ -172,30 +172,30 @@ internal sealed class EtcdCluster : IAsyncDisposable
     /// <summary>
     /// Returns the revision that a member reports through the JSON gateway, or null if it does not respond within one second.
     /// </summary>
-    public static async Task<long?> AnswersStatusAsync(EtcdMember member)
+    public static async Task<long?> TryGetRevisionAsync(EtcdMember member)
     {
-        var status = await StatusAsync(member);
+        var status = await GetStatusAsync(member);
         return status.Id is null ? null : status.Revision;
     }
 
     /// <summary>Returns the decimal ID that a member reports for itself, or null if it does not respond within one second.</summary>
-    public static async Task<string?> MemberIdAsync(EtcdMember member)
+    public static async Task<string?> GetMemberIdAsync(EtcdMember member)
     {
-        var status = await StatusAsync(member);
+        var status = await GetStatusAsync(member);
         return status.Id;
     }
 
     /// <summary>Returns the store revision that the leader reports.</summary>
-    public async Task<long> RevisionAsync()
+    public async Task<long> GetRevisionAsync()
     {
-        var status = await StatusAsync(await LeaderAsync());
+        var status = await GetStatusAsync(await WaitForLeaderAsync());
         return status.Revision;
     }
 
     /// <summary>Returns the leader's term. The term increases with every election, even if the same member wins.</summary>
-    public async Task<long> TermAsync()
+    public async Task<long> GetTermAsync()
     {
-        var status = await StatusAsync(await LeaderAsync());
+        var status = await GetStatusAsync(await WaitForLeaderAsync());
         return status.Term;
     }
 
@@ -206,22 +206,22 @@ internal sealed class EtcdCluster : IAsyncDisposable
             await member.DisposeAsync();
         }
 
-        Directory.Delete(_data, recursive: true);
+        Directory.Delete(_dataDirectory, recursive: true);
     }
 
-    private static async Task<(EtcdMember Member, string? Id, string? Leader, long Revision, long Term)> StatusAsync(EtcdMember member)
+    private static async Task<(EtcdMember Member, string? Id, string? Leader, long Revision, long Term)> GetStatusAsync(EtcdMember member)
     {
         try
         {
             using var http = new HttpClient { Timeout = TimeSpan.FromSeconds(1) };
             using var body = new StringContent("{}");
-            using var answer = await http.PostAsync(new Uri($"http://{member.Endpoint}/v3/maintenance/status"), body);
-            using var json = JsonDocument.Parse(await answer.Content.ReadAsStringAsync());
+            using var response = await http.PostAsync(new Uri($"http://{member.Endpoint}/v3/maintenance/status"), body);
+            using var json = JsonDocument.Parse(await response.Content.ReadAsStringAsync());
             var header = json.RootElement.GetProperty("header");
-            long Header(string name) =>
+            long GetHeaderValue(string name) =>
                 header.TryGetProperty(name, out var number) ? long.Parse(number.GetString()!, CultureInfo.InvariantCulture) : 0;
             return (member, header.GetProperty("member_id").GetString(), json.RootElement.GetProperty("leader")
-                .GetString(), Header("revision"), Header("raft_term"));
+                .GetString(), GetHeaderValue("revision"), GetHeaderValue("raft_term"));
         }
         catch (Exception e) when (e is HttpRequestException or OperationCanceledException or JsonException or KeyNotFoundException)
         {

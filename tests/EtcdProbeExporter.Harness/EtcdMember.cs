@@ -5,7 +5,8 @@ namespace EtcdProbeExporter.Harness;
 
 /// <summary>Controls one real etcd process and injects faults into it.</summary>
 internal sealed class EtcdMember(
-    EtcdRelease release, string name, int clientPort, int peerPort, string data, IReadOnlyList<string> arguments) : IAsyncDisposable
+    EtcdRelease release, string name, int clientPort, int peerPort, string dataDirectory, IReadOnlyList<string> arguments)
+        : IAsyncDisposable
 {
     private RunningProcess? _process;
 
@@ -31,11 +32,11 @@ internal sealed class EtcdMember(
     public string? MemberId { get; init; }
 
     /// <summary>The ID of the running process.</summary>
-    public int Id => Process.Id;
+    public int ProcessId => Process.Id;
 
     public string Log => _process?.Errors ?? "";
 
-    public bool Runs => _process is { HasExited: false };
+    public bool IsRunning => _process is { HasExited: false };
 
     private RunningProcess Process => _process ?? throw new InvalidOperationException($"{name} is not running");
 
@@ -54,7 +55,7 @@ internal sealed class EtcdMember(
     {
         await Process.SignalAsync("STOP");
         await Condition.EventuallyAsync(
-            () => Task.FromResult(EveryTask(Process.Id, status => status.Contains("State:\tT (stopped)", StringComparer.Ordinal))),
+            () => Task.FromResult(AllThreadsMatch(Process.Id, status => status.Contains("State:\tT (stopped)", StringComparer.Ordinal))),
             TimeSpan.FromSeconds(10), "every thread has stopped"); // kill(2) can return before threads on other cores have stopped.
     }
 
@@ -62,16 +63,17 @@ internal sealed class EtcdMember(
     /// Freezes members for the given duration. A single shell sends both signals so that a busy machine adds little to the pause, because
     /// an election would start after one second.
     /// </summary>
-    public static Task FreezeForAsync(TimeSpan time, IEnumerable<EtcdMember> members) => RunningProcess.RunAsync(
+    public static Task FreezeForAsync(TimeSpan duration, IEnumerable<EtcdMember> members) => RunningProcess.RunAsync(
         "bash", ["-c", "time=$0; kill -STOP $@; sleep $time; kill -CONT $@",
-            time.TotalSeconds.ToString(CultureInfo.InvariantCulture), .. members.Select(m => m.Id.ToString(CultureInfo.InvariantCulture))]);
+            duration.TotalSeconds.ToString(CultureInfo.InvariantCulture),
+            .. members.Select(m => m.ProcessId.ToString(CultureInfo.InvariantCulture))]);
 
     public Task ThawAsync() => Process.SignalAsync("CONT");
 
     /// <summary>
     /// Stops or resumes reading the member's stderr. While it is not read, the member blocks when it next writes log output.
     /// </summary>
-    public Task ReadLogAsync(bool read) => Process.ReadErrorsAsync(read);
+    public Task SetLogReadingAsync(bool enabled) => Process.SetStderrReadingAsync(enabled);
 
     /// <summary>Sends SIGKILL and waits for the process to exit.</summary>
     public async Task KillAsync()
@@ -84,12 +86,12 @@ internal sealed class EtcdMember(
     /// Sends SIGTERM, followed by SIGKILL if the process does not exit within the grace period, as is the case for a frozen process. Does
     /// not wait after sending SIGKILL.
     /// </summary>
-    public async Task EndAsync(TimeSpan patience)
+    public async Task TerminateAsync(TimeSpan gracePeriod)
     {
         await Process.SignalAsync("TERM");
         try
         {
-            await Process.WaitAsync(patience);
+            await Process.WaitForExitAsync(gracePeriod);
         }
         catch (OperationCanceledException)
         {
@@ -101,7 +103,7 @@ internal sealed class EtcdMember(
     public async Task StopAsync()
     {
         await Process.SignalAsync("TERM");
-        await Process.WaitAsync(TimeSpan.FromSeconds(20));
+        await Process.WaitForExitAsync(TimeSpan.FromSeconds(20));
         await KillAsync();
     }
 
@@ -114,16 +116,17 @@ internal sealed class EtcdMember(
     /// Delays only the WAL fdatasync, so that status requests and serializable reads keep working. If the backend is delayed too, either
     /// sync may hang first, and a hung backend commit holds a lock that those requests need.
     /// </summary>
-    public Task<IAsyncDisposable> DelayLogSyncAsync(TimeSpan delay) =>
-        DelayFdatasyncAsync(delay, Directory.GetFiles(Path.Combine(data, "member/wal"), "*.wal").SelectMany(f => new[] { "-P", f }));
+    public Task<IAsyncDisposable> DelayWalFsyncAsync(TimeSpan delay) =>
+        DelayFdatasyncAsync(
+            delay, Directory.GetFiles(Path.Combine(dataDirectory, "member/wal"), "*.wal").SelectMany(f => new[] { "-P", f }));
 
     /// <summary>Delays only the backend fdatasync. The commit waits for it while holding the lock that all other operations need.</summary>
-    public Task<IAsyncDisposable> DelayDatabaseSyncAsync(TimeSpan delay) =>
-        DelayFdatasyncAsync(delay, ["-P", Path.Combine(data, "member/snap/db")]);
+    public Task<IAsyncDisposable> DelayBackendFsyncAsync(TimeSpan delay) =>
+        DelayFdatasyncAsync(delay, ["-P", Path.Combine(dataDirectory, "member/snap/db")]);
 
     /// <summary>Delays every rename. Defragmentation ends with a rename and locks the backend until it completes.</summary>
     public Task<IAsyncDisposable> DelayRenamesAsync(TimeSpan delay) =>
-        DelayedCalls.StartAsync(Process.Id, "rename,renameat,renameat2", delay);
+        SyscallDelay.StartAsync(Process.Id, "rename,renameat,renameat2", delay);
 
     public async ValueTask DisposeAsync()
     {
@@ -134,13 +137,13 @@ internal sealed class EtcdMember(
     }
 
     private Task<IAsyncDisposable> DelayFdatasyncAsync(TimeSpan delay, IEnumerable<string> filter) =>
-        DelayedCalls.StartAsync(Process.Id, "fdatasync", delay, filter);
+        SyscallDelay.StartAsync(Process.Id, "fdatasync", delay, filter);
 
-    private static bool EveryTask(int id, Func<IEnumerable<string>, bool> holds)
+    private static bool AllThreadsMatch(int processId, Func<IEnumerable<string>, bool> predicate)
     {
         try
         {
-            return Directory.GetDirectories($"/proc/{id}/task").All(task => holds(File.ReadLines(Path.Combine(task, "status"))));
+            return Directory.GetDirectories($"/proc/{processId}/task").All(task => predicate(File.ReadLines(Path.Combine(task, "status"))));
         }
         catch (IOException)
         {

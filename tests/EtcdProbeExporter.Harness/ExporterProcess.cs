@@ -18,7 +18,7 @@ internal sealed class ExporterProcess : IAsyncDisposable
 
     public int Port { get; }
 
-    public int Id => _process.Id;
+    public int ProcessId => _process.Id;
 
     public bool HasExited => _process.HasExited;
 
@@ -30,17 +30,18 @@ internal sealed class ExporterProcess : IAsyncDisposable
 
     /// <param name="arguments">All arguments except the listen address.</param>
     /// <param name="environment">Additional environment variables.</param>
-    /// <param name="hosts">A file to mount over /etc/hosts, so that a test can change how names resolve. Requires root.</param>
-    /// <param name="listen">The port to listen on, or null to pick a free port.</param>
+    /// <param name="hostsFile">A file to mount over /etc/hosts, so that a test can change how names resolve. Requires root.</param>
+    /// <param name="listenPort">The port to listen on, or null to pick a free port.</param>
     public static async Task<ExporterProcess> StartAsync(
-        IReadOnlyList<string> arguments, IReadOnlyDictionary<string, string>? environment = null, string? hosts = null, int? listen = null)
+        IReadOnlyList<string> arguments, IReadOnlyDictionary<string, string>? environment = null, string? hostsFile = null,
+        int? listenPort = null)
     {
-        var port = listen ?? Ports.Next();
+        var port = listenPort ?? Ports.Next();
         string[] command = [.. Command, .. arguments, "--web.listen-address", $"127.0.0.1:{port}"];
-        string[] started = hosts is null
+        string[] fullCommand = hostsFile is null
             ? command
-            : ["unshare", "-m", "sh", "-c", "mount --bind \"$0\" /etc/hosts && exec \"$@\"", hosts, .. command];
-        var process = RunningProcess.Start(started[0], started[1..], environment);
+            : ["unshare", "-m", "sh", "-c", "mount --bind \"$0\" /etc/hosts && exec \"$@\"", hostsFile, .. command];
+        var process = RunningProcess.Start(fullCommand[0], fullCommand[1..], environment);
         var exporter = new ExporterProcess(process, port);
         try
         {
@@ -60,14 +61,14 @@ internal sealed class ExporterProcess : IAsyncDisposable
         IReadOnlyList<string> arguments, IReadOnlyDictionary<string, string>? environment = null)
     {
         await using var process = RunningProcess.Start(Command[0], [.. Command.Skip(1), .. arguments], environment);
-        await process.WaitAsync(TimeSpan.FromSeconds(30));
+        await process.WaitForExitAsync(TimeSpan.FromSeconds(30));
         return (process.ExitCode, process.Output, process.Errors);
     }
 
     public async Task<Scrape> ScrapeAsync() => new(ExpositionText.Parse(await _http.GetStringAsync("/metrics")));
 
     /// <summary>Returns the level, runbook and text of each finding in all clusters.</summary>
-    public async Task<IReadOnlyList<string>> FindingsAsync()
+    public async Task<IReadOnlyList<string>> GetFindingsAsync()
     {
         using var status = JsonDocument.Parse(await _http.GetStringAsync("/api/v1/status"));
         return [.. status.RootElement.GetProperty("clusters").EnumerateArray().SelectMany(c => c.GetProperty("findings").EnumerateArray())
@@ -77,12 +78,12 @@ internal sealed class ExporterProcess : IAsyncDisposable
     public Task<HttpResponseMessage> GetAsync(string path) => _http.GetAsync(path);
 
     /// <summary>Returns the content type of the /metrics response for the given Accept header.</summary>
-    public async Task<string> ContentTypeAsync(string accept)
+    public async Task<string> GetContentTypeAsync(string accept)
     {
         using var request = new HttpRequestMessage(HttpMethod.Get, "/metrics");
         request.Headers.TryAddWithoutValidation("Accept", accept);
-        using var answer = await _http.SendAsync(request);
-        return answer.Content.Headers.ContentType!.ToString();
+        using var response = await _http.SendAsync(request);
+        return response.Content.Headers.ContentType!.ToString();
     }
 
     /// <summary>Requests a page as a browser does and returns the body.</summary>
@@ -90,8 +91,8 @@ internal sealed class ExporterProcess : IAsyncDisposable
     {
         using var request = new HttpRequestMessage(HttpMethod.Get, path);
         request.Headers.TryAddWithoutValidation("Accept", "text/html");
-        using var answer = await _http.SendAsync(request);
-        return await answer.Content.ReadAsStringAsync();
+        using var response = await _http.SendAsync(request);
+        return await response.Content.ReadAsStringAsync();
     }
 
     public Task<HttpResponseMessage> PostAsync(string path) => _http.PostAsync(path, null);
@@ -102,19 +103,19 @@ internal sealed class ExporterProcess : IAsyncDisposable
     public async Task<int> StopAsync()
     {
         await _process.SignalAsync("TERM");
-        return await EndAsync();
+        return await WaitForExitAsync();
     }
 
     /// <summary>Waits for an exporter that is already shutting down and returns its exit code.</summary>
-    public async Task<int> EndAsync()
+    public async Task<int> WaitForExitAsync()
     {
-        await _process.WaitAsync(TimeSpan.FromSeconds(15));
+        await _process.WaitForExitAsync(TimeSpan.FromSeconds(15));
         return _process.ExitCode;
     }
 
     /// <summary>Scrapes until the predicate is true.</summary>
-    public Task<Scrape> EventuallyAsync(Func<Scrape, bool> holds, string what, int seconds = 20) =>
-        Condition.EventuallyAsync(ScrapeAsync, holds, TimeSpan.FromSeconds(seconds), what);
+    public Task<Scrape> EventuallyAsync(Func<Scrape, bool> predicate, string description, int seconds = 20) =>
+        Condition.EventuallyAsync(ScrapeAsync, predicate, TimeSpan.FromSeconds(seconds), description);
 
     public async ValueTask DisposeAsync()
     {
@@ -126,8 +127,8 @@ internal sealed class ExporterProcess : IAsyncDisposable
     /// The command that starts the exporter. This is the binary in EXPORTER_PROGRAM if set, or the assembly built alongside the tests.
     /// eng/test.sh sets the variable to the published binary when it runs all tests.
     /// </summary>
-    public static IReadOnlyList<string> Command { get; } = Environment.GetEnvironmentVariable("EXPORTER_PROGRAM") is { Length: > 0 } program
-        ? [program]
+    public static IReadOnlyList<string> Command { get; } = Environment.GetEnvironmentVariable("EXPORTER_PROGRAM") is { Length: > 0 } binary
+        ? [binary]
         : ["dotnet", Path.Combine(AppContext.BaseDirectory, "etcd-probe-exporter.dll")];
 
     private async Task<bool> IsReadyAsync()
@@ -139,8 +140,8 @@ internal sealed class ExporterProcess : IAsyncDisposable
 
         try
         {
-            using var answer = await _http.GetAsync("/-/ready");
-            return answer.IsSuccessStatusCode;
+            using var response = await _http.GetAsync("/-/ready");
+            return response.IsSuccessStatusCode;
         }
         catch (Exception e) when (e is HttpRequestException or OperationCanceledException)
         {

@@ -7,24 +7,24 @@ namespace EtcdProbeExporter.Harness;
 /// Runs clients that write keys and read whole ranges through etcd's JSON gateway until disposed. The clients are spread across the
 /// members.
 /// </summary>
-internal sealed class Load : IAsyncDisposable
+internal sealed class LoadGenerator : IAsyncDisposable
 {
     private readonly CancellationTokenSource _stop = new();
     private readonly List<HttpClient> _members;
     private readonly Task _clients;
-    private int _served;
+    private int _successCount;
 
-    private Load(EtcdCluster etcd, int clients)
+    private LoadGenerator(EtcdCluster etcd, int clients)
     {
         _members = [.. etcd.Members.Select(m =>
             new HttpClient { BaseAddress = new Uri($"http://{m.Endpoint}"), Timeout = TimeSpan.FromSeconds(30) })];
-        _clients = Task.WhenAll(Enumerable.Range(0, clients).Select(i => Task.Run(() => CallAsync(i))));
+        _clients = Task.WhenAll(Enumerable.Range(0, clients).Select(i => Task.Run(() => RunClientAsync(i))));
     }
 
     /// <summary>The number of requests that have succeeded so far.</summary>
-    public int Served => Volatile.Read(ref _served);
+    public int SuccessCount => Volatile.Read(ref _successCount);
 
-    public static Load Start(EtcdCluster etcd, int clients) => new(etcd, clients);
+    public static LoadGenerator Start(EtcdCluster etcd, int clients) => new(etcd, clients);
 
     public async ValueTask DisposeAsync()
     {
@@ -34,7 +34,7 @@ internal sealed class Load : IAsyncDisposable
         _stop.Dispose();
     }
 
-    private async Task CallAsync(int client)
+    private async Task RunClientAsync(int client)
     {
         var http = _members[client % _members.Count];
         for (var call = 0; !_stop.IsCancellationRequested; call++)
@@ -43,13 +43,13 @@ internal sealed class Load : IAsyncDisposable
             var (path, json) = call % 4 == 0
                 ? (
                     "/v3/kv/put",
-                    $$"""{"key":"{{Base64(string.Create(CultureInfo.InvariantCulture, $"bulk/{client:d9}"))}}","value":"dmFsdWU="}""")
-                : ("/v3/kv/range", $$"""{"key":"{{Base64("bulk/")}}","range_end":"{{Base64("bulk0")}}"}""");
+                    $$"""{"key":"{{ToBase64(string.Create(CultureInfo.InvariantCulture, $"bulk/{client:d9}"))}}","value":"dmFsdWU="}""")
+                : ("/v3/kv/range", $$"""{"key":"{{ToBase64("bulk/")}}","range_end":"{{ToBase64("bulk0")}}"}""");
             try
             {
                 using var body = new StringContent(json);
-                using var answer = await http.PostAsync(new Uri(path, UriKind.Relative), body, _stop.Token);
-                Interlocked.Add(ref _served, answer.IsSuccessStatusCode ? 1 : 0);
+                using var response = await http.PostAsync(new Uri(path, UriKind.Relative), body, _stop.Token);
+                Interlocked.Add(ref _successCount, response.IsSuccessStatusCode ? 1 : 0);
             }
             catch (Exception e) when (e is HttpRequestException or OperationCanceledException)
             {
@@ -58,5 +58,5 @@ internal sealed class Load : IAsyncDisposable
         }
     }
 
-    private static string Base64(string text) => Convert.ToBase64String(Encoding.UTF8.GetBytes(text));
+    private static string ToBase64(string text) => Convert.ToBase64String(Encoding.UTF8.GetBytes(text));
 }

@@ -12,28 +12,29 @@ namespace EtcdProbeExporter.Harness;
 /// </summary>
 internal static class Ports
 {
-    private const int First = 20_000;
-    private const int Count = 12_000;
+    private const int FirstPort = 20_000;
+    private const int PortCount = 12_000;
 
-    private static readonly string Locks = Directory.CreateDirectory(Path.Combine(Path.GetTempPath(), "etcd-probe-test-ports")).FullName;
+    private static readonly string LockDirectory = Directory.CreateDirectory(Path.Combine(Path.GetTempPath(), "etcd-probe-test-ports"))
+        .FullName;
 
-    private static readonly ConcurrentBag<FileStream> Held = [];
+    private static readonly ConcurrentBag<FileStream> LockFiles = [];
 
-    private static int _next = Environment.ProcessId * 97 % Count;
+    private static int _next = Environment.ProcessId * 97 % PortCount;
 
     public static int Next()
     {
         while (true)
         {
-            var port = First + (Interlocked.Increment(ref _next) % Count);
+            var port = FirstPort + (Interlocked.Increment(ref _next) % PortCount);
             try
             {
-                var claim = new FileStream(
-                    Path.Combine(Locks, port.ToString(CultureInfo.InvariantCulture)),
+                var lockFile = new FileStream(
+                    Path.Combine(LockDirectory, port.ToString(CultureInfo.InvariantCulture)),
                     FileMode.OpenOrCreate,
                     FileAccess.ReadWrite,
                     FileShare.None);
-                Held.Add(claim);
+                LockFiles.Add(lockFile);
                 using var listener = new TcpListener(IPAddress.Loopback, port);
                 listener.Start();
                 return port;

@@ -20,27 +20,27 @@ internal enum RelayMode
 }
 
 /// <summary>An in-process TCP proxy that simulates a slow, broken, blackholed or redirected network path to a member.</summary>
-internal sealed class Relay : IAsyncDisposable
+internal sealed class TcpRelay : IAsyncDisposable
 {
     private readonly IPEndPoint _address;
-    private CancellationTokenSource _era = new();
-    private Task _running = Task.CompletedTask;
-    private volatile bool _silent;
+    private CancellationTokenSource _modeLifetime = new();
+    private Task _acceptTask = Task.CompletedTask;
+    private volatile bool _isDropping;
 
     /// <param name="mode">The initial mode.</param>
-    /// <param name="target">The port on 127.0.0.1 to forward to, or null to discard the data of all connections.</param>
+    /// <param name="targetPort">The port on 127.0.0.1 to forward to, or null to discard the data of all connections.</param>
     /// <param name="address">The address to listen on, or null to pick a free port on 127.0.0.1.</param>
-    public Relay(RelayMode mode, int? target = null, IPEndPoint? address = null)
+    public TcpRelay(RelayMode mode, int? targetPort = null, IPEndPoint? address = null)
     {
-        (_address, Target) = (address ?? new IPEndPoint(IPAddress.Loopback, Ports.Next()), target);
-        Begin(mode);
+        (_address, TargetPort) = (address ?? new IPEndPoint(IPAddress.Loopback, Ports.Next()), targetPort);
+        Start(mode);
     }
 
     /// <summary>The address as host:port, which is also the endpoint label.</summary>
     public string Endpoint => _address.ToString();
 
     /// <summary>The port to which new connections are forwarded.</summary>
-    public int? Target { get; set; }
+    public int? TargetPort { get; set; }
 
     /// <summary>The delay added to each chunk in each direction, on both existing and new connections.</summary>
     public TimeSpan Delay { get; set; }
@@ -49,35 +49,35 @@ internal sealed class Relay : IAsyncDisposable
     public int? BytesPerSecond { get; set; }
 
     /// <summary>Changes the mode. Existing connections are closed unless the new mode is <see cref="RelayMode.Silent"/>.</summary>
-    public async Task SwitchAsync(RelayMode mode)
+    public async Task SetModeAsync(RelayMode mode)
     {
         if (mode == RelayMode.Silent)
         {
-            _silent = true;
+            _isDropping = true;
             return;
         }
 
-        await EndAsync();
-        _era = new CancellationTokenSource();
-        Begin(mode);
+        await StopAsync();
+        _modeLifetime = new CancellationTokenSource();
+        Start(mode);
     }
 
-    public ValueTask DisposeAsync() => new(EndAsync());
+    public ValueTask DisposeAsync() => new(StopAsync());
 
-    private async Task EndAsync()
+    private async Task StopAsync()
     {
-        await _era.CancelAsync();
-        await _running;
-        _era.Dispose();
+        await _modeLifetime.CancelAsync();
+        await _acceptTask;
+        _modeLifetime.Dispose();
     }
 
-    private void Begin(RelayMode mode)
+    private void Start(RelayMode mode)
     {
-        _silent = mode == RelayMode.Silent;
-        _running = mode == RelayMode.Refuse ? Task.CompletedTask : AcceptAsync(mode, _era.Token);
+        _isDropping = mode == RelayMode.Silent;
+        _acceptTask = mode == RelayMode.Refuse ? Task.CompletedTask : AcceptAsync(mode, _modeLifetime.Token);
     }
 
-    private async Task AcceptAsync(RelayMode mode, CancellationToken ended)
+    private async Task AcceptAsync(RelayMode mode, CancellationToken cancellationToken)
     {
         using var listener = new TcpListener(_address);
         listener.Start();
@@ -86,9 +86,9 @@ internal sealed class Relay : IAsyncDisposable
         {
             while (true)
             {
-                var client = await listener.AcceptTcpClientAsync(ended);
+                var client = await listener.AcceptTcpClientAsync(cancellationToken);
                 connections.RemoveAll(c => c.IsCompleted);
-                connections.Add(ServeAsync(client, mode, ended));
+                connections.Add(ServeAsync(client, mode, cancellationToken));
             }
         }
         catch (OperationCanceledException)
@@ -97,7 +97,7 @@ internal sealed class Relay : IAsyncDisposable
         }
     }
 
-    private async Task ServeAsync(TcpClient client, RelayMode mode, CancellationToken ended)
+    private async Task ServeAsync(TcpClient client, RelayMode mode, CancellationToken cancellationToken)
     {
         using var accepted = client;
         if (mode == RelayMode.Close)
@@ -106,20 +106,21 @@ internal sealed class Relay : IAsyncDisposable
         }
 
         using var member = new TcpClient();
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(ended);
+        using var connectionLifetime = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         try
         {
-            if (Target is not { } target)
+            if (TargetPort is not { } targetPort)
             {
                 // Read until the client closes the connection and then release it, so that file descriptors do not leak.
-                await accepted.GetStream().CopyToAsync(Stream.Null, ended);
+                await accepted.GetStream().CopyToAsync(Stream.Null, cancellationToken);
                 return;
             }
 
-            await member.ConnectAsync(IPAddress.Loopback, target, ended);
-            var (near, far) = (accepted.GetStream(), member.GetStream());
-            await Task.WhenAny(PumpAsync(near, far, either.Token), PumpAsync(far, near, either.Token));
-            await either.CancelAsync(); // One side has closed the connection.
+            await member.ConnectAsync(IPAddress.Loopback, targetPort, cancellationToken);
+            var (downstream, upstream) = (accepted.GetStream(), member.GetStream());
+            await Task.WhenAny(
+                PumpAsync(downstream, upstream, connectionLifetime.Token), PumpAsync(upstream, downstream, connectionLifetime.Token));
+            await connectionLifetime.CancelAsync(); // One side has closed the connection.
         }
         catch (Exception e) when (e is IOException or SocketException or OperationCanceledException)
         {
@@ -128,25 +129,25 @@ internal sealed class Relay : IAsyncDisposable
     }
 
     // Each chunk is queued with its own due time, so the delay does not reduce bandwidth.
-    private async Task PumpAsync(NetworkStream from, NetworkStream to, CancellationToken ended)
+    private async Task PumpAsync(NetworkStream from, NetworkStream to, CancellationToken cancellationToken)
     {
         var queue = Channel.CreateUnbounded<(byte[] Chunk, long Due)>();
-        var writing = WriteAsync(queue.Reader, to, ended);
+        var writing = WriteAsync(queue.Reader, to, cancellationToken);
         var buffer = new byte[16_384];
-        var free = 0L;
+        var nextReadAt = 0L;
         try
         {
-            while (await from.ReadAsync(buffer, ended) is var read and > 0)
+            while (await from.ReadAsync(buffer, cancellationToken) is var read and > 0)
             {
-                if (!_silent)
+                if (!_isDropping)
                 {
                     queue.Writer.TryWrite((buffer[..read], Environment.TickCount64 + (long)Delay.TotalMilliseconds));
                 }
 
                 if (BytesPerSecond is { } rate)
                 {
-                    free = Math.Max(free, Environment.TickCount64) + (read * 1000L / rate);
-                    await Task.Delay((int)Math.Max(0, free - Environment.TickCount64), ended);
+                    nextReadAt = Math.Max(nextReadAt, Environment.TickCount64) + (read * 1000L / rate);
+                    await Task.Delay((int)Math.Max(0, nextReadAt - Environment.TickCount64), cancellationToken);
                 }
             }
         }
@@ -159,20 +160,20 @@ internal sealed class Relay : IAsyncDisposable
         await writing;
     }
 
-    private async Task WriteAsync(ChannelReader<(byte[] Chunk, long Due)> queue, NetworkStream to, CancellationToken ended)
+    private async Task WriteAsync(ChannelReader<(byte[] Chunk, long Due)> queue, NetworkStream to, CancellationToken cancellationToken)
     {
         try
         {
-            await foreach (var (chunk, due) in queue.ReadAllAsync(ended))
+            await foreach (var (chunk, due) in queue.ReadAllAsync(cancellationToken))
             {
                 if (due - Environment.TickCount64 is var wait and > 0)
                 {
-                    await Task.Delay((int)wait, ended);
+                    await Task.Delay((int)wait, cancellationToken);
                 }
 
-                if (!_silent)
+                if (!_isDropping)
                 {
-                    await to.WriteAsync(chunk, ended);
+                    await to.WriteAsync(chunk, cancellationToken);
                 }
             }
         }

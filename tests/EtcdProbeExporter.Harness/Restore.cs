@@ -3,35 +3,37 @@ using System.Globalization;
 namespace EtcdProbeExporter.Harness;
 
 /// <summary>Restores a whole cluster from a snapshot with the same addresses, names and token, as in disaster recovery.</summary>
-internal static class Restore
+internal static class ClusterRestore
 {
     /// <summary>Saves a snapshot of the first member and returns its path.</summary>
-    public static async Task<string> SnapshotAsync(EtcdCluster etcd)
+    public static async Task<string> SaveSnapshotAsync(EtcdCluster etcd)
     {
-        var file = Path.Combine(etcd.DataFolder, $"snapshot-{Guid.NewGuid():N}.db");
+        var file = Path.Combine(etcd.DataDirectory, $"snapshot-{Guid.NewGuid():N}.db");
         await etcd.EtcdctlAsync(["snapshot", "save", file], etcd.Members[0].Endpoint);
         return file;
     }
 
     /// <summary>Stops all members, restores each one from the snapshot, and starts them in order.</summary>
     /// <param name="etcd">The cluster to restore.</param>
-    /// <param name="snapshot">The path returned by <see cref="SnapshotAsync"/>.</param>
-    /// <param name="bump">The number of revisions to add, as recommended for Kubernetes, or 0 for none. A bump requires etcd 3.5.</param>
-    /// <param name="between">An optional callback that is awaited between member starts.</param>
-    public static async Task RestoreAsync(EtcdCluster etcd, string snapshot, long bump = 0, Func<Task>? between = null)
+    /// <param name="snapshot">The path returned by <see cref="SaveSnapshotAsync"/>.</param>
+    /// <param name="revisionBump">The number of revisions to add, as recommended for Kubernetes, or 0 for none. A bump requires etcd
+    /// 3.5.</param>
+    /// <param name="betweenStarts">An optional callback that is awaited between member starts.</param>
+    public static async Task RestoreAsync(EtcdCluster etcd, string snapshot, long revisionBump = 0, Func<Task>? betweenStarts = null)
     {
         await Task.WhenAll(etcd.Members.Select(m => m.KillAsync()));
         foreach (var member in etcd.Members)
         {
-            Directory.Delete(Path.Combine(etcd.DataFolder, member.Name), recursive: true);
+            Directory.Delete(Path.Combine(etcd.DataDirectory, member.Name), recursive: true);
             var peers = string.Join(',', etcd.Members.Select(m => $"{m.Name}=http://127.0.0.1:{m.PeerPort}"));
-            string[] bumping = bump == 0 ? [] : ["--bump-revision", bump.ToString(CultureInfo.InvariantCulture), "--mark-compacted"];
+            string[] bumpArguments = revisionBump == 0
+                ? [] : ["--bump-revision", revisionBump.ToString(CultureInfo.InvariantCulture), "--mark-compacted"];
             await RunningProcess.RunAsync(
                 etcd.Release.RestoreTool,
                 [
-                    "snapshot", "restore", snapshot, "--name", member.Name, "--data-dir", Path.Combine(etcd.DataFolder, member.Name),
-                    "--initial-cluster", peers, "--initial-cluster-token", Path.GetFileName(etcd.DataFolder),
-                    "--initial-advertise-peer-urls", $"http://127.0.0.1:{member.PeerPort}", .. bumping,
+                    "snapshot", "restore", snapshot, "--name", member.Name, "--data-dir", Path.Combine(etcd.DataDirectory, member.Name),
+                    "--initial-cluster", peers, "--initial-cluster-token", Path.GetFileName(etcd.DataDirectory),
+                    "--initial-advertise-peer-urls", $"http://127.0.0.1:{member.PeerPort}", .. bumpArguments,
                 ],
                 new Dictionary<string, string> { ["ETCDCTL_API"] = "3" });
         }
@@ -39,12 +41,12 @@ internal static class Restore
         foreach (var member in etcd.Members)
         {
             member.Start();
-            if (between is not null && member != etcd.Members[^1])
+            if (betweenStarts is not null && member != etcd.Members[^1])
             {
-                await between();
+                await betweenStarts();
             }
         }
 
-        await etcd.LeaderAsync();
+        await etcd.WaitForLeaderAsync();
     }
 }

@@ -9,8 +9,8 @@ internal sealed class RunningProcess : IAsyncDisposable
     private readonly Process _process;
     private readonly StringBuilder _output = new();
     private readonly StringBuilder _errors = new();
-    private readonly ManualResetEventSlim _readsErrors = new(initialState: true);
-    private TaskCompletionSource _waits = new();
+    private readonly ManualResetEventSlim _stderrReadEnabled = new(initialState: true);
+    private TaskCompletionSource _stderrReaderPaused = new();
 
     private RunningProcess(Process process)
     {
@@ -29,7 +29,7 @@ internal sealed class RunningProcess : IAsyncDisposable
 
     public static RunningProcess Start(string file, IEnumerable<string> arguments, IReadOnlyDictionary<string, string>? environment = null)
     {
-        var command = Spawner.Wrap(file).Concat(arguments).ToList();
+        var command = ProcessSpawner.WrapCommand(file).Concat(arguments).ToList();
         var info = new ProcessStartInfo(command[0])
         {
             RedirectStandardOutput = true,
@@ -51,15 +51,15 @@ internal sealed class RunningProcess : IAsyncDisposable
         process.OutputDataReceived += (_, line) => Append(running._output, line.Data);
         process.ErrorDataReceived += (_, line) =>
         {
-            if (!running._readsErrors.IsSet)
+            if (!running._stderrReadEnabled.IsSet)
             {
-                running._waits.TrySetResult(); // The reader is paused and no longer drains the pipe.
-                running._readsErrors.Wait();
+                running._stderrReaderPaused.TrySetResult(); // The reader is paused and no longer drains the pipe.
+                running._stderrReadEnabled.Wait();
             }
 
             Append(running._errors, line.Data);
         };
-        Spawner.Start(process);
+        ProcessSpawner.Start(process);
         process.BeginOutputReadLine();
         process.BeginErrorReadLine();
         AppDomain.CurrentDomain.ProcessExit += (_, _) => running.Kill();
@@ -71,36 +71,36 @@ internal sealed class RunningProcess : IAsyncDisposable
     /// because promtool needs 20 seconds of CPU time for all rules and competes with other tests.
     /// </summary>
     public static async Task<string> RunAsync(
-        string file, IEnumerable<string> arguments, IReadOnlyDictionary<string, string>? environment = null, TimeSpan? deadline = null)
+        string file, IEnumerable<string> arguments, IReadOnlyDictionary<string, string>? environment = null, TimeSpan? timeout = null)
     {
         await using var process = Start(file, arguments, environment);
-        await process.WaitAsync(deadline ?? TimeSpan.FromMinutes(5));
+        await process.WaitForExitAsync(timeout ?? TimeSpan.FromMinutes(5));
         return process.ExitCode == 0
             ? process.Output
             : throw new InvalidOperationException(
                 $"{file} {string.Join(' ', arguments)} exited with code {process.ExitCode}: {process.Output}{process.Errors}");
     }
 
-    public async Task WaitAsync(TimeSpan deadline)
+    public async Task WaitForExitAsync(TimeSpan timeout)
     {
-        using var limit = new CancellationTokenSource(deadline);
-        await _process.WaitForExitAsync(limit.Token);
+        using var cancellation = new CancellationTokenSource(timeout);
+        await _process.WaitForExitAsync(cancellation.Token);
     }
 
     /// <summary>Stops or resumes reading stderr. When reading is stopped, the pipe is full by the time this method returns.</summary>
-    public async Task ReadErrorsAsync(bool read)
+    public async Task SetStderrReadingAsync(bool enabled)
     {
-        if (read)
+        if (enabled)
         {
-            _readsErrors.Set();
+            _stderrReadEnabled.Set();
             return;
         }
 
-        _waits = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        _readsErrors.Reset();
+        _stderrReaderPaused = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        _stderrReadEnabled.Reset();
         var pipe = $"/proc/{Id}/fd/2";
         await RunAsync("bash", ["-c", "echo >$0", pipe]); // The reader pauses when it receives this line.
-        await _waits.Task.WaitAsync(TimeSpan.FromSeconds(20));
+        await _stderrReaderPaused.Task.WaitAsync(TimeSpan.FromSeconds(20));
 
         // Fill the pipe. dd fails once the pipe is full.
         await RunAsync(
@@ -113,7 +113,7 @@ internal sealed class RunningProcess : IAsyncDisposable
 
     public void Kill()
     {
-        _readsErrors.Set();
+        _stderrReadEnabled.Set();
         try
         {
             _process.Kill();
@@ -127,7 +127,7 @@ internal sealed class RunningProcess : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         Kill();
-        await WaitAsync(TimeSpan.FromSeconds(10));
+        await WaitForExitAsync(TimeSpan.FromSeconds(10));
         _process.Dispose();
     }
 

@@ -16,7 +16,7 @@ internal sealed class Scrape(ExpositionText text)
     public double Failures(EtcdMember member, string operation, string reason) => text.Value(
         "etcd_probe_failures_total", ("etcd_endpoint", member.Endpoint), ("operation", operation), ("reason", reason)) ?? double.NaN;
 
-    public double AllFailures(EtcdMember member) =>
+    public double TotalFailures(EtcdMember member) =>
         text.Samples("etcd_probe_failures_total").Where(s => s.Has(("etcd_endpoint", member.Endpoint))).Sum(s => s.Value);
 
     /// <summary>
@@ -29,7 +29,7 @@ internal sealed class Scrape(ExpositionText text)
     public double InFlight(EtcdMember member, string operation) =>
         text.Value("etcd_probe_in_flight_seconds", ("etcd_endpoint", member.Endpoint), ("operation", operation)) ?? double.NaN;
 
-    public double? Cluster(string name, params (string, string)[] labels) => text.Value("etcd_probe_cluster_" + name, labels);
+    public double? ClusterMetric(string name, params (string, string)[] labels) => text.Value("etcd_probe_cluster_" + name, labels);
 
     public double ClusterAttempts(string operation) =>
         text.Value("etcd_probe_cluster_attempts_total", ("operation", operation)) ?? double.NaN;
@@ -40,14 +40,14 @@ internal sealed class Scrape(ExpositionText text)
     /// <summary>Returns the current state of the endpoint, which is the state whose series is 1.</summary>
     public string State(EtcdMember member) => State(member.Endpoint);
 
-    public string State(string endpoint) => OneOf("etcd_probe_endpoint_state", ("etcd_endpoint", endpoint));
+    public string State(string endpoint) => GetActiveState("etcd_probe_endpoint_state", ("etcd_endpoint", endpoint));
 
     /// <summary>Returns the stall location of the member, or null if it is not stalled.</summary>
-    public string? Stall(EtcdMember member) => text.Samples("etcd_probe_endpoint_stall_info")
+    public string? StallLocation(EtcdMember member) => text.Samples("etcd_probe_endpoint_stall_info")
         .SingleOrDefault(s => s.Has(("etcd_endpoint", member.Endpoint)))?.Labels["where"];
 
     /// <summary>The split-brain state of the cluster.</summary>
-    public string Verdict => OneOf("etcd_probe_cluster_split_brain");
+    public string SplitBrain => GetActiveState("etcd_probe_cluster_split_brain");
 
     public double Violations => text.Samples("etcd_probe_consistency_violations_total").Sum(s => s.Value);
 
@@ -67,6 +67,6 @@ internal sealed class Scrape(ExpositionText text)
         .Where(s => s.Value != 0 || s.Name.EndsWith("success", StringComparison.Ordinal))
         .Select(s => s.ToString()));
 
-    private string OneOf(string name, params (string, string)[] labels) =>
+    private string GetActiveState(string name, params (string, string)[] labels) =>
         text.Samples(name).Single(s => s.Has(labels) && s.Value == 1).Labels["state"];
 }

@@ -12,7 +12,7 @@ namespace EtcdProbeExporter.Harness;
 /// no published binary is specified (see <see cref="ExporterProcess.Command"/>), the build output is used and the .NET runtime is mounted
 /// alongside it.
 /// </summary>
-internal sealed partial class ShippedContainer : IAsyncDisposable
+internal sealed partial class SimulatedContainer : IAsyncDisposable
 {
     private const string User = "1654"; // This is APP_UID in the base image.
 
@@ -38,61 +38,62 @@ internal sealed partial class ShippedContainer : IAsyncDisposable
         exec chroot "$root" /bin/sh -c 'user=$1; shift; cd /hidden; exec setpriv --reuid="$user" --regid="$user" --clear-groups --no-new-privs --inh-caps=-all --bounding-set=-all -- "$@"' sh "$@"
         """;
 
-    private static readonly Lazy<Task<string>> Installed = new(InstallAsync);
+    private static readonly Lazy<Task<string>> InstallDirectory = new(InstallAsync);
     private static int _next;
 
-    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("etcd-probe-shipped-");
+    private readonly DirectoryInfo _directory = Directory.CreateTempSubdirectory("etcd-probe-shipped-");
 
-    private ShippedContainer(string program)
+    private SimulatedContainer(string appDirectory)
     {
-        Program = program;
-        Root = _folder.CreateSubdirectory("root").FullName;
-        Config = _folder.CreateSubdirectory("config").FullName;
-        Secrets = _folder.CreateSubdirectory("tls").FullName;
+        AppDirectory = appDirectory;
+        RootDirectory = _directory.CreateSubdirectory("root").FullName;
+        ConfigDirectory = _directory.CreateSubdirectory("config").FullName;
+        SecretsDirectory = _directory.CreateSubdirectory("tls").FullName;
     }
 
     /// <summary>
-    /// The directory mounted at /config. Like <see cref="Secrets"/>, which is mounted at /tls, it can be updated while the exporter runs,
-    /// as the kubelet does.
+    /// The directory mounted at /config. Like <see cref="SecretsDirectory"/>, which is mounted at /tls, it can be updated while the
+    /// exporter runs, as the kubelet does.
     /// </summary>
-    public string Config { get; }
+    public string ConfigDirectory { get; }
 
-    public string Secrets { get; }
+    public string SecretsDirectory { get; }
 
-    private string Program { get; }
+    private string AppDirectory { get; }
 
-    private string Root { get; }
+    private string RootDirectory { get; }
 
-    public static async Task<ShippedContainer> CreateAsync()
+    public static async Task<SimulatedContainer> CreateAsync()
     {
-        var container = new ShippedContainer(await Installed.Value);
-        await RunningProcess.RunAsync("chmod", ["-R", "a+rX", container._folder.FullName]); // The test's umask may differ from the image's.
+        var container = new SimulatedContainer(await InstallDirectory.Value);
+        // The test's umask may differ from the image's.
+        await RunningProcess.RunAsync("chmod", ["-R", "a+rX", container._directory.FullName]);
         return container;
     }
 
-    /// <summary>Starts the exporter. If <paramref name="traceTo"/> is set, strace writes the system calls to that file.</summary>
-    public RunningProcess Start(IEnumerable<string> arguments, string? traceTo = null)
+    /// <summary>Starts the exporter. If <paramref name="traceFile"/> is set, strace writes the system calls to that file.</summary>
+    public RunningProcess Start(IEnumerable<string> arguments, string? traceFile = null)
     {
-        var root = Path.Combine(Root, Interlocked.Increment(ref _next).ToString(CultureInfo.InvariantCulture));
+        var root = Path.Combine(RootDirectory, Interlocked.Increment(ref _next).ToString(CultureInfo.InvariantCulture));
         Directory.CreateDirectory(root);
         // Runtime diagnostics would create files in /tmp.
         string[] runtime = IsPublished ? [] : ["DOTNET_ROOT=/dotnet", "DOTNET_EnableDiagnostics=0"];
         string[] command =
         [
-            "unshare", "-m", "sh", "-c", Script, "sh", root, Program, Config, Secrets, IsPublished ? "" : DotNet,
-            User, "env", "-i", "PATH=/usr/bin:/bin", .. runtime, .. ImageEnvironment(), .. EntryPoint(), .. arguments,
+            "unshare", "-m", "sh", "-c", Script, "sh", root, AppDirectory, ConfigDirectory, SecretsDirectory, IsPublished ? "" : DotNetRoot,
+            User, "env", "-i", "PATH=/usr/bin:/bin", .. runtime, .. ReadImageEnvironment(), .. ReadEntryPoint(), .. arguments,
         ];
-        string[] tracer = traceTo is null
+        string[] tracer = traceFile is null
             ? []
-            : ["strace", "-f", "-qq", "--seccomp-bpf", "-e", "trace=%file,execve,memfd_create", "-o", traceTo];
-        string[] all = [.. tracer, .. command];
-        return RunningProcess.Start(Tools.Find(all[0])!, all[1..]);
+            : ["strace", "-f", "-qq", "--seccomp-bpf", "-e", "trace=%file,execve,memfd_create", "-o", traceFile];
+        string[] fullCommand = [.. tracer, .. command];
+        return RunningProcess.Start(Tools.Find(fullCommand[0])!, fullCommand[1..]);
     }
 
-    public async Task<(int ExitCode, string Output, string Errors)> RunAsync(IEnumerable<string> arguments, string? traceTo = null)
+    public async Task<(int ExitCode, string Output, string Errors)> RunAsync(IEnumerable<string> arguments, string? traceFile = null)
     {
-        await using var process = Start(arguments, traceTo);
-        await process.WaitAsync(TimeSpan.FromSeconds(60));
+        await using var process = Start(arguments, traceFile);
+        await process.WaitForExitAsync(TimeSpan.FromSeconds(60));
         return (process.ExitCode, process.Output, process.Errors);
     }
 
@@ -102,46 +103,46 @@ internal sealed partial class ShippedContainer : IAsyncDisposable
         var id = tracer.Id.ToString(CultureInfo.InvariantCulture);
         var child = (await File.ReadAllTextAsync($"/proc/{id}/task/{id}/children")).Trim();
         await RunningProcess.RunAsync("kill", ["-TERM", child]);
-        await tracer.WaitAsync(TimeSpan.FromSeconds(20));
+        await tracer.WaitForExitAsync(TimeSpan.FromSeconds(20));
     }
 
     public ValueTask DisposeAsync()
     {
-        _folder.Delete(recursive: true);
+        _directory.Delete(recursive: true);
         return ValueTask.CompletedTask;
     }
 
     private static bool IsPublished => ExporterProcess.Command is [_];
 
     // The runtime directory is shared/Microsoft.NETCore.App/VERSION under the .NET root.
-    private static string DotNet => Path.GetFullPath("../../..", RuntimeEnvironment.GetRuntimeDirectory());
+    private static string DotNetRoot => Path.GetFullPath("../../..", RuntimeEnvironment.GetRuntimeDirectory());
 
     private static string Dockerfile => File.ReadAllText(Path.Combine(Repository.Root, "Dockerfile"));
 
-    private static IEnumerable<string> ImageEnvironment() => EnvironmentLine().Matches(Dockerfile).Select(m => m.Groups[1].Value);
+    private static IEnumerable<string> ReadImageEnvironment() => EnvRegex().Matches(Dockerfile).Select(m => m.Groups[1].Value);
 
-    private static IEnumerable<string> EntryPoint() => QuotedWord().Matches(EntryPointLine().Match(Dockerfile).Groups[1].Value)
+    private static IEnumerable<string> ReadEntryPoint() => QuotedStringRegex().Matches(EntryPointRegex().Match(Dockerfile).Groups[1].Value)
         .Select(m => m.Groups[1].Value);
 
     private static async Task<string> InstallAsync()
     {
-        var folder = Directory.CreateTempSubdirectory("etcd-probe-published-").FullName;
-        AppDomain.CurrentDomain.ProcessExit += (_, _) => Directory.Delete(folder, recursive: true);
+        var directory = Directory.CreateTempSubdirectory("etcd-probe-published-").FullName;
+        AppDomain.CurrentDomain.ProcessExit += (_, _) => Directory.Delete(directory, recursive: true);
         foreach (var file in IsPublished ? ExporterProcess.Command : Directory.GetFiles(AppContext.BaseDirectory))
         {
-            File.Copy(file, Path.Combine(folder, Path.GetFileName(file)));
+            File.Copy(file, Path.Combine(directory, Path.GetFileName(file)));
         }
 
-        await RunningProcess.RunAsync("chmod", ["-R", "a+rX", folder]);
-        return folder;
+        await RunningProcess.RunAsync("chmod", ["-R", "a+rX", directory]);
+        return directory;
     }
 
     [GeneratedRegex(@"^ENV (\S+=\S+)$", RegexOptions.Multiline)]
-    private static partial Regex EnvironmentLine();
+    private static partial Regex EnvRegex();
 
     [GeneratedRegex(@"^ENTRYPOINT \[(.*)\]$", RegexOptions.Multiline)]
-    private static partial Regex EntryPointLine();
+    private static partial Regex EntryPointRegex();
 
     [GeneratedRegex("\"([^\"]+)\"")]
-    private static partial Regex QuotedWord();
+    private static partial Regex QuotedStringRegex();
 }

@@ -8,9 +8,9 @@ namespace EtcdProbeExporter.Harness;
 /// kernel sends the parent-death signal when the forking thread exits, not the process (prctl(2), PR_SET_PDEATHSIG). Thread pool threads
 /// can exit at any time, so one dedicated thread forks all children.
 /// </summary>
-internal static class Spawner
+internal static class ProcessSpawner
 {
-    private static readonly BlockingCollection<Action> Requests = Begin();
+    private static readonly BlockingCollection<Action> Requests = StartSpawnThread();
 
     private static readonly string? Setpriv = Tools.Find("setpriv");
 
@@ -23,7 +23,7 @@ internal static class Spawner
     /// does not terminate it. The command also restores default signal handling, because children of a background job or nohup inherit
     /// ignored signals. Each wrapper calls exec, so the process ID is that of the binary.
     /// </summary>
-    public static IEnumerable<string> Wrap(string file) =>
+    public static IEnumerable<string> WrapCommand(string file) =>
     [
         .. Setpriv is null ? (string[])[] : [Setpriv, "--pdeathsig", "KILL"],
         .. Setsid is null ? (string[])[] : [Setsid],
@@ -49,7 +49,7 @@ internal static class Spawner
         done.Task.GetAwaiter().GetResult();
     }
 
-    private static BlockingCollection<Action> Begin()
+    private static BlockingCollection<Action> StartSpawnThread()
     {
         var requests = new BlockingCollection<Action>();
         var thread = new Thread(() =>

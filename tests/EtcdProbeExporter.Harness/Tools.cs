@@ -5,46 +5,46 @@ namespace EtcdProbeExporter.Harness;
 /// <summary>Locates the external tools that tests need. A test whose tool is missing is skipped locally and fails in CI.</summary>
 internal static class Tools
 {
-    public static bool InContinuousIntegration => Environment.GetEnvironmentVariable("CI") == "true";
+    public static bool IsCi => Environment.GetEnvironmentVariable("CI") == "true";
 
     public static string? Find(string tool) => (Environment.GetEnvironmentVariable("PATH") ?? "")
         .Split(':')
         .Append("/usr/sbin")
-        .Select(folder => Path.Combine(folder, tool))
+        .Select(directory => Path.Combine(directory, tool))
         .FirstOrDefault(File.Exists);
 
     /// <summary>The tool name for Prometheus 3, which is installed alongside the system's Prometheus.</summary>
     public const string NewerPrometheus = "prometheus-new";
 
     /// <summary>Returns the path of a Prometheus 3 or VictoriaMetrics binary that eng/fetch-newer.sh unpacks.</summary>
-    public static string Unpacked(string program) => Path.Combine(Repository.Root, "artifacts", program == NewerPrometheus
+    public static string GetUnpackedPath(string binary) => Path.Combine(Repository.Root, "artifacts", binary == NewerPrometheus
         ? "prometheus-new/usr/bin/prometheus"
-        : $"victoria-metrics/usr/bin/{program}");
+        : $"victoria-metrics/usr/bin/{binary}");
 
     /// <summary>
     /// Returns the reason to skip a test, or null to run it. <paramref name="tools"/> lists binaries or additional etcd releases. In CI, a
     /// missing tool does not skip the test, so the test fails.
     /// </summary>
-    public static string? ReasonToSkip(IEnumerable<string> tools)
+    public static string? GetSkipReason(IEnumerable<string> tools)
     {
         // No distribution packages these, so tests that need them run only when ETCD_RELEASES is set, even in CI.
-        var named = tools.Where(t => t is EtcdRelease.Kine or "3.6" or "3.7").ToList();
-        if (named.Count > 0 && string.IsNullOrEmpty(Environment.GetEnvironmentVariable("ETCD_RELEASES")))
+        var unpackaged = tools.Where(t => t is EtcdRelease.Kine or "3.6" or "3.7").ToList();
+        if (unpackaged.Count > 0 && string.IsNullOrEmpty(Environment.GetEnvironmentVariable("ETCD_RELEASES")))
         {
-            return $"needs {string.Join(", ", named)}, which no distribution packages: add the directory to ETCD_RELEASES";
+            return $"needs {string.Join(", ", unpackaged)}, which no distribution packages: add the directory to ETCD_RELEASES";
         }
 
-        if (InContinuousIntegration)
+        if (IsCi)
         {
             return null;
         }
 
         var missing = tools.Where(
-            t => (t == EtcdRelease.Kine ? EtcdRelease.KineProgram : Find(t)) is null
-                && !File.Exists(Unpacked(t))
+            t => (t == EtcdRelease.Kine ? EtcdRelease.KinePath : Find(t)) is null
+                && !File.Exists(GetUnpackedPath(t))
                 && EtcdRelease.All.All(r => r.Name != t))
             .Concat(
-                EtcdRelease.Needed.Append(EtcdRelease.NameUnderTest).Distinct().Except(EtcdRelease.All.Select(r => r.Name))
+                EtcdRelease.Required.Append(EtcdRelease.NameUnderTest).Distinct().Except(EtcdRelease.All.Select(r => r.Name))
                 .Select(r => $"etcd {r}"))
             .ToList();
         return missing.Count == 0 ? null : $"needs {string.Join(", ", missing)}: run ./eng/install-test-tools.sh";

@@ -12,7 +12,7 @@ namespace EtcdProbeExporter.Harness;
 internal sealed class WebhookReceiver : IAsyncDisposable
 {
     private readonly WebApplication _app;
-    private readonly ConcurrentQueue<Delivered> _delivered = new();
+    private readonly ConcurrentQueue<DeliveredAlert> _delivered = new();
 
     private WebhookReceiver(WebApplication app, int port)
     {
@@ -22,7 +22,7 @@ internal sealed class WebhookReceiver : IAsyncDisposable
 
     public string Url { get; }
 
-    public IReadOnlyCollection<Delivered> All => _delivered;
+    public IReadOnlyCollection<DeliveredAlert> All => _delivered;
 
     public static async Task<WebhookReceiver> StartAsync()
     {
@@ -31,13 +31,13 @@ internal sealed class WebhookReceiver : IAsyncDisposable
         builder.WebHost.UseKestrelCore().ConfigureKestrel(kestrel => kestrel.Listen(IPAddress.Loopback, port));
         var app = builder.Build();
         var receiver = new WebhookReceiver(app, port);
-        app.Run(receiver.TakeAsync);
+        app.Run(receiver.HandleAsync);
         await app.StartAsync();
         return receiver;
     }
 
     /// <summary>Returns the alerts whose latest notification to the receiver has the status firing.</summary>
-    public IReadOnlyList<Delivered> Firing(string receiver) =>
+    public IReadOnlyList<DeliveredAlert> GetFiring(string receiver) =>
     [
         .. _delivered.Where(d => d.Receiver == receiver)
             .GroupBy(d => string.Join(',', d.Labels.OrderBy(l => l.Key, StringComparer.Ordinal)))
@@ -46,31 +46,31 @@ internal sealed class WebhookReceiver : IAsyncDisposable
     ];
 
     /// <summary>Returns the names of all alerts ever delivered to the receiver.</summary>
-    public IReadOnlyList<string> EverAt(string receiver) =>
+    public IReadOnlyList<string> GetDeliveredNames(string receiver) =>
         [.. _delivered.Where(d => d.Receiver == receiver).Select(d => d.Name).Distinct().Order(StringComparer.Ordinal)];
 
     public ValueTask DisposeAsync() => _app.DisposeAsync();
 
-    private async Task TakeAsync(HttpContext context)
+    private async Task HandleAsync(HttpContext context)
     {
         using var body = await JsonDocument.ParseAsync(context.Request.Body);
         foreach (var alert in body.RootElement.GetProperty("alerts").EnumerateArray())
         {
-            _delivered.Enqueue(new Delivered(
+            _delivered.Enqueue(new DeliveredAlert(
                 context.Request.Path.Value!.TrimStart('/'),
                 alert.GetProperty("status").GetString()!,
-                Map(alert.GetProperty("labels")),
-                Map(alert.GetProperty("annotations")),
+                ToStringMap(alert.GetProperty("labels")),
+                ToStringMap(alert.GetProperty("annotations")),
                 Stopwatch.GetTimestamp()));
         }
 
-        static Dictionary<string, string> Map(JsonElement element) =>
+        static Dictionary<string, string> ToStringMap(JsonElement element) =>
             element.EnumerateObject().ToDictionary(p => p.Name, p => p.Value.GetString()!, StringComparer.Ordinal);
     }
 
-    internal sealed record Delivered(
+    internal sealed record DeliveredAlert(
         string Receiver, string Status, IReadOnlyDictionary<string, string> Labels, IReadOnlyDictionary<string, string> Annotations,
-        long At)
+        long Timestamp)
     {
         public string Name => Labels["alertname"];
     }

@@ -3,31 +3,31 @@ namespace EtcdProbeExporter.Harness;
 /// <summary>
 /// Scrapes the exporter continuously during a test and records every state, so that the test can detect a brief misclassification.
 /// </summary>
-internal sealed class Witnessed : IAsyncDisposable
+internal sealed class ScrapeRecorder : IAsyncDisposable
 {
     private readonly CancellationTokenSource _stop = new();
-    private readonly Task _watching;
+    private readonly Task _scrapeTask;
     private readonly Lock _lock = new();
-    private readonly HashSet<string> _verdicts = [];
+    private readonly HashSet<string> _splitBrainStates = [];
     private readonly Dictionary<string, HashSet<string>> _states = [];
 
-    private Witnessed(ExporterProcess exporter) => _watching = WatchAsync(exporter);
+    private ScrapeRecorder(ExporterProcess exporter) => _scrapeTask = ScrapeLoopAsync(exporter);
 
-    public IReadOnlyCollection<string> Verdicts
+    public IReadOnlyCollection<string> SplitBrainStates
     {
         get
         {
             lock (_lock)
             {
-                return [.. _verdicts];
+                return [.. _splitBrainStates];
             }
         }
     }
 
-    public static Witnessed Start(ExporterProcess exporter) => new(exporter);
+    public static ScrapeRecorder Start(ExporterProcess exporter) => new(exporter);
 
     /// <summary>Returns every state in which the endpoint was observed.</summary>
-    public IReadOnlyCollection<string> States(EtcdMember member)
+    public IReadOnlyCollection<string> GetStates(EtcdMember member)
     {
         lock (_lock)
         {
@@ -38,11 +38,11 @@ internal sealed class Witnessed : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         await _stop.CancelAsync();
-        await _watching;
+        await _scrapeTask;
         _stop.Dispose();
     }
 
-    private async Task WatchAsync(ExporterProcess exporter)
+    private async Task ScrapeLoopAsync(ExporterProcess exporter)
     {
         using var ticks = new PeriodicTimer(TimeSpan.FromMilliseconds(150));
         try
@@ -52,7 +52,7 @@ internal sealed class Witnessed : IAsyncDisposable
                 var scrape = await exporter.ScrapeAsync();
                 lock (_lock)
                 {
-                    _verdicts.Add(scrape.Verdict);
+                    _splitBrainStates.Add(scrape.SplitBrain);
                     foreach (var state in scrape.Text.Samples("etcd_probe_endpoint_state").Where(s => s.Value == 1))
                     {
                         var endpoint = state.Labels["etcd_endpoint"];

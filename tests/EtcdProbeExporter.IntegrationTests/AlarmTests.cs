@@ -11,34 +11,34 @@ public sealed class AlarmTests
 {
     [EtcdFact]
     [Trait("Run", "quick")]
-    public async Task A_full_database_is_no_space_until_it_is_freed_and_disarmed()
+    public async Task Full_database_is_reported_as_no_space_until_defragmented_and_disarmed()
     {
         await using var etcd = await EtcdCluster.StartAsync(arguments: ["--quota-backend-bytes", "20971520"]);
         await using var exporter = await ExporterProcess.StartAsync(etcd);
-        await using var witnessed = Witnessed.Start(exporter);
+        await using var recorder = ScrapeRecorder.Start(exporter);
         await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy");
 
-        await BulkKeys.FillAsync(etcd.Members[0]);
+        await BulkKeys.FillQuotaAsync(etcd.Members[0]);
         var during = await exporter.EventuallyAsync(s =>
                 etcd.Members.All(m => s.State(m) == "no_space" && s.Failures(m, "put", "no_space") >= 1)
-                && s.Cluster("writable") == 0, "all members reject writes", 40);
+                && s.ClusterMetric("writable") == 0, "all members reject writes", 40);
 
         during.Text.Samples("etcd_probe_member_alarm").Should().NotBeEmpty().And.OnlyContain(s => s.Labels["alarm"] == "NOSPACE");
         during.Text.Samples("etcd_probe_member_alarm").Select(s => s.Labels["alarm_member_id"]).Should()
             .BeSubsetOf(during.Text.Samples("etcd_probe_member_info").Select(s => s.Labels["member_id"]));
         etcd.Members.Should().OnlyContain(m => during.Success(m, "get") == 1 && during.Success(m, "get_local") == 1, "reads still succeed");
-        during.Cluster("success", ("operation", "get")).Should().Be(1);
+        during.ClusterMetric("success", ("operation", "get")).Should().Be(1);
 
-        var held = await exporter.EventuallyAsync(s =>
+        var withSkippedPuts = await exporter.EventuallyAsync(s =>
                 etcd.Members.All(m =>
                 s.Text.Value(
                     "etcd_probe_skipped_total",
                     ("etcd_endpoint", m.Endpoint),
                     ("operation", "put"),
                     ("reason", "alarm")) >= 2), "puts are skipped during the alarm");
-        held.ClusterFailures("get").Should().Be(0);
+        withSkippedPuts.ClusterFailures("get").Should().Be(0);
 
-        await etcd.EtcdctlAsync(["compact", (await etcd.RevisionAsync()).ToString(CultureInfo.InvariantCulture)]);
+        await etcd.EtcdctlAsync(["compact", (await etcd.GetRevisionAsync()).ToString(CultureInfo.InvariantCulture)]);
         foreach (var member in etcd.Members)
         {
             await etcd.EtcdctlAsync(["defrag"], member.Endpoint);
@@ -46,14 +46,14 @@ public sealed class AlarmTests
 
         await etcd.EtcdctlAsync(["alarm", "disarm"]);
         var after = await exporter.EventuallyAsync(
-            s => etcd.Members.All(m => s.State(m) == "healthy") && s.Cluster("writable") == 1, "all members are healthy again", 40);
+            s => etcd.Members.All(m => s.State(m) == "healthy") && s.ClusterMetric("writable") == 1, "all members are healthy again", 40);
         after.Text.Samples("etcd_probe_member_alarm").Should().BeEmpty();
         after.Violations.Should().Be(0);
-        witnessed.Verdicts.Should().Equal("none");
+        recorder.SplitBrainStates.Should().Equal("none");
     }
 
     [EtcdFact]
-    public async Task A_corrupt_alarm_names_its_member_until_it_is_disarmed()
+    public async Task Corrupt_alarm_is_reported_with_its_member_until_disarmed()
     {
         await using var etcd = await EtcdCluster.StartAsync();
         await using var exporter = await ExporterProcess.StartAsync(etcd);
@@ -61,9 +61,9 @@ public sealed class AlarmTests
         var id = before.Text.Samples("etcd_probe_member_info")
             .Single(s => s.Has(("etcd_endpoint", etcd.Members[1].Endpoint))).Labels["member_id"];
 
-        await RaiseAsync(etcd, "CORRUPT", ulong.Parse(id, NumberStyles.HexNumber, CultureInfo.InvariantCulture));
+        await RaiseAlarmAsync(etcd, "CORRUPT", ulong.Parse(id, NumberStyles.HexNumber, CultureInfo.InvariantCulture));
         var during = await exporter.EventuallyAsync(
-            s => etcd.Members.All(m => s.State(m) == "corrupt") && s.Cluster("writable") == 0, "all members report the alarm", 40);
+            s => etcd.Members.All(m => s.State(m) == "corrupt") && s.ClusterMetric("writable") == 0, "all members report the alarm", 40);
 
         during.Text.Samples("etcd_probe_member_alarm").Should()
             .OnlyContain(s => s.Labels["alarm"] == "CORRUPT" && s.Labels["alarm_member_id"] == id);
@@ -71,15 +71,15 @@ public sealed class AlarmTests
 
         await etcd.EtcdctlAsync(["alarm", "disarm"]);
         var after = await exporter.EventuallyAsync(
-            s => etcd.Members.All(m => s.State(m) == "healthy") && s.Cluster("writable") == 1, "all members are healthy again", 40);
-        (after.Verdict, after.Violations).Should().Be(("none", 0));
+            s => etcd.Members.All(m => s.State(m) == "healthy") && s.ClusterMetric("writable") == 1, "all members are healthy again", 40);
+        (after.SplitBrain, after.Violations).Should().Be(("none", 0));
     }
 
     /// <summary>Raises an alarm through the JSON gateway, because etcdctl can only list and disarm alarms.</summary>
-    internal static async Task RaiseAsync(EtcdCluster etcd, string alarm, ulong member)
+    internal static async Task RaiseAlarmAsync(EtcdCluster etcd, string alarm, ulong memberId)
     {
         using var http = new HttpClient();
-        using var body = new StringContent($$"""{"action":"ACTIVATE","memberID":"{{member}}","alarm":"{{alarm}}"}""");
+        using var body = new StringContent($$"""{"action":"ACTIVATE","memberID":"{{memberId}}","alarm":"{{alarm}}"}""");
         (await http.PostAsync(new Uri($"http://{etcd.Members[0].Endpoint}/v3/maintenance/alarm"), body)).EnsureSuccessStatusCode();
     }
 }

@@ -6,5 +6,5 @@ namespace EtcdProbeExporter.IntegrationTests;
 [AttributeUsage(AttributeTargets.Method)]
 public sealed class AlertingFactAttribute : FactAttribute
 {
-    public AlertingFactAttribute() => Skip = Tools.ReasonToSkip(["prometheus", "prometheus-alertmanager", "strace"]);
+    public AlertingFactAttribute() => Skip = Tools.GetSkipReason(["prometheus", "prometheus-alertmanager", "strace"]);
 }

@@ -13,45 +13,46 @@ public sealed class AlertingTests(ITestOutputHelper output)
         AlertingStack.StartAsync(output.WriteLine, timeout, arguments);
 
     [AlertingFact]
-    public async Task A_frozen_follower_is_a_ticket_because_the_cluster_works_on()
+    public async Task Frozen_follower_creates_tickets_and_does_not_page()
     {
         await using var stack = await StartAsync();
-        var frozen = await stack.Etcd.FollowerAsync();
+        var frozen = await stack.Etcd.GetFollowerAsync();
 
-        var fault = Stopwatch.GetTimestamp();
+        var faultStartedAt = Stopwatch.GetTimestamp();
         await frozen.FreezeAsync();
-        await stack.ArriveAsync("tickets", fault, "EtcdEndpointDown", "EtcdFaultToleranceExhausted");
+        await stack.WaitForAlertsAsync("tickets", faultStartedAt, "EtcdEndpointDown", "EtcdFaultToleranceExhausted");
 
-        stack.Receiver.EverAt("pager").Should().BeEmpty();
+        stack.Receiver.GetDeliveredNames("pager").Should().BeEmpty();
         await frozen.ThawAsync();
-        await stack.ResolveAsync(Stopwatch.GetTimestamp());
+        await stack.WaitForResolutionAsync(Stopwatch.GetTimestamp());
     }
 
     [AlertingFact]
-    public async Task Two_killed_members_are_one_page_about_a_lost_quorum()
+    public async Task Two_killed_members_page_for_quorum_loss()
     {
         await using var stack = await StartAsync();
         var killed = stack.Etcd.Members.Take(2).ToList();
 
-        var fault = Stopwatch.GetTimestamp();
+        var faultStartedAt = Stopwatch.GetTimestamp();
         await Task.WhenAll(killed.Select(m => m.KillAsync()));
-        await stack.ArriveAsync("pager", fault, "EtcdQuorumLost", "EtcdClusterWritesFailing", "EtcdClusterReadsFailing", "EtcdNoLeader");
-        await stack.ArriveAsync("tickets", fault, "EtcdEndpointDown");
+        await stack.WaitForAlertsAsync(
+            "pager", faultStartedAt, "EtcdQuorumLost", "EtcdClusterWritesFailing", "EtcdClusterReadsFailing", "EtcdNoLeader");
+        await stack.WaitForAlertsAsync("tickets", faultStartedAt, "EtcdEndpointDown");
 
-        stack.Receiver.EverAt("tickets").Should().NotContain("EtcdFaultToleranceExhausted", "EtcdQuorumLost inhibits it");
+        stack.Receiver.GetDeliveredNames("tickets").Should().NotContain("EtcdFaultToleranceExhausted", "EtcdQuorumLost inhibits it");
         killed.ForEach(m => m.Start());
-        await stack.ResolveAsync(Stopwatch.GetTimestamp());
+        await stack.WaitForResolutionAsync(Stopwatch.GetTimestamp());
     }
 
     [AlertingFact]
-    public async Task A_full_database_pages_with_its_alarm_and_that_nobody_can_write()
+    public async Task Full_database_pages_for_the_NOSPACE_alarm_and_failing_writes()
     {
         await using var stack = await StartAsync("3s", "--quota-backend-bytes", "20971520");
-        var fault = Stopwatch.GetTimestamp();
-        await BulkKeys.FillAsync(stack.Etcd.Members[0]);
-        await stack.ArriveAsync("pager", fault, "EtcdAlarmNoSpace", "EtcdClusterWritesFailing", "EtcdDatabaseFillingUp");
+        var faultStartedAt = Stopwatch.GetTimestamp();
+        await BulkKeys.FillQuotaAsync(stack.Etcd.Members[0]);
+        await stack.WaitForAlertsAsync("pager", faultStartedAt, "EtcdAlarmNoSpace", "EtcdClusterWritesFailing", "EtcdDatabaseFillingUp");
 
-        var revision = await stack.Etcd.RevisionAsync();
+        var revision = await stack.Etcd.GetRevisionAsync();
         await stack.Etcd.EtcdctlAsync(["compact", revision.ToString(System.Globalization.CultureInfo.InvariantCulture)]);
         foreach (var member in stack.Etcd.Members)
         {
@@ -59,21 +60,21 @@ public sealed class AlertingTests(ITestOutputHelper output)
         }
 
         await stack.Etcd.EtcdctlAsync(["alarm", "disarm"]);
-        await stack.ResolveAsync(Stopwatch.GetTimestamp());
+        await stack.WaitForResolutionAsync(Stopwatch.GetTimestamp());
     }
 
     /// <summary>
     /// Simulates the compaction of a large database: writes are delayed but none fails, and no member stays unhealthy for long.
     /// </summary>
     [AlertingFact]
-    public async Task Stalls_of_seconds_that_fail_no_write_burn_the_latency_budget()
+    public async Task Short_stalls_without_failed_writes_burn_only_the_latency_budget()
     {
         await using var stack = await StartAsync("10s");
-        var fault = Stopwatch.GetTimestamp();
-        using var enough = new CancellationTokenSource();
+        var faultStartedAt = Stopwatch.GetTimestamp();
+        using var stopStalls = new CancellationTokenSource();
         var stalls = Task.Run(async () =>
         {
-            while (!enough.IsCancellationRequested)
+            while (!stopStalls.IsCancellationRequested)
             {
                 await Task.WhenAll(stack.Etcd.Members.Select(m => m.FreezeAsync()));
                 await Task.Delay(TimeSpan.FromSeconds(1.5));
@@ -83,23 +84,24 @@ public sealed class AlertingTests(ITestOutputHelper output)
         });
         try
         {
-            await stack.ArriveAsync("pager", fault, "EtcdWriteLatencyBudgetBurn");
+            await stack.WaitForAlertsAsync("pager", faultStartedAt, "EtcdWriteLatencyBudgetBurn");
         }
         finally
         {
-            await enough.CancelAsync();
+            await stopStalls.CancelAsync();
             await stalls;
         }
 
-        stack.Receiver.EverAt("pager").Should().NotContain("EtcdClusterWritesFailing").And.NotContain("EtcdWriteErrorBudgetBurn");
+        stack.Receiver.GetDeliveredNames("pager").Should().NotContain("EtcdClusterWritesFailing")
+            .And.NotContain("EtcdWriteErrorBudgetBurn");
     }
 
     /// <summary>Uses a minimum rule duration, because an election takes seconds no matter how much the rules are accelerated.</summary>
     [AlertingFact]
-    public async Task A_rolling_restart_is_nobodys_business()
+    public async Task Rolling_restart_fires_no_alert()
     {
         await using var stack = await AlertingStack.StartAsync(
-            await EtcdCluster.StartAsync(), output.WriteLine, new AlertingOptions { Least = TimeSpan.FromSeconds(15) });
+            await EtcdCluster.StartAsync(), output.WriteLine, new AlertingOptions { MinForDuration = TimeSpan.FromSeconds(15) });
         foreach (var member in stack.Etcd.Members)
         {
             await member.StopAsync();
@@ -122,11 +124,11 @@ public sealed class AlertingTests(ITestOutputHelper output)
             TimeSpan.FromSeconds(120),
             "no alert is pending");
         (
-            await stack.Prometheus.LabelsAsync(
+            await stack.Prometheus.QueryLabelValuesAsync(
                 "count_over_time(ALERTS{alertstate=\"firing\",alertname!=\"EtcdProbeWatchdog\"}[5m])", "alertname")).Should().BeEmpty();
         (await stack.Prometheus.QueryAsync("count(count_over_time(ALERTS{alertstate=\"pending\"}[5m])) > 0")).Should()
             .NotBeEmpty("the restart made an alert pending");
-        stack.Receiver.EverAt("pager").Should().BeEmpty();
-        stack.Receiver.EverAt("tickets").Should().BeEmpty();
+        stack.Receiver.GetDeliveredNames("pager").Should().BeEmpty();
+        stack.Receiver.GetDeliveredNames("tickets").Should().BeEmpty();
     }
 }

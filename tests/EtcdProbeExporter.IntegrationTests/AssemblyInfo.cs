@@ -2,4 +2,4 @@ using EtcdProbeExporter.IntegrationTests;
 
 // The tests start processes and mostly wait in real time. More than five at once overload a machine with two cores.
 [assembly: CollectionBehavior(MaxParallelThreads = 5)]
-[assembly: TestCollectionOrderer("EtcdProbeExporter.IntegrationTests." + nameof(LongestFirst), "EtcdProbeExporter.IntegrationTests")]
+[assembly: TestCollectionOrderer("EtcdProbeExporter.IntegrationTests." + nameof(SlowestFirstOrderer), "EtcdProbeExporter.IntegrationTests")]

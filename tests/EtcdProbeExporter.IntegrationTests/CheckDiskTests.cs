@@ -7,38 +7,38 @@ namespace EtcdProbeExporter.IntegrationTests;
 [Trait("NeedsEtcd", "no")]
 public sealed class CheckDiskTests : IDisposable
 {
-    private static readonly TimeSpan Forever = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan HangDelay = TimeSpan.FromMinutes(5);
 
     // Use the test output directory, because the temporary directory may be on an in-memory file system.
-    private readonly string _folder = Directory.CreateDirectory(
+    private readonly string _directory = Directory.CreateDirectory(
         Path.Combine(AppContext.BaseDirectory, $"disk-{Guid.NewGuid():N}")).FullName;
 
-    public void Dispose() => Directory.Delete(_folder, recursive: true);
+    public void Dispose() => Directory.Delete(_directory, recursive: true);
 
     [EtcdFact("strace")]
-    public async Task A_slow_disk_is_told_with_what_it_takes()
+    public async Task Slow_disk_fails_the_check_and_its_latency_is_reported()
     {
         var delay = TimeSpan.FromMilliseconds(20);
         var (check, slow) = await StartAsync(delay, "-o", "json");
         await using var process = check;
         await using (slow)
         {
-            await check.WaitAsync(TimeSpan.FromSeconds(60));
+            await check.WaitForExitAsync(TimeSpan.FromSeconds(60));
         }
 
         check.ExitCode.Should().Be(1);
-        using var answer = JsonDocument.Parse(check.Output);
-        answer.RootElement.GetProperty("fit").GetBoolean().Should().BeFalse();
-        answer.RootElement.GetProperty("p50_seconds").GetDouble().Should().BeGreaterThanOrEqualTo(delay.TotalSeconds);
-        answer.RootElement.GetProperty("free_bytes").GetInt64().Should().BePositive();
+        using var response = JsonDocument.Parse(check.Output);
+        response.RootElement.GetProperty("fit").GetBoolean().Should().BeFalse();
+        response.RootElement.GetProperty("p50_seconds").GetDouble().Should().BeGreaterThanOrEqualTo(delay.TotalSeconds);
+        response.RootElement.GetProperty("free_bytes").GetInt64().Should().BePositive();
         check.Errors.Should().Contain("Writing up to 23 MB");
-        Directory.GetFiles(_folder).Should().BeEmpty();
+        Directory.GetFiles(_directory).Should().BeEmpty();
     }
 
     [EtcdFact("strace")]
-    public async Task A_disk_that_hangs_is_told_while_it_hangs()
+    public async Task Hung_disk_is_reported_while_the_write_is_still_blocked()
     {
-        var (check, hang) = await StartAsync(Forever);
+        var (check, hang) = await StartAsync(HangDelay);
         await using var process = check;
         await using (hang)
         {
@@ -49,57 +49,57 @@ public sealed class CheckDiskTests : IDisposable
                 "check-disk reports the hung disk");
         }
 
-        await check.WaitAsync(TimeSpan.FromSeconds(20));
+        await check.WaitForExitAsync(TimeSpan.FromSeconds(20));
 
         check.ExitCode.Should().Be(1);
-        Directory.GetFiles(_folder).Should().BeEmpty();
+        Directory.GetFiles(_directory).Should().BeEmpty();
     }
 
     [EtcdFact("strace")]
-    public async Task An_interrupted_check_takes_its_file_along()
+    public async Task Interrupted_check_deletes_its_test_file()
     {
         var (check, slow) = await StartAsync(TimeSpan.FromMilliseconds(20));
         await using var process = check;
         await using (slow)
         {
             await Condition.EventuallyAsync(
-                () => Task.FromResult(Directory.GetFiles(_folder).Length == 1), TimeSpan.FromSeconds(20), "the test file exists");
+                () => Task.FromResult(Directory.GetFiles(_directory).Length == 1), TimeSpan.FromSeconds(20), "the test file exists");
             await check.SignalAsync("INT");
-            await check.WaitAsync(TimeSpan.FromSeconds(20));
+            await check.WaitForExitAsync(TimeSpan.FromSeconds(20));
         }
 
         (check.ExitCode, check.Output).Should().Be((1, ""));
         check.Errors.Should().EndWith("interrupted\n");
-        Directory.GetFiles(_folder).Should().BeEmpty();
+        Directory.GetFiles(_directory).Should().BeEmpty();
     }
 
     [RootFact("mount")]
-    public async Task A_disk_that_is_nearly_full_is_left_alone()
+    public async Task Nearly_full_disk_is_rejected()
     {
-        await RunningProcess.RunAsync("mount", ["-t", "tmpfs", "-o", "size=16m", "tmpfs", _folder]);
-        await RefusedAsync("the disk is nearly full (16 MiB free); 256 MiB must remain free");
+        await RunningProcess.RunAsync("mount", ["-t", "tmpfs", "-o", "size=16m", "tmpfs", _directory]);
+        await AssertRejectedAsync("the disk is nearly full (16 MiB free); 256 MiB must remain free");
     }
 
     [RootFact("mount")]
-    public async Task A_folder_that_cannot_be_written_to_is_named()
+    public async Task Read_only_directory_is_rejected()
     {
-        await RunningProcess.RunAsync("mount", ["--bind", _folder, _folder]);
-        await RunningProcess.RunAsync("mount", ["-o", "remount,bind,ro", _folder]);
-        await RefusedAsync("cannot create a file: Read-only file system");
+        await RunningProcess.RunAsync("mount", ["--bind", _directory, _directory]);
+        await RunningProcess.RunAsync("mount", ["-o", "remount,bind,ro", _directory]);
+        await AssertRejectedAsync("cannot create a file: Read-only file system");
     }
 
-    private async Task RefusedAsync(string why)
+    private async Task AssertRejectedAsync(string expectedError)
     {
         try
         {
-            var (code, output, errors) = await ExporterProcess.RunAsync(["check-disk", _folder]);
+            var (code, output, errors) = await ExporterProcess.RunAsync(["check-disk", _directory]);
 
             (code, output).Should().Be((2, ""));
-            errors.Should().StartWith($"error: {_folder}: {why}");
+            errors.Should().StartWith($"error: {_directory}: {expectedError}");
         }
         finally
         {
-            await RunningProcess.RunAsync("umount", [_folder]);
+            await RunningProcess.RunAsync("umount", [_directory]);
         }
     }
 
@@ -110,12 +110,12 @@ public sealed class CheckDiskTests : IDisposable
     private async Task<(RunningProcess Check, IAsyncDisposable Delay)> StartAsync(TimeSpan delay, params string[] arguments)
     {
         var process = RunningProcess.Start(
-            "sh", ["-c", "kill -STOP $$; exec \"$@\"", "sh", .. ExporterProcess.Command, "check-disk", _folder, .. arguments]);
+            "sh", ["-c", "kill -STOP $$; exec \"$@\"", "sh", .. ExporterProcess.Command, "check-disk", _directory, .. arguments]);
         await Condition.EventuallyAsync(
             async () => (await File.ReadAllTextAsync($"/proc/{process.Id}/stat")).Contains(") T ", StringComparison.Ordinal),
             TimeSpan.FromSeconds(20),
             "the shell has stopped");
-        var delayed = await DelayedCalls.StartAsync(process.Id, "fdatasync", delay);
+        var delayed = await SyscallDelay.StartAsync(process.Id, "fdatasync", delay);
         await process.SignalAsync("CONT");
         return (process, delayed);
     }

@@ -9,7 +9,7 @@ public sealed class CheckTests
 {
     [EtcdFact]
     [Trait("Run", "quick")]
-    public async Task A_healthy_cluster_ends_with_zero_and_says_that_nothing_is_wrong()
+    public async Task Healthy_cluster_exits_with_0_and_reports_no_problems()
     {
         await using var etcd = await EtcdCluster.StartAsync();
 
@@ -28,45 +28,45 @@ public sealed class CheckTests
 
     [EtcdFact]
     [Trait("Run", "quick")]
-    public async Task Without_writes_it_writes_nothing()
+    public async Task Write_mode_none_leaves_the_revision_unchanged()
     {
         await using var etcd = await EtcdCluster.StartAsync();
         await using var file = new ConfigurationFile($"clusters: [{{name: a, endpoints: [{etcd.Endpoints}], probe: {{write: none}}}}]");
-        var before = await etcd.RevisionAsync();
+        var before = await etcd.GetRevisionAsync();
 
         var (code, output, _) = await ExporterProcess.RunAsync(["check", "--config.file", file.Path]);
 
         code.Should().Be(0, output);
         output.Should().Contain("writes not probed");
-        (await etcd.RevisionAsync()).Should().Be(before);
+        (await etcd.GetRevisionAsync()).Should().Be(before);
     }
 
     [EtcdFact]
-    public async Task A_frozen_member_costs_one_timeout_and_is_named()
+    public async Task Frozen_member_is_reported_after_a_single_timeout()
     {
         await using var etcd = await EtcdCluster.StartAsync();
-        var frozen = await etcd.FollowerAsync();
+        var frozen = await etcd.GetFollowerAsync();
         await frozen.FreezeAsync();
 
-        var watch = Stopwatch.StartNew();
+        var stopwatch = Stopwatch.StartNew();
         var (code, output, _) = await ExporterProcess.RunAsync(["check", "--endpoints", etcd.Endpoints, "--probe.timeout", "4s"]);
 
-        watch.Elapsed.Should().BeLessThan(TimeSpan.FromSeconds(8), "the check waits for one timeout, not two");
+        stopwatch.Elapsed.Should().BeLessThan(TimeSpan.FromSeconds(8), "the check waits for one timeout, not two");
         code.Should().Be(1);
         output.Should()
             .Contain($"{frozen.Endpoint} (").And.Contain("is unresponsive").And.Contain("tolerates 0 failures");
     }
 
-    /// <param name="discovers">Whether only one follower is configured and the other members are discovered.</param>
+    /// <param name="useDiscovery">Whether only one follower is configured and the other members are discovered.</param>
     [EtcdTheory("strace")]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task A_leader_whose_log_hangs_is_told_as_stale_with_the_true_leader(bool discovers)
+    public async Task Leader_with_stalled_WAL_is_reported_as_stale_along_with_the_new_leader(bool useDiscovery)
     {
         await using var etcd = await EtcdCluster.StartAsync();
-        var old = await etcd.LeaderAsync();
-        await using var hang = await old.DelayLogSyncAsync(TimeSpan.FromMinutes(5));
-        var others = string.Join(',', etcd.Members.Where(m => m != old).Select(m => m.Endpoint));
+        var oldLeader = await etcd.WaitForLeaderAsync();
+        await using var hang = await oldLeader.DelayWalFsyncAsync(TimeSpan.FromMinutes(5));
+        var others = string.Join(',', etcd.Members.Where(m => m != oldLeader).Select(m => m.Endpoint));
         await Condition.EventuallyAsync(
             async () =>
             {
@@ -83,7 +83,7 @@ public sealed class CheckTests
             TimeSpan.FromSeconds(20),
             "the other members have elected a leader that commits");
 
-        string[] endpoints = discovers ? ["--discover", "--endpoints", others.Split(',')[0]] : ["--endpoints", etcd.Endpoints];
+        string[] endpoints = useDiscovery ? ["--discover", "--endpoints", others.Split(',')[0]] : ["--endpoints", etcd.Endpoints];
         var (code, output, _) = await Condition.EventuallyAsync(
             () => ExporterProcess.RunAsync(["check", "-o", "json", .. endpoints, "--probe.timeout", "3s"]),
             run => run.Output.Contains("\"verdict\": \"stale_leader\"", StringComparison.Ordinal)
@@ -96,20 +96,20 @@ public sealed class CheckTests
         var cluster = json.RootElement.GetProperty("clusters")[0];
         cluster.GetProperty("split_brain").GetProperty("verdict").GetString().Should().Be("stale_leader");
         cluster.GetProperty("writable").GetBoolean().Should().BeTrue();
-        cluster.GetProperty("leader").GetProperty("endpoint").GetString().Should().NotBe(old.Endpoint);
+        cluster.GetProperty("leader").GetProperty("endpoint").GetString().Should().NotBe(oldLeader.Endpoint);
         var findings = cluster.GetProperty("findings").EnumerateArray()
             .Select(f => $"{f.GetProperty("level").GetString()}: {f.GetProperty("text").GetString()}").ToList();
-        findings[0].Should().StartWith($"critical: {old.Endpoint} (").And.Contain("is not completing writes (write_stalled)");
+        findings[0].Should().StartWith($"critical: {oldLeader.Endpoint} (").And.Contain("is not completing writes (write_stalled)");
         findings.Should().ContainSingle(f => f.Contains("is a stale leader at term", StringComparison.Ordinal)).Which
-            .Should().StartWith($"warning: {old.Endpoint} (").And.EndWith(": its disk is likely stalled");
+            .Should().StartWith($"warning: {oldLeader.Endpoint} (").And.EndWith(": its disk is likely stalled");
     }
 
     [EtcdFact]
     [Trait("Run", "quick")]
-    public async Task Two_dead_members_are_a_lost_quorum()
+    public async Task Two_killed_members_are_reported_as_quorum_loss()
     {
         await using var etcd = await EtcdCluster.StartAsync();
-        var survivor = await etcd.LeaderAsync();
+        var survivor = await etcd.WaitForLeaderAsync();
         foreach (var member in etcd.Members.Where(m => m != survivor))
         {
             await member.KillAsync();
@@ -124,7 +124,7 @@ public sealed class CheckTests
     }
 
     [EtcdFact]
-    public async Task One_address_is_enough_where_the_member_list_is_followed()
+    public async Task Discovery_finds_all_members_from_one_endpoint()
     {
         await using var etcd = await EtcdCluster.StartAsync();
 

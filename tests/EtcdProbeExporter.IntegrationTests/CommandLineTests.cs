@@ -8,21 +8,21 @@ namespace EtcdProbeExporter.IntegrationTests;
 public sealed class CommandLineTests
 {
     [EtcdFact]
-    public async Task A_bad_flag_names_itself_and_its_value()
+    public async Task Invalid_flag_error_includes_the_flag_and_its_value()
     {
-        await RefusedAsync(["--probe.interval", "5"], null, "--probe.interval", "\"5\"");
+        await AssertRejectedAsync(["--probe.interval", "5"], null, "--probe.interval", "\"5\"");
     }
 
     [EtcdFact]
-    public async Task A_bad_variable_names_itself_and_its_value()
+    public async Task Invalid_environment_variable_error_includes_its_name_and_value()
     {
-        await RefusedAsync(
+        await AssertRejectedAsync(
             [], new Dictionary<string, string> { ["ETCDCTL_INSECURE_SKIP_TLS_VERIFY"] = "perhaps" }, "ETCDCTL_INSECURE_SKIP_TLS_VERIFY",
             "\"perhaps\"");
     }
 
     [EtcdFact]
-    public async Task A_bad_file_tells_all_its_errors_at_once()
+    public async Task Invalid_config_file_reports_all_errors_at_once()
     {
         await using var file = new ConfigurationFile("""
             clusters:
@@ -31,11 +31,11 @@ public sealed class CommandLineTests
                 probe: { intervall: 5s, key_prefix: /registry/x }
             """);
 
-        await RefusedAsync(["--config.file", file.Path], null, "99999", "intervall", "interval", "key_prefix", "/registry/x");
+        await AssertRejectedAsync(["--config.file", file.Path], null, "99999", "intervall", "interval", "key_prefix", "/registry/x");
     }
 
     [EtcdFact]
-    public async Task Version_help_and_a_good_configuration_end_with_zero()
+    public async Task Version_help_and_check_config_with_a_valid_config_exit_with_0()
     {
         foreach (var arguments in new string[][] { ["--version"], ["--help"], ["check-config", "--endpoints", "10.0.0.1:2379"] })
         {
@@ -47,7 +47,7 @@ public sealed class CommandLineTests
     }
 
     [EtcdFact]
-    public async Task The_health_check_needs_a_running_exporter_and_no_etcd()
+    public async Task Healthcheck_requires_a_running_exporter_but_not_etcd()
     {
         var exporter = await ExporterProcess.StartAsync(
             ["--endpoints", $"127.0.0.1:{Ports.Next()}", "--probe.interval", "1s", "--probe.timeout", "1s"]);
@@ -61,12 +61,13 @@ public sealed class CommandLineTests
         errors.Should().Contain($"request to http://{address}/-/healthy failed").And.NotContain("   at ");
     }
 
-    private static async Task RefusedAsync(string[] arguments, Dictionary<string, string>? environment, params string[] named)
+    private static async Task AssertRejectedAsync(
+        string[] arguments, Dictionary<string, string>? environment, params string[] expectedFragments)
     {
         var (code, output, errors) = await ExporterProcess.RunAsync(arguments, environment);
 
         code.Should().Be(2);
         output.Should().BeEmpty();
-        errors.Should().ContainAll(named).And.NotContain("   at ");
+        errors.Should().ContainAll(expectedFragments).And.NotContain("   at ");
     }
 }

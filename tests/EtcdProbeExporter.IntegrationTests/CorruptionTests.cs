@@ -7,21 +7,21 @@ namespace EtcdProbeExporter.IntegrationTests;
 public sealed class CorruptionTests
 {
     [EtcdFact]
-    public async Task A_value_that_differs_on_one_member_is_found_by_comparing_hashes()
+    public async Task Hash_comparison_detects_a_corrupted_value_on_one_member()
     {
-        const string Good = "unique-marker-value-1";
-        const string Bad = "unique-marker-value-2";
+        const string OriginalValue = "unique-marker-value-1";
+        const string CorruptedValue = "unique-marker-value-2";
         await using var etcd = await EtcdCluster.StartAsync();
-        await etcd.EtcdctlAsync(["put", "victim", Good]);
-        var corrupted = await etcd.FollowerAsync();
+        await etcd.EtcdctlAsync(["put", "victim", OriginalValue]);
+        var corrupted = await etcd.GetFollowerAsync();
         await corrupted.StopAsync();
-        Replace(Path.Combine(etcd.DataFolder, corrupted.Name, "member/snap/db"), Good, Bad);
+        ReplaceInFile(Path.Combine(etcd.DataDirectory, corrupted.Name, "member/snap/db"), OriginalValue, CorruptedValue);
         corrupted.Start();
         await Condition.EventuallyAsync(
-            async () => await EtcdCluster.AnswersStatusAsync(corrupted) is not null, TimeSpan.FromSeconds(20), "the member responds");
-        var (code, checkedNow, errors) = await ExporterProcess.RunAsync(["check", "--hash", "--endpoints", etcd.Endpoints]);
+            async () => await EtcdCluster.TryGetRevisionAsync(corrupted) is not null, TimeSpan.FromSeconds(20), "the member responds");
+        var (code, checkOutput, errors) = await ExporterProcess.RunAsync(["check", "--hash", "--endpoints", etcd.Endpoints]);
         (code, errors).Should().Be((1, ""));
-        checkedNow.Should().Contain("data hashes differ at revision");
+        checkOutput.Should().Contain("data hashes differ at revision");
 
         await using var file = new ConfigurationFile(
             $"clusters: [{{ endpoints: [{string.Join(", ", etcd.Members.Select(m => m.Endpoint))}], probe: {{ interval: 1s, timeout: 3s, "
@@ -38,18 +38,18 @@ public sealed class CorruptionTests
             .And.Contain(corrupted.Endpoint);
     }
 
-    private static void Replace(string file, string from, string to)
+    private static void ReplaceInFile(string file, string from, string to)
     {
         var bytes = File.ReadAllBytes(file);
         var (old, @new) = (Encoding.ASCII.GetBytes(from), Encoding.ASCII.GetBytes(to));
-        var found = 0;
-        for (var at = bytes.AsSpan().IndexOf(old); at >= 0; at = bytes.AsSpan().IndexOf(old))
+        var replacements = 0;
+        for (var offset = bytes.AsSpan().IndexOf(old); offset >= 0; offset = bytes.AsSpan().IndexOf(old))
         {
-            @new.CopyTo(bytes, at);
-            found++;
+            @new.CopyTo(bytes, offset);
+            replacements++;
         }
 
-        found.Should().BeGreaterThan(0);
+        replacements.Should().BeGreaterThan(0);
         File.WriteAllBytes(file, bytes);
     }
 }

@@ -7,19 +7,24 @@ namespace EtcdProbeExporter.IntegrationTests;
 public sealed class CultureTests
 {
     [IcuFact]
-    public async Task Rules_have_no_decimal_commas_where_the_runtime_is_told_to_follow_the_machine()
+    public async Task Generated_rules_are_identical_under_a_German_locale()
     {
-        var german = new Dictionary<string, string> { ["DOTNET_SYSTEM_GLOBALIZATION_INVARIANT"] = "false", ["LC_ALL"] = "de_DE.UTF-8" };
+        var germanLocale = new Dictionary<string, string>
+        {
+            ["DOTNET_SYSTEM_GLOBALIZATION_INVARIANT"] = "false",
+            ["LC_ALL"] = "de_DE.UTF-8",
+        };
 
-        var (usual, there) = (await ExporterProcess.RunAsync(["rules"]), await ExporterProcess.RunAsync(["rules"], german));
+        var (invariantResult, germanResult) =
+            (await ExporterProcess.RunAsync(["rules"]), await ExporterProcess.RunAsync(["rules"], germanLocale));
 
-        usual.Output.Should().Contain("0.5");
-        there.Should().Be(usual);
+        invariantResult.Output.Should().Contain("0.5");
+        germanResult.Should().Be(invariantResult);
     }
 
     private sealed class IcuFactAttribute : FactAttribute
     {
         public IcuFactAttribute() => Skip = Directory.GetDirectories("/usr/lib", "*-linux-*")
-            .Any(folder => Directory.GetFiles(folder, "libicuuc.so*").Length > 0) ? null : "requires libicu for culture data";
+            .Any(directory => Directory.GetFiles(directory, "libicuuc.so*").Length > 0) ? null : "requires libicu for culture data";
     }
 }

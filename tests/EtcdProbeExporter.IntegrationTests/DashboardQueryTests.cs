@@ -17,7 +17,7 @@ public sealed class DashboardQueryTests
     };
 
     [EtcdFact("prometheus")]
-    public async Task Every_query_answers_and_shows_the_fault()
+    public async Task Every_dashboard_query_returns_data_after_a_fault()
     {
         await using var etcd = await EtcdCluster.StartAsync();
         await using var exporter = await ExporterProcess.StartAsync(etcd, "2s", "--disk.path", AppContext.BaseDirectory);
@@ -34,7 +34,7 @@ public sealed class DashboardQueryTests
             members => members.Count == 3,
             TimeSpan.FromSeconds(60),
             "Prometheus has samples from all members");
-        var frozen = await etcd.LeaderAsync();
+        var frozen = await etcd.WaitForLeaderAsync();
         await frozen.FreezeAsync();
         await Condition.EventuallyAsync(
             () => prometheus.QueryAsync(
@@ -56,18 +56,18 @@ public sealed class DashboardQueryTests
         {
             foreach (var (panel, type, expression) in dashboard.Queries)
             {
-                await AskAsync($"{dashboard.File} {panel}", panel, expression, type is "stat" or "table");
+                await CheckQueryAsync($"{dashboard.File} {panel}", panel, expression, type is "stat" or "table");
             }
 
             foreach (var query in dashboard.AnnotationQueries)
             {
-                await AskAsync($"{dashboard.File} annotation", "annotation", query, instant: false);
+                await CheckQueryAsync($"{dashboard.File} annotation", "annotation", query, instant: false);
             }
 
             foreach (var variable in dashboard.Variables.Where(v => v.GetProperty("type").GetString() == "query"))
             {
                 var parts = Regex.Match(variable.GetProperty("definition").GetString()!, @"^label_values\((.+), (\w+)\)$");
-                await AskAsync(
+                await CheckQueryAsync(
                     $"{dashboard.File} ${variable.GetProperty("name").GetString()}",
                     "variable",
                     $"count by ({parts.Groups[2].Value}) ({parts.Groups[1].Value})",
@@ -75,29 +75,29 @@ public sealed class DashboardQueryTests
             }
         }
 
-        var ofEtcd = RuleFiles.All()
+        var etcdMetrics = RuleFiles.ReadAll()
             .SelectMany(r => Regex.Matches(r.Expression, @"\betcd_(?:disk|server|network|mvcc)_\w+").Select(m => m.Value)).Distinct()
             .ToList();
-        ofEtcd.Should().HaveCountGreaterThan(6);
-        foreach (var metric in ofEtcd)
+        etcdMetrics.Should().HaveCountGreaterThan(6);
+        foreach (var metric in etcdMetrics)
         {
-            await AskAsync("rules", metric, metric, instant: true);
+            await CheckQueryAsync("rules", metric, metric, instant: true);
         }
 
         problems.Should().BeEmpty();
 
-        async Task AskAsync(string where, string panel, string expression, bool instant)
+        async Task CheckQueryAsync(string source, string panel, string expression, bool instant)
         {
             var query = Regex.Replace(
                 expression.Replace("$__rate_interval", "15s", StringComparison.Ordinal), @"\$(job|instance|etcd_cluster|endpoint)\b", ".*");
-            var (error, series) = await prometheus.AskAsync(query, instant);
+            var (error, series) = await prometheus.CountSeriesAsync(query, instant);
             if (error is not null)
             {
-                problems.Add($"{where}: {error}: {query}");
+                problems.Add($"{source}: {error}: {query}");
             }
             else if (series == 0 && !MayBeEmpty.ContainsKey(panel))
             {
-                problems.Add($"{where}: no data: {query}");
+                problems.Add($"{source}: no data: {query}");
             }
         }
     }

@@ -4,38 +4,39 @@ namespace EtcdProbeExporter.IntegrationTests;
 
 /// <summary>Tests an endpoint that serves puts and gets but delivers no watch events.</summary>
 [Trait("Category", "faults")]
-public sealed class DeafMemberTests
+public sealed class StalledWatchTests
 {
     [EtcdFact]
-    public async Task A_deaf_endpoint_is_said_to_be_deaf_and_the_others_are_not()
+    public async Task Only_the_endpoint_that_drops_watch_events_is_watch_stalled()
     {
         await using var etcd = await EtcdCluster.StartAsync();
-        await using var proxy = await DeafProxy.StartAsync(etcd.Members[0]);
+        await using var proxy = await WatchDroppingProxy.StartAsync(etcd.Members[0]);
         var others = etcd.Members.Skip(1).ToList();
         await using var exporter = await ExporterProcess.StartAsync(
             ["--endpoints", string.Join(',', others.Select(m =>
                 m.Endpoint).Prepend(proxy.Endpoint)), "--probe.interval", "1s", "--probe.timeout", "3s"]);
-        string StateOf(Scrape s) =>
+        string GetProxyState(Scrape s) =>
             s.Text.Samples("etcd_probe_endpoint_state")
             .Single(x => x.Has(("etcd_endpoint", proxy.Endpoint)) && x.Value == 1).Labels["state"];
-        bool AllHealthy(Scrape s) => StateOf(s) == "healthy" && others.All(m => s.State(m) == "healthy");
-        double Delivered(Scrape s) => s.Text.Value("etcd_probe_watch_delivery_seconds_count", ("etcd_endpoint", proxy.Endpoint)) ?? 0;
-        await exporter.EventuallyAsync(s => AllHealthy(s) && Delivered(s) >= 2, "events arrive through the proxy", 60);
+        bool AreAllHealthy(Scrape s) => GetProxyState(s) == "healthy" && others.All(m => s.State(m) == "healthy");
+        double CountDeliveredEvents(Scrape s) =>
+            s.Text.Value("etcd_probe_watch_delivery_seconds_count", ("etcd_endpoint", proxy.Endpoint)) ?? 0;
+        await exporter.EventuallyAsync(s => AreAllHealthy(s) && CountDeliveredEvents(s) >= 2, "events arrive through the proxy", 60);
 
-        proxy.BeDeaf();
+        proxy.DropWatchResponses();
 
         var during = await exporter.EventuallyAsync(
-            s => StateOf(s) == "watch_stalled"
+            s => GetProxyState(s) == "watch_stalled"
                 && s.Text.Value("etcd_probe_success", ("etcd_endpoint", proxy.Endpoint), ("operation", "put")) == 1,
             "the endpoint is watch_stalled while puts succeed",
             40);
-        during.Cluster("failure_tolerance").Should().Be(1);
+        during.ClusterMetric("failure_tolerance").Should().Be(1);
         others.Should().OnlyContain(m => during.State(m) == "healthy");
         var summary = $"critical EtcdWatchStalled: {proxy.Endpoint} (m0) is not delivering watch events (watch_stalled): ";
-        (await exporter.FindingsAsync()).Should().Contain(f => f.StartsWith(summary, StringComparison.Ordinal)
+        (await exporter.GetFindingsAsync()).Should().Contain(f => f.StartsWith(summary, StringComparison.Ordinal)
             && f.Contains("the last ", StringComparison.Ordinal) && f.Contains("Put and get still succeed", StringComparison.Ordinal));
 
-        proxy.Hear();
-        await exporter.EventuallyAsync(AllHealthy, "watch events arrive again", 60);
+        proxy.ResumeWatches();
+        await exporter.EventuallyAsync(AreAllHealthy, "watch events arrive again", 60);
     }
 }

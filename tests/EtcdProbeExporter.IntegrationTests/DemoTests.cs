@@ -9,7 +9,7 @@ namespace EtcdProbeExporter.IntegrationTests;
 public sealed class DemoTests
 {
     [EtcdFact("setsid", "curl")]
-    public async Task The_demo_stays_with_its_fault_until_it_is_ended()
+    public async Task Demo_keeps_its_fault_active_until_terminated()
     {
         await using var demo = RunningProcess.Start(
             Path.Combine(Repository.Root, "eng/demo.sh"),
@@ -26,7 +26,7 @@ public sealed class DemoTests
         (await http.GetStringAsync(page)).Should().Contain("<title>PROBLEM");
         demo.HasExited.Should().BeFalse();
         await demo.SignalAsync("TERM");
-        await demo.WaitAsync(TimeSpan.FromSeconds(30));
+        await demo.WaitForExitAsync(TimeSpan.FromSeconds(30));
         demo.Output.Should().Contain("cleaning up");
         await http.Invoking(h => h.GetStringAsync(page)).Should().ThrowAsync<HttpRequestException>();
     }

@@ -8,6 +8,6 @@ public sealed class EtcdFactAttribute : FactAttribute
 {
     public EtcdFactAttribute(params string[] tools)
     {
-        Skip = Tools.ReasonToSkip(tools);
+        Skip = Tools.GetSkipReason(tools);
     }
 }

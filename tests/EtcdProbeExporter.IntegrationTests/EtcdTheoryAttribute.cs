@@ -8,6 +8,6 @@ public sealed class EtcdTheoryAttribute : TheoryAttribute
 {
     public EtcdTheoryAttribute(params string[] tools)
     {
-        Skip = Tools.ReasonToSkip(tools);
+        Skip = Tools.GetSkipReason(tools);
     }
 }

@@ -9,22 +9,22 @@ namespace EtcdProbeExporter.IntegrationTests;
 public sealed class GracefulStopTests
 {
     /// <summary>Well below seven seconds, and well above the tens of milliseconds that a stop takes without open streams.</summary>
-    private static readonly TimeSpan WithoutWaiting = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan MaxStopDuration = TimeSpan.FromSeconds(3);
 
     [EtcdFact]
-    public async Task A_leader_that_is_stopped_does_not_wait_for_the_watch_of_the_exporter()
+    public async Task Exporter_watch_does_not_delay_a_graceful_stop_of_the_leader()
     {
         await using var etcd = await EtcdCluster.StartAsync();
         await using var exporter = await ExporterProcess.StartAsync(
             ["--endpoints", etcd.Endpoints, "--probe.interval", "1s", "--probe.timeout", "3s"]);
-        var leader = await etcd.LeaderAsync();
+        var leader = await etcd.WaitForLeaderAsync();
         await exporter.EventuallyAsync(
             s => s.Text.Value("etcd_probe_watch_delivery_seconds_count", ("etcd_endpoint", leader.Endpoint)) > 1, "watch events arrive");
 
-        var began = TimeProvider.System.GetTimestamp();
+        var startedAt = TimeProvider.System.GetTimestamp();
         await leader.StopAsync();
 
-        TimeProvider.System.GetElapsedTime(began).Should().BeLessThan(WithoutWaiting);
+        TimeProvider.System.GetElapsedTime(startedAt).Should().BeLessThan(MaxStopDuration);
         leader.Start();
         await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy again", 60);
     }

@@ -9,42 +9,42 @@ namespace EtcdProbeExporter.IntegrationTests;
 public sealed class HistoryTests : IDisposable
 {
     /// <summary>The minimum size limit of the journal, in bytes.</summary>
-    private const int Smallest = 1 << 20;
+    private const int MinJournalSize = 1 << 20;
 
     /// <summary>
     /// The maximum number of reloads per exporter, both before the kill signal is sent and while it is being delivered. The limit is a
     /// count rather than a duration because the entries of two exporters (220 bytes each) must fit into half of the journal even on the
     /// fastest machine. Otherwise rotation drops the oldest entries.
     /// </summary>
-    private const int MostReloads = 150;
+    private const int MaxReloads = 150;
 
-    private readonly string _folder = Directory.CreateTempSubdirectory("etcd-probe-history-").FullName;
+    private readonly string _directory = Directory.CreateTempSubdirectory("etcd-probe-history-").FullName;
 
-    private string JournalFile => Path.Combine(_folder, "journal");
+    private string JournalFile => Path.Combine(_directory, "journal");
 
     [EtcdFact]
     [Trait("Run", "quick")]
-    public async Task An_incident_goes_on_over_a_kill_of_the_exporter_and_is_reported_by_all_who_are_asked()
+    public async Task Incident_survives_an_exporter_kill_and_appears_in_report_and_check()
     {
         await using var etcd = await EtcdCluster.StartAsync();
-        var frozen = await etcd.FollowerAsync();
+        var frozen = await etcd.GetFollowerAsync();
         string id;
         await using (var first = await ExporterProcess.StartAsync(etcd, "1s", "--journal.file", JournalFile))
         {
             await frozen.FreezeAsync();
-            id = (await Story.EventuallyAsync(first, frozen, "unresponsive", "is unresponsive")).Id;
+            id = (await IncidentQueries.WaitForCauseAsync(first, frozen, "unresponsive", "is unresponsive")).Id;
             await Condition.EventuallyAsync(
-                () => Task.FromResult(AppendFile.ReadLines(JournalFile).Any(line => line.Contains(id, StringComparison.Ordinal))),
+                () => Task.FromResult(RotatingFile.ReadLines(JournalFile).Any(line => line.Contains(id, StringComparison.Ordinal))),
                 TimeSpan.FromSeconds(10),
                 "the incident is in the journal"); // The journal is written in the background.
             await first.SignalAsync("KILL");
         }
 
         await using var second = await ExporterProcess.StartAsync(etcd, "1s", "--journal.file", JournalFile);
-        var incident = await Story.EventuallyAsync(second, frozen, "unresponsive", "is unresponsive");
+        var incident = await IncidentQueries.WaitForCauseAsync(second, frozen, "unresponsive", "is unresponsive");
         incident.Id.Should().Be(id);
         await Condition.EventuallyAsync(
-            async () => (await Story.AllAsync(second))[^1].Timeline.Any(
+            async () => (await IncidentQueries.GetAllAsync(second))[^1].Timeline.Any(
                 e => e.Text.StartsWith("no data since ", StringComparison.Ordinal)),
             TimeSpan.FromSeconds(10),
             "the timeline shows that the exporter was not running");
@@ -71,7 +71,7 @@ public sealed class HistoryTests : IDisposable
     /// </summary>
     [Fact]
     [Trait("NeedsEtcd", "no")]
-    public async Task The_journal_is_whole_wherever_the_exporter_is_killed()
+    public async Task Journal_stays_readable_when_the_exporter_is_killed_at_any_point()
     {
         var kills = int.Parse(Environment.GetEnvironmentVariable("JOURNAL_KILLS") ?? "6", CultureInfo.InvariantCulture);
         var random = new Random(1);
@@ -81,7 +81,7 @@ public sealed class HistoryTests : IDisposable
             if (i % 2 == 0)
             {
                 (starts, lines) = (0, 0);
-                await FillAsync(Smallest / 2 - random.Next(1000, 30_000));
+                await FillJournalAsync(MinJournalSize / 2 - random.Next(1000, 30_000));
             }
 
             await using var configuration = new ConfigurationFile(
@@ -89,47 +89,49 @@ public sealed class HistoryTests : IDisposable
                     + $"journal: {{ file: {JournalFile}, max_size: 1MiB }} }}");
             await using var exporter = await ExporterProcess.StartAsync(
                 ["--config.file", configuration.Path, "--web.enable-lifecycle", "--log.level", "error"]);
-            var settled = random.Next(1, MostReloads);
-            await ReloadAsync(exporter, settled);
+            var completedReloads = random.Next(1, MaxReloads);
+            await ReloadAsync(exporter, completedReloads);
             await Condition.EventuallyAsync(
-                () => Task.FromResult(Reloads(AppendFile.ReadLines(JournalFile)) == lines + settled),
+                () => Task.FromResult(CountReloads(RotatingFile.ReadLines(JournalFile)) == lines + completedReloads),
                 TimeSpan.FromSeconds(20),
                 "every reload is in the journal");
 
-            var reloading = ReloadAsync(exporter, MostReloads);
+            var reloading = ReloadAsync(exporter, MaxReloads);
             await exporter.SignalAsync("KILL");
-            await exporter.EndAsync();
+            await exporter.WaitForExitAsync();
             await reloading.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
 
-            List<string> written = [.. AppendFile.ReadLines(JournalFile)];
+            List<string> written = [.. RotatingFile.ReadLines(JournalFile)];
             written.Take(written.Count - 1).Where(line => JournalLine.Parse(line) is null).Should().HaveCountLessThanOrEqualTo(starts);
-            JournalContent.Of(written).Events.Where(e => e.Text.StartsWith("the exporter started", StringComparison.Ordinal))
+            JournalContent.Parse(written).Events.Where(e => e.Text.StartsWith("the exporter started", StringComparison.Ordinal))
                 .Should().HaveCount(++starts);
-            Reloads(written).Should().BeInRange(lines + settled, lines + settled + MostReloads, "written entries survive the kill");
-            lines = Reloads(written);
+            CountReloads(written).Should()
+                .BeInRange(lines + completedReloads, lines + completedReloads + MaxReloads, "written entries survive the kill");
+            lines = CountReloads(written);
         }
 
-        static int Reloads(IEnumerable<string> lines) => JournalContent.Of(lines).Events.Count(e => e.Kind == EventKind.Configuration);
+        static int CountReloads(IEnumerable<string> lines) =>
+            JournalContent.Parse(lines).Events.Count(e => e.Kind == EventKind.Configuration);
 
         static async Task ReloadAsync(ExporterProcess exporter, int times)
         {
             for (var i = 0; i < times; i++)
             {
-                using var answer = await exporter.PostAsync("/-/reload");
-                answer.EnsureSuccessStatusCode();
+                using var response = await exporter.PostAsync("/-/reload");
+                response.EnsureSuccessStatusCode();
             }
         }
     }
 
     /// <summary>The disk is full when the exporter starts, and space is freed later.</summary>
     [RootFact("mount")]
-    public async Task A_full_disk_costs_the_journal_and_nothing_else()
+    public async Task Full_disk_buffers_journal_entries_until_space_is_freed()
     {
-        await RunningProcess.RunAsync("mount", ["-t", "tmpfs", "-o", "size=16k", "tmpfs", _folder]);
+        await RunningProcess.RunAsync("mount", ["-t", "tmpfs", "-o", "size=16k", "tmpfs", _directory]);
         try
         {
-            var other = Path.Combine(_folder, "other");
-            await File.WriteAllBytesAsync(other, new byte[16 << 10]);
+            var fillerFile = Path.Combine(_directory, "other");
+            await File.WriteAllBytesAsync(fillerFile, new byte[16 << 10]);
             await using var exporter = await ExporterProcess.StartAsync(
                 ["--endpoints", $"127.0.0.1:{Ports.Next()}", "--journal.file", JournalFile, "--web.enable-lifecycle"]);
             await Condition.EventuallyAsync(
@@ -146,34 +148,34 @@ public sealed class HistoryTests : IDisposable
                 "a finding reports the write failure");
             (await exporter.ScrapeAsync()).Text.Value("etcd_probe_exporter_journal_pending_lines").Should().BePositive();
 
-            File.Delete(other);
+            File.Delete(fillerFile);
             await Condition.EventuallyAsync(
                 async () =>
                 {
-                    using var answer = await exporter.PostAsync("/-/reload"); // Each reload adds an entry until the disk is full again.
+                    using var response = await exporter.PostAsync("/-/reload"); // Each reload adds an entry until the disk is full again.
                     return exporter.Log.Split("journal write failed").Length > 2;
                 },
                 TimeSpan.FromSeconds(30),
                 "journal writes resume and then fail again");
 
             exporter.Log.Should().Contain("journal writes resumed");
-            AppendFile.ReadLines(JournalFile).Should().HaveCountGreaterThan(10).And.OnlyContain(line => JournalLine.Parse(line) != null);
-            JournalContent.Of(AppendFile.ReadLines(JournalFile)).Events.Should().Contain(
+            RotatingFile.ReadLines(JournalFile).Should().HaveCountGreaterThan(10).And.OnlyContain(line => JournalLine.Parse(line) != null);
+            JournalContent.Parse(RotatingFile.ReadLines(JournalFile)).Events.Should().Contain(
                 e => e.Text.StartsWith("the exporter started", StringComparison.Ordinal), "buffered entries are written later");
         }
         finally
         {
-            await RunningProcess.RunAsync("umount", ["-l", _folder]);
+            await RunningProcess.RunAsync("umount", ["-l", _directory]);
         }
     }
 
-    public void Dispose() => Directory.Delete(_folder, recursive: true);
+    public void Dispose() => Directory.Delete(_directory, recursive: true);
 
     /// <summary>Creates a journal of the given size in bytes that contains only heartbeat entries.</summary>
-    private async Task FillAsync(int size)
+    private async Task FillJournalAsync(int size)
     {
         var line = new JournalLine { At = DateTimeOffset.UnixEpoch }.ToBytes();
-        File.Delete(AppendFile.Aside(JournalFile));
+        File.Delete(RotatingFile.GetRotatedPath(JournalFile));
         await File.WriteAllBytesAsync(JournalFile, [.. Enumerable.Repeat(line, size / line.Length).SelectMany(bytes => bytes)]);
     }
 }

@@ -6,25 +6,26 @@ namespace EtcdProbeExporter.IntegrationTests;
 public sealed class LargePacketTests
 {
     [RootFact("ip", "nft")]
-    public async Task They_are_missed_while_every_small_probe_is_served()
+    public async Task Dropped_large_packets_are_detected_while_small_probes_succeed()
     {
         await using var etcd = await NamespacedCluster.StartAsync();
-        var follower = (await etcd.LeaderAsync() + 1) % 3;
+        var follower = (await etcd.WaitForLeaderAsync() + 1) % 3;
         await etcd.DropLargePacketsAsync(follower);
         await using var exporter = await ExporterProcess.StartAsync(
             ["--endpoints", string.Join(',', etcd.Endpoints), "--probe.interval", "500ms", "--probe.timeout", "2s"]);
 
-        double? Lost(Scrape scrape, int member) => scrape.Text.Samples("etcd_probe_endpoint_large_values_lost")
+        double? GetLargeValuesLost(Scrape scrape, int member) => scrape.Text.Samples("etcd_probe_endpoint_large_values_lost")
             .SingleOrDefault(s => s.Has(("etcd_endpoint", etcd.Endpoints[member])))?.Value;
         var during = await exporter.EventuallyAsync(
-            s => Enumerable.Range(0, 3).All(i => Lost(s, i) == (i == follower ? 1 : 0)), "large values fail only on that path", 60);
+            s => Enumerable.Range(0, 3).All(i => GetLargeValuesLost(s, i) == (i == follower ? 1 : 0)),
+            "large values fail only on that path", 60);
 
         during.Text.Samples("etcd_probe_endpoint_state").Where(s => s.Value == 1).Select(s => s.Labels["state"]).Should()
             .Equal("healthy", "healthy", "healthy");
-        (await exporter.FindingsAsync()).Should().ContainSingle(f => !f.StartsWith("info ", StringComparison.Ordinal)).Which.Should()
+        (await exporter.GetFindingsAsync()).Should().ContainSingle(f => !f.StartsWith("info ", StringComparison.Ordinal)).Which.Should()
             .StartWith($"warning EtcdLargePacketsLost: 4 KiB values fail to reach or return from {etcd.Endpoints[follower]}");
 
-        await etcd.LetPassAsync(follower);
-        await exporter.EventuallyAsync(s => Lost(s, follower) == 0, "large values succeed again", 60);
+        await etcd.ClearPacketFiltersAsync(follower);
+        await exporter.EventuallyAsync(s => GetLargeValuesLost(s, follower) == 0, "large values succeed again", 60);
     }
 }

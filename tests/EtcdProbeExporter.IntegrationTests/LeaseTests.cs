@@ -7,13 +7,13 @@ public sealed class LeaseTests
 {
     /// <summary>A follower forwards lease renewals to the leader over HTTP, whereas writes use the raft streams.</summary>
     [RootFact("ip", "nft")]
-    public async Task Followers_whose_renewals_do_not_reach_the_leader_take_writes_and_lose_leases()
+    public async Task Followers_that_cannot_forward_renewals_are_healthy_but_report_not_renewed()
     {
         await using var etcd = await NamespacedCluster.StartAsync();
-        var leader = await etcd.LeaderAsync();
+        var leader = await etcd.WaitForLeaderAsync();
         await using var exporter = await ExporterProcess.StartAsync(
             ["--endpoints", string.Join(',', etcd.Endpoints), "--probe.interval", "1s", "--probe.timeout", "2s"]);
-        string? Trouble(Scrape scrape, int member) => scrape.Text.Samples("etcd_probe_endpoint_lease_info")
+        string? GetLeaseProblem(Scrape scrape, int member) => scrape.Text.Samples("etcd_probe_endpoint_lease_info")
             .SingleOrDefault(s => s.Has(("etcd_endpoint", etcd.Endpoints[member])))?.Labels["trouble"];
 
         await exporter.EventuallyAsync(
@@ -21,53 +21,53 @@ public sealed class LeaseTests
 
         await etcd.DropLeaseRenewalsAsync(leader);
         var during = await exporter.EventuallyAsync(
-            s => Enumerable.Range(0, 3).All(i => Trouble(s, i) == (i == leader ? null : "not_renewed")),
+            s => Enumerable.Range(0, 3).All(i => GetLeaseProblem(s, i) == (i == leader ? null : "not_renewed")),
             "only the leader renews leases",
             60);
 
         during.Text.Samples("etcd_probe_endpoint_state").Where(s => s.Value == 1).Select(s => s.Labels["state"]).Should()
             .Equal("healthy", "healthy", "healthy");
-        (await exporter.FindingsAsync()).Where(f => f.StartsWith("critical EtcdLeaseFailing: ", StringComparison.Ordinal)).Should()
+        (await exporter.GetFindingsAsync()).Where(f => f.StartsWith("critical EtcdLeaseFailing: ", StringComparison.Ordinal)).Should()
             .HaveCount(2).And.OnlyContain(f => f.Contains(
                 " is not renewing leases, although it accepts writes: keep-alives fail (timeout after 2", StringComparison.Ordinal));
 
-        await etcd.LetPassAsync(leader);
-        await exporter.EventuallyAsync(s => Enumerable.Range(0, 3).All(i => Trouble(s, i) is null), "leases are renewed again", 60);
+        await etcd.ClearPacketFiltersAsync(leader);
+        await exporter.EventuallyAsync(s => Enumerable.Range(0, 3).All(i => GetLeaseProblem(s, i) is null), "leases are renewed again", 60);
     }
 
     [EtcdFact]
     [Trait("Run", "quick")]
-    public async Task Those_that_are_gone_before_their_time_are_told_and_all_are_given_back_at_the_end()
+    public async Task Revoked_leases_are_reported_as_ended_early_and_shutdown_revokes_all_leases()
     {
         await using var etcd = await EtcdCluster.StartAsync();
         await using var exporter = await ExporterProcess.StartAsync(etcd);
         var leases = await Condition.EventuallyAsync(
-            () => LeasesAsync(etcd),
+            () => ListLeasesAsync(etcd),
             l => l.Count == 6,
             TimeSpan.FromSeconds(20),
             "each endpoint has one renewed lease and one that is left to expire");
 
         foreach (var lease in leases)
         {
-            await CtlAsync(etcd, "lease", "revoke", lease);
+            await RunEtcdctlAsync(etcd, "lease", "revoke", lease);
         }
 
         await exporter.EventuallyAsync(
             s => s.Text.Samples("etcd_probe_endpoint_lease_info").Select(i => i.Labels["trouble"])
                 .SequenceEqual(Enumerable.Repeat("ended_early", 3)),
             "the revoked leases are reported as ended_early");
-        (await exporter.FindingsAsync()).Where(f => f.StartsWith("warning EtcdLeaseFailing: ", StringComparison.Ordinal)).Should()
+        (await exporter.GetFindingsAsync()).Where(f => f.StartsWith("warning EtcdLeaseFailing: ", StringComparison.Ordinal)).Should()
             .HaveCount(3);
-        await Condition.EventuallyAsync(() => LeasesAsync(etcd), l => l.Count == 3, TimeSpan.FromSeconds(20), "new leases are granted");
+        await Condition.EventuallyAsync(() => ListLeasesAsync(etcd), l => l.Count == 3, TimeSpan.FromSeconds(20), "new leases are granted");
 
         (await exporter.StopAsync()).Should().Be(0);
-        (await LeasesAsync(etcd)).Should().BeEmpty();
+        (await ListLeasesAsync(etcd)).Should().BeEmpty();
     }
 
-    private static async Task<IReadOnlyList<string>> LeasesAsync(EtcdCluster etcd) =>
-        [.. (await CtlAsync(etcd, "lease", "list")).Split('\n', StringSplitOptions.RemoveEmptyEntries).Skip(1)];
+    private static async Task<IReadOnlyList<string>> ListLeasesAsync(EtcdCluster etcd) =>
+        [.. (await RunEtcdctlAsync(etcd, "lease", "list")).Split('\n', StringSplitOptions.RemoveEmptyEntries).Skip(1)];
 
-    private static Task<string> CtlAsync(EtcdCluster etcd, params string[] arguments) => RunningProcess.RunAsync(
+    private static Task<string> RunEtcdctlAsync(EtcdCluster etcd, params string[] arguments) => RunningProcess.RunAsync(
         EtcdRelease.UnderTest.Etcdctl,
         ["--endpoints", etcd.Endpoints, .. arguments],
         new Dictionary<string, string> { ["ETCDCTL_API"] = "3" });

@@ -5,26 +5,26 @@ namespace EtcdProbeExporter.IntegrationTests;
 
 /// <summary>Tests that a heavily loaded cluster is at worst reported as slow, and that its states do not flap.</summary>
 [Trait("NeedsEtcd", "no")] // One etcd release is enough.
-[Collection(WholeMachine.Name)]
+[Collection(ExclusiveTests.Name)]
 public sealed class LoadTests(ITestOutputHelper output)
 {
-    private static readonly TimeSpan Span = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan LoadDuration = TimeSpan.FromSeconds(30);
 
     [EtcdFact]
-    public async Task Two_hundred_clients_make_nothing_flap()
+    public async Task States_do_not_flap_under_load_from_200_clients()
     {
-        await using var etcd = await EtcdCluster.StartAsync(arguments: BulkKeys.Arguments);
-        await BulkKeys.PutAsync(await etcd.LeaderAsync(), 10_000);
+        await using var etcd = await EtcdCluster.StartAsync(arguments: BulkKeys.EtcdArguments);
+        await BulkKeys.PutAsync(await etcd.WaitForLeaderAsync(), 10_000);
 
         // On two CPUs, a write can take five seconds under this load. A write that exceeds the timeout would count as stalled.
         await using var exporter = await ExporterProcess.StartAsync(etcd, "10s");
         await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy", 60);
-        await using var witnessed = Witnessed.Start(exporter);
+        await using var recorder = ScrapeRecorder.Start(exporter);
         var states = etcd.Members.ToDictionary(m => m.Endpoint, _ => new List<string>());
 
-        await using (var load = Load.Start(etcd, 200))
+        await using (var load = LoadGenerator.Start(etcd, 200))
         {
-            await Condition.ThroughoutAsync(Span, async () =>
+            await Condition.ThroughoutAsync(LoadDuration, async () =>
             {
                 var scrape = await exporter.ScrapeAsync();
                 foreach (var (endpoint, seen) in states)
@@ -36,8 +36,8 @@ public sealed class LoadTests(ITestOutputHelper output)
                     }
                 }
             });
-            output.WriteLine($"{load.Served} calls served");
-            load.Served.Should().BePositive();
+            output.WriteLine($"{load.SuccessCount} calls served");
+            load.SuccessCount.Should().BePositive();
         }
 
         foreach (var (endpoint, seen) in states)
@@ -47,7 +47,7 @@ public sealed class LoadTests(ITestOutputHelper output)
             seen.Should().BeSubsetOf(["healthy", "slow"]);
         }
 
-        witnessed.Verdicts.Should().BeSubsetOf(["none", "stale_leader"]);
+        recorder.SplitBrainStates.Should().BeSubsetOf(["none", "stale_leader"]);
         var after = await exporter.EventuallyAsync(
             s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy again", 60);
         after.Violations.Should().Be(0);

@@ -6,13 +6,13 @@ namespace EtcdProbeExporter.IntegrationTests;
 public sealed class LoadedLibrariesTests
 {
     [EtcdFact]
-    public async Task Where_nothing_needs_TLS_OpenSSL_is_not_loaded()
+    public async Task OpenSSL_is_not_loaded_without_TLS()
     {
         await using var etcd = await EtcdCluster.StartAsync(1);
         await using var exporter = await ExporterProcess.StartAsync(etcd);
         await exporter.EventuallyAsync(s => s.State(etcd.Members[0]) == "healthy", "the member is healthy");
 
-        var libraries = await File.ReadAllTextAsync($"/proc/{exporter.Id}/maps");
+        var libraries = await File.ReadAllTextAsync($"/proc/{exporter.ProcessId}/maps");
 
         libraries.Should().Contain("libc.").And.NotContain("libssl").And.NotContain("libcrypto");
     }

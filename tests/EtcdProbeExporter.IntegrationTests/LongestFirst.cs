@@ -6,20 +6,20 @@ namespace EtcdProbeExporter.IntegrationTests;
 /// Starts the slowest test classes first. The tests of a class run sequentially, so a slow class that starts last leaves the machine mostly
 /// idle.
 /// </summary>
-public sealed class LongestFirst : ITestCollectionOrderer
+public sealed class SlowestFirstOrderer : ITestCollectionOrderer
 {
-    private static readonly string[] Minutes =
+    private static readonly string[] SlowTestClasses =
     [
-        nameof(AlertingTests), nameof(DiskAlertingTests), nameof(StallTests), nameof(NeglectedClusterTests), nameof(RulesTests),
+        nameof(AlertingTests), nameof(DiskAlertingTests), nameof(StallTests), nameof(LongTermAlertingTests), nameof(RulesTests),
         nameof(RestoreTests), nameof(FaultTests), nameof(UpgradeTests), nameof(SlowDiskTests), nameof(SecuredClusterTests),
         nameof(WatchTests), nameof(AlarmTests), nameof(SecretRotationTests), nameof(MembershipTests), nameof(RunbookCommandTests),
         nameof(HistoryTests), nameof(VictoriaMetricsTests), nameof(ScrapeTests), nameof(DiscoveryTests), nameof(CheckTests),
     ];
 
     public IEnumerable<ITestCollection> OrderTestCollections(IEnumerable<ITestCollection> testCollections) =>
-        testCollections.OrderBy(c => Array.FindIndex(Minutes, m => c.DisplayName.EndsWith($".{m}", StringComparison.Ordinal)) switch
+        testCollections.OrderBy(c => Array.FindIndex(SlowTestClasses, m => c.DisplayName.EndsWith($".{m}", StringComparison.Ordinal)) switch
         {
-            < 0 => Minutes.Length,
-            var at => at,
+            < 0 => SlowTestClasses.Length,
+            var index => index,
         });
 }

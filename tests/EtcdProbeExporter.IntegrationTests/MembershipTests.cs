@@ -8,22 +8,23 @@ namespace EtcdProbeExporter.IntegrationTests;
 public sealed class MembershipTests
 {
     [EtcdFact]
-    public async Task A_learner_joins_is_promoted_and_leaves_without_a_false_word()
+    public async Task Adding_promoting_and_removing_a_learner_causes_no_false_reports()
     {
         await using var etcd = await EtcdCluster.StartAsync();
         await using var file = new ConfigurationFile(
             $"clusters: [{{ endpoints: [{etcd.Endpoints.Replace(",", ", ", StringComparison.Ordinal)}], discover: true, probe: {{ "
                 + "interval: 1s, timeout: 3s } }]");
         await using var exporter = await ExporterProcess.StartAsync(["--config.file", file.Path]);
-        await using var witnessed = Witnessed.Start(exporter);
+        await using var recorder = ScrapeRecorder.Start(exporter);
         await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy");
 
         await using var joining = await etcd.AddLearnerAsync();
-        var learning = await exporter.EventuallyAsync(s =>
-                s.Cluster("members", ("role", "learner")) == 1
+        var withLearner = await exporter.EventuallyAsync(s =>
+                s.ClusterMetric("members", ("role", "learner")) == 1
                 && s.Text.Value("etcd_probe_member_is_learner", ("etcd_endpoint", joining.Endpoint)) == 1, "the learner is discovered", 40);
 
-        (learning.Cluster("members", ("role", "voter")), learning.Cluster("quorum_size"), learning.Cluster("failure_tolerance")).Should()
+        (withLearner.ClusterMetric("members", ("role", "voter")), withLearner.ClusterMetric("quorum_size"),
+            withLearner.ClusterMetric("failure_tolerance")).Should()
             .Be((3, 2, 1));
         var state = await exporter.EventuallyAsync(
             s => s.State(joining) == "learner" && s.Success(joining, "get_local") == 1 && s.Success(joining, "status") == 1,
@@ -31,59 +32,59 @@ public sealed class MembershipTests
         state.Text.Value("etcd_probe_member_raft_applied_index", ("etcd_endpoint", joining.Endpoint)).Should().BeGreaterThan(0);
 
         await Condition.EventuallyAsync(
-            () => SucceedsAsync(etcd, "member", "promote", joining.MemberId!), TimeSpan.FromSeconds(30), "the learner is promoted");
+            () => TryEtcdctlAsync(etcd, "member", "promote", joining.MemberId!), TimeSpan.FromSeconds(30), "the learner is promoted");
         await exporter.EventuallyAsync(s =>
-                s.Cluster("members", ("role", "voter")) == 4 && s.State(joining) == "healthy" && s.Cluster("quorum_size") == 3
-                && s.Cluster("failure_tolerance") == 1, "the learner is a voting member", 40);
+                s.ClusterMetric("members", ("role", "voter")) == 4 && s.State(joining) == "healthy" && s.ClusterMetric("quorum_size") == 3
+                && s.ClusterMetric("failure_tolerance") == 1, "the learner is a voting member", 40);
 
         // Other tests may load the machine enough to make a member slow.
-        (await Story.AllAsync(exporter)).Where(s => s.Cause.State != "slow").Should().BeEmpty("there was no fault");
+        (await IncidentQueries.GetAllAsync(exporter)).Where(s => s.Cause.State != "slow").Should().BeEmpty("there was no fault");
         await etcd.EtcdctlAsync(["member", "remove", joining.MemberId!]);
         var after = await exporter.EventuallyAsync(s =>
                 !s.Series.Any(x => x.Contains(joining.Endpoint, StringComparison.Ordinal))
-                && s.Cluster("members", ("role", "voter")) == 3, "the series of the removed member are gone", 40);
+                && s.ClusterMetric("members", ("role", "voter")) == 3, "the series of the removed member are gone", 40);
 
         (after.Violations, after.ClusterFailures("put")).Should().Be((0, 0));
-        after.Cluster("failure_tolerance").Should().Be(1);
-        witnessed.Verdicts.Should().Equal("none");
-        (await Story.AllAsync(exporter)).Where(s => s.Cause.Endpoint != joining.Endpoint && s.Cause.State != "slow").Should()
+        after.ClusterMetric("failure_tolerance").Should().Be(1);
+        recorder.SplitBrainStates.Should().Equal("none");
+        (await IncidentQueries.GetAllAsync(exporter)).Where(s => s.Cause.Endpoint != joining.Endpoint && s.Cause.State != "slow").Should()
             .BeEmpty("the only fault is that the removed member shuts down");
     }
 
     /// <summary>One of three members is killed and then replaced.</summary>
     [EtcdFact]
-    public async Task A_member_that_is_lost_and_replaced_by_an_empty_one_is_one_incident()
+    public async Task Replacing_a_killed_member_is_a_single_incident()
     {
         await using var etcd = await EtcdCluster.StartAsync();
         await using var exporter = await ExporterProcess.StartAsync(etcd);
-        await using var witnessed = Witnessed.Start(exporter);
-        await exporter.EventuallyAsync(s => s.Cluster("failure_tolerance") == 1, "all members are healthy");
-        var lost = await etcd.FollowerAsync();
+        await using var recorder = ScrapeRecorder.Start(exporter);
+        await exporter.EventuallyAsync(s => s.ClusterMetric("failure_tolerance") == 1, "all members are healthy");
+        var lost = await etcd.GetFollowerAsync();
 
         await lost.KillAsync();
         await exporter.EventuallyAsync(
-            s => s.State(lost) == "unreachable" && s.Cluster("failure_tolerance") == 0, "the failure tolerance is 0");
-        var story = await Story.EventuallyAsync(exporter, lost, "unreachable", "is down");
+            s => s.State(lost) == "unreachable" && s.ClusterMetric("failure_tolerance") == 0, "the failure tolerance is 0");
+        var incident = await IncidentQueries.WaitForCauseAsync(exporter, lost, "unreachable", "is down");
         var replacement = await etcd.ReplaceAsync(lost);
         var after = await exporter.EventuallyAsync(
-            s => s.State(replacement) == "healthy" && s.Cluster("failure_tolerance") == 1
+            s => s.State(replacement) == "healthy" && s.ClusterMetric("failure_tolerance") == 1
                 && s.Text.Value("etcd_probe_member_info", ("etcd_endpoint", lost.Endpoint), ("member_id", replacement.MemberId!)) == 1,
             "the new member counts toward quorum",
             40);
-        var over = await Story.OverAsync(exporter);
+        var endedIncident = await IncidentQueries.WaitUntilEndedAsync(exporter);
 
         (after.Violations, after.ClusterFailures("put")).Should().Be((0, 0), "a lagging new member is not a consistency violation");
-        witnessed.Verdicts.Should().Equal("none");
-        over.Id.Should().Be(story.Id);
-        over.Cause.Endpoint.Should().Be(lost.Endpoint);
-        over.Cost.NotWritableSeconds.Should().Be(0);
-        over.EndedBy.Should().MatchRegex( // The member list may not have been refreshed since the new member published its name.
+        recorder.SplitBrainStates.Should().Equal("none");
+        endedIncident.Id.Should().Be(incident.Id);
+        endedIncident.Cause.Endpoint.Should().Be(lost.Endpoint);
+        endedIncident.Cost.NotWritableSeconds.Should().Be(0);
+        endedIncident.EndedBy.Should().MatchRegex( // The member list may not have been refreshed since the new member published its name.
             $"^{Regex.Escape(lost.Endpoint)}( \\({lost.Name}\\))? is healthy again after ");
-        var timeline = over.Timeline.Where(e => e.Kind is EventKind.Membership || e.Endpoint == lost.Endpoint).Select(e => e.Text)
+        var timeline = endedIncident.Timeline.Where(e => e.Kind is EventKind.Membership || e.Endpoint == lost.Endpoint).Select(e => e.Text)
             .ToList();
         timeline.Should().HaveCount(4);
         timeline[0].Should().StartWith($"{lost.Endpoint} ({lost.Name}) is down");
-        timeline.Should().Contain(over.EndedBy, "the member may be healthy long before the member list is refreshed");
+        timeline.Should().Contain(endedIncident.EndedBy, "the member may be healthy long before the member list is refreshed");
         timeline.Where(t => t.StartsWith("member ", StringComparison.Ordinal)).Should().SatisfyRespectively(
             removed => removed.Should().Be($"member {lost.Name} was removed"),
             added => added.Should().MatchRegex( // A member has no name until it starts.
@@ -92,47 +93,48 @@ public sealed class MembershipTests
 
     [EtcdFact]
     [Trait("Run", "quick")]
-    public async Task An_endpoint_of_another_cluster_is_found_out()
+    public async Task Endpoint_of_another_cluster_is_foreign_and_confirms_split_brain()
     {
         await using var etcd = await EtcdCluster.StartAsync();
         await using var other = await EtcdCluster.StartAsync(members: 1);
-        var stranger = other.Members[0];
+        var foreign = other.Members[0];
         await using var exporter = await ExporterProcess.StartAsync(
-            ["--endpoints", $"{etcd.Endpoints},{stranger.Endpoint}", "--probe.interval", "1s", "--probe.timeout", "3s"]);
+            ["--endpoints", $"{etcd.Endpoints},{foreign.Endpoint}", "--probe.interval", "1s", "--probe.timeout", "3s"]);
 
         var scrape = await exporter.EventuallyAsync(
-            s => s.Verdict == "confirmed" && s.State(stranger) == "foreign", "two cluster IDs are reported as split brain", 40);
+            s => s.SplitBrain == "confirmed" && s.State(foreign) == "foreign", "two cluster IDs are reported as split brain", 40);
 
-        scrape.Cluster("cluster_ids").Should().Be(2);
-        scrape.Cluster("member_mismatch", ("kind", "foreign_cluster")).Should().Be(1);
-        (scrape.Cluster("failure_tolerance"), scrape.Cluster("leaders_claimed")).Should().Be((1, 1), "the foreign member is ignored");
+        scrape.ClusterMetric("cluster_ids").Should().Be(2);
+        scrape.ClusterMetric("member_mismatch", ("kind", "foreign_cluster")).Should().Be(1);
+        (scrape.ClusterMetric("failure_tolerance"), scrape.ClusterMetric("leaders_claimed")).Should()
+            .Be((1, 1), "the foreign member is ignored");
         scrape.Violations.Should().Be(0, "revisions of different clusters are not compared");
         etcd.Members.Should().OnlyContain(m => scrape.State(m) == "healthy");
     }
 
     [EtcdFact]
-    public async Task One_member_through_two_addresses_is_one_member()
+    public async Task Member_probed_through_two_addresses_is_counted_once()
     {
         await using var etcd = await EtcdCluster.StartAsync();
-        var twice = etcd.Members[0].Endpoint.Replace("127.0.0.1", "localhost", StringComparison.Ordinal);
+        var duplicateEndpoint = etcd.Members[0].Endpoint.Replace("127.0.0.1", "localhost", StringComparison.Ordinal);
         await using var exporter = await ExporterProcess.StartAsync(
-            ["--endpoints", $"{etcd.Endpoints},{twice}", "--probe.interval", "1s", "--probe.timeout", "3s"]);
-        await using var witnessed = Witnessed.Start(exporter);
+            ["--endpoints", $"{etcd.Endpoints},{duplicateEndpoint}", "--probe.interval", "1s", "--probe.timeout", "3s"]);
+        await using var recorder = ScrapeRecorder.Start(exporter);
 
         var scrape = await exporter.EventuallyAsync(s =>
-                s.Cluster("member_mismatch", ("kind", "duplicate_member")) == 1
+                s.ClusterMetric("member_mismatch", ("kind", "duplicate_member")) == 1
                 && etcd.Members.All(m => s.Attempts(m, "put") >= 5), "the duplicate is counted");
 
         (
-            scrape.Cluster("leaders_claimed"),
-            scrape.Cluster("cluster_ids"),
-            scrape.Cluster("failure_tolerance"),
-            scrape.Cluster("members_healthy")).Should().Be((1, 1, 1, 3));
+            scrape.ClusterMetric("leaders_claimed"),
+            scrape.ClusterMetric("cluster_ids"),
+            scrape.ClusterMetric("failure_tolerance"),
+            scrape.ClusterMetric("members_healthy")).Should().Be((1, 1, 1, 3));
         scrape.Violations.Should().Be(0);
-        witnessed.Verdicts.Should().Equal("none");
+        recorder.SplitBrainStates.Should().Equal("none");
     }
 
-    private static async Task<bool> SucceedsAsync(EtcdCluster etcd, params string[] arguments)
+    private static async Task<bool> TryEtcdctlAsync(EtcdCluster etcd, params string[] arguments)
     {
         try
         {

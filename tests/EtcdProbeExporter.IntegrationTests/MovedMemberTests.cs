@@ -10,29 +10,30 @@ namespace EtcdProbeExporter.IntegrationTests;
 public sealed class MovedMemberTests(ITestOutputHelper output)
 {
     [EtcdFact("unshare")]
-    public async Task A_member_whose_old_address_stays_silent_is_healthy_soon_after_it_answers_at_the_new_one()
+    public async Task Member_that_moves_to_a_new_IP_address_recovers_while_the_old_one_is_unresponsive()
     {
         await using var etcd = await EtcdCluster.StartAsync();
         var (port, target) = (Ports.Next(), int.Parse(etcd.Members[0].Endpoint.Split(':')[1], CultureInfo.InvariantCulture));
-        await using var old = new Relay(RelayMode.Forward, target, new IPEndPoint(IPAddress.Parse("127.0.0.2"), port));
-        var hosts = Path.Combine(etcd.DataFolder, "hosts");
+        await using var oldRelay = new TcpRelay(RelayMode.Forward, target, new IPEndPoint(IPAddress.Parse("127.0.0.2"), port));
+        var hosts = Path.Combine(etcd.DataDirectory, "hosts");
         await File.WriteAllTextAsync(hosts, "127.0.0.2 moving.test\n");
-        var moving = $"moving.test:{port}";
+        var endpoint = $"moving.test:{port}";
         await using var exporter = await ExporterProcess.StartAsync(
             [
-                "--endpoints", $"{moving},{etcd.Members[1].Endpoint},{etcd.Members[2].Endpoint}", "--probe.interval", "1s",
+                "--endpoints", $"{endpoint},{etcd.Members[1].Endpoint},{etcd.Members[2].Endpoint}", "--probe.interval", "1s",
                 "--probe.timeout", "3s",
-            ], hosts: hosts);
-        await exporter.EventuallyAsync(s => s.State(moving) == "healthy", "the member is healthy at its old address", 40);
+            ], hostsFile: hosts);
+        await exporter.EventuallyAsync(s => s.State(endpoint) == "healthy", "the member is healthy at its old address", 40);
 
-        await old.SwitchAsync(RelayMode.Silent);
-        await exporter.EventuallyAsync(s => s.State(moving) == "unresponsive", "the member is unresponsive", 40);
-        await using var now = new Relay(RelayMode.Forward, target, new IPEndPoint(IPAddress.Parse("127.0.0.3"), port));
+        await oldRelay.SetModeAsync(RelayMode.Silent);
+        await exporter.EventuallyAsync(s => s.State(endpoint) == "unresponsive", "the member is unresponsive", 40);
+        await using var newRelay = new TcpRelay(RelayMode.Forward, target, new IPEndPoint(IPAddress.Parse("127.0.0.3"), port));
         await File.WriteAllTextAsync(hosts, "127.0.0.3 moving.test\n");
-        var since = Stopwatch.StartNew();
+        var stopwatch = Stopwatch.StartNew();
 
-        var bound = TimeSpan.FromSeconds((2 * 3) + (2 * 1));
-        await exporter.EventuallyAsync(s => s.State(moving) == "healthy", "healthy at the new address", (int)bound.TotalSeconds + 1);
-        output.WriteLine($"healthy after {since.Elapsed.TotalSeconds:0.0} s, expected within {bound.TotalSeconds:0} s");
+        var maxRecoveryDuration = TimeSpan.FromSeconds((2 * 3) + (2 * 1));
+        await exporter.EventuallyAsync(
+            s => s.State(endpoint) == "healthy", "healthy at the new address", (int)maxRecoveryDuration.TotalSeconds + 1);
+        output.WriteLine($"healthy after {stopwatch.Elapsed.TotalSeconds:0.0} s, expected within {maxRecoveryDuration.TotalSeconds:0} s");
     }
 }

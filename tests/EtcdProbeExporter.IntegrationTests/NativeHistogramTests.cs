@@ -11,16 +11,16 @@ public sealed class NativeHistogramTests
     [InlineData("prometheus", true)]
     [InlineData(Tools.NewerPrometheus, false)]
     [InlineData(Tools.NewerPrometheus, true)]
-    public async Task Prometheus_reads_quantiles_from_native_histograms(string program, bool nativeOnly)
+    public async Task Native_histogram_median_matches_the_classic_buckets(string binary, bool nativeOnly)
     {
         await using var etcd = await EtcdCluster.StartAsync(members: 1);
-        var only = nativeOnly.ToString().ToLowerInvariant();
+        var flagValue = nativeOnly.ToString().ToLowerInvariant();
         await using var exporter = await ExporterProcess.StartAsync(
             [
                 "--endpoints", etcd.Endpoints, "--probe.interval", "100ms", "--probe.timeout", "1s",
-                $"--metrics.native-histograms-only={only}",
+                $"--metrics.native-histograms-only={flagValue}",
             ]);
-        await using var prometheus = await PrometheusProcess.StartAsync(exporter, program, ["--enable-feature=native-histograms"]);
+        await using var prometheus = await PrometheusProcess.StartAsync(exporter, binary, ["--enable-feature=native-histograms"]);
 
         await Condition.EventuallyAsync(
             () => prometheus.QueryAsync("histogram_count(etcd_probe_duration_seconds{operation=\"put\"}) > 50"),
@@ -33,8 +33,9 @@ public sealed class NativeHistogramTests
         var buckets = (await exporter.ScrapeAsync()).Text.Samples("etcd_probe_duration_seconds_bucket")
             .Where(s => s.Has(("operation", "put")) && s.Labels["le"] != "+Inf")
             .Select(s => (Bound: double.Parse(s.Labels["le"], CultureInfo.InvariantCulture), Count: s.Value)).ToList();
-        var middle = buckets.FindIndex(b => b.Count >= buckets[^1].Count / 2);
-        median.Should().BeInRange(middle < 2 ? 0 : buckets[middle - 2].Bound, buckets[Math.Min(middle + 1, buckets.Count - 1)].Bound);
+        var medianIndex = buckets.FindIndex(b => b.Count >= buckets[^1].Count / 2);
+        median.Should()
+            .BeInRange(medianIndex < 2 ? 0 : buckets[medianIndex - 2].Bound, buckets[Math.Min(medianIndex + 1, buckets.Count - 1)].Bound);
         (await prometheus.QueryAsync("etcd_probe_duration_seconds_bucket")).Should()
             .BeEmpty("by default, Prometheus drops the classic buckets of a native histogram");
     }

@@ -5,15 +5,15 @@ namespace EtcdProbeExporter.IntegrationTests;
 /// <summary>
 /// Tests a configured endpoint that belongs to another cluster. The exporter must not write to it or mistake it for the monitored cluster.
 /// </summary>
-public sealed class OtherClusterTests
+public sealed class ForeignClusterTests
 {
     [EtcdFact]
-    public async Task A_foreign_store_is_never_written_to_and_never_taken_for_ours()
+    public async Task Foreign_endpoint_is_never_written_to_and_stays_foreign_during_an_outage()
     {
         await using var etcd = await EtcdCluster.StartAsync();
         await using var other = await EtcdCluster.StartAsync(1);
         var foreign = other.Members[0];
-        var before = await other.RevisionAsync();
+        var before = await other.GetRevisionAsync();
         await using var exporter = await ExporterProcess.StartAsync(
             ["--endpoints", $"{foreign.Endpoint},{etcd.Endpoints}", "--probe.interval", "1s", "--probe.timeout", "3s"]);
 
@@ -22,7 +22,7 @@ public sealed class OtherClusterTests
                 && s.Failures(foreign, "put", "cluster_mismatch") > 2,
             "the endpoint is foreign and its puts are not sent",
             40);
-        during.Cluster("writable").Should().Be(1);
+        during.ClusterMetric("writable").Should().Be(1);
         during.ClusterFailures("put").Should().Be(0);
 
         foreach (var member in etcd.Members)
@@ -31,8 +31,9 @@ public sealed class OtherClusterTests
         }
 
         await exporter.EventuallyAsync(
-            s => s.Cluster("writable") == 0 && s.Cluster("failure_tolerance") == -2 && s.State(foreign) == "foreign", "all are down", 30);
-        (await other.RevisionAsync()).Should().Be(before);
+            s => s.ClusterMetric("writable") == 0 && s.ClusterMetric("failure_tolerance") == -2 && s.State(foreign) == "foreign",
+            "all are down", 30);
+        (await other.GetRevisionAsync()).Should().Be(before);
         (await other.EtcdctlAsync(["get", "--prefix", "/etcd-probe", "--keys-only"])).Trim().Should().BeEmpty();
     }
 }

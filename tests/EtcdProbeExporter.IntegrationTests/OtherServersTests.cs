@@ -8,9 +8,9 @@ namespace EtcdProbeExporter.IntegrationTests;
 /// <summary>
 /// Tests servers that implement the etcd API but are not members. They are detected and probed, but not evaluated as members.
 /// </summary>
-public sealed class OtherServersTests
+public sealed class NonMemberEndpointTests
 {
-    private static readonly string[] OfMembers =
+    private static readonly string[] MemberOnlyMetrics =
     [
         "etcd_probe_cluster_leader_info", "etcd_probe_cluster_has_leader", "etcd_probe_cluster_leaders_claimed",
         "etcd_probe_cluster_leader_changes_total",
@@ -22,83 +22,83 @@ public sealed class OtherServersTests
     ];
 
     [EtcdFact]
-    public async Task A_gRPC_proxy_is_measured_and_not_judged()
+    public async Task Grpc_proxy_is_probed_without_member_metrics()
     {
         await using var etcd = await EtcdCluster.StartAsync();
-        await using var proxy = GrpcProxy(etcd, out var endpoint);
-        await ListensAsync(endpoint);
+        await using var proxy = StartGrpcProxy(etcd, out var endpoint);
+        await WaitUntilListeningAsync(endpoint);
         await using var exporter = await StartAsync(endpoint);
 
-        var scrape = await AllServedAsync(exporter, endpoint, ["put", "get", "get_local", "status", "watch"]);
+        var scrape = await AssertProbesSucceedAsync(exporter, endpoint, ["put", "get", "get_local", "status", "watch"]);
 
-        Kind(scrape, endpoint).Should().Be("proxy");
-        Judged(scrape).Should().BeEmpty();
-        scrape.Cluster("writable").Should().Be(1);
-        await SaysAsync(exporter, endpoint, "is a gRPC proxy, not an etcd member");
+        GetKind(scrape, endpoint).Should().Be("proxy");
+        FindMemberOnlyMetrics(scrape).Should().BeEmpty();
+        scrape.ClusterMetric("writable").Should().Be(1);
+        await AssertLoggedAndShownAsync(exporter, endpoint, "is a gRPC proxy, not an etcd member");
 
         exporter.Log.Should().NotContain("level=error").And.NotContain("level=warn");
     }
 
     [EtcdFact]
-    public async Task Beside_members_a_proxy_changes_nothing_that_is_said_of_them()
+    public async Task Grpc_proxy_alongside_members_does_not_affect_cluster_metrics()
     {
         await using var etcd = await EtcdCluster.StartAsync();
-        await using var proxy = GrpcProxy(etcd, out var endpoint);
-        await ListensAsync(endpoint);
+        await using var proxy = StartGrpcProxy(etcd, out var endpoint);
+        await WaitUntilListeningAsync(endpoint);
         await using var exporter = await StartAsync($"{etcd.Endpoints},{endpoint}");
-        await using var witnessed = Witnessed.Start(exporter);
+        await using var recorder = ScrapeRecorder.Start(exporter);
 
-        var scrape = await AllServedAsync(exporter, endpoint, ["put", "get", "get_local", "status"]);
+        var scrape = await AssertProbesSucceedAsync(exporter, endpoint, ["put", "get", "get_local", "status"]);
 
-        etcd.Members.Select(m => Kind(scrape, m.Endpoint)).Should().AllBe("member");
-        Kind(scrape, endpoint).Should().Be("proxy");
-        scrape.Cluster("failure_tolerance").Should().Be(1);
-        scrape.Cluster("members_healthy").Should().Be(3);
-        scrape.Cluster("member_list_views").Should().Be(1);
+        etcd.Members.Select(m => GetKind(scrape, m.Endpoint)).Should().AllBe("member");
+        GetKind(scrape, endpoint).Should().Be("proxy");
+        scrape.ClusterMetric("failure_tolerance").Should().Be(1);
+        scrape.ClusterMetric("members_healthy").Should().Be(3);
+        scrape.ClusterMetric("member_list_views").Should().Be(1);
         scrape.Text.Samples("etcd_probe_cluster_member_mismatch").Should().OnlyContain(s => s.Value == 0);
         scrape.Violations.Should().Be(0);
-        witnessed.Verdicts.Should().BeEquivalentTo(["none"]);
+        recorder.SplitBrainStates.Should().BeEquivalentTo(["none"]);
         scrape.Text.Samples("etcd_probe_member_info").Should().HaveCount(3);
     }
 
     [EtcdFact]
-    public async Task A_gateways_answers_count_for_the_member_that_gave_them()
+    public async Task Gateway_responses_are_attributed_to_the_connected_member()
     {
         await using var etcd = await EtcdCluster.StartAsync();
-        var endpoint = Local(Ports.Next());
+        var endpoint = FormatLoopbackAddress(Ports.Next());
         await using var gateway = RunningProcess.Start(
             etcd.Release.Etcd, ["gateway", "start", "--endpoints", etcd.Endpoints, "--listen-addr", endpoint]);
-        await ListensAsync(endpoint);
+        await WaitUntilListeningAsync(endpoint);
         await using var exporter = await StartAsync($"{etcd.Endpoints},{endpoint}");
-        await using var witnessed = Witnessed.Start(exporter);
+        await using var recorder = ScrapeRecorder.Start(exporter);
 
         var scrape = await exporter.EventuallyAsync(
-            s => s.State(endpoint) == "healthy" && Kind(s, endpoint) == "gateway", "the gateway is detected", 40);
-        scrape = await AllServedAsync(exporter, endpoint, ["put", "get", "get_local", "status"]);
+            s => s.State(endpoint) == "healthy" && GetKind(s, endpoint) == "gateway", "the gateway is detected", 40);
+        scrape = await AssertProbesSucceedAsync(exporter, endpoint, ["put", "get", "get_local", "status"]);
 
-        scrape.Cluster("failure_tolerance").Should().Be(1);
+        scrape.ClusterMetric("failure_tolerance").Should().Be(1);
         scrape.Text.Samples("etcd_probe_cluster_member_mismatch").Should().OnlyContain(s => s.Value == 0);
         scrape.Text.Samples("etcd_probe_member_info").Single(s => s.Has(("etcd_endpoint", endpoint))).Labels["member_name"].Should()
             .BeOneOf("m0", "m1", "m2");
-        witnessed.Verdicts.Should().BeEquivalentTo(["none"]);
-        await SaysAsync(exporter, endpoint, "is a TCP gateway or load balancer");
+        recorder.SplitBrainStates.Should().BeEquivalentTo(["none"]);
+        await AssertLoggedAndShownAsync(exporter, endpoint, "is a TCP gateway or load balancer");
 
         await gateway.SignalAsync("KILL");
-        var without = await exporter.EventuallyAsync(s => s.State(endpoint) == "unreachable", "the gateway is unreachable", 40);
-        without.Cluster("failure_tolerance").Should().Be(1, "all members are still running");
+        var withoutGateway = await exporter.EventuallyAsync(s => s.State(endpoint) == "unreachable", "the gateway is unreachable", 40);
+        withoutGateway.ClusterMetric("failure_tolerance").Should().Be(1, "all members are still running");
     }
 
     [EtcdFact(EtcdRelease.Kine)]
-    public Task Kine_is_measured_and_accused_of_nothing() => ThroughKineAsync(async endpoint =>
+    public Task Kine_is_probed_without_member_metrics_or_warnings() => WithKineAsync(async endpoint =>
     {
         await using var exporter = await StartAsync(endpoint);
 
-        var scrape = await AllServedAsync(exporter, endpoint, ["put", "get", "status", "watch"]);
+        var scrape = await AssertProbesSucceedAsync(exporter, endpoint, ["put", "get", "status", "watch"]);
 
-        Kind(scrape, endpoint).Should().Be("compatible");
-        Judged(scrape).Should().BeEmpty();
-        scrape.Cluster("writable").Should().Be(1);
-        await SaysAsync(exporter, endpoint, "is an etcd-compatible server such as kine, not an etcd member");
+        GetKind(scrape, endpoint).Should().Be("compatible");
+        FindMemberOnlyMetrics(scrape).Should().BeEmpty();
+        scrape.ClusterMetric("writable").Should().Be(1);
+        await AssertLoggedAndShownAsync(exporter, endpoint, "is an etcd-compatible server such as kine, not an etcd member");
         exporter.Log.Should().NotContain("level=warn").And.NotContain("level=error");
 
         var (exitCode, output, errors) = await ExporterProcess.RunAsync(["check", "--endpoints", endpoint]);
@@ -108,19 +108,19 @@ public sealed class OtherServersTests
 
     /// <summary>kine supports transactions, but not the no-op transaction that write mode commit sends.</summary>
     [EtcdFact(EtcdRelease.Kine)]
-    public Task Where_kine_has_no_write_of_the_configured_kind_nothing_is_said_of_writes() => ThroughKineAsync(async endpoint =>
+    public Task Kine_in_write_mode_commit_reports_writes_as_not_probed() => WithKineAsync(async endpoint =>
     {
         await using var file = new ConfigurationFile(
             $"clusters: [{{name: a, endpoints: [{endpoint}], probe: {{interval: 500ms, timeout: 3s, write: commit}}}}]");
         await using var exporter = await ExporterProcess.StartAsync(["--config.file", file.Path]);
 
-        var scrape = await AllServedAsync(exporter, endpoint, ["get", "status"]);
+        var scrape = await AssertProbesSucceedAsync(exporter, endpoint, ["get", "status"]);
 
         scrape.Text.Samples("etcd_probe_cluster_writable").Should().BeEmpty();
-        Success(scrape, endpoint, "put").Should().BeNull();
-        (Attempts(scrape, endpoint, "put"), Failures(scrape, endpoint, "put")).Should().Be((0, 0));
+        GetSuccess(scrape, endpoint, "put").Should().BeNull();
+        (CountAttempts(scrape, endpoint, "put"), CountFailures(scrape, endpoint, "put")).Should().Be((0, 0));
         scrape.ClusterFailures("put").Should().Be(0);
-        await SaysAsync(exporter, endpoint, "does not support the transaction used by write mode commit");
+        await AssertLoggedAndShownAsync(exporter, endpoint, "does not support the transaction used by write mode commit");
         exporter.Log.Should().NotContain("level=warn").And.NotContain("level=error");
 
         var (exitCode, output, errors) = await ExporterProcess.RunAsync(["check", "--config.file", file.Path]);
@@ -128,16 +128,16 @@ public sealed class OtherServersTests
         output.Should().Contain("healthy").And.Contain("writes not probed");
     });
 
-    private static async Task ThroughKineAsync(Func<string, Task> test)
+    private static async Task WithKineAsync(Func<string, Task> test)
     {
-        var folder = Directory.CreateTempSubdirectory("etcd-probe-kine-");
+        var directory = Directory.CreateTempSubdirectory("etcd-probe-kine-");
         try
         {
-            var endpoint = Local(Ports.Next());
+            var endpoint = FormatLoopbackAddress(Ports.Next());
             await using var kine = RunningProcess.Start(
-                EtcdRelease.KineProgram!,
+                EtcdRelease.KinePath!,
                 [
-                    "--endpoint", $"sqlite://{folder.FullName}/state.db?_journal=WAL&cache=shared", "--listen-address", endpoint,
+                    "--endpoint", $"sqlite://{directory.FullName}/state.db?_journal=WAL&cache=shared", "--listen-address", endpoint,
                     "--metrics-bind-address", "0",
                 ]);
             await Condition.EventuallyAsync(
@@ -149,20 +149,20 @@ public sealed class OtherServersTests
         }
         finally
         {
-            folder.Delete(recursive: true);
+            directory.Delete(recursive: true);
         }
     }
 
-    private static RunningProcess GrpcProxy(EtcdCluster etcd, out string endpoint)
+    private static RunningProcess StartGrpcProxy(EtcdCluster etcd, out string endpoint)
     {
-        endpoint = Local(Ports.Next());
+        endpoint = FormatLoopbackAddress(Ports.Next());
         return RunningProcess.Start(
             etcd.Release.Etcd,
             ["grpc-proxy", "start", "--endpoints", etcd.Endpoints, "--listen-addr", endpoint, "--advertise-client-url", endpoint]);
     }
 
     /// <summary>Waits for the server to listen. The exporter starts faster and would otherwise log connection failures.</summary>
-    private static Task ListensAsync(string endpoint) => Condition.EventuallyAsync(
+    private static Task WaitUntilListeningAsync(string endpoint) => Condition.EventuallyAsync(
         async () =>
         {
             using var client = new TcpClient();
@@ -179,52 +179,56 @@ public sealed class OtherServersTests
         TimeSpan.FromSeconds(20),
         $"the server listens on {endpoint}");
 
-    private static string Local(int port) => string.Create(CultureInfo.InvariantCulture, $"127.0.0.1:{port}");
+    private static string FormatLoopbackAddress(int port) => string.Create(CultureInfo.InvariantCulture, $"127.0.0.1:{port}");
 
     private static Task<ExporterProcess> StartAsync(string endpoints) =>
         ExporterProcess.StartAsync(["--endpoints", endpoints, "--probe.interval", "500ms", "--probe.timeout", "3s"]);
 
     /// <summary>Waits for ten probes of each operation through the endpoint, and asserts that all succeed.</summary>
-    private static async Task<Scrape> AllServedAsync(ExporterProcess exporter, string endpoint, string[] operations)
+    private static async Task<Scrape> AssertProbesSucceedAsync(ExporterProcess exporter, string endpoint, string[] operations)
     {
         var before = await exporter.EventuallyAsync(s =>
                 s.State(endpoint) == "healthy"
                 && operations.All(o =>
-                Attempts(s, endpoint, o) >= 1 && Success(s, endpoint, o) == 1),
+                CountAttempts(s, endpoint, o) >= 1 && GetSuccess(s, endpoint, o) == 1),
             "the endpoint is healthy and every operation succeeded", 40);
         var after = await exporter.EventuallyAsync(
-            s => operations.All(o => Attempts(s, endpoint, o) >= Attempts(before, endpoint, o) + 10), "ten more probes have run", 40);
+            s => operations.All(o => CountAttempts(s, endpoint, o) >= CountAttempts(before, endpoint, o) + 10), "ten more probes have run",
+            40);
         foreach (var operation in operations)
         {
-            Success(after, endpoint, operation).Should().Be(1, $"{operation}\n{exporter.Log}");
-            Failures(after, endpoint, operation).Should().Be(Failures(before, endpoint, operation), $"{operation}\n{exporter.Log}");
+            GetSuccess(after, endpoint, operation).Should().Be(1, $"{operation}\n{exporter.Log}");
+            CountFailures(after, endpoint, operation).Should()
+                .Be(CountFailures(before, endpoint, operation), $"{operation}\n{exporter.Log}");
         }
 
         after.State(endpoint).Should().Be("healthy");
         return after;
     }
 
-    private static double? Success(Scrape scrape, string endpoint, string operation) =>
+    private static double? GetSuccess(Scrape scrape, string endpoint, string operation) =>
         scrape.Text.Value("etcd_probe_success", ("etcd_endpoint", endpoint), ("operation", operation));
 
-    private static double Attempts(Scrape scrape, string endpoint, string operation) =>
+    private static double CountAttempts(Scrape scrape, string endpoint, string operation) =>
         scrape.Text.Value("etcd_probe_attempts_total", ("etcd_endpoint", endpoint), ("operation", operation)) ?? double.NaN;
 
-    private static double Failures(Scrape scrape, string endpoint, string operation) => scrape.Text.Samples("etcd_probe_failures_total")
+    private static double CountFailures(Scrape scrape, string endpoint, string operation) =>
+        scrape.Text.Samples("etcd_probe_failures_total")
         .Where(s => s.Has(("etcd_endpoint", endpoint), ("operation", operation))).Sum(s => s.Value);
 
-    private static string? Kind(Scrape scrape, string endpoint) =>
+    private static string? GetKind(Scrape scrape, string endpoint) =>
         scrape.Text.Samples("etcd_probe_endpoint_info")
             .SingleOrDefault(s => s.Has(("etcd_endpoint", endpoint)) && s.Value == 1)?.Labels["kind"];
 
-    private static IEnumerable<string> Judged(Scrape scrape) => OfMembers.Where(name => scrape.Text.Samples(name).Any());
+    private static IEnumerable<string> FindMemberOnlyMetrics(Scrape scrape) =>
+        MemberOnlyMetrics.Where(name => scrape.Text.Samples(name).Any());
 
     /// <summary>Asserts that the text appears in exactly one log line and on the status page.</summary>
-    private static async Task SaysAsync(ExporterProcess exporter, string endpoint, string words)
+    private static async Task AssertLoggedAndShownAsync(ExporterProcess exporter, string endpoint, string text)
     {
-        exporter.Log.Split('\n').Count(l => l.Contains(words, StringComparison.Ordinal) && l.Contains(endpoint, StringComparison.Ordinal))
+        exporter.Log.Split('\n').Count(l => l.Contains(text, StringComparison.Ordinal) && l.Contains(endpoint, StringComparison.Ordinal))
             .Should().Be(1, exporter.Log);
         using var page = await exporter.GetAsync("/");
-        (await page.Content.ReadAsStringAsync()).Should().Contain(words);
+        (await page.Content.ReadAsStringAsync()).Should().Contain(text);
     }
 }

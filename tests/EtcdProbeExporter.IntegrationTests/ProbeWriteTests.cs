@@ -6,18 +6,18 @@ namespace EtcdProbeExporter.IntegrationTests;
 public sealed class ProbeWriteTests
 {
     [EtcdFact]
-    public async Task Commit_mode_crosses_consensus_and_leaves_revision_and_keyspace_alone()
+    public async Task Commit_mode_goes_through_raft_without_changing_the_revision_or_keys()
     {
         await using var etcd = await EtcdCluster.StartAsync();
         await using var configuration = new ConfigurationFile(
             $"clusters: [{{ endpoints: [{etcd.Endpoints}], probe: {{ interval: 1s, timeout: 2s, write: commit }} }}]");
-        var revision = await etcd.RevisionAsync();
+        var revision = await etcd.GetRevisionAsync();
         await using var exporter = await ExporterProcess.StartAsync(["--config.file", configuration.Path]);
 
         var after = await exporter.EventuallyAsync(s => etcd.Members.All(m => s.Attempts(m, "put") >= 10), "ten seconds of puts", 30);
 
-        etcd.Members.Should().OnlyContain(m => after.Success(m, "put") == 1 && after.AllFailures(m) == 0);
-        (await etcd.RevisionAsync()).Should().Be(revision);
+        etcd.Members.Should().OnlyContain(m => after.Success(m, "put") == 1 && after.TotalFailures(m) == 0);
+        (await etcd.GetRevisionAsync()).Should().Be(revision);
         (await etcd.EtcdctlAsync(["get", "--prefix", "--keys-only", ""])).Trim().Should().BeEmpty();
         after.Text.Samples("etcd_probe_member_raft_index").Max(s => s.Value).Should()
             .BeGreaterThan(30, "the transactions went through raft");
@@ -25,7 +25,7 @@ public sealed class ProbeWriteTests
 
     [EtcdFact]
     [Trait("Run", "quick")]
-    public async Task Put_mode_leaves_one_key_per_endpoint_and_one_more()
+    public async Task Put_mode_writes_one_key_per_endpoint_and_one_for_the_cluster()
     {
         await using var etcd = await EtcdCluster.StartAsync();
         await using var exporter = await ExporterProcess.StartAsync(etcd);
@@ -37,33 +37,34 @@ public sealed class ProbeWriteTests
     }
 
     [EtcdFact]
-    public async Task Without_writes_nothing_is_written_and_no_write_is_told_of()
+    public async Task Write_mode_none_writes_nothing_and_exposes_no_put_series()
     {
         await using var etcd = await EtcdCluster.StartAsync(members: 1);
         await using var configuration = new ConfigurationFile(
             $"clusters: [{{ endpoints: [{etcd.Endpoints}], probe: {{ interval: 1s, timeout: 2s, write: none }} }}]");
-        var revision = await etcd.RevisionAsync();
+        var revision = await etcd.GetRevisionAsync();
         await using var exporter = await ExporterProcess.StartAsync(["--config.file", configuration.Path]);
 
         var after = await exporter.EventuallyAsync(s => s.Attempts(etcd.Members[0], "get") >= 3, "several probes have run");
 
-        (await etcd.RevisionAsync()).Should().Be(revision);
+        (await etcd.GetRevisionAsync()).Should().Be(revision);
         after.State(etcd.Members[0]).Should().Be("healthy");
         after.Series.Should().NotContain(s => s.Contains("operation=put", StringComparison.Ordinal));
-        after.Cluster("writable").Should().BeNull();
+        after.ClusterMetric("writable").Should().BeNull();
     }
 
     [EtcdFact]
-    public async Task One_round_costs_one_proposal_per_endpoint_and_one_for_the_cluster()
+    public async Task Each_interval_costs_one_proposal_per_endpoint_and_one_for_the_cluster()
     {
         await using var etcd = await EtcdCluster.StartAsync();
         await using var exporter = await ExporterProcess.StartAsync(etcd);
-        double Puts(Scrape s) => etcd.Members.Sum(m => s.Attempts(m, "put")) + (s.Cluster("attempts_total", ("operation", "put")) ?? 0);
-        double Index(Scrape s) => s.Text.Samples("etcd_probe_member_raft_index").Max(x => x.Value);
+        double CountPuts(Scrape s) =>
+            etcd.Members.Sum(m => s.Attempts(m, "put")) + (s.ClusterMetric("attempts_total", ("operation", "put")) ?? 0);
+        double GetRaftIndex(Scrape s) => s.Text.Samples("etcd_probe_member_raft_index").Max(x => x.Value);
         var first = await exporter.EventuallyAsync(s => etcd.Members.All(m => s.Attempts(m, "put") >= 2), "two puts have run", 30);
-        var last = await exporter.EventuallyAsync(s => Puts(s) >= Puts(first) + 40, "ten more probe intervals have passed", 30);
+        var last = await exporter.EventuallyAsync(s => CountPuts(s) >= CountPuts(first) + 40, "ten more probe intervals have passed", 30);
 
         // The indexes come from the latest status, which can be one interval old. Only the probes write to this cluster.
-        (Index(last) - Index(first)).Should().BeInRange(40 - 8, Puts(last) - Puts(first) + 8);
+        (GetRaftIndex(last) - GetRaftIndex(first)).Should().BeInRange(40 - 8, CountPuts(last) - CountPuts(first) + 8);
     }
 }

@@ -8,6 +8,6 @@ public sealed class RootFactAttribute : FactAttribute
 {
     public RootFactAttribute(params string[] tools)
     {
-        Skip = Tools.ReasonToSkip(tools) ?? (Tools.InContinuousIntegration || Environment.IsPrivilegedProcess ? null : "needs root");
+        Skip = Tools.GetSkipReason(tools) ?? (Tools.IsCi || Environment.IsPrivilegedProcess ? null : "needs root");
     }
 }

@@ -7,41 +7,42 @@ using YamlDotNet.RepresentationModel;
 namespace EtcdProbeExporter.IntegrationTests;
 
 /// <summary>One test case in a file for <c>promtool test rules</c>.</summary>
-internal sealed partial record RuleTest(
+internal sealed partial record PromtoolTestCase(
     string Name,
     string Interval,
     IReadOnlyList<InputSeries> Series,
     IReadOnlyList<ExpectedAlerts> Alerts,
     IReadOnlyList<QueryCheck> Queries)
 {
-    public static IReadOnlyList<RuleTest> Read(string file) => [.. Items(Root(file), "tests").Select(test => new RuleTest(
+    public static IReadOnlyList<PromtoolTestCase> Parse(string file) =>
+        [.. GetItems(ParseRoot(file), "tests").Select(test => new PromtoolTestCase(
         test["name"].ToString(),
         test["interval"].ToString(),
-        [.. Items(test, "input_series").Select(s => new InputSeries(s["series"].ToString(), s["values"].ToString()))],
-        [.. Items(test, "alert_rule_test").Select(a => new ExpectedAlerts(
+        [.. GetItems(test, "input_series").Select(s => new InputSeries(s["series"].ToString(), s["values"].ToString()))],
+        [.. GetItems(test, "alert_rule_test").Select(a => new ExpectedAlerts(
             a["eval_time"].ToString(),
             a["alertname"].ToString(),
-            [.. Items(a, "exp_alerts").Select(alert => ((YamlMappingNode)alert["exp_labels"]).Children
+            [.. GetItems(a, "exp_alerts").Select(alert => ((YamlMappingNode)alert["exp_labels"]).Children
                 .ToDictionary(label => label.Key.ToString(), label => label.Value.ToString(), StringComparer.Ordinal))]))],
-        [.. Items(test, "promql_expr_test").Select(q => new QueryCheck(
+        [.. GetItems(test, "promql_expr_test").Select(q => new QueryCheck(
             q["eval_time"].ToString(),
             q["expr"].ToString(),
-            [.. Items(q, "exp_samples").Select(s => (Labels(s), s["value"].ToString()))]))]))];
+            [.. GetItems(q, "exp_samples").Select(s => (GetLabels(s), s["value"].ToString()))]))]))];
 
     /// <summary>Formats a test file with the given tests. It contains only their query checks.</summary>
-    public static string Write(string original, IEnumerable<RuleTest> tests)
+    public static string Format(string original, IEnumerable<PromtoolTestCase> tests)
     {
-        var text = new StringBuilder($"rule_files: []\nevaluation_interval: {Root(original)["evaluation_interval"]}\ntests:\n");
+        var text = new StringBuilder($"rule_files: []\nevaluation_interval: {ParseRoot(original)["evaluation_interval"]}\ntests:\n");
         foreach (var test in tests)
         {
-            text.Append($"  - name: {Quoted(test.Name)}\n    interval: {test.Interval}\n    input_series:\n");
-            text.AppendJoin("", test.Series.Select(s => $"      - series: {Quoted(s.Name)}\n        values: {Quoted(s.Values)}\n"));
+            text.Append($"  - name: {Quote(test.Name)}\n    interval: {test.Interval}\n    input_series:\n");
+            text.AppendJoin("", test.Series.Select(s => $"      - series: {Quote(s.Name)}\n        values: {Quote(s.Values)}\n"));
             text.Append("    promql_expr_test:\n");
             foreach (var query in test.Queries)
             {
                 // For a failing query, promtool prints the expression but not the test name, so the name is added as a PromQL comment.
-                var samples = query.Samples.Select(s => $"{{ labels: {Quoted(s.Labels)}, value: {s.Value} }}");
-                text.Append($"      - eval_time: {query.At}\n        expr: {Quoted($"# {test.Name}\n{query.Expression}")}\n");
+                var samples = query.Samples.Select(s => $"{{ labels: {Quote(s.Labels)}, value: {s.Value} }}");
+                text.Append($"      - eval_time: {query.EvalTime}\n        expr: {Quote($"# {test.Name}\n{query.Expression}")}\n");
                 text.Append($"        exp_samples: [{string.Join(", ", samples)}]\n");
             }
         }
@@ -50,32 +51,32 @@ internal sealed partial record RuleTest(
     }
 
     /// <summary>Converts a duration since the start of the test to a step number.</summary>
-    public int Moment(string duration) => (int)(Seconds(duration) / Seconds(Interval));
+    public int ToStep(string duration) => (int)(ParseSeconds(duration) / ParseSeconds(Interval));
 
     /// <summary>Converts a step number to a duration since the start of the test.</summary>
-    public string Time(int moment) => FormattableString.Invariant($"{moment * Seconds(Interval):0}s");
+    public string ToDuration(int step) => FormattableString.Invariant($"{step * ParseSeconds(Interval):0}s");
 
     /// <summary>Quotes text as a JSON string, which is also valid in YAML and PromQL.</summary>
-    public static string Quoted(string text) => JsonSerializer.Serialize(text);
+    public static string Quote(string text) => JsonSerializer.Serialize(text);
 
-    private static double Seconds(string duration) => Parts().Matches(duration).Sum(part =>
+    private static double ParseSeconds(string duration) => DurationPartRegex().Matches(duration).Sum(part =>
         int.Parse(part.Groups[1].ValueSpan, CultureInfo.InvariantCulture)
             * part.Groups[2].Value switch { "s" => 1, "m" => 60, "h" => 3600, _ => 86400 });
 
     [GeneratedRegex("([0-9]+)([smhd])")]
-    private static partial Regex Parts();
+    private static partial Regex DurationPartRegex();
 
-    private static YamlNode Root(string file)
+    private static YamlNode ParseRoot(string file)
     {
         var yaml = new YamlStream();
         yaml.Load(new StringReader(file));
         return yaml.Documents[0].RootNode;
     }
 
-    private static string Labels(YamlNode sample) =>
+    private static string GetLabels(YamlNode sample) =>
         ((YamlMappingNode)sample).Children.TryGetValue("labels", out var labels) ? labels.ToString() : "{}";
 
-    private static YamlSequenceNode Items(YamlNode node, string key) =>
+    private static YamlSequenceNode GetItems(YamlNode node, string key) =>
         ((YamlMappingNode)node).Children.TryGetValue(key, out var items) ? (YamlSequenceNode)items : [];
 }
 
@@ -84,25 +85,25 @@ internal sealed partial record InputSeries(string Name, string Values)
     public string Metric => Name.Split('{')[0];
 
     /// <summary>Returns a copy of the series with the label added or replaced.</summary>
-    public InputSeries With(string label, string value)
+    public InputSeries WithLabel(string label, string value)
     {
-        var has = new Regex($"(?<=[{{,]\\s*){label}=\"[^\"]*\"");
-        var text = $"{label}={RuleTest.Quoted(value)}";
+        var labelRegex = new Regex($"(?<=[{{,]\\s*){label}=\"[^\"]*\"");
+        var text = $"{label}={PromtoolTestCase.Quote(value)}";
         return this with
         {
-            Name = has.IsMatch(Name) ? has.Replace(Name, text)
+            Name = labelRegex.IsMatch(Name) ? labelRegex.Replace(Name, text)
                 : Name.Contains('{', StringComparison.Ordinal) ? Name.Insert(Name.IndexOf('{', StringComparison.Ordinal) + 1, text + ",")
                 : $"{Name}{{{text}}}",
         };
     }
 
-    public string? Label(string label) =>
+    public string? GetLabel(string label) =>
         Regex.Match(Name, $"[{{,]\\s*{label}=\"([^\"]*)\"") is { Success: true } found ? found.Groups[1].Value : null;
 }
 
-/// <param name="At">The evaluation time, relative to the start of the test.</param>
+/// <param name="EvalTime">The evaluation time, relative to the start of the test.</param>
 /// <param name="Alert">The name of the alert.</param>
 /// <param name="Firing">The labels of each alert that is expected to fire.</param>
-internal sealed record ExpectedAlerts(string At, string Alert, IReadOnlyList<IReadOnlyDictionary<string, string>> Firing);
+internal sealed record ExpectedAlerts(string EvalTime, string Alert, IReadOnlyList<IReadOnlyDictionary<string, string>> Firing);
 
-internal sealed record QueryCheck(string At, string Expression, IReadOnlyList<(string Labels, string Value)> Samples);
+internal sealed record QueryCheck(string EvalTime, string Expression, IReadOnlyList<(string Labels, string Value)> Samples);

@@ -11,7 +11,7 @@ namespace EtcdProbeExporter.IntegrationTests;
 /// </summary>
 public sealed class RunbookCommandTests
 {
-    private const string StandIn = """
+    private const string StubScript = """
         #!/bin/bash
         name=${0##*/} code=0
         trap : TERM # Survive an outer timeout, which also signals the program that runs here.
@@ -31,7 +31,7 @@ public sealed class RunbookCommandTests
         exit $code
         """;
 
-    private static readonly string[] Real =
+    private static readonly string[] RealPrograms =
     [
         "awk", "cat", "cut", "grep", "head", "ls", "sed", "seq", "sha256sum", "sort", "tail", "timeout", "tr", "uniq", "wc",
     ];
@@ -81,77 +81,78 @@ public sealed class RunbookCommandTests
     };
 
     /// <summary>These metrics have no series until the first snapshot is sent (etcd, server/etcdserver/api/rafthttp/metrics.go).</summary>
-    private const string AppearLater = "etcd_network_snapshot_";
+    private const string LateMetricPrefix = "etcd_network_snapshot_";
 
     [EtcdFact("curl")]
-    public async Task Every_command_works_as_it_is_pasted()
+    public async Task Every_runbook_command_runs_as_written()
     {
         await using var etcd = await EtcdCluster.StartAsync();
-        var programs = Directory.CreateTempSubdirectory("runbook-commands-");
+        var binDirectory = Directory.CreateTempSubdirectory("runbook-commands-");
         try
         {
-            var calls = Path.Combine(programs.FullName, "calls");
-            await File.WriteAllTextAsync(Path.Combine(programs.FullName, "stand-in"), StandIn);
-            await RunningProcess.RunAsync("chmod", ["+x", Path.Combine(programs.FullName, "stand-in")]);
-            foreach (var program in Real.Concat(Usages.Keys))
+            var callsFile = Path.Combine(binDirectory.FullName, "calls");
+            await File.WriteAllTextAsync(Path.Combine(binDirectory.FullName, "stand-in"), StubScript);
+            await RunningProcess.RunAsync("chmod", ["+x", Path.Combine(binDirectory.FullName, "stand-in")]);
+            foreach (var program in RealPrograms.Concat(Usages.Keys))
             {
                 File.CreateSymbolicLink(
-                    Path.Combine(programs.FullName, program), Usages.ContainsKey(program) ? "stand-in" : Tools.Find(program)!);
+                    Path.Combine(binDirectory.FullName, program), Usages.ContainsKey(program) ? "stand-in" : Tools.Find(program)!);
             }
 
             var member = etcd.Members[0];
-            var next = ulong.Parse((await EtcdCluster.MemberIdAsync(await etcd.FollowerAsync()))!, CultureInfo.InvariantCulture);
+            var followerId =
+                ulong.Parse((await EtcdCluster.GetMemberIdAsync(await etcd.GetFollowerAsync()))!, CultureInfo.InvariantCulture);
             var environment = new Dictionary<string, string>
             {
-                ["PATH"] = programs.FullName,
-                ["CALLS"] = calls,
+                ["PATH"] = binDirectory.FullName,
+                ["CALLS"] = callsFile,
                 ["REAL_PATH"] = Environment.GetEnvironmentVariable("PATH")!,
                 ["REAL_ETCDCTL"] = etcd.Release.Etcdctl,
                 ["REAL_EXPORTER"] = string.Join(' ', ExporterProcess.Command),
                 ["ASKED"] = member.Endpoint,
-                ["MEMBER_PID"] = $"{member.Id}",
+                ["MEMBER_PID"] = $"{member.ProcessId}",
                 ["ETCDCTL_ENDPOINTS"] = etcd.Endpoints,
                 ["ENDPOINT"] = member.Endpoint,
                 ["NODE"] = "node-1",
             };
-            var wrong = new List<string>();
-            foreach (var command in RunbookCommand.All)
+            var problems = new List<string>();
+            foreach (var command in RunbookSnippet.All)
             {
-                await File.WriteAllTextAsync(calls, "");
+                await File.WriteAllTextAsync(callsFile, "");
                 var text = $"{command.Setup}\n{command.Text}"
                     .Replace("10.0.0.1:2379,10.0.0.2:2379,10.0.0.3:2379", etcd.Endpoints, StringComparison.Ordinal)
                     .Replace("10.0.0.1:2379", member.Endpoint, StringComparison.Ordinal)
-                    .Replace("/var/tmp", programs.FullName, StringComparison.Ordinal)
-                    .Replace("MEMBER_ID", $"{next:x}", StringComparison.Ordinal);
+                    .Replace("/var/tmp", binDirectory.FullName, StringComparison.Ordinal)
+                    .Replace("MEMBER_ID", $"{followerId:x}", StringComparison.Ordinal);
                 await using var shell = RunningProcess.Start("/bin/bash", ["-c", text], environment);
-                await shell.WaitAsync(TimeSpan.FromMinutes(2));
-                wrong.AddRange(Objections(await File.ReadAllLinesAsync(calls), shell.Errors)
-                    .Select(objection => $"{command.Page}: {command.Text}: {objection}"));
+                await shell.WaitForExitAsync(TimeSpan.FromMinutes(2));
+                problems.AddRange(FindProblems(await File.ReadAllLinesAsync(callsFile), shell.Errors)
+                    .Select(problem => $"{command.Page}: {command.Text}: {problem}"));
             }
 
-            wrong.Should().BeEmpty();
+            problems.Should().BeEmpty();
         }
         finally
         {
-            programs.Delete(recursive: true);
+            binDirectory.Delete(recursive: true);
         }
     }
 
     [EtcdFact]
     [Trait("Run", "quick")]
-    public async Task Every_metric_that_is_looked_for_exists()
+    public async Task Every_metric_that_a_runbook_greps_for_exists_in_etcd()
     {
         await using var etcd = await EtcdCluster.StartAsync();
         using var http = new HttpClient();
         var metrics = await http.GetStringAsync($"http://{etcd.Members[0].Endpoint}/metrics");
-        var sought = RunbookCommand.All.SelectMany(c => c.SoughtInMetrics.Select(pattern => (c.Page, pattern))).ToList();
+        var patterns = RunbookSnippet.All.SelectMany(c => c.MetricPatterns.Select(pattern => (c.Page, pattern))).ToList();
 
-        sought.Should().HaveCountGreaterThan(20);
-        sought.Where(s => !s.pattern.StartsWith(AppearLater, StringComparison.Ordinal) && !Regex.IsMatch(metrics, s.pattern))
+        patterns.Should().HaveCountGreaterThan(20);
+        patterns.Where(s => !s.pattern.StartsWith(LateMetricPrefix, StringComparison.Ordinal) && !Regex.IsMatch(metrics, s.pattern))
             .Should().BeEmpty();
     }
 
-    private static IEnumerable<string> Objections(string[] calls, string errors)
+    private static IEnumerable<string> FindProblems(string[] calls, string errors)
     {
         if (calls.Length == 0 || Regex.IsMatch(errors, "command not found|syntax error"))
         {

@@ -14,11 +14,11 @@ public sealed class ScrapeTests
     [InlineData(
         "application/vnd.google.protobuf;proto=io.prometheus.client.MetricFamily;encoding=delimited", "--enable-feature=native-histograms")]
     [Trait("Run", "quick")]
-    public async Task A_real_Prometheus_scrapes_it_and_answers_a_quantile(string accept, params string[] arguments)
+    public async Task Prometheus_scrapes_the_exporter_and_computes_a_quantile(string accept, params string[] arguments)
     {
         await using var etcd = await EtcdCluster.StartAsync();
         await using var exporter = await ExporterProcess.StartAsync(etcd);
-        (await exporter.ContentTypeAsync(accept)).Should().StartWith(accept[..accept.IndexOf(';', StringComparison.Ordinal)]);
+        (await exporter.GetContentTypeAsync(accept)).Should().StartWith(accept[..accept.IndexOf(';', StringComparison.Ordinal)]);
         await using var prometheus = await PrometheusProcess.StartAsync(exporter, arguments);
 
         var p99 = await Condition.EventuallyAsync(
@@ -36,23 +36,23 @@ public sealed class ScrapeTests
     }
 
     [EtcdFact("promtool")]
-    public async Task Promtool_finds_nothing_wrong_with_a_live_scrape()
+    public async Task Live_scrape_passes_promtool_check_metrics()
     {
         await using var etcd = await EtcdCluster.StartAsync(members: 1);
         await using var exporter = await ExporterProcess.StartAsync(etcd);
-        using var answer = await exporter.GetAsync("/metrics");
+        using var response = await exporter.GetAsync("/metrics");
         var file = Path.GetTempFileName();
-        await File.WriteAllTextAsync(file, await answer.Content.ReadAsStringAsync());
+        await File.WriteAllTextAsync(file, await response.Content.ReadAsStringAsync());
 
         var lint = await RunningProcess.RunAsync("sh", ["-c", $"promtool check metrics < {file} 2>&1"]);
 
         File.Delete(file);
         lint.Trim().Should().BeEmpty();
-        answer.Content.Headers.ContentType!.ToString().Should().Be("text/plain; version=0.0.4; charset=utf-8");
+        response.Content.Headers.ContentType!.ToString().Should().Be("text/plain; version=0.0.4; charset=utf-8");
     }
 
     [EtcdFact]
-    public async Task Counters_exist_from_the_start_for_every_reason_and_the_endpoint_is_there_before_it_answers()
+    public async Task Counters_and_endpoint_series_exist_before_the_endpoint_responds()
     {
         await using var exporter = await ExporterProcess.StartAsync(
             ["--endpoints", $"127.0.0.1:{Ports.Next()}", "--probe.interval", "1s", "--probe.timeout", "1s"]);
@@ -65,20 +65,20 @@ public sealed class ScrapeTests
         scrape.Text.Samples("etcd_probe_skipped_total").Should().HaveCount(4 + (4 * 2) + 1);
         scrape.Text.Samples("etcd_probe_member_info").Should().BeEmpty("no member has responded");
         scrape.Text.Samples("etcd_probe_last_success_timestamp_seconds").Should().BeEmpty("nothing has succeeded");
-        scrape.Cluster("writable").Should().Be(0);
+        scrape.ClusterMetric("writable").Should().Be(0);
     }
 
     [EtcdFact]
     [Trait("Run", "quick")]
-    public async Task Health_and_readiness_do_not_depend_on_etcd_and_a_signal_ends_it_with_zero()
+    public async Task Health_and_readiness_do_not_depend_on_etcd_and_SIGTERM_exits_with_0()
     {
         await using var exporter = await ExporterProcess.StartAsync(
             ["--endpoints", $"127.0.0.1:{Ports.Next()}", "--probe.interval", "1s", "--probe.timeout", "1s"]);
 
         foreach (var path in new[] { "/", "/-/healthy", "/-/ready", "/metrics" })
         {
-            using var answer = await exporter.GetAsync(path);
-            ((int)answer.StatusCode).Should().Be(200, path);
+            using var response = await exporter.GetAsync(path);
+            ((int)response.StatusCode).Should().Be(200, path);
         }
 
         using var missing = await exporter.GetAsync("/nothing");
@@ -90,43 +90,44 @@ public sealed class ScrapeTests
 
     /// <summary>Simulates a pod whose ConfigMap changes and that cannot be sent a signal.</summary>
     [EtcdFact]
-    public async Task A_changed_file_is_loaded_by_itself_and_an_empty_one_is_not()
+    public async Task Auto_reload_applies_a_changed_file_and_rejects_an_empty_one()
     {
         await using var etcd = await EtcdCluster.StartAsync(members: 1);
         var cluster = $"endpoints: [{etcd.Members[0].Endpoint}], probe: {{ interval: 1s, timeout: 2s }} }}\n";
         await using var file = new ConfigurationFile($"clusters:\n  - {{ name: a, {cluster}");
         await using var exporter = await ExporterProcess.StartAsync(["--config.file", file.Path, "--config.auto-reload-interval", "1s"]);
-        static bool Has(Scrape s, string name) => s.Text.Value("etcd_probe_cluster_writable", ("etcd_cluster", name)) == 1;
-        static double? Loaded(Scrape s) => s.Text.Value("etcd_probe_exporter_config_last_reload_successful");
-        await exporter.EventuallyAsync(s => Has(s, "a"), "the first cluster is probed");
+        static bool IsWritable(Scrape s, string name) => s.Text.Value("etcd_probe_cluster_writable", ("etcd_cluster", name)) == 1;
+        static double? GetReloadStatus(Scrape s) => s.Text.Value("etcd_probe_exporter_config_last_reload_successful");
+        await exporter.EventuallyAsync(s => IsWritable(s, "a"), "the first cluster is probed");
 
         file.Write($"clusters:\n  - {{ name: b, {cluster}");
-        await exporter.EventuallyAsync(s => Has(s, "b") && !Has(s, "a"), "the changed file is loaded");
+        await exporter.EventuallyAsync(s => IsWritable(s, "b") && !IsWritable(s, "a"), "the changed file is loaded");
 
         file.Write("# a template that rendered nothing\n");
-        await exporter.EventuallyAsync(s => Loaded(s) == 0 && Has(s, "b"), "the reload fails and the previous config stays in effect");
+        await exporter.EventuallyAsync(
+            s => GetReloadStatus(s) == 0 && IsWritable(s, "b"), "the reload fails and the previous config stays in effect");
         await Condition.EventuallyAsync(
-            exporter.FindingsAsync,
+            exporter.GetFindingsAsync,
             findings => findings.Any(f => f.StartsWith("info EtcdProbeConfigRefused: ", StringComparison.Ordinal)),
             TimeSpan.FromSeconds(10),
             "a finding reports the failed reload");
 
         file.Write($"clusters:\n  - {{ name: b, {cluster}");
-        await exporter.EventuallyAsync(s => Loaded(s) == 1, "the valid file is loaded");
+        await exporter.EventuallyAsync(s => GetReloadStatus(s) == 1, "the valid file is loaded");
     }
 
     [EtcdFact]
     [Trait("Run", "quick")]
-    public async Task Reloading_adds_a_cluster_keeps_the_counters_of_the_other_and_refuses_a_bad_file()
+    public async Task Reload_adds_a_cluster_keeps_existing_counters_and_rejects_an_invalid_file()
     {
         await using var etcd = await EtcdCluster.StartAsync(members: 1);
         var member = etcd.Members[0];
         var first = $"clusters:\n  - {{ name: a, endpoints: [{member.Endpoint}], probe: {{ interval: 1s, timeout: 2s }} }}\n";
         await using var file = new ConfigurationFile(first);
         await using var exporter = await ExporterProcess.StartAsync(["--config.file", file.Path, "--web.enable-lifecycle"]);
-        double Puts(Scrape s, string cluster) => s.Text.Value(
+        double CountPuts(Scrape s, string cluster) => s.Text.Value(
             "etcd_probe_attempts_total", ("etcd_cluster", cluster), ("operation", "put"), ("etcd_endpoint", member.Endpoint)) ?? -1;
-        await exporter.EventuallyAsync(s => Puts(s, "a") >= 3, "three puts");
+        await exporter.EventuallyAsync(s => CountPuts(s, "a") >= 3, "three puts");
 
         file.Write(first + $"  - {{ name: b, endpoints: [{member.Endpoint}], probe: {{ interval: 1s, timeout: 2s }} }}\n");
         using (var reloaded = await exporter.PostAsync("/-/reload"))
@@ -134,23 +135,23 @@ public sealed class ScrapeTests
             ((int)reloaded.StatusCode).Should().Be(200);
         }
 
-        var both = await exporter.EventuallyAsync(s => Puts(s, "b") >= 1, "the new cluster is probed");
-        Puts(both, "a").Should().BeGreaterThanOrEqualTo(3, "the counters of the existing cluster are kept");
+        var both = await exporter.EventuallyAsync(s => CountPuts(s, "b") >= 1, "the new cluster is probed");
+        CountPuts(both, "a").Should().BeGreaterThanOrEqualTo(3, "the counters of the existing cluster are kept");
 
         file.Write(first + "    unknown_key: 1\n");
-        using (var refused = await exporter.PostAsync("/-/reload"))
+        using (var rejected = await exporter.PostAsync("/-/reload"))
         {
-            ((int)refused.StatusCode).Should().Be(500);
-            (await refused.Content.ReadAsStringAsync()).Should().Contain("config reload failed; keeping the previous config");
+            ((int)rejected.StatusCode).Should().Be(500);
+            (await rejected.Content.ReadAsStringAsync()).Should().Contain("config reload failed; keeping the previous config");
         }
 
         (await exporter.ScrapeAsync()).Text.Value("etcd_probe_exporter_config_last_reload_successful").Should().Be(0);
-        await exporter.EventuallyAsync(s => Puts(s, "b") >= 2, "the previous config is still in effect");
+        await exporter.EventuallyAsync(s => CountPuts(s, "b") >= 2, "the previous config is still in effect");
 
         file.Write(first);
         await exporter.SignalAsync("HUP");
         await exporter.EventuallyAsync(s =>
-                Puts(s, "b") == -1
+                CountPuts(s, "b") == -1
                 && s.Text.Value("etcd_probe_exporter_config_last_reload_successful") == 1, "the series of the removed cluster are gone");
     }
 }

@@ -7,10 +7,10 @@ namespace EtcdProbeExporter.IntegrationTests;
 public sealed class SecretRotationTests
 {
     [EtcdFact]
-    public async Task A_password_file_that_is_away_when_a_login_is_due_ends_nothing()
+    public async Task Missing_password_file_falls_back_to_the_previous_password()
     {
         await using var etcd = await EtcdCluster.StartAsync();
-        var follower = await etcd.FollowerAsync(); // Some releases require a token for the status request once auth is enabled.
+        var follower = await etcd.GetFollowerAsync(); // Some releases require a token for the status request once auth is enabled.
         await EnableAuthAsync(etcd);
         await using var password = new ConfigurationFile("secret");
         await using var file = new ConfigurationFile($$"""
@@ -18,17 +18,17 @@ public sealed class SecretRotationTests
               - { endpoints: [{{etcd.Endpoints}}], auth: { username: prober, password_file: {{password.Path}} }, probe: { interval: 1s, timeout: 3s } }
             """);
         await using var exporter = await ExporterProcess.StartAsync(["--config.file", file.Path]);
-        await HealthyAsync(exporter, etcd);
+        await WaitUntilHealthyAsync(exporter, etcd);
 
         File.Delete(password.Path);
         await follower.StopAsync(); // Simple tokens are kept in memory, so a restart forces reauthentication.
         follower.Start();
-        await HealthyAsync(exporter, etcd, "with the previously loaded password");
-        await PageSaysAsync(exporter, "credential files are unusable");
+        await WaitUntilHealthyAsync(exporter, etcd, "with the previously loaded password");
+        await WaitUntilStatusContainsAsync(exporter, "credential files are unusable");
 
         password.Write("secret\n");
-        await PageSaysNotAsync(exporter, "credential files are unusable");
-        await SoundAsync(exporter);
+        await WaitUntilStatusOmitsAsync(exporter, "credential files are unusable");
+        await AssertCleanShutdownAsync(exporter);
         exporter.Log.Should().NotContain("secret ");
         exporter.Log.Split('\n').Count(l => l.Contains("keeping the previous credentials", StringComparison.Ordinal)).Should()
             .Be(1, "the failure is logged once, not on every authentication");
@@ -36,12 +36,12 @@ public sealed class SecretRotationTests
 
     [EtcdFact]
     [Trait("Run", "quick")]
-    public async Task Certificates_that_are_swapped_one_file_at_a_time_are_taken_when_they_fit_and_never_before()
+    public async Task Certificate_files_rotated_one_at_a_time_are_used_only_once_they_match()
     {
         using var authority = new TestCertificates();
-        using var stranger = new TestCertificates();
+        using var otherAuthority = new TestCertificates();
         await using var etcd = await StartTlsAsync(authority);
-        var caFile = OwnCopy(authority);
+        var caFile = CopyCaFile(authority);
         var (first, next) = (authority.Sign("client"), authority.Sign("next", notAfter: DateTimeOffset.UtcNow.AddDays(10.9)));
         await using var file = new ConfigurationFile($$"""
             clusters:
@@ -51,12 +51,12 @@ public sealed class SecretRotationTests
                 probe: { interval: 1s, timeout: 3s }
             """);
         await using var exporter = await ExporterProcess.StartAsync(["--config.file", file.Path]);
-        await HealthyAsync(exporter, etcd);
-        var (ca, failures) = (File.ReadAllText(caFile), AllFailures(await exporter.ScrapeAsync()));
+        await WaitUntilHealthyAsync(exporter, etcd);
+        var (ca, failures) = (File.ReadAllText(caFile), CountFailures(await exporter.ScrapeAsync()));
 
         // The new certificate arrives before its key, and the config is reloaded in between.
         File.Copy(next.CertFile, first.CertFile, overwrite: true);
-        await PageSaysAsync(exporter, "the private key does not match the certificate");
+        await WaitUntilStatusContainsAsync(exporter, "the private key does not match the certificate");
         await exporter.SignalAsync("HUP");
         File.Copy(next.KeyFile, first.KeyFile, overwrite: true);
         await exporter.EventuallyAsync(s =>
@@ -68,31 +68,32 @@ public sealed class SecretRotationTests
         foreach (var broken in new[] { "", ca[..(ca.Length / 2)] })
         {
             File.WriteAllText(caFile, broken);
-            await PageSaysAsync(exporter, broken.Length == 0 ? "no PEM certificate found" : "the file is truncated or corrupt");
+            await WaitUntilStatusContainsAsync(exporter, broken.Length == 0
+                ? "no PEM certificate found" : "the file is truncated or corrupt");
         }
 
         File.WriteAllText(caFile, ca);
-        await PageSaysNotAsync(exporter, "credential files are unusable");
+        await WaitUntilStatusOmitsAsync(exporter, "credential files are unusable");
 
         // This CA parses but did not sign the server certificates. New connections fail, so the working ones stay in use.
-        File.Copy(stranger.CaFile, caFile, overwrite: true);
+        File.Copy(otherAuthority.CaFile, caFile, overwrite: true);
         await Condition.EventuallyAsync(
             () => Task.FromResult(exporter.Log.Contains("new connection failed validation", StringComparison.Ordinal)),
             TimeSpan.FromSeconds(30),
             "a new connection fails validation");
         File.WriteAllText(caFile, ca);
 
-        var after = await HealthyAsync(exporter, etcd);
-        AllFailures(after).Should().Be(failures, "no probe should fail: {0}", exporter.Log);
-        await SoundAsync(exporter);
+        var after = await WaitUntilHealthyAsync(exporter, etcd);
+        CountFailures(after).Should().Be(failures, "no probe should fail: {0}", exporter.Log);
+        await AssertCleanShutdownAsync(exporter);
     }
 
     [EtcdFact]
-    public async Task A_member_that_appears_while_the_files_cannot_be_used_is_probed_with_what_is_in_force()
+    public async Task Member_discovered_while_TLS_files_are_unusable_is_probed_with_the_previous_ones()
     {
         using var authority = new TestCertificates();
         await using var etcd = await StartTlsAsync(authority);
-        var (caFile, client) = (OwnCopy(authority), authority.Sign("client"));
+        var (caFile, client) = (CopyCaFile(authority), authority.Sign("client"));
         await using var file = new ConfigurationFile($$"""
             clusters:
               - endpoints: [{{etcd.Members[0].Endpoint}}]
@@ -107,30 +108,31 @@ public sealed class SecretRotationTests
         File.WriteAllText(caFile, "");
         await etcd.Members[0].ThawAsync();
 
-        await HealthyAsync(exporter, etcd, "with the previously loaded credentials");
-        await SoundAsync(exporter);
+        await WaitUntilHealthyAsync(exporter, etcd, "with the previously loaded credentials");
+        await AssertCleanShutdownAsync(exporter);
     }
 
-    private static double AllFailures(Scrape scrape) => scrape.Text.Samples("etcd_probe_failures_total").Sum(s => s.Value);
+    private static double CountFailures(Scrape scrape) => scrape.Text.Samples("etcd_probe_failures_total").Sum(s => s.Value);
 
-    private static Task<Scrape> HealthyAsync(ExporterProcess exporter, EtcdCluster etcd, string how = "") => exporter.EventuallyAsync(s =>
+    private static Task<Scrape> WaitUntilHealthyAsync(ExporterProcess exporter, EtcdCluster etcd, string detail = "") =>
+        exporter.EventuallyAsync(s =>
             s.Text.Samples("etcd_probe_endpoint_configured").Count() == etcd.Members.Count
-            && etcd.Members.All(m => s.State(m) == "healthy"), $"all members are healthy {how}", 40);
+            && etcd.Members.All(m => s.State(m) == "healthy"), $"all members are healthy {detail}", 40);
 
-    private static Task PageSaysAsync(ExporterProcess exporter, string words) => PageAsync(exporter, words, true);
+    private static Task WaitUntilStatusContainsAsync(ExporterProcess exporter, string text) => WaitForStatusTextAsync(exporter, text, true);
 
-    private static Task PageSaysNotAsync(ExporterProcess exporter, string words) => PageAsync(exporter, words, false);
+    private static Task WaitUntilStatusOmitsAsync(ExporterProcess exporter, string text) => WaitForStatusTextAsync(exporter, text, false);
 
-    private static Task PageAsync(ExporterProcess exporter, string words, bool says) => Condition.EventuallyAsync(
+    private static Task WaitForStatusTextAsync(ExporterProcess exporter, string text, bool isExpected) => Condition.EventuallyAsync(
         async () =>
         {
-            using var answer = await exporter.GetAsync("/api/v1/status");
-            return (await answer.Content.ReadAsStringAsync()).Contains(words, StringComparison.Ordinal) == says;
+            using var response = await exporter.GetAsync("/api/v1/status");
+            return (await response.Content.ReadAsStringAsync()).Contains(text, StringComparison.Ordinal) == isExpected;
         },
         TimeSpan.FromSeconds(30),
-        $"the status {(says ? "contains" : "no longer contains")}: {words}");
+        $"the status {(isExpected ? "contains" : "no longer contains")}: {text}");
 
-    private static async Task SoundAsync(ExporterProcess exporter)
+    private static async Task AssertCleanShutdownAsync(ExporterProcess exporter)
     {
         (await exporter.ScrapeAsync()).Text.Samples("etcd_probe_exporter_internal_errors_total").Sum(s => s.Value).Should()
             .Be(0, exporter.Log);
@@ -138,9 +140,9 @@ public sealed class SecretRotationTests
     }
 
     /// <summary>Copies the CA file for the exporter, so that a test can modify it without affecting the members.</summary>
-    private static string OwnCopy(TestCertificates authority)
+    private static string CopyCaFile(TestCertificates authority)
     {
-        var copy = Path.Combine(authority.Folder, "exporter-ca.pem");
+        var copy = Path.Combine(authority.DirectoryPath, "exporter-ca.pem");
         File.Copy(authority.CaFile, copy);
         return copy;
     }

@@ -8,7 +8,7 @@ public sealed class SecuredClusterTests
 {
     [EtcdFact]
     [Trait("Run", "quick")]
-    public async Task With_a_good_pair_of_certificates_everything_works_over_tls()
+    public async Task Valid_client_certificate_makes_the_endpoint_healthy_over_TLS()
     {
         using var authority = new TestCertificates();
         await using var etcd = await StartTlsAsync(authority);
@@ -32,14 +32,14 @@ public sealed class SecuredClusterTests
     /// The members require peer certificates from a separate CA. They do not trust the exporter, and the exporter does not trust them.
     /// </summary>
     [EtcdFact]
-    public async Task The_certificate_that_members_show_each_other_is_seen_though_they_refuse_us()
+    public async Task Peer_certificate_expiry_is_reported_although_the_peer_port_rejects_the_exporter()
     {
-        using var ofPeers = new TestCertificates();
-        var peer = ofPeers.Sign("peer", notAfter: DateTimeOffset.UtcNow.AddHours(20));
+        using var peerAuthority = new TestCertificates();
+        var peer = peerAuthority.Sign("peer", notAfter: DateTimeOffset.UtcNow.AddHours(20));
         await using var etcd = await EtcdCluster.StartAsync(
             3,
             [
-                "--peer-cert-file", peer.CertFile, "--peer-key-file", peer.KeyFile, "--peer-trusted-ca-file", ofPeers.CaFile,
+                "--peer-cert-file", peer.CertFile, "--peer-key-file", peer.KeyFile, "--peer-trusted-ca-file", peerAuthority.CaFile,
                 "--peer-client-cert-auth",
             ]);
         await using var exporter = await ExporterProcess.StartAsync(etcd);
@@ -66,7 +66,7 @@ public sealed class SecuredClusterTests
     [InlineData("expired")]
     [InlineData("untrusted server")]
     [Trait("Run", "quick")]
-    public async Task Every_refusal_of_tls_is_told_as_tls_and_at_once(string fault)
+    public async Task TLS_rejection_fails_immediately_with_reason_tls(string fault)
     {
         using var authority = new TestCertificates();
         using var other = new TestCertificates();
@@ -86,14 +86,14 @@ public sealed class SecuredClusterTests
         var scrape = await exporter.EventuallyAsync(s => s.Failures(member, "put", "tls") >= 3, "puts fail with reason tls", 40);
 
         scrape.State(member).Should().Be("tls_error");
-        scrape.AllFailures(member).Should().Be(
+        scrape.TotalFailures(member).Should().Be(
             scrape.Text.Samples("etcd_probe_failures_total").Where(s => s.Has(("reason", "tls")))
                 .Sum(s => s.Value), "nothing fails for another reason: {0}", exporter.Log);
         scrape.Skipped(member).Should().Be(0);
     }
 
     [EtcdFact]
-    public async Task Plain_text_spoken_to_a_tls_port_is_no_success()
+    public async Task Plaintext_connection_to_a_TLS_port_fails()
     {
         using var authority = new TestCertificates();
         await using var etcd = await StartTlsAsync(authority);
@@ -101,7 +101,7 @@ public sealed class SecuredClusterTests
         await using var exporter = await ExporterProcess.StartAsync(
             ["--endpoints", etcd.Endpoints, "--probe.interval", "1s", "--probe.timeout", "3s"]);
         var member = etcd.Members[0];
-        var scrape = await exporter.EventuallyAsync(s => s.AllFailures(member) >= 8, "probes fail", 40);
+        var scrape = await exporter.EventuallyAsync(s => s.TotalFailures(member) >= 8, "probes fail", 40);
 
         scrape.Success(member, "put").Should().Be(0);
         (scrape.Failures(member, "put", "protocol") + scrape.Failures(member, "put", "unavailable")).Should().BeGreaterThan(0);
@@ -109,15 +109,15 @@ public sealed class SecuredClusterTests
 
     [EtcdFact]
     [Trait("Run", "quick")]
-    public async Task A_user_with_a_role_on_the_prefix_is_enough_and_survives_a_restart_of_the_member()
+    public async Task User_with_a_role_on_the_key_prefix_works_across_a_member_restart()
     {
         await using var etcd = await EtcdCluster.StartAsync();
-        var restarted = await etcd.FollowerAsync(); // Some releases require a token for the status request once auth is enabled.
+        var restarted = await etcd.GetFollowerAsync(); // Some releases require a token for the status request once auth is enabled.
         await EnableAuthAsync(etcd);
 
         await using var exporter = await ExporterProcess.StartAsync(etcd, "3s", "--user", "prober:secret");
         var before = await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy", 40);
-        before.Cluster("has_leader").Should().Be(1);
+        before.ClusterMetric("has_leader").Should().Be(1);
 
         // Simple tokens are kept in the member's memory, so the exporter needs a new one after a restart.
         await restarted.StopAsync();
@@ -127,10 +127,10 @@ public sealed class SecuredClusterTests
                 && s.Attempts(restarted, "put") > before.Attempts(restarted, "put") + 3, "healthy with a new token", 40);
     }
 
-    [EtcdFact(EtcdRelease.StatusForRoot)]
-    public async Task Where_status_is_for_root_only_probes_go_on_and_what_only_status_tells_is_absent()
+    [EtcdFact(EtcdRelease.RootOnlyStatus)]
+    public async Task Root_only_status_keeps_endpoints_healthy_and_omits_status_metrics()
     {
-        await using var etcd = await EtcdCluster.StartAsync(release: EtcdRelease.StatusForRoot);
+        await using var etcd = await EtcdCluster.StartAsync(release: EtcdRelease.RootOnlyStatus);
         await EnableAuthAsync(etcd);
 
         await using var exporter = await ExporterProcess.StartAsync(etcd, "3s", "--user", "prober:secret");
@@ -144,11 +144,11 @@ public sealed class SecuredClusterTests
             scrape.Text.Value("etcd_probe_member_is_leader", ("etcd_endpoint", member.Endpoint)).Should().BeNull();
         }
 
-        scrape.Cluster("has_leader").Should().BeNull("no member returned its status");
-        scrape.Cluster("writable").Should().Be(1);
-        scrape.Cluster("cluster_ids").Should().Be(1);
-        scrape.Cluster("failure_tolerance").Should().Be(1);
-        scrape.Verdict.Should().Be("none");
+        scrape.ClusterMetric("has_leader").Should().BeNull("no member returned its status");
+        scrape.ClusterMetric("writable").Should().Be(1);
+        scrape.ClusterMetric("cluster_ids").Should().Be(1);
+        scrape.ClusterMetric("failure_tolerance").Should().Be(1);
+        scrape.SplitBrain.Should().Be("none");
         scrape.Violations.Should().Be(0);
         exporter.Log.Split('\n').Count(l => l.Contains("operation=status endpoint=", StringComparison.Ordinal)).Should()
             .Be(3, "once per endpoint, not once per probe");
@@ -170,7 +170,7 @@ public sealed class SecuredClusterTests
     [InlineData("", "unauthenticated")]
     [InlineData("prober:wrong", "unauthenticated")]
     [InlineData("norole:secret", "permission_denied")]
-    public async Task Without_the_right_to_write_the_endpoint_is_unauthorized(string user, string reason)
+    public async Task Missing_write_permission_marks_the_endpoint_unauthorized(string user, string reason)
     {
         await using var etcd = await EtcdCluster.StartAsync(members: 1);
         await EnableAuthAsync(etcd);
@@ -185,7 +185,7 @@ public sealed class SecuredClusterTests
 
     /// <summary>Authentication goes through raft, so it hangs without quorum even though the member is running.</summary>
     [EtcdFact]
-    public async Task A_member_that_has_lost_its_quorum_is_not_called_silent_where_nobody_can_log_in()
+    public async Task Member_without_quorum_is_no_leader_even_when_authentication_hangs()
     {
         await using var etcd = await EtcdCluster.StartAsync();
         await EnableAuthAsync(etcd);
@@ -199,7 +199,7 @@ public sealed class SecuredClusterTests
 
         // This also holds for releases that require authentication for the status request.
         (await exporter.EventuallyAsync(s => s.State(survivor) == "no_leader", "the member reports that it has no leader", 20))
-            .Cluster("writable").Should().Be(0);
+            .ClusterMetric("writable").Should().Be(0);
     }
 
     private static async Task<EtcdCluster> StartTlsAsync(TestCertificates authority)

@@ -8,7 +8,7 @@ namespace EtcdProbeExporter.IntegrationTests;
 public sealed class ServiceDiscoveryTests
 {
     [EtcdFact("prometheus")]
-    public async Task Prometheus_gets_the_metrics_of_an_mtls_cluster_with_the_exporters_certificate()
+    public async Task Prometheus_scrapes_an_mTLS_cluster_through_the_exporter()
     {
         using var authority = new TestCertificates();
         var server = authority.Sign("server");
@@ -45,7 +45,7 @@ public sealed class ServiceDiscoveryTests
     }
 
     [EtcdFact]
-    public async Task A_member_that_is_dead_is_told_as_such()
+    public async Task Metrics_request_for_a_killed_member_returns_502_with_the_reason()
     {
         await using var etcd = await EtcdCluster.StartAsync(members: 1);
         await using var exporter = await ExporterProcess.StartAsync(etcd);
@@ -65,6 +65,6 @@ public sealed class ServiceDiscoveryTests
     }
 
     [EtcdFact("promtool")]
-    public async Task The_example_configuration_is_one() => await RunningProcess.RunAsync(
+    public async Task Example_Prometheus_config_passes_promtool_check() => await RunningProcess.RunAsync(
         "promtool", ["check", "config", "--syntax-only", Path.Combine(Repository.Root, "deploy/prometheus/prometheus.yml")]);
 }

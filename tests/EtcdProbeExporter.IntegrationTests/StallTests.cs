@@ -9,10 +9,10 @@ namespace EtcdProbeExporter.IntegrationTests;
 [Trait("Category", "faults")]
 public sealed class StallTests
 {
-    private static readonly TimeSpan Long = TimeSpan.FromSeconds(90);
+    private static readonly TimeSpan StallDuration = TimeSpan.FromSeconds(90);
 
     /// <summary>The text of the incident headline for each stall location.</summary>
-    private static readonly Dictionary<string, string> Told = new()
+    private static readonly Dictionary<string, string> HeadlineByLocation = new()
     {
         ["log"] = "cannot write its WAL to disk",
         ["database"] = "cannot commit to its backend database",
@@ -22,16 +22,16 @@ public sealed class StallTests
     [EtcdTheory("strace")]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task A_log_that_hangs_counts_for_no_quorum(bool leads) => await HangsAsync(
-        leads, m => m.DelayLogSyncAsync(Long), ["write_stalled"], "log", tolerance: 0,
+    public async Task Member_with_stalled_WAL_does_not_count_toward_quorum(bool isLeader) => await AssertStallAsync(
+        isLeader, m => m.DelayWalFsyncAsync(StallDuration), ["write_stalled"], "log", tolerance: 0,
         "critical EtcdEndpointWriteStalled", "is not completing writes (write_stalled)",
         "its raft index has stopped advancing, so a WAL write is likely blocked");
 
     [EtcdTheory("strace")]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task A_database_that_hangs_alone_counts(bool leads) => await HangsAsync(
-        leads, m => m.DelayDatabaseSyncAsync(Long), ["write_stalled"], "database", tolerance: 1,
+    public async Task Member_with_stalled_backend_still_counts_toward_quorum(bool isLeader) => await AssertStallAsync(
+        isLeader, m => m.DelayBackendFsyncAsync(StallDuration), ["write_stalled"], "database", tolerance: 1,
         "critical EtcdEndpointWriteStalled", "is not completing writes (write_stalled)",
         "its metrics show WAL writes but no backend commits",
         "The member still counts toward quorum");
@@ -39,11 +39,11 @@ public sealed class StallTests
     [EtcdTheory("strace")]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task A_defragmentation_is_said_to_be_one_and_pages_nobody(bool leads)
+    public async Task Defragmentation_is_identified_and_reported_as_a_warning(bool isLeader)
     {
         Task? defragmentation = null;
-        await HangsAsync(
-            leads,
+        await AssertStallAsync(
+            isLeader,
             async m =>
             {
                 var delay = await m.DelayRenamesAsync(TimeSpan.FromSeconds(25));
@@ -62,22 +62,22 @@ public sealed class StallTests
     }
 
     [EtcdFact("strace")]
-    public async Task Where_metrics_cannot_be_had_the_words_leave_it_open()
+    public async Task Stall_location_stays_backend_when_member_metrics_are_unavailable()
     {
         await using var etcd = await EtcdCluster.StartAsync();
         await using var file = new ConfigurationFile(
             $"clusters: [{{ name: c, endpoints: [{etcd.Endpoints}], metrics_url: \"http://{{host}}:{Ports.Next()}\", probe: {{ interval: "
                 + "1s, timeout: 3s } }]");
         await using var exporter = await ExporterProcess.StartAsync(["--config.file", file.Path]);
-        await HealthyAsync(exporter, etcd);
-        var hung = await etcd.FollowerAsync();
+        await WaitUntilHealthyAsync(exporter, etcd);
+        var hung = await etcd.GetFollowerAsync();
 
-        await using (await hung.DelayDatabaseSyncAsync(Long))
+        await using (await hung.DelayBackendFsyncAsync(StallDuration))
         {
-            await exporter.EventuallyAsync(s => s.Stall(hung) == "backend", "the stall is located in the backend", 40);
+            await exporter.EventuallyAsync(s => s.StallLocation(hung) == "backend", "the stall is located in the backend", 40);
             await Condition.ThroughoutAsync(
-                TimeSpan.FromSeconds(8), async () => (await exporter.ScrapeAsync()).Stall(hung).Should().Be("backend"));
-            (await exporter.FindingsAsync()).Should()
+                TimeSpan.FromSeconds(8), async () => (await exporter.ScrapeAsync()).StallLocation(hung).Should().Be("backend"));
+            (await exporter.GetFindingsAsync()).Should()
                 .Contain(f =>
                 f.Contains(
                     "its backend is blocked, likely by a defragmentation, a snapshot or the disk. "
@@ -85,21 +85,21 @@ public sealed class StallTests
                     StringComparison.Ordinal));
         }
 
-        await HealthyAsync(exporter, etcd);
+        await WaitUntilHealthyAsync(exporter, etcd);
     }
 
     [EtcdTheory("strace")]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task A_slow_disk_is_slow_and_does_not_flap(bool leads)
+    public async Task Slow_disk_is_classified_as_slow_and_does_not_flap(bool isLeader)
     {
         await using var etcd = await EtcdCluster.StartAsync();
         // A put through the slow follower takes three to four seconds. Several consecutive timeouts would count as a stall.
         await using var exporter = await ExporterProcess.StartAsync(etcd, "10s");
-        await HealthyAsync(exporter, etcd);
-        var slow = leads ? await etcd.LeaderAsync() : await etcd.FollowerAsync();
+        await WaitUntilHealthyAsync(exporter, etcd);
+        var slow = isLeader ? await etcd.WaitForLeaderAsync() : await etcd.GetFollowerAsync();
 
-        await using var witnessed = Witnessed.Start(exporter);
+        await using var recorder = ScrapeRecorder.Start(exporter);
         await using (await slow.DelayFdatasyncAsync(TimeSpan.FromMilliseconds(600)))
         {
             await exporter.EventuallyAsync(s => s.State(slow) == "slow", "the member is slow", 60);
@@ -107,51 +107,54 @@ public sealed class StallTests
             {
                 var scrape = await exporter.ScrapeAsync();
                 scrape.State(slow).Should().Be("slow");
-                scrape.Cluster("failure_tolerance").Should().Be(1);
+                scrape.ClusterMetric("failure_tolerance").Should().Be(1);
             });
-            if (!leads) // A slow leader may make other members slow before it is reported itself.
+            if (!isLeader) // A slow leader may make other members slow before it is reported itself.
             {
-                await Story.EventuallyAsync(exporter, slow, "slow", "is slow");
+                await IncidentQueries.WaitForCauseAsync(exporter, slow, "slow", "is slow");
             }
 
-            (await exporter.FindingsAsync()).Should().Contain(f => f.StartsWith("warning EtcdProbeSlowWrites: ", StringComparison.Ordinal)
+            (await exporter.GetFindingsAsync()).Should()
+                .Contain(f => f.StartsWith("warning EtcdProbeSlowWrites: ", StringComparison.Ordinal)
                 && f.Contains($"s through {slow.Endpoint} ({slow.Name})", StringComparison.Ordinal)
                     && f.Contains(" of the last 10 scheduled probes were skipped", StringComparison.Ordinal));
         }
 
-        await HealthyAsync(exporter, etcd);
-        witnessed.States(slow).Should().BeEquivalentTo("healthy", "slow");
+        await WaitUntilHealthyAsync(exporter, etcd);
+        recorder.GetStates(slow).Should().BeEquivalentTo("healthy", "slow");
     }
 
-    private static async Task HangsAsync(
-        bool leads, Func<EtcdMember, Task<IAsyncDisposable>> hang, string[] states, string where, int tolerance, params string[] words)
+    private static async Task AssertStallAsync(
+        bool isLeader, Func<EtcdMember, Task<IAsyncDisposable>> hang, string[] states, string location, int tolerance,
+        params string[] findingFragments)
     {
         await using var etcd = await EtcdCluster.StartAsync();
         await using var exporter = await ExporterProcess.StartAsync(etcd);
-        await HealthyAsync(exporter, etcd);
-        var hung = leads ? await etcd.LeaderAsync() : await etcd.FollowerAsync();
-        await using var witnessed = Witnessed.Start(exporter);
+        await WaitUntilHealthyAsync(exporter, etcd);
+        var hung = isLeader ? await etcd.WaitForLeaderAsync() : await etcd.GetFollowerAsync();
+        await using var recorder = ScrapeRecorder.Start(exporter);
 
         await using (await hang(hung))
         {
             var during = await exporter.EventuallyAsync(s =>
-                    s.Stall(hung) == where && s.Cluster("failure_tolerance") == tolerance && s.Cluster("has_leader") == 1
-                    && s.Cluster("writable") == 1, $"the stall location is {where}", 40);
+                    s.StallLocation(hung) == location && s.ClusterMetric("failure_tolerance") == tolerance
+                        && s.ClusterMetric("has_leader") == 1
+                    && s.ClusterMetric("writable") == 1, $"the stall location is {location}", 40);
             states.Should().Contain(during.State(hung));
-            var story = await Story.EventuallyAsync(exporter, hung, during.State(hung), Told[where]);
-            story.Cause.Stall.Should().Be(where);
-            story.Cost.NotWritableSeconds.Should().BeLessThan(leads ? 15 : 0.001, "writes fail only until a new leader is elected");
-            (await exporter.FindingsAsync()).Should()
+            var incident = await IncidentQueries.WaitForCauseAsync(exporter, hung, during.State(hung), HeadlineByLocation[location]);
+            incident.Cause.Stall.Should().Be(location);
+            incident.Cost.NotWritableSeconds.Should().BeLessThan(isLeader ? 15 : 0.001, "writes fail only until a new leader is elected");
+            (await exporter.GetFindingsAsync()).Should()
                 .Contain(f =>
-                words.All(w => f.Contains(w, StringComparison.Ordinal))
+                findingFragments.All(w => f.Contains(w, StringComparison.Ordinal))
                 && f.Contains($"{hung.Endpoint} ({hung.Name})", StringComparison.Ordinal));
         }
 
-        await HealthyAsync(exporter, etcd);
-        witnessed.States(hung).Should().BeSubsetOf(["healthy", "slow", .. states]);
+        await WaitUntilHealthyAsync(exporter, etcd);
+        recorder.GetStates(hung).Should().BeSubsetOf(["healthy", "slow", .. states]);
     }
 
-    private static Task<Scrape> HealthyAsync(ExporterProcess exporter, EtcdCluster etcd) => exporter.EventuallyAsync(s =>
-            etcd.Members.All(m => s.State(m) == "healthy") && s.Cluster("failure_tolerance") == 1
-            && s.Cluster("writable") == 1, "the cluster is healthy", 60);
+    private static Task<Scrape> WaitUntilHealthyAsync(ExporterProcess exporter, EtcdCluster etcd) => exporter.EventuallyAsync(s =>
+            etcd.Members.All(m => s.State(m) == "healthy") && s.ClusterMetric("failure_tolerance") == 1
+            && s.ClusterMetric("writable") == 1, "the cluster is healthy", 60);
 }

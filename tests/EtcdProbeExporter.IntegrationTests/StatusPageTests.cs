@@ -7,23 +7,23 @@ namespace EtcdProbeExporter.IntegrationTests;
 public sealed class StatusPageTests
 {
     [EtcdFact("chromium")]
-    public async Task The_page_tells_of_a_frozen_member_and_runs_under_its_own_content_policy()
+    public async Task Page_shows_a_frozen_member_without_content_security_policy_errors()
     {
         await using var etcd = await EtcdCluster.StartAsync();
         await using var exporter = await ExporterProcess.StartAsync(etcd, "1s");
-        var frozen = await etcd.FollowerAsync();
+        var frozen = await etcd.GetFollowerAsync();
         var healthy = await BrowseAsync(exporter);
         healthy.Dom.Should().Contain("No problems found.").And.Contain("class=\"badge ok\"");
 
         await frozen.FreezeAsync();
         await exporter.EventuallyAsync(s => s.State(frozen) == "unresponsive", "the frozen member is unresponsive");
-        var ill = await BrowseAsync(exporter);
+        var unhealthy = await BrowseAsync(exporter);
 
-        ill.Dom.Should().Contain("<title>PROBLEM")
+        unhealthy.Dom.Should().Contain("<title>PROBLEM")
             .And.Contain($"{frozen.Endpoint} ({frozen.Name}) is unresponsive")
             .And.Contain("rect class=\"failed\"");
         healthy.Console.Should().NotContain("Content Security Policy").And.NotContain("Uncaught");
-        ill.Console.Should().NotContain("Content Security Policy").And.NotContain("Uncaught");
+        unhealthy.Console.Should().NotContain("Content Security Policy").And.NotContain("Uncaught");
         using var json = JsonDocument.Parse(await (await exporter.GetAsync("/api/v1/status")).Content.ReadAsStringAsync());
         json.RootElement.GetProperty("healthy").GetBoolean().Should().BeFalse();
     }
@@ -41,7 +41,7 @@ public sealed class StatusPageTests
                     "--enable-logging=stderr",
                     "--virtual-time-budget=5000", "--dump-dom", $"http://127.0.0.1:{exporter.Port}/",
                 ]);
-            await browser.WaitAsync(TimeSpan.FromSeconds(60));
+            await browser.WaitForExitAsync(TimeSpan.FromSeconds(60));
             return (browser.Output, browser.Errors);
         }
         finally

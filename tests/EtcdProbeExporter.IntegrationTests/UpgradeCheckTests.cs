@@ -9,47 +9,47 @@ namespace EtcdProbeExporter.IntegrationTests;
 public sealed class UpgradeCheckTests
 {
     /// <summary>Debian's 3.5 releases are too old to upgrade directly to 3.6, but they can be upgraded to a later 3.5 release.</summary>
-    [EtcdFact(EtcdRelease.StatusForRoot)]
-    public async Task From_3_5_to_3_6_the_patch_release_decides()
+    [EtcdFact(EtcdRelease.RootOnlyStatus)]
+    public async Task Old_3_5_patch_release_blocks_an_upgrade_to_3_6_and_a_patch_upgrade_is_ready()
     {
-        await using var old = await EtcdCluster.StartAsync(release: "3.5");
-        await using var good = await EtcdCluster.StartAsync(release: EtcdRelease.StatusForRoot);
+        await using var oldPatchCluster = await EtcdCluster.StartAsync(release: "3.5");
+        await using var newPatchCluster = await EtcdCluster.StartAsync(release: EtcdRelease.RootOnlyStatus);
 
-        var (blocked, first, _) = await AskAsync(old.Endpoints, "3.6");
-        var (code, upgrade, text) = await AskAsync(good.Endpoints, "v3.5.36");
+        var (blockedCode, blockedUpgrade, _) = await RunUpgradeCheckAsync(oldPatchCluster.Endpoints, "3.6");
+        var (code, upgrade, text) = await RunUpgradeCheckAsync(newPatchCluster.Endpoints, "v3.5.36");
 
-        (blocked, code).Should().Be((1, 0), text);
-        first.GetProperty("first").EnumerateArray().Should().ContainSingle().Which.GetProperty("text").GetString()
+        (blockedCode, code).Should().Be((1, 0), text);
+        blockedUpgrade.GetProperty("first").EnumerateArray().Should().ContainSingle().Which.GetProperty("text").GetString()
             .Should().StartWith("m0, m1 and m2 run etcd 3.5.").And.EndWith("Upgrade to 3.5.32 or later first");
         upgrade.GetProperty("ready").GetBoolean().Should().BeTrue();
-        var leader = await good.LeaderAsync();
+        var leader = await newPatchCluster.WaitForLeaderAsync();
         upgrade.GetProperty("order").EnumerateArray().Select(m => m.GetString()).Should().HaveCount(3).And.EndWith(leader.Name);
     }
 
-    [EtcdFact(EtcdRelease.StatusForRoot)]
-    public async Task A_learner_and_an_alarm_come_first()
+    [EtcdFact(EtcdRelease.RootOnlyStatus)]
+    public async Task Learner_and_alarm_block_the_upgrade()
     {
-        await using var etcd = await EtcdCluster.StartAsync(release: EtcdRelease.StatusForRoot);
+        await using var etcd = await EtcdCluster.StartAsync(release: EtcdRelease.RootOnlyStatus);
         await using var learner = await etcd.AddLearnerAsync();
         await Condition.EventuallyAsync(
             async () => !(await etcd.EtcdctlAsync(["member", "list"])).Contains("unstarted", StringComparison.Ordinal),
             TimeSpan.FromSeconds(40),
             "the learner has started");
-        var full = await EtcdCluster.MemberIdAsync(etcd.Members[1]);
-        await AlarmTests.RaiseAsync(etcd, "NOSPACE", ulong.Parse(full!, CultureInfo.InvariantCulture));
+        var alarmedMemberId = await EtcdCluster.GetMemberIdAsync(etcd.Members[1]);
+        await AlarmTests.RaiseAlarmAsync(etcd, "NOSPACE", ulong.Parse(alarmedMemberId!, CultureInfo.InvariantCulture));
 
-        var (code, upgrade, text) = await AskAsync($"{etcd.Endpoints},{learner.Endpoint}", "3.6");
+        var (code, upgrade, text) = await RunUpgradeCheckAsync($"{etcd.Endpoints},{learner.Endpoint}", "3.6");
 
         code.Should().Be(1, text);
-        var first = upgrade.GetProperty("first").EnumerateArray().Select(point => point.GetProperty("text").GetString()).ToList();
-        first.Should().HaveCount(3, text); // The third blocker is that the release is too old.
-        first[0].Should().StartWith("a NOSPACE alarm is active for m");
-        first[1].Should().StartWith("m3 is still a learner");
+        var blockers = upgrade.GetProperty("first").EnumerateArray().Select(point => point.GetProperty("text").GetString()).ToList();
+        blockers.Should().HaveCount(3, text); // The third blocker is that the release is too old.
+        blockers[0].Should().StartWith("a NOSPACE alarm is active for m");
+        blockers[1].Should().StartWith("m3 is still a learner");
     }
 
     [EtcdFact]
     [Trait("Run", "quick")]
-    public async Task What_is_no_upgrade_is_refused_with_what_would_be_one()
+    public async Task Invalid_upgrade_target_is_rejected_with_the_valid_targets()
     {
         await using var etcd = await EtcdCluster.StartAsync(members: 1, release: "3.5");
 
@@ -62,7 +62,7 @@ public sealed class UpgradeCheckTests
         }
     }
 
-    private static async Task<(int Code, JsonElement Upgrade, string Text)> AskAsync(string endpoints, string release)
+    private static async Task<(int Code, JsonElement Upgrade, string Text)> RunUpgradeCheckAsync(string endpoints, string release)
     {
         var (code, output, errors) = await ExporterProcess.RunAsync(
             ["check", "--endpoints", endpoints, "--upgrade-to", release, "-o", "json"]);

@@ -5,7 +5,7 @@ namespace EtcdProbeExporter.IntegrationTests;
 /// the members of other tests.
 /// </summary>
 [CollectionDefinition(Name, DisableParallelization = true)]
-public sealed class WholeMachine
+public sealed class ExclusiveTests
 {
     public const string Name = "exclusive";
 }

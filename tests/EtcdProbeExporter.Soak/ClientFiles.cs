@@ -3,15 +3,15 @@ using EtcdProbeExporter.Tests.Etcd.Connection;
 namespace EtcdProbeExporter.Soak;
 
 /// <summary>Manages the exporter's TLS files and the CA that signs replacement certificates.</summary>
-internal sealed class ClientFiles : IDisposable
+internal sealed class ClientTlsFiles : IDisposable
 {
     private readonly TestCertificates _authority = new();
-    private readonly string _authorityText;
+    private readonly string _caPem;
 
-    public ClientFiles()
+    public ClientTlsFiles()
     {
-        _authorityText = File.ReadAllText(_authority.CaFile);
-        CaFile = Path.Combine(_authority.Folder, "exporter-ca.pem"); // The members read the original CA file, not this copy.
+        _caPem = File.ReadAllText(_authority.CaFile);
+        CaFile = Path.Combine(_authority.DirectoryPath, "exporter-ca.pem"); // The members read the original CA file, not this copy.
         RestoreCa();
         (_, CertFile, KeyFile) = _authority.Sign("client");
         var server = _authority.Sign("server");
@@ -31,12 +31,12 @@ internal sealed class ClientFiles : IDisposable
 
     public IReadOnlyList<string> EtcdctlArguments { get; }
 
-    public void EmptyCa() => File.WriteAllText(CaFile, "");
+    public void TruncateCa() => File.WriteAllText(CaFile, "");
 
-    public void RestoreCa() => File.WriteAllText(CaFile, _authorityText);
+    public void RestoreCa() => File.WriteAllText(CaFile, _caPem);
 
     /// <summary>Installs a new certificate without its key, and returns an action that installs the key.</summary>
-    public Action BeginSwap()
+    public Action BeginRotation()
     {
         var next = _authority.Sign("next");
         File.Copy(next.CertFile, CertFile, overwrite: true);

@@ -7,71 +7,71 @@ namespace EtcdProbeExporter.Soak;
 internal delegate Task Repair();
 
 /// <summary>The cluster and member that a fault is injected into, and the random number generator that the fault may use.</summary>
-internal sealed record Target(SoakCluster Cluster, EtcdMember Member, Random Random)
+internal sealed record FaultTarget(SoakCluster Cluster, EtcdMember Member, Random Random)
 {
     public IEnumerable<EtcdMember> Others => Cluster.Etcd!.Members.Where(m => m != Member);
 }
 
 /// <param name="Name">The name shown in progress output.</param>
 /// <param name="Weight">The relative probability that the fault is chosen.</param>
-/// <param name="IsLight">Whether the fault leaves the member available, so that it can be combined with another fault.</param>
-/// <param name="BeginAsync">Injects the fault and returns the action that reverts it.</param>
-internal sealed record Fault(string Name, int Weight, bool IsLight, Func<Target, Task<Repair>> BeginAsync);
+/// <param name="IsCombinable">Whether the fault leaves the member available, so that it can be combined with another fault.</param>
+/// <param name="InjectAsync">Injects the fault and returns the action that reverts it.</param>
+internal sealed record Fault(string Name, int Weight, bool IsCombinable, Func<FaultTarget, Task<Repair>> InjectAsync);
 
 /// <summary>Defines the faults that the soak test can inject.</summary>
-internal static class Faults
+internal static class FaultCatalog
 {
-    private static readonly TimeSpan Forever = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan HangDelay = TimeSpan.FromSeconds(60);
 
-    private static readonly Fault[] Any =
+    private static readonly Fault[] CommonFaults =
     [
         new("freeze", 4, false, async t => { await t.Member.FreezeAsync(); return t.Member.ThawAsync; }),
-        new("freeze for 300 ms", 3, true, BlipAsync),
+        new("freeze for 300 ms", 3, true, FreezeBrieflyAsync),
         new("kill", 4, false, async t => { await t.Member.KillAsync(); return () => StartAsync(t.Member); }),
         new("stop", 2, false, async t => { await t.Member.StopAsync(); return () => StartAsync(t.Member); }),
-        new("WAL hangs", 3, false, async t => RepairOf(await t.Member.DelayLogSyncAsync(Forever))),
-        new("disk hangs", 3, false, async t => RepairOf(await t.Member.DelayFdatasyncAsync(Forever))),
-        new("slow WAL", 2, false, async t => RepairOf(await t.Member.DelayLogSyncAsync(Delay(t.Random)))),
-        new("slow disk", 2, false, async t => RepairOf(await t.Member.DelayFdatasyncAsync(Delay(t.Random)))),
+        new("WAL hangs", 3, false, async t => RepairByDisposing(await t.Member.DelayWalFsyncAsync(HangDelay))),
+        new("disk hangs", 3, false, async t => RepairByDisposing(await t.Member.DelayFdatasyncAsync(HangDelay))),
+        new("slow WAL", 2, false, async t => RepairByDisposing(await t.Member.DelayWalFsyncAsync(GetRandomDelay(t.Random)))),
+        new("slow disk", 2, false, async t => RepairByDisposing(await t.Member.DelayFdatasyncAsync(GetRandomDelay(t.Random)))),
         new("defragment", 2, true, t => EtcdctlAsync(t, ["defrag"], t.Member.Endpoint)),
     ];
 
-    private static readonly Fault[] OfQuorums =
+    private static readonly Fault[] QuorumFaults =
     [
         new("move the leader", 3, true, MoveLeaderAsync),
         new("compact", 2, true, CompactAsync),
         new("kill a majority", 1, false, KillMajorityAsync),
     ];
 
-    private static readonly Fault[] OfAlarms =
+    private static readonly Fault[] AlarmFaults =
     [
-        new("NOSPACE alarm", 1, false, t => AlarmAsync(t, "NOSPACE")),
-        new("CORRUPT alarm", 1, false, t => AlarmAsync(t, "CORRUPT")),
+        new("NOSPACE alarm", 1, false, t => RaiseAlarmAsync(t, "NOSPACE")),
+        new("CORRUPT alarm", 1, false, t => RaiseAlarmAsync(t, "CORRUPT")),
     ];
 
-    private static readonly Fault[] OfRelays =
+    private static readonly Fault[] RelayFaults =
     [
-        new("connections refused", 3, false, t => RelayAsync(t, RelayMode.Refuse)),
-        new("connections closed", 3, false, t => RelayAsync(t, RelayMode.Close)),
-        new("connections blackholed", 3, false, t => RelayAsync(t, RelayMode.Silent)),
+        new("connections refused", 3, false, t => SetRelayModeAsync(t, RelayMode.Refuse)),
+        new("connections closed", 3, false, t => SetRelayModeAsync(t, RelayMode.Close)),
+        new("connections blackholed", 3, false, t => SetRelayModeAsync(t, RelayMode.Silent)),
     ];
 
-    private static readonly Fault[] OfPasswords = [new("restart with password file missing", 6, false, LosePasswordAsync)];
+    private static readonly Fault[] PasswordFaults = [new("restart with password file missing", 6, false, DeletePasswordFileAsync)];
 
-    private static readonly Fault[] OfCertificates =
+    private static readonly Fault[] CertificateFaults =
     [
-        new("restart with mismatched certificate and key", 6, false, SwapPairAsync),
-        new("restart with empty CA file", 6, false, EmptyCaAsync),
+        new("restart with mismatched certificate and key", 6, false, MismatchKeyPairAsync),
+        new("restart with empty CA file", 6, false, TruncateCaAsync),
     ];
 
-    public static IReadOnlyList<Fault> For(SoakCluster cluster) =>
+    public static IReadOnlyList<Fault> GetApplicable(SoakCluster cluster) =>
     [
-        .. Any,
-        .. cluster.TellsLeader ? OfQuorums : [],
-        .. cluster.TellsLeader && cluster.Login.Count == 0 ? OfAlarms : [],
-        .. cluster.Relay is null ? [] : OfRelays,
-        .. cluster.Password is null ? [] : OfPasswords,
-        .. cluster.Files is null ? [] : OfCertificates,
+        .. CommonFaults,
+        .. cluster.CanQueryLeader ? QuorumFaults : [],
+        .. cluster.CanQueryLeader && cluster.EtcdctlCredentials.Count == 0 ? AlarmFaults : [],
+        .. cluster.Relay is null ? [] : RelayFaults,
+        .. cluster.PasswordFile is null ? [] : PasswordFaults,
+        .. cluster.TlsFiles is null ? [] : CertificateFaults,
     ];
 
     private static Task NothingToRepair() => Task.CompletedTask;
@@ -82,14 +82,14 @@ internal static class Faults
         return Task.CompletedTask;
     }
 
-    private static Repair RepairOf(IAsyncDisposable fault) => () => fault.DisposeAsync().AsTask();
+    private static Repair RepairByDisposing(IAsyncDisposable fault) => () => fault.DisposeAsync().AsTask();
 
-    private static async Task<string> IdAsync(EtcdMember member) =>
-        await EtcdCluster.MemberIdAsync(member) ?? throw new InvalidOperationException($"{member.Name} did not report its member ID");
+    private static async Task<string> GetMemberIdAsync(EtcdMember member) =>
+        await EtcdCluster.GetMemberIdAsync(member) ?? throw new InvalidOperationException($"{member.Name} did not report its member ID");
 
-    private static TimeSpan Delay(Random random) => TimeSpan.FromMilliseconds(random.Next(20, 1500));
+    private static TimeSpan GetRandomDelay(Random random) => TimeSpan.FromMilliseconds(random.Next(20, 1500));
 
-    private static async Task<Repair> BlipAsync(Target target)
+    private static async Task<Repair> FreezeBrieflyAsync(FaultTarget target)
     {
         await target.Member.FreezeAsync();
         await Task.Delay(300);
@@ -97,25 +97,25 @@ internal static class Faults
         return NothingToRepair;
     }
 
-    private static async Task<Repair> EtcdctlAsync(Target target, string[] arguments, string? endpoint = null)
+    private static async Task<Repair> EtcdctlAsync(FaultTarget target, string[] arguments, string? endpoint = null)
     {
         await target.Cluster.EtcdctlAsync(arguments, endpoint);
         return NothingToRepair;
     }
 
-    private static async Task<Repair> MoveLeaderAsync(Target target)
+    private static async Task<Repair> MoveLeaderAsync(FaultTarget target)
     {
-        var leader = await target.Cluster.Etcd!.LeaderAsync();
+        var leader = await target.Cluster.Etcd!.WaitForLeaderAsync();
         var next = target.Member == leader ? target.Others.First() : target.Member;
-        var id = await IdAsync(next);
+        var id = await GetMemberIdAsync(next);
         var hexadecimal = ulong.Parse(id, CultureInfo.InvariantCulture).ToString("x", CultureInfo.InvariantCulture);
         return await EtcdctlAsync(target, ["move-leader", hexadecimal], leader.Endpoint);
     }
 
-    private static async Task<Repair> CompactAsync(Target target) =>
-        await EtcdctlAsync(target, ["compact", (await target.Cluster.Etcd!.RevisionAsync()).ToString(CultureInfo.InvariantCulture)]);
+    private static async Task<Repair> CompactAsync(FaultTarget target) =>
+        await EtcdctlAsync(target, ["compact", (await target.Cluster.Etcd!.GetRevisionAsync()).ToString(CultureInfo.InvariantCulture)]);
 
-    private static async Task<Repair> KillMajorityAsync(Target target)
+    private static async Task<Repair> KillMajorityAsync(FaultTarget target)
     {
         List<EtcdMember> victims = [target.Member, target.Others.First()];
         foreach (var victim in victims)
@@ -133,38 +133,38 @@ internal static class Faults
     }
 
     // etcdctl can disarm alarms but not raise them. Using the JSON gateway avoids having to fill the database.
-    private static async Task<Repair> AlarmAsync(Target target, string alarm)
+    private static async Task<Repair> RaiseAlarmAsync(FaultTarget target, string alarm)
     {
-        var id = await IdAsync(target.Member);
+        var id = await GetMemberIdAsync(target.Member);
         using var http = new HttpClient { Timeout = TimeSpan.FromSeconds(5) };
         using var body = new StringContent($$"""{"action":"ACTIVATE","memberID":"{{id}}","alarm":"{{alarm}}"}""");
-        using var answer = await http.PostAsync(new Uri($"http://{target.Member.Endpoint}/v3/maintenance/alarm"), body);
-        answer.EnsureSuccessStatusCode();
+        using var response = await http.PostAsync(new Uri($"http://{target.Member.Endpoint}/v3/maintenance/alarm"), body);
+        response.EnsureSuccessStatusCode();
         return () => target.Cluster.EtcdctlAsync(["alarm", "disarm"]);
     }
 
-    private static async Task<Repair> RelayAsync(Target target, RelayMode mode)
+    private static async Task<Repair> SetRelayModeAsync(FaultTarget target, RelayMode mode)
     {
-        await target.Cluster.Relay!.SwitchAsync(mode);
-        return () => target.Cluster.Relay.SwitchAsync(RelayMode.Forward);
+        await target.Cluster.Relay!.SetModeAsync(mode);
+        return () => target.Cluster.Relay.SetModeAsync(RelayMode.Forward);
     }
 
     // A member keeps simple tokens in memory, so restarting it forces the exporter to authenticate again.
-    private static async Task<Repair> LosePasswordAsync(Target target)
+    private static async Task<Repair> DeletePasswordFileAsync(FaultTarget target)
     {
-        File.Delete(target.Cluster.Password!.Path);
-        return await RestartedAsync(target, () => target.Cluster.Password.Write("secret\n"));
+        File.Delete(target.Cluster.PasswordFile!.Path);
+        return await RestartAsync(target, () => target.Cluster.PasswordFile.Write("secret\n"));
     }
 
-    private static Task<Repair> SwapPairAsync(Target target) => RestartedAsync(target, target.Cluster.Files!.BeginSwap());
+    private static Task<Repair> MismatchKeyPairAsync(FaultTarget target) => RestartAsync(target, target.Cluster.TlsFiles!.BeginRotation());
 
-    private static Task<Repair> EmptyCaAsync(Target target)
+    private static Task<Repair> TruncateCaAsync(FaultTarget target)
     {
-        target.Cluster.Files!.EmptyCa();
-        return RestartedAsync(target, target.Cluster.Files.RestoreCa);
+        target.Cluster.TlsFiles!.TruncateCa();
+        return RestartAsync(target, target.Cluster.TlsFiles.RestoreCa);
     }
 
-    private static async Task<Repair> RestartedAsync(Target target, Action repair)
+    private static async Task<Repair> RestartAsync(FaultTarget target, Action repair)
     {
         await target.Member.KillAsync();
         target.Member.Start();

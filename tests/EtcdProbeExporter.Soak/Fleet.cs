@@ -4,18 +4,18 @@ using EtcdProbeExporter.Harness;
 namespace EtcdProbeExporter.Soak;
 
 /// <summary>The clusters of a soak test: one for each common type of deployment, and one whose endpoints never respond.</summary>
-internal sealed class Fleet : IAsyncDisposable
+internal sealed class SoakFleet : IAsyncDisposable
 {
-    private readonly List<IAsyncDisposable> _parts = [];
+    private readonly List<IAsyncDisposable> _resources = [];
 
     public List<SoakCluster> Clusters { get; } = [];
 
     /// <summary>The clusters that have real members and can therefore be healthy.</summary>
-    public IEnumerable<SoakCluster> Real => Clusters.Where(c => c.Etcd is not null);
+    public IEnumerable<SoakCluster> LiveClusters => Clusters.Where(c => c.Etcd is not null);
 
-    public static async Task<Fleet> StartAsync()
+    public static async Task<SoakFleet> StartAsync()
     {
-        var fleet = new Fleet();
+        var fleet = new SoakFleet();
         try
         {
             await fleet.AddBehindRelayAsync();
@@ -33,24 +33,25 @@ internal sealed class Fleet : IAsyncDisposable
     }
 
     /// <summary>Returns an exporter configuration that monitors the given clusters.</summary>
-    public static string Yaml(IEnumerable<SoakCluster> clusters) => "clusters:\n" + string.Concat(clusters.Select(c => c.Yaml));
+    public static string FormatConfiguration(IEnumerable<SoakCluster> clusters) =>
+        "clusters:\n" + string.Concat(clusters.Select(c => c.Yaml));
 
     public async ValueTask DisposeAsync()
     {
-        foreach (var part in Enumerable.Reverse(_parts))
+        foreach (var resource in Enumerable.Reverse(_resources))
         {
-            await part.DisposeAsync();
+            await resource.DisposeAsync();
         }
 
-        Clusters.ForEach(c => c.Files?.Dispose());
+        Clusters.ForEach(c => c.TlsFiles?.Dispose());
     }
 
     private async Task AddBehindRelayAsync()
     {
         var etcd = Add(await EtcdCluster.StartAsync(release: "3.5"));
-        var relay = Add(new Relay(RelayMode.Forward, int.Parse(etcd.Members[2].Endpoint.Split(':')[1], CultureInfo.InvariantCulture)));
+        var relay = Add(new TcpRelay(RelayMode.Forward, int.Parse(etcd.Members[2].Endpoint.Split(':')[1], CultureInfo.InvariantCulture)));
         List<string> endpoints = [etcd.Members[0].Endpoint, etcd.Members[1].Endpoint, relay.Endpoint];
-        Clusters.Add(new SoakCluster("relayed", etcd, "") { Endpoints = endpoints, Probed = endpoints, Relay = relay });
+        Clusters.Add(new SoakCluster("relayed", etcd, "") { Endpoints = endpoints, ProbedEndpoints = endpoints, Relay = relay });
     }
 
     private async Task AddDiscoveredAsync()
@@ -59,21 +60,21 @@ internal sealed class Fleet : IAsyncDisposable
         Clusters.Add(new SoakCluster("discovered", etcd, "discover: true")
         {
             Endpoints = [etcd.Members[0].Endpoint],
-            Probed = [.. etcd.Members.Select(m => m.Endpoint)],
+            ProbedEndpoints = [.. etcd.Members.Select(m => m.Endpoint)],
         });
     }
 
     private async Task AddTlsAsync()
     {
-        var files = new ClientFiles();
+        var files = new ClientTlsFiles();
         var etcd = Add(await EtcdCluster.StartAsync(1, files.ServerArguments, "https", "3.5"));
         var settings = $$"""tls: { ca_file: {{files.CaFile}}, cert_file: {{files.CertFile}}, key_file: {{files.KeyFile}} }""";
         Clusters.Add(new SoakCluster("tls", etcd, settings)
         {
             Endpoints = [etcd.Members[0].Endpoint],
-            Probed = [etcd.Members[0].Endpoint],
-            Login = files.EtcdctlArguments,
-            Files = files,
+            ProbedEndpoints = [etcd.Members[0].Endpoint],
+            EtcdctlCredentials = files.EtcdctlArguments,
+            TlsFiles = files,
         });
     }
 
@@ -95,23 +96,24 @@ internal sealed class Fleet : IAsyncDisposable
         Clusters.Add(new SoakCluster("auth", etcd, $$"""auth: { username: prober, password_file: {{password.Path}} }""")
         {
             Endpoints = endpoints,
-            Probed = endpoints,
-            Login = ["--user", "root:root"],
-            Password = password,
+            ProbedEndpoints = endpoints,
+            EtcdctlCredentials = ["--user", "root:root"],
+            PasswordFile = password,
         });
     }
 
     private void AddDead()
     {
-        List<Relay> relays = [Add(new Relay(RelayMode.Refuse)), Add(new Relay(RelayMode.Close)), Add(new Relay(RelayMode.Silent))];
+        List<TcpRelay> relays =
+            [Add(new TcpRelay(RelayMode.Refuse)), Add(new TcpRelay(RelayMode.Close)), Add(new TcpRelay(RelayMode.Silent))];
         List<string> endpoints = [.. relays.Select(r => r.Endpoint)];
-        Clusters.Add(new SoakCluster("dead", null, "") { Endpoints = endpoints, Probed = endpoints });
+        Clusters.Add(new SoakCluster("dead", null, "") { Endpoints = endpoints, ProbedEndpoints = endpoints });
     }
 
-    private T Add<T>(T part)
+    private T Add<T>(T resource)
         where T : IAsyncDisposable
     {
-        _parts.Add(part);
-        return part;
+        _resources.Add(resource);
+        return resource;
     }
 }

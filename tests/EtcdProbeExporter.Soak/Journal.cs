@@ -3,7 +3,7 @@ using System.Globalization;
 namespace EtcdProbeExporter.Soak;
 
 /// <summary>Prints timestamped progress messages and collects the problems that fail the run.</summary>
-internal sealed class Journal
+internal sealed class ProgressLog
 {
     private readonly Lock _lock = new();
     private readonly List<string> _problems = [];
@@ -19,22 +19,22 @@ internal sealed class Journal
         }
     }
 
-    public void Say(string line)
+    public void WriteLine(string line)
     {
         lock (_lock)
         {
-            Console.WriteLine(Timed(line));
+            Console.WriteLine(AddTimestamp(line));
         }
     }
 
-    public void Problem(string what)
+    public void ReportProblem(string description)
     {
         lock (_lock)
         {
-            _problems.Add(Timed(what));
-            Console.WriteLine(Timed("PROBLEM: " + what));
+            _problems.Add(AddTimestamp(description));
+            Console.WriteLine(AddTimestamp("PROBLEM: " + description));
         }
     }
 
-    private static string Timed(string line) => DateTime.UtcNow.ToString("HH:mm:ss", CultureInfo.InvariantCulture) + "  " + line;
+    private static string AddTimestamp(string line) => DateTime.UtcNow.ToString("HH:mm:ss", CultureInfo.InvariantCulture) + "  " + line;
 }

@@ -1,13 +1,13 @@
 namespace EtcdProbeExporter.Soak;
 
-internal static class Pause
+internal static class CancelableDelay
 {
     /// <summary>Waits for the given duration. Returns false if the wait was canceled.</summary>
-    public static async Task<bool> ForAsync(TimeSpan time, CancellationToken ended)
+    public static async Task<bool> WaitAsync(TimeSpan duration, CancellationToken cancellationToken)
     {
         try
         {
-            await Task.Delay(time, ended);
+            await Task.Delay(duration, cancellationToken);
             return true;
         }
         catch (OperationCanceledException)

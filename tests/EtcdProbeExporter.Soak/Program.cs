@@ -13,11 +13,11 @@ if (args.Length is 0 or > 2
 
 // An interrupted run still reverts its faults and reports its results.
 using var interrupted = new CancellationTokenSource();
-using var terminal = PosixSignalRegistration.Create(PosixSignal.SIGINT, End);
-using var service = PosixSignalRegistration.Create(PosixSignal.SIGTERM, End);
+using var sigint = PosixSignalRegistration.Create(PosixSignal.SIGINT, OnSignal);
+using var sigterm = PosixSignalRegistration.Create(PosixSignal.SIGTERM, OnSignal);
 return await SoakRun.RunAsync(TimeSpan.FromMinutes(minutes), seed, interrupted.Token) ? 0 : 1;
 
-void End(PosixSignalContext context)
+void OnSignal(PosixSignalContext context)
 {
     context.Cancel = true;
     interrupted.Cancel();

@@ -7,51 +7,52 @@ namespace EtcdProbeExporter.Soak;
 /// Rewrites the configuration file at random and reloads it. The file can be unchanged, reordered, invalid, deleted, or missing one
 /// cluster.
 /// </summary>
-internal sealed class Reloads(
-    IReadOnlyList<SoakCluster> clusters, ConfigurationFile file, ExporterProcess exporter, int seed, Journal journal)
+internal sealed class ReloadRunner(
+    IReadOnlyList<SoakCluster> clusters, ConfigurationFile file, ExporterProcess exporter, int seed, ProgressLog progress)
 {
     private readonly Random _random = new(seed);
 
     public int Count { get; private set; }
 
-    public async Task RunAsync(CancellationToken ended)
+    public async Task RunAsync(CancellationToken cancellationToken)
     {
-        while (await Pause.ForAsync(TimeSpan.FromSeconds(5 + (15 * _random.NextDouble())), ended))
+        while (await CancelableDelay.WaitAsync(TimeSpan.FromSeconds(5 + (15 * _random.NextDouble())), cancellationToken))
         {
             switch (_random.Next(10))
             {
                 case < 3:
-                    await TakenAsync(clusters, "reload: unchanged");
+                    await ReloadValidAsync(clusters, "reload: unchanged");
                     break;
                 case < 5:
-                    await TakenAsync([.. clusters.OrderBy(_ => _random.Next())], "reload: clusters reordered");
+                    await ReloadValidAsync([.. clusters.OrderBy(_ => _random.Next())], "reload: clusters reordered");
                     break;
                 case < 7:
-                    await RefusedAsync(_random.Next(3));
+                    await ReloadInvalidAsync(_random.Next(3));
                     break;
                 default:
-                    await AwayAsync(clusters[_random.Next(clusters.Count)], TimeSpan.FromSeconds(2 + (10 * _random.NextDouble())), ended);
+                    await RemoveTemporarilyAsync(
+                        clusters[_random.Next(clusters.Count)], TimeSpan.FromSeconds(2 + (10 * _random.NextDouble())), cancellationToken);
                     break;
             }
         }
 
-        await TakenAsync(clusters, "reload: final");
+        await ReloadValidAsync(clusters, "reload: final");
     }
 
-    private async Task AwayAsync(SoakCluster cluster, TimeSpan time, CancellationToken ended)
+    private async Task RemoveTemporarilyAsync(SoakCluster cluster, TimeSpan duration, CancellationToken cancellationToken)
     {
-        await TakenAsync([.. clusters.Where(c => c != cluster)], $"reload: {cluster.Name} removed");
-        await Pause.ForAsync(time, ended);
-        await TakenAsync(clusters, $"reload: {cluster.Name} restored");
+        await ReloadValidAsync([.. clusters.Where(c => c != cluster)], $"reload: {cluster.Name} removed");
+        await CancelableDelay.WaitAsync(duration, cancellationToken);
+        await ReloadValidAsync(clusters, $"reload: {cluster.Name} restored");
     }
 
-    private async Task RefusedAsync(int how)
+    private async Task ReloadInvalidAsync(int variant)
     {
-        var good = Fleet.Yaml(clusters);
-        var (text, name) = how switch
+        var validYaml = SoakFleet.FormatConfiguration(clusters);
+        var (text, name) = variant switch
         {
-            0 => (good + "    unknown_key: 1\n", "unknown key"),
-            1 => (good[..(good.Length / 2)] + "\t{[", "truncated file"),
+            0 => (validYaml + "    unknown_key: 1\n", "unknown key"),
+            1 => (validYaml[..(validYaml.Length / 2)] + "\t{[", "truncated file"),
             _ => (null, "missing file"),
         };
         if (text is null)
@@ -64,44 +65,45 @@ internal sealed class Reloads(
         }
 
         await ReloadAsync(0, $"reload: {name}");
-        file.Write(good);
+        file.Write(validYaml);
     }
 
     // The exporter may reject a valid configuration while a fault has removed credential files. Trials restore them within seconds.
-    private Task TakenAsync(IEnumerable<SoakCluster> wanted, string what)
+    private Task ReloadValidAsync(IEnumerable<SoakCluster> included, string description)
     {
-        file.Write(Fleet.Yaml(wanted));
-        return ReloadAsync(1, what);
+        file.Write(SoakFleet.FormatConfiguration(included));
+        return ReloadAsync(1, description);
     }
 
-    private async Task ReloadAsync(int successful, string what)
+    private async Task ReloadAsync(int expectedSuccess, string description)
     {
         Count++;
-        var asked = Stopwatch.StartNew();
-        var before = await LoadedAsync();
-        while (asked.Elapsed < TimeSpan.FromSeconds(60))
+        var stopwatch = Stopwatch.StartNew();
+        var before = await GetReloadStatusAsync();
+        while (stopwatch.Elapsed < TimeSpan.FromSeconds(60))
         {
             await exporter.SignalAsync("HUP");
             try
             {
                 await Condition.EventuallyAsync(
-                    LoadedAsync,
-                    now => now.Successful == successful && (successful == 0 || now.At > before.At),
+                    GetReloadStatusAsync,
+                    now => now.Successful == expectedSuccess && (expectedSuccess == 0 || now.At > before.At),
                     TimeSpan.FromSeconds(3),
-                    what);
-                journal.Say(what);
+                    description);
+                progress.WriteLine(description);
                 return;
             }
             catch (TimeoutException)
             {
-                journal.Say($"{what}: no result yet, retrying");
+                progress.WriteLine($"{description}: no result yet, retrying");
             }
         }
 
-        journal.Problem($"{what}: the exporter did not {(successful == 1 ? "accept" : "reject")} the configuration within 60 s");
+        progress.ReportProblem(
+            $"{description}: the exporter did not {(expectedSuccess == 1 ? "accept" : "reject")} the configuration within 60 s");
     }
 
-    private async Task<(double Successful, double At)> LoadedAsync()
+    private async Task<(double Successful, double At)> GetReloadStatusAsync()
     {
         try
         {
@@ -112,7 +114,7 @@ internal sealed class Reloads(
         }
         catch (Exception e) when (e is HttpRequestException or TaskCanceledException)
         {
-            journal.Problem($"scrape after reload failed: {e.Message}");
+            progress.ReportProblem($"scrape after reload failed: {e.Message}");
             return (-1, 0);
         }
     }

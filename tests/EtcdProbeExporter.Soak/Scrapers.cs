@@ -9,15 +9,15 @@ using EtcdProbeExporter.Tests.Metrics;
 namespace EtcdProbeExporter.Soak;
 
 /// <summary>Sends random valid and invalid requests to the exporter's HTTP endpoints, in every exposition format.</summary>
-internal sealed class Scrapers(int port, int seed, Journal journal) : IDisposable
+internal sealed class RequestGenerator(int port, int seed, ProgressLog progress) : IDisposable
 {
-    private static readonly string[] Junk =
+    private static readonly string[] InvalidPaths =
     [
         "/nothing", "/metrics/", "/..%2f..%2fetc/passwd", "/%00", "/etcd/metrics", "/etcd/metrics?cluster=no&endpoint=no:1", "/-/reload",
         "/sd/etcd?direct=maybe", "/?" + new string('x', 4000), "/metrics?name[]=up",
     ];
 
-    private const int Member = 9;
+    private const int MemberMetricsKind = 9;
 
     private readonly Random _random = new(seed);
     private readonly HttpClient _http = new() { BaseAddress = new Uri($"http://127.0.0.1:{port}"), Timeout = TimeSpan.FromSeconds(15) };
@@ -25,51 +25,51 @@ internal sealed class Scrapers(int port, int seed, Journal journal) : IDisposabl
     public int Count { get; private set; }
 
     /// <summary>The longest request duration. Proxied member metrics are excluded, because their latency depends on the member.</summary>
-    public TimeSpan Slowest { get; private set; }
+    public TimeSpan MaxDuration { get; private set; }
 
-    public async Task RunAsync(CancellationToken ended)
+    public async Task RunAsync(CancellationToken cancellationToken)
     {
-        while (await Pause.ForAsync(TimeSpan.FromMilliseconds(_random.Next(50, 600)), ended))
+        while (await CancelableDelay.WaitAsync(TimeSpan.FromMilliseconds(_random.Next(50, 600)), cancellationToken))
         {
             Count++;
             var kind = _random.Next(12);
             var started = Stopwatch.GetTimestamp();
             try
             {
-                await AskAsync(kind);
+                await SendAsync(kind);
             }
             catch (Exception e) when (
                 e is HttpRequestException or IOException or SocketException or TaskCanceledException or FormatException or JsonException)
             {
-                journal.Problem($"request type {kind} failed: {e.GetType().Name} {e.Message}");
+                progress.ReportProblem($"request type {kind} failed: {e.GetType().Name} {e.Message}");
             }
 
-            var took = Stopwatch.GetElapsedTime(started);
-            Slowest = took > Slowest && kind != Member ? took : Slowest;
+            var elapsed = Stopwatch.GetElapsedTime(started);
+            MaxDuration = elapsed > MaxDuration && kind != MemberMetricsKind ? elapsed : MaxDuration;
         }
     }
 
     public void Dispose() => _http.Dispose();
 
-    private Task AskAsync(int kind) => kind switch
+    private Task SendAsync(int kind) => kind switch
     {
-        0 => TextAsync(),
-        1 => OpenMetricsAsync(),
-        2 => ProtobufAsync(),
-        3 => GzipAsync(),
-        4 => StatusAsync("/", HttpMethod.Get, HttpStatusCode.OK),
-        5 => StatusAsync("/api/v1/status", HttpMethod.Get, HttpStatusCode.OK),
-        6 => StatusAsync("/metrics", HttpMethod.Head, HttpStatusCode.OK),
-        7 => StatusAsync(Junk[_random.Next(Junk.Length)], HttpMethod.Get, null),
-        8 => StatusAsync("/metrics", HttpMethod.Delete, HttpStatusCode.MethodNotAllowed),
-        Member => MemberAsync(),
-        10 => AbortedAsync(),
-        _ => GarbageAsync(),
+        0 => ScrapeTextAsync(),
+        1 => ScrapeOpenMetricsAsync(),
+        2 => ScrapeProtobufAsync(),
+        3 => ScrapeGzipAsync(),
+        4 => CheckStatusCodeAsync("/", HttpMethod.Get, HttpStatusCode.OK),
+        5 => CheckStatusCodeAsync("/api/v1/status", HttpMethod.Get, HttpStatusCode.OK),
+        6 => CheckStatusCodeAsync("/metrics", HttpMethod.Head, HttpStatusCode.OK),
+        7 => CheckStatusCodeAsync(InvalidPaths[_random.Next(InvalidPaths.Length)], HttpMethod.Get, null),
+        8 => CheckStatusCodeAsync("/metrics", HttpMethod.Delete, HttpStatusCode.MethodNotAllowed),
+        MemberMetricsKind => ScrapeMemberAsync(),
+        10 => AbortScrapeAsync(),
+        _ => SendGarbageAsync(),
     };
 
-    private async Task TextAsync() => ExpositionText.Parse(Encoding.UTF8.GetString(await GetAsync("text/plain;version=0.0.4", null)));
+    private async Task ScrapeTextAsync() => ExpositionText.Parse(Encoding.UTF8.GetString(await GetAsync("text/plain;version=0.0.4", null)));
 
-    private async Task OpenMetricsAsync()
+    private async Task ScrapeOpenMetricsAsync()
     {
         var text = Encoding.UTF8.GetString(await GetAsync("application/openmetrics-text;version=1.0.0", null));
         if (!text.EndsWith("\n# EOF\n", StringComparison.Ordinal))
@@ -78,30 +78,30 @@ internal sealed class Scrapers(int port, int seed, Journal journal) : IDisposabl
         }
     }
 
-    private async Task GzipAsync()
+    private async Task ScrapeGzipAsync()
     {
-        using var unpacked = new GZipStream(new MemoryStream(await GetAsync("text/plain", "gzip")), CompressionMode.Decompress);
-        using var reader = new StreamReader(unpacked);
+        using var decompressed = new GZipStream(new MemoryStream(await GetAsync("text/plain", "gzip")), CompressionMode.Decompress);
+        using var reader = new StreamReader(decompressed);
         ExpositionText.Parse(await reader.ReadToEndAsync());
     }
 
-    private async Task ProtobufAsync()
+    private async Task ScrapeProtobufAsync()
     {
         var body = await GetAsync("application/vnd.google.protobuf;proto=io.prometheus.client.MetricFamily;encoding=delimited", null);
-        var at = 0;
-        while (at < body.Length)
+        var offset = 0;
+        while (offset < body.Length)
         {
             var (length, shift) = (0, 0);
             do
             {
-                length |= (body[at] & 0x7f) << shift;
+                length |= (body[offset] & 0x7f) << shift;
                 shift += 7;
             }
-            while (body[at++] > 0x7f);
-            at += length;
+            while (body[offset++] > 0x7f);
+            offset += length;
         }
 
-        if (at != body.Length)
+        if (offset != body.Length)
         {
             throw new FormatException("protobuf response is truncated");
         }
@@ -112,24 +112,24 @@ internal sealed class Scrapers(int port, int seed, Journal journal) : IDisposabl
         using var request = new HttpRequestMessage(HttpMethod.Get, "/metrics");
         request.Headers.TryAddWithoutValidation("Accept", accept);
         request.Headers.TryAddWithoutValidation("Accept-Encoding", encoding);
-        using var answer = await _http.SendAsync(request);
-        answer.EnsureSuccessStatusCode();
-        return await answer.Content.ReadAsByteArrayAsync();
+        using var response = await _http.SendAsync(request);
+        response.EnsureSuccessStatusCode();
+        return await response.Content.ReadAsByteArrayAsync();
     }
 
-    private async Task StatusAsync(string path, HttpMethod method, HttpStatusCode? wanted)
+    private async Task CheckStatusCodeAsync(string path, HttpMethod method, HttpStatusCode? expected)
     {
         using var request = new HttpRequestMessage(method, path);
-        using var answer = await _http.SendAsync(request);
-        await answer.Content.ReadAsByteArrayAsync();
-        if (wanted is { } code ? answer.StatusCode != code : (int)answer.StatusCode >= 500)
+        using var response = await _http.SendAsync(request);
+        await response.Content.ReadAsByteArrayAsync();
+        if (expected is { } code ? response.StatusCode != code : (int)response.StatusCode >= 500)
         {
-            journal.Problem($"{method} {path} returned {(int)answer.StatusCode}");
+            progress.ReportProblem($"{method} {path} returned {(int)response.StatusCode}");
         }
     }
 
     // The member may be down or just removed, so any response is accepted.
-    private async Task MemberAsync()
+    private async Task ScrapeMemberAsync()
     {
         using var targets = JsonDocument.Parse(await _http.GetStringAsync("/sd/etcd"));
         var groups = targets.RootElement.EnumerateArray().ToList();
@@ -142,8 +142,8 @@ internal sealed class Scrapers(int port, int seed, Journal journal) : IDisposabl
         var query = $"?cluster={labels.GetProperty("etcd_cluster").GetString()}&endpoint={labels.GetProperty("etcd_endpoint").GetString()}";
         try
         {
-            using var answer = await _http.GetAsync("/etcd/metrics" + query);
-            await answer.Content.ReadAsByteArrayAsync();
+            using var response = await _http.GetAsync("/etcd/metrics" + query);
+            await response.Content.ReadAsByteArrayAsync();
         }
         catch (Exception e) when (e is HttpRequestException or IOException)
         {
@@ -151,7 +151,7 @@ internal sealed class Scrapers(int port, int seed, Journal journal) : IDisposabl
         }
     }
 
-    private async Task AbortedAsync()
+    private async Task AbortScrapeAsync()
     {
         using var connection = new TcpClient { LingerState = new LingerOption(true, 0) }; // Close with a TCP reset.
         await connection.ConnectAsync(IPAddress.Loopback, port);
@@ -159,7 +159,7 @@ internal sealed class Scrapers(int port, int seed, Journal journal) : IDisposabl
         await connection.GetStream().ReadExactlyAsync(new byte[_random.Next(1, 4000)]);
     }
 
-    private async Task GarbageAsync()
+    private async Task SendGarbageAsync()
     {
         using var connection = new TcpClient();
         await connection.ConnectAsync(IPAddress.Loopback, port);

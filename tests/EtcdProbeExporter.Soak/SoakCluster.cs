@@ -14,22 +14,22 @@ internal sealed class SoakCluster(string name, EtcdCluster? etcd, string setting
     public required IReadOnlyList<string> Endpoints { get; init; }
 
     /// <summary>All probed endpoints, including discovered ones.</summary>
-    public IReadOnlyList<string> Probed { get; init; } = [];
+    public IReadOnlyList<string> ProbedEndpoints { get; init; } = [];
 
     /// <summary>The arguments that etcdctl needs to authenticate.</summary>
-    public IReadOnlyList<string> Login { get; init; } = [];
+    public IReadOnlyList<string> EtcdctlCredentials { get; init; } = [];
 
     /// <summary>The relay in front of the last member, or null if there is none.</summary>
-    public Relay? Relay { get; init; }
+    public TcpRelay? Relay { get; init; }
 
-    public ConfigurationFile? Password { get; init; }
+    public ConfigurationFile? PasswordFile { get; init; }
 
-    public ClientFiles? Files { get; init; }
+    public ClientTlsFiles? TlsFiles { get; init; }
 
     /// <summary>
     /// Whether the cluster has multiple members and its leader can be queried. With TLS, the JSON gateway also requires a certificate.
     /// </summary>
-    public bool TellsLeader => etcd is { Members.Count: > 1 } && Files is null;
+    public bool CanQueryLeader => etcd is { Members.Count: > 1 } && TlsFiles is null;
 
     /// <summary>The entry for this cluster in the configuration file.</summary>
     public string Yaml => $$"""
@@ -41,5 +41,5 @@ internal sealed class SoakCluster(string name, EtcdCluster? etcd, string setting
         """;
 
     public Task<string> EtcdctlAsync(IReadOnlyList<string> arguments, string? endpoint = null) =>
-        etcd!.EtcdctlAsync([.. Login, .. arguments], endpoint ?? string.Join(',', etcd.Members.Select(m => m.Endpoint)));
+        etcd!.EtcdctlAsync([.. EtcdctlCredentials, .. arguments], endpoint ?? string.Join(',', etcd.Members.Select(m => m.Endpoint)));
 }

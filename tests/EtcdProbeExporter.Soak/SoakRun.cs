@@ -9,105 +9,106 @@ namespace EtcdProbeExporter.Soak;
 /// </summary>
 internal static class SoakRun
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(90);
+    private static readonly TimeSpan RecoveryTimeout = TimeSpan.FromSeconds(90);
 
     /// <summary>Runs the soak test and returns whether it passed.</summary>
     public static async Task<bool> RunAsync(TimeSpan duration, int seed, CancellationToken interrupted)
     {
-        var journal = new Journal();
-        journal.Say(FormattableString.Invariant($"{duration.TotalMinutes} minutes with seed {seed}; starting the clusters"));
-        await using var fleet = await Fleet.StartAsync();
-        await using var configuration = new ConfigurationFile(Fleet.Yaml(fleet.Clusters));
+        var progress = new ProgressLog();
+        progress.WriteLine(FormattableString.Invariant($"{duration.TotalMinutes} minutes with seed {seed}; starting the clusters"));
+        await using var fleet = await SoakFleet.StartAsync();
+        await using var configuration = new ConfigurationFile(SoakFleet.FormatConfiguration(fleet.Clusters));
         await using var exporter = await ExporterProcess.StartAsync(["--config.file", configuration.Path]);
-        var verdict = new Verdict();
-        var lasted = Stopwatch.StartNew();
-        await using (var witness = Witness.Start(exporter, journal))
+        var report = new SoakReport();
+        var runTime = Stopwatch.StartNew();
+        await using (var recorder = SoakRecorder.Start(exporter, progress))
         {
-            await ExpectHealthyAsync(fleet, witness, journal, "at the start");
-            await using var samples = ProcessSamples.Start(exporter.Id);
-            journal.Say($"all clusters are healthy; exporter PID {exporter.Id}, port {exporter.Port}");
-            await BreakAsync(fleet, configuration, exporter, witness, verdict, journal, duration, seed, interrupted);
-            await ExpectHealthyAsync(fleet, witness, journal, "at the end");
-            verdict.AddWitness(witness);
-            verdict.AddProcess(samples, lasted.Elapsed);
+            await ExpectHealthyAsync(fleet, recorder, progress, "at the start");
+            await using var sampler = ProcessSampler.Start(exporter.ProcessId);
+            progress.WriteLine($"all clusters are healthy; exporter PID {exporter.ProcessId}, port {exporter.Port}");
+            await RunWorkloadAsync(fleet, configuration, exporter, recorder, report, progress, duration, seed, interrupted);
+            await ExpectHealthyAsync(fleet, recorder, progress, "at the end");
+            report.AddRecordedStates(recorder);
+            report.AddProcess(sampler, runTime.Elapsed);
         }
 
-        await JudgeAsync(exporter, verdict, lasted.Elapsed, journal);
-        verdict.Print();
-        return verdict.IsRight;
+        await RunFinalChecksAsync(exporter, report, runTime.Elapsed, progress);
+        report.Print();
+        return report.HasPassed;
     }
 
-    private static async Task BreakAsync(
-        Fleet fleet,
+    private static async Task RunWorkloadAsync(
+        SoakFleet fleet,
         ConfigurationFile configuration,
         ExporterProcess exporter,
-        Witness witness,
-        Verdict verdict,
-        Journal journal,
+        SoakRecorder recorder,
+        SoakReport report,
+        ProgressLog progress,
         TimeSpan duration,
         int seed,
         CancellationToken interrupted)
     {
-        using var ended = CancellationTokenSource.CreateLinkedTokenSource(interrupted);
-        ended.CancelAfter(duration);
+        using var runLifetime = CancellationTokenSource.CreateLinkedTokenSource(interrupted);
+        runLifetime.CancelAfter(duration);
         var seeds = new Random(seed);
-        var episodes = fleet.Real.Select(c => new Episodes(c, seeds.Next(), witness, journal)).ToList();
-        var reloads = new Reloads(fleet.Clusters, configuration, exporter, seeds.Next(), journal);
-        using var one = new Scrapers(exporter.Port, seeds.Next(), journal);
-        using var two = new Scrapers(exporter.Port, seeds.Next(), journal);
-        var end = ended.Token;
-        await Task.WhenAll([.. episodes.Select(e => e.RunAsync(end)), reloads.RunAsync(end), one.RunAsync(end), two.RunAsync(end)]);
-        verdict.Add("seed", FormattableString.Invariant($"{seed}"));
-        var (count, refused) = (episodes.Sum(e => e.Count), episodes.Sum(e => e.NotApplied));
-        verdict.Add("trials", FormattableString.Invariant($"{count} ({refused} faults not applied)"));
-        verdict.Add("reloads", FormattableString.Invariant($"{reloads.Count}"));
-        var slowest = Math.Max(one.Slowest.TotalSeconds, two.Slowest.TotalSeconds);
-        verdict.Add("requests", FormattableString.Invariant(
-            $"{one.Count + two.Count}, slowest {slowest:0.0} s; {witness.Scrapes} monitoring scrapes"));
+        var trials = fleet.LiveClusters.Select(c => new TrialRunner(c, seeds.Next(), recorder, progress)).ToList();
+        var reloads = new ReloadRunner(fleet.Clusters, configuration, exporter, seeds.Next(), progress);
+        using var firstClient = new RequestGenerator(exporter.Port, seeds.Next(), progress);
+        using var secondClient = new RequestGenerator(exporter.Port, seeds.Next(), progress);
+        var token = runLifetime.Token;
+        await Task.WhenAll(
+            [.. trials.Select(e => e.RunAsync(token)), reloads.RunAsync(token), firstClient.RunAsync(token), secondClient.RunAsync(token)]);
+        report.Add("seed", FormattableString.Invariant($"{seed}"));
+        var (count, notApplied) = (trials.Sum(e => e.Count), trials.Sum(e => e.NotAppliedCount));
+        report.Add("trials", FormattableString.Invariant($"{count} ({notApplied} faults not applied)"));
+        report.Add("reloads", FormattableString.Invariant($"{reloads.Count}"));
+        var slowest = Math.Max(firstClient.MaxDuration.TotalSeconds, secondClient.MaxDuration.TotalSeconds);
+        report.Add("requests", FormattableString.Invariant(
+            $"{firstClient.Count + secondClient.Count}, slowest {slowest:0.0} s; {recorder.ScrapeCount} monitoring scrapes"));
     }
 
-    private static async Task JudgeAsync(ExporterProcess exporter, Verdict verdict, TimeSpan lasted, Journal journal)
+    private static async Task RunFinalChecksAsync(ExporterProcess exporter, SoakReport report, TimeSpan runTime, ProgressLog progress)
     {
         if (exporter.HasExited)
         {
-            verdict.Add("exporter", "exited unexpectedly", false);
+            report.Add("exporter", "exited unexpectedly", false);
         }
         else
         {
-            var (series, wrong) = await Accounts.CheckAsync(exporter);
-            wrong.ToList().ForEach(journal.Problem);
-            var right = FormattableString.Invariant($"{series - wrong.Count} of {series} series");
-            verdict.Add("attempts = successes + failures", right, wrong.Count == 0);
-            verdict.AddScrape(await exporter.ScrapeAsync());
+            var (series, errors) = await AttemptAccounting.CheckAsync(exporter);
+            errors.ToList().ForEach(progress.ReportProblem);
+            var summary = FormattableString.Invariant($"{series - errors.Count} of {series} series");
+            report.Add("attempts = successes + failures", summary, errors.Count == 0);
+            report.AddScrape(await exporter.ScrapeAsync());
             var code = await exporter.StopAsync();
-            verdict.Add("exit code after SIGTERM", FormattableString.Invariant($"{code}"), code == 0);
+            report.Add("exit code after SIGTERM", FormattableString.Invariant($"{code}"), code == 0);
         }
 
-        var folder = Directory.CreateDirectory(Path.Combine(Repository.Root, "artifacts", "soak"));
-        var file = Path.Combine(folder.FullName, "exporter.log");
+        var directory = Directory.CreateDirectory(Path.Combine(Repository.Root, "artifacts", "soak"));
+        var file = Path.Combine(directory.FullName, "exporter.log");
         await File.WriteAllTextAsync(file, exporter.Log);
-        var log = new LogAccount(exporter.Log);
-        verdict.AddLog(log, lasted);
-        foreach (var line in log.Unexpected.Take(20))
+        var log = new LogSummary(exporter.Log);
+        report.AddLog(log, runTime);
+        foreach (var line in log.UnexpectedLines.Take(20))
         {
             Console.WriteLine($"unexpected: {line}");
         }
 
-        verdict.Add("exporter log", file);
-        verdict.Add("problems during the run", FormattableString.Invariant($"{journal.Problems.Count}"), journal.Problems.Count == 0);
-        foreach (var problem in journal.Problems)
+        report.Add("exporter log", file);
+        report.Add("problems during the run", FormattableString.Invariant($"{progress.Problems.Count}"), progress.Problems.Count == 0);
+        foreach (var problem in progress.Problems)
         {
             Console.WriteLine($"problem: {problem}");
         }
     }
 
-    private static async Task ExpectHealthyAsync(Fleet fleet, Witness witness, Journal journal, string when)
+    private static async Task ExpectHealthyAsync(SoakFleet fleet, SoakRecorder recorder, ProgressLog progress, string when)
     {
-        foreach (var cluster in fleet.Real)
+        foreach (var cluster in fleet.LiveClusters)
         {
-            if (!await witness.IsHealthyAsync(cluster, Patience))
+            if (!await recorder.WaitUntilHealthyAsync(cluster, RecoveryTimeout))
             {
-                journal.Problem($"{cluster.Name} is not healthy {when}: {witness.Describe(cluster)}");
+                progress.ReportProblem($"{cluster.Name} is not healthy {when}: {recorder.Describe(cluster)}");
             }
         }
     }

@@ -19,7 +19,7 @@ internal sealed class Trend
     /// Returns the least-squares slope per hour over the second half and its standard error, or null if that half has fewer than three
     /// samples.
     /// </summary>
-    public (double PerHour, double Error)? Slope()
+    public (double PerHour, double Error)? GetSlope()
     {
         var half = _samples[(_samples.Count / 2)..];
         if (half.Count < 3)

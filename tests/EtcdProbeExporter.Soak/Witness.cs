@@ -7,50 +7,51 @@ namespace EtcdProbeExporter.Soak;
 /// Scrapes the exporter twice a second with a strict parser and records split-brain states and endpoint state changes, so that brief
 /// misclassifications are detected.
 /// </summary>
-internal sealed class Witness : IAsyncDisposable
+internal sealed class SoakRecorder : IAsyncDisposable
 {
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(500);
 
     private readonly ExporterProcess _exporter;
-    private readonly Journal _journal;
+    private readonly ProgressLog _progress;
     private readonly CancellationTokenSource _stop = new();
-    private readonly Task _watching;
+    private readonly Task _scrapeTask;
     private readonly Lock _lock = new();
-    private readonly Dictionary<string, int> _verdicts = [];
+    private readonly Dictionary<string, int> _splitBrainCounts = [];
     private readonly Dictionary<string, string> _states = [];
     private readonly Dictionary<string, int> _changes = [];
-    private readonly HashSet<string> _accused = [];
-    private ExpositionText? _newest;
-    private int _scrapes;
+    private readonly HashSet<string> _reportedProblems = [];
+    private ExpositionText? _latest;
+    private int _scrapeCount;
 
-    private Witness(ExporterProcess exporter, Journal journal)
+    private SoakRecorder(ExporterProcess exporter, ProgressLog progress)
     {
-        (_exporter, _journal) = (exporter, journal);
-        _watching = WatchAsync();
+        (_exporter, _progress) = (exporter, progress);
+        _scrapeTask = ScrapeLoopAsync();
     }
 
     /// <summary>The number of completed scrapes.</summary>
-    public int Scrapes => Read(() => _scrapes);
+    public int ScrapeCount => ReadLocked(() => _scrapeCount);
 
     /// <summary>The number of times each split-brain state was observed, across all clusters.</summary>
-    public IReadOnlyDictionary<string, int> Verdicts => Read(() => new Dictionary<string, int>(_verdicts));
+    public IReadOnlyDictionary<string, int> SplitBrainCounts => ReadLocked(() => new Dictionary<string, int>(_splitBrainCounts));
 
     /// <summary>The number of state changes per cluster and endpoint.</summary>
-    public IReadOnlyDictionary<string, int> Changes => Read(() => new Dictionary<string, int>(_changes));
+    public IReadOnlyDictionary<string, int> StateChanges => ReadLocked(() => new Dictionary<string, int>(_changes));
 
-    public static Witness Start(ExporterProcess exporter, Journal journal) => new(exporter, journal);
+    public static SoakRecorder Start(ExporterProcess exporter, ProgressLog progress) => new(exporter, progress);
 
     /// <summary>
     /// Waits until a scrape that starts after this call shows every endpoint of the cluster as healthy. Returns false on timeout.
     /// </summary>
-    public async Task<bool> IsHealthyAsync(SoakCluster cluster, TimeSpan deadline)
+    public async Task<bool> WaitUntilHealthyAsync(SoakCluster cluster, TimeSpan timeout)
     {
-        var from = Scrapes + 2; // The scrape in progress started before this call.
+        var minScrapeCount = ScrapeCount + 2; // The scrape in progress started before this call.
         try
         {
             await Condition.EventuallyAsync(
-                () => Task.FromResult(Read(() => _scrapes >= from && _newest is { } scrape && IsHealthy(scrape, cluster))),
-                deadline,
+                () => Task.FromResult(
+                    ReadLocked(() => _scrapeCount >= minScrapeCount && _latest is { } scrape && IsHealthy(scrape, cluster))),
+                timeout,
                 "healthy");
             return true;
         }
@@ -61,26 +62,26 @@ internal sealed class Witness : IAsyncDisposable
     }
 
     /// <summary>Describes the latest endpoint states and writability of the cluster.</summary>
-    public string Describe(SoakCluster cluster) => Read(() => _newest) is not { } scrape ? "no scrape"
-        : string.Join(", ", States(scrape, cluster).DefaultIfEmpty("not in the scrape"))
+    public string Describe(SoakCluster cluster) => ReadLocked(() => _latest) is not { } scrape ? "no scrape"
+        : string.Join(", ", GetStates(scrape, cluster).DefaultIfEmpty("not in the scrape"))
             + $"; writable {scrape.Value("etcd_probe_cluster_writable", ("etcd_cluster", cluster.Name))}";
 
     public async ValueTask DisposeAsync()
     {
         await _stop.CancelAsync();
-        await _watching;
+        await _scrapeTask;
         _stop.Dispose();
     }
 
     private static bool IsHealthy(ExpositionText scrape, SoakCluster cluster) =>
-        States(scrape, cluster).ToHashSet().SetEquals(cluster.Probed.Select(e => e + " healthy"))
+        GetStates(scrape, cluster).ToHashSet().SetEquals(cluster.ProbedEndpoints.Select(e => e + " healthy"))
         && scrape.Value("etcd_probe_cluster_writable", ("etcd_cluster", cluster.Name)) == 1;
 
-    private static IEnumerable<string> States(ExpositionText scrape, SoakCluster cluster) => scrape.Samples("etcd_probe_endpoint_state")
+    private static IEnumerable<string> GetStates(ExpositionText scrape, SoakCluster cluster) => scrape.Samples("etcd_probe_endpoint_state")
         .Where(s => s.Value == 1 && s.Has(("etcd_cluster", cluster.Name)))
         .Select(s => $"{s.Labels["etcd_endpoint"]} {s.Labels["state"]}");
 
-    private async Task WatchAsync()
+    private async Task ScrapeLoopAsync()
     {
         using var ticks = new PeriodicTimer(Interval);
         try
@@ -89,11 +90,11 @@ internal sealed class Witness : IAsyncDisposable
             {
                 try
                 {
-                    Take((await _exporter.ScrapeAsync()).Text);
+                    Record((await _exporter.ScrapeAsync()).Text);
                 }
                 catch (Exception e) when (e is HttpRequestException or TaskCanceledException or FormatException)
                 {
-                    _journal.Problem($"monitoring scrape failed: {e.Message}");
+                    _progress.ReportProblem($"monitoring scrape failed: {e.Message}");
                 }
             }
         }
@@ -103,25 +104,25 @@ internal sealed class Witness : IAsyncDisposable
         }
     }
 
-    private void Take(ExpositionText scrape)
+    private void Record(ExpositionText scrape)
     {
         lock (_lock)
         {
-            _newest = scrape;
-            _scrapes++;
-            foreach (var verdict in scrape.Samples("etcd_probe_cluster_split_brain").Where(s => s.Value == 1))
+            _latest = scrape;
+            _scrapeCount++;
+            foreach (var splitBrain in scrape.Samples("etcd_probe_cluster_split_brain").Where(s => s.Value == 1))
             {
-                _verdicts[verdict.Labels["state"]] = _verdicts.GetValueOrDefault(verdict.Labels["state"]) + 1;
-                if (verdict.Labels["state"] == "confirmed")
+                _splitBrainCounts[splitBrain.Labels["state"]] = _splitBrainCounts.GetValueOrDefault(splitBrain.Labels["state"]) + 1;
+                if (splitBrain.Labels["state"] == "confirmed")
                 {
-                    Accuse($"{verdict.Labels["etcd_cluster"]}: exporter reported a confirmed split brain");
+                    ReportOnce($"{splitBrain.Labels["etcd_cluster"]}: exporter reported a confirmed split brain");
                 }
             }
 
             // A reload that removes the cluster also removes this counter, so checking only the last scrape is not enough.
             foreach (var violation in scrape.Samples("etcd_probe_consistency_violations_total").Where(s => s.Value > 0))
             {
-                Accuse($"{violation.Labels["etcd_cluster"]}: exporter reported a consistency violation: {violation.Labels["kind"]}");
+                ReportOnce($"{violation.Labels["etcd_cluster"]}: exporter reported a consistency violation: {violation.Labels["kind"]}");
             }
 
             foreach (var state in scrape.Samples("etcd_probe_endpoint_state").Where(s => s.Value == 1))
@@ -138,15 +139,15 @@ internal sealed class Witness : IAsyncDisposable
         }
     }
 
-    private void Accuse(string what)
+    private void ReportOnce(string description)
     {
-        if (_accused.Add(what))
+        if (_reportedProblems.Add(description))
         {
-            _journal.Problem(what);
+            _progress.ReportProblem(description);
         }
     }
 
-    private T Read<T>(Func<T> read)
+    private T ReadLocked<T>(Func<T> read)
     {
         lock (_lock)
         {

@@ -37,7 +37,7 @@ public sealed partial class ArchitectureTests
     [Fact]
     public void No_constructor_takes_more_than_five_parameters()
     {
-        var own = typeof(InternalErrors).Assembly.GetTypes()
+        var own = typeof(InternalErrorReporter).Assembly.GetTypes()
             .Where(
                 t =>
                 t.Namespace?.StartsWith("EtcdProbeExporter", StringComparison.Ordinal) == true

@@ -5,14 +5,14 @@ namespace EtcdProbeExporter.Tests;
 internal static class Condition
 {
     /// <summary>Waits for a condition that another thread makes true. Throws if it is still false after 10 seconds.</summary>
-    public static async Task EventuallyAsync(Func<bool> holds, string what)
+    public static async Task EventuallyAsync(Func<bool> predicate, string description)
     {
-        var waited = Stopwatch.StartNew();
-        while (!holds())
+        var stopwatch = Stopwatch.StartNew();
+        while (!predicate())
         {
-            if (waited.Elapsed > TimeSpan.FromSeconds(10))
+            if (stopwatch.Elapsed > TimeSpan.FromSeconds(10))
             {
-                throw new TimeoutException($"Condition not met within 10 s: {what}");
+                throw new TimeoutException($"Condition not met within 10 s: {description}");
             }
 
             await Task.Delay(5);

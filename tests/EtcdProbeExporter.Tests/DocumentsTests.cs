@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 namespace EtcdProbeExporter.Tests;
 
 /// <summary>Checks that the documentation has no broken links and no unreachable pages.</summary>
-public sealed class DocumentsTests
+public sealed class DocumentationTests
 {
     private static readonly string Readme = Path.Combine(Repository.Root, "README.md");
 
@@ -13,16 +13,16 @@ public sealed class DocumentsTests
         .ToDictionary(page => page, File.ReadAllText);
 
     [Fact]
-    public void Every_link_leads_to_a_file_and_a_heading_that_are_there()
+    public void Every_link_points_to_an_existing_file_and_heading()
     {
-        var links = Pages.Keys.SelectMany(Links).ToList();
+        var links = Pages.Keys.SelectMany(GetLinks).ToList();
 
         links.Should().HaveCountGreaterThan(100);
-        links.Where(link => !Leads(link)).Should().BeEmpty();
+        links.Where(link => !TargetExists(link)).Should().BeEmpty();
     }
 
     [Fact]
-    public void Every_page_is_found_from_the_README()
+    public void Every_page_is_reachable_from_the_README()
     {
         var found = new HashSet<string>(StringComparer.Ordinal);
         var next = new Queue<string>([Readme]);
@@ -30,25 +30,25 @@ public sealed class DocumentsTests
         {
             if (found.Add(page))
             {
-                Links(page).Select(link => link.File).Where(Pages.ContainsKey).ToList().ForEach(next.Enqueue);
+                GetLinks(page).Select(link => link.File).Where(Pages.ContainsKey).ToList().ForEach(next.Enqueue);
             }
         }
 
         Pages.Keys.Except(found).Should().BeEmpty();
     }
 
-    private static IEnumerable<Link> Links(string page) => Regex.Matches(Pages[page], @"\]\((?!https?:)([^)#\s]*)(?:#([^)\s]+))?\)")
+    private static IEnumerable<Link> GetLinks(string page) => Regex.Matches(Pages[page], @"\]\((?!https?:)([^)#\s]*)(?:#([^)\s]+))?\)")
         .Select(m => new Link(
             page, m.Groups[1].Length == 0 ? page : Path.GetFullPath(m.Groups[1].Value, Path.GetDirectoryName(page)!), m.Groups[2].Value));
 
-    private static bool Leads(Link link) =>
+    private static bool TargetExists(Link link) =>
         link.Heading.Length == 0
             ? File.Exists(link.File) || Directory.Exists(link.File)
             : Pages.TryGetValue(link.File, out var text)
-                && Regex.Matches(text, "^#+ (.+)$", RegexOptions.Multiline).Any(m => Anchor(m.Groups[1].Value) == link.Heading);
+                && Regex.Matches(text, "^#+ (.+)$", RegexOptions.Multiline).Any(m => ToAnchor(m.Groups[1].Value) == link.Heading);
 
     /// <summary>Returns the anchor that GitHub generates for a heading.</summary>
-    private static string Anchor(string heading) => string.Concat(
+    private static string ToAnchor(string heading) => string.Concat(
         heading.Where(c => char.IsLetterOrDigit(c) || c is ' ' or '-' or '_').Select(c => c == ' ' ? '-' : char.ToLowerInvariant(c)));
 
     private sealed record Link(string Page, string File, string Heading);

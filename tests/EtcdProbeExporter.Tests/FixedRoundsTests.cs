@@ -15,86 +15,88 @@ namespace EtcdProbeExporter.Tests;
 /// Runs fixed scenarios from evaluation to rendering and compares each output format byte for byte with the files in <c>Snapshots</c>. A
 /// refactoring must not change these files. Set UPDATE_REFERENCE=1 to regenerate them; the diff shows what changes for users.
 /// </summary>
-public sealed class FixedRoundsTests
+public sealed class SnapshotTests
 {
-    private const string Folder = "tests/EtcdProbeExporter.Tests/FixedRounds";
+    private const string SnapshotDirectory = "tests/EtcdProbeExporter.Tests/FixedRounds";
 
     private static readonly string[] Faults =
         ["log", "apply", "defrag", "database", "disk", "backend", "process", "watch", "reads", "slow", "now and then", "once", "unclear"];
 
     [Fact]
-    public async Task A_member_whose_log_hangs_is_shown_as_in_the_reference()
+    public async Task Output_for_a_hung_WAL_matches_the_snapshots()
     {
-        var (round, metrics) = Watch("log", until: 40);
+        var (state, metrics) = Simulate("log", durationSeconds: 40);
         metrics.Refresh();
-        var series = (await metrics.Registry.TextAsync()).Split('\n')
+        var series = (await metrics.Registry.GetTextAsync()).Split('\n')
             .Where(line => line.Contains("etcd_cluster=", StringComparison.Ordinal))
             .Where(line => !line.Contains("etcd_endpoint=\"m3", StringComparison.Ordinal))
             .Order(StringComparer.Ordinal);
         using var json = new MemoryStream();
-        await new StatusDocument([round], r => OpenIncidentDocument.Of(r.Incident)).WriteAsync(json, default);
+        await new StatusDocument([state], r => OpenIncidentDocument.FromIncident(r.Incident)).WriteAsync(json, default);
 
-        ReferenceFile.ShouldBe($"{Folder}/metrics.txt", string.Join('\n', series) + "\n");
-        ReferenceFile.ShouldBe($"{Folder}/status.json", Encoding.UTF8.GetString(json.ToArray()) + "\n");
-        ReferenceFile.ShouldBe($"{Folder}/check.txt", StatusText.Of(round, colour: false, width: 120));
-        ReferenceFile.ShouldBe($"{Folder}/page.html", Page(round));
+        ReferenceFile.ShouldBe($"{SnapshotDirectory}/metrics.txt", string.Join('\n', series) + "\n");
+        ReferenceFile.ShouldBe($"{SnapshotDirectory}/status.json", Encoding.UTF8.GetString(json.ToArray()) + "\n");
+        ReferenceFile.ShouldBe($"{SnapshotDirectory}/check.txt", StatusTextFormatter.Format(state, useColor: false, width: 120));
+        ReferenceFile.ShouldBe($"{SnapshotDirectory}/page.html", RenderPage(state));
     }
 
     [Fact]
-    public void Each_fault_is_told_as_in_the_reference()
+    public void Timeline_of_each_fault_matches_the_snapshot()
     {
         var text = new StringBuilder();
         foreach (var fault in Faults)
         {
-            var (round, _) = Watch(fault, until: 90);
+            var (state, _) = Simulate(fault, durationSeconds: 90);
             text.Append("# ").AppendLine(fault)
-                .AppendJoin("", round.Events.Select(happened => $"{happened.At:mm:ss} {happened.Text}\n"))
-                .AppendLine(IncidentText.Of(round.Incidents, round.At, null, int.MaxValue));
+                .AppendJoin("", state.Events.Select(timelineEvent => $"{timelineEvent.At:mm:ss} {timelineEvent.Text}\n"))
+                .AppendLine(IncidentReportFormatter.FormatText(state.Incidents, state.TakenAt, null, int.MaxValue));
         }
 
-        ReferenceFile.ShouldBe($"{Folder}/timelines.txt", text.ToString());
+        ReferenceFile.ShouldBe($"{SnapshotDirectory}/timelines.txt", text.ToString());
     }
 
-    private static string Page(Round round)
+    private static string RenderPage(ClusterState state)
     {
-        var page = new StatusPage("1", "/metrics").Of([round], null, "")!;
+        var page = new StatusPageRenderer("1", "/metrics").Render([state], null, "")!;
         return page[page.IndexOf("<main", StringComparison.Ordinal)..page.IndexOf("<footer>", StringComparison.Ordinal)];
     }
 
     /// <summary>Simulates three members. The first one has the fault from second 20 to second 50.</summary>
-    private static (Round Round, ProductMetrics Metrics) Watch(string fault, int until)
+    private static (ClusterState State, MetricsCollector Metrics) Simulate(string fault, int durationSeconds)
     {
         SimulatedEndpoint[] members = [new(1, fault, 20, 50), new(2, "", 0, 0), new(3, "", 0, 0)];
-        var time = new ManualTime();
-        var judge = new RoundJudge(TimeSpan.FromSeconds(4));
+        var time = new ManualTimeProvider();
+        var evaluator = new ClusterEvaluator(TimeSpan.FromSeconds(4));
         var history = new ClusterHistory("prod", time, _ => { });
-        history.Begin(new ProbeConfiguration { Interval = TimeSpan.FromSeconds(1) });
-        var metrics = new ProductMetrics(time, ("1", "2"), TestParts.Errors());
+        history.Start(new ProbeConfiguration { Interval = TimeSpan.FromSeconds(1) });
+        var metrics = new MetricsCollector(time, ("1", "2"), TestDependencies.CreateErrorReporter());
         EndpointAddress[] addresses = [.. members.Select(member => member.Snapshot(0).Address)];
         var instruments = new ClusterInstruments(metrics, new ClusterConfiguration { Name = "prod", Endpoints = addresses });
-        Array.ForEach(addresses, address => instruments.Happened(address, new ProbeEvent.Opened([ProbeOperation.Put], address)));
-        Round? round = null;
-        for (var now = 0; now < until; now++)
+        Array.ForEach(
+            addresses, address => instruments.OnProbeEvent(address, new ProbeEvent.ProbingStarted([ProbeOperation.Put], address)));
+        ClusterState? state = null;
+        for (var now = 0; now < durationSeconds; now++)
         {
             time.Advance(TimeSpan.FromSeconds(1));
             Array.ForEach(members, member => member.Step(now));
-            var probes = Reported.Snapshot([.. members.Select(member => member.Snapshot(now + 0.1))]) with
+            var probes = TestClusters.CreateSnapshot([.. members.Select(member => member.Snapshot(now + 0.1))]) with
             {
-                TakenAt = Reported.Now.AddSeconds(now),
-                Taken = SimulatedEndpoint.Seconds(now + 0.1),
+                TakenAtUtc = TestClusters.Now.AddSeconds(now),
+                TakenAt = SimulatedEndpoint.Seconds(now + 0.1),
             };
-            round = history.After(judge.Judge(probes, probes.Taken));
-            instruments.Show(round);
+            state = history.Update(evaluator.Evaluate(probes, probes.TakenAt));
+            instruments.Update(state);
             foreach (var (member, endpoint) in members.Zip(probes.Endpoints))
             {
-                instruments.Happened(endpoint.Address, new ProbeEvent.Finished(endpoint.Operation(ProbeOperation.Put)!.Last!.Value));
-                if (now % 2 == 0 && round.Endpoint(member.Label)!.Traits.Hangs)
+                instruments.OnProbeEvent(
+                    endpoint.Address, new ProbeEvent.Finished(endpoint.FindOperation(ProbeOperation.Put)!.Last!.Value));
+                if (now % 2 == 0 && state.FindEndpoint(member.Label)!.Traits.HasStallLocation)
                 {
-                    member.AskMetrics(now + 0.5);
+                    member.SampleMetrics(now + 0.5);
                 }
             }
         }
 
-        return (round!, metrics);
+        return (state!, metrics);
     }
 }

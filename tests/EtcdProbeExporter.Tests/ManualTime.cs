@@ -4,9 +4,9 @@ namespace EtcdProbeExporter.Tests;
 /// A clock that advances only when a test advances it. Timers fire on the calling thread in order of their due time. The period is ignored,
 /// so a timer fires once until it is rescheduled. This lets a test detect when a timer loop has finished an iteration.
 /// </summary>
-internal sealed class ManualTime : TimeProvider
+internal sealed class ManualTimeProvider : TimeProvider
 {
-    private static readonly DateTimeOffset Started = new(2026, 1, 1, 0, 0, 0, TimeSpan.Zero);
+    private static readonly DateTimeOffset BootTime = new(2026, 1, 1, 0, 0, 0, TimeSpan.Zero);
 
     private readonly Lock _lock = new();
     private readonly List<ManualTimer> _timers = [];
@@ -26,7 +26,7 @@ internal sealed class ManualTime : TimeProvider
     /// Returns the timestamp of a machine that has been up for about a day. With much larger values,
     /// <see cref="TimeProvider.GetElapsedTime(long)"/> loses precision.
     /// </summary>
-    public override long GetTimestamp() => (GetUtcNow() - Started).Ticks;
+    public override long GetTimestamp() => (GetUtcNow() - BootTime).Ticks;
 
     public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
     {
@@ -38,7 +38,7 @@ internal sealed class ManualTime : TimeProvider
     /// <summary>
     /// The number of pending timers. Tests use it to wait until the code under test is idle before they advance the clock.
     /// </summary>
-    public int Waiting
+    public int PendingTimerCount
     {
         get
         {
@@ -52,26 +52,26 @@ internal sealed class ManualTime : TimeProvider
     /// <summary>
     /// Advances the clock in one step, as a process that gets no CPU time sees it. Timers that became due fire late, at the new time.
     /// </summary>
-    public void WakeLate(TimeSpan by)
+    public void SimulatePause(TimeSpan duration)
     {
         lock (_lock)
         {
-            _now += by;
+            _now += duration;
         }
 
         Advance(TimeSpan.Zero);
     }
 
-    public void Advance(TimeSpan by)
+    public void Advance(TimeSpan duration)
     {
-        var target = GetUtcNow() + by;
+        var target = GetUtcNow() + duration;
         while (true)
         {
             ManualTimer? next;
             lock (_lock)
             {
-                next = _timers.Where(t => t.Due <= target).MinBy(t => t.Due);
-                _now = next is null ? target : next.Due > _now ? next.Due : _now;
+                next = _timers.Where(t => t.DueAt <= target).MinBy(t => t.DueAt);
+                _now = next is null ? target : next.DueAt > _now ? next.DueAt : _now;
                 if (next is not null)
                 {
                     _timers.Remove(next);
@@ -87,9 +87,9 @@ internal sealed class ManualTime : TimeProvider
         }
     }
 
-    private sealed class ManualTimer(ManualTime time, TimerCallback callback, object? state) : ITimer
+    private sealed class ManualTimer(ManualTimeProvider time, TimerCallback callback, object? state) : ITimer
     {
-        public DateTimeOffset Due { get; private set; }
+        public DateTimeOffset DueAt { get; private set; }
 
         public bool Change(TimeSpan dueTime, TimeSpan period)
         {
@@ -98,7 +98,7 @@ internal sealed class ManualTime : TimeProvider
                 time._timers.Remove(this);
                 if (dueTime != Timeout.InfiniteTimeSpan)
                 {
-                    Due = time._now + dueTime;
+                    DueAt = time._now + dueTime;
                     time._timers.Add(this);
                 }
             }

@@ -10,12 +10,12 @@ internal static class Repository
 
     private static string FindRoot()
     {
-        var folder = AppContext.BaseDirectory;
-        while (!File.Exists(Path.Combine(folder, "EtcdProbeExporter.sln")))
+        var directory = AppContext.BaseDirectory;
+        while (!File.Exists(Path.Combine(directory, "EtcdProbeExporter.sln")))
         {
-            folder = Path.GetDirectoryName(folder) ?? throw new InvalidOperationException("the tests must run inside the repository");
+            directory = Path.GetDirectoryName(directory) ?? throw new InvalidOperationException("the tests must run inside the repository");
         }
 
-        return folder;
+        return directory;
     }
 }

@@ -9,7 +9,7 @@ public sealed class ToolFactAttribute : FactAttribute
 {
     public ToolFactAttribute(params string[] tools)
     {
-        var missing = MissingTools(
+        var missing = FindMissingTools(
             tools, Environment.GetEnvironmentVariable("PATH") ?? "", Environment.GetEnvironmentVariable("CI") == "true");
         if (missing.Count > 0)
         {
@@ -18,9 +18,9 @@ public sealed class ToolFactAttribute : FactAttribute
     }
 
     /// <returns>The missing tools, or an empty list in CI.</returns>
-    internal static IReadOnlyList<string> MissingTools(IEnumerable<string> tools, string path, bool isCi)
+    internal static IReadOnlyList<string> FindMissingTools(IEnumerable<string> tools, string path, bool isCi)
     {
-        var folders = path.Split(Path.PathSeparator, StringSplitOptions.RemoveEmptyEntries);
-        return isCi ? [] : [.. tools.Where(tool => !folders.Any(folder => File.Exists(Path.Combine(folder, tool))))];
+        var directories = path.Split(Path.PathSeparator, StringSplitOptions.RemoveEmptyEntries);
+        return isCi ? [] : [.. tools.Where(tool => !directories.Any(directory => File.Exists(Path.Combine(directory, tool))))];
     }
 }

@@ -2,29 +2,30 @@ namespace EtcdProbeExporter.Tests;
 
 public sealed class ToolFactAttributeTests
 {
-    private const string Absent = "no-such-tool-anywhere";
+    private const string MissingTool = "no-such-tool-anywhere";
 
     [Fact]
-    public void A_missing_tool_skips_the_test_at_a_desk() =>
-        ToolFactAttribute.MissingTools([Absent], "/usr/bin:/bin", isCi: false).Should().Equal(Absent);
+    public void Missing_tool_skips_the_test_locally() =>
+        ToolFactAttribute.FindMissingTools([MissingTool], "/usr/bin:/bin", isCi: false).Should().Equal(MissingTool);
 
     [Fact]
-    public void A_missing_tool_does_not_skip_the_test_on_CI() =>
-        ToolFactAttribute.MissingTools([Absent], "/usr/bin:/bin", isCi: true).Should().BeEmpty();
+    public void Missing_tool_does_not_skip_the_test_in_CI() =>
+        ToolFactAttribute.FindMissingTools([MissingTool], "/usr/bin:/bin", isCi: true).Should().BeEmpty();
 
     [Fact]
-    public void A_present_tool_is_found_in_any_folder_of_the_path()
+    public void Tool_is_found_in_any_PATH_directory()
     {
-        var folder = Directory.CreateTempSubdirectory();
+        var directory = Directory.CreateTempSubdirectory();
         try
         {
-            File.WriteAllText(Path.Combine(folder.FullName, "tool"), "");
+            File.WriteAllText(Path.Combine(directory.FullName, "tool"), "");
 
-            ToolFactAttribute.MissingTools(["tool", Absent], $"/nowhere:{folder.FullName}", isCi: false).Should().Equal(Absent);
+            ToolFactAttribute.FindMissingTools(["tool", MissingTool], $"/nowhere:{directory.FullName}", isCi: false).Should()
+                .Equal(MissingTool);
         }
         finally
         {
-            folder.Delete(recursive: true);
+            directory.Delete(recursive: true);
         }
     }
 }

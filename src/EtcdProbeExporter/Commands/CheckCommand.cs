@@ -4,7 +4,7 @@ using EtcdProbeExporter.Settings;
 namespace EtcdProbeExporter.Commands;
 
 /// <summary>The <c>check</c> subcommand. It announces the writes that it will make, and the host then runs the probes.</summary>
-internal sealed class CheckCommand() : Verb("check", [.. CheckSettings.Rows.All])
+internal sealed class CheckCommand() : CliCommand("check", [.. CheckSettings.Group.All])
 {
     protected override string Usage => """
         Usage: etcd-probe-exporter check [flags] [-o json]
@@ -19,33 +19,34 @@ internal sealed class CheckCommand() : Verb("check", [.. CheckSettings.Rows.All]
 
         """;
 
-    public override Task<int> RunAsync(CommandCall call, CancellationToken cancellationToken) => call.ProbeAsync(
+    public override Task<int> RunAsync(CommandContext context, CancellationToken cancellationToken) => context.RunHostedAsync(
         (loaded, environment, token) =>
         {
-            call.Warn(loaded.Warnings);
-            if (environment.ErrorIsTerminal || loaded.Configuration.Check is { IsOutputChosen: true, Output: CheckOutput.Table })
+            context.Warn(loaded.Warnings);
+            if (environment.ErrorIsTerminal || loaded.Configuration.Check is { IsOutputExplicit: true, Output: CheckOutput.Table })
             {
-                environment.Error.Write(Notice(loaded.Configuration.Clusters));
+                environment.Error.Write(FormatWriteNotice(loaded.Configuration.Clusters));
             }
 
-            return call.Check(loaded with { TypedUser = AuthSettings.Typed(call.Flags, call.Errors) }, environment, token);
+            return context.Check(
+                loaded with { CommandLineUser = AuthSettings.FromFlags(context.Flags, context.Errors) }, environment, token);
         },
         cancellationToken);
 
-    protected override bool Reads(Setting setting) =>
-        setting is Setting<ClusterConfiguration> || setting.IsOfCheck || setting == ConfigurationFile.Location;
+    protected override bool UsesSetting(Setting setting) =>
+        setting is Setting<ClusterConfiguration> || setting.IsCheckOnly || setting == ConfigurationFile.Location;
 
     /// <summary>
     /// Returns one line for each distinct kind of write that the check will make, as a warning for users who run it against a production
     /// cluster. The result is empty if the check is read-only.
     /// </summary>
-    public static string Notice(IEnumerable<ClusterConfiguration> clusters) => string.Concat(
-        clusters.Select(cluster => WritesOf(cluster.Probe)).OfType<string>().Distinct()
-            .Select(what => WrappedText.Of($"{what} (read-only: --write none)", 0, "  ", HelpText.Width)));
+    public static string FormatWriteNotice(IEnumerable<ClusterConfiguration> clusters) => string.Concat(
+        clusters.Select(cluster => DescribeWrites(cluster.Probe)).OfType<string>().Distinct()
+            .Select(description => TextWrapper.Wrap($"{description} (read-only: --write none)", 0, "  ", HelpText.Width)));
 
-    private static string? WritesOf(ProbeConfiguration probe) => probe.Write switch
+    private static string? DescribeWrites(ProbeConfiguration probe) => probe.Write switch
     {
-        WriteMode.Put => $"writing one small key per endpoint under {QuotedText.WhereNeeded(probe.KeyPrefix)}",
+        WriteMode.Put => $"writing one small key per endpoint under {QuotedText.QuoteIfNeeded(probe.KeyPrefix)}",
         WriteMode.Commit => "sending a no-op transaction through each endpoint",
         _ => null,
     };

@@ -4,7 +4,7 @@ using EtcdProbeExporter.Settings;
 namespace EtcdProbeExporter.Commands;
 
 /// <summary>The <c>check-config</c> subcommand, which validates and prints the effective configuration.</summary>
-internal sealed class CheckConfigCommand() : Verb("check-config")
+internal sealed class CheckConfigCommand() : CliCommand("check-config")
 {
     protected override string Usage => """
         Usage: etcd-probe-exporter check-config [flags]
@@ -17,25 +17,25 @@ internal sealed class CheckConfigCommand() : Verb("check-config")
 
         """;
 
-    public override Task<int> RunAsync(CommandCall call, CancellationToken cancellationToken) => Task.FromResult(Run(call));
+    public override Task<int> RunAsync(CommandContext context, CancellationToken cancellationToken) => Task.FromResult(Run(context));
 
-    protected override bool Reads(Setting setting) => !setting.IsOfCheck;
+    protected override bool UsesSetting(Setting setting) => !setting.IsCheckOnly;
 
-    private static int Run(CommandCall call)
+    private static int Run(CommandContext context)
     {
-        var loaded = call.Loader.Load();
-        if (call.Accept(loaded) is not { } configuration)
+        var loaded = context.Loader.Load();
+        if (context.Validate(loaded) is not { } configuration)
         {
-            return call.Refuse();
+            return context.ReportErrors();
         }
 
-        call.Warn(loaded.Warnings);
-        if (Journal.ObjectionTo(configuration.Journal) is { } unwritable)
+        context.Warn(loaded.Warnings);
+        if (Journal.Validate(configuration.Journal) is { } journalError)
         {
-            call.Fail(unwritable);
-            return call.Refuse();
+            context.Fail(journalError);
+            return context.ReportErrors();
         }
 
-        return call.Answer(EffectiveConfiguration.Print(configuration));
+        return context.WriteResult(EffectiveConfiguration.Format(configuration));
     }
 }

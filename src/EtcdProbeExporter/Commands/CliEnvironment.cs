@@ -11,22 +11,22 @@ namespace EtcdProbeExporter.Commands;
 /// Abstracts the process environment (standard streams, variables, files and clock), so that tests can run the CLI in-process.
 /// </summary>
 internal sealed record CliEnvironment(
-    TextWriter Output, TextWriter Error, Func<string, string?> Variable, Func<string, string> ReadFile)
+    TextWriter Output, TextWriter Error, Func<string, string?> GetVariable, Func<string, string> ReadFile)
 {
     // These handles stay open for the lifetime of the process.
-    private static readonly List<SafeFileHandle> Held = [];
+    private static readonly List<SafeFileHandle> ReservedHandles = [];
 
     /// <summary>The clock that is shared by every component in the process.</summary>
     public TimeProvider Time { get; init; } = PreciseTimeProvider.Instance;
 
     /// <summary>Resolves the SRV records for --discovery-srv.</summary>
-    public ServiceLookup Services { get; init; } = SrvRecords.LookUpAsync;
+    public SrvLookup ResolveSrv { get; init; } = SrvResolver.ResolveAsync;
 
     /// <summary>The names of all environment variables.</summary>
     public IReadOnlyList<string> VariableNames { get; init; } = [];
 
     /// <summary>Lists the command lines of all visible processes in PID order. In a container, the first one is the exporter.</summary>
-    public Func<IEnumerable<IReadOnlyList<string>>> CommandLines { get; init; } = () => [];
+    public Func<IEnumerable<IReadOnlyList<string>>> GetCommandLines { get; init; } = () => [];
 
     public bool OutputIsTerminal { get; init; }
 
@@ -36,15 +36,15 @@ internal sealed record CliEnvironment(
     public int OutputWidth { get; init; } = 80;
 
     /// <summary>The number of CPUs available to the process. .NET takes a container's CPU limit into account and rounds it up.</summary>
-    public int Processors { get; init; } = Environment.ProcessorCount;
+    public int ProcessorCount { get; init; } = Environment.ProcessorCount;
 
     /// <summary>
     /// Whether systemd passed sockets to this process (sd_listen_fds(3)). Kestrel makes the same check, and would not listen anywhere if
     /// there are none.
     /// </summary>
     public bool HasSystemdSockets =>
-        Variable("LISTEN_PID") == Environment.ProcessId.ToString()
-        && int.TryParse(Variable("LISTEN_FDS"), CultureInfo.InvariantCulture, out var sockets) && sockets > 0;
+        GetVariable("LISTEN_PID") == Environment.ProcessId.ToString()
+        && int.TryParse(GetVariable("LISTEN_FDS"), CultureInfo.InvariantCulture, out var sockets) && sockets > 0;
 
     /// <summary>The value of RLIMIT_NOFILE, or null if it is unknown.</summary>
     public double? OpenFileLimit { get; init; }
@@ -52,27 +52,27 @@ internal sealed record CliEnvironment(
     /// <summary>
     /// Whether to use color. Color requires a capable terminal, and any non-empty NO_COLOR disables it (https://no-color.org).
     /// </summary>
-    public bool OutputHasColour =>
-        OutputIsTerminal && string.IsNullOrEmpty(Variable("NO_COLOR")) && Variable("TERM") is not (null or "dumb");
+    public bool OutputSupportsColor =>
+        OutputIsTerminal && string.IsNullOrEmpty(GetVariable("NO_COLOR")) && GetVariable("TERM") is not (null or "dumb");
 
     /// <summary>Creates the environment of the current process. Call this once, before any file or socket is opened.</summary>
-    public static CliEnvironment OfProcess()
+    public static CliEnvironment FromCurrentProcess()
     {
-        HoldStandardDescriptors();
-        var (output, error) = (IsOurs(1), IsOurs(2));
+        ReserveStandardDescriptors();
+        var (output, error) = (IsInherited(1), IsInherited(2));
         return new CliEnvironment(
-            TextWriter.Synchronized(new StandardWriter(output ? Console.OpenStandardOutput() : null, mustArrive: true)),
-            TextWriter.Synchronized(new StandardWriter(error ? Console.OpenStandardError() : null, mustArrive: false)),
+            TextWriter.Synchronized(new StandardStreamWriter(output ? Console.OpenStandardOutput() : null, throwOnFailure: true)),
+            TextWriter.Synchronized(new StandardStreamWriter(error ? Console.OpenStandardError() : null, throwOnFailure: false)),
             Environment.GetEnvironmentVariable,
             RegularFile.ReadAllText)
         {
             VariableNames = [.. Environment.GetEnvironmentVariables().Keys.Cast<string>()],
-            CommandLines = OfAllProcesses,
+            GetCommandLines = ReadCommandLines,
             OutputIsTerminal = output && !Console.IsOutputRedirected,
-            OutputWidth = WidthOf(
-                Environment.GetEnvironmentVariable("COLUMNS"), output && !Console.IsOutputRedirected ? WidthOfTerminal() : null),
+            OutputWidth = GetOutputWidth(
+                Environment.GetEnvironmentVariable("COLUMNS"), output && !Console.IsOutputRedirected ? GetTerminalWidth() : null),
             ErrorIsTerminal = error && !Console.IsErrorRedirected,
-            OpenFileLimit = RegularFile.TextOrNull("/proc/self/limits") is { } limits ? ProcText.ParseMaxOpenFiles(limits) : null,
+            OpenFileLimit = RegularFile.ReadTextOrNull("/proc/self/limits") is { } limits ? ProcFileParser.ParseMaxOpenFiles(limits) : null,
         };
     }
 
@@ -80,18 +80,19 @@ internal sealed record CliEnvironment(
     /// Returns the output width from COLUMNS or the terminal, clamped to a usable range. If neither is available, the width is unlimited.
     /// Redirected output is usually searched line by line, so it must not be wrapped or split.
     /// </summary>
-    public static int WidthOf(string? columns, int? terminal) =>
-        (ValueForms.WholeNumber(columns) is > 0 and var asked ? asked : terminal) is { } width ? Math.Clamp(width, 60, 200) : int.MaxValue;
+    public static int GetOutputWidth(string? columns, int? terminal) =>
+        (ValueParsers.ParseWholeNumber(columns) is > 0 and var requested ? requested : terminal) is { } width
+            ? Math.Clamp(width, 60, 200) : int.MaxValue;
 
     /// <summary>
     /// Opens /dev/null on any of the descriptors 0 to 2 that are free. A new descriptor always gets the lowest free number (open(2)), so a
     /// socket could otherwise receive what the runtime and the C library write to the standard streams.
     /// </summary>
-    private static void HoldStandardDescriptors()
+    private static void ReserveStandardDescriptors()
     {
         try
         {
-            while (Held.Count < 3)
+            while (ReservedHandles.Count < 3)
             {
                 var handle = File.OpenHandle("/dev/null", FileMode.Open, FileAccess.ReadWrite, FileShare.ReadWrite);
                 if (handle.DangerousGetHandle() > 2)
@@ -100,7 +101,7 @@ internal sealed record CliEnvironment(
                     return;
                 }
 
-                Held.Add(handle);
+                ReservedHandles.Add(handle);
             }
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
@@ -109,7 +110,7 @@ internal sealed record CliEnvironment(
         }
     }
 
-    private static int WidthOfTerminal()
+    private static int GetTerminalWidth()
     {
         try
         {
@@ -121,13 +122,13 @@ internal sealed record CliEnvironment(
         }
     }
 
-    private static bool IsOurs(int descriptor) =>
+    private static bool IsInherited(int descriptor) =>
         !Directory.Exists("/proc/self/fdinfo")
-        || (RegularFile.TextOrNull($"/proc/self/fdinfo/{descriptor}") is { } info && InheritedDescriptor.IsWritable(info));
+        || (RegularFile.ReadTextOrNull($"/proc/self/fdinfo/{descriptor}") is { } info && InheritedDescriptor.IsWritable(info));
 
-    private static IEnumerable<IReadOnlyList<string>> OfAllProcesses() =>
+    private static IEnumerable<IReadOnlyList<string>> ReadCommandLines() =>
         (Directory.Exists("/proc") ? Directory.EnumerateDirectories("/proc").Select(Path.GetFileName) : [])
-            .Select(ValueForms.WholeNumber).Where(id => id > 0).Order()
-            .Select(id => RegularFile.TextOrNull($"/proc/{id}/cmdline")).OfType<string>()
+            .Select(ValueParsers.ParseWholeNumber).Where(id => id > 0).Order()
+            .Select(id => RegularFile.ReadTextOrNull($"/proc/{id}/cmdline")).OfType<string>()
             .Select(line => line.TrimEnd('\0').Split('\0'));
 }

@@ -7,24 +7,24 @@ namespace EtcdProbeExporter.Commands;
 internal static class CommandLine
 {
     public static async Task<int> RunAsync(
-        string[] args, HostedVerb serve, HostedVerb check, CliEnvironment environment, CancellationToken cancellationToken = default)
+        string[] args, HostedCommand serve, HostedCommand check, CliEnvironment environment, CancellationToken cancellationToken = default)
     {
-        var line = new ParsedLine(args);
-        var call = new CommandCall(line, environment, serve, check);
+        var parsed = new ParsedCommandLine(args);
+        var context = new CommandContext(parsed, environment, serve, check);
         try
         {
-            return line.Has("--help") ? call.Answer(line.NamedVerb?.Help ?? HelpText.Page)
-                : line.Has("--version") ? call.Answer($"{BuildInformation.Current}\n")
-                : await line.Verb.RunAsync(call, cancellationToken);
+            return parsed.HasSwitch("--help") ? context.WriteResult(parsed.ExplicitSubcommand?.Help ?? HelpText.MainPage)
+                : parsed.HasSwitch("--version") ? context.WriteResult($"{BuildInformation.Current}\n")
+                : await parsed.Subcommand.RunAsync(context, cancellationToken);
         }
         catch (OutputFailedException e)
         {
-            return call.Fail($"cannot write to standard output: {e.Message}");
+            return context.Fail($"cannot write to standard output: {e.Message}");
         }
         catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
         {
-            await environment.Error.WriteAsync(line.Verb is RunCommand ? "" : "interrupted\n");
-            return line.Verb is RunCommand ? ExitCode.Success : ExitCode.Failure;
+            await environment.Error.WriteAsync(parsed.Subcommand is RunCommand ? "" : "interrupted\n");
+            return parsed.Subcommand is RunCommand ? ExitCode.Success : ExitCode.Failure;
         }
         catch (Exception exception)
         {

@@ -7,16 +7,16 @@ namespace EtcdProbeExporter.Commands;
 /// The <c>healthcheck</c> subcommand. It queries <c>/-/healthy</c> on the local exporter, so that the container image needs no other HTTP
 /// client. The result never depends on etcd.
 /// </summary>
-internal sealed class HealthCheckCommand() : Verb("healthcheck")
+internal sealed class HealthCheckCommand() : CliCommand("healthcheck")
 {
-    private const string Program = "etcd-probe-exporter";
+    private const string BinaryName = "etcd-probe-exporter";
 
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(2);
 
     /// <summary>Skips certificate verification. The request contains no secrets, and the certificate may not cover this address.</summary>
-    private static readonly HttpClientConfiguration Anyone = new() { InsecureSkipVerify = true };
+    private static readonly HttpClientConfiguration InsecureClient = new() { InsecureSkipVerify = true };
 
-    private static readonly string ListenAddress = WebSettings.ListenAddresses.Flag!;
+    private static readonly string ListenAddressFlag = WebSettings.ListenAddresses.Flag!;
 
     protected override string Usage => """
         Usage: etcd-probe-exporter healthcheck [flags]
@@ -31,11 +31,11 @@ internal sealed class HealthCheckCommand() : Verb("healthcheck")
 
         """;
 
-    public override async Task<int> RunAsync(CommandCall call, CancellationToken cancellationToken)
+    public override async Task<int> RunAsync(CommandContext context, CancellationToken cancellationToken)
     {
-        if (Load(call) is not { } configuration)
+        if (LoadConfiguration(context) is not { } configuration)
         {
-            return call.Refuse();
+            return context.ReportErrors();
         }
 
         var listen = configuration.Web.ListenAddresses[0];
@@ -43,16 +43,16 @@ internal sealed class HealthCheckCommand() : Verb("healthcheck")
             : listen.Address.Equals(IPAddress.IPv6Any) ? IPAddress.IPv6Loopback
             : listen.Address;
         var path = $"{new IPEndPoint(address, listen.Port)}/-/healthy";
-        var (_, objection, _) = await ExporterCall.GetAsync(new Uri($"http://{path}"), Anyone, Timeout, cancellationToken);
+        var (_, error, _) = await ExporterClient.GetAsync(new Uri($"http://{path}"), InsecureClient, Timeout, cancellationToken);
 
         // The image's health check does not know the exporter's flags, so the only way to detect TLS is to try it.
-        if (objection is null
-            || await ExporterCall.GetAsync(new Uri($"https://{path}"), Anyone, Timeout, cancellationToken) is (not null, _, _))
+        if (error is null
+            || await ExporterClient.GetAsync(new Uri($"https://{path}"), InsecureClient, Timeout, cancellationToken) is (not null, _, _))
         {
             return ExitCode.Success;
         }
 
-        await call.Environment.Error.WriteLineAsync(objection);
+        await context.Environment.Error.WriteLineAsync(error);
         return ExitCode.Failure;
     }
 
@@ -60,29 +60,32 @@ internal sealed class HealthCheckCommand() : Verb("healthcheck")
     /// Loads the configuration from the flags. If they have no listen address, it is taken from the command line of the running exporter.
     /// The image's health check command is fixed, and the exporter may be unable to write its address to a file.
     /// </summary>
-    public static ExporterConfiguration? Load(CommandCall call)
+    public static ExporterConfiguration? LoadConfiguration(CommandContext context)
     {
-        var flags = call.Flags.ToDictionary();
-        var running = call.Environment.CommandLines().Select(OfThisProgram).Where(line => line?.Verb is RunCommand)
-            .Select(line => line!.Texts(WebSettings.ListenAddresses));
+        var flags = context.Flags.ToDictionary();
+        var running = context.Environment.GetCommandLines().Select(ParseIfExporter).Where(line => line?.Subcommand is RunCommand)
+            .Select(line => line!.GetValues(WebSettings.ListenAddresses));
 
         // If one of several exporters uses the default address, check that one. The same command does so when no process is visible.
-        if (!flags.ContainsKey(ListenAddress) && running.ToList() is [var first, ..] all && all.TrueForAll(given => given.Count > 0))
+        if (!flags.ContainsKey(ListenAddressFlag) && running.ToList() is [var first, ..] all
+            && all.TrueForAll(addresses => addresses.Count > 0))
         {
-            flags[ListenAddress] = first;
+            flags[ListenAddressFlag] = first;
         }
 
-        return call.Accept((call with { Flags = flags }).Loader.LoadFlags());
+        return context.Validate((context with { Flags = flags }).Loader.LoadFlagsOnly());
     }
 
-    protected override bool Reads(Setting setting) => setting == WebSettings.ListenAddresses;
+    protected override bool UsesSetting(Setting setting) => setting == WebSettings.ListenAddresses;
 
-    private static ParsedLine? OfThisProgram(IReadOnlyList<string> commandLine)
+    private static ParsedCommandLine? ParseIfExporter(IReadOnlyList<string> commandLine)
     {
         // The exporter is either the first argument, or the second after a launcher (dotnet or a QEMU emulator).
-        var own = commandLine.Take(2).ToList().FindIndex(word => Path.GetFileName(word) is Program or $"{Program}.dll");
-        return own == 0 || (own == 1 && IsRunner(Path.GetFileName(commandLine[0]))) ? new ParsedLine(commandLine.Skip(own + 1)) : null;
+        var binaryIndex = commandLine.Take(2).ToList()
+            .FindIndex(argument => Path.GetFileName(argument) is BinaryName or $"{BinaryName}.dll");
+        return binaryIndex == 0 || (binaryIndex == 1 && IsLauncher(Path.GetFileName(commandLine[0])))
+            ? new ParsedCommandLine(commandLine.Skip(binaryIndex + 1)) : null;
     }
 
-    private static bool IsRunner(string program) => program == "dotnet" || program.StartsWith("qemu-", StringComparison.Ordinal);
+    private static bool IsLauncher(string binary) => binary == "dotnet" || binary.StartsWith("qemu-", StringComparison.Ordinal);
 }

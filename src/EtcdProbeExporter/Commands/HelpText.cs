@@ -5,14 +5,14 @@ namespace EtcdProbeExporter.Commands;
 
 /// <summary>
 /// Builds the main help page. The usage and examples are handwritten, and the flag lists are generated from the flag definitions. Each
-/// subcommand also has its own page (<see cref="Verb.Help"/>).
+/// subcommand also has its own page (<see cref="CliCommand.Help"/>).
 /// </summary>
 internal static class HelpText
 {
     public const int Width = 80;
 
     /// <summary>The column at which flag descriptions start.</summary>
-    public const int Column = 30;
+    public const int DescriptionColumn = 30;
 
     private const string Introduction = """
         etcd-probe-exporter is a Prometheus exporter for black-box monitoring of etcd.
@@ -60,7 +60,7 @@ internal static class HelpText
 
         """;
 
-    private const string End = """
+    private const string Footer = """
 
         Other flags:
           -h, --help                  show this help
@@ -71,43 +71,45 @@ internal static class HelpText
 
         """;
 
-    public static string Page => Introduction
-        + Topics(_ => true)
-        + Of(new Topic("Flags for the rules subcommand (rules --help lists all keys):", Verb.Named("rules").Flags))
-        + Of(new Topic("Flags for the report subcommand:", Verb.Named("report").Flags))
-        + Of(new Topic("Flags for the runbook subcommand:", Verb.Named("runbook").Flags))
-        + End;
+    public static string MainPage => Introduction
+        + FormatTopics(_ => true)
+        + FormatTopic(new HelpTopic("Flags for the rules subcommand (rules --help lists all keys):", CliCommand.GetByName("rules").Flags))
+        + FormatTopic(new HelpTopic("Flags for the report subcommand:", CliCommand.GetByName("report").Flags))
+        + FormatTopic(new HelpTopic("Flags for the runbook subcommand:", CliCommand.GetByName("runbook").Flags))
+        + Footer;
 
     /// <summary>Formats the flags in the setting catalog that match the filter, grouped by topic. Empty topics are omitted.</summary>
-    public static string Topics(Func<Setting, bool> isMeant) => string.Concat(
-        SettingTable.Topics.Select(topic => Of(topic with { Rows = [.. topic.Rows.Where(row => row.Flag is not null && isMeant(row))] })));
+    public static string FormatTopics(Func<Setting, bool> filter) => string.Concat(
+        SettingCatalog.Topics.Select(topic =>
+            FormatTopic(topic with { Settings = [.. topic.Settings.Where(setting => setting.Flag is not null && filter(setting))] })));
 
-    public static string Of(Topic topic) => topic.Rows.Count == 0 ? ""
+    public static string FormatTopic(HelpTopic topic) => topic.Settings.Count == 0 ? ""
         : $"\n{topic.Heading}\n"
-            + string.Concat(topic.Rows.Select(row => Entry(Names(row), Explanation(row))))
+            + string.Concat(topic.Settings.Select(setting => FormatEntry(FormatFlagNames(setting), GetDescriptionWords(setting))))
             + (topic.Note is null ? "" : $"  {topic.Note}\n");
 
-    public static string Names(Setting setting)
+    public static string FormatFlagNames(Setting setting)
     {
         var shortForm = setting.Flags.FirstOrDefault(name => name.Length == 2) is { } letter ? $"{letter}, " : "";
-        return $"{shortForm}{setting.Flag}{(setting.Form.IsSwitch ? "" : $" <{setting.Form.Name}>")}";
+        return $"{shortForm}{setting.Flag}{(setting.Parser.IsSwitch ? "" : $" <{setting.Parser.Name}>")}";
     }
 
     /// <summary>Splits a description into words for wrapping. Each item in the brackets counts as one word, so it is never split.</summary>
-    public static IEnumerable<string> Explanation(Setting setting)
+    public static IEnumerable<string> GetDescriptionWords(Setting setting)
     {
-        var preset = setting.DefaultInWords is { } words ? $"default: {words}"
+        var defaultValue = setting.DefaultDescription is { } words ? $"default: {words}"
             : setting.DefaultText is { } value ? $"default {value}"
             : null;
-        string[] facts = [.. new[] { setting.Variable, preset, setting.Form.LimitText }.OfType<string>()];
+        string[] details = [.. new[] { setting.Variable, defaultValue, setting.Parser.ConstraintDescription }.OfType<string>()];
         return setting.Help.Split(' ').Concat(
-            facts.Select((fact, i) => $"{(i == 0 ? "[" : "")}{fact}{(i == facts.Length - 1 ? "]" : ",")}"));
+            details.Select((detail, i) => $"{(i == 0 ? "[" : "")}{detail}{(i == details.Length - 1 ? "]" : ",")}"));
     }
 
     /// <summary>Formats a two-column entry. Names that are too long for the first column get their own line.</summary>
-    public static string Entry(string names, IEnumerable<string> words)
+    public static string FormatEntry(string names, IEnumerable<string> words)
     {
-        var (first, indent) = ($"  {names}", new string(' ', Column));
-        return (first.Length < Column ? first.PadRight(Column) : $"{first}\n{indent}") + WrappedText.Of(words, Column, indent, Width);
+        var (first, indent) = ($"  {names}", new string(' ', DescriptionColumn));
+        return (first.Length < DescriptionColumn ? first.PadRight(DescriptionColumn) : $"{first}\n{indent}")
+            + TextWrapper.Wrap(words, DescriptionColumn, indent, Width);
     }
 }

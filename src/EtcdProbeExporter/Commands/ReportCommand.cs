@@ -7,30 +7,31 @@ using EtcdProbeExporter.Views;
 namespace EtcdProbeExporter.Commands;
 
 /// <summary>The <c>report</c> subcommand, which lists the incidents from a running exporter or a journal file.</summary>
-internal sealed class ReportCommand() : Verb("report", Url, HttpConfigFile, JournalFile, Since, Cluster, Output)
+internal sealed class ReportCommand() : CliCommand("report", Url, HttpConfigFile, JournalFile, Since, Cluster, Output)
 {
-    private const string DefaultExporter = "http://127.0.0.1:10379";
+    private const string DefaultExporterUrl = "http://127.0.0.1:10379";
 
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(10);
 
-    private static readonly VerbFlag<Uri?> Url = new(
-        "--url", ValueForms.ExporterUrl, $"exporter to query [default {DefaultExporter}]");
+    private static readonly CommandFlag<Uri?> Url = new(
+        "--url", ValueParsers.ExporterUrl, $"exporter to query [default {DefaultExporterUrl}]");
 
-    private static readonly VerbFlag<string?> HttpConfigFile = new(
-        "--http.config.file", ValueForms.File,
+    private static readonly CommandFlag<string?> HttpConfigFile = new(
+        "--http.config.file", ValueParsers.File,
         "HTTP client configuration for the exporter (basic_auth, tls_config), as in promtool; --cacert, --cert, --key, --user and "
             + "--password override it");
 
-    private static readonly VerbFlag<string?> JournalFile = new(
-        "--journal", ValueForms.File, "read incidents from this journal file instead of querying an exporter");
+    private static readonly CommandFlag<string?> JournalFile = new(
+        "--journal", ValueParsers.File, "read incidents from this journal file instead of querying an exporter");
 
-    private static readonly VerbFlag<TimeSpan> Since = new(
-        "--since", ValueForms.Duration, "show only incidents that are open or ended within this duration, such as 2h");
+    private static readonly CommandFlag<TimeSpan> Since = new(
+        "--since", ValueParsers.Duration, "show only incidents that are open or ended within this duration, such as 2h");
 
-    private static readonly VerbFlag<string?> Cluster = new("--cluster", ValueForms.Text("name"), "show only incidents in this cluster");
+    private static readonly CommandFlag<string?> Cluster =
+        new("--cluster", ValueParsers.Text("name"), "show only incidents in this cluster");
 
-    private static readonly VerbFlag<ReportFormat> Output = new(
-        "--output -o", ValueForms.OneOf<ReportFormat>("format"), "text, markdown or json [default text]");
+    private static readonly CommandFlag<ReportFormat> Output = new(
+        "--output -o", ValueParsers.OneOf<ReportFormat>("format"), "text, markdown or json [default text]");
 
     protected override string Usage => """
         Usage: etcd-probe-exporter report [flags]
@@ -43,53 +44,54 @@ internal sealed class ReportCommand() : Verb("report", Url, HttpConfigFile, Jour
 
         """;
 
-    public override async Task<int> RunAsync(CommandCall call, CancellationToken cancellationToken)
+    public override async Task<int> RunAsync(CommandContext context, CancellationToken cancellationToken)
     {
-        var exporter = call.Read(Url) ?? new Uri(DefaultExporter);
-        var client = HttpClientConfiguration.Read(call.Given(HttpConfigFile), call.Files).With(call.Flags, call.Files);
-        var (since, cluster, format) = (call.Read(Since), call.Read(Cluster), call.Read(Output));
-        var journal = call.Read(JournalFile);
-        if (call.Errors.HasErrors)
+        var exporter = context.ReadFlag(Url) ?? new Uri(DefaultExporterUrl);
+        var client = HttpClientConfiguration.Read(context.GetRawValue(HttpConfigFile), context.Files)
+            .WithFlags(context.Flags, context.Files);
+        var (since, cluster, format) = (context.ReadFlag(Since), context.ReadFlag(Cluster), context.ReadFlag(Output));
+        var journal = context.ReadFlag(JournalFile);
+        if (context.Errors.HasErrors)
         {
-            return call.Refuse();
+            return context.ReportErrors();
         }
 
-        var now = call.Environment.Time.GetUtcNow();
+        var now = context.Environment.Time.GetUtcNow();
         if (journal is not null)
         {
             // Report as of the last journal entry, because the exporter may have stopped and nothing later is known.
-            var (content, unreadable) = Read(journal);
-            return content?.LastSeen is { } seen ? Print(content.Incidents, seen, link: null) : call.Fail(unreadable);
+            var (content, readError) = ReadJournal(journal);
+            return content?.LastSeen is { } observedAt ? Print(content.Incidents, observedAt, link: null) : context.Fail(readError);
         }
 
-        var (document, objection) = await ExporterCall.ReadAsync(
+        var (document, error) = await ExporterClient.GetJsonAsync(
             exporter, client, "api/v1/incidents", HistoryJson.Compact.IncidentsDocument, Timeout, cancellationToken);
-        return document?.Incidents is { } told ? Print(told, now, exporter) : call.Fail(objection);
+        return document?.Incidents is { } fetched ? Print(fetched, now, exporter) : context.Fail(error);
 
-        int Print(IEnumerable<Incident> found, DateTimeOffset seen, Uri? link)
+        int Print(IEnumerable<Incident> found, DateTimeOffset observedAt, Uri? link)
         {
             var incidents = found.Where(i => cluster is null || i.Cluster == cluster)
                 .Where(i => since == TimeSpan.Zero || i.Ended is null || i.Ended >= now - since).ToList();
-            return call.Answer(format switch
+            return context.WriteResult(format switch
             {
                 ReportFormat.Json => JsonSerializer.Serialize(
                     new IncidentsDocument { Incidents = incidents }, HistoryJson.Indented.IncidentsDocument) + "\n",
-                ReportFormat.Markdown => IncidentText.Markdown(incidents, seen, link),
-                _ => IncidentText.Of(incidents, seen, link, call.Environment.OutputWidth),
+                ReportFormat.Markdown => IncidentReportFormatter.FormatMarkdown(incidents, observedAt, link),
+                _ => IncidentReportFormatter.FormatText(incidents, observedAt, link, context.Environment.OutputWidth),
             });
         }
     }
 
-    private static (JournalContent? Content, string? Objection) Read(string path)
+    private static (JournalContent? Content, string? Error) ReadJournal(string path)
     {
         try
         {
-            var content = JournalContent.Of(AppendFile.ReadLines(path));
+            var content = JournalContent.Parse(RotatingFile.ReadLines(path));
             return content.LastSeen is null ? (null, $"journal {path} does not exist or has no entries") : (content, null);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            return (null, $"cannot read journal {path}: {RegularFile.Objection(e)}");
+            return (null, $"cannot read journal {path}: {RegularFile.DescribeError(e)}");
         }
     }
 }

@@ -5,26 +5,27 @@ using EtcdProbeExporter.Settings;
 namespace EtcdProbeExporter.Commands;
 
 /// <summary>The <c>rules</c> subcommand, which prints the Prometheus rules or writes them and the related files to a directory.</summary>
-internal sealed class RulesCommand() : Verb("rules", Output, Set, Profile, Values)
+internal sealed class RulesCommand() : CliCommand("rules", Output, Set, Profile, Values)
 {
-    private static readonly VerbFlag<string?> Output = new(
-        "--output -o", ValueForms.Text("directory"), "write all files to this directory instead of printing the rules");
+    private static readonly CommandFlag<string?> Output = new(
+        "--output -o", ValueParsers.Text("directory"), "write all files to this directory instead of printing the rules");
 
-    private static readonly VerbFlag<string?> Set =
-        new("--set", ValueForms.Text("key=value"), "set a threshold, duration or selector; may be repeated") { IsRepeatable = true };
+    private static readonly CommandFlag<string?> Set =
+        new("--set", ValueParsers.Text("key=value"), "set a threshold, duration or selector; may be repeated") { IsRepeatable = true };
 
-    private static readonly VerbFlag<string?> Profile = new(
-        "--profile", ValueForms.Text("name"),
-        $"apply a preset group of values: {string.Join(", ", SiteValues.Profiles.Keys.Where(name => name != "default"))}");
+    private static readonly CommandFlag<string?> Profile = new(
+        "--profile", ValueParsers.Text("name"),
+        $"apply a preset group of values: {string.Join(", ", RuleValuesLoader.Profiles.Keys.Where(name => name != "default"))}");
 
-    private static readonly VerbFlag<string?> Values = new(
-        "--values", ValueForms.File, "YAML file with the same keys as --set; --set takes precedence");
+    private static readonly CommandFlag<string?> Values = new(
+        "--values", ValueParsers.File, "YAML file with the same keys as --set; --set takes precedence");
 
     public override string Help => base.Help
         + "\nKeys that apply to all rules:\n"
-        + string.Concat(RuleSettings.General.Select(setting => HelpText.Entry(setting.Key, Explanation(setting))))
+        + string.Concat(RuleSettings.General.Select(setting => HelpText.FormatEntry(setting.Key, GetDescriptionWords(setting))))
         + "\nPer-alert keys and their defaults (every alert also has ALERT.enabled and\nALERT.severity):\n"
-        + string.Concat(Alerts.All.SelectMany(alert => alert.Settings.Except([alert.Enabled, alert.SeverityInForce])).Distinct()
+        + string.Concat(
+            AlertCatalog.All.SelectMany(alert => alert.Settings.Except([alert.EnabledSetting, alert.SeveritySetting])).Distinct()
             .Select(setting => $"  {setting.Key}={setting.Default}\n"));
 
     protected override string Usage => """
@@ -37,41 +38,42 @@ internal sealed class RulesCommand() : Verb("rules", Output, Set, Profile, Value
 
         """;
 
-    public override Task<int> RunAsync(CommandCall call, CancellationToken cancellationToken) => Task.FromResult(Run(call));
+    public override Task<int> RunAsync(CommandContext context, CancellationToken cancellationToken) => Task.FromResult(Run(context));
 
-    private static int Run(CommandCall call)
+    private static int Run(CommandContext context)
     {
-        var (values, folder) = (call.Given(Values), call.Given(Output));
-        var site = SiteValues.Read(
-            [.. call.Line.Texts(Set).Select(TypedText.Of)],
-            call.Read(Profile),
-            call.Files.Read(values) is { } text ? (values.Text, text) : null,
-            call.Errors);
-        if (!call.Errors.HasErrors && !folder.IsNone)
+        var (values, directory) = (context.GetRawValue(Values), context.GetRawValue(Output));
+        var ruleValues = RuleValuesLoader.Load(
+            [.. context.Arguments.GetValues(Set).Select(FlagValueCleaner.Clean)],
+            context.ReadFlag(Profile),
+            context.Files.Read(values) is { } text ? (values.Text, text) : null,
+            context.Errors);
+        if (!context.Errors.HasErrors && !directory.IsEmptyFlag)
         {
-            call.Errors.Refuse(folder, OutputFolder.Write(folder.Text, ShippedFiles.For(site)));
+            context.Errors.Add(directory, OutputDirectory.Write(directory.Text, ShippedFiles.Generate(ruleValues)));
         }
 
-        return call.Errors.HasErrors ? call.Refuse()
-            : folder.IsNone ? call.Answer("groups:\n" + RulesText.Groups(site))
-            : call.Answer($"wrote {ShippedFiles.For(site).Count} files to {folder.Text}\n{AskForAddresses(site)}");
+        return context.Errors.HasErrors ? context.ReportErrors()
+            : directory.IsEmptyFlag ? context.WriteResult("groups:\n" + RuleGenerator.GenerateGroups(ruleValues))
+            : context.WriteResult(
+                $"wrote {ShippedFiles.Generate(ruleValues).Count} files to {directory.Text}\n{FormatUrlHint(ruleValues)}");
     }
 
-    private static IEnumerable<string> Explanation(RuleSetting setting) => setting.Help.Split(' ')
-        .Concat(setting.Default.Length is 0 or > HelpText.Width - HelpText.Column ? [] : [$"[default {setting.Default}]"]);
+    private static IEnumerable<string> GetDescriptionWords(RuleSetting setting) => setting.Help.Split(' ')
+        .Concat(setting.Default.Length is 0 or > HelpText.Width - HelpText.DescriptionColumn ? [] : [$"[default {setting.Default}]"]);
 
     /// <summary>
     /// Returns a hint to set the dashboard and runbook URLs. Only the user knows them, and a broken link is usually not noticed until an
     /// incident.
     /// </summary>
-    private static string AskForAddresses(RuleValues site)
+    private static string FormatUrlHint(RuleValues ruleValues)
     {
-        string[] asked =
+        string[] suggestions =
         [
-            .. site.Text("dashboard_url").Length > 0 ? Array.Empty<string>() : ["--set dashboard_url=https://GRAFANA"],
-            .. site.Text("runbook_url").Length > 0 ? Array.Empty<string>() : ["--set runbook_url=https://RUNBOOKS/{name}"],
+            .. ruleValues.GetText("dashboard_url").Length > 0 ? Array.Empty<string>() : ["--set dashboard_url=https://GRAFANA"],
+            .. ruleValues.GetText("runbook_url").Length > 0 ? Array.Empty<string>() : ["--set runbook_url=https://RUNBOOKS/{name}"],
         ];
-        return asked.Length == 0 ? ""
-            : $"alerts link to pages served by the exporter; to link to your own, use {string.Join(" and ", asked)}\n";
+        return suggestions.Length == 0 ? ""
+            : $"alerts link to pages served by the exporter; to link to your own, use {string.Join(" and ", suggestions)}\n";
     }
 }

@@ -3,7 +3,7 @@ using EtcdProbeExporter.Settings;
 namespace EtcdProbeExporter.Commands;
 
 /// <summary>The <c>run</c> subcommand, which is the default.</summary>
-internal sealed class RunCommand() : Verb("run")
+internal sealed class RunCommand() : CliCommand("run")
 {
     protected override string Usage => """
         Usage: etcd-probe-exporter [run] [flags]
@@ -16,8 +16,8 @@ internal sealed class RunCommand() : Verb("run")
 
         """;
 
-    public override Task<int> RunAsync(CommandCall call, CancellationToken cancellationToken) =>
-        call.ProbeAsync(call.Serve, cancellationToken);
+    public override Task<int> RunAsync(CommandContext context, CancellationToken cancellationToken) =>
+        context.RunHostedAsync(context.Serve, cancellationToken);
 
-    protected override bool Reads(Setting setting) => !setting.IsOfCheck;
+    protected override bool UsesSetting(Setting setting) => !setting.IsCheckOnly;
 }

@@ -6,22 +6,22 @@ using EtcdProbeExporter.Views;
 namespace EtcdProbeExporter.Commands;
 
 /// <summary>The <c>runbook</c> subcommand, which prints a runbook with a cluster's addresses filled in, or lists all runbooks.</summary>
-internal sealed class RunbookCommand() : Verb("runbook", Cluster, Endpoint, Exporter, HttpConfigFile)
+internal sealed class RunbookCommand() : CliCommand("runbook", Cluster, Endpoint, Exporter, HttpConfigFile)
 {
-    private static readonly VerbFlag<string?> Cluster = new(
-        "--cluster", ValueForms.Text("name"), "cluster to use if the configuration file or the exporter has more than one");
+    private static readonly CommandFlag<string?> Cluster = new(
+        "--cluster", ValueParsers.Text("name"), "cluster to use if the configuration file or the exporter has more than one");
 
-    private static readonly VerbFlag<string?> Endpoint = new(
-        "--endpoint", ValueForms.Text("host:port"), "affected endpoint, from the alert's etcd_endpoint label");
+    private static readonly CommandFlag<string?> Endpoint = new(
+        "--endpoint", ValueParsers.Text("host:port"), "affected endpoint, from the alert's etcd_endpoint label");
 
-    private static readonly VerbFlag<Uri?> Exporter = new(
-        "--exporter", ValueForms.ExporterUrl,
+    private static readonly CommandFlag<Uri?> Exporter = new(
+        "--exporter", ValueParsers.ExporterUrl,
         "URL of a running exporter that monitors the cluster; used to look up the leader and the members' names and nodes");
 
-    private static readonly VerbFlag<string?> HttpConfigFile = new(
-        "--http.config.file", ValueForms.File, "HTTP client configuration for --exporter (basic_auth, tls_config), as in promtool");
+    private static readonly CommandFlag<string?> HttpConfigFile = new(
+        "--http.config.file", ValueParsers.File, "HTTP client configuration for --exporter (basic_auth, tls_config), as in promtool");
 
-    public override bool TakesWord => true;
+    public override bool HasPositionalArgument => true;
 
     protected override string Usage => """
         Usage: etcd-probe-exporter runbook [NAME] [flags]
@@ -41,28 +41,31 @@ internal sealed class RunbookCommand() : Verb("runbook", Cluster, Endpoint, Expo
 
         """;
 
-    public override async Task<int> RunAsync(CommandCall call, CancellationToken cancellationToken)
+    public override async Task<int> RunAsync(CommandContext context, CancellationToken cancellationToken)
     {
-        var asked = call.Line.Word;
-        var names = Alerts.All.Select(alert => alert.Name).Distinct().ToList();
-        var name = names.Find(known => known.Equals(asked, StringComparison.OrdinalIgnoreCase));
-        if (asked is not null && name is null)
+        var requested = context.Arguments.PositionalArgument;
+        var names = AlertCatalog.All.Select(alert => alert.Name).Distinct().ToList();
+        var name = names.Find(known => known.Equals(requested, StringComparison.OrdinalIgnoreCase));
+        if (requested is not null && name is null)
         {
-            var nearest = NearestName.Find(asked, names);
-            call.Errors.Refuse(new ConfigurationError(QuotedText.Of(asked), null, "unknown runbook; "
+            var nearest = NameSuggester.Suggest(requested, names);
+            context.Errors.Add(new ConfigurationError(QuotedText.Quote(requested), null, "unknown runbook; "
                 + (nearest is null ? "run 'etcd-probe-exporter runbook' to list all runbooks" : $"did you mean {nearest}?")));
         }
 
-        var subject = new RunbookSubject(call, call.Read(Cluster), call.Read(Endpoint), call.Read(Exporter), call.Read(HttpConfigFile));
-        var facts = name is null || call.Errors.HasErrors ? new RunbookFacts() : await subject.FindAsync(name, cancellationToken);
-        return call.Errors.HasErrors ? call.Refuse()
-            : call.Answer(name is null ? RunbookText.List() : RunbookText.Of(name, new RunbookValues(facts), call.Environment.OutputWidth));
+        var resolver = new RunbookContextResolver(
+            context, context.ReadFlag(Cluster), context.ReadFlag(Endpoint), context.ReadFlag(Exporter), context.ReadFlag(HttpConfigFile));
+        var runbookContext = name is null || context.Errors.HasErrors
+            ? new RunbookContext() : await resolver.ResolveAsync(name, cancellationToken);
+        return context.Errors.HasErrors ? context.ReportErrors()
+            : context.WriteResult(name is null ? RunbookTextFormatter.FormatIndex()
+            : RunbookTextFormatter.Format(name, new RunbookSubstitutions(runbookContext), context.Environment.OutputWidth));
     }
 
     /// <summary>Selects the settings that identify the cluster and specify how to connect to it.</summary>
-    protected override bool Reads(Setting setting) =>
+    protected override bool UsesSetting(Setting setting) =>
         setting == ConfigurationFile.Location
-        || (setting is Setting<ClusterConfiguration> { IsForAllClusters: false } && setting != ClusterSettings.Name);
+        || (setting is Setting<ClusterConfiguration> { AppliesToAllClusters: false } && setting != ClusterSettings.Name);
 }
 
 /// <summary>
@@ -70,105 +73,111 @@ internal sealed class RunbookCommand() : Verb("runbook", Cluster, Endpoint, Expo
 /// configuration file, as for <c>check</c>, and from a running exporter if one is specified. A source that fails only causes a warning, so
 /// the runbook is still printed.
 /// </summary>
-internal sealed class RunbookSubject(CommandCall call, string? clusterName, string? endpoint, Uri? exporter, string? httpConfigFile)
+internal sealed class RunbookContextResolver(
+    CommandContext context, string? clusterName, string? endpoint, Uri? exporter, string? httpConfigFile)
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(5);
 
     /// <summary>The settings that locate etcd. If none of them is set, the endpoints are unknown.</summary>
-    private static readonly Setting[] Places = [ClusterSettings.Endpoints, ClusterSettings.DiscoverySrv, ConfigurationFile.Location];
+    private static readonly Setting[] EndpointSettings =
+        [ClusterSettings.Endpoints, ClusterSettings.DiscoverySrv, ConfigurationFile.Location];
 
     /// <summary>The certificate settings. These are local paths, so they apply even if the endpoints come from an exporter.</summary>
-    private static readonly Setting[] Credentials = [TlsSettings.CaFile, TlsSettings.CertFile, TlsSettings.KeyFile];
+    private static readonly Setting[] CertificateSettings = [TlsSettings.CaFile, TlsSettings.CertFile, TlsSettings.KeyFile];
 
     /// <summary>The settings that are not loaded. They are never printed, and etcdctl can prompt for the password.</summary>
-    private static readonly Setting[] Secrets = [AuthSettings.Username, AuthSettings.Password];
+    private static readonly Setting[] SecretSettings = [AuthSettings.Username, AuthSettings.Password];
 
     /// <summary>Resolves the context for a runbook. The result is valid only if no command-line errors were recorded.</summary>
-    public async Task<RunbookFacts> FindAsync(string runbook, CancellationToken cancellationToken)
+    public async Task<RunbookContext> ResolveAsync(string runbook, CancellationToken cancellationToken)
     {
-        var clusters = await ConfiguredAsync(cancellationToken);
-        var (address, objection) = endpoint is not null && Named(clusters) is null
+        var clusters = await LoadClustersAsync(cancellationToken);
+        var (address, error) = endpoint is not null && FindEndpoint(clusters) is null
             ? EndpointAddress.Parse(endpoint, clusters.Any(c => c.Endpoints.Any(e => e.IsTls)))
             : default;
-        if (objection is not null)
+        if (error is not null)
         {
-            call.Errors.Refuse(new ConfigurationError("--endpoint", endpoint, objection));
+            context.Errors.Add(new ConfigurationError("--endpoint", endpoint, error));
         }
 
-        var meant = clusters.Where(c => clusterName is not null ? c.Name == clusterName : endpoint is null || Named([c]) is not null)
+        var matches =
+            clusters.Where(c => clusterName is not null ? c.Name == clusterName : endpoint is null || FindEndpoint([c]) is not null)
             .ToList();
-        var own = meant is [var one] ? one : clusters is [var only] && (clusterName is null || exporter is not null) ? only : null;
-        if (exporter is not null && await WatchedAsync(runbook, address, own?.Tls, cancellationToken) is { } watched)
+        var local = matches is [var match] ? match : clusters is [var only] && (clusterName is null || exporter is not null) ? only : null;
+        if (exporter is not null && await FetchFromExporterAsync(runbook, address, local?.Tls, cancellationToken) is { } remote)
         {
-            return own?.Tls is { } tls && (tls.CaFile ?? tls.CertFile) is not null ? watched.With(own) : watched;
+            return local?.Tls is { } tls && (tls.CaFile ?? tls.CertFile) is not null ? remote.WithCredentials(local) : remote;
         }
 
-        if (own is null && clusters.Any(c => c.Name.Length > 0) && !call.Errors.HasErrors)
+        if (local is null && clusters.Any(c => c.Name.Length > 0) && !context.Errors.HasErrors)
         {
-            call.Warn("cannot fill in the endpoints; select a cluster with --cluster "
-                + $"(available: {RunbookFacts.Some([.. clusters.Select(c => c.Name)])})");
+            context.Warn("cannot fill in the endpoints; select a cluster with --cluster "
+                + $"(available: {RunbookContext.FormatChoices([.. clusters.Select(c => c.Name)])})");
         }
 
-        return RunbookFacts.Of(own ?? new ClusterConfiguration { Name = "", Endpoints = [] }, Named(clusters) ?? address);
+        return RunbookContext.FromConfiguration(
+            local ?? new ClusterConfiguration { Name = "", Endpoints = [] }, FindEndpoint(clusters) ?? address);
     }
 
-    private EndpointAddress? Named(IEnumerable<ClusterConfiguration> clusters) =>
+    private EndpointAddress? FindEndpoint(IEnumerable<ClusterConfiguration> clusters) =>
         clusters.SelectMany(c => c.Endpoints).FirstOrDefault(e => e.Label == endpoint || e.Authority == endpoint);
 
     /// <summary>
     /// Returns the locally configured clusters. The list is empty if nothing is configured. If only certificates are configured, it
     /// contains one cluster without endpoints.
     /// </summary>
-    private async Task<IReadOnlyList<ClusterConfiguration>> ConfiguredAsync(CancellationToken cancellationToken)
+    private async Task<IReadOnlyList<ClusterConfiguration>> LoadClustersAsync(CancellationToken cancellationToken)
     {
-        var isPlaced = Places.Any(IsGiven);
-        if (!isPlaced && !Credentials.Any(IsGiven))
+        var hasEndpoints = EndpointSettings.Any(IsSet);
+        if (!hasEndpoints && !CertificateSettings.Any(IsSet))
         {
             return [];
         }
 
-        var given = call.Flags.Where(flag => !Secrets.Any(secret => secret.Flag == flag.Key)).ToDictionary();
+        var flags = context.Flags.Where(flag => !SecretSettings.Any(secret => secret.Flag == flag.Key)).ToDictionary();
         var loader = new ConfigurationLoader(
-            given,
-            name => Secrets.Any(secret => secret.Variables.Contains(name)) ? null : call.Environment.Variable(name),
-            call.Environment.ReadFile)
+            flags,
+            name => SecretSettings.Any(secret => secret.Variables.Contains(name)) ? null : context.Environment.GetVariable(name),
+            context.Environment.ReadFile)
         {
             SkipsPem = true,
         };
-        var loaded = await new SrvEndpoints(call.Environment.Services).AddAsync(loader.LoadAgain(), cancellationToken);
-        call.Errors.Refuse(loaded.Errors.Where(error => call.Flags.ContainsKey(error.Key)));
-        call.Warn(loaded.Errors.Where(error => !call.Flags.ContainsKey(error.Key)).Select(error => error.ToString()));
+        var loaded = await new SrvDiscovery(context.Environment.ResolveSrv).AddEndpointsAsync(loader.Reload(), cancellationToken);
+        context.Errors.Add(loaded.Errors.Where(error => context.Flags.ContainsKey(error.Key)));
+        context.Warn(loaded.Errors.Where(error => !context.Flags.ContainsKey(error.Key)).Select(error => error.ToString()));
         return loaded.Configuration?.Clusters
-            .Select(cluster => WithUser(isPlaced ? cluster : cluster with { Name = "", Endpoints = [] })).ToList() ?? [];
+            .Select(cluster => WithUser(hasEndpoints ? cluster : cluster with { Name = "", Endpoints = [] })).ToList() ?? [];
     }
 
     private ClusterConfiguration WithUser(ClusterConfiguration cluster) =>
-        cluster.Auth is null && IsGiven(AuthSettings.Username) ? cluster with { Auth = new AuthConfiguration { Username = "" } } : cluster;
+        cluster.Auth is null && IsSet(AuthSettings.Username) ? cluster with { Auth = new AuthConfiguration { Username = "" } } : cluster;
 
-    private bool IsGiven(Setting setting) => TypedValues.Given(setting, call.Flags, call.Environment.Variable).Any();
+    private bool IsSet(Setting setting) => CommandLineSettings.GetValues(setting, context.Flags, context.Environment.GetVariable).Any();
 
     /// <summary>Fetches the context from the exporter. Returns null if the request fails or no single cluster matches.</summary>
-    private async Task<RunbookFacts?> WatchedAsync(
+    private async Task<RunbookContext?> FetchFromExporterAsync(
         string runbook, EndpointAddress? address, TlsConfiguration? tls, CancellationToken cancellationToken)
     {
-        var client = ExporterCall.ClientOf(httpConfigFile, tls, call.Environment.ReadFile, call.Errors);
-        if (call.Errors.HasErrors)
+        var client = ExporterClient.LoadClientConfiguration(httpConfigFile, tls, context.Environment.ReadFile, context.Errors);
+        if (context.Errors.HasErrors)
         {
             return null;
         }
 
         var label = endpoint?.Contains("://", StringComparison.Ordinal) == true ? address?.Authority : endpoint; // Labels have no scheme.
         var query = string.Join('&', new[] { ("cluster", clusterName), ("endpoint", label) }
-            .Where(asked => asked.Item2 is not null).Select(asked => $"{asked.Item1}={Uri.EscapeDataString(asked.Item2!)}"));
-        var (facts, objection) = await ExporterCall.ReadAsync(
-            exporter!, client, $"runbooks/{runbook}.json?{query}", RunbookJsonContext.Default.RunbookFacts, Patience, cancellationToken);
-        if (facts?.Cluster is not null)
+            .Where(parameter => parameter.Item2 is not null)
+            .Select(parameter => $"{parameter.Item1}={Uri.EscapeDataString(parameter.Item2!)}"));
+        var (runbookContext, error) = await ExporterClient.GetJsonAsync(
+            exporter!, client, $"runbooks/{runbook}.json?{query}", RunbookJsonContext.Default.RunbookContext, RequestTimeout,
+            cancellationToken);
+        if (runbookContext?.Cluster is not null)
         {
-            return facts;
+            return runbookContext;
         }
 
-        call.Warn(objection ?? $"the exporter at {exporter} found no unique matching cluster; select one with --cluster "
-            + $"(available: {RunbookFacts.Some(facts!.Choices)})");
+        context.Warn(error ?? $"the exporter at {exporter} found no unique matching cluster; select one with --cluster "
+            + $"(available: {RunbookContext.FormatChoices(runbookContext!.Choices)})");
         return null;
     }
 }

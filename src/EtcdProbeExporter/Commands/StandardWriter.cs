@@ -8,11 +8,11 @@ namespace EtcdProbeExporter.Commands;
 /// threads write to standard error.
 /// </summary>
 /// <param name="stream">The stream, or null if it was already closed when the process started.</param>
-/// <param name="mustArrive">
+/// <param name="throwOnFailure">
 /// True to throw <see cref="OutputFailedException"/> if a write fails, which suits command output. False to discard the text, which suits
 /// diagnostics because there is nowhere left to report the failure.
 /// </param>
-internal sealed class StandardWriter(Stream? stream, bool mustArrive) : TextWriter
+internal sealed class StandardStreamWriter(Stream? stream, bool throwOnFailure) : TextWriter
 {
     public override Encoding Encoding { get; } = new UTF8Encoding(encoderShouldEmitUTF8Identifier: false);
 
@@ -37,7 +37,7 @@ internal sealed class StandardWriter(Stream? stream, bool mustArrive) : TextWrit
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or ObjectDisposedException)
         {
-            if (mustArrive)
+            if (throwOnFailure)
             {
                 throw new OutputFailedException((e.InnerException ?? e).Message, e); // .NET wraps EBADF in an access-denied error.
             }

@@ -3,10 +3,10 @@ using EtcdProbeExporter.Settings;
 namespace EtcdProbeExporter.Commands;
 
 /// <summary>The base class for subcommands. Each subcommand defines its own flags, help text and behavior.</summary>
-internal abstract class Verb(string name, params Setting[] flags)
+internal abstract class CliCommand(string name, params Setting[] flags)
 {
     /// <summary>All subcommands. The first one is the default.</summary>
-    public static IReadOnlyList<Verb> All { get; } =
+    public static IReadOnlyList<CliCommand> All { get; } =
     [
         new RunCommand(), new CheckConfigCommand(), new HealthCheckCommand(), new CheckCommand(), new CheckDiskCommand(),
         new RulesCommand(), new ReportCommand(), new RunbookCommand(),
@@ -18,26 +18,27 @@ internal abstract class Verb(string name, params Setting[] flags)
     public IReadOnlyList<Setting> Flags => flags;
 
     /// <summary>Whether the subcommand accepts a positional argument, such as a directory or a name.</summary>
-    public virtual bool TakesWord => false;
+    public virtual bool HasPositionalArgument => false;
 
     /// <summary>The help page: the usage text, the subcommand's own flags, and the flags of the settings that it uses.</summary>
-    public virtual string Help => Usage + HelpText.Of(new Topic("Flags:", [.. flags.Except(SettingTable.All)])) + HelpText.Topics(Reads);
+    public virtual string Help =>
+        Usage + HelpText.FormatTopic(new HelpTopic("Flags:", [.. flags.Except(SettingCatalog.All)])) + HelpText.FormatTopics(UsesSetting);
 
     /// <summary>The start of the help page, with the syntax, a description and the exit codes.</summary>
     protected abstract string Usage { get; }
 
-    public static Verb Named(string name) => All.Single(verb => verb.Name == name);
+    public static CliCommand GetByName(string name) => All.Single(command => command.Name == name);
 
     /// <summary>Runs the subcommand and returns the exit code.</summary>
-    public abstract Task<int> RunAsync(CommandCall call, CancellationToken cancellationToken);
+    public abstract Task<int> RunAsync(CommandContext context, CancellationToken cancellationToken);
 
-    protected virtual bool Reads(Setting setting) => false;
+    protected virtual bool UsesSetting(Setting setting) => false;
 }
 
 /// <summary>A flag that a subcommand reads directly, and that is not part of the configuration.</summary>
-internal sealed class VerbFlag<T>(string names, ValueForm<T> form, string help) : Setting(names, form, help)
+internal sealed class CommandFlag<T>(string names, ValueParser<T> parser, string help) : Setting(names, parser, help)
 {
-    public new ValueForm<T> Form { get; } = form;
+    public new ValueParser<T> Parser { get; } = parser;
 }
 
 /// <summary>The exit codes of all subcommands. Scripts depend on these values.</summary>

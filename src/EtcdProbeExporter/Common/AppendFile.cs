@@ -9,51 +9,51 @@ namespace EtcdProbeExporter.Common;
 /// crash can truncate only the last line and two processes can share the file. The file is reopened for every line because tools such as
 /// logrotate may move, delete or replace it. Methods throw <see cref="IOException"/> or <see cref="UnauthorizedAccessException"/>.
 /// </summary>
-internal sealed class AppendFile
+internal sealed class RotatingFile
 {
     private const byte LineBreak = (byte)'\n';
 
     // errno(3) values, which .NET reports in IOException.HResult.
-    private const int NoSpace = 28;
-    private const int ReadOnly = 30;
-    private const int OverQuota = 122;
+    private const int NoSpaceErrno = 28;
+    private const int ReadOnlyErrno = 30;
+    private const int QuotaExceededErrno = 122;
 
     /// <summary>
     /// A UTF-8 decoder that replaces invalid bytes with a control character, which JSON does not allow. A corrupt line then fails to parse,
     /// like a truncated one, instead of being read with altered text.
     /// </summary>
-    private static readonly Encoding Torn = Encoding.GetEncoding(
+    private static readonly Encoding CorruptionMarkingUtf8 = Encoding.GetEncoding(
         "utf-8", EncoderFallback.ReplacementFallback, new DecoderReplacementFallback("\u0001"));
 
     private readonly string _path;
-    private readonly long _longest;
+    private readonly long _maxFileSize;
 
     /// <param name="path">The file, which is created if it does not exist. Its directory must exist.</param>
-    /// <param name="longest">The maximum combined size of the file and its rotated copy, in bytes.</param>
-    public AppendFile(string path, long longest)
+    /// <param name="maxTotalSize">The maximum combined size of the file and its rotated copy, in bytes.</param>
+    public RotatingFile(string path, long maxTotalSize)
     {
-        (_path, _longest) = (path, longest / 2);
+        (_path, _maxFileSize) = (path, maxTotalSize / 2);
         try
         {
             Open(path).Dispose();
         }
-        catch (IOException e) when (e.HResult is NoSpace or ReadOnly or OverQuota)
+        catch (IOException e) when (e.HResult is NoSpaceErrno or ReadOnlyErrno or QuotaExceededErrno)
         {
-            Objection = e.Message; // These errors can be temporary, so every append tries again.
+            OpenError = e.Message; // These errors can be temporary, so every append tries again.
         }
     }
 
     /// <summary>The error if the disk was full or read-only at construction, or null if the file could be opened.</summary>
-    public string? Objection { get; }
+    public string? OpenError { get; }
 
     /// <summary>Gets the path of the rotated file, which holds the older lines.</summary>
-    public static string Aside(string path) => path + ".1";
+    public static string GetRotatedPath(string path) => path + ".1";
 
     /// <summary>Throws if the constructor would throw. If the check creates the file, it deletes the file again.</summary>
-    public static void Try(string path)
+    public static void CheckWritable(string path)
     {
         var isNew = !File.Exists(path);
-        _ = new AppendFile(path, 0);
+        _ = new RotatingFile(path, 0);
         if (isNew)
         {
             File.Delete(path);
@@ -65,19 +65,19 @@ internal sealed class AppendFile
     /// lines.
     /// </summary>
     /// <param name="path">The path of the current file.</param>
-    /// <param name="last">The maximum number of bytes to read, counted from the end.</param>
-    public static IEnumerable<string> ReadLines(string path, long last = long.MaxValue)
+    /// <param name="maxBytes">The maximum number of bytes to read, counted from the end.</param>
+    public static IEnumerable<string> ReadLines(string path, long maxBytes = long.MaxValue)
     {
-        var own = File.Exists(path) ? new FileInfo(path).Length : 0;
-        if (last > own && File.Exists(Aside(path)))
+        var currentLength = File.Exists(path) ? new FileInfo(path).Length : 0;
+        if (maxBytes > currentLength && File.Exists(GetRotatedPath(path)))
         {
-            foreach (var line in ReadEnd(Aside(path), last - own))
+            foreach (var line in ReadTail(GetRotatedPath(path), maxBytes - currentLength))
             {
                 yield return line;
             }
         }
 
-        foreach (var line in own > 0 ? ReadEnd(path, last) : [])
+        foreach (var line in currentLength > 0 ? ReadTail(path, maxBytes) : [])
         {
             yield return line;
         }
@@ -91,9 +91,9 @@ internal sealed class AppendFile
         var file = Open(_path);
         try
         {
-            if (RandomAccess.GetLength(file) is > 0 and var length && length + line.Length > _longest)
+            if (RandomAccess.GetLength(file) is > 0 and var length && length + line.Length > _maxFileSize)
             {
-                File.Move(_path, Aside(_path), overwrite: true);
+                File.Move(_path, GetRotatedPath(_path), overwrite: true);
                 file.Dispose();
                 file = Open(_path);
             }
@@ -112,22 +112,22 @@ internal sealed class AppendFile
         var length = RandomAccess.GetLength(file);
         try
         {
-            RandomAccess.Write(file, EndsTorn(file, length) ? [LineBreak, .. line] : line, length);
+            RandomAccess.Write(file, EndsWithPartialLine(file, length) ? [LineBreak, .. line] : line, length);
             return length;
         }
         catch (IOException)
         {
-            CutBack(file, length, line);
+            RemovePartialLine(file, length, line);
             throw;
         }
     }
 
-    private static IEnumerable<string> ReadEnd(string path, long last)
+    private static IEnumerable<string> ReadTail(string path, long maxBytes)
     {
         using var stream = new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);
-        stream.Position = Math.Max(0, stream.Length - last);
-        using var text = new StreamReader(stream, Torn);
-        while (text.ReadLine() is { } line)
+        stream.Position = Math.Max(0, stream.Length - maxBytes);
+        using var reader = new StreamReader(stream, CorruptionMarkingUtf8);
+        while (reader.ReadLine() is { } line)
         {
             yield return line;
         }
@@ -138,7 +138,7 @@ internal sealed class AppendFile
         var file = File.OpenHandle(path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.ReadWrite | FileShare.Delete);
         try
         {
-            AppendAlways(file);
+            EnableAppendMode(file);
             return file;
         }
         catch
@@ -149,14 +149,14 @@ internal sealed class AppendFile
     }
 
     /// <summary>Detects a last line that was cut off by a crash. It must be terminated, or it would corrupt the next line.</summary>
-    private static bool EndsTorn(SafeFileHandle file, long length)
+    private static bool EndsWithPartialLine(SafeFileHandle file, long length)
     {
-        var last = new byte[1];
-        return length > 0 && RandomAccess.Read(file, last, length - 1) == 1 && last[0] != LineBreak;
+        var lastByte = new byte[1];
+        return length > 0 && RandomAccess.Read(file, lastByte, length - 1) == 1 && lastByte[0] != LineBreak;
     }
 
     /// <summary>Removes the partial line that a write leaves behind when the disk fills up.</summary>
-    private static void CutBack(SafeFileHandle file, long length, ReadOnlySpan<byte> line)
+    private static void RemovePartialLine(SafeFileHandle file, long length, ReadOnlySpan<byte> line)
     {
         try
         {
@@ -176,11 +176,11 @@ internal sealed class AppendFile
     /// Sets O_APPEND. .NET writes at an explicit offset even in append mode, so two writers would overwrite each other's lines. With this
     /// flag, Linux ignores the offset and writes at the end of the file (open(2), pwrite(2)). A single writer does not need it.
     /// </summary>
-    private static void AppendAlways(SafeFileHandle file)
+    private static void EnableAppendMode(SafeFileHandle file)
     {
-        const int SetFlags = 4;
-        const int Append = 0x400;
-        if (OperatingSystem.IsLinux() && FileControl(file, SetFlags, Append) != 0)
+        const int SetFlagsCommand = 4;
+        const int AppendFlag = 0x400;
+        if (OperatingSystem.IsLinux() && Fcntl(file, SetFlagsCommand, AppendFlag) != 0)
         {
             throw new IOException("cannot open the file in append mode");
         }
@@ -188,5 +188,5 @@ internal sealed class AppendFile
 
     [DllImport("libc", EntryPoint = "fcntl")]
     [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
-    private static extern int FileControl(SafeFileHandle file, int command, int argument);
+    private static extern int Fcntl(SafeFileHandle file, int command, int argument);
 }

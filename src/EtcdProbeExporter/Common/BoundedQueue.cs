@@ -3,13 +3,13 @@ namespace EtcdProbeExporter.Common;
 internal static class BoundedQueue
 {
     /// <summary>Enqueues an item. If the queue is at capacity, the oldest item is dropped first.</summary>
-    public static void Add<T>(this Queue<T> queue, T newest, int most)
+    public static void EnqueueBounded<T>(this Queue<T> queue, T item, int capacity)
     {
-        if (queue.Count >= most)
+        if (queue.Count >= capacity)
         {
             queue.Dequeue();
         }
 
-        queue.Enqueue(newest);
+        queue.Enqueue(item);
     }
 }

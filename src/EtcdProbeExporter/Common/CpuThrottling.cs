@@ -9,73 +9,74 @@ namespace EtcdProbeExporter.Common;
 /// increased. Probe latency during those periods reflects the exporter, not etcd. A throttling pause is shorter than one CFS period
 /// (usually 100 ms), and threads on other CPUs may keep running. This class is thread-safe.
 /// </summary>
-internal sealed class CpuThrottling(TimeProvider time)
+internal sealed class CpuThrottlingTracker(TimeProvider time)
 {
-    private const int Kept = 64;
+    private const int MaxRecordedPeriods = 64;
 
     /// <summary>The window over which the throttled fraction is computed.</summary>
     private static readonly TimeSpan Window = TimeSpan.FromMinutes(5);
 
     private readonly Lock _lock = new();
-    private readonly Queue<(TimeSpan From, TimeSpan To)> _past = new();
-    private readonly Queue<(TimeSpan At, TimeSpan Total)> _marks = new();
-    private (TimeSpan At, TimeSpan Total)? _last;
-    private TimeSpan _marked;
+    private readonly Queue<(TimeSpan From, TimeSpan To)> _throttledPeriods = new();
+    private readonly Queue<(TimeSpan At, TimeSpan Total)> _windowSamples = new();
+    private (TimeSpan At, TimeSpan Total)? _latest;
+    private TimeSpan _windowSampledAt;
 
     /// <summary>Reads the total throttled time. The function returns null if there is no CPU limit or the counter is unavailable.</summary>
-    public Func<TimeSpan?> Read { private get; set; } = static () => null;
+    public Func<TimeSpan?> ReadCounter { private get; set; } = static () => null;
 
     /// <summary>Samples the counter and returns its latest known value. Call this at the start of any period to be checked.</summary>
-    public TimeSpan? Look()
+    public TimeSpan? Sample()
     {
         lock (_lock)
         {
-            if (Read() is { } total)
+            if (ReadCounter() is { } total)
             {
-                Note(time.Now(), total);
+                Record(time.Now(), total);
             }
 
-            return _last?.Total;
+            return _latest?.Total;
         }
     }
 
     /// <summary>Returns whether the process was throttled at any time during a call that has just ended.</summary>
-    public bool Touched(TimeSpan sent, TimeSpan ended)
+    public bool WasThrottledDuring(TimeSpan sentAt, TimeSpan endedAt)
     {
         lock (_lock)
         {
-            return Look() > TimeSpan.Zero && _past.Any(pause => pause.From < ended && pause.To > sent);
+            return Sample() > TimeSpan.Zero && _throttledPeriods.Any(pause => pause.From < endedAt && pause.To > sentAt);
         }
     }
 
     /// <summary>
     /// Gets the fraction of the window (0 to 1) spent throttled. Returns 0 until the samples cover a fifth of the window.
     /// </summary>
-    public double Share()
+    public double GetThrottledFraction()
     {
         lock (_lock)
         {
-            return _last is { } last && _marks.TryPeek(out var first) && last.At - first.At is var passed && passed >= Window / 5
-                ? Math.Min(1, (last.Total - first.Total) / passed)
+            return _latest is { } last && _windowSamples.TryPeek(out var first) && last.At - first.At is var elapsed
+                && elapsed >= Window / 5
+                ? Math.Min(1, (last.Total - first.Total) / elapsed)
                 : 0;
         }
     }
 
-    private void Note(TimeSpan now, TimeSpan total)
+    private void Record(TimeSpan now, TimeSpan total)
     {
-        if (_last is { } last && total > last.Total)
+        if (_latest is { } last && total > last.Total)
         {
-            _past.Add((last.At, now), Kept);
+            _throttledPeriods.EnqueueBounded((last.At, now), MaxRecordedPeriods);
         }
 
-        _last = (now, total);
-        if (_marks.Count == 0 || now - _marked >= Window / 30)
+        _latest = (now, total);
+        if (_windowSamples.Count == 0 || now - _windowSampledAt >= Window / 30)
         {
-            _marked = now;
-            _marks.Enqueue((now, total));
-            while (now - _marks.Peek().At > Window)
+            _windowSampledAt = now;
+            _windowSamples.Enqueue((now, total));
+            while (now - _windowSamples.Peek().At > Window)
             {
-                _marks.Dequeue();
+                _windowSamples.Dequeue();
             }
         }
     }
@@ -85,43 +86,43 @@ internal sealed class CpuThrottling(TimeProvider time)
 /// Reads the throttled time of this process from the <c>cpu.stat</c> file of its cgroup (Linux Documentation/admin-guide/cgroup-v2.rst and
 /// scheduler/sched-bwc.rst). This class is not thread-safe.
 /// </summary>
-internal sealed class CpuStat(TimeProvider time)
+internal sealed class CgroupCpuStat(TimeProvider time)
 {
-    private const string Root = "/sys/fs/cgroup";
+    private const string CgroupRoot = "/sys/fs/cgroup";
 
     /// <summary>The minimum time between reads while the process has never been throttled. Reads are costly for the kernel.</summary>
-    private static readonly TimeSpan Rest = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan IdleReadInterval = TimeSpan.FromSeconds(1);
 
-    private readonly SafeFileHandle? _file = Files(RegularFile.TextOrNull("/proc/self/cgroup") ?? "")
-        .Where(path => Parse(Encoding.ASCII.GetBytes(RegularFile.TextOrNull(path) ?? "")) is not null)
+    private readonly SafeFileHandle? _file = GetCandidatePaths(RegularFile.ReadTextOrNull("/proc/self/cgroup") ?? "")
+        .Where(path => Parse(Encoding.ASCII.GetBytes(RegularFile.ReadTextOrNull(path) ?? "")) is not null)
         .Select(path => File.OpenHandle(path)).FirstOrDefault();
 
     private TimeSpan? _throttled;
-    private TimeSpan _next;
+    private TimeSpan _nextReadAt;
 
     /// <summary>Gets the possible locations of <c>cpu.stat</c> for this process, most likely first.</summary>
-    /// <param name="groups">
+    /// <param name="cgroups">
     /// The content of <c>/proc/self/cgroup</c>: <c>0::/path</c> in cgroup v2, or <c>4:cpu,cpuacct:/path</c> in v1. If a container sees only
     /// its own cgroup, that cgroup is the root of the mount, regardless of the path.
     /// </param>
-    public static IEnumerable<string> Files(string groups) =>
-        from line in groups.Split('\n', StringSplitOptions.TrimEntries)
+    public static IEnumerable<string> GetCandidatePaths(string cgroups) =>
+        from line in cgroups.Split('\n', StringSplitOptions.TrimEntries)
         let fields = line.Split(':', 3)
         where fields.Length == 3 && (fields[1].Length == 0 || fields[1].Split(',').Contains("cpu"))
-        let mounted = fields[1].Length == 0 ? Root : $"{Root}/{fields[1]}"
-        from folder in new[] { mounted + fields[2].TrimEnd('/'), mounted }.Distinct()
-        select folder + "/cpu.stat";
+        let mountPoint = fields[1].Length == 0 ? CgroupRoot : $"{CgroupRoot}/{fields[1]}"
+        from directory in new[] { mountPoint + fields[2].TrimEnd('/'), mountPoint }.Distinct()
+        select directory + "/cpu.stat";
 
     /// <summary>Parses the throttled time, summed over all CPUs. Returns null if the text has no valid throttling counter.</summary>
     public static TimeSpan? Parse(ReadOnlySpan<byte> stat) =>
-        Number(stat, "throttled_usec "u8) is { } microseconds ? TimeSpan.FromMicroseconds(microseconds)
-        : Number(stat, "throttled_time "u8) is { } nanoseconds ? TimeSpan.FromMicroseconds(nanoseconds / 1000)
+        ParseField(stat, "throttled_usec "u8) is { } microseconds ? TimeSpan.FromMicroseconds(microseconds)
+        : ParseField(stat, "throttled_time "u8) is { } nanoseconds ? TimeSpan.FromMicroseconds(nanoseconds / 1000)
         : null;
 
     /// <summary>Gets the total throttled time, or null if the cgroup has no CPU controller or the counter is unavailable.</summary>
-    public TimeSpan? Throttled()
+    public TimeSpan? GetThrottledTime()
     {
-        if (_file is null || time.Now() < _next)
+        if (_file is null || time.Now() < _nextReadAt)
         {
             return _throttled;
         }
@@ -136,12 +137,13 @@ internal sealed class CpuStat(TimeProvider time)
             _throttled = null; // The process was moved to another cgroup, and the old one was removed.
         }
 
-        _next = _throttled > TimeSpan.Zero ? TimeSpan.Zero : time.Now() + Rest;
+        _nextReadAt = _throttled > TimeSpan.Zero ? TimeSpan.Zero : time.Now() + IdleReadInterval;
         return _throttled;
     }
 
-    private static long? Number(ReadOnlySpan<byte> stat, ReadOnlySpan<byte> name) =>
-        stat.IndexOf(name) is >= 0 and var at && Utf8Parser.TryParse(stat[(at + name.Length)..], out long number, out _) && number >= 0
+    private static long? ParseField(ReadOnlySpan<byte> stat, ReadOnlySpan<byte> name) =>
+        stat.IndexOf(name) is >= 0 and var index && Utf8Parser.TryParse(stat[(index + name.Length)..], out long number, out _)
+            && number >= 0
             ? number
             : null;
 }

@@ -1,7 +1,7 @@
 namespace EtcdProbeExporter.Common;
 
 /// <summary>Extension methods for <see cref="TimeProvider"/> and <see cref="TimeSpan"/>.</summary>
-internal static class Durations
+internal static class TimeExtensions
 {
     /// <summary>
     /// Gets the current monotonic time, measured from an arbitrary origin. Use it to order requests and responses, because the wall clock
@@ -9,7 +9,7 @@ internal static class Durations
     /// </summary>
     public static TimeSpan Now(this TimeProvider time) => time.GetElapsedTime(0);
 
-    public static TimeSpan AtLeast(this TimeSpan span, TimeSpan least) => span < least ? least : span;
+    public static TimeSpan AtLeast(this TimeSpan span, TimeSpan min) => span < min ? min : span;
 
-    public static TimeSpan AtMost(this TimeSpan span, TimeSpan most) => span > most ? most : span;
+    public static TimeSpan AtMost(this TimeSpan span, TimeSpan max) => span > max ? max : span;
 }

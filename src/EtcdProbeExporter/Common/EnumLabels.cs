@@ -6,17 +6,17 @@ namespace EtcdProbeExporter.Common;
 internal static class EnumLabels
 {
     public static string Label<T>(this T member)
-        where T : struct, Enum => Set<T>.Labels[member];
+        where T : struct, Enum => Cache<T>.Labels[member];
 
     /// <summary>Gets all members in enum order, so that a series can be created for each of them at startup.</summary>
     public static IReadOnlyList<T> All<T>()
-        where T : struct, Enum => Set<T>.Members;
+        where T : struct, Enum => Cache<T>.Members;
 
     /// <summary>Finds the member with the given label. Returns null for an unknown label, such as one written by a later version.</summary>
     public static T? Find<T>(string? label)
-        where T : struct, Enum => label is not null && Set<T>.ByLabel.TryGetValue(label, out var member) ? member : null;
+        where T : struct, Enum => label is not null && Cache<T>.ByLabel.TryGetValue(label, out var member) ? member : null;
 
-    private static class Set<T>
+    private static class Cache<T>
         where T : struct, Enum
     {
         public static readonly T[] Members = Enum.GetValues<T>();

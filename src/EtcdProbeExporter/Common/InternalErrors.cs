@@ -18,51 +18,51 @@ namespace EtcdProbeExporter.Common;
 /// Only these conditions end the process (see <c>ExporterHost</c>): a signal (exit code 0), a listen address that cannot be bound (1), and
 /// an invalid configuration at startup (2).
 /// </remarks>
-internal sealed partial class InternalErrors(TimeProvider time, ILogger logger)
+internal sealed partial class InternalErrorReporter(TimeProvider time, ILogger logger)
 {
     /// <summary>The number of distinct errors to track. Beyond it, errors share one entry per component to bound memory use.</summary>
-    private const int MostKinds = 64;
+    private const int MaxDistinctErrors = 64;
 
-    private static readonly TimeSpan Silence = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan RepeatLogInterval = TimeSpan.FromMinutes(1);
 
     private readonly Lock _lock = new();
-    private readonly Dictionary<(ExporterPart, string), (long LoggedAt, long Times)> _known = [];
-    private readonly long[] _counts = new long[EnumLabels.All<ExporterPart>().Count];
+    private readonly Dictionary<(ExporterComponent, string), (long LoggedAt, long Repeats)> _seen = [];
+    private readonly long[] _counts = new long[EnumLabels.All<ExporterComponent>().Count];
 
     /// <summary>Gets the number of errors reported for a component since startup.</summary>
-    public long Count(ExporterPart where) => Volatile.Read(ref _counts[(int)where]);
+    public long GetCount(ExporterComponent component) => Volatile.Read(ref _counts[(int)component]);
 
     /// <summary>Counts an unexpected exception and logs it, unless the same error was logged within the last minute.</summary>
-    /// <param name="what">A description of the failed operation, such as its endpoint or path. It must not contain secrets.</param>
-    public void Report(ExporterPart where, string what, Exception exception)
+    /// <param name="description">A description of the failed operation, such as its endpoint or path. It must not contain secrets.</param>
+    public void Report(ExporterComponent component, string description, Exception exception)
     {
-        Interlocked.Increment(ref _counts[(int)where]);
-        long repeated;
+        Interlocked.Increment(ref _counts[(int)component]);
+        long repeats;
         lock (_lock)
         {
-            var key = (where, _known.Count < MostKinds ? KindOf(exception) : "");
-            repeated = _known.TryGetValue(key, out var last) ? last.Times + 1 : 0;
-            if (repeated > 0 && time.GetElapsedTime(last.LoggedAt) < Silence)
+            var key = (component, _seen.Count < MaxDistinctErrors ? GetFingerprint(exception) : "");
+            repeats = _seen.TryGetValue(key, out var last) ? last.Repeats + 1 : 0;
+            if (repeats > 0 && time.GetElapsedTime(last.LoggedAt) < RepeatLogInterval)
             {
-                _known[key] = last with { Times = repeated };
+                _seen[key] = last with { Repeats = repeats };
                 return;
             }
 
-            _known[key] = (time.GetTimestamp(), 0);
+            _seen[key] = (time.GetTimestamp(), 0);
         }
 
-        if (repeated == 0)
+        if (repeats == 0)
         {
-            Log.First(logger, where.Label(), what, exception);
+            Log.InternalError(logger, component.Label(), description, exception);
         }
         else
         {
-            Log.Repeated(logger, where.Label(), what, repeated, exception.GetType().Name, exception.Message);
+            Log.InternalErrorRepeated(logger, component.Label(), description, repeats, exception.GetType().Name, exception.Message);
         }
     }
 
     // Identifies an error by its type and throw site. The message is excluded because it may contain a port or a timestamp.
-    private static string KindOf(Exception exception)
+    private static string GetFingerprint(Exception exception)
     {
         var stack = exception.StackTrace ?? "";
         var end = stack.IndexOf('\n', StringComparison.Ordinal);
@@ -72,10 +72,10 @@ internal sealed partial class InternalErrors(TimeProvider time, ILogger logger)
     private static partial class Log
     {
         [LoggerMessage(301, LogLevel.Error, "internal error")]
-        public static partial void First(ILogger logger, string where, string what, Exception exception);
+        public static partial void InternalError(ILogger logger, string where, string what, Exception exception);
 
         [LoggerMessage(302, LogLevel.Error, "internal error repeated")]
-        public static partial void Repeated(ILogger logger, string where, string what, long times, string type, string error);
+        public static partial void InternalErrorRepeated(ILogger logger, string where, string what, long times, string type, string error);
     }
 }
 
@@ -83,7 +83,7 @@ internal sealed partial class InternalErrors(TimeProvider time, ILogger logger)
 /// The component in which an unexpected exception was caught. The member names are the public values of the <c>where</c> label and must not
 /// change.
 /// </summary>
-internal enum ExporterPart
+internal enum ExporterComponent
 {
     /// <summary>
     /// One tick of a put, get, get_local or status probe (of an endpoint or of the cluster), or of the member list probe.
@@ -125,10 +125,10 @@ internal enum ExporterPart
 }
 
 /// <summary>Contains the unexpected exceptions of one unit of work, and reports them with its component and description.</summary>
-internal sealed record SupervisedPart(InternalErrors Errors, ExporterPart Where, string What)
+internal sealed record ErrorBoundary(InternalErrorReporter Errors, ExporterComponent Component, string Description)
 {
     /// <summary>Reports an unexpected exception that the caller caught.</summary>
-    public void Failed(Exception exception) => Errors.Report(Where, What, exception);
+    public void Report(Exception exception) => Errors.Report(Component, Description, exception);
 
     /// <summary>
     /// Runs an operation and reports any exception instead of throwing it. Only cancellation through <paramref name="cancellationToken"/>
@@ -142,7 +142,7 @@ internal sealed record SupervisedPart(InternalErrors Errors, ExporterPart Where,
         }
         catch (Exception e) when (e is not OperationCanceledException || !cancellationToken.IsCancellationRequested)
         {
-            Failed(e);
+            Report(e);
         }
     }
 
@@ -155,7 +155,7 @@ internal sealed record SupervisedPart(InternalErrors Errors, ExporterPart Where,
         }
         catch (Exception e)
         {
-            Failed(e);
+            Report(e);
         }
     }
 }

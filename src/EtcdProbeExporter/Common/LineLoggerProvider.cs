@@ -3,7 +3,7 @@ namespace EtcdProbeExporter.Common;
 /// <summary>Writes one line per log entry. All loggers share a lock, so lines never interleave. Write errors are ignored.</summary>
 internal sealed class LineLoggerProvider(TextWriter output, LogConfiguration configuration, TimeProvider time) : ILoggerProvider
 {
-    private readonly Lock _gate = new();
+    private readonly Lock _lock = new();
 
     /// <summary>Registers this as the only provider. Framework messages below warning level are filtered out as noise.</summary>
     public void AddTo(ILoggingBuilder logging) => logging.ClearProviders()
@@ -23,11 +23,12 @@ internal sealed class LineLoggerProvider(TextWriter output, LogConfiguration con
     private void Write(LogLevel level, string category, string message, object? state, Exception? exception)
     {
         // An exception logged at error level indicates a bug, so it always includes the stack trace.
-        var hasStack = configuration.Level <= LogLevel.Debug || level >= LogLevel.Error;
-        var fields = LogLine.FieldsOf(level, category, message, state, exception, hasStack);
-        var timestamp = LogLine.Text(time.GetUtcNow());
-        var line = configuration.Format == LogFormat.Json ? LogLine.Json(timestamp, fields) : LogLine.Logfmt(timestamp, fields);
-        lock (_gate)
+        var includeStack = configuration.Level <= LogLevel.Debug || level >= LogLevel.Error;
+        var fields = LogLineFormatter.BuildFields(level, category, message, state, exception, includeStack);
+        var timestamp = LogLineFormatter.FormatValue(time.GetUtcNow());
+        var line = configuration.Format == LogFormat.Json
+            ? LogLineFormatter.FormatJson(timestamp, fields) : LogLineFormatter.FormatLogfmt(timestamp, fields);
+        lock (_lock)
         {
             try
             {
@@ -41,12 +42,12 @@ internal sealed class LineLoggerProvider(TextWriter output, LogConfiguration con
         }
     }
 
-    private sealed class LineLogger(string category, LogLevel least, LineLoggerProvider provider) : ILogger
+    private sealed class LineLogger(string category, LogLevel minLevel, LineLoggerProvider provider) : ILogger
     {
         public IDisposable? BeginScope<TState>(TState state)
             where TState : notnull => null;
 
-        public bool IsEnabled(LogLevel logLevel) => logLevel != LogLevel.None && logLevel >= least;
+        public bool IsEnabled(LogLevel logLevel) => logLevel != LogLevel.None && logLevel >= minLevel;
 
         public void Log<TState>(
             LogLevel logLevel, EventId eventId, TState state, Exception? exception, Func<TState, Exception?, string> formatter)

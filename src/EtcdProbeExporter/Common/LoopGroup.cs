@@ -7,7 +7,7 @@ namespace EtcdProbeExporter.Common;
 internal sealed class LoopGroup(TimeProvider time)
 {
     /// <summary>The delay before a failed loop restarts. It prevents a loop that fails immediately from spinning.</summary>
-    private static readonly TimeSpan PauseAfterDefect = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan RestartDelay = TimeSpan.FromSeconds(1);
 
     private readonly Lock _lock = new();
     private readonly List<Loop> _loops = [];
@@ -16,21 +16,22 @@ internal sealed class LoopGroup(TimeProvider time)
     /// <summary>
     /// Adds a loop, which starts with the group, or immediately if the group is running. The loop may return at any time.
     /// </summary>
-    public Loop Add(SupervisedPart part, Func<CancellationToken, Task> body) => Add(new Loop(part, body, isRestarted: true));
+    public Loop Add(ErrorBoundary boundary, Func<CancellationToken, Task> body) => Add(new Loop(boundary, body, restartsOnFailure: true));
 
     /// <summary>Adds a recurring operation. Each run returns the delay until the next run.</summary>
-    /// <param name="after">The delay before the first run. Use it to stagger operations that have the same interval.</param>
-    public Loop Repeat(SupervisedPart part, Func<CancellationToken, Task<TimeSpan>> body, TimeSpan after = default) =>
-        Add(part, async cancellationToken =>
+    /// <param name="initialDelay">The delay before the first run. Use it to stagger operations that have the same interval.</param>
+    public Loop AddRecurring(ErrorBoundary boundary, Func<CancellationToken, Task<TimeSpan>> body, TimeSpan initialDelay = default) =>
+        Add(boundary, async cancellationToken =>
         {
-            for (var wait = after; ; wait = await body(cancellationToken))
+            for (var delay = initialDelay; ; delay = await body(cancellationToken))
             {
-                await Task.Delay(wait, time, cancellationToken);
+                await Task.Delay(delay, time, cancellationToken);
             }
         });
 
     /// <summary>Adds an operation that runs once and is not restarted if it throws.</summary>
-    public Loop AddOnce(SupervisedPart part, Func<CancellationToken, Task> body) => Add(new Loop(part, body, isRestarted: false));
+    public Loop AddOnce(ErrorBoundary boundary, Func<CancellationToken, Task> body) =>
+        Add(new Loop(boundary, body, restartsOnFailure: false));
 
     private Loop Add(Loop loop)
     {
@@ -61,29 +62,29 @@ internal sealed class LoopGroup(TimeProvider time)
         // ForceYielding returns control to the canceling thread, which may have other groups to stop.
         await Task.Delay(Timeout.InfiniteTimeSpan, time, cancellationToken)
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ForceYielding);
-        List<Loop> left;
+        List<Loop> remaining;
         lock (_lock)
         {
             _isRunning = false;
-            left = [.. _loops];
+            remaining = [.. _loops];
         }
 
-        await Task.WhenAll(left.Select(l => l.StopAsync()));
+        await Task.WhenAll(remaining.Select(l => l.StopAsync()));
         cancellationToken.ThrowIfCancellationRequested();
     }
 
     private async Task RunAsync(Loop loop)
     {
-        var stopping = loop.Stopping;
+        var stoppingToken = loop.StoppingToken;
         await Task.Yield(); // The body must not run under the caller's lock.
         try
         {
-            while (!await EndsWellAsync(loop, stopping) && loop.IsRestarted)
+            while (!await TryRunAsync(loop, stoppingToken) && loop.RestartsOnFailure)
             {
-                await Task.Delay(PauseAfterDefect, time, stopping);
+                await Task.Delay(RestartDelay, time, stoppingToken);
             }
         }
-        catch (OperationCanceledException) when (stopping.IsCancellationRequested)
+        catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
         {
             // The group or this loop was stopped.
         }
@@ -98,7 +99,7 @@ internal sealed class LoopGroup(TimeProvider time)
         }
     }
 
-    private static async Task<bool> EndsWellAsync(Loop loop, CancellationToken cancellationToken)
+    private static async Task<bool> TryRunAsync(Loop loop, CancellationToken cancellationToken)
     {
         try
         {
@@ -107,25 +108,25 @@ internal sealed class LoopGroup(TimeProvider time)
         }
         catch (Exception e) when (e is not OperationCanceledException || !cancellationToken.IsCancellationRequested)
         {
-            loop.Part.Failed(e);
+            loop.Boundary.Report(e);
             return false;
         }
     }
 
     /// <summary>One loop of a group. The group disposes it when it ends.</summary>
-    internal sealed class Loop(SupervisedPart part, Func<CancellationToken, Task> body, bool isRestarted) : IDisposable
+    internal sealed class Loop(ErrorBoundary boundary, Func<CancellationToken, Task> body, bool restartsOnFailure) : IDisposable
     {
         private readonly Lock _lock = new();
         private readonly CancellationTokenSource _stop = new();
-        private bool _ended;
+        private bool _isDisposed;
 
-        internal SupervisedPart Part { get; } = part;
+        internal ErrorBoundary Boundary { get; } = boundary;
 
         internal Func<CancellationToken, Task> Body { get; } = body;
 
-        internal bool IsRestarted { get; } = isRestarted;
+        internal bool RestartsOnFailure { get; } = restartsOnFailure;
 
-        internal CancellationToken Stopping => _stop.Token;
+        internal CancellationToken StoppingToken => _stop.Token;
 
         internal Task Task { get; set; } = Task.CompletedTask;
 
@@ -134,7 +135,7 @@ internal sealed class LoopGroup(TimeProvider time)
         {
             lock (_lock)
             {
-                if (!_ended)
+                if (!_isDisposed)
                 {
                     _stop.Cancel();
                 }
@@ -147,7 +148,7 @@ internal sealed class LoopGroup(TimeProvider time)
         {
             lock (_lock)
             {
-                _ended = true;
+                _isDisposed = true;
                 _stop.Dispose();
             }
         }

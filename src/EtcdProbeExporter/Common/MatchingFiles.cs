@@ -8,7 +8,7 @@ internal sealed record ListedFile(string Path, DateTimeOffset ModifiedAt, long S
 /// skipped, as in a shell. So are the temporary files that copy tools write before renaming them. A call can block indefinitely on a hung
 /// network file system; see <see cref="BlockingCall"/>.
 /// </summary>
-internal static class MatchingFiles
+internal static class FileGlob
 {
     private static readonly char[] Wildcards = ['*', '?'];
 
@@ -16,41 +16,42 @@ internal static class MatchingFiles
     /// Suffixes of files left by an interrupted copy. <c>etcdctl snapshot save</c>, and therefore k3s, uses <c>.part</c> (etcd,
     /// client/v3/snapshot/v3_snapshot.go: SaveWithVersion). rclone uses <c>.partial</c>.
     /// </summary>
-    private static readonly string[] Unfinished = [".part", ".partial", ".tmp"];
+    private static readonly string[] TemporarySuffixes = [".part", ".partial", ".tmp"];
 
-    private static readonly EnumerationOptions Named = new() { IgnoreInaccessible = false };
+    private static readonly EnumerationOptions StrictOptions = new() { IgnoreInaccessible = false };
 
     /// <summary>Used below a wildcard, which may match an unrelated and unreadable directory such as lost+found.</summary>
-    private static readonly EnumerationOptions Found = new() { IgnoreInaccessible = true };
+    private static readonly EnumerationOptions LenientOptions = new() { IgnoreInaccessible = true };
 
     /// <summary>
     /// Lists the matching files. Throws <see cref="IOException"/> or <see cref="UnauthorizedAccessException"/> if a directory that the
     /// pattern names explicitly cannot be listed.
     /// </summary>
     /// <param name="pattern">An absolute path.</param>
-    public static IReadOnlyList<ListedFile> Of(string pattern)
+    public static IReadOnlyList<ListedFile> Find(string pattern)
     {
-        var names = pattern.Split('/', StringSplitOptions.RemoveEmptyEntries);
-        IEnumerable<string> folders = ["/"];
-        var options = Named;
-        foreach (var name in names.SkipLast(1))
+        var segments = pattern.Split('/', StringSplitOptions.RemoveEmptyEntries);
+        IEnumerable<string> directories = ["/"];
+        var options = StrictOptions;
+        foreach (var segment in segments.SkipLast(1))
         {
-            var (above, how) = (folders, options);
-            if (name.IndexOfAny(Wildcards) >= 0)
+            var (parents, parentOptions) = (directories, options);
+            if (segment.IndexOfAny(Wildcards) >= 0)
             {
-                folders = above.SelectMany(folder => Directory.EnumerateDirectories(folder, name, how));
-                options = Found;
+                directories = parents.SelectMany(directory => Directory.EnumerateDirectories(directory, segment, parentOptions));
+                options = LenientOptions;
             }
             else
             {
-                folders = above.Select(folder => Path.Combine(folder, name)).Where(folder => how == Named || Directory.Exists(folder));
+                directories = parents.Select(directory => Path.Combine(directory, segment))
+                    .Where(directory => parentOptions == StrictOptions || Directory.Exists(directory));
             }
         }
 
         return
         [
-            .. folders.SelectMany(folder => Directory.EnumerateFiles(folder, names[^1], options))
-                .Where(path => !Unfinished.Any(end => path.EndsWith(end, StringComparison.OrdinalIgnoreCase)))
+            .. directories.SelectMany(directory => Directory.EnumerateFiles(directory, segments[^1], options))
+                .Where(path => !TemporarySuffixes.Any(suffix => path.EndsWith(suffix, StringComparison.OrdinalIgnoreCase)))
                 .Select(path => File.ResolveLinkTarget(path, returnFinalTarget: true)?.FullName ?? path)
                 .Distinct() // A symbolic link to the latest backup must not count as a second file.
                 .Select(path => new FileInfo(path))

@@ -7,39 +7,39 @@ namespace EtcdProbeExporter.Common;
 /// sleeping thread sends heartbeats, and a late heartbeat indicates a pause. An overdue heartbeat also counts, so the first thread to wake
 /// up after a pause already sees it. This class is thread-safe.
 /// </summary>
-internal sealed class Pauses(TimeProvider time)
+internal sealed class PauseDetector(TimeProvider time)
 {
-    public static readonly TimeSpan BeatEvery = TimeSpan.FromMilliseconds(25);
+    public static readonly TimeSpan HeartbeatInterval = TimeSpan.FromMilliseconds(25);
 
     /// <summary>A heartbeat that is later than this indicates a pause. Shorter delays are normal on a busy machine.</summary>
-    public static readonly TimeSpan Tolerated = TimeSpan.FromMilliseconds(100);
+    public static readonly TimeSpan MaxHeartbeatDelay = TimeSpan.FromMilliseconds(100);
 
-    private const int Kept = 64;
-    private const int ManyTasks = 300; // 40 endpoints schedule fewer ticks than this.
+    private const int MaxRecordedPauses = 64;
+    private const int BacklogThreshold = 300; // 40 endpoints schedule fewer ticks than this.
 
-    private static readonly ConditionalWeakTable<TimeProvider, Pauses> All = [];
+    private static readonly ConditionalWeakTable<TimeProvider, PauseDetector> Instances = [];
 
     private readonly Lock _lock = new();
-    private readonly Queue<(TimeSpan From, TimeSpan To)> _past = new();
-    private TimeSpan _total;
-    private TimeSpan? _lastBeat;
+    private readonly Queue<(TimeSpan From, TimeSpan To)> _pauses = new();
+    private TimeSpan _totalPaused;
+    private TimeSpan? _lastHeartbeatAt;
 
     /// <summary>Gets the detector for a time provider. All users of the same provider share one detector.</summary>
-    public static Pauses Of(TimeProvider time) => All.GetValue(time, static t => new Pauses(t));
+    public static PauseDetector For(TimeProvider time) => Instances.GetValue(time, static t => new PauseDetector(t));
 
     /// <summary>Gets the thread pool's queue length. It returns 0 unless <see cref="PreciseTimeProvider"/> sets it.</summary>
-    public Func<long> WaitingTasks { get; set; } = static () => 0;
+    public Func<long> PendingWorkItems { get; set; } = static () => 0;
 
     /// <summary>Tracks pauses caused by the CPU limit, which are too short to be detected by heartbeats.</summary>
-    public CpuThrottling Throttling { get; } = new(time);
+    public CpuThrottlingTracker Throttling { get; } = new(time);
 
     /// <summary>
     /// Whether the thread pool queue is long enough to delay responses. Heartbeats are ignored meanwhile, so a sustained backlog counts as
     /// a pause.
     /// </summary>
-    public bool IsBacklogged => WaitingTasks() > ManyTasks;
+    public bool IsBacklogged => PendingWorkItems() > BacklogThreshold;
 
-    public void Beat()
+    public void RecordHeartbeat()
     {
         if (IsBacklogged)
         {
@@ -49,39 +49,39 @@ internal sealed class Pauses(TimeProvider time)
         lock (_lock)
         {
             var now = time.Now();
-            if (Gap(now) is { } gap)
+            if (GetCurrentPauseStart(now) is { } pausedSince)
             {
-                _past.Add((gap, now), Kept);
-                _total += now - gap;
+                _pauses.EnqueueBounded((pausedSince, now), MaxRecordedPauses);
+                _totalPaused += now - pausedSince;
             }
 
-            _lastBeat = now;
+            _lastHeartbeatAt = now;
         }
     }
 
     /// <summary>Gets how long the process was paused between two monotonic timestamps.</summary>
-    public TimeSpan During(TimeSpan from, TimeSpan to)
+    public TimeSpan GetPausedDuration(TimeSpan from, TimeSpan to)
     {
         var paused = TimeSpan.Zero;
         lock (_lock)
         {
-            foreach (var (began, ended) in _past)
+            foreach (var (startedAt, endedAt) in _pauses)
             {
-                Overlap(began, ended);
+                AddOverlap(startedAt, endedAt);
             }
 
             var now = time.Now();
-            if (Gap(now) is { } gap)
+            if (GetCurrentPauseStart(now) is { } pausedSince)
             {
-                Overlap(gap, now);
+                AddOverlap(pausedSince, now);
             }
         }
 
         return paused;
 
-        void Overlap(TimeSpan began, TimeSpan ended)
+        void AddOverlap(TimeSpan startedAt, TimeSpan endedAt)
         {
-            paused += (ended.AtMost(to) - began.AtLeast(from)).AtLeast(TimeSpan.Zero);
+            paused += (endedAt.AtMost(to) - startedAt.AtLeast(from)).AtLeast(TimeSpan.Zero);
         }
     }
 
@@ -90,28 +90,30 @@ internal sealed class Pauses(TimeProvider time)
     /// call, or less than a third and ended early enough to read a response. Otherwise, a constantly throttled exporter would detect
     /// failures late or never.
     /// </summary>
-    public bool Spoils(TimeSpan began, TimeSpan ended, bool timedOut)
+    public bool InvalidatesCall(TimeSpan startedAt, TimeSpan endedAt, bool timedOut)
     {
-        var paused = During(began, ended);
+        var paused = GetPausedDuration(startedAt, endedAt);
         if (!timedOut || paused == TimeSpan.Zero)
         {
             return paused > TimeSpan.Zero;
         }
 
-        var lasted = ended - began;
-        return paused * 10 >= lasted && (paused * 3 >= lasted || During(ended - Tolerated, ended) > TimeSpan.Zero);
+        var duration = endedAt - startedAt;
+        return paused * 10 >= duration
+            && (paused * 3 >= duration || GetPausedDuration(endedAt - MaxHeartbeatDelay, endedAt) > TimeSpan.Zero);
     }
 
     /// <summary>Gets the current monotonic time, excluding the time that the process has spent paused.</summary>
-    public TimeSpan AwakeNow()
+    public TimeSpan GetUnpausedTime()
     {
         lock (_lock)
         {
             var now = time.Now();
-            return now - _total - (Gap(now) is { } gap ? now - gap : TimeSpan.Zero);
+            return now - _totalPaused - (GetCurrentPauseStart(now) is { } pausedSince ? now - pausedSince : TimeSpan.Zero);
         }
     }
 
     /// <summary>Gets the time at which the heartbeat was due if it is late enough to indicate a pause, or null otherwise.</summary>
-    private TimeSpan? Gap(TimeSpan now) => now - _lastBeat > BeatEvery + Tolerated ? _lastBeat + BeatEvery : null;
+    private TimeSpan? GetCurrentPauseStart(TimeSpan now) =>
+        now - _lastHeartbeatAt > HeartbeatInterval + MaxHeartbeatDelay ? _lastHeartbeatAt + HeartbeatInterval : null;
 }

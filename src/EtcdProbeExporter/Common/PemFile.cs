@@ -17,7 +17,7 @@ internal sealed record PemFile(string Path, string Text)
 internal sealed record PemIdentity(X509Certificate2Collection? Roots, X509Certificate2? Certificate, X509Certificate2Collection? Chain)
 {
     /// <summary>Creates the certificate context for a handshake. Returns null if there is no certificate.</summary>
-    public SslStreamCertificateContext? Context() =>
+    public SslStreamCertificateContext? CreateCertificateContext() =>
         Certificate is null ? null : SslStreamCertificateContext.Create(Certificate, Chain, offline: true);
 }
 
@@ -25,10 +25,10 @@ internal sealed record PemIdentity(X509Certificate2Collection? Roots, X509Certif
 /// Parses PEM files strictly, so that a partially written file is rejected during certificate renewal. .NET's parser skips a truncated
 /// block. It would accept half of a bundle as complete and treat an empty file as "trust no CA". Error messages start with the file's path.
 /// </summary>
-internal static class PemText
+internal static class PemParser
 {
-    private const string Begin = "-----BEGIN CERTIFICATE-----";
-    private const string Ed25519 = "1.3.101.112"; // RFC 8410 section 3
+    private const string CertificateHeader = "-----BEGIN CERTIFICATE-----";
+    private const string Ed25519Oid = "1.3.101.112"; // RFC 8410 section 3
 
     /// <summary>
     /// Parses a CA bundle, certificate and key, and returns all errors found. Configuration checks, startup and certificate reloads all use
@@ -36,28 +36,28 @@ internal static class PemText
     /// </summary>
     /// <param name="ca">The CA bundle, or null to use the system trust store.</param>
     /// <param name="certificate">The certificate, or null if no certificate is presented.</param>
-    public static (PemIdentity Identity, IReadOnlyList<(PemFile File, string Text)> Objections) Identity(
+    public static (PemIdentity Identity, IReadOnlyList<(PemFile File, string Text)> Errors) ParseIdentity(
         PemFile? ca, PemFile? certificate, PemFile? key)
     {
-        var objections = new List<(PemFile, string)>();
-        var roots = ca is null ? null : Good(ca, Certificates(ca));
-        var chain = certificate is null ? null : Good(certificate, Certificates(certificate));
-        var pair = chain is null || key is null ? null : Good(key, KeyPair(certificate!, key));
-        return (new PemIdentity(roots, pair, chain), objections);
+        var errors = new List<(PemFile, string)>();
+        var roots = ca is null ? null : Collect(ca, ParseCertificates(ca));
+        var chain = certificate is null ? null : Collect(certificate, ParseCertificates(certificate));
+        var pair = chain is null || key is null ? null : Collect(key, ParseKeyPair(certificate!, key));
+        return (new PemIdentity(roots, pair, chain), errors);
 
-        T? Good<T>(PemFile file, (T? Value, string? Objection) read)
+        T? Collect<T>(PemFile file, (T? Value, string? Error) result)
         {
-            if (read.Objection is { } objection)
+            if (result.Error is { } error)
             {
-                objections.Add((file, objection));
+                errors.Add((file, error));
             }
 
-            return read.Value;
+            return result.Value;
         }
     }
 
     /// <summary>Parses all certificates in a file, in order. A file without certificates is an error.</summary>
-    public static (X509Certificate2Collection? Certificates, string? Objection) Certificates(PemFile file)
+    public static (X509Certificate2Collection? Certificates, string? Error) ParseCertificates(PemFile file)
     {
         var found = new X509Certificate2Collection();
         try
@@ -69,18 +69,18 @@ internal static class PemText
             return (null, $"{file.Path}: cannot parse a certificate: {e.Message}");
         }
 
-        var announced = file.Text.AsSpan().Count(Begin);
-        return announced switch
+        var headerCount = file.Text.AsSpan().Count(CertificateHeader);
+        return headerCount switch
         {
             0 => (null, $"{file.Path}: no PEM certificate found"),
-            _ when found.Count < announced =>
-                (null, $"{file.Path}: the file is truncated or corrupt; parsed {found.Count} of {announced} certificates"),
+            _ when found.Count < headerCount =>
+                (null, $"{file.Path}: the file is truncated or corrupt; parsed {found.Count} of {headerCount} certificates"),
             _ => (found, null),
         };
     }
 
     /// <summary>Loads the first certificate in a file together with its private key.</summary>
-    public static (X509Certificate2? Pair, string? Objection) KeyPair(PemFile certificate, PemFile key)
+    public static (X509Certificate2? Pair, string? Error) ParseKeyPair(PemFile certificate, PemFile key)
     {
         if (key.Text.Contains("ENCRYPTED", StringComparison.Ordinal))
         {
@@ -101,33 +101,33 @@ internal static class PemText
         }
         catch (CryptographicException e)
         {
-            return (null, $"{key.Path}: {KeyObjection(certificate, key, e)}");
+            return (null, $"{key.Path}: {DescribeKeyError(certificate, key, e)}");
         }
     }
 
-    private static string KeyObjection(PemFile certificate, PemFile key, CryptographicException e)
+    private static string DescribeKeyError(PemFile certificate, PemFile key, CryptographicException e)
     {
         if (!key.Text.Contains("PRIVATE KEY-----", StringComparison.Ordinal))
         {
             return "no PEM private key found";
         }
 
-        var (all, _) = Certificates(certificate);
+        var (all, _) = ParseCertificates(certificate);
         var algorithm = all is [var first, ..] ? first.PublicKey.Oid.Value : null;
-        return algorithm == Ed25519
+        return algorithm == Ed25519Oid
             ? "Ed25519 keys are not supported by .NET; use ECDSA P-256 or RSA"
-            : IsKey(key.Text) ? $"the private key does not match the certificate in {certificate.Path} (different key type)"
+            : IsValidKey(key.Text) ? $"the private key does not match the certificate in {certificate.Path} (different key type)"
             : $"the private key is invalid or truncated: {e.Message}";
     }
 
     /// <summary>Returns whether the text can be imported as an RSA or ECDSA key.</summary>
-    private static bool IsKey(string text)
+    private static bool IsValidKey(string text)
     {
         using var rsa = RSA.Create();
         using var ecdsa = ECDsa.Create();
-        return Reads(rsa) || Reads(ecdsa);
+        return TryImport(rsa) || TryImport(ecdsa);
 
-        bool Reads(AsymmetricAlgorithm algorithm)
+        bool TryImport(AsymmetricAlgorithm algorithm)
         {
             try
             {
@@ -147,7 +147,7 @@ internal static class PemText
 internal sealed class TrustAnchors(X509Certificate2Collection? certificates)
 {
     /// <summary>Creates a policy that builds chains to these certificates.</summary>
-    public X509ChainPolicy ChainPolicy()
+    public X509ChainPolicy CreateChainPolicy()
     {
         var policy = new X509ChainPolicy
         {
@@ -170,7 +170,7 @@ internal sealed class TrustAnchors(X509Certificate2Collection? certificates)
     /// CA file as a trust anchor, even an intermediate CA or the peer's own certificate (crypto/x509 verify.go: a chain ends at any
     /// certificate in the pool). .NET accepts only self-signed anchors and reports other chains as partial.
     /// </summary>
-    public bool End(X509Chain? chain) =>
+    public bool IsAnchored(X509Chain? chain) =>
         chain is not null && certificates is not null
         && chain.ChainStatus.All(s => s.Status == X509ChainStatusFlags.PartialChain)
         && chain.ChainElements.Any(e => certificates.Any(a => a.RawDataMemory.Span.SequenceEqual(e.Certificate.RawDataMemory.Span)));

@@ -6,19 +6,20 @@ namespace EtcdProbeExporter.Common;
 /// <summary>
 /// A system time provider with high-resolution periodic timers. The runtime's timer queue uses CLOCK_MONOTONIC_COARSE, which advances every
 /// 4 ms on kernels with HZ=250, so its timers fire up to 2 ms early or late. This provider uses one thread that waits until shortly before
-/// the next timer is due and then sleeps for exactly the remaining time. The same thread sends the heartbeats for <see cref="Pauses"/>.
+/// the next timer is due and then sleeps for exactly the remaining time. The same thread sends the heartbeats for
+/// <see cref="PauseDetector"/>.
 /// </summary>
 [SuppressMessage("Design", "CA1001", Justification = "The singleton lives as long as the process.")]
 internal sealed class PreciseTimeProvider : TimeProvider
 {
     public static readonly PreciseTimeProvider Instance = new();
 
-    private static readonly TimeSpan Shortly = TimeSpan.FromMilliseconds(2);
+    private static readonly TimeSpan PreciseSleepThreshold = TimeSpan.FromMilliseconds(2);
 
-    private static readonly TimeSpan Unnoticed = TimeSpan.FromMicroseconds(50);
+    private static readonly TimeSpan RescheduleTolerance = TimeSpan.FromMicroseconds(50);
 
     private readonly Lock _lock = new();
-    private readonly PriorityQueue<(PreciseTimer Timer, int Setting), long> _waiting = new();
+    private readonly PriorityQueue<(PreciseTimer Timer, int Version), long> _queue = new();
     private readonly AutoResetEvent _changed = new(false);
     private bool _isRunning;
 
@@ -52,42 +53,43 @@ internal sealed class PreciseTimeProvider : TimeProvider
             _isRunning = true;
         }
 
-        var pauses = Pauses.Of(this);
-        pauses.Throttling.Read = new CpuStat(this).Throttled;
-        pauses.WaitingTasks = static () => ThreadPool.PendingWorkItemCount;
+        var pauses = PauseDetector.For(this);
+        pauses.Throttling.ReadCounter = new CgroupCpuStat(this).GetThrottledTime;
+        pauses.PendingWorkItems = static () => ThreadPool.PendingWorkItemCount;
         new Thread(Run) { IsBackground = true, Name = "slots" }.Start();
     }
 
     private void Run()
     {
-        var pauses = Pauses.Of(this);
+        var pauses = PauseDetector.For(this);
         while (true)
         {
-            pauses.Beat();
-            var left = RingDue();
-            if (left > Shortly)
+            pauses.RecordHeartbeat();
+            var remaining = FireDueTimers();
+            if (remaining > PreciseSleepThreshold)
             {
-                var most = left < Pauses.BeatEvery ? left - (Shortly / 2) : Pauses.BeatEvery;
-                _changed.WaitOne((int)most.TotalMilliseconds); // Waits whole milliseconds on a CLOCK_MONOTONIC condition variable.
+                var wait = remaining < PauseDetector.HeartbeatInterval
+                    ? remaining - (PreciseSleepThreshold / 2) : PauseDetector.HeartbeatInterval;
+                _changed.WaitOne((int)wait.TotalMilliseconds); // Waits whole milliseconds on a CLOCK_MONOTONIC condition variable.
             }
-            else if (left > TimeSpan.Zero)
+            else if (remaining > TimeSpan.Zero)
             {
-                Nap(left);
+                SleepPrecisely(remaining);
             }
         }
     }
 
     /// <summary>Fires all due timers. Returns the time until the next timer is due, or one second if none is scheduled.</summary>
-    private TimeSpan RingDue()
+    private TimeSpan FireDueTimers()
     {
         lock (_lock)
         {
-            while (_waiting.TryPeek(out var next, out var due))
+            while (_queue.TryPeek(out var next, out var due))
             {
                 var now = GetTimestamp();
-                if (next.Timer.Setting != next.Setting)
+                if (next.Timer.Version != next.Version)
                 {
-                    _waiting.Dequeue(); // The timer was changed after this entry was queued.
+                    _queue.Dequeue(); // The timer was changed after this entry was queued.
                 }
                 else if (due > now)
                 {
@@ -95,8 +97,8 @@ internal sealed class PreciseTimeProvider : TimeProvider
                 }
                 else
                 {
-                    next.Timer.Due = Math.Max(due + next.Timer.Period, now + 1); // Missed ticks are skipped.
-                    _waiting.DequeueEnqueue(next, next.Timer.Due);
+                    next.Timer.DueAt = Math.Max(due + next.Timer.Period, now + 1); // Missed ticks are skipped.
+                    _queue.DequeueEnqueue(next, next.Timer.DueAt);
                     ThreadPool.UnsafeQueueUserWorkItem(next.Timer, preferLocal: false);
                 }
             }
@@ -109,11 +111,11 @@ internal sealed class PreciseTimeProvider : TimeProvider
     /// Sleeps with sub-millisecond resolution, which .NET does not offer. The kernel's high-resolution timers are about 60 µs late
     /// (nanosleep(2), timer slack).
     /// </summary>
-    private void Nap(TimeSpan left)
+    private void SleepPrecisely(TimeSpan remaining)
     {
         if (OperatingSystem.IsLinux() && Environment.Is64BitProcess)
         {
-            _ = NanoSleep(new TimeSpec(0, left.Ticks * TimeSpan.NanosecondsPerTick), 0);
+            _ = NanoSleep(new TimeSpec(0, remaining.Ticks * TimeSpan.NanosecondsPerTick), 0);
         }
         else
         {
@@ -131,13 +133,13 @@ internal sealed class PreciseTimeProvider : TimeProvider
     private sealed class PreciseTimer(PreciseTimeProvider time, TimerCallback callback, object? state) : ITimer, IThreadPoolWorkItem
     {
         /// <summary>Incremented whenever the timer is changed. Queue entries with an older version are ignored.</summary>
-        public int Setting { get; private set; }
+        public int Version { get; private set; }
 
         /// <summary>The period, in timestamp units.</summary>
         public long Period { get; private set; }
 
         /// <summary>The timestamp at which the timer fires next, or <see cref="long.MaxValue"/> if it is stopped.</summary>
-        public long Due { get; set; } = long.MaxValue;
+        public long DueAt { get; set; } = long.MaxValue;
 
         public bool Change(TimeSpan dueTime, TimeSpan period)
         {
@@ -145,20 +147,20 @@ internal sealed class PreciseTimeProvider : TimeProvider
             lock (time._lock)
             {
                 var due = dueTime == Timeout.InfiniteTimeSpan ? long.MaxValue : time.GetTimestamp() + ToTimestamp(dueTime);
-                if (Period == ToTimestamp(period) && Math.Abs(due - Due) < ToTimestamp(Unnoticed))
+                if (Period == ToTimestamp(period) && Math.Abs(due - DueAt) < ToTimestamp(RescheduleTolerance))
                 {
                     return true; // The timer is already scheduled for that time.
                 }
 
-                Setting++;
-                (Due, Period) = (due, ToTimestamp(period));
+                Version++;
+                (DueAt, Period) = (due, ToTimestamp(period));
                 if (due == long.MaxValue)
                 {
                     return true;
                 }
 
-                time._waiting.Enqueue((this, Setting), due);
-                isNext = time._waiting.Peek().Timer == this;
+                time._queue.Enqueue((this, Version), due);
+                isNext = time._queue.Peek().Timer == this;
             }
 
             if (isNext)

@@ -11,7 +11,7 @@ namespace EtcdProbeExporter.Common;
 internal static class RegularFile
 {
     /// <summary>The size limit in bytes. The largest expected file is a CA bundle of about 300 kB, so a larger one is a mistake.</summary>
-    public const int LargestSize = 1024 * 1024;
+    public const int MaxSize = 1024 * 1024;
 
     /// <summary>
     /// Reads and decodes a file. Throws <see cref="IOException"/> or <see cref="UnauthorizedAccessException"/> with a message that never
@@ -19,13 +19,13 @@ internal static class RegularFile
     /// </summary>
     public static string ReadAllText(string path)
     {
-        var file = new FileInfo(Target(path));
+        var file = new FileInfo(ResolveLinks(path));
         if (!file.Exists)
         {
             throw Directory.Exists(path) ? new IOException("is a directory") : new FileNotFoundException("no such file");
         }
 
-        if (FileStatus.Of(file.FullName) is { IsRegular: false })
+        if (FileStatus.FromPath(file.FullName) is { IsRegular: false })
         {
             throw new IOException("not a regular file");
         }
@@ -33,27 +33,27 @@ internal static class RegularFile
         using var stream = new FileStream(
             file.FullName, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete, bufferSize: 0);
         // The extra byte allows the end of the file to be detected without growing the buffer.
-        var bytes = new byte[(int)Math.Min(file.Length, LargestSize) + 1];
+        var bytes = new byte[(int)Math.Min(file.Length, MaxSize) + 1];
         var length = 0;
         while (stream.Read(bytes, length, bytes.Length - length) is > 0 and var read)
         {
             length += read;
-            if (length > LargestSize)
+            if (length > MaxSize)
             {
-                throw new IOException($"larger than {LargestSize / 1024} KiB");
+                throw new IOException($"larger than {MaxSize / 1024} KiB");
             }
 
             if (length == bytes.Length)
             {
-                Array.Resize(ref bytes, Math.Min(bytes.Length * 2, LargestSize + 1));
+                Array.Resize(ref bytes, Math.Min(bytes.Length * 2, MaxSize + 1));
             }
         }
 
-        return EncodedText.Decode(bytes.AsSpan(0, length));
+        return TextDecoder.Decode(bytes.AsSpan(0, length));
     }
 
     /// <summary>Reads an optional system file, such as one in /proc. Returns null if the file cannot be read.</summary>
-    public static string? TextOrNull(string path)
+    public static string? ReadTextOrNull(string path)
     {
         try
         {
@@ -66,14 +66,14 @@ internal static class RegularFile
     }
 
     /// <summary>Converts a read exception to a message for the operator.</summary>
-    public static string Objection(Exception exception) => exception switch
+    public static string DescribeError(Exception exception) => exception switch
     {
         FileNotFoundException or DirectoryNotFoundException => "no such file",
         UnauthorizedAccessException => "permission denied, or the path is a directory",
         _ => exception.Message,
     };
 
-    private static string Target(string path)
+    private static string ResolveLinks(string path)
     {
         try
         {
@@ -90,12 +90,12 @@ internal static class RegularFile
 /// Decodes text in the encoding indicated by its byte order mark, or as UTF-8 if it has none. Invalid bytes are an error because replacing
 /// them could silently change a password.
 /// </summary>
-internal static class EncodedText
+internal static class TextDecoder
 {
-    private const string Cure = "save the file as UTF-8 or convert it with iconv -f WINDOWS-1252 -t UTF-8 FILE";
+    private const string ConversionHint = "save the file as UTF-8 or convert it with iconv -f WINDOWS-1252 -t UTF-8 FILE";
 
     // UTF-32 must come first because its little-endian byte order mark starts with that of UTF-16.
-    private static readonly Encoding[] Marked =
+    private static readonly Encoding[] Encodings =
     [
         new UTF32Encoding(bigEndian: false, byteOrderMark: true, throwOnInvalidCharacters: true),
         new UTF32Encoding(bigEndian: true, byteOrderMark: true, throwOnInvalidCharacters: true),
@@ -110,20 +110,20 @@ internal static class EncodedText
     /// </summary>
     public static string Decode(ReadOnlySpan<byte> bytes)
     {
-        var encoding = Marked[^1];
-        var mark = 0;
-        foreach (var marked in Marked)
+        var encoding = Encodings[^1];
+        var preambleLength = 0;
+        foreach (var candidate in Encodings)
         {
-            if (bytes.StartsWith(marked.Preamble))
+            if (bytes.StartsWith(candidate.Preamble))
             {
-                (encoding, mark) = (marked, marked.Preamble.Length);
+                (encoding, preambleLength) = (candidate, candidate.Preamble.Length);
                 break;
             }
         }
 
         try
         {
-            var text = encoding.GetString(bytes[mark..]);
+            var text = encoding.GetString(bytes[preambleLength..]);
             return !text.Contains('\0', StringComparison.Ordinal) ? text
                 : throw new IOException("contains NUL characters (binary data, or UTF-16 without a byte order mark); save it as UTF-8");
         }
@@ -132,7 +132,8 @@ internal static class EncodedText
             // Old CA bundles have Latin-1 comments between their PEM blocks. The blocks themselves are ASCII (RFC 7468).
             return bytes.IndexOf("-----BEGIN "u8) >= 0 ? Encoding.Latin1.GetString(bytes) : throw new IOException(IsDer(bytes)
                 ? "binary data, likely a DER certificate or key; convert it to PEM with openssl x509 (or pkey) -inform der -in FILE"
-                : $"invalid {encoding.WebName.ToUpperInvariant()} {Place(bytes[..(mark + Math.Max(0, e.Index))])}; {Cure}");
+                : $"invalid {encoding.WebName.ToUpperInvariant()} {FormatPosition(bytes[..(preambleLength + Math.Max(0, e.Index))])}; "
+                    + $"{ConversionHint}");
         }
     }
 
@@ -140,7 +141,7 @@ internal static class EncodedText
     private static bool IsDer(ReadOnlySpan<byte> bytes) =>
         bytes is [0x30, var length, ..] && (length is > 0x80 and < 0x85 || length == bytes.Length - 2);
 
-    private static string Place(ReadOnlySpan<byte> before) =>
+    private static string FormatPosition(ReadOnlySpan<byte> before) =>
         $"at line {before.Count((byte)'\n') + 1}, byte {before.Length - before.LastIndexOf((byte)'\n')}";
 }
 
@@ -151,23 +152,24 @@ internal static class EncodedText
 internal readonly partial record struct FileStatus(bool IsRegular, long Size)
 {
     // These values are from statx(2), whose structure has the same layout on every architecture.
-    private const int WorkingDirectory = -100;
-    private const uint TypeAndSize = 0x201;
-    private const int ModeAt = 28;
-    private const int SizeAt = 40;
-    private const int TypeBits = 0xf000;
-    private const int Regular = 0x8000;
+    private const int WorkingDirectoryDescriptor = -100;
+    private const uint TypeAndSizeMask = 0x201;
+    private const int ModeOffset = 28;
+    private const int SizeOffset = 40;
+    private const int FileTypeMask = 0xf000;
+    private const int RegularFileType = 0x8000;
 
     /// <summary>Gets the status of a file, following symbolic links. Returns null if it does not exist or statx is unavailable.</summary>
-    public static FileStatus? Of(string path)
+    public static FileStatus? FromPath(string path)
     {
         Span<byte> status = stackalloc byte[256];
-        return OperatingSystem.IsLinux() && Ask(WorkingDirectory, path, 0, TypeAndSize, status) == 0
-            ? new FileStatus((BitConverter.ToUInt16(status[ModeAt..]) & TypeBits) == Regular, BitConverter.ToInt64(status[SizeAt..]))
+        return OperatingSystem.IsLinux() && Statx(WorkingDirectoryDescriptor, path, 0, TypeAndSizeMask, status) == 0
+            ? new FileStatus(
+                (BitConverter.ToUInt16(status[ModeOffset..]) & FileTypeMask) == RegularFileType, BitConverter.ToInt64(status[SizeOffset..]))
             : null;
     }
 
     [LibraryImport("libc", EntryPoint = "statx", StringMarshalling = StringMarshalling.Utf8)]
     [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
-    private static partial int Ask(int folder, string path, int flags, uint wanted, Span<byte> status);
+    private static partial int Statx(int directoryDescriptor, string path, int flags, uint mask, Span<byte> status);
 }

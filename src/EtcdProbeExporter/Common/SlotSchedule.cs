@@ -4,20 +4,20 @@ namespace EtcdProbeExporter.Common;
 
 /// <summary>The interval and phase of a tick schedule.</summary>
 /// <param name="Phase">The offset of each tick from a multiple of the interval, as a fraction of the interval (0 to 1).</param>
-internal readonly record struct SlotPace(TimeSpan Interval, double Phase);
+internal readonly record struct TickPace(TimeSpan Interval, double Phase);
 
 /// <summary>
 /// A fixed-rate schedule on the monotonic clock: tick n is due at <c>origin + phase + n * interval</c>. A slow probe does not shift later
 /// ticks.
 /// </summary>
-internal readonly record struct SlotSchedule(TimeSpan First, TimeSpan Interval)
+internal readonly record struct TickSchedule(TimeSpan FirstDueAt, TimeSpan Interval)
 {
     /// <param name="time">
     /// The time provider. Its wall clock aligns the schedule so that tick times survive a restart. After that, only its monotonic clock is
     /// used.
     /// </param>
-    /// <param name="phase">See <see cref="SlotPace.Phase"/>.</param>
-    public static SlotSchedule Create(TimeProvider time, TimeSpan interval, double phase)
+    /// <param name="phase">See <see cref="TickPace.Phase"/>.</param>
+    public static TickSchedule Create(TimeProvider time, TimeSpan interval, double phase)
     {
         var now = time.GetUtcNow().Ticks;
         var sinceMultiple = now % interval.Ticks;
@@ -27,16 +27,16 @@ internal readonly record struct SlotSchedule(TimeSpan First, TimeSpan Interval)
             wait += interval.Ticks;
         }
 
-        return new SlotSchedule(time.Now() + new TimeSpan(wait), interval);
+        return new TickSchedule(time.Now() + new TimeSpan(wait), interval);
     }
 
-    public TimeSpan At(long slot) => First + new TimeSpan(slot * Interval.Ticks);
+    public TimeSpan GetDueTime(long tickNumber) => FirstDueAt + new TimeSpan(tickNumber * Interval.Ticks);
 
     /// <summary>
     /// Computes a phase in [0, 1) from a 32-bit FNV-1a hash of <paramref name="text"/>. The phase is stable across restarts and across
     /// exporters of the same version, and it spreads different endpoints over the interval.
     /// </summary>
-    public static double PhaseOf(string text)
+    public static double ComputePhase(string text)
     {
         var hash = 2166136261u;
         foreach (var b in Encoding.UTF8.GetBytes(text))
@@ -54,5 +54,5 @@ internal readonly record struct SlotSchedule(TimeSpan First, TimeSpan Interval)
     }
 }
 
-/// <summary>One tick of a schedule. <paramref name="Number"/> starts at 0, and <paramref name="Due"/> is a monotonic time.</summary>
-internal readonly record struct Slot(long Number, TimeSpan Due);
+/// <summary>One tick of a schedule. <paramref name="Number"/> starts at 0, and <paramref name="DueAt"/> is a monotonic time.</summary>
+internal readonly record struct Tick(long Number, TimeSpan DueAt);

@@ -20,7 +20,7 @@ internal sealed class SyncedFile : IDisposable
     /// A disk is fast enough for etcd if its p99 fdatasync latency is below this value (https://etcd.io/docs/v3.6/faq/, "failed to send out
     /// heartbeat on time").
     /// </summary>
-    public static readonly TimeSpan Recommended = TimeSpan.FromMilliseconds(10);
+    public static readonly TimeSpan RecommendedMaxP99 = TimeSpan.FromMilliseconds(10);
 
     // The record is random because a compressing file system would not write zeros to the disk.
     private readonly byte[] _record = RandomNumberGenerator.GetBytes(RecordSize);
@@ -51,18 +51,19 @@ internal sealed class SyncedFile : IDisposable
     public bool IsFull => _length + RecordSize > _size;
 
     /// <summary>Creates the file, or returns an error if the directory is unsuitable.</summary>
-    /// <param name="folder">An existing directory on a disk with enough free space. It must not be reserved for etcd.</param>
+    /// <param name="directory">An existing directory on a disk with enough free space. It must not be reserved for etcd.</param>
     /// <param name="name">The file name. An existing file with this name is replaced.</param>
     /// <param name="size">The total size of the file, in bytes.</param>
-    public static (SyncedFile? File, string? Objection) Open(string folder, string name, long size, TimeProvider time)
+    public static (SyncedFile? File, string? Error) Open(string directory, string name, long size, TimeProvider time)
     {
         try
         {
-            var objection = File.Exists(folder) ? "not a directory"
-                : !Directory.Exists(folder) ? "no such directory"
-                : IsOfEtcd(folder) ? "the directory is reserved for etcd; use the data directory above member/ or another on the same disk"
-                : ObjectionTo(new DriveInfo(folder));
-            return objection is null ? (new SyncedFile(Path.Combine(folder, name), size, time), null) : (null, objection);
+            var error = File.Exists(directory) ? "not a directory"
+                : !Directory.Exists(directory) ? "no such directory"
+                : IsReservedForEtcd(directory)
+                    ? "the directory is reserved for etcd; use the data directory above member/ or another on the same disk"
+                : ValidateDrive(new DriveInfo(directory));
+            return error is null ? (new SyncedFile(Path.Combine(directory, name), size, time), null) : (null, error);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
@@ -77,9 +78,9 @@ internal sealed class SyncedFile : IDisposable
     {
         RandomAccess.Write(_file, _record, _length);
         _length += RecordSize;
-        var began = _time.GetTimestamp();
+        var startedAt = _time.GetTimestamp();
         Sync();
-        return _time.GetElapsedTime(began);
+        return _time.GetElapsedTime(startedAt);
     }
 
     /// <summary>Closes and deletes the file.</summary>
@@ -96,13 +97,13 @@ internal sealed class SyncedFile : IDisposable
         }
     }
 
-    private static bool IsOfEtcd(string folder) =>
-        Path.TrimEndingDirectorySeparator(Path.GetFullPath(folder)).Split('/') is [.., "member"] or [.., "member", "wal" or "snap"];
+    private static bool IsReservedForEtcd(string directory) =>
+        Path.TrimEndingDirectorySeparator(Path.GetFullPath(directory)).Split('/') is [.., "member"] or [.., "member", "wal" or "snap"];
 
-    private static string? ObjectionTo(DriveInfo drive) => drive switch
+    private static string? ValidateDrive(DriveInfo drive) => drive switch
     {
-        { AvailableFreeSpace: < DiskSpace.Reserve and var left } =>
-            $"the disk is nearly full ({left >> 20} MiB free); {DiskSpace.Reserve >> 20} MiB must remain free for etcd's WAL",
+        { AvailableFreeSpace: < DiskSpace.MinFreeBytes and var free } =>
+            $"the disk is nearly full ({free >> 20} MiB free); {DiskSpace.MinFreeBytes >> 20} MiB must remain free for etcd's WAL",
         { DriveFormat: "tmpfs" or "ramfs" } => "the directory is on an in-memory file system, not on a disk",
         _ => null,
     };
@@ -117,7 +118,7 @@ internal sealed class SyncedFile : IDisposable
         {
             RandomAccess.FlushToDisk(_file);
         }
-        else if (DataSync(_file) != 0)
+        else if (Fdatasync(_file) != 0)
         {
             throw new IOException($"fdatasync: {Marshal.GetLastPInvokeErrorMessage()}");
         }
@@ -125,45 +126,45 @@ internal sealed class SyncedFile : IDisposable
 
     [DllImport("libc", EntryPoint = "fdatasync", SetLastError = true)]
     [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
-    private static extern int DataSync(SafeFileHandle file);
+    private static extern int Fdatasync(SafeFileHandle file);
 }
 
 /// <summary>The space available to unprivileged users on a file system, and its total size.</summary>
 /// <param name="Inodes">
 /// The free and total inodes, or null if the file system has no inode limit (btrfs, ZFS) or does not report one.
 /// </param>
-internal sealed record DiskSpace(long FreeBytes, long Bytes, (long Free, long All)? Inodes)
+internal sealed record DiskSpace(long FreeBytes, long TotalBytes, (long Free, long Total)? Inodes)
 {
     /// <summary>
     /// The free space, in bytes, below which the exporter does not write to a disk that etcd may be using. etcd allocates its WAL in 64 MB
     /// segments, one segment ahead (server/storage/wal/wal.go, SegmentSizeBytes), and exits if the next one does not fit.
     /// </summary>
-    public const long Reserve = 256 << 20;
+    public const long MinFreeBytes = 256 << 20;
 
     /// <summary>
     /// Gets the space of the file system that contains a directory. Throws <see cref="IOException"/>, and can block indefinitely on a hung
     /// disk.
     /// </summary>
-    public static DiskSpace Of(string folder)
+    public static DiskSpace FromDirectory(string directory)
     {
-        var drive = new DriveInfo(folder);
-        return new DiskSpace(drive.AvailableFreeSpace, drive.TotalSize, InodesOf(folder));
+        var drive = new DriveInfo(directory);
+        return new DiskSpace(drive.AvailableFreeSpace, drive.TotalSize, GetInodes(directory));
     }
 
     // .NET does not report inodes. The structure's fields are 64 bits wide on 64-bit systems (statvfs(3), glibc and musl).
-    private static (long Free, long All)? InodesOf(string folder)
+    private static (long Free, long Total)? GetInodes(string directory)
     {
-        const int All = 5;
-        const int Available = 7;
-        var numbers = new long[32];
-        return OperatingSystem.IsLinux() && Environment.Is64BitProcess && Statistics(folder, numbers) == 0 && numbers[All] > 0
-            ? (numbers[Available], numbers[All])
+        const int TotalIndex = 5;
+        const int AvailableIndex = 7;
+        var fields = new long[32];
+        return OperatingSystem.IsLinux() && Environment.Is64BitProcess && Statvfs(directory, fields) == 0 && fields[TotalIndex] > 0
+            ? (fields[AvailableIndex], fields[TotalIndex])
             : null;
     }
 
     [DllImport("libc", EntryPoint = "statvfs")]
     [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
-    private static extern int Statistics([MarshalAs(UnmanagedType.LPUTF8Str)] string path, [Out] long[] numbers);
+    private static extern int Statvfs([MarshalAs(UnmanagedType.LPUTF8Str)] string path, [Out] long[] fields);
 }
 
 /// <summary>

@@ -3,17 +3,18 @@ using System.Text;
 namespace EtcdProbeExporter.Common;
 
 /// <summary>Wraps text at spaces, for a terminal or a file.</summary>
-internal static class WrappedText
+internal static class TextWrapper
 {
     /// <summary>Wraps a sentence to the given width. The result ends with a line break.</summary>
-    /// <param name="used">The number of columns already used on the first line.</param>
+    /// <param name="startColumn">The number of columns already used on the first line.</param>
     /// <param name="indent">The prefix of every line after the first.</param>
-    public static string Of(string sentence, int used, string indent, int width) => Of(sentence.Split(' '), used, indent, width);
+    public static string Wrap(string sentence, int startColumn, string indent, int width) =>
+        Wrap(sentence.Split(' '), startColumn, indent, width);
 
     /// <summary>Wraps a sequence of words. A word is never split, even if it contains spaces.</summary>
-    public static string Of(IEnumerable<string> words, int used, string indent, int width)
+    public static string Wrap(IEnumerable<string> words, int startColumn, string indent, int width)
     {
-        var (text, column) = (new StringBuilder(), used);
+        var (text, column) = (new StringBuilder(), startColumn);
         foreach (var (index, word) in words.Index())
         {
             var fits = index == 0 || column + word.Length <= width;

@@ -15,20 +15,20 @@ internal sealed record ClusterContext
     /// <summary>
     /// The ID of this exporter process. Probe values include it, so that an operator can tell which exporter wrote a key.
     /// </summary>
-    public required uint Exporter { get; init; }
+    public required uint ExporterId { get; init; }
 
     public required TimeProvider Time { get; init; }
 
     /// <summary>Limits how many endpoints make their first calls concurrently.</summary>
-    public FirstCalls FirstCalls { get; init; } = new();
+    public WarmUpLimiter WarmUpLimiter { get; init; } = new();
 
     /// <summary>Resolves host names to IP addresses.</summary>
-    public NameLookup Lookup { get; init; } = NameLookups.OfTheMachine.LookUpAsync;
+    public HostResolver Resolver { get; init; } = DnsResolver.Default.ResolveAsync;
 
     /// <summary>Creates the logger of each component; see <see cref="LogCategories"/>.</summary>
     public required ILoggerFactory LoggerFactory { get; init; }
 
-    public required InternalErrors Errors { get; init; }
+    public required InternalErrorReporter Errors { get; init; }
 
     public string Name => Configuration.Name;
 
@@ -40,7 +40,8 @@ internal sealed record ClusterContext
     public ClusterIdentity Identity { get; } = new();
 
     /// <summary>Creates an error boundary that reports unexpected exceptions from a component of this cluster as internal errors.</summary>
-    public SupervisedPart Part(ExporterPart where, string what) => new(Errors, where, $"{what}, cluster {Name}");
+    public ErrorBoundary CreateErrorBoundary(ExporterComponent component, string description) =>
+        new(Errors, component, $"{description}, cluster {Name}");
 }
 
 /// <summary>
@@ -48,33 +49,33 @@ internal sealed record ClusterContext
 /// many pooled buffers, which .NET never releases (docs/performance.md). All clusters in the process share one instance.
 /// </summary>
 [SuppressMessage("Design", "CA1001", Justification = "A semaphore without a wait handle holds nothing to dispose of.")]
-internal sealed class FirstCalls
+internal sealed class WarmUpLimiter
 {
     /// <summary>The maximum number of endpoints that warm up concurrently.</summary>
-    public const int AtOnce = 8;
+    public const int MaxConcurrency = 8;
 
     /// <summary>
     /// The maximum time that an endpoint holds a permit. After that, its calls continue but no longer block the next endpoint.
     /// </summary>
-    public static readonly TimeSpan LongestTurn = TimeSpan.FromMilliseconds(100);
+    public static readonly TimeSpan MaxHoldDuration = TimeSpan.FromMilliseconds(100);
 
-    private readonly SemaphoreSlim _turns = new(AtOnce);
+    private readonly SemaphoreSlim _permits = new(MaxConcurrency);
 
     /// <summary>Acquires a permit, starts the calls and waits for them to complete.</summary>
-    public async Task MakeAsync(Func<Task> calls, TimeProvider time, CancellationToken cancellationToken)
+    public async Task RunAsync(Func<Task> calls, TimeProvider time, CancellationToken cancellationToken)
     {
-        await _turns.WaitAsync(cancellationToken);
-        Task made;
+        await _permits.WaitAsync(cancellationToken);
+        Task pending;
         try
         {
-            made = calls();
-            await made.WaitAsync(LongestTurn, time, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            pending = calls();
+            await pending.WaitAsync(MaxHoldDuration, time, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
         finally
         {
-            _turns.Release();
+            _permits.Release();
         }
 
-        await made;
+        await pending;
     }
 }

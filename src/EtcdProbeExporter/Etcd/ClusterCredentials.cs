@@ -8,7 +8,7 @@ namespace EtcdProbeExporter.Etcd;
 /// <summary>
 /// Holds the TLS credentials and password of one cluster and reloads them from their files. While a secret is being rotated, files can be
 /// missing, empty, partially written or mismatched. The previous credentials then stay in effect, and the problem is logged once and listed
-/// in <see cref="Objections"/> until it is fixed. This class is thread-safe and does not throw.
+/// in <see cref="Errors"/> until it is fixed. This class is thread-safe and does not throw.
 /// </summary>
 internal sealed partial class ClusterCredentials
 {
@@ -16,8 +16,8 @@ internal sealed partial class ClusterCredentials
     private readonly Lock _lock = new();
     private ILogger _logger = NullLogger.Instance; // The initial load is not logged as a change.
     private volatile TlsCredentials? _tls;
-    private volatile string? _tlsObjection;
-    private volatile string? _passwordObjection;
+    private volatile string? _tlsError;
+    private volatile string? _passwordError;
     private volatile int _version;
     private string? _password;
 
@@ -34,17 +34,17 @@ internal sealed partial class ClusterCredentials
     /// <summary>
     /// The reasons why credential files are currently unusable, or an empty list if all are valid. The messages contain no secrets.
     /// </summary>
-    public IReadOnlyList<string> Objections => [.. new[] { _tlsObjection, _passwordObjection }.OfType<string>()];
+    public IReadOnlyList<string> Errors => [.. new[] { _tlsError, _passwordError }.OfType<string>()];
 
     /// <summary>
     /// Loads the files for the first time. Every file must be valid, because there are no previous credentials to fall back on.
     /// </summary>
-    public static (ClusterCredentials? Credentials, string? Objection) Open(ClusterConfiguration cluster, ILogger logger)
+    public static (ClusterCredentials? Credentials, string? Error) Load(ClusterConfiguration cluster, ILogger logger)
     {
         var credentials = new ClusterCredentials(cluster);
         credentials.Refresh();
         (credentials._logger, credentials._version) = (logger, 0);
-        return credentials.Objections is [var objection, ..] ? (null, objection) : (credentials, null);
+        return credentials.Errors is [var error, ..] ? (null, error) : (credentials, null);
     }
 
     /// <summary>Reloads the files and applies those that are valid.</summary>
@@ -52,63 +52,64 @@ internal sealed partial class ClusterCredentials
     {
         lock (_lock)
         {
-            _tlsObjection = Noted(_tlsObjection, RenewTls(_cluster.Tls));
-            Password();
+            _tlsError = LogErrorChange(_tlsError, ReloadTls(_cluster.Tls));
+            GetPassword();
         }
     }
 
     /// <summary>Rereads the password file and returns the last valid password. Call this method for each authentication.</summary>
-    public string Password()
+    public string GetPassword()
     {
         lock (_lock)
         {
-            _passwordObjection = Noted(_passwordObjection, _cluster.Auth?.PasswordFile is { } path ? RenewPassword(path) : null);
+            _passwordError = LogErrorChange(_passwordError, _cluster.Auth?.PasswordFile is { } path ? ReloadPassword(path) : null);
             return _password ?? _cluster.Auth?.Password ?? "";
         }
     }
 
     /// <summary>Reloads the TLS files. Returns an error message, or null if their contents are now in effect.</summary>
-    private string? RenewTls(TlsConfiguration tls)
+    private string? ReloadTls(TlsConfiguration tls)
     {
-        string? objection = null;
+        string? error = null;
         var material = new TlsMaterial
         {
-            Ca = Read("ca_file", tls.CaFile, ref objection),
-            Certificate = Read("cert_file", tls.CertFile, ref objection),
-            Key = Read("key_file", tls.KeyFile, ref objection),
+            Ca = ReadFile("ca_file", tls.CaFile, ref error),
+            Certificate = ReadFile("cert_file", tls.CertFile, ref error),
+            Key = ReadFile("key_file", tls.KeyFile, ref error),
             ServerName = tls.ServerName,
             InsecureSkipVerify = tls.InsecureSkipVerify,
         };
-        if (objection is not null || material == _tls?.Material)
+        if (error is not null || material == _tls?.Material)
         {
-            return objection;
+            return error;
         }
 
-        (var renewed, objection) = TlsCredentials.Create(material);
-        if (renewed is not null)
+        (var reloaded, error) = TlsCredentials.Create(material);
+        if (reloaded is not null)
         {
-            (_tls, _version) = (renewed, _version + 1);
-            Log.Renewed(_logger, _cluster.Name);
+            (_tls, _version) = (reloaded, _version + 1);
+            Log.TlsReloaded(_logger, _cluster.Name);
         }
 
-        return objection;
+        return error;
     }
 
-    private string? RenewPassword(string path)
+    private string? ReloadPassword(string path)
     {
-        string? unreadable = null;
-        var (password, wrong) = Read("password_file", path, ref unreadable) is { } file ? AuthConfiguration.PasswordIn(file.Text) : default;
+        string? readError = null;
+        var (password, parseError) = ReadFile("password_file", path, ref readError) is { } file
+            ? AuthConfiguration.ParsePasswordFile(file.Text) : default;
         if (password is not null && password != _password)
         {
             (_password, _version) = (password, _version + 1);
-            Log.PasswordRenewed(_logger, _cluster.Name);
+            Log.PasswordReloaded(_logger, _cluster.Name);
         }
 
-        return wrong is null ? unreadable : $"password_file {path}: {wrong}";
+        return parseError is null ? readError : $"password_file {path}: {parseError}";
     }
 
-    /// <param name="objection">Receives the error for the first file that cannot be read.</param>
-    private static PemFile? Read(string setting, string? path, ref string? objection)
+    /// <param name="error">Receives the error for the first file that cannot be read.</param>
+    private static PemFile? ReadFile(string setting, string? path, ref string? error)
     {
         try
         {
@@ -116,37 +117,37 @@ internal sealed partial class ClusterCredentials
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            objection ??= $"{setting} {path}: {RegularFile.Objection(e)}";
+            error ??= $"{setting} {path}: {RegularFile.DescribeError(e)}";
             return null;
         }
     }
 
-    private string? Noted(string? known, string? objection)
+    private string? LogErrorChange(string? previousError, string? error)
     {
-        if (objection is null && known is not null)
+        if (error is null && previousError is not null)
         {
-            Log.Mended(_logger, _cluster.Name);
+            Log.FilesValidAgain(_logger, _cluster.Name);
         }
-        else if (objection is not null && objection != known)
+        else if (error is not null && error != previousError)
         {
-            Log.Unusable(_logger, _cluster.Name, objection);
+            Log.ReloadFailed(_logger, _cluster.Name, error);
         }
 
-        return objection;
+        return error;
     }
 
     private static partial class Log
     {
         [LoggerMessage(130, LogLevel.Warning, "credential reload failed; keeping the previous credentials")]
-        public static partial void Unusable(ILogger logger, string cluster, string objection);
+        public static partial void ReloadFailed(ILogger logger, string cluster, string objection);
 
         [LoggerMessage(131, LogLevel.Information, "credential files are valid again")]
-        public static partial void Mended(ILogger logger, string cluster);
+        public static partial void FilesValidAgain(ILogger logger, string cluster);
 
         [LoggerMessage(132, LogLevel.Information, "TLS files changed; replacing connections")]
-        public static partial void Renewed(ILogger logger, string cluster);
+        public static partial void TlsReloaded(ILogger logger, string cluster);
 
         [LoggerMessage(133, LogLevel.Information, "password file changed; using it for the next authentication")]
-        public static partial void PasswordRenewed(ILogger logger, string cluster);
+        public static partial void PasswordReloaded(ILogger logger, string cluster);
     }
 }

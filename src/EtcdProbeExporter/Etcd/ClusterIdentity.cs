@@ -11,8 +11,8 @@ internal sealed class ClusterIdentity
     private readonly Lock _lock = new();
     private readonly List<string> _endpoints = []; // In configuration order, which breaks ties.
     // The last reported ID is kept while an endpoint is unresponsive.
-    private readonly Dictionary<string, ulong> _shown = new(StringComparer.Ordinal);
-    private readonly HashSet<string> _belonging = new(StringComparer.Ordinal); // Endpoints that have reported the settled ID.
+    private readonly Dictionary<string, ulong> _reportedIds = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _confirmedEndpoints = new(StringComparer.Ordinal); // Endpoints that have reported the settled ID.
     private bool _isSettled;
     private ulong? _id;
 
@@ -29,7 +29,7 @@ internal sealed class ClusterIdentity
     }
 
     /// <summary>Returns true if the ID is that of the monitored cluster, or if either ID is unknown (null or 0).</summary>
-    public bool Means(ulong? clusterId) => clusterId is null or 0 || Id is not { } id || clusterId == id;
+    public bool Matches(ulong? clusterId) => clusterId is null or 0 || Id is not { } id || clusterId == id;
 
     public void Add(string endpoint)
     {
@@ -44,57 +44,58 @@ internal sealed class ClusterIdentity
         lock (_lock)
         {
             _endpoints.Remove(endpoint);
-            _shown.Remove(endpoint);
-            _belonging.Remove(endpoint);
+            _reportedIds.Remove(endpoint);
+            _confirmedEndpoints.Remove(endpoint);
         }
     }
 
     /// <summary>Records the cluster ID that an endpoint reported.</summary>
     /// <param name="clusterId">The ID from the response. A value of 0 identifies no cluster and is ignored.</param>
-    public void Shows(string endpoint, ulong clusterId)
+    public void Record(string endpoint, ulong clusterId)
     {
         lock (_lock)
         {
-            if (clusterId == 0 || (_shown.TryGetValue(endpoint, out var before) && before == clusterId))
+            if (clusterId == 0 || (_reportedIds.TryGetValue(endpoint, out var previousId) && previousId == clusterId))
             {
                 return;
             }
 
-            _shown[endpoint] = clusterId;
+            _reportedIds[endpoint] = clusterId;
             if (_isSettled)
             {
-                Follow();
+                UpdateSettledId();
             }
             else
             {
-                Settle();
+                UpdateTentativeId();
             }
         }
     }
 
-    private void Settle()
+    private void UpdateTentativeId()
     {
-        var most = _endpoints.Where(_shown.ContainsKey).GroupBy(e => _shown[e]).MaxBy(g => g.Count()); // The first group wins a tie.
-        if (most is not null)
+        // The first group wins a tie.
+        var largestGroup = _endpoints.Where(_reportedIds.ContainsKey).GroupBy(e => _reportedIds[e]).MaxBy(g => g.Count());
+        if (largestGroup is not null)
         {
-            Adopt(most.Key, isSettled: most.Count() > _endpoints.Count / 2);
+            SetId(largestGroup.Key, isSettled: largestGroup.Count() > _endpoints.Count / 2);
         }
     }
 
-    private void Follow()
+    private void UpdateSettledId()
     {
-        _belonging.UnionWith(_endpoints.Where(e => _shown.GetValueOrDefault(e) == _id));
-        var moved = _belonging.Where(e => _shown[e] != _id).GroupBy(e => _shown[e]).MaxBy(g => g.Count());
-        if (moved?.Count() > _belonging.Count / 2)
+        _confirmedEndpoints.UnionWith(_endpoints.Where(e => _reportedIds.GetValueOrDefault(e) == _id));
+        var changedGroup = _confirmedEndpoints.Where(e => _reportedIds[e] != _id).GroupBy(e => _reportedIds[e]).MaxBy(g => g.Count());
+        if (changedGroup?.Count() > _confirmedEndpoints.Count / 2)
         {
-            Adopt(moved.Key, isSettled: true);
+            SetId(changedGroup.Key, isSettled: true);
         }
     }
 
-    private void Adopt(ulong id, bool isSettled)
+    private void SetId(ulong id, bool isSettled)
     {
         (_id, _isSettled) = (id, isSettled);
-        _belonging.Clear();
-        _belonging.UnionWith(_endpoints.Where(e => _shown.GetValueOrDefault(e) == id));
+        _confirmedEndpoints.Clear();
+        _confirmedEndpoints.UnionWith(_endpoints.Where(e => _reportedIds.GetValueOrDefault(e) == id));
     }
 }

@@ -34,7 +34,7 @@ internal enum FailureReason : byte
 internal static class FailureReasons
 {
     // See EtcdErrors. Messages are matched by prefix, because etcd releases append details. The first match wins.
-    private static readonly (string Text, FailureReason Reason)[] Texts =
+    private static readonly (string Text, FailureReason Reason)[] ReasonsByPrefix =
     [
         (EtcdErrors.NoLeader, FailureReason.NoLeader),
         ("etcdserver: leader changed", FailureReason.LeaderChanged),
@@ -67,31 +67,31 @@ internal static class FailureReasons
         GrpcFailureKind.Reset => FromReset(failure.Code),
         // HTTP 502, 503 or 504 means that a proxy has no member available. Any other HTTP response means that the server is not etcd.
         GrpcFailureKind.Protocol => failure.Code == StatusCode.Unavailable ? FailureReason.Unavailable : FailureReason.Protocol,
-        _ => FromAnswer(failure),
+        _ => FromStatus(failure),
     };
 
     /// <summary>
     /// Returns whether a failed Status call means that the member responded but denied access. NoLeader is included, because Status reports
     /// it only after a denial; see <see cref="EtcdClient.StatusAsync"/>.
     /// </summary>
-    public static bool IsWithheld(this FailureReason? reason) =>
+    public static bool IsStatusDenied(this FailureReason? reason) =>
         reason is FailureReason.PermissionDenied or FailureReason.Unauthenticated or FailureReason.NoLeader;
 
     /// <summary>Returns whether the failure means that the member did not respond, whatever the cause.</summary>
-    public static bool IsSilence(this FailureReason? reason) =>
+    public static bool IsUnresponsive(this FailureReason? reason) =>
         reason is FailureReason.Timeout or FailureReason.Connect or FailureReason.Dns or FailureReason.Tls or FailureReason.Unavailable;
 
-    private static FailureReason FromAnswer(GrpcFailure answer)
+    private static FailureReason FromStatus(GrpcFailure failure)
     {
-        foreach (var (text, reason) in Texts)
+        foreach (var (text, reason) in ReasonsByPrefix)
         {
-            if (answer.Detail.StartsWith(text, StringComparison.Ordinal))
+            if (failure.Detail.StartsWith(text, StringComparison.Ordinal))
             {
                 return reason;
             }
         }
 
-        return answer.Code switch
+        return failure.Code switch
         {
             StatusCode.DeadlineExceeded => FailureReason.Timeout,
             StatusCode.Unavailable or StatusCode.Cancelled => FailureReason.Unavailable,
@@ -128,16 +128,16 @@ internal static class EtcdErrors
 
     // These kine errors share neither a status code nor a prefix (k3s-io/kine pkg/server/kv.go and limited.go). The details that follow
     // them repeat the request.
-    private static readonly string[] Unsupported =
+    private static readonly string[] UnsupportedPrefixes =
         ["put is not supported", "unsupported transaction", "etcdserver: unsupported operations in txn request"];
 
     /// <summary>
     /// Returns the server's message if it does not support the operation, or null for any other failure. Every etcd release supports all
     /// operations that the exporter uses.
     /// </summary>
-    public static string? UnsupportedBy(GrpcFailure failure) =>
+    public static string? FindUnsupportedMessage(GrpcFailure failure) =>
         failure.Kind != GrpcFailureKind.Status ? null
-        : Array.Find(Unsupported, text => failure.Detail.StartsWith(text, StringComparison.Ordinal))
+        : Array.Find(UnsupportedPrefixes, text => failure.Detail.StartsWith(text, StringComparison.Ordinal))
             ?? (failure.Code == StatusCode.Unimplemented ? failure.Detail : null);
 }
 
@@ -145,23 +145,24 @@ internal static class EtcdErrors
 /// Converts the server's cancellation of a watch to a failure. etcd reports the cause in a watch response instead of a gRPC status. The
 /// response has either an etcd error, which may have a gRPC prefix, or only the compact revision.
 /// </summary>
-internal static class WatchEnd
+internal static class WatchCancellation
 {
     // Go's status.Error has the format "rpc error: code = Unauthenticated desc = etcdserver: …".
-    private const string Start = "rpc error: code = ";
-    private const string BeforeText = " desc = ";
+    private const string StatusPrefix = "rpc error: code = ";
+    private const string DescriptionSeparator = " desc = ";
 
-    public static GrpcFailure Why(WatchResponse canceled)
+    public static GrpcFailure ToFailure(WatchResponse canceled)
     {
-        var said = canceled.CancelReason;
-        if (said.StartsWith(Start, StringComparison.Ordinal) && said.IndexOf(BeforeText, StringComparison.Ordinal) is var at and > 0)
+        var reason = canceled.CancelReason;
+        if (reason.StartsWith(StatusPrefix, StringComparison.Ordinal)
+            && reason.IndexOf(DescriptionSeparator, StringComparison.Ordinal) is var index and > 0)
         {
-            said = said[(at + BeforeText.Length)..];
+            reason = reason[(index + DescriptionSeparator.Length)..];
         }
 
-        var text = said.Length > 0 ? said
+        var text = reason.Length > 0 ? reason
             : canceled.CompactRevision > 0 ? $"{EtcdErrors.Compacted} (compact revision {canceled.CompactRevision})"
             : "the server canceled the watch without a reason";
-        return GrpcFailure.Answered(StatusCode.Unknown, text);
+        return GrpcFailure.FromStatus(StatusCode.Unknown, text);
     }
 }

@@ -10,51 +10,51 @@ namespace EtcdProbeExporter.Etcd;
 /// attempt, and a rejected attempt is followed by a delay unless the password changes. If an attempt outlasts the call that started it, the
 /// next call uses its token.
 /// </summary>
-/// <param name="password">Returns the current password. It must not throw.</param>
-internal sealed class Login(string user, Func<string> password, TimeProvider time)
+/// <param name="getPassword">Returns the current password. It must not throw.</param>
+internal sealed class AuthTokenProvider(string user, Func<string> getPassword, TimeProvider time)
 {
-    private static readonly TimeSpan PauseAfterFailure = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan DelayAfterRejection = TimeSpan.FromSeconds(5);
 
     /// <summary>The delay after a transient error, such as one caused by an election.</summary>
-    private static readonly TimeSpan PauseAfterPassingError = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan DelayAfterTransientError = TimeSpan.FromSeconds(1);
 
     /// <summary>
     /// The timeout of one Authenticate call. etcd abandons a proposal after seven seconds, so waiting longer would not help.
     /// </summary>
-    private static readonly TimeSpan Longest = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan AuthenticateTimeout = TimeSpan.FromSeconds(10);
 
     /// <summary>
     /// The minimum time before a second attempt starts alongside one that is still pending. Quorum may have been restored in the meantime,
     /// and etcd drops proposals that were made without it.
     /// </summary>
-    private static readonly TimeSpan ShortestPatience = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan MinHedgeDelay = TimeSpan.FromSeconds(1);
 
     private readonly Lock _lock = new();
-    private TaskCompletionSource<(string? Token, GrpcFailure? Failure)>? _awaited;
-    private int _newest;
-    private long _begunAt;
+    private TaskCompletionSource<(string? Token, GrpcFailure? Failure)>? _pending;
+    private int _latestAttempt;
+    private long _attemptStartedAt;
     private string? _token;
     private GrpcFailure? _failure;
-    private string? _refused;
+    private string? _failedPassword;
     private long _failedAt;
 
     /// <summary>
     /// Returns the token, or the failure that prevented authentication. The token is empty if authentication is disabled.
     /// </summary>
-    public async Task<(string? Token, GrpcFailure? Failure)> TokenAsync(
+    public async Task<(string? Token, GrpcFailure? Failure)> GetTokenAsync(
         GrpcConnection connection, TimeSpan timeout, CancellationToken cancellationToken)
     {
-        if (_token is { } known)
+        if (_token is { } cached)
         {
-            return (known, null);
+            return (cached, null);
         }
 
-        var started = time.GetTimestamp();
-        while (timeout - time.GetElapsedTime(started) is { Ticks: > 0 } left)
+        var startedAt = time.GetTimestamp();
+        while (timeout - time.GetElapsedTime(startedAt) is { Ticks: > 0 } remaining)
         {
             try
             {
-                var result = await LogInAsync(connection, timeout).WaitAsync(left, time, cancellationToken);
+                var result = await StartOrJoinAttemptAsync(connection, timeout).WaitAsync(remaining, time, cancellationToken);
                 if (result.Failure?.Kind != GrpcFailureKind.Deadline)
                 {
                     return result;
@@ -73,9 +73,9 @@ internal sealed class Login(string user, Func<string> password, TimeProvider tim
 
     /// <summary>
     /// Discards <paramref name="token"/> if it is still the current token. Tokens are compared by reference, so pass the instance that
-    /// <see cref="TokenAsync"/> returned.
+    /// <see cref="GetTokenAsync"/> returned.
     /// </summary>
-    public void Reject(string token) => Interlocked.CompareExchange(ref _token, null, token);
+    public void Invalidate(string token) => Interlocked.CompareExchange(ref _token, null, token);
 
     /// <summary>
     /// Returns whether the member rejected a call because of its token. The call had no effect, and re-authenticating may help.
@@ -86,13 +86,13 @@ internal sealed class Login(string user, Func<string> password, TimeProvider tim
             || failure.Detail.StartsWith(EtcdErrors.AuthOldRevision, StringComparison.Ordinal)
             || failure.Detail.StartsWith(EtcdErrors.UserEmpty, StringComparison.Ordinal));
 
-    private static TimeSpan PauseAfter(GrpcFailure failure) =>
+    private static TimeSpan GetRetryDelay(GrpcFailure failure) =>
         FailureReasons.Classify(failure) is FailureReason.Unauthenticated or FailureReason.PermissionDenied
-            ? PauseAfterFailure
-            : PauseAfterPassingError;
+            ? DelayAfterRejection
+            : DelayAfterTransientError;
 
     /// <summary>Returns the result of the next attempt to complete, or the previous failure while its retry delay is in effect.</summary>
-    private Task<(string? Token, GrpcFailure? Failure)> LogInAsync(GrpcConnection connection, TimeSpan timeout)
+    private Task<(string? Token, GrpcFailure? Failure)> StartOrJoinAttemptAsync(GrpcConnection connection, TimeSpan timeout)
     {
         lock (_lock)
         {
@@ -101,52 +101,53 @@ internal sealed class Login(string user, Func<string> password, TimeProvider tim
                 return Task.FromResult<(string?, GrpcFailure?)>((fresh, null));
             }
 
-            if (_awaited is not null && time.GetElapsedTime(_begunAt) < timeout.AtLeast(ShortestPatience))
+            if (_pending is not null && time.GetElapsedTime(_attemptStartedAt) < timeout.AtLeast(MinHedgeDelay))
             {
-                return _awaited.Task;
+                return _pending.Task;
             }
 
             // A changed password skips the retry delay.
-            if (_failure is { } recent && _refused == password() && time.GetElapsedTime(_failedAt) < PauseAfter(recent))
+            if (_failure is { } recent && _failedPassword == getPassword() && time.GetElapsedTime(_failedAt) < GetRetryDelay(recent))
             {
                 return Task.FromResult<(string?, GrpcFailure?)>((null, recent));
             }
 
-            _awaited ??= new(TaskCreationOptions.RunContinuationsAsynchronously);
-            _begunAt = time.GetTimestamp();
-            _ = AuthenticateAsync(connection, ++_newest);
-            return _awaited.Task;
+            _pending ??= new(TaskCreationOptions.RunContinuationsAsynchronously);
+            _attemptStartedAt = time.GetTimestamp();
+            _ = AuthenticateAsync(connection, ++_latestAttempt);
+            return _pending.Task;
         }
     }
 
     /// <summary>
     /// Makes one attempt. A token from any attempt completes all waiting calls, but only the latest attempt reports a failure.
     /// </summary>
-    private async Task AuthenticateAsync(GrpcConnection connection, int number)
+    private async Task AuthenticateAsync(GrpcConnection connection, int attempt)
     {
         await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding); // Continue outside the caller's lock.
         try
         {
-            var tried = password();
-            var request = new AuthenticateRequest { Name = user, Password = tried };
-            var methods = new Auth.AuthClient(connection.Invoker);
-            var answer = await connection.UnaryAsync(methods.AuthenticateAsync, request, Longest, headers: null, CancellationToken.None);
+            var password = getPassword();
+            var request = new AuthenticateRequest { Name = user, Password = password };
+            var authClient = new Auth.AuthClient(connection.Invoker);
+            var response = await connection.UnaryAsync(
+                authClient.AuthenticateAsync, request, AuthenticateTimeout, headers: null, CancellationToken.None);
             lock (_lock)
             {
-                if (answer.IsOk || answer.Failure.Detail.StartsWith(EtcdErrors.AuthNotEnabled, StringComparison.Ordinal))
+                if (response.IsOk || response.Failure.Detail.StartsWith(EtcdErrors.AuthNotEnabled, StringComparison.Ordinal))
                 {
                     // As in etcd's own client, a user name is not an error if authentication is disabled.
-                    _token = answer.IsOk ? answer.Message.Token : "";
+                    _token = response.IsOk ? response.Message.Token : "";
                     _failure = null;
-                    End(waiting => waiting.SetResult((_token, null)));
+                    CompletePending(pending => pending.SetResult((_token, null)));
                 }
-                else if (number == _newest)
+                else if (attempt == _latestAttempt)
                 {
                     // An attempt that received no response can be retried immediately.
-                    _failure = answer.Failure.Kind == GrpcFailureKind.Status ? answer.Failure : null;
-                    _refused = tried;
+                    _failure = response.Failure.Kind == GrpcFailureKind.Status ? response.Failure : null;
+                    _failedPassword = password;
                     _failedAt = time.GetTimestamp();
-                    End(waiting => waiting.SetResult((null, answer.Failure)));
+                    CompletePending(pending => pending.SetResult((null, response.Failure)));
                 }
             }
         }
@@ -154,17 +155,18 @@ internal sealed class Login(string user, Func<string> password, TimeProvider tim
         {
             lock (_lock)
             {
-                End(waiting => waiting.SetException(e)); // This is a bug in the exporter. The caller's error boundary reports it.
+                // This is a bug in the exporter. The caller's error boundary reports it.
+                CompletePending(pending => pending.SetException(e));
             }
         }
     }
 
-    private void End(Action<TaskCompletionSource<(string? Token, GrpcFailure? Failure)>> with)
+    private void CompletePending(Action<TaskCompletionSource<(string? Token, GrpcFailure? Failure)>> complete)
     {
-        if (_awaited is { } waiting)
+        if (_pending is { } pending)
         {
-            _awaited = null;
-            with(waiting);
+            _pending = null;
+            complete(pending);
         }
     }
 }

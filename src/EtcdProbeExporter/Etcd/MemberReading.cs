@@ -6,15 +6,15 @@ namespace EtcdProbeExporter.Etcd;
 /// <summary>
 /// A sample of a member's own metrics. etcd serves them from memory, so they are available even when the WAL, the backend or Status hangs.
 /// </summary>
-/// <param name="At">The monotonic time at which the metrics were requested.</param>
+/// <param name="RequestedAt">The monotonic time at which the metrics were requested.</param>
 /// <param name="IsDefragmenting">The value of <c>etcd_disk_defrag_inflight</c>, or null if the metric is absent.</param>
-/// <param name="LogSyncs">The number of completed WAL fsyncs (<c>etcd_disk_wal_fsync_duration_seconds_count</c>).</param>
-internal sealed record MemberReading(TimeSpan At, bool? IsDefragmenting, double LogSyncs)
+/// <param name="WalFsyncs">The number of completed WAL fsyncs (<c>etcd_disk_wal_fsync_duration_seconds_count</c>).</param>
+internal sealed record MemberMetricsSample(TimeSpan RequestedAt, bool? IsDefragmenting, double WalFsyncs)
 {
     /// <summary>
     /// The value of <c>etcd_server_proposals_committed_total</c>. It also advances with --unsafe-no-fsync, when no fsyncs are counted.
     /// </summary>
-    public double Committed { get; init; }
+    public double CommittedProposals { get; init; }
 
     /// <summary>
     /// The number of reads that got no response from the leader (<c>etcd_server_slow_read_indexes_total</c>). etcd increments the counter
@@ -25,7 +25,7 @@ internal sealed record MemberReading(TimeSpan At, bool? IsDefragmenting, double 
     /// <summary>
     /// The number of WAL fsyncs and backend commits that took more than 64 ms, which is a bucket bound in both histograms.
     /// </summary>
-    public double SlowSyncs { get; init; }
+    public double SlowDiskOperations { get; init; }
 
     /// <summary>The value of <c>etcd_network_peer_sent_bytes_total</c> for each peer.</summary>
     public IReadOnlyList<double> SentToPeers { get; init; } = [];
@@ -37,110 +37,114 @@ internal sealed record MemberReading(TimeSpan At, bool? IsDefragmenting, double 
     /// The rate that separates heartbeat traffic from idle traffic. Responses to ten heartbeats per second take about 400 bytes, and
     /// keepalive traffic differs between peers by at most 40 bytes per second (measured on 3.6).
     /// </summary>
-    private const double MoreThanIdle = 60;
+    private const double MaxIdleBytesPerSecond = 60;
 
     /// <summary>
     /// Returns whether the member responded to a leader since the other sample. A follower responds to heartbeats only after its WAL has
     /// accepted the preceding entries (etcd server/etcdserver/raft.go). A member with a hung disk therefore sends only keepalive traffic,
     /// which is the same for every peer.
     /// </summary>
-    public bool HasAnsweredSince(MemberReading other)
+    public bool HasRespondedToLeaderSince(MemberMetricsSample other)
     {
         if (SentToPeers.Count < 2 || SentToPeers.Count != other.SentToPeers.Count)
         {
             return false;
         }
 
-        var sent = SentToPeers.Zip(other.SentToPeers, (now, before) => now - before).ToList();
-        return sent.Max() - sent.Min() > MoreThanIdle * (At - other.At).TotalSeconds;
+        var sent = SentToPeers.Zip(other.SentToPeers, (current, previous) => current - previous).ToList();
+        return sent.Max() - sent.Min() > MaxIdleBytesPerSecond * (RequestedAt - other.RequestedAt).TotalSeconds;
     }
 
     /// <summary>Returns whether the leader's heartbeats arrived since the other sample, whether or not the member processed them.</summary>
-    public bool HasHeardSince(MemberReading other, ulong leader) =>
+    public bool HasReceivedHeartbeatsSince(MemberMetricsSample other, ulong leader) =>
         ReceivedFromPeers.GetValueOrDefault(leader) - other.ReceivedFromPeers.GetValueOrDefault(leader)
-        > MoreThanIdle * (At - other.At).TotalSeconds;
+        > MaxIdleBytesPerSecond * (RequestedAt - other.RequestedAt).TotalSeconds;
 
     /// <summary>Returns whether the WAL advanced since the other sample.</summary>
-    public bool HasWrittenSince(MemberReading other) => LogSyncs > other.LogSyncs || Committed > other.Committed;
+    public bool HasWalAdvancedSince(MemberMetricsSample other) =>
+        WalFsyncs > other.WalFsyncs || CommittedProposals > other.CommittedProposals;
 
     /// <summary>Builds a sample from lines in the Prometheus text format.</summary>
-    internal sealed class Reader
+    internal sealed class Builder
     {
         private bool? _defragmenting;
-        private double? _logSyncs;
+        private double? _walFsyncs;
         private double _committed;
         private double _slowReads;
-        private double _commits;
-        private double _quickSyncs;
+        private double _backendCommits;
+        private double _fastDiskOperations;
         private readonly List<double> _sent = [];
         private readonly Dictionary<ulong, double> _received = [];
 
-        public void Add(ReadOnlySpan<byte> line)
+        public void AddLine(ReadOnlySpan<byte> line)
         {
-            _defragmenting = Value(line, "etcd_disk_defrag_inflight "u8) is { } inFlight ? inFlight > 0 : _defragmenting;
-            _committed = Value(line, "etcd_server_proposals_committed_total "u8) ?? _committed;
-            _logSyncs = Value(line, "etcd_disk_wal_fsync_duration_seconds_count "u8) ?? _logSyncs;
-            _slowReads = Value(line, "etcd_server_slow_read_indexes_total "u8) ?? _slowReads;
-            _commits = Value(line, "etcd_disk_backend_commit_duration_seconds_count "u8) ?? _commits;
-            _quickSyncs += Value(line, "etcd_disk_wal_fsync_duration_seconds_bucket{le=\"0.064\"} "u8)
-                ?? Value(line, "etcd_disk_backend_commit_duration_seconds_bucket{le=\"0.064\"} "u8) ?? 0;
-            if (line.StartsWith("etcd_network_peer_sent_bytes_total{"u8) && AfterLabels(line) is { } sent)
+            _defragmenting = ParseValue(line, "etcd_disk_defrag_inflight "u8) is { } inFlight ? inFlight > 0 : _defragmenting;
+            _committed = ParseValue(line, "etcd_server_proposals_committed_total "u8) ?? _committed;
+            _walFsyncs = ParseValue(line, "etcd_disk_wal_fsync_duration_seconds_count "u8) ?? _walFsyncs;
+            _slowReads = ParseValue(line, "etcd_server_slow_read_indexes_total "u8) ?? _slowReads;
+            _backendCommits = ParseValue(line, "etcd_disk_backend_commit_duration_seconds_count "u8) ?? _backendCommits;
+            _fastDiskOperations += ParseValue(line, "etcd_disk_wal_fsync_duration_seconds_bucket{le=\"0.064\"} "u8)
+                ?? ParseValue(line, "etcd_disk_backend_commit_duration_seconds_bucket{le=\"0.064\"} "u8) ?? 0;
+            if (line.StartsWith("etcd_network_peer_sent_bytes_total{"u8) && ParseLabeledValue(line) is { } sent)
             {
                 _sent.Add(sent);
             }
 
-            var from = "etcd_network_peer_received_bytes_total{From=\""u8;
-            if (line.StartsWith(from) && Utf8Parser.TryParse(line[from.Length..], out ulong id, out _, 'x') && AfterLabels(line) is { } got)
+            var receivedPrefix = "etcd_network_peer_received_bytes_total{From=\""u8;
+            if (line.StartsWith(receivedPrefix) && Utf8Parser.TryParse(line[receivedPrefix.Length..], out ulong id, out _, 'x')
+                && ParseLabeledValue(line) is { } received)
             {
-                _received[id] = got;
+                _received[id] = received;
             }
         }
 
         /// <summary>Returns the sample, or null if the lines are not the metrics of an etcd member.</summary>
-        public MemberReading? Read(TimeSpan at) =>
-            _logSyncs is { } syncs
-                ? new MemberReading(at, _defragmenting, syncs)
+        public MemberMetricsSample? Build(TimeSpan requestedAt) =>
+            _walFsyncs is { } fsyncs
+                ? new MemberMetricsSample(requestedAt, _defragmenting, fsyncs)
                 {
-                    Committed = _committed,
+                    CommittedProposals = _committed,
                     SlowReads = _slowReads,
-                    SlowSyncs = syncs + _commits - _quickSyncs,
+                    SlowDiskOperations = fsyncs + _backendCommits - _fastDiskOperations,
                     SentToPeers = _sent,
                     ReceivedFromPeers = _received,
                 }
                 : null;
 
-        private static double? AfterLabels(ReadOnlySpan<byte> line) => Value(line[(line.LastIndexOf((byte)' ') + 1)..], []);
+        private static double? ParseLabeledValue(ReadOnlySpan<byte> line) => ParseValue(line[(line.LastIndexOf((byte)' ') + 1)..], []);
 
-        private static double? Value(ReadOnlySpan<byte> line, ReadOnlySpan<byte> name) =>
+        private static double? ParseValue(ReadOnlySpan<byte> line, ReadOnlySpan<byte> name) =>
             line.StartsWith(name) && Utf8Parser.TryParse(line[name.Length..], out double value, out _) ? value : null;
     }
 }
 
 /// <summary>The results of sampling a stalled member's storage metrics.</summary>
-/// <param name="Readings">The last two samples, oldest first.</param>
-/// <param name="Objection">The reason why the latest fetch failed, or null if it succeeded.</param>
-internal sealed record StorageSight(IReadOnlyList<MemberReading> Readings, string? Objection)
+/// <param name="Samples">The last two samples, oldest first.</param>
+/// <param name="Error">The reason why the latest fetch failed, or null if it succeeded.</param>
+internal sealed record StorageSamples(IReadOnlyList<MemberMetricsSample> Samples, string? Error)
 {
-    public static readonly StorageSight None = new([], null);
+    public static readonly StorageSamples None = new([], null);
 
     /// <summary>The first sample taken since the stall began.</summary>
-    private MemberReading? First { get; init; }
+    private MemberMetricsSample? First { get; init; }
 
     /// <summary>Whether more samples are expected that may explain the stall.</summary>
-    public bool IsOpen => Objection is null && Readings.Count < 2;
+    public bool NeedsMoreSamples => Error is null && Samples.Count < 2;
 
     /// <summary>
     /// Whether the member responds to the leader while its WAL does not advance. The WAL could accept entries, but receives none.
     /// </summary>
-    public bool AnswersLeader => Readings is [var before, var now] && now.HasAnsweredSince(before) && !now.HasWrittenSince(before);
+    public bool IsRespondingWithoutWrites =>
+        Samples is [var previous, var current] && current.HasRespondedToLeaderSince(previous) && !current.HasWalAdvancedSince(previous);
 
     /// <summary>Whether any read has waited for the leader since the first sample.</summary>
-    public bool ReadsWait => Readings is [.., var now] && now.SlowReads > First?.SlowReads;
+    public bool HasSlowReads => Samples is [.., var current] && current.SlowReads > First?.SlowReads;
 
     /// <summary>The time between the first and the latest sample.</summary>
-    public TimeSpan Lasted => Readings is [.., var now] && First is { } first ? now.At - first.At : TimeSpan.Zero;
+    public TimeSpan Duration =>
+        Samples is [.., var current] && First is { } first ? current.RequestedAt - first.RequestedAt : TimeSpan.Zero;
 
-    public StorageSight After(MemberReading reading) => new([.. Readings.TakeLast(1), reading], null) { First = First ?? reading };
+    public StorageSamples WithSample(MemberMetricsSample sample) => new([.. Samples.TakeLast(1), sample], null) { First = First ?? sample };
 
-    public StorageSight Without(string objection) => this with { Objection = objection };
+    public StorageSamples WithError(string error) => this with { Error = error };
 }

@@ -14,9 +14,9 @@ namespace EtcdProbeExporter.Etcd;
 internal sealed record MemberStatus
 {
     /// <summary>The maximum number of alarms kept. There are two alarm types, and each can be raised once per member.</summary>
-    public const int MostAlarms = 24;
+    public const int MaxAlarms = 24;
 
-    private const int MostErrors = 32;
+    private const int MaxErrors = 32;
 
     public required ulong ClusterId { get; init; }
 
@@ -77,7 +77,7 @@ internal sealed record MemberStatus
             ClusterId = header.ClusterId,
             MemberId = header.MemberId,
             Revision = header.Revision,
-            Version = PeerText.Clean(response.Version, PeerText.LongestName),
+            Version = UntrustedText.Sanitize(response.Version, UntrustedText.MaxNameLength),
             Leader = response.Leader,
             Term = response.RaftTerm,
             RaftIndex = response.RaftIndex,
@@ -85,22 +85,23 @@ internal sealed record MemberStatus
             DbSize = response.DbSize,
             DbSizeInUse = response.DbSizeInUse,
             DbSizeQuota = response.DbSizeQuota > 0 ? response.DbSizeQuota : null,
-            StorageVersion = response.StorageVersion.Length > 0 ? PeerText.Clean(response.StorageVersion, PeerText.LongestName) : null,
+            StorageVersion = response.StorageVersion.Length > 0
+                ? UntrustedText.Sanitize(response.StorageVersion, UntrustedText.MaxNameLength) : null,
             DowngradeTarget = response.DowngradeInfo is { Enabled: true } downgrade
-                ? PeerText.Clean(downgrade.TargetVersion, PeerText.LongestName)
+                ? UntrustedText.Sanitize(downgrade.TargetVersion, UntrustedText.MaxNameLength)
                 : null,
             IsLearner = response.IsLearner,
-            Errors = [.. response.Errors.Take(MostErrors).Select(line => PeerText.Clean(line, PeerText.MaxLength))],
-            Alarms = [.. response.Errors.Select(MemberAlarm.Parse).OfType<MemberAlarm>().Distinct().Take(MostAlarms)],
+            Errors = [.. response.Errors.Take(MaxErrors).Select(line => UntrustedText.Sanitize(line, UntrustedText.MaxLength))],
+            Alarms = [.. response.Errors.Select(MemberAlarm.Parse).OfType<MemberAlarm>().Distinct().Take(MaxAlarms)],
         };
     }
 }
 
 /// <summary>
-/// One endpoint's status, which was accurate at some instant between <see cref="Sent"/> and <see cref="Received"/>. Both times are on the
-/// same monotonic clock, which has an arbitrary origin.
+/// One endpoint's status, which was accurate at some instant between <see cref="SentAt"/> and <see cref="ReceivedAt"/>. Both times are on
+/// the same monotonic clock, which has an arbitrary origin.
 /// </summary>
-internal sealed record MemberSample(string Endpoint, MemberStatus Status, TimeSpan Sent, TimeSpan Received);
+internal sealed record StatusSample(string Endpoint, MemberStatus Status, TimeSpan SentAt, TimeSpan ReceivedAt);
 
 /// <summary>
 /// An active alarm and the member that it applies to. The member ID is 0 if the alarm names no member, which can happen with CORRUPT.
@@ -118,13 +119,13 @@ internal readonly record struct MemberAlarm(AlarmKind Kind, ulong MemberId)
     {
         if (error.Contains("NOSPACE", StringComparison.Ordinal))
         {
-            return new MemberAlarm(AlarmKind.NoSpace, MemberIdIn(error));
+            return new MemberAlarm(AlarmKind.NoSpace, ParseMemberId(error));
         }
 
-        return error.Contains("CORRUPT", StringComparison.Ordinal) ? new MemberAlarm(AlarmKind.Corrupt, MemberIdIn(error)) : null;
+        return error.Contains("CORRUPT", StringComparison.Ordinal) ? new MemberAlarm(AlarmKind.Corrupt, ParseMemberId(error)) : null;
     }
 
-    private static ulong MemberIdIn(string error)
+    private static ulong ParseMemberId(string error)
     {
         const string Name = "memberID:";
         var start = error.IndexOf(Name, StringComparison.Ordinal);
@@ -153,26 +154,26 @@ internal enum AlarmKind
 /// not the current raft term (etcd server/etcdserver/server.go, setTerm in apply). It is stale on a member that has stopped applying
 /// entries.
 /// </summary>
-internal sealed record ResponseFacts(ulong ClusterId, ulong MemberId, long Revision, ulong Term)
+internal sealed record ResponseMetadata(ulong ClusterId, ulong MemberId, long Revision, ulong Term)
 {
     /// <summary>
     /// The error for a put, transaction, range or status response without a header. etcd always sets the header
     /// (server/etcdserver/api/v3rpc/header.go, fill, and earlier in apply.go), and compatible servers such as kine send an empty one.
     /// </summary>
-    public const string Missing = "the response has no etcd response header; the server may not be etcd";
+    public const string MissingHeaderMessage = "the response has no etcd response header; the server may not be etcd";
 
     /// <summary>The evidence from a put or linearizable read that a member served, or null if the response proves nothing.</summary>
     public KeyEvidence? Evidence { get; init; }
 
     /// <summary>Converts a header. Returns null if there is none, which is possible for alarm and member list responses.</summary>
-    public static ResponseFacts? From(ResponseHeader? header, KeyEvidence? evidence = null) => header is null
+    public static ResponseMetadata? From(ResponseHeader? header, KeyEvidence? evidence = null) => header is null
         ? null
-        : new ResponseFacts(header.ClusterId, header.MemberId, header.Revision, header.RaftTerm) { Evidence = evidence };
+        : new ResponseMetadata(header.ClusterId, header.MemberId, header.Revision, header.RaftTerm) { Evidence = evidence };
 
     /// <summary>
     /// Returns the cluster ID reported by the most members. The first ID wins a tie, so that the result does not flap between two.
     /// </summary>
-    public static ulong? MostShown(IEnumerable<ResponseFacts> answers) => answers
+    public static ulong? FindMostCommonClusterId(IEnumerable<ResponseMetadata> responses) => responses
         .GroupBy(f => f.ClusterId)
         .OrderByDescending(g => g.Select(f => f.MemberId).Distinct().Count())
         .FirstOrDefault()?.Key;
@@ -189,9 +190,9 @@ internal readonly record struct KeyEvidence(string? Key, long? ModRevision);
 internal sealed record ClusterMember(ulong Id, string Name, IReadOnlyList<string> ClientUrls, bool IsLearner)
 {
     /// <summary>The maximum number of members kept. Real clusters are far smaller, and etcd recommends at most seven members.</summary>
-    public const int MostMembers = 256;
+    public const int MaxMembers = 256;
 
-    private const int MostUrls = 16;
+    private const int MaxUrls = 16;
 
     /// <summary>The URLs at which peers reach this member.</summary>
     public IReadOnlyList<string> PeerUrls { get; init; } = [];
@@ -203,16 +204,16 @@ internal sealed record ClusterMember(ulong Id, string Name, IReadOnlyList<string
         Uri.TryCreate(url, UriKind.Absolute, out var uri) && string.Equals(uri.Authority, authority, StringComparison.OrdinalIgnoreCase));
 
     public static ClusterMember From(Member member) => new(
-        member.ID, PeerText.Clean(member.Name, PeerText.LongestName), Bounded(member.ClientURLs), member.IsLearner)
+        member.ID, UntrustedText.Sanitize(member.Name, UntrustedText.MaxNameLength), LimitUrls(member.ClientURLs), member.IsLearner)
     {
-        PeerUrls = Bounded(member.PeerURLs),
+        PeerUrls = LimitUrls(member.PeerURLs),
     };
 
-    /// <summary>Converts a member list, keeping at most <see cref="MostMembers"/> entries.</summary>
-    public static IReadOnlyList<ClusterMember> ListFrom(IEnumerable<Member> members) => [.. members.Take(MostMembers).Select(From)];
+    /// <summary>Converts a member list, keeping at most <see cref="MaxMembers"/> entries.</summary>
+    public static IReadOnlyList<ClusterMember> FromList(IEnumerable<Member> members) => [.. members.Take(MaxMembers).Select(From)];
 
-    private static IReadOnlyList<string> Bounded(IEnumerable<string> urls) =>
-        [.. urls.Where(url => url.Length <= PeerText.LongestUrl).Take(MostUrls)];
+    private static IReadOnlyList<string> LimitUrls(IEnumerable<string> urls) =>
+        [.. urls.Where(url => url.Length <= UntrustedText.MaxUrlLength).Take(MaxUrls)];
 }
 
 /// <summary>
@@ -222,7 +223,7 @@ internal sealed record ClusterMember(ulong Id, string Name, IReadOnlyList<string
 [JsonConverter(typeof(EtcdIdConverter))]
 internal readonly record struct EtcdId(ulong Value)
 {
-    public static EtcdId? Of(ulong? id) => id is { } known ? new(known) : null;
+    public static EtcdId? FromNullable(ulong? id) => id is { } known ? new(known) : null;
 
     public static string Format(ulong id) => id.ToString("x");
 

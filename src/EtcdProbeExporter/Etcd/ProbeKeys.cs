@@ -14,26 +14,26 @@ internal sealed class ProbeKeys
     /// <summary>Throws if the prefix is unsafe to write under. This repeats the configuration check as a safeguard.</summary>
     public ProbeKeys(string prefix)
     {
-        if (KeyPrefixRule.Objection(prefix) is { } refusal)
+        if (KeyPrefixValidator.Validate(prefix) is { } error)
         {
-            throw new ArgumentException($"key prefix '{prefix}': {refusal}", nameof(prefix));
+            throw new ArgumentException($"key prefix '{prefix}': {error}", nameof(prefix));
         }
 
         _prefix = ByteString.CopyFromUtf8(prefix);
-        Cluster = Named("cluster");
+        Cluster = CreateKey("cluster");
     }
 
     public ByteString Cluster { get; }
 
     /// <summary>The key of the large-value probe. No other probe reads it.</summary>
-    public ByteString Large => Named("large");
+    public ByteString Large => CreateKey("large");
 
-    public ByteString ForEndpoint(string endpointLabel) => Named($"endpoint/{endpointLabel}");
+    public ByteString ForEndpoint(string endpointLabel) => CreateKey($"endpoint/{endpointLabel}");
 
     /// <summary>
     /// Throws if the key is outside the prefix. It is called before every write, so that a bug elsewhere cannot overwrite other data.
     /// </summary>
-    public ByteString Checked(ByteString key) =>
+    public ByteString EnsureUnderPrefix(ByteString key) =>
         key.Length > _prefix.Length && key.Span.StartsWith(_prefix.Span)
             ? key
             : throw new InvalidOperationException($"refusing to write key '{key.ToStringUtf8()}' outside the probe key prefix");
@@ -42,8 +42,8 @@ internal sealed class ProbeKeys
     /// Creates a fixed-size value with the exporter ID, the sequence number and the time in Unix milliseconds, for operators who inspect
     /// the key. The text takes 54 bytes and is padded with spaces to <paramref name="size"/>.
     /// </summary>
-    public static ByteString Value(uint exporter, long sequence, DateTimeOffset at, int size = 54) =>
-        ByteString.CopyFromUtf8($"exporter={exporter:x8} seq={sequence:D12} ms={at.ToUnixTimeMilliseconds():D16}".PadRight(size));
+    public static ByteString CreateValue(uint exporterId, long sequence, DateTimeOffset writtenAt, int size = 54) =>
+        ByteString.CopyFromUtf8($"exporter={exporterId:x8} seq={sequence:D12} ms={writtenAt.ToUnixTimeMilliseconds():D16}".PadRight(size));
 
-    private ByteString Named(string name) => ByteString.CopyFromUtf8(_prefix.ToStringUtf8() + name);
+    private ByteString CreateKey(string name) => ByteString.CopyFromUtf8(_prefix.ToStringUtf8() + name);
 }

@@ -15,40 +15,40 @@ namespace EtcdProbeExporter.Etcd;
 /// A connection whose calls have received no data for two timeouts is also replaced if a new connection responds. An unresponsive address,
 /// unlike one that refuses connections, would otherwise never trigger a new DNS lookup.
 /// </remarks>
-internal sealed partial class RotatingLink : IDisposable
+internal sealed partial class RotatingConnection : IDisposable
 {
     private static readonly TimeSpan Lifetime = TimeSpan.FromMinutes(10);
-    private static readonly TimeSpan LookEvery = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan CheckInterval = TimeSpan.FromSeconds(5);
 
     /// <summary>The delay after a new connection fails validation.</summary>
-    private static readonly TimeSpan PauseAfterFailure = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan DelayAfterFailure = TimeSpan.FromMinutes(1);
 
     private readonly ILogger _logger;
     private readonly EndpointAddress _address;
     private readonly ClusterContext _cluster;
     private readonly Action<ConnectAttempt> _onConnectAttempt;
-    private readonly SilenceBackoff _backoff = new();
-    private readonly Lock _attempts = new();
-    private readonly double _spread;
-    private EndpointLink _current;
-    private TimeSpan _next; // The next time to check the connection's age and credentials.
-    private string? _loggedObjection;
-    private volatile ShownCertificate? _peerCertificate;
-    private (TimeSpan At, bool IsAccepted)? _newestAttempt;
+    private readonly ReconnectBackoff _backoff = new();
+    private readonly Lock _attemptLock = new();
+    private readonly double _jitterFactor;
+    private EndpointConnection _current;
+    private TimeSpan _nextCheckAt; // The next time to check the connection's age and credentials.
+    private string? _loggedError;
+    private volatile CertificateValidity? _serverCertificate;
+    private (TimeSpan At, bool IsAccepted)? _latestAttempt;
 
-    public RotatingLink(EndpointAddress address, ClusterContext cluster, Action<ConnectAttempt> onConnectAttempt)
+    public RotatingConnection(EndpointAddress address, ClusterContext cluster, Action<ConnectAttempt> onConnectAttempt)
     {
         _address = address;
         _cluster = cluster;
         _logger = cluster.LoggerFactory.CreateLogger(LogCategories.Etcd);
         _onConnectAttempt = onConnectAttempt;
-        _current = Open();
-        _spread = 1 + (SlotSchedule.PhaseOf(address.Label) * 0.1);
-        _next = cluster.Time.Now() + (LookEvery * _spread);
+        _current = CreateConnection();
+        _jitterFactor = 1 + (TickSchedule.ComputePhase(address.Label) * 0.1);
+        _nextCheckAt = cluster.Time.Now() + (CheckInterval * _jitterFactor);
     }
 
     /// <summary>The most recent server certificate, or null for plaintext and before the first handshake.</summary>
-    public ShownCertificate? PeerCertificate => _peerCertificate;
+    public CertificateValidity? ServerCertificate => _serverCertificate;
 
     /// <summary>
     /// Whether the latest TCP connection attempt succeeded while the current connection has been unresponsive. The value is null if the
@@ -58,50 +58,50 @@ internal sealed partial class RotatingLink : IDisposable
     {
         get
         {
-            lock (_attempts)
+            lock (_attemptLock)
             {
-                return Current.Connection.SilentSince is { } since && _newestAttempt is var (at, isAccepted) && at >= since
+                return Current.Connection.IdleSince is { } since && _latestAttempt is var (at, isAccepted) && at >= since
                     ? isAccepted
                     : null;
             }
         }
     }
 
-    /// <summary>The current connection, for inspection only. Call <see cref="Use"/> to make calls.</summary>
-    public EndpointLink Current => Volatile.Read(ref _current);
+    /// <summary>The current connection, for inspection only. Call <see cref="Acquire"/> to make calls.</summary>
+    public EndpointConnection Current => Volatile.Read(ref _current);
 
     /// <summary>
     /// Adds a reference to the current connection, which keeps it open even if it is replaced. The caller must dispose the result after its
     /// calls complete. If the endpoint is no longer probed, calls fail as they would on a lost connection.
     /// </summary>
-    public EndpointLink Use()
+    public EndpointConnection Acquire()
     {
-        var link = Current;
-        while (!link.TryUse() && link != Current)
+        var connection = Current;
+        while (!connection.TryAddReference() && connection != Current)
         {
-            link = Current; // The connection was retired concurrently, and its replacement is already in place.
+            connection = Current; // The connection was retired concurrently, and its replacement is already in place.
         }
 
-        return link;
+        return connection;
     }
 
     /// <summary>Runs calls on the current connection.</summary>
     public async Task<T> UseAsync<T>(Func<EtcdClient, Task<T>> calls)
     {
-        using var link = Use();
-        return await calls(link.Client);
+        using var connection = Acquire();
+        return await calls(connection.Client);
     }
 
     /// <summary>Runs a long-lived stream on the current connection and restarts it on each replacement, until canceled.</summary>
-    public async Task StreamAsync(Func<EtcdClient, CancellationToken, Task> stream, CancellationToken cancellationToken)
+    public async Task RunStreamAsync(Func<EtcdClient, CancellationToken, Task> stream, CancellationToken cancellationToken)
     {
         while (!cancellationToken.IsCancellationRequested)
         {
-            using var link = Use();
-            using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, link.Retired);
+            using var connection = Acquire();
+            using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, connection.RetiredToken);
             try
             {
-                await stream(link.Client, linked.Token);
+                await stream(connection.Client, linked.Token);
             }
             catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
             {
@@ -111,34 +111,35 @@ internal sealed partial class RotatingLink : IDisposable
     }
 
     /// <summary>Runs calls on a separate connection, which is closed when they complete.</summary>
-    public async Task<T> UseAnotherAsync<T>(Func<EtcdClient, Task<T>> calls, bool takesLargeAnswers = false)
+    public async Task<T> UseSeparateConnectionAsync<T>(Func<EtcdClient, Task<T>> calls, bool useLargeWindow = false)
     {
-        using var another = new EndpointLink(_address, _cluster, static _ => { }, takesLargeAnswers);
-        return await calls(another.Client);
+        using var connection = new EndpointConnection(_address, _cluster, static _ => { }, useLargeWindow);
+        return await calls(connection.Client);
     }
 
     /// <summary>
     /// Replaces the connection if it is unresponsive, uses outdated credentials or is ten minutes old. Up to 10% of per-endpoint jitter is
     /// added to that age. Returns the delay until the next check.
     /// </summary>
-    /// <param name="prove">
+    /// <param name="validate">
     /// Exercises the new connection as probes would. Returns an error if it must not be used, or null if it is valid.
     /// </param>
-    public async Task<TimeSpan> LookAsync(Func<EtcdClient, CancellationToken, Task<string?>> prove, CancellationToken cancellationToken)
+    public async Task<TimeSpan> RotateIfNeededAsync(
+        Func<EtcdClient, CancellationToken, Task<string?>> validate, CancellationToken cancellationToken)
     {
-        await ReplaceSilentAsync(prove, cancellationToken);
-        if (_cluster.Time.Now() >= _next)
+        await ReplaceIfUnresponsiveAsync(validate, cancellationToken);
+        if (_cluster.Time.Now() >= _nextCheckAt)
         {
-            var isOld = _cluster.Time.Now() - _current.OpenedAt >= Lifetime * _spread;
-            var isGood = (!isOld && _current.CredentialsVersion == _cluster.Credentials.Version)
-                || await ReplaceAsync(prove, cancellationToken);
-            _next = _cluster.Time.Now() + ((isGood ? LookEvery : PauseAfterFailure) * _spread);
+            var isOld = _cluster.Time.Now() - _current.OpenedAt >= Lifetime * _jitterFactor;
+            var isCurrent = (!isOld && _current.CredentialsVersion == _cluster.Credentials.Version)
+                || await TryReplaceAsync(validate, cancellationToken);
+            _nextCheckAt = _cluster.Time.Now() + ((isCurrent ? CheckInterval : DelayAfterFailure) * _jitterFactor);
         }
 
         // If the connection is not idle now, it cannot reach the idle limit for at least two timeouts.
         var (interval, timeout) = (_cluster.Probe.Interval, _cluster.Probe.Timeout);
-        var next = _current.Connection.SilentSince is null && timeout > interval ? timeout : interval;
-        return next.AtMost(LookEvery) * _spread;
+        var delay = _current.Connection.IdleSince is null && timeout > interval ? timeout : interval;
+        return delay.AtMost(CheckInterval) * _jitterFactor;
     }
 
     public void Dispose() => Current.Retire();
@@ -147,18 +148,21 @@ internal sealed partial class RotatingLink : IDisposable
     /// Tries to replace an unresponsive connection. Probes keep using the old one meanwhile, so a frozen member that resumes is immediately
     /// reported as healthy.
     /// </summary>
-    private async Task ReplaceSilentAsync(Func<EtcdClient, CancellationToken, Task<string?>> prove, CancellationToken cancellationToken)
+    private async Task ReplaceIfUnresponsiveAsync(
+        Func<EtcdClient, CancellationToken, Task<string?>> validate, CancellationToken cancellationToken)
     {
-        var link = _current;
-        if (SilentFor(link) is not { } silence)
+        var connection = _current;
+        if (GetIdleDuration(connection) is not { } idleDuration)
         {
             _backoff.Reset();
         }
-        else if (silence >= _cluster.Probe.Timeout * 2 && _backoff.MayTry(_cluster.Time.Now(), await AddressesAsync(cancellationToken)))
+        else if (idleDuration >= _cluster.Probe.Timeout * 2
+            && _backoff.TryStartAttempt(_cluster.Time.Now(), await ResolveAddressesAsync(cancellationToken)))
         {
-            if (await ReplaceAsync((fresh, token) => ProveAliveAsync(prove, fresh, token), cancellationToken))
+            if (await TryReplaceAsync((candidate, token) => ValidateResponsiveAsync(validate, candidate, token), cancellationToken))
             {
-                link.Connection.GiveUp($"the connection received no data for {silence.TotalSeconds:0.#}s and was replaced");
+                connection.Connection.AbortAsTimedOut(
+                    $"the connection received no data for {idleDuration.TotalSeconds:0.#}s and was replaced");
             }
         }
     }
@@ -167,29 +171,30 @@ internal sealed partial class RotatingLink : IDisposable
     /// Validates the replacement for an unresponsive connection, and also accepts it if it returns only the member list. A member with a
     /// hung backend can still respond from memory. Rejecting its connection would make it alternate between frozen and stalled.
     /// </summary>
-    private async Task<string?> ProveAliveAsync(
-        Func<EtcdClient, CancellationToken, Task<string?>> prove, EtcdClient fresh, CancellationToken cancellationToken)
+    private async Task<string?> ValidateResponsiveAsync(
+        Func<EtcdClient, CancellationToken, Task<string?>> validate, EtcdClient candidate, CancellationToken cancellationToken)
     {
-        var list = fresh.LocalMemberListAsync(_cluster.Probe.Timeout, cancellationToken);
-        var objection = await prove(fresh, cancellationToken);
-        return (await list).IsOk ? null : objection;
+        var memberList = candidate.LocalMemberListAsync(_cluster.Probe.Timeout, cancellationToken);
+        var error = await validate(candidate, cancellationToken);
+        return (await memberList).IsOk ? null : error;
     }
 
-    private TimeSpan? SilentFor(EndpointLink link)
+    private TimeSpan? GetIdleDuration(EndpointConnection connection)
     {
-        if (link.Connection.SilentSince is not { } since)
+        if (connection.Connection.IdleSince is not { } since)
         {
             return null;
         }
 
         var now = _cluster.Time.Now();
-        return now - since - Pauses.Of(_cluster.Time).During(since, now); // Data that arrived during a process pause has not been read yet.
+        // Data that arrived during a process pause has not been read yet.
+        return now - since - PauseDetector.For(_cluster.Time).GetPausedDuration(since, now);
     }
 
     /// <summary>
     /// Returns the host's current addresses, sorted and joined. The result is empty if the host is an IP address or the lookup fails.
     /// </summary>
-    private async Task<string> AddressesAsync(CancellationToken cancellationToken)
+    private async Task<string> ResolveAddressesAsync(CancellationToken cancellationToken)
     {
         if (IPAddress.TryParse(_address.Uri.DnsSafeHost, out _))
         {
@@ -200,7 +205,7 @@ internal sealed partial class RotatingLink : IDisposable
         using var linked = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
         try
         {
-            var addresses = await _cluster.Lookup(_address.Uri.DnsSafeHost, linked.Token);
+            var addresses = await _cluster.Resolver(_address.Uri.DnsSafeHost, linked.Token);
             return string.Join(' ', addresses.Select(address => address.ToString()).Order(StringComparer.Ordinal));
         }
         catch (Exception e) when (e is SocketException or ArgumentException
@@ -210,24 +215,25 @@ internal sealed partial class RotatingLink : IDisposable
         }
     }
 
-    private async Task<bool> ReplaceAsync(Func<EtcdClient, CancellationToken, Task<string?>> prove, CancellationToken cancellationToken)
+    private async Task<bool> TryReplaceAsync(
+        Func<EtcdClient, CancellationToken, Task<string?>> validate, CancellationToken cancellationToken)
     {
-        var fresh = Open();
-        var retired = fresh; // This ends up as whichever connection is no longer needed.
+        var candidate = CreateConnection();
+        var retired = candidate; // This ends up as whichever connection is no longer needed.
         try
         {
-            var objection = await prove(fresh.Client, cancellationToken);
-            if (objection is null)
+            var error = await validate(candidate.Client, cancellationToken);
+            if (error is null)
             {
-                retired = Interlocked.Exchange(ref _current, fresh);
+                retired = Interlocked.Exchange(ref _current, candidate);
             }
-            else if (objection != _loggedObjection)
+            else if (error != _loggedError)
             {
-                Log.NotReplaced(_logger, _address.Label, _cluster.Name, objection);
+                Log.ValidationFailed(_logger, _address.Label, _cluster.Name, error);
             }
 
-            _loggedObjection = objection;
-            return objection is null;
+            _loggedError = error;
+            return error is null;
         }
         finally
         {
@@ -235,26 +241,26 @@ internal sealed partial class RotatingLink : IDisposable
         }
     }
 
-    private EndpointLink Open() => new(_address, _cluster, Attempted);
+    private EndpointConnection CreateConnection() => new(_address, _cluster, OnConnectAttempt);
 
-    private void Attempted(ConnectAttempt attempt)
+    private void OnConnectAttempt(ConnectAttempt attempt)
     {
         if (attempt.FailedPhase != ConnectPhase.Dns)
         {
-            lock (_attempts)
+            lock (_attemptLock)
             {
-                _newestAttempt = (_cluster.Time.Now(), attempt.FailedPhase != ConnectPhase.Connect);
+                _latestAttempt = (_cluster.Time.Now(), attempt.FailedPhase != ConnectPhase.Connect);
             }
         }
 
-        _peerCertificate = attempt.Certificate ?? _peerCertificate;
+        _serverCertificate = attempt.Certificate ?? _serverCertificate;
         _onConnectAttempt(attempt);
     }
 
     private static partial class Log
     {
         [LoggerMessage(101, LogLevel.Warning, "new connection failed validation; keeping the current connection")]
-        public static partial void NotReplaced(ILogger logger, string endpoint, string cluster, string why);
+        public static partial void ValidationFailed(ILogger logger, string endpoint, string cluster, string why);
     }
 }
 
@@ -263,35 +269,35 @@ internal sealed partial class RotatingLink : IDisposable
 /// the delay then doubles from 1 s up to 30 s. A change in the host's DNS addresses allows an immediate attempt. This class is not
 /// thread-safe, and the caller supplies the time.
 /// </summary>
-internal sealed class SilenceBackoff
+internal sealed class ReconnectBackoff
 {
-    private static readonly TimeSpan First = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan Longest = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan MinDelay = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan MaxDelay = TimeSpan.FromSeconds(30);
 
-    private TimeSpan _pause;
-    private TimeSpan _notBefore = TimeSpan.MinValue;
+    private TimeSpan _delay;
+    private TimeSpan _nextAttemptAt = TimeSpan.MinValue;
     private string? _addresses;
 
     /// <summary>Resets the backoff after the endpoint responds.</summary>
-    public void Reset() => (_pause, _notBefore) = (TimeSpan.Zero, TimeSpan.MinValue);
+    public void Reset() => (_delay, _nextAttemptAt) = (TimeSpan.Zero, TimeSpan.MinValue);
 
     /// <summary>Returns whether an attempt is allowed now, and records the attempt if so.</summary>
     /// <param name="now">The current monotonic time.</param>
-    public bool MayTry(TimeSpan now, string addresses)
+    public bool TryStartAttempt(TimeSpan now, string addresses)
     {
-        var moved = _addresses is not null && addresses.Length > 0 && addresses != _addresses;
+        var hasAddressChanged = _addresses is not null && addresses.Length > 0 && addresses != _addresses;
         _addresses = addresses.Length > 0 ? addresses : _addresses;
-        if (moved)
+        if (hasAddressChanged)
         {
-            _pause = TimeSpan.Zero;
+            _delay = TimeSpan.Zero;
         }
-        else if (now < _notBefore)
+        else if (now < _nextAttemptAt)
         {
             return false;
         }
 
-        _pause = (_pause * 2).AtLeast(First).AtMost(Longest);
-        _notBefore = now + _pause;
+        _delay = (_delay * 2).AtLeast(MinDelay).AtMost(MaxDelay);
+        _nextAttemptAt = now + _delay;
         return true;
     }
 }

@@ -8,60 +8,70 @@ namespace EtcdProbeExporter.Findings;
 /// </summary>
 internal static class CertificateFindings
 {
-    private static readonly (double Seconds, double Share) Page = Limit("EtcdCertificateExpiring.page");
-    private static readonly (double Seconds, double Share) Ticket = Limit("EtcdCertificateExpiring.ticket");
+    private static readonly (double Seconds, double Fraction) PageThreshold = GetThreshold("EtcdCertificateExpiring.page");
+    private static readonly (double Seconds, double Fraction) TicketThreshold = GetThreshold("EtcdCertificateExpiring.ticket");
 
-    public static IEnumerable<Finding> Of(EndpointSnapshot probes, Round round) =>
-        probes is { PeerCertificate: null, PeerPortCertificate: null, ClientCertificate: null }
+    public static IEnumerable<Finding> Evaluate(EndpointSnapshot probes, ClusterState state) =>
+        probes is { ServerCertificate: null, PeerPortCertificate: null, ClientCertificate: null }
             ? []
-            : Shown(probes, Wording.Who(probes, round.View))
-                .SelectMany(shown => Expiring(shown, probes.Address.Label, round.Probes.TakenAt));
+            : GetCertificates(probes, DisplayFormat.FormatEndpoint(probes, state.View))
+                .SelectMany(certificate => CheckExpiry(certificate, probes.Address.Label, state.Probes.TakenAtUtc));
 
-    private static IEnumerable<(Cause Cause, string Which, DateTimeOffset? Begin, DateTimeOffset End)> Shown(
-        EndpointSnapshot probes, string who)
+    private static IEnumerable<(Cause Cause, string Description, DateTimeOffset? NotBefore, DateTimeOffset NotAfter)> GetCertificates(
+        EndpointSnapshot probes, string endpointName)
     {
-        foreach (var (cause, which, shown) in new[]
+        foreach (var (cause, description, certificate) in new[]
         {
-            (Conditions.CertificateEnds, $"the certificate of {who}", probes.PeerCertificate),
-            (Conditions.PeerCertificateEnds, $"the peer certificate of {who}", probes.PeerPortCertificate),
+            (LatentCauses.CertificateExpiring, $"the certificate of {endpointName}", probes.ServerCertificate),
+            (LatentCauses.PeerCertificateExpiring, $"the peer certificate of {endpointName}", probes.PeerPortCertificate),
         })
         {
-            if (shown is not null)
+            if (certificate is not null)
             {
-                var names = shown.Subject.Length > 0 ? $" ({shown.Subject}, issued by {shown.Issuer})" : "";
-                yield return (cause, which + names, shown.NotBefore, shown.NotAfter);
+                var names = certificate.Subject.Length > 0 ? $" ({certificate.Subject}, issued by {certificate.Issuer})" : "";
+                yield return (cause, description + names, certificate.NotBefore, certificate.NotAfter);
             }
 
-            if (shown?.ChainNotAfter < shown?.NotAfter)
+            if (certificate?.ChainNotAfter < certificate?.NotAfter)
             {
-                yield return (cause, $"a CA certificate in the chain of {which}", null, shown.ChainNotAfter);
+                yield return (cause, $"a CA certificate in the chain of {description}", null, certificate.ChainNotAfter);
             }
         }
 
-        if (probes.ClientCertificate is { } own)
+        if (probes.ClientCertificate is { } clientCertificate)
         {
-            yield return (Conditions.OwnCertificateEnds, $"the exporter's client certificate for {who}", own.NotBefore, own.NotAfter);
+            yield return (LatentCauses.ClientCertificateExpiring, $"the exporter's client certificate for {endpointName}",
+                clientCertificate.NotBefore, clientCertificate.NotAfter);
         }
     }
 
-    private static IEnumerable<Finding> Expiring(
-        (Cause Cause, string Which, DateTimeOffset? Begin, DateTimeOffset End) shown, string endpoint, DateTimeOffset now)
+    private static IEnumerable<Finding> CheckExpiry(
+        (Cause Cause, string Description, DateTimeOffset? NotBefore, DateTimeOffset NotAfter) certificate, string endpoint,
+        DateTimeOffset now)
     {
-        var left = shown.End - now;
-        var text = $"{shown.Which} {(left <= TimeSpan.Zero ? "expired" : "expires")} at {Wording.OfMinute(shown.End)}";
-        var expiry = new CertificateExpiry(shown.Cause.Name, IsCa: shown.Begin is null, shown.End, HasExpired: left <= TimeSpan.Zero);
-        if (Reached(Page))
+        var remaining = certificate.NotAfter - now;
+        var text =
+            $"{certificate.Description} {(remaining <= TimeSpan.Zero ? "expired" : "expires")} at "
+                + $"{DisplayFormat.FormatTimestampToMinute(certificate.NotAfter)}";
+        var expiry = new CertificateExpiry(
+            certificate.Cause.Name, IsCa: certificate.NotBefore is null, certificate.NotAfter, HasExpired: remaining <= TimeSpan.Zero);
+        if (HasReached(PageThreshold))
         {
-            yield return Finding.Of(shown.Cause with { Alert = Alerts.CertificateExpiringPage }, endpoint, text) with { Expiry = expiry };
+            yield return Finding.Create(certificate.Cause with { Alert = AlertCatalog.CertificateExpiringPage }, endpoint, text) with
+            {
+                Expiry = expiry,
+            };
         }
-        else if (Reached(Ticket))
+        else if (HasReached(TicketThreshold))
         {
-            yield return Finding.Of(shown.Cause, endpoint, text) with { Expiry = expiry };
+            yield return Finding.Create(certificate.Cause, endpoint, text) with { Expiry = expiry };
         }
 
-        bool Reached((double Seconds, double Share) limit) =>
-            left.TotalSeconds < limit.Seconds && (shown.Begin is not { } begin || left / (shown.End - begin) < limit.Share);
+        bool HasReached((double Seconds, double Fraction) threshold) =>
+            remaining.TotalSeconds < threshold.Seconds
+                && (certificate.NotBefore is not { } notBefore || remaining / (certificate.NotAfter - notBefore) < threshold.Fraction);
     }
 
-    private static (double, double) Limit(string key) => (RuleValues.Default.Of(key), RuleValues.Default.Of($"{key}_share"));
+    private static (double, double) GetThreshold(string key) =>
+        (RuleValues.Default.GetNumber(key), RuleValues.Default.GetNumber($"{key}_share"));
 }

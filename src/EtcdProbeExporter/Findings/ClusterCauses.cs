@@ -5,80 +5,81 @@ namespace EtcdProbeExporter.Findings;
 /// <summary>The causes that apply to a whole cluster. Most of them are consequences of member failures.</summary>
 internal static class ClusterCauses
 {
-    public static readonly Cause QuorumLost = new("quorum_lost", Alerts.QuorumLost, Verb.Look)
+    public static readonly Cause QuorumLost = new("quorum_lost", AlertCatalog.QuorumLost, RemediationAction.Look)
     {
-        Now = "has lost quorum",
-        Past = "lost quorum",
-        Explains = Specificity.Follows,
+        PresentTense = "has lost quorum",
+        PastTense = "lost quorum",
+        Specificity = Specificity.Consequence,
         StopsWrites = true,
     };
 
-    public static readonly Cause NoLeader = new("nobody_leads", Alerts.NoLeader, Verb.Repair, Thing.Network)
+    public static readonly Cause NoLeader = new("nobody_leads", AlertCatalog.NoLeader, RemediationAction.Repair, RemediationTarget.Network)
     {
-        Now = "has no leader",
-        Past = "had no leader",
-        Explains = Specificity.Follows,
+        PresentTense = "has no leader",
+        PastTense = "had no leader",
+        Specificity = Specificity.Consequence,
         StopsWrites = true,
     };
 
-    public static readonly Cause WritesFail = new("writes_fail", Alerts.ClusterWritesFailing, Verb.Look)
+    public static readonly Cause WritesFailing = new("writes_fail", AlertCatalog.ClusterWritesFailing, RemediationAction.Look)
     {
-        Now = "is not accepting writes",
-        Past = "did not accept writes",
-        Explains = Specificity.Follows,
+        PresentTense = "is not accepting writes",
+        PastTense = "did not accept writes",
+        Specificity = Specificity.Consequence,
         StopsWrites = true,
     };
 
-    public static readonly Cause ReadsFail = new("reads_fail", Alerts.ClusterReadsFailing, Verb.Look)
+    public static readonly Cause ReadsFailing = new("reads_fail", AlertCatalog.ClusterReadsFailing, RemediationAction.Look)
     {
-        Now = "is not serving reads",
-        Past = "did not serve reads",
-        Explains = Specificity.Follows,
+        PresentTense = "is not serving reads",
+        PastTense = "did not serve reads",
+        Specificity = Specificity.Consequence,
     };
 
-    public static readonly Cause NoReserve = new("no_reserve", Alerts.FaultToleranceExhausted, Verb.Look)
+    public static readonly Cause FailureToleranceExhausted = new("no_reserve", AlertCatalog.FaultToleranceExhausted, RemediationAction.Look)
     {
-        Now = "cannot tolerate another member failure",
-        Past = "could not tolerate another member failure",
-        Explains = Specificity.Follows,
+        PresentTense = "cannot tolerate another member failure",
+        PastTense = "could not tolerate another member failure",
+        Specificity = Specificity.Consequence,
     };
 
-    public static readonly Cause NothingApplied = new("nothing_applied", Alerts.EndpointWriteStalled, Verb.Wait)
+    public static readonly Cause ApplyStalled = new("nothing_applied", AlertCatalog.EndpointWriteStalled, RemediationAction.Wait)
     {
-        Now = "is not applying entries",
-        Past = "did not apply entries",
+        PresentTense = "is not applying entries",
+        PastTense = "did not apply entries",
     };
 
     // A leader with a stalled disk loses its leadership. If all members respond and the leader stays, peer messages are not arriving.
-    public static readonly Cause NothingCommitted =
-        new("nothing_committed", Alerts.EndpointWriteStalled, Verb.Repair, Thing.Network)
+    public static readonly Cause CommitStalled =
+        new("nothing_committed", AlertCatalog.EndpointWriteStalled, RemediationAction.Repair, RemediationTarget.Network)
         {
-            Now = "responds but is not completing writes",
-            Past = "responded but did not complete writes",
+            PresentTense = "responds but is not completing writes",
+            PastTense = "responded but did not complete writes",
             StopsWrites = true,
         };
 
-    public static readonly Cause SplitBrain = new("split_brain", Alerts.SplitBrainPage, Verb.Look)
+    public static readonly Cause SplitBrain = new("split_brain", AlertCatalog.SplitBrainPage, RemediationAction.Look)
     {
-        Now = "has a split brain",
-        Past = "had a split brain",
+        PresentTense = "has a split brain",
+        PastTense = "had a split brain",
     };
 
-    public static readonly Cause SplitSuspected = new("suspected", Alerts.SplitBrainTicket, Verb.Wait)
+    public static readonly Cause SplitBrainSuspected = new("suspected", AlertCatalog.SplitBrainTicket, RemediationAction.Wait)
     {
-        Now = "shows signs of a split brain",
-        Past = "showed signs of a split brain",
+        PresentTense = "shows signs of a split brain",
+        PastTense = "showed signs of a split brain",
     };
 
-    public static readonly Cause Inconsistent = new("inconsistent", Alerts.ConsistencyViolation, Verb.Look)
+    public static readonly Cause ConsistencyViolated = new("inconsistent", AlertCatalog.ConsistencyViolation, RemediationAction.Look)
     {
-        Now = "violated a consistency guarantee",
-        Past = "violated a consistency guarantee",
+        PresentTense = "violated a consistency guarantee",
+        PastTense = "violated a consistency guarantee",
     };
 
     public static IReadOnlyList<Cause> All { get; } =
     [
-        QuorumLost, NoLeader, WritesFail, ReadsFail, NoReserve, NothingApplied, NothingCommitted, SplitBrain, SplitSuspected, Inconsistent,
+        QuorumLost, NoLeader, WritesFailing, ReadsFailing, FailureToleranceExhausted, ApplyStalled, CommitStalled, SplitBrain,
+        SplitBrainSuspected, ConsistencyViolated,
     ];
 }
 
@@ -86,46 +87,50 @@ internal static class ClusterCauses
 /// The causes that need fixing but do not affect clients yet, so they open no incident. A cause that has no step of its own in its runbook
 /// uses the <c>otherwise</c> step.
 /// </summary>
-internal static class Conditions
+internal static class LatentCauses
 {
-    public static readonly Cause CertificateEnds = new("client", Alerts.CertificateExpiringTicket, Verb.Renew, Thing.Certificate);
+    public static readonly Cause CertificateExpiring =
+        new("client", AlertCatalog.CertificateExpiringTicket, RemediationAction.Renew, RemediationTarget.Certificate);
 
-    public static readonly Cause PeerCertificateEnds =
-        new("peer", Alerts.CertificateExpiringTicket, Verb.Renew, Thing.PeerCertificate);
+    public static readonly Cause PeerCertificateExpiring =
+        new("peer", AlertCatalog.CertificateExpiringTicket, RemediationAction.Renew, RemediationTarget.PeerCertificate);
 
-    public static readonly Cause OwnCertificateEnds =
-        new("exporter", Alerts.CertificateExpiringTicket, Verb.Renew, Thing.ClientCertificate);
+    public static readonly Cause ClientCertificateExpiring =
+        new("exporter", AlertCatalog.CertificateExpiringTicket, RemediationAction.Renew, RemediationTarget.ClientCertificate);
 
     public static readonly Cause CredentialsUnusable =
-        new("credentials", Alerts.CertificateExpiringTicket, Verb.Correct, Thing.Credentials);
+        new("credentials", AlertCatalog.CertificateExpiringTicket, RemediationAction.Correct, RemediationTarget.Credentials);
 
     public static readonly Cause NotInMemberList =
-        new("not_in_member_list", Alerts.MemberListMismatch, Verb.Correct, Thing.Configuration);
+        new("not_in_member_list", AlertCatalog.MemberListMismatch, RemediationAction.Correct, RemediationTarget.Configuration);
 
-    public static readonly Cause NeverStarted = new("never_started", Alerts.MemberListMismatch, Verb.Look);
+    public static readonly Cause NeverStarted = new("never_started", AlertCatalog.MemberListMismatch, RemediationAction.Look);
 
-    public static readonly Cause LearnerDisagrees = new("learner_disagrees", Alerts.MemberListMismatch, Verb.Wait);
+    public static readonly Cause LearnerStatusMismatch = new("learner_disagrees", AlertCatalog.MemberListMismatch, RemediationAction.Wait);
 
     public static readonly Cause DuplicateMember =
-        new("duplicate_member", Alerts.MemberListMismatch, Verb.Correct, Thing.Configuration);
+        new("duplicate_member", AlertCatalog.MemberListMismatch, RemediationAction.Correct, RemediationTarget.Configuration);
 
-    public static readonly Cause ListsDiffer = new("lists_differ", Alerts.MemberListMismatch, Verb.Look);
+    public static readonly Cause MemberListsDiffer = new("lists_differ", AlertCatalog.MemberListMismatch, RemediationAction.Look);
 
-    public static readonly Cause MayLoseData = new("loses_data", Alerts.VersionsDiffer, Verb.Look);
+    public static readonly Cause DataLossBug = new("loses_data", AlertCatalog.VersionsDiffer, RemediationAction.Look);
 
-    public static readonly Cause FillingUp = new("filling_up", Alerts.DatabaseFillingUp, Verb.Look);
+    public static readonly Cause DatabaseFillingUp = new("filling_up", AlertCatalog.DatabaseFillingUp, RemediationAction.Look);
 
-    public static readonly Cause QuotaLow = new("quota_low", Alerts.DatabaseQuotaLow, Verb.Look);
+    public static readonly Cause DatabaseQuotaLow = new("quota_low", AlertCatalog.DatabaseQuotaLow, RemediationAction.Look);
 
-    public static readonly Cause SlowWrites = new("slow_writes", Alerts.ProbeSlowWrites, Verb.Relieve, Thing.Disk);
+    public static readonly Cause SlowWrites =
+        new("slow_writes", AlertCatalog.ProbeSlowWrites, RemediationAction.Relieve, RemediationTarget.Disk);
 
-    public static readonly Cause SlowWritesOnTheWay = new("slow_way", Alerts.ProbeSlowWrites, Verb.Open, Thing.Way);
+    public static readonly Cause SlowClientNetwork =
+        new("slow_way", AlertCatalog.ProbeSlowWrites, RemediationAction.Open, RemediationTarget.Way);
 
-    public static readonly Cause SlowWritesBetweenPeers = new("slow_peers", Alerts.ProbeSlowWrites, Verb.Repair, Thing.Network);
+    public static readonly Cause SlowPeerNetwork =
+        new("slow_peers", AlertCatalog.ProbeSlowWrites, RemediationAction.Repair, RemediationTarget.Network);
 
-    public static readonly Cause BackupsNotListed = new("not_listed", Alerts.BackupOld, Verb.Look);
+    public static readonly Cause BackupListingFailed = new("not_listed", AlertCatalog.BackupOld, RemediationAction.Look);
 
-    public static readonly Cause BackupOld = new("backup_old", Alerts.BackupOld, Verb.Look);
+    public static readonly Cause BackupOld = new("backup_old", AlertCatalog.BackupOld, RemediationAction.Look);
 
-    public static readonly Cause BackupSmall = new("backup_small", Alerts.BackupSmall, Verb.Look);
+    public static readonly Cause BackupSmall = new("backup_small", AlertCatalog.BackupSmall, RemediationAction.Look);
 }

@@ -12,95 +12,102 @@ internal static class ClusterFindings
     /// <summary>
     /// How long a violation or a restore is reported. Its effects remain, but the status page must show the current state.
     /// </summary>
-    private static readonly TimeSpan Memory = TimeSpan.FromHours(1);
+    private static readonly TimeSpan ReportingDuration = TimeSpan.FromHours(1);
 
     /// <summary>The lowest throttled ratio that is reported. Startup alone stays below it.</summary>
-    private const double ThrottledEnough = 0.01;
+    private const double MinThrottledRatio = 0.01;
 
-    private const int MostNames = 12;
+    private const int MaxListedNames = 12;
 
-    private static readonly TimeSpan OldestBackup = TimeSpan.FromSeconds(RuleValues.Default.Of("EtcdBackupOld.older_than"));
+    private static readonly TimeSpan MaxBackupAge = TimeSpan.FromSeconds(RuleValues.Default.GetNumber("EtcdBackupOld.older_than"));
 
-    private static readonly double SmallestBackup = RuleValues.Default.Of("EtcdBackupSmall.less_than");
+    private static readonly double MinBackupSizeRatio = RuleValues.Default.GetNumber("EtcdBackupSmall.less_than");
 
-    public static IEnumerable<Finding> Of(Round round)
+    public static IEnumerable<Finding> Evaluate(ClusterState state)
     {
-        var view = round.View;
+        var view = state.View;
         return
         [
-            .. SplitBrain(round), .. Violations(round), .. Service(round), .. QuorumWords.Reserve(round), .. Restorations(round),
-            .. Mismatches(view), .. TooMany(round), .. Differences(round), .. Releases(round), .. Credentials(round),
-            .. Backups(round), .. Throttling(round),
+            .. CheckSplitBrain(state), .. CheckViolations(state), .. CheckAvailability(state),
+            .. QuorumMessages.CheckFailureTolerance(state), .. CheckRestores(state),
+            .. CheckMembership(view), .. CheckDiscoveryLimit(state), .. CheckTermsAndVersions(state), .. CheckKnownBugs(state),
+            .. CheckCredentials(state),
+            .. CheckBackups(state), .. CheckThrottling(state),
         ];
     }
 
     // This is only a note, because throttling does not affect etcd. Throttled probes are excluded, so latency alerts have fewer samples.
-    private static IEnumerable<Finding> Throttling(Round round) => round.ThrottledShare < ThrottledEnough ? [] :
+    private static IEnumerable<Finding> CheckThrottling(ClusterState state) => state.ThrottledRatio < MinThrottledRatio ? [] :
     [
-        Note(
-            Alerts.ProbeStale,
-            $"the exporter's CPU limit is too low: the exporter was throttled for {round.ThrottledShare:0%} of the last few minutes. "
+        CreateNote(
+            AlertCatalog.ProbeStale,
+            $"the exporter's CPU limit is too low: the exporter was throttled for {state.ThrottledRatio:0%} of the last few minutes. "
             + "Throttled probes are excluded from the latency metrics. Remove the limit or at least double it. On Kubernetes, check "
             + "resources.limits.cpu and any LimitRange, which sets a default limit"),
     ];
 
     // This is not a fault yet. The previously loaded credentials work until etcd stops accepting them.
-    private static IEnumerable<Finding> Credentials(Round round) => round.CredentialObjections.Select(objection => Finding.Of(
-        Conditions.CredentialsUnusable, null,
-        "the credential files are unusable, so the previously loaded credentials remain in use", objection));
+    private static IEnumerable<Finding> CheckCredentials(ClusterState state) => state.CredentialErrors.Select(error => Finding.Create(
+        LatentCauses.CredentialsUnusable, null,
+        "the credential files are unusable, so the previously loaded credentials remain in use", error));
 
     /// <summary>Reports missing, old or truncated backups, using the thresholds of the alerts.</summary>
-    private static IEnumerable<Finding> Backups(Round round) => round.Backups.SelectMany(backup => Backups(backup, round.At));
+    private static IEnumerable<Finding> CheckBackups(ClusterState state) =>
+        state.Backups.SelectMany(backup => CheckBackup(backup, state.TakenAt));
 
-    private static IEnumerable<Finding> Backups(BackupState backup, DateTimeOffset now)
+    private static IEnumerable<Finding> CheckBackup(BackupState backup, DateTimeOffset now)
     {
-        if (backup.Objection is { } objection)
+        if (backup.Error is { } error)
         {
-            yield return Of(Conditions.BackupsNotListed, $"cannot list the backups matching {backup.Pattern}", objection);
+            yield return CreateFinding(LatentCauses.BackupListingFailed, $"cannot list the backups matching {backup.Pattern}", error);
         }
-        else if (backup.Newest is not { } newest)
+        else if (backup.Latest is not { } latest)
         {
-            yield return Of(Conditions.BackupOld, "no backup found", $"no complete file matches {backup.Pattern}");
+            yield return CreateFinding(LatentCauses.BackupOld, "no backup found", $"no complete file matches {backup.Pattern}");
         }
         else
         {
-            if (now - newest.ModifiedAt > OldestBackup)
+            if (now - latest.ModifiedAt > MaxBackupAge)
             {
-                yield return Of(
-                    Conditions.BackupOld, $"the newest backup is {Wording.OfSpan(now - newest.ModifiedAt)} old", newest.Path);
+                yield return CreateFinding(
+                    LatentCauses.BackupOld, $"the newest backup is {DisplayFormat.FormatDuration(now - latest.ModifiedAt)} old",
+                    latest.Path);
             }
 
-            if (backup.UsualSize is { } usual && newest.Size < SmallestBackup * usual)
+            if (backup.MedianSize is { } usualSize && latest.Size < MinBackupSizeRatio * usualSize)
             {
-                yield return Of(
-                    Conditions.BackupSmall,
-                    $"the newest backup is only {Wording.OfBytes(newest.Size)}, compared with {Wording.OfBytes(usual)} for earlier backups",
-                    newest.Path);
+                yield return CreateFinding(
+                    LatentCauses.BackupSmall,
+                    $"the newest backup is only {DisplayFormat.FormatBytes(latest.Size)}, compared with "
+                        + $"{DisplayFormat.FormatBytes(usualSize)} for earlier backups",
+                    latest.Path);
             }
         }
     }
 
-    private static IEnumerable<Finding> SplitBrain(Round round)
+    private static IEnumerable<Finding> CheckSplitBrain(ClusterState state)
     {
-        var (verdict, view) = (round.SplitBrain, round.View);
-        switch (verdict.State)
+        var (splitBrain, view) = (state.SplitBrain, state.View);
+        switch (splitBrain.State)
         {
             case SplitBrainState.Confirmed:
-                yield return Fault(ClusterCauses.SplitBrain, $"split brain confirmed: {verdict.Evidence}");
+                yield return CreateFault(ClusterCauses.SplitBrain, $"split brain confirmed: {splitBrain.Evidence}");
                 break;
             case SplitBrainState.Suspected:
-                yield return Fault(ClusterCauses.SplitSuspected, $"split brain suspected: {verdict.Evidence}");
+                yield return CreateFault(ClusterCauses.SplitBrainSuspected, $"split brain suspected: {splitBrain.Evidence}");
                 break;
             case SplitBrainState.StaleLeader:
-                foreach (var claim in verdict.StaleClaims)
+                foreach (var claim in splitBrain.StaleClaims)
                 {
-                    var follows = verdict.TrueLeader is { } leader ? $"{leader.Endpoint} ({leader.MemberName}) at term {leader.Term}"
-                        : view.Leader is { } named ? $"{named.Endpoint} ({named.MemberName})" : "another member";
-                    yield return Finding.Fault(
+                    var trueLeader = splitBrain.ActualLeader is { } leader
+                        ? $"{leader.Endpoint} ({leader.MemberName}) at term {leader.Term}"
+                        : view.Leader is { } agreedLeader ? $"{agreedLeader.Endpoint} ({agreedLeader.MemberName})" : "another member";
+                    yield return Finding.CreateFault(
                         EndpointCauses.StaleLeader,
                         claim.Endpoint,
-                        $"{claim.Endpoint} ({claim.MemberName}) is a stale leader at term {claim.Term}, and the cluster follows {follows}",
-                        Cause(round, claim));
+                        $"{claim.Endpoint} ({claim.MemberName}) is a stale leader at term {claim.Term}, and the cluster follows "
+                            + $"{trueLeader}",
+                        DescribeStaleLeaderCause(state, claim));
                 }
 
                 break;
@@ -108,176 +115,182 @@ internal static class ClusterFindings
     }
 
     // A partitioned leader steps down within two election timeouts. A leader that cannot write its WAL cannot step down.
-    private static string Cause(Round round, LeaderClaim claim) =>
-        round.Endpoint(claim.Endpoint)?.Stall is StallSite.Log or StallSite.Disk
+    private static string DescribeStaleLeaderCause(ClusterState state, LeaderClaim claim) =>
+        state.FindEndpoint(claim.Endpoint)?.Stall is StallLocation.Log or StallLocation.Disk
             ? "its disk is likely stalled"
             : "it is likely stalled or partitioned from its peers";
 
-    private static IEnumerable<Finding> Violations(Round round) =>
-        round.Violations.Where(v => round.At - v.At < Memory).Select(v => Of(
-            ClusterCauses.Inconsistent,
+    private static IEnumerable<Finding> CheckViolations(ClusterState state) =>
+        state.Violations.Where(v => state.TakenAt - v.At < ReportingDuration).Select(v => CreateFinding(
+            ClusterCauses.ConsistencyViolated,
             $"a consistency guarantee was violated at {v.At.UtcDateTime:yyyy-MM-dd HH:mm:ss} UTC ({v.Violation.Kind.Label()})",
-            v.Violation.What));
+            v.Violation.Description));
 
-    private static IEnumerable<Finding> Service(Round round)
+    private static IEnumerable<Finding> CheckAvailability(ClusterState state)
     {
-        var view = round.View;
-        var (put, get) = (round.Probes.Last(ProbeOperation.Put), round.Probes.Last(ProbeOperation.Get));
+        var view = state.View;
+        var (put, get) = (state.Probes.GetLastResult(ProbeOperation.Put), state.Probes.GetLastResult(ProbeOperation.Get));
         if (view.FailureTolerance < 0)
         {
-            yield return Fault(ClusterCauses.QuorumLost, "quorum lost", QuorumWords.Lost(round));
+            yield return CreateFault(ClusterCauses.QuorumLost, "quorum lost", QuorumMessages.DescribeQuorumLoss(state));
         }
 
-        if (StallWords.OfAll(round) is { } nothingApplied)
+        if (StallMessages.DescribeClusterApplyStall(state) is { } nothingApplied)
         {
-            yield return Fault(ClusterCauses.NothingApplied, nothingApplied);
+            yield return CreateFault(ClusterCauses.ApplyStalled, nothingApplied);
         }
 
-        if (StallWords.OfNoneCommitted(round) is { } nothingCommitted)
+        if (StallMessages.DescribeClusterCommitStall(state) is { } nothingCommitted)
         {
-            yield return Fault(ClusterCauses.NothingCommitted, nothingCommitted);
+            yield return CreateFault(ClusterCauses.CommitStalled, nothingCommitted);
         }
 
         if (put is { Succeeded: false } write)
         {
-            yield return Fault(ClusterCauses.WritesFail, "writes fail on all endpoints", Wording.Failure(write));
+            yield return CreateFault(ClusterCauses.WritesFailing, "writes fail on all endpoints", DisplayFormat.FormatFailure(write));
         }
 
         if (get is { Succeeded: false } read)
         {
-            yield return Fault(ClusterCauses.ReadsFail, "linearizable reads fail on all endpoints", Wording.Failure(read));
+            yield return CreateFault(
+                ClusterCauses.ReadsFailing, "linearizable reads fail on all endpoints", DisplayFormat.FormatFailure(read));
         }
 
         if (view.Members.Count > 0 && view.HasLeader == false)
         {
-            yield return Fault(ClusterCauses.NoLeader, "the cluster has no leader", "no quorum of members agrees on one");
+            yield return CreateFault(ClusterCauses.NoLeader, "the cluster has no leader", "no quorum of members agrees on one");
         }
     }
 
     // A restore is not a fault. The note explains why terms and revisions are lower than before.
-    private static IEnumerable<Finding> Restorations(Round round) =>
-        round.Restorations.Where(r => round.At - r.At < Memory).Select(r => Note(
-            Alerts.ConsistencyViolation, $"the cluster was restored at {r.At.UtcDateTime:yyyy-MM-dd HH:mm:ss} UTC: {r.Restoration}"));
+    private static IEnumerable<Finding> CheckRestores(ClusterState state) =>
+        state.Restores.Where(r => state.TakenAt - r.At < ReportingDuration).Select(r => CreateNote(
+            AlertCatalog.ConsistencyViolation, $"the cluster was restored at {r.At.UtcDateTime:yyyy-MM-dd HH:mm:ss} UTC: {r.Restore}"));
 
-    private static IEnumerable<Finding> Mismatches(ClusterView view)
+    private static IEnumerable<Finding> CheckMembership(ClusterView view)
     {
         var mismatch = view.Mismatch;
         foreach (var endpoint in mismatch.NotInMemberList)
         {
-            yield return Of(Conditions.NotInMemberList,
+            yield return CreateFinding(LatentCauses.NotInMemberList,
                 $"{endpoint} points to a member that is not in the member list", "the member was removed or belongs to another cluster");
         }
 
         foreach (var name in mismatch.NeverStarted)
         {
-            yield return Of(Conditions.NeverStarted,
+            yield return CreateFinding(LatentCauses.NeverStarted,
                 $"member {name} was added but has never started", "it counts toward the quorum size but cannot vote until it starts");
         }
 
         foreach (var endpoint in mismatch.LearnerDisagrees)
         {
-            yield return Of(Conditions.LearnerDisagrees,
+            yield return CreateFinding(LatentCauses.LearnerStatusMismatch,
                 $"the member at {endpoint} and the member list disagree on whether it is a learner");
         }
 
         foreach (var endpoint in mismatch.DuplicateMember)
         {
-            yield return Of(Conditions.DuplicateMember, $"{endpoint} points to the same member as another endpoint");
+            yield return CreateFinding(LatentCauses.DuplicateMember, $"{endpoint} points to the same member as another endpoint");
         }
 
-        if (view.MemberListViews > 1)
+        if (view.DistinctMemberListCount > 1)
         {
-            yield return Of(Conditions.ListsDiffer,
-                $"members disagree on the cluster membership: they report {view.MemberListViews} different member lists");
+            yield return CreateFinding(LatentCauses.MemberListsDiffer,
+                $"members disagree on the cluster membership: they report {view.DistinctMemberListCount} different member lists");
         }
 
         if (mismatch.NotProbed.Count > 0)
         {
-            yield return Note(Alerts.MemberListMismatch,
-                $"members that are in the member list but are not probed: {Few(mismatch.NotProbed)}");
+            yield return CreateNote(AlertCatalog.MemberListMismatch,
+                $"members that are in the member list but are not probed: {FormatNames(mismatch.NotProbed)}");
         }
 
         if (mismatch.LearnerNotProbed.Count > 0)
         {
-            yield return Note(Alerts.MemberListMismatch, $"learners that are not probed: {Few(mismatch.LearnerNotProbed)}");
+            yield return CreateNote(
+                AlertCatalog.MemberListMismatch, $"learners that are not probed: {FormatNames(mismatch.LearnerNotProbed)}");
         }
     }
 
-    private static IEnumerable<Finding> TooMany(Round round)
+    private static IEnumerable<Finding> CheckDiscoveryLimit(ClusterState state)
     {
-        if (round.LeftUndiscovered is > 0 and var left)
+        if (state.MembersOverDiscoveryLimit is > 0 and var unprobed)
         {
-            yield return Of(
-                Conditions.ListsDiffer,
-                $"the member list exceeds the discovery limit: {Discovery.MostDiscovered} discovered members are probed and {left} are "
+            yield return CreateFinding(
+                LatentCauses.MemberListsDiffer,
+                $"the member list exceeds the discovery limit: {MemberDiscovery.MaxDiscoveredEndpoints} discovered members are probed and "
+                    + $"{unprobed} are "
                 + "not");
         }
     }
 
     // The list is truncated so that a long member list still fits on a line of the status page.
-    private static string Few(IReadOnlyList<string> names) =>
-        names.Count <= MostNames
+    private static string FormatNames(IReadOnlyList<string> names) =>
+        names.Count <= MaxListedNames
             ? string.Join(", ", names)
-            : $"{string.Join(", ", names.Take(MostNames))} and {names.Count - MostNames} more";
+            : $"{string.Join(", ", names.Take(MaxListedNames))} and {names.Count - MaxListedNames} more";
 
-    private static IEnumerable<Finding> Differences(Round round)
+    private static IEnumerable<Finding> CheckTermsAndVersions(ClusterState state)
     {
-        var view = round.View;
-        if (view.MaxTerm != view.MinTerm && round.SplitBrain.State == SplitBrainState.None)
+        var view = state.View;
+        if (view.MaxTerm != view.MinTerm && state.SplitBrain.State == SplitBrainState.None)
         {
             var behind = view.Members.Where(m => m.Status.Term < view.MaxTerm).Select(m => $"{m.Endpoint} is at term {m.Status.Term}");
-            yield return Note(Alerts.TermDivergence, $"raft terms differ: {string.Join(", ", behind)}. The highest term is {view.MaxTerm}");
+            yield return CreateNote(
+                AlertCatalog.TermDivergence, $"raft terms differ: {string.Join(", ", behind)}. The highest term is {view.MaxTerm}");
         }
 
         foreach (var target in view.Members.Select(m => m.Status.DowngradeTarget).OfType<string>().Distinct())
         {
-            yield return Note(Alerts.MemberListMismatch, $"a downgrade to etcd {target} is in progress");
+            yield return CreateNote(AlertCatalog.MemberListMismatch, $"a downgrade to etcd {target} is in progress");
         }
 
         var versions = view.Members.Select(m => m.Status.Version).Distinct().Order(StringComparer.Ordinal).ToList();
         if (versions.Count > 1)
         {
-            yield return Note(Alerts.VersionsDiffer, $"members run different versions: {string.Join(", ", versions)}");
+            yield return CreateNote(AlertCatalog.VersionsDiffer, $"members run different versions: {string.Join(", ", versions)}");
         }
     }
 
     // Such releases stay in use for years, and operators get no other warning before data is lost.
-    private static IEnumerable<Finding> Releases(Round round) =>
-        round.View.Members.All(member => !EtcdReleaseNotes.MayLoseData(member.Status.Version)) ? [] : // The common case.
-        from release in RunningReleases.Of(round).Groups
-        let notes = EtcdReleaseNotes.Of(release.Key, ReleaseMatter.LosesData).OrderBy(note => note.IsRare).ToList()
+    private static IEnumerable<Finding> CheckKnownBugs(ClusterState state) =>
+        state.View.Members.All(member => !EtcdReleaseNotes.MayLoseData(member.Status.Version)) ? [] : // The common case.
+        from release in RunningReleases.FromState(state).Groups
+        let notes = EtcdReleaseNotes.Find(release.Key, ReleaseNoteKind.DataLoss).OrderBy(note => note.IsRare).ToList()
         where notes.Count > 0
-        let summary = $"{RunningReleases.Say(release)}, which has known data loss or inconsistency bugs"
-        let evidence = $"{string.Join("; ", notes.Select(note => note.What))}. Fixed in {notes.Max(note => note.FixedIn)}"
+        let summary = $"{RunningReleases.FormatGroup(release)}, which has known data loss or inconsistency bugs"
+        let evidence = $"{string.Join("; ", notes.Select(note => note.Description))}. Fixed in {notes.Max(note => note.FixedIn)}"
         select notes.TrueForAll(note => note.IsRare)
-            ? Note(Alerts.VersionsDiffer, summary) with { Evidence = evidence }
-            : Of(Conditions.MayLoseData, summary, evidence);
+            ? CreateNote(AlertCatalog.VersionsDiffer, summary) with { Evidence = evidence }
+            : CreateFinding(LatentCauses.DataLossBug, summary, evidence);
 
-    private static Finding Fault(Cause cause, string summary, string evidence = "") => Finding.Fault(cause, null, summary, evidence);
+    private static Finding CreateFault(Cause cause, string summary, string evidence = "") =>
+        Finding.CreateFault(cause, null, summary, evidence);
 
-    private static Finding Of(Cause cause, string summary, string evidence = "") => Finding.Of(cause, null, summary, evidence);
+    private static Finding CreateFinding(Cause cause, string summary, string evidence = "") =>
+        Finding.Create(cause, null, summary, evidence);
 
-    private static Finding Note(Alert alert, string text) => Finding.Note(alert, null, text);
+    private static Finding CreateNote(Alert alert, string text) => Finding.CreateNote(alert, null, text);
 }
 
 /// <summary>Describes the quorum: how many members participate, how many are required, and which ones to bring back.</summary>
-internal static class QuorumWords
+internal static class QuorumMessages
 {
     /// <summary>
     /// Describes a lost quorum: <c>1 of 3 voting members responds, and quorum requires 2. Bring back m1 (down) or m2 (unresponsive)</c>.
     /// </summary>
-    public static string Lost(Round round)
+    public static string DescribeQuorumLoss(ClusterState state)
     {
-        var view = round.View;
+        var view = state.View;
         var voters = view.Voters!;
-        var (answering, quorum) = (view.AnsweringVoters, view.QuorumSize);
-        var missing = Missing(round).ToList();
-        return answering < quorum
-            ? $"{answering} of {voters.Count} voting members {(answering == 1 ? "responds" : "respond")}, and quorum requires {quorum}. "
+        var (responding, quorum) = (view.RespondingVoterCount, view.QuorumSize);
+        var missing = DescribeMissingVoters(state).ToList();
+        return responding < quorum
+            ? $"{responding} of {voters.Count} voting members {(responding == 1 ? "responds" : "respond")}, and quorum requires {quorum}. "
                 + "Bring back "
-                + (quorum - answering == 1 ? string.Join(" or ", missing)
-                    : $"{quorum - answering} of {string.Join(", ", missing)}")
-            : $"{answering} of {voters.Count} voting members respond, but fewer than the required {quorum} participate. Check "
+                + (quorum - responding == 1 ? string.Join(" or ", missing)
+                    : $"{quorum - responding} of {string.Join(", ", missing)}")
+            : $"{responding} of {voters.Count} voting members respond, but fewer than the required {quorum} participate. Check "
                 + string.Join(" or ", missing);
     }
 
@@ -285,29 +298,29 @@ internal static class QuorumWords
     /// Returns a fault if one more member failure would stop all writes. Clusters with one or two voting members are excluded, because they
     /// tolerate no failure by design.
     /// </summary>
-    public static IEnumerable<Finding> Reserve(Round round)
+    public static IEnumerable<Finding> CheckFailureTolerance(ClusterState state)
     {
-        if (round.View is { FailureTolerance: 0, Voters: { Count: > 2 and var count } voters, QuorumSize: { } quorum } view)
+        if (state.View is { FailureTolerance: 0, Voters: { Count: > 2 and var count } voters, QuorumSize: { } quorum } view)
         {
-            var part = voters.Count(v => v.TakesPart(view.IsLed));
-            var missing = Missing(round).ToList();
-            yield return Finding.Fault(
-                ClusterCauses.NoReserve,
+            var participants = voters.Count(v => v.ParticipatesInQuorum(view.HasEffectiveLeader));
+            var missing = DescribeMissingVoters(state).ToList();
+            yield return Finding.CreateFault(
+                ClusterCauses.FailureToleranceExhausted,
                 null,
-                part < quorum ? "one more member failure may stop all writes" : "one more member failure will stop all writes",
-                part < quorum
-                    ? $"writes still succeed, although {Wording.List(missing)} appear to be unavailable"
-                    : $"{part} of {count} voting members participate, and quorum requires {quorum}"
+                participants < quorum ? "one more member failure may stop all writes" : "one more member failure will stop all writes",
+                participants < quorum
+                    ? $"writes still succeed, although {DisplayFormat.JoinNames(missing)} appear to be unavailable"
+                    : $"{participants} of {count} voting members participate, and quorum requires {quorum}"
                         + (missing.Count > 0 ? $". Unavailable: {string.Join(", ", missing)}" : ""));
         }
     }
 
-    private static IEnumerable<string> Missing(Round round) => round.View.Voters!
-        .Where(v => !v.TakesPart(round.View.IsLed))
+    private static IEnumerable<string> DescribeMissingVoters(ClusterState state) => state.View.Voters!
+        .Where(v => !v.ParticipatesInQuorum(state.View.HasEffectiveLeader))
         .OrderBy(v => v.DisplayName, StringComparer.Ordinal) // The member list is ordered by ID.
-        .Select(v => $"{v.DisplayName} ({Why(v, round)})");
+        .Select(v => $"{v.DisplayName} ({DescribeAbsence(v, state)})");
 
-    private static string Why(Voter voter, Round round) =>
+    private static string DescribeAbsence(Voter voter, ClusterState state) =>
         voter.Endpoint is not { } endpoint ? "never started"
-        : EndpointCauses.Of(endpoint, round)?.Brief ?? endpoint.Traits.Word;
+        : EndpointCauses.Find(endpoint, state)?.ShortText ?? endpoint.Traits.DisplayName;
 }

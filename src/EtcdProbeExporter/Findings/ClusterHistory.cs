@@ -13,41 +13,41 @@ namespace EtcdProbeExporter.Findings;
 /// <param name="write">Receives every event, and each incident when it changes.</param>
 internal sealed class ClusterHistory(string cluster, TimeProvider time, Action<JournalLine> write)
 {
-    public const int MostEvents = 250;
+    public const int MaxEvents = 250;
 
-    public const int MostIncidents = 20;
+    public const int MaxIncidents = 20;
 
     /// <summary>
     /// Evaluations are at most one second apart. A gap longer than this means that the exporter was paused and has no data.
     /// </summary>
-    private static readonly TimeSpan StoodStill = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan PauseThreshold = TimeSpan.FromSeconds(5);
 
     /// <summary>The smallest clock jump between evaluations that counts as setting the clock. Gradual adjustments stay below it.</summary>
-    private static readonly TimeSpan ClockWasSet = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan ClockJumpThreshold = TimeSpan.FromSeconds(2);
 
     /// <summary>
     /// An open incident is rewritten after a tenth of its age, within these limits. A killed process then loses little of the recorded
     /// impact, and an outage of several days does not fill the journal.
     /// </summary>
-    private static readonly (TimeSpan Least, TimeSpan Most) WriteEvery = (TimeSpan.FromSeconds(15), TimeSpan.FromHours(1));
+    private static readonly (TimeSpan Min, TimeSpan Max) WriteIntervalLimits = (TimeSpan.FromSeconds(15), TimeSpan.FromHours(1));
 
     private readonly Lock _lock = new();
-    private readonly WritesBefore _earlier = new();
+    private readonly RecentWrites _recentWrites = new();
     private ImmutableList<TimelineEvent> _events = [];
-    private ImmutableList<Incident> _closed = [];
-    private IncidentFold _fold = new(TimeSpan.FromMinutes(1));
+    private ImmutableList<Incident> _closedIncidents = [];
+    private IncidentTracker _tracker = new(TimeSpan.FromMinutes(1));
     private WriteTally _writes;
-    private Round? _before;
-    private TimeSpan _roundAt;
+    private ClusterState? _previousState;
+    private TimeSpan _evaluatedAt;
     private DateTimeOffset _takenAt;
     private TimeSpan _writtenAt;
-    private DateTimeOffset? _awaySince;
-    private DateTimeOffset? _knownSince;
+    private DateTimeOffset? _exporterDownSince;
+    private DateTimeOffset? _observedSince;
 
     public string Cluster => cluster;
 
     /// <summary>Provides the findings about the exporter itself and its node.</summary>
-    public Func<IReadOnlyList<Finding>> OfExporter { private get; init; } = static () => [];
+    public Func<IReadOnlyList<Finding>> ExporterFindings { private get; init; } = static () => [];
 
     /// <summary>The most recent events, oldest first.</summary>
     public IReadOnlyList<TimelineEvent> Events => Volatile.Read(ref _events);
@@ -59,20 +59,20 @@ internal sealed class ClusterHistory(string cluster, TimeProvider time, Action<J
         {
             lock (_lock)
             {
-                return _fold.IsOpen ? _closed.Add(_fold.Incident!) : _closed;
+                return _tracker.IsOpen ? _closedIncidents.Add(_tracker.Incident!) : _closedIncidents;
             }
         }
     }
 
     /// <summary>Starts or resumes recording. The previous cluster state is discarded, because it may be out of date.</summary>
     /// <param name="probe">The probe settings. An incident closes after ten successful ticks, as a slow endpoint recovers.</param>
-    public void Begin(ProbeConfiguration probe)
+    public void Start(ProbeConfiguration probe)
     {
-        var calm = TimeSpan.FromSeconds(Math.Clamp(probe.Interval.TotalSeconds * OperationState.JudgedSlots, 10, 60));
+        var recoveryPeriod = TimeSpan.FromSeconds(Math.Clamp(probe.Interval.TotalSeconds * OperationState.MaxRecentTicks, 10, 60));
         lock (_lock)
         {
-            _fold = _fold with { Calm = calm };
-            _before = null;
+            _tracker = _tracker with { RecoveryPeriod = recoveryPeriod };
+            _previousState = null;
         }
     }
 
@@ -83,34 +83,34 @@ internal sealed class ClusterHistory(string cluster, TimeProvider time, Action<J
     {
         lock (_lock)
         {
-            _events = [.. events.TakeLast(MostEvents)];
-            _closed = [.. incidents.Where(i => i.Ended is not null).TakeLast(MostIncidents)];
-            _fold = _fold with { Incident = incidents.LastOrDefault(i => i.Ended is null) };
-            _awaySince = lastSeen;
-            _knownSince = firstSeen ?? (events.Count > 0 ? events[0].At : lastSeen);
+            _events = [.. events.TakeLast(MaxEvents)];
+            _closedIncidents = [.. incidents.Where(i => i.Ended is not null).TakeLast(MaxIncidents)];
+            _tracker = _tracker with { Incident = incidents.LastOrDefault(i => i.Ended is null) };
+            _exporterDownSince = lastSeen;
+            _observedSince = firstSeen ?? (events.Count > 0 ? events[0].At : lastSeen);
         }
     }
 
     /// <summary>Closes the open incident because the cluster is no longer monitored.</summary>
-    public void End(string why)
+    public void Stop(string reason)
     {
         lock (_lock)
         {
-            if (_fold.IsOpen)
+            if (_tracker.IsOpen)
             {
                 var at = time.GetUtcNow();
-                _fold = _fold.Closed(at, why);
+                _tracker = _tracker.Close(at, reason);
                 WriteIncident(at, time.Now());
             }
         }
     }
 
     /// <summary>Writes the open incident to the journal.</summary>
-    public void Save()
+    public void SaveOpenIncident()
     {
         lock (_lock)
         {
-            if (_fold.IsOpen && _awaySince is null)
+            if (_tracker.IsOpen && _exporterDownSince is null)
             {
                 WriteIncident(time.GetUtcNow(), time.Now());
             }
@@ -118,106 +118,112 @@ internal sealed class ClusterHistory(string cluster, TimeProvider time, Action<J
     }
 
     /// <summary>Tallies completed probe writes.</summary>
-    public void Happened(EndpointAddress? endpoint, ProbeEvent happened)
+    public void OnProbeEvent(EndpointAddress? endpoint, ProbeEvent probeEvent)
     {
-        if (happened is ProbeEvent.Finished { Result: { Operation: ProbeOperation.Put } put })
+        if (probeEvent is ProbeEvent.Finished { Result: { Operation: ProbeOperation.Put } put })
         {
             lock (_lock)
             {
-                _writes = _writes.With(put);
+                _writes = _writes.Add(put);
             }
         }
     }
 
     /// <summary>Diagnoses and records the next cluster state.</summary>
     /// <returns>A copy of the state with its findings, incidents and events.</returns>
-    public Round After(Round seen)
+    public ClusterState Update(ClusterState evaluated)
     {
-        var round = Diagnosis.Of(seen, OfExporter());
+        var state = Diagnosis.Diagnose(evaluated, ExporterFindings());
         lock (_lock)
         {
-            if (_before is not null || round.Probes.RoundDone) // Wait for the first complete set of probe results.
+            if (_previousState is not null || state.Probes.IsFirstRoundComplete) // Wait for the first complete set of probe results.
             {
-                Record(round, time.Now());
+                Record(state, time.Now());
             }
 
             // Once the event list is full, events before the oldest one may have been dropped.
-            var knownSince = _events.Count < MostEvents ? _knownSince : _events[0].At;
-            return round with { Incidents = Incidents, Events = _events, KnownSince = knownSince };
+            var observedSince = _events.Count < MaxEvents ? _observedSince : _events[0].At;
+            return state with { Incidents = Incidents, Events = _events, ObservedSince = observedSince };
         }
     }
 
-    private void Record(Round round, TimeSpan now)
+    private void Record(ClusterState state, TimeSpan now)
     {
-        var elapsed = _before is null ? TimeSpan.Zero : now - _roundAt;
-        var passed = _awaySince is { } seen ? round.At - seen : _roundAt > TimeSpan.Zero ? now - _roundAt : elapsed;
+        var elapsed = _previousState is null ? TimeSpan.Zero : now - _evaluatedAt;
+        var totalElapsed = _exporterDownSince is { } lastSeen ? state.TakenAt - lastSeen : _evaluatedAt > TimeSpan.Zero
+            ? now - _evaluatedAt : elapsed;
         var events = new List<TimelineEvent>();
-        var set = _roundAt > TimeSpan.Zero && _awaySince is null
-            ? round.At - _takenAt - (now - _roundAt)
+        var clockJump = _evaluatedAt > TimeSpan.Zero && _exporterDownSince is null
+            ? state.TakenAt - _takenAt - (now - _evaluatedAt)
             : TimeSpan.Zero;
-        if (set.Duration() >= ClockWasSet)
+        if (clockJump.Duration() >= ClockJumpThreshold)
         {
-            var way = set > TimeSpan.Zero ? "forward" : "back";
-            events.Add(Exporter(round, $"the system clock was set {way} by {Wording.OfSpan(set.Duration())}"));
-            _fold = _fold.Shifted(set);
+            var direction = clockJump > TimeSpan.Zero ? "forward" : "back";
+            events.Add(CreateExporterEvent(
+                state, $"the system clock was set {direction} by {DisplayFormat.FormatDuration(clockJump.Duration())}"));
+            _tracker = _tracker.ShiftTimestamps(clockJump);
         }
 
-        if (_awaySince is { } away)
+        if (_exporterDownSince is { } downSince)
         {
-            events.Add(Exporter(round, $"no data since {Wording.OfMoment(away)}: the exporter was not running") with
+            events.Add(
+                CreateExporterEvent(state, $"no data since {DisplayFormat.FormatTimestamp(downSince)}: the exporter was not running") with
             {
-                NothingKnownSince = away,
+                NothingKnownSince = downSince,
             });
         }
 
-        if (elapsed > StoodStill)
+        if (elapsed > PauseThreshold)
         {
-            events.Add(Exporter(round, $"the exporter was paused for {Wording.OfSpan(elapsed)} and has no data for that time") with
+            events.Add(CreateExporterEvent(
+                state, $"the exporter was paused for {DisplayFormat.FormatDuration(elapsed)} and has no data for that time") with
             {
-                NothingKnownSince = round.At - elapsed,
+                NothingKnownSince = state.TakenAt - elapsed,
             });
             elapsed = TimeSpan.Zero;
         }
 
-        _knownSince ??= round.At;
-        events.AddRange(_before is null ? RoundChanges.First(round, _fold.Incident?.Faults ?? []) : RoundChanges.Between(_before, round));
-        var since = new SinceLastRound(events, elapsed, _fold.IsOpen ? _writes : _earlier.Sum.With(_writes))
+        _observedSince ??= state.TakenAt;
+        events.AddRange(_previousState is null ? TimelineEventFactory.FromInitialState(state, _tracker.Incident?.Faults ?? [])
+            : TimelineEventFactory.FromChanges(_previousState, state));
+        var delta = new EvaluationDelta(events, elapsed, _tracker.IsOpen ? _writes : _recentWrites.Sum.Add(_writes))
         {
-            Earlier = _events,
-            Passed = passed.AtLeast(TimeSpan.Zero),
+            EarlierEvents = _events,
+            TotalElapsed = totalElapsed.AtLeast(TimeSpan.Zero),
         };
-        var before = _fold.Incident;
-        _fold = _awaySince is null ? _fold.After(round, since) : _fold.AfterAbsence(round, since);
-        if (_fold.IsOpen)
+        var previousIncident = _tracker.Incident;
+        _tracker = _exporterDownSince is null ? _tracker.Update(state, delta) : _tracker.UpdateAfterDowntime(state, delta);
+        if (_tracker.IsOpen)
         {
-            _earlier.Clear();
+            _recentWrites.Clear();
         }
         else
         {
-            _earlier.Add(_writes, now);
+            _recentWrites.Add(_writes, now);
         }
 
-        (_before, _roundAt, _takenAt, _writes, _awaySince) = (round, now, round.At, default, null);
+        (_previousState, _evaluatedAt, _takenAt, _writes, _exporterDownSince) = (state, now, state.TakenAt, default, null);
         if (events.Count > 0)
         {
-            _events = [.. _events.Concat(events).TakeLast(MostEvents)];
-            events.ForEach(happened => write(new JournalLine { At = round.At, Event = happened }));
+            _events = [.. _events.Concat(events).TakeLast(MaxEvents)];
+            events.ForEach(timelineEvent => write(new JournalLine { At = state.TakenAt, Event = timelineEvent }));
         }
 
-        if (_fold.Before is { } over)
+        if (_tracker.PreviousIncident is { } closed)
         {
-            write(new JournalLine { At = round.At, Incident = over });
-            _closed = [.. _closed.Add(over).TakeLast(MostIncidents)];
+            write(new JournalLine { At = state.TakenAt, Incident = closed });
+            _closedIncidents = [.. _closedIncidents.Add(closed).TakeLast(MaxIncidents)];
         }
 
-        Keep(before, round.At, now);
+        WriteIncidentIfDue(previousIncident, state.TakenAt, now);
     }
 
-    private void Keep(Incident? before, DateTimeOffset at, TimeSpan now)
+    private void WriteIncidentIfDue(Incident? previousIncident, DateTimeOffset at, TimeSpan now)
     {
-        var incident = _fold.Incident;
-        if (incident is not null && !ReferenceEquals(incident, before)
-            && (incident.Ended is not null || incident.Faults.Count != before?.Faults.Count || now - _writtenAt >= Every(incident.Lasted)))
+        var incident = _tracker.Incident;
+        if (incident is not null && !ReferenceEquals(incident, previousIncident)
+            && (incident.Ended is not null || incident.Faults.Count != previousIncident?.Faults.Count
+                || now - _writtenAt >= GetWriteInterval(incident.Duration)))
         {
             WriteIncident(at, now);
         }
@@ -225,17 +231,18 @@ internal sealed class ClusterHistory(string cluster, TimeProvider time, Action<J
 
     private void WriteIncident(DateTimeOffset at, TimeSpan now)
     {
-        var incident = _fold.Incident!;
+        var incident = _tracker.Incident!;
         _writtenAt = now;
         write(new JournalLine { At = at, Incident = incident });
         if (incident.Ended is not null)
         {
-            _closed = [.. _closed.Add(incident).TakeLast(MostIncidents)];
-            _fold = _fold with { Incident = null };
+            _closedIncidents = [.. _closedIncidents.Add(incident).TakeLast(MaxIncidents)];
+            _tracker = _tracker with { Incident = null };
         }
     }
 
-    private static TimeSpan Every(TimeSpan age) => (age / 10).AtLeast(WriteEvery.Least).AtMost(WriteEvery.Most);
+    private static TimeSpan GetWriteInterval(TimeSpan age) => (age / 10).AtLeast(WriteIntervalLimits.Min).AtMost(WriteIntervalLimits.Max);
 
-    private static TimelineEvent Exporter(Round round, string text) => RoundChanges.Of(round, EventKind.Exporter, text);
+    private static TimelineEvent CreateExporterEvent(ClusterState state, string text) =>
+        TimelineEventFactory.Create(state, EventKind.Exporter, text);
 }

@@ -4,48 +4,53 @@ namespace EtcdProbeExporter.Findings;
 internal static class Diagnosis
 {
     // The causes that affect clients directly, ordered by decreasing impact.
-    private static readonly List<Cause> Felt =
+    private static readonly List<Cause> ClientImpactOrder =
     [
-        ClusterCauses.WritesFail, ClusterCauses.ReadsFail, ClusterCauses.QuorumLost, ClusterCauses.NoReserve, ClusterCauses.NoLeader,
+        ClusterCauses.WritesFailing, ClusterCauses.ReadsFailing, ClusterCauses.QuorumLost, ClusterCauses.FailureToleranceExhausted,
+        ClusterCauses.NoLeader,
     ];
 
-    /// <param name="ofExporter">Additional findings about the exporter itself and its node.</param>
+    /// <param name="exporterFindings">Additional findings about the exporter itself and its node.</param>
     /// <returns>A copy of the state with its findings and first step.</returns>
-    public static Round Of(Round round, params IEnumerable<Finding> ofExporter)
+    public static ClusterState Diagnose(ClusterState state, params IEnumerable<Finding> exporterFindings)
     {
-        var findings = ClusterFindings.Of(round)
-            .Concat(round.Endpoints.SelectMany(e => EndpointFindings.Of(e, round)))
-            .Concat(ofExporter)
-            .Select(finding => finding with { Cluster = round.Name, Step = FirstStep.Of(finding, round) })
-            .OrderBy(f => f.Level).ThenBy(Urgency)
+        var findings = ClusterFindings.Evaluate(state)
+            .Concat(state.Endpoints.SelectMany(e => EndpointFindings.Evaluate(e, state)))
+            .Concat(exporterFindings)
+            .Select(finding => finding with { Cluster = state.Name, Step = FirstStep.FromFinding(finding, state) })
+            .OrderBy(f => f.Level).ThenBy(GetImpactRank)
             .ToList();
-        var first = FirstStep.Of(findings, round);
+        var firstStep = FirstStep.SelectMostUrgent(findings, state);
 
         // A consequence is fixed at its root cause, so it gets the overall first step. The step in its own runbook is meant for readers who
         // cannot see the other findings.
-        return round with { Findings = [.. findings.Select(f => Follows(f) ? f with { Step = first } : f)], FirstStep = first };
+        return state with
+        {
+            Findings = [.. findings.Select(f => IsConsequence(f) ? f with { Step = firstStep } : f)],
+            FirstStep = firstStep,
+        };
 
-        static bool Follows(Finding finding) => finding is { Cause.Explains: Specificity.Follows, Endpoint: null };
+        static bool IsConsequence(Finding finding) => finding is { Cause.Specificity: Specificity.Consequence, Endpoint: null };
     }
 
     /// <summary>
     /// Returns each finding with the text and the step to display. The evidence is omitted for a consequence of another finding and for a
     /// cause that was already listed.
     /// </summary>
-    public static IEnumerable<(Finding Finding, string Text, string DoNow)> Told(Round round)
+    public static IEnumerable<(Finding Finding, string Text, string StepText)> FormatFindings(ClusterState state)
     {
         var causes = new HashSet<string>(StringComparer.Ordinal);
-        var steps = new HashSet<string>(StringComparer.Ordinal) { "", round.FirstStep?.Text ?? "" };
-        foreach (var finding in round.Findings)
+        var steps = new HashSet<string>(StringComparer.Ordinal) { "", state.FirstStep?.Text ?? "" };
+        foreach (var finding in state.Findings)
         {
             var isNew = finding.Cause is not { } cause
-                || (causes.Add(cause.Name) && (cause.Explains != Specificity.Follows || cause == ClusterCauses.QuorumLost));
-            var step = finding.Cause?.Explains != Specificity.Follows && steps.Add(finding.DoNow) ? finding.DoNow : "";
+                || (causes.Add(cause.Name) && (cause.Specificity != Specificity.Consequence || cause == ClusterCauses.QuorumLost));
+            var step = finding.Cause?.Specificity != Specificity.Consequence && steps.Add(finding.StepText) ? finding.StepText : "";
             yield return (finding, isNew ? finding.Text : finding.Summary, step);
         }
     }
 
     /// <summary>Orders findings of equal severity so that the impact on clients comes before its explanation.</summary>
-    private static int Urgency(Finding finding) =>
-        finding.Cause is { } cause && Felt.IndexOf(cause) is >= 0 and var place ? place : Felt.Count;
+    private static int GetImpactRank(Finding finding) =>
+        finding.Cause is { } cause && ClientImpactOrder.IndexOf(cause) is >= 0 and var rank ? rank : ClientImpactOrder.Count;
 }

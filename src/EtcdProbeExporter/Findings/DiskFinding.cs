@@ -14,30 +14,32 @@ internal static class DiskFinding
     /// The disk is slow if one in this many writes is slow. etcd allows 1 in 100, and 1 in 10 of a few dozen writes is unlikely to be
     /// chance.
     /// </summary>
-    private const int SlowOf = 10;
+    private const int SlowWriteOneIn = 10;
 
     /// <summary>Returns a note, or null if the disk is healthy.</summary>
-    public static Finding? Of(DiskSnapshot disk)
+    public static Finding? Evaluate(DiskSnapshot disk)
     {
-        var slow = disk.Recent.Where(took => took >= SyncedFile.Recommended).ToList();
-        if (disk.InFlight >= DiskProbe.Deadline)
+        var slow = disk.RecentDurations.Where(duration => duration >= SyncedFile.RecommendedMaxP99).ToList();
+        if (disk.InFlightDuration >= DiskProbe.WriteTimeout)
         {
-            return Note(Alerts.DiskStalled, $"is stalled: a write has been blocked for {Wording.OfSpan(disk.InFlight)}");
+            return CreateNote(AlertCatalog.DiskStalled,
+                $"is stalled: a write has been blocked for {DisplayFormat.FormatDuration(disk.InFlightDuration)}");
         }
 
-        if (disk.Trouble is { } trouble)
+        if (disk.Error is { } error)
         {
-            return Note(Alerts.DiskStalled, $"cannot be probed: {trouble}");
+            return CreateNote(AlertCatalog.DiskStalled, $"cannot be probed: {error}");
         }
 
-        var limit = Wording.Of(SyncedFile.Recommended);
-        return slow.Count > 1 && slow.Count * SlowOf >= disk.Recent.Count
-            ? Note(
-                Alerts.WalFsyncSlowTicket,
-                $"is slow: {slow.Count} of the last {disk.Recent.Count} writes took {limit} or longer, up to {Wording.Of(slow.Max())}")
+        var limit = DisplayFormat.FormatLatency(SyncedFile.RecommendedMaxP99);
+        return slow.Count > 1 && slow.Count * SlowWriteOneIn >= disk.RecentDurations.Count
+            ? CreateNote(
+                AlertCatalog.WalFsyncSlowTicket,
+                $"is slow: {slow.Count} of the last {disk.RecentDurations.Count} writes took {limit} or longer, up to "
+                    + $"{DisplayFormat.FormatLatency(slow.Max())}")
             : null;
 
-        Finding Note(Alert alert, string what) =>
-            Finding.Note(alert, null, $"the disk on the exporter's node ({disk.Folder}) {what}");
+        Finding CreateNote(Alert alert, string description) =>
+            Finding.CreateNote(alert, null, $"the disk on the exporter's node ({disk.DirectoryPath}) {description}");
     }
 }

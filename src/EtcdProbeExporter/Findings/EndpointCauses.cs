@@ -12,744 +12,794 @@ namespace EtcdProbeExporter.Findings;
 /// </summary>
 internal static class EndpointCauses
 {
-    private static readonly List<Cause> Rows = [];
+    private static readonly List<Cause> Definitions = [];
 
     // A proxy or load balancer fronts several members, so the behavior of one member cannot be attributed to the endpoint.
-    public static readonly Cause PartHangs = Add(new("part_hangs", Alerts.EndpointDown, Verb.Look)
+    public static readonly Cause ProxyPartlyUnresponsive = Add(new("part_hangs", AlertCatalog.EndpointDown, RemediationAction.Look)
     {
-        Now = "times out on some requests (a member behind it is likely unresponsive)",
-        Past = "timed out on some requests (a member behind it was likely unresponsive)",
-        Brief = "some requests time out",
+        PresentTense = "times out on some requests (a member behind it is likely unresponsive)",
+        PastTense = "timed out on some requests (a member behind it was likely unresponsive)",
+        ShortText = "some requests time out",
         State = EndpointState.Unresponsive,
-        IsProven = static (endpoint, _) => IsShared(endpoint),
+        Condition = static (endpoint, _) => IsProxyOrGateway(endpoint),
     });
 
-    public static readonly Cause PartOfWritesHangs = Add(PartHangs with
+    public static readonly Cause ProxyWritesPartlyStalled = Add(ProxyPartlyUnresponsive with
     {
-        Alert = Alerts.EndpointWriteStalled,
+        Alert = AlertCatalog.EndpointWriteStalled,
         State = EndpointState.WriteStalled,
     });
 
-    public static readonly Cause PartOfReadsHangs = Add(PartHangs with
+    public static readonly Cause ProxyReadsPartlyStalled = Add(ProxyPartlyUnresponsive with
     {
-        Alert = Alerts.EndpointReadStalled,
+        Alert = AlertCatalog.EndpointReadStalled,
         State = EndpointState.ReadStalled,
     });
 
-    public static readonly Cause NameServerSilent = Add(new("name_server_silent", Alerts.EndpointDown, Verb.Repair, Thing.Names)
+    public static readonly Cause DnsServerUnresponsive =
+        Add(new("name_server_silent", AlertCatalog.EndpointDown, RemediationAction.Repair, RemediationTarget.Names)
     {
-        Now = "cannot be resolved (no DNS server responds to the exporter)",
-        Past = "could not be resolved (no DNS server responded to the exporter)",
-        Brief = "DNS server unresponsive",
+        PresentTense = "cannot be resolved (no DNS server responds to the exporter)",
+        PastTense = "could not be resolved (no DNS server responded to the exporter)",
+        ShortText = "DNS server unresponsive",
         State = EndpointState.Unreachable,
-        IsOurs = true,
-        IsProven = Meets(Obstacle.NameServerSilent),
+        IsExporterSide = true,
+        Condition = WhenProblemIs(ConnectionProblem.DnsUnresponsive),
     });
 
-    public static readonly Cause NameUnknown = Add(new("name_unknown", Alerts.EndpointDown, Verb.Correct, Thing.Configuration)
+    public static readonly Cause DnsNameNotFound =
+        Add(new("name_unknown", AlertCatalog.EndpointDown, RemediationAction.Correct, RemediationTarget.Configuration)
     {
-        Now = "cannot be resolved (the DNS lookup returns no address)",
-        Past = "could not be resolved (the DNS lookup returned no address)",
-        Brief = "no DNS record",
+        PresentTense = "cannot be resolved (the DNS lookup returns no address)",
+        PastTense = "could not be resolved (the DNS lookup returned no address)",
+        ShortText = "no DNS record",
         State = EndpointState.Unreachable,
-        IsOurs = true,
-        IsProven = Meets(Obstacle.NameUnknown),
+        IsExporterSide = true,
+        Condition = WhenProblemIs(ConnectionProblem.HostNotFound),
     });
 
     // The member responds to its peers but not to clients, so a restart would not help.
-    public static readonly Cause CutFromClients = Add(new("cut_from_clients", Alerts.EndpointDown, Verb.Open, Thing.Way)
+    public static readonly Cause PartitionedFromClients =
+        Add(new("cut_from_clients", AlertCatalog.EndpointDown, RemediationAction.Open, RemediationTarget.Way)
     {
-        Now = "is unreachable for clients",
-        Past = "was unreachable for clients",
-        Brief = "unreachable for clients",
+        PresentTense = "is unreachable for clients",
+        PastTense = "was unreachable for clients",
+        ShortText = "unreachable for clients",
         State = EndpointState.Unreachable,
-        IsProven = LivesForPeers,
+        Condition = IsAliveForPeers,
     });
 
-    public static readonly Cause Removed = Add(new("removed", Alerts.EndpointDown, Verb.Correct, Thing.Configuration)
+    public static readonly Cause Removed =
+        Add(new("removed", AlertCatalog.EndpointDown, RemediationAction.Correct, RemediationTarget.Configuration)
     {
-        Now = "was removed from the cluster but is still probed",
-        Past = "was removed from the cluster but was still probed",
-        Brief = "removed",
+        PresentTense = "was removed from the cluster but is still probed",
+        PastTense = "was removed from the cluster but was still probed",
+        ShortText = "removed",
         State = EndpointState.Unreachable,
-        IsOurs = true,
-        IsProven = static (endpoint, round) => endpoint is { Probes.LastMemberId: { } id, CameFrom: not EndpointState.Foreign }
-            && round.View is { MemberList: { Count: > 0 } list } && list.All(member => member.Id != id),
+        IsExporterSide = true,
+        Condition = static (endpoint, cluster) => endpoint is { Probes.LastMemberId: { } id, PreviousState: not EndpointState.Foreign }
+            && cluster.View is { MemberList: { Count: > 0 } list } && list.All(member => member.Id != id),
     });
 
-    public static readonly Cause WrongScheme = Add(new("wrong_scheme", Alerts.EndpointDown, Verb.Correct, Thing.Configuration)
+    public static readonly Cause WrongScheme =
+        Add(new("wrong_scheme", AlertCatalog.EndpointDown, RemediationAction.Correct, RemediationTarget.Configuration)
     {
-        Now = "is configured with the wrong scheme (http or https)",
-        Past = "was configured with the wrong scheme (http or https)",
-        Brief = "wrong scheme",
+        PresentTense = "is configured with the wrong scheme (http or https)",
+        PastTense = "was configured with the wrong scheme (http or https)",
+        ShortText = "wrong scheme",
         State = EndpointState.Unreachable,
-        IsOurs = true,
+        IsExporterSide = true,
         // It has never responded.
-        IsProven = static (endpoint, _) => Meets(endpoint, Obstacle.Wordless) && endpoint.Probes.Kind is null,
+        Condition = static (endpoint, _) => HasProblem(endpoint, ConnectionProblem.ClosedWithoutResponse) && endpoint.Probes.Kind is null,
     });
 
-    public static readonly Cause NoBackend = Add(new("no_backend", Alerts.EndpointDown, Verb.Open, Thing.Way)
+    public static readonly Cause NoBackend = Add(new("no_backend", AlertCatalog.EndpointDown, RemediationAction.Open, RemediationTarget.Way)
     {
-        Now = "is a proxy or load balancer with no available backend",
-        Past = "was a proxy or load balancer with no available backend",
-        Brief = "no backend",
+        PresentTense = "is a proxy or load balancer with no available backend",
+        PastTense = "was a proxy or load balancer with no available backend",
+        ShortText = "no backend",
         State = EndpointState.Unreachable,
-        IsProven = static (endpoint, _) =>
-            Meets(endpoint, Obstacle.NoBackend) || (Meets(endpoint, Obstacle.Wordless) && endpoint.Probes.Kind != EndpointKind.Member),
+        Condition = static (endpoint, _) =>
+            HasProblem(endpoint, ConnectionProblem.NoBackend)
+                || (HasProblem(endpoint, ConnectionProblem.ClosedWithoutResponse) && endpoint.Probes.Kind != EndpointKind.Member),
     });
 
-    public static readonly Cause Down = Add(new("down", Alerts.EndpointDown, Verb.Start, Thing.Member)
+    public static readonly Cause Down = Add(new("down", AlertCatalog.EndpointDown, RemediationAction.Start, RemediationTarget.Member)
     {
-        Now = "is down",
-        Past = "was down",
-        Brief = "down",
+        PresentTense = "is down",
+        PastTense = "was down",
+        ShortText = "down",
         State = EndpointState.Unreachable,
-        IsProven = Meets(Obstacle.Refused),
+        Condition = WhenProblemIs(ConnectionProblem.ConnectionRefused),
     });
 
-    public static readonly Cause ClosedToNewClients = Add(new("closed_to_new_clients", Alerts.EndpointDown, Verb.Open, Thing.Way)
+    public static readonly Cause NotAcceptingConnections =
+        Add(new("closed_to_new_clients", AlertCatalog.EndpointDown, RemediationAction.Open, RemediationTarget.Way)
     {
-        Now = "is not accepting new connections",
-        Past = "did not accept new connections",
-        Brief = "not accepting connections",
+        PresentTense = "is not accepting new connections",
+        PastTense = "did not accept new connections",
+        ShortText = "not accepting connections",
         State = EndpointState.Unreachable,
-        IsProven = static (endpoint, _) => endpoint.Probes.NewConnectionObjection is { Kind: not GrpcFailureKind.Tls },
+        Condition = static (endpoint, _) => endpoint.Probes.NewConnectionError is { Kind: not GrpcFailureKind.Tls },
     });
 
-    public static readonly Cause Unanswered = Add(CutFromClients with { IsProven = Meets(Obstacle.Unanswered) });
+    public static readonly Cause ConnectUnanswered =
+        Add(PartitionedFromClients with { Condition = WhenProblemIs(ConnectionProblem.HostUnreachable) });
 
-    public static readonly Cause Unreachable = Add(new("unreachable", Alerts.EndpointDown, Verb.Start, Thing.Member)
+    public static readonly Cause Unreachable =
+        Add(new("unreachable", AlertCatalog.EndpointDown, RemediationAction.Start, RemediationTarget.Member)
     {
-        Now = "is down or unreachable",
-        Past = "was down or unreachable",
-        Brief = "down or unreachable",
+        PresentTense = "is down or unreachable",
+        PastTense = "was down or unreachable",
+        ShortText = "down or unreachable",
         State = EndpointState.Unreachable,
     });
 
     // A member serves no clients until it has caught up with its peers (etcd server/embed/serve.go waits for ReadyNotify).
-    public static readonly Cause CannotJoin = Add(new("cannot_join", Alerts.EndpointDown, Verb.Repair, Thing.Network)
+    public static readonly Cause CannotJoin =
+        Add(new("cannot_join", AlertCatalog.EndpointDown, RemediationAction.Repair, RemediationTarget.Network)
     {
-        Now = "is running but cannot join the cluster",
-        Past = "was running but could not join the cluster",
-        Brief = "cannot join",
+        PresentTense = "is running but cannot join the cluster",
+        PastTense = "was running but could not join the cluster",
+        ShortText = "cannot join",
         State = EndpointState.Unresponsive,
-        IsProven = static (endpoint, round) => endpoint.CameFrom == EndpointState.Unreachable && endpoint.Probes.AcceptsConnections == true
+        Condition = static (endpoint, cluster) => endpoint.PreviousState == EndpointState.Unreachable
+            && endpoint.Probes.AcceptsConnections == true
             // Either result counts: peers get no traffic from a partitioned member.
-            && round.Peers?.IsAlive(endpoint) is not null,
+            && cluster.PeerTraffic?.IsAlive(endpoint) is not null,
     });
 
-    public static readonly Cause SilentAddress = Add(CutFromClients with
+    public static readonly Cause UnresponsiveNetworkPath = Add(PartitionedFromClients with
     {
         State = EndpointState.Unresponsive,
-        IsProven = static (endpoint, round) =>
-            endpoint.Probes is { AcceptsConnections: false } or { AnswersLate: true } || LivesForPeers(endpoint, round)
+        Condition = static (endpoint, cluster) =>
+            endpoint.Probes is { AcceptsConnections: false } or { HasLateResponses: true } || IsAliveForPeers(endpoint, cluster)
             // The member was restarted and is still unresponsive. Without peer traffic to check, assume that its process is not the cause.
-            || (endpoint.CameFrom == EndpointState.Unreachable && endpoint.Probes.AcceptsConnections == true && round.Peers is null),
+            || (endpoint.PreviousState == EndpointState.Unreachable && endpoint.Probes.AcceptsConnections == true
+                && cluster.PeerTraffic is null),
     });
 
     // A hung process and a broken network path look the same until a new connection has been attempted and peer traffic has been sampled.
-    public static readonly Cause Silent = Add(new("silent", Alerts.EndpointDown, Verb.Wait)
+    public static readonly Cause UnresponsiveUndiagnosed = Add(new("silent", AlertCatalog.EndpointDown, RemediationAction.Wait)
     {
-        Now = "is unresponsive",
-        Past = "was unresponsive",
+        PresentTense = "is unresponsive",
+        PastTense = "was unresponsive",
         State = EndpointState.Unresponsive,
-        IsProven = static (endpoint, round) => endpoint.Probes.AcceptsConnections is null
-            || (round.Peers is { } peers && peers.IsAlive(endpoint) is null && endpoint.Probes.LastMemberId is not null),
+        Condition = static (endpoint, cluster) => endpoint.Probes.AcceptsConnections is null
+            || (cluster.PeerTraffic is { } peers && peers.IsAlive(endpoint) is null && endpoint.Probes.LastMemberId is not null),
     });
 
     // A single member has no peers that could notice its absence. Only a check on its own node shows whether it responds.
-    public static readonly Cause SilentAlone = Add(new("silent_alone", Alerts.EndpointDown, Verb.Restart, Thing.Member)
+    public static readonly Cause SingleMemberUnresponsive =
+        Add(new("silent_alone", AlertCatalog.EndpointDown, RemediationAction.Restart, RemediationTarget.Member)
     {
-        Now = "is unresponsive",
-        Past = "was unresponsive",
+        PresentTense = "is unresponsive",
+        PastTense = "was unresponsive",
         State = EndpointState.Unresponsive,
-        IsProven = static (_, round) => round.View.Voters?.Count == 1,
+        Condition = static (_, cluster) => cluster.View.Voters?.Count == 1,
     });
 
-    public static readonly Cause Frozen = Add(new("frozen", Alerts.EndpointDown, Verb.Restart, Thing.Member)
+    public static readonly Cause ProcessHung =
+        Add(new("frozen", AlertCatalog.EndpointDown, RemediationAction.Restart, RemediationTarget.Member)
     {
-        Now = "is unresponsive (its process is likely paused or hung)",
-        Past = "was unresponsive (its process was likely paused or hung)",
+        PresentTense = "is unresponsive (its process is likely paused or hung)",
+        PastTense = "was unresponsive (its process was likely paused or hung)",
         State = EndpointState.Unresponsive,
     });
 
-    public static readonly Cause SchemeRefused = Add(WrongScheme with
+    public static readonly Cause TlsSchemeMismatch = Add(WrongScheme with
     {
         State = EndpointState.TlsError,
-        IsProven = Meets(Obstacle.NeedsTls, Obstacle.NeedsPlainText),
+        Condition = WhenProblemIs(ConnectionProblem.TlsRequired, ConnectionProblem.PlaintextRequired),
     });
 
-    public static readonly Cause NoTlsThere = Add(new("not_etcd", Alerts.EndpointDown, Verb.Correct, Thing.Configuration)
+    public static readonly Cause TlsPeerNotEtcd =
+        Add(new("not_etcd", AlertCatalog.EndpointDown, RemediationAction.Correct, RemediationTarget.Configuration)
     {
-        Now = "is not an etcd client port",
-        Past = "was not an etcd client port",
-        Brief = "not etcd",
+        PresentTense = "is not an etcd client port",
+        PastTense = "was not an etcd client port",
+        ShortText = "not etcd",
         State = EndpointState.TlsError,
-        IsOurs = true,
-        IsProven = Meets(Obstacle.NotEtcd),
+        IsExporterSide = true,
+        Condition = WhenProblemIs(ConnectionProblem.NotEtcd),
     });
 
-    public static readonly Cause NoCertificate = Add(new("no_client_certificate", Alerts.EndpointDown, Verb.Correct, Thing.Credentials)
+    public static readonly Cause NoClientCertificate =
+        Add(new("no_client_certificate", AlertCatalog.EndpointDown, RemediationAction.Correct, RemediationTarget.Credentials)
     {
-        Now = "requires a client certificate, but the exporter has none",
-        Past = "required a client certificate, but the exporter had none",
+        PresentTense = "requires a client certificate, but the exporter has none",
+        PastTense = "required a client certificate, but the exporter had none",
         State = EndpointState.TlsError,
-        IsOurs = true,
-        IsProven = Meets(Obstacle.NoClientCertificate),
+        IsExporterSide = true,
+        Condition = WhenProblemIs(ConnectionProblem.NoClientCertificate),
     });
 
-    public static readonly Cause OwnCertificateExpired = Add(new(
-        "client_certificate_expired", Alerts.EndpointDown, Verb.Renew, Thing.ClientCertificate)
+    public static readonly Cause ClientCertificateExpired = Add(new(
+        "client_certificate_expired", AlertCatalog.EndpointDown, RemediationAction.Renew, RemediationTarget.ClientCertificate)
     {
-        Now = "rejects the exporter's expired client certificate",
-        Past = "rejected the exporter's expired client certificate",
+        PresentTense = "rejects the exporter's expired client certificate",
+        PastTense = "rejected the exporter's expired client certificate",
         State = EndpointState.TlsError,
-        IsOurs = true,
-        IsProven = Meets(Obstacle.ClientCertificateExpired),
+        IsExporterSide = true,
+        Condition = WhenProblemIs(ConnectionProblem.ClientCertificateExpired),
     });
 
-    public static readonly Cause OwnCertificateRefused = Add(new(
-        "client_certificate_refused", Alerts.EndpointDown, Verb.Correct, Thing.Credentials)
+    public static readonly Cause ClientCertificateRejected = Add(new(
+        "client_certificate_refused", AlertCatalog.EndpointDown, RemediationAction.Correct, RemediationTarget.Credentials)
     {
-        Now = "rejects the exporter's client certificate",
-        Past = "rejected the exporter's client certificate",
+        PresentTense = "rejects the exporter's client certificate",
+        PastTense = "rejected the exporter's client certificate",
         State = EndpointState.TlsError,
-        IsOurs = true,
-        IsProven = Meets(Obstacle.ClientCertificateRefused),
+        IsExporterSide = true,
+        Condition = WhenProblemIs(ConnectionProblem.ClientCertificateRejected),
     });
 
-    public static readonly Cause CertificateExpired = Add(new("certificate_expired", Alerts.EndpointDown, Verb.Renew, Thing.Certificate)
+    public static readonly Cause CertificateExpired =
+        Add(new("certificate_expired", AlertCatalog.EndpointDown, RemediationAction.Renew, RemediationTarget.Certificate)
     {
-        Now = "presents an expired certificate",
-        Past = "presented an expired certificate",
+        PresentTense = "presents an expired certificate",
+        PastTense = "presented an expired certificate",
         State = EndpointState.TlsError,
-        IsProven = Meets(Obstacle.CertificateExpired),
+        Condition = WhenProblemIs(ConnectionProblem.CertificateExpired),
     });
 
-    public static readonly Cause CertificateOfAnotherName = Add(new(
-        "certificate_of_another_name", Alerts.EndpointDown, Verb.Correct, Thing.Configuration)
+    public static readonly Cause CertificateNameMismatch = Add(new(
+        "certificate_of_another_name", AlertCatalog.EndpointDown, RemediationAction.Correct, RemediationTarget.Configuration)
     {
-        Now = "presents a certificate for a different hostname",
-        Past = "presented a certificate for a different hostname",
+        PresentTense = "presents a certificate for a different hostname",
+        PastTense = "presented a certificate for a different hostname",
         State = EndpointState.TlsError,
-        IsOurs = true,
-        IsProven = Meets(Obstacle.CertificateOfAnotherName),
+        IsExporterSide = true,
+        Condition = WhenProblemIs(ConnectionProblem.CertificateNameMismatch),
     });
 
     public static readonly Cause CertificateUntrusted = Add(new(
-        "certificate_untrusted", Alerts.EndpointDown, Verb.Correct, Thing.Credentials)
+        "certificate_untrusted", AlertCatalog.EndpointDown, RemediationAction.Correct, RemediationTarget.Credentials)
     {
-        Now = "presents a certificate from a CA that the exporter does not trust",
-        Past = "presented a certificate from a CA that the exporter did not trust",
+        PresentTense = "presents a certificate from a CA that the exporter does not trust",
+        PastTense = "presented a certificate from a CA that the exporter did not trust",
         State = EndpointState.TlsError,
-        IsOurs = true,
-        IsProven = Meets(Obstacle.CertificateUntrusted),
+        IsExporterSide = true,
+        Condition = WhenProblemIs(ConnectionProblem.CertificateUntrusted),
     });
 
-    public static readonly Cause TlsFails = Add(new("tls_error", Alerts.EndpointDown, Verb.Look)
+    public static readonly Cause TlsHandshakeFailed = Add(new("tls_error", AlertCatalog.EndpointDown, RemediationAction.Look)
     {
-        Now = "fails the TLS handshake",
-        Past = "failed the TLS handshake",
+        PresentTense = "fails the TLS handshake",
+        PastTense = "failed the TLS handshake",
         State = EndpointState.TlsError,
     });
 
-    public static readonly Cause NoUser = Add(new("no_user", Alerts.EndpointDown, Verb.Correct, Thing.Credentials)
+    public static readonly Cause NoUser =
+        Add(new("no_user", AlertCatalog.EndpointDown, RemediationAction.Correct, RemediationTarget.Credentials)
     {
-        Now = "requires authentication, but the exporter has no user configured",
-        Past = "required authentication, but the exporter had no user configured",
+        PresentTense = "requires authentication, but the exporter has no user configured",
+        PastTense = "required authentication, but the exporter had no user configured",
         State = EndpointState.Unauthorized,
-        IsOurs = true,
-        IsProven = static (endpoint, _) =>
-            Last(endpoint).Any(last => last.Detail.StartsWith(EtcdErrors.UserEmpty, StringComparison.Ordinal)),
+        IsExporterSide = true,
+        Condition = static (endpoint, _) =>
+            GetLatestFailures(endpoint).Any(last => last.Detail.StartsWith(EtcdErrors.UserEmpty, StringComparison.Ordinal)),
     });
 
-    public static readonly Cause UserRefused = Add(new("unauthorized", Alerts.EndpointDown, Verb.Correct, Thing.Credentials)
+    public static readonly Cause UserRejected =
+        Add(new("unauthorized", AlertCatalog.EndpointDown, RemediationAction.Correct, RemediationTarget.Credentials)
     {
-        Now = "rejects the exporter's user",
-        Past = "rejected the exporter's user",
+        PresentTense = "rejects the exporter's user",
+        PastTense = "rejected the exporter's user",
         State = EndpointState.Unauthorized,
-        IsOurs = true,
+        IsExporterSide = true,
     });
 
     // The member has not received the entries that the other members have committed since the alarm.
-    public static readonly Cause FullNoMore = Add(new("alarm_is_over", Alerts.AlarmNoSpace, Verb.Stop, Thing.Member)
+    public static readonly Cause StaleNoSpaceAlarm =
+        Add(new("alarm_is_over", AlertCatalog.AlarmNoSpace, RemediationAction.Stop, RemediationTarget.Member)
     {
-        Now = "still reports a disarmed alarm (it likely has a stalled disk or is partitioned from its peers)",
-        Past = "still reported a disarmed alarm (it likely had a stalled disk or was partitioned from its peers)",
+        PresentTense = "still reports a disarmed alarm (it likely has a stalled disk or is partitioned from its peers)",
+        PastTense = "still reported a disarmed alarm (it likely had a stalled disk or was partitioned from its peers)",
         State = EndpointState.NoSpace,
-        IsProven = HasOldAlarm,
+        Condition = HasStaleAlarm,
     });
 
-    public static readonly Cause CorruptNoMore = Add(FullNoMore with { Alert = Alerts.AlarmCorrupt, State = EndpointState.Corrupt });
+    public static readonly Cause StaleCorruptAlarm =
+        Add(StaleNoSpaceAlarm with { Alert = AlertCatalog.AlarmCorrupt, State = EndpointState.Corrupt });
 
-    public static readonly Cause OutOfSpace = Add(new("no_space", Alerts.AlarmNoSpace, Verb.Free, Thing.Space)
+    public static readonly Cause OutOfSpace =
+        Add(new("no_space", AlertCatalog.AlarmNoSpace, RemediationAction.Free, RemediationTarget.Space)
     {
-        Now = "is out of database space",
-        Past = "was out of database space",
+        PresentTense = "is out of database space",
+        PastTense = "was out of database space",
         State = EndpointState.NoSpace,
         StopsWrites = true,
     });
 
-    public static readonly Cause OwnDataDiffer = Add(new("data_differ", Alerts.AlarmCorrupt, Verb.Replace, Thing.Member)
+    public static readonly Cause CorruptAlarmWithHashMismatch =
+        Add(new("data_differ", AlertCatalog.AlarmCorrupt, RemediationAction.Replace, RemediationTarget.Member)
     {
-        Now = "has data that differs from the other members",
-        Past = "had data that differed from the other members",
+        PresentTense = "has data that differs from the other members",
+        PastTense = "had data that differed from the other members",
         State = EndpointState.Corrupt,
         StopsWrites = true,
-        IsProven = HasOtherData,
+        Condition = HasHashMismatch,
     });
 
-    public static readonly Cause AlarmOnly = Add(new("data_agree", Alerts.AlarmCorrupt, Verb.Disarm, Thing.Alarm)
+    public static readonly Cause CorruptAlarmWithMatchingHashes =
+        Add(new("data_agree", AlertCatalog.AlarmCorrupt, RemediationAction.Disarm, RemediationTarget.Alarm)
     {
-        Now = "has a CORRUPT alarm, although the data of all members matches",
-        Past = "had a CORRUPT alarm, although the data of all members matched",
+        PresentTense = "has a CORRUPT alarm, although the data of all members matches",
+        PastTense = "had a CORRUPT alarm, although the data of all members matched",
         State = EndpointState.Corrupt,
         StopsWrites = true,
-        IsProven = static (_, round) => round.Data is { AreSame: true, Members: var compared } && compared == round.View.Voters?.Count,
+        Condition = static (_, cluster) => cluster.HashComparison is { AllMatch: true, MemberCount: var compared }
+            && compared == cluster.View.Voters?.Count,
     });
 
-    public static readonly Cause OnlyMember = Add(AlarmOnly with
+    public static readonly Cause CorruptAlarmOnSingleMember = Add(CorruptAlarmWithMatchingHashes with
     {
         Name = "only_member",
-        Now = "has a CORRUPT alarm and is the only member",
-        Past = "had a CORRUPT alarm and was the only member",
-        IsProven = static (_, round) => round.View.Voters?.Count == 1,
+        PresentTense = "has a CORRUPT alarm and is the only member",
+        PastTense = "had a CORRUPT alarm and was the only member",
+        Condition = static (_, cluster) => cluster.View.Voters?.Count == 1,
     });
 
-    public static readonly Cause DataDiffer = Add(new("corrupt", Alerts.AlarmCorrupt, Verb.Look)
+    public static readonly Cause CorruptAlarm = Add(new("corrupt", AlertCatalog.AlarmCorrupt, RemediationAction.Look)
     {
-        Now = "has a CORRUPT alarm",
-        Past = "had a CORRUPT alarm",
+        PresentTense = "has a CORRUPT alarm",
+        PastTense = "had a CORRUPT alarm",
         State = EndpointState.Corrupt,
         StopsWrites = true,
     });
 
-    public static readonly Cause Foreign = Add(new("foreign", Alerts.MemberListMismatch, Verb.Correct, Thing.Configuration)
+    public static readonly Cause ForeignCluster =
+        Add(new("foreign", AlertCatalog.MemberListMismatch, RemediationAction.Correct, RemediationTarget.Configuration)
     {
-        Now = "belongs to another cluster",
-        Past = "belonged to another cluster",
+        PresentTense = "belongs to another cluster",
+        PastTense = "belonged to another cluster",
         State = EndpointState.Foreign,
     });
 
     // Heartbeats are small and still arrive. Packets with entries are dropped if the interface MTU does not allow for a tunnel's overhead.
-    public static readonly Cause EntriesLost = Add(new("entries_lost", Alerts.EndpointWriteStalled, Verb.Repair, Thing.Network)
+    public static readonly Cause EntriesNotReceived =
+        Add(new("entries_lost", AlertCatalog.EndpointWriteStalled, RemediationAction.Repair, RemediationTarget.Network)
     {
-        Now = "receives heartbeats but no entries from the leader",
-        Past = "received heartbeats but no entries from the leader",
-        Brief = "receiving no entries",
+        PresentTense = "receives heartbeats but no entries from the leader",
+        PastTense = "received heartbeats but no entries from the leader",
+        ShortText = "receiving no entries",
         State = EndpointState.WriteStalled,
-        Sites = [StallSite.Log, StallSite.Unclear],
-        IsProven = static (endpoint, _) => endpoint.Probes.Storage is { AnswersLeader: true, ReadsWait: true },
+        StallLocations = [StallLocation.Log, StallLocation.Unclear],
+        Condition = static (endpoint, _) => endpoint.Probes.Storage is { IsRespondingWithoutWrites: true, HasSlowReads: true },
     });
 
     // The code that receives entries can block on writing log output, while heartbeats take a separate path.
-    public static readonly Cause LogUnread = Add(new("log_unread", Alerts.EndpointWriteStalled, Verb.Start, Thing.LogReader)
+    public static readonly Cause LogOutputBlocksWrites =
+        Add(new("log_unread", AlertCatalog.EndpointWriteStalled, RemediationAction.Start, RemediationTarget.LogReader)
     {
-        Now = "receives heartbeats but does not append entries",
-        Past = "received heartbeats but did not append entries",
-        Brief = "not appending entries",
+        PresentTense = "receives heartbeats but does not append entries",
+        PastTense = "received heartbeats but did not append entries",
+        ShortText = "not appending entries",
         State = EndpointState.WriteStalled,
-        Sites = [StallSite.Log, StallSite.Unclear],
-        IsProven = static (endpoint, _) => endpoint.Probes.Storage is { AnswersLeader: true } sight && sight.Lasted >= ReadsAreCounted,
+        StallLocations = [StallLocation.Log, StallLocation.Unclear],
+        Condition = static (endpoint, _) => endpoint.Probes.Storage is { IsRespondingWithoutWrites: true } storage
+            && storage.Duration >= SlowReadCountDelay,
     });
 
     // An idle WAL looks the same whether the disk is stalled or no entries arrive.
-    public static readonly Cause LogStands = Add(new("log_stands", Alerts.EndpointWriteStalled, Verb.Wait)
+    public static readonly Cause WalIdle = Add(new("log_stands", AlertCatalog.EndpointWriteStalled, RemediationAction.Wait)
     {
-        Now = "is not writing to its WAL",
-        Past = "did not write to its WAL",
-        Brief = "no WAL writes",
+        PresentTense = "is not writing to its WAL",
+        PastTense = "did not write to its WAL",
+        ShortText = "no WAL writes",
         State = EndpointState.WriteStalled,
-        Sites = [StallSite.Log, StallSite.Unclear],
-        IsProven = static (endpoint, _) => endpoint.Probes.Storage is { } sight
-            && (sight.AnswersLeader || (sight.IsOpen && endpoint.Stall == StallSite.Log)),
+        StallLocations = [StallLocation.Log, StallLocation.Unclear],
+        Condition = static (endpoint, _) => endpoint.Probes.Storage is { } storage
+            && (storage.IsRespondingWithoutWrites || (storage.NeedsMoreSamples && endpoint.Stall == StallLocation.Log)),
     });
 
-    public static readonly Cause DiskHangs = Add(new("disk_hangs", Alerts.EndpointWriteStalled, Verb.Stop, Thing.Member)
+    public static readonly Cause DiskStalled =
+        Add(new("disk_hangs", AlertCatalog.EndpointWriteStalled, RemediationAction.Stop, RemediationTarget.Member)
     {
-        Now = "cannot write its WAL to disk",
-        Past = "could not write its WAL to disk",
-        Brief = "disk stalled",
+        PresentTense = "cannot write its WAL to disk",
+        PastTense = "could not write its WAL to disk",
+        ShortText = "disk stalled",
         State = EndpointState.WriteStalled,
-        Sites = [StallSite.Log, StallSite.Disk],
+        StallLocations = [StallLocation.Log, StallLocation.Disk],
     });
 
-    public static readonly Cause DatabaseHangs = Add(new("database_hangs", Alerts.EndpointWriteStalled, Verb.Stop, Thing.Member)
+    public static readonly Cause BackendCommitStalled =
+        Add(new("database_hangs", AlertCatalog.EndpointWriteStalled, RemediationAction.Stop, RemediationTarget.Member)
     {
-        Now = "cannot commit to its backend database",
-        Past = "could not commit to its backend database",
-        Brief = "backend stalled",
+        PresentTense = "cannot commit to its backend database",
+        PastTense = "could not commit to its backend database",
+        ShortText = "backend stalled",
         State = EndpointState.WriteStalled,
-        Sites = [StallSite.Database],
+        StallLocations = [StallLocation.Database],
     });
 
     // The member's metrics would distinguish a defragmentation from a stalled disk, but they are unavailable. This cause therefore applies
     // only after the time that a long defragmentation takes.
-    public static readonly Cause BackendHangsForLong = Add(DatabaseHangs with
+    public static readonly Cause ProlongedBackendStall = Add(BackendCommitStalled with
     {
-        Now = "has a stalled backend or disk",
-        Past = "had a stalled backend or disk",
-        Brief = "backend or disk stalled",
-        Sites = [StallSite.Backend],
-        IsProven = static (endpoint, _) => endpoint.Lasted >= LongWork,
+        PresentTense = "has a stalled backend or disk",
+        PastTense = "had a stalled backend or disk",
+        ShortText = "backend or disk stalled",
+        StallLocations = [StallLocation.Backend],
+        Condition = static (endpoint, _) => endpoint.StateDuration >= LongOperationDuration,
     });
 
-    public static readonly Cause BackendHangs = Add(new("backend_hangs", Alerts.EndpointWriteStalled, Verb.Wait)
+    public static readonly Cause BackendStalled = Add(new("backend_hangs", AlertCatalog.EndpointWriteStalled, RemediationAction.Wait)
     {
-        Now = "has a stalled backend or disk",
-        Past = "had a stalled backend or disk",
-        Brief = "backend or disk stalled",
+        PresentTense = "has a stalled backend or disk",
+        PastTense = "had a stalled backend or disk",
+        ShortText = "backend or disk stalled",
         State = EndpointState.WriteStalled,
-        Sites = [StallSite.Backend],
+        StallLocations = [StallLocation.Backend],
     });
 
-    public static readonly Cause Rejoins = Add(new("rejoins", Alerts.EndpointWriteStalled, Verb.Wait)
+    public static readonly Cause Rejoining = Add(new("rejoins", AlertCatalog.EndpointWriteStalled, RemediationAction.Wait)
     {
-        Now = "has a leader again but is not completing writes yet",
-        Past = "had a leader again but did not complete writes",
-        Brief = "rejoining",
+        PresentTense = "has a leader again but is not completing writes yet",
+        PastTense = "had a leader again but did not complete writes",
+        ShortText = "rejoining",
         State = EndpointState.WriteStalled,
-        Sites = [StallSite.Unclear],
-        Explains = Specificity.Vague,
-        IsProven = static (endpoint, round) =>
-            endpoint.CameFrom == EndpointState.NoLeader && endpoint.Lasted < PeersReconnect && round.Probes.Writable == true,
+        StallLocations = [StallLocation.Unclear],
+        Specificity = Specificity.Vague,
+        Condition = static (endpoint, cluster) =>
+            endpoint.PreviousState == EndpointState.NoLeader && endpoint.StateDuration < PeerReconnectGracePeriod
+                && cluster.Probes.IsWritable == true,
     });
 
-    public static readonly Cause PeersCrawl = Add(new("slow_peers", Alerts.EndpointWriteStalled, Verb.Repair, Thing.Network)
+    public static readonly Cause WritesTimeOutOnPeerNetwork =
+        Add(new("slow_peers", AlertCatalog.EndpointWriteStalled, RemediationAction.Repair, RemediationTarget.Network)
     {
-        Now = "times out on writes, although no disk is slow",
-        Past = "timed out on writes, although no disk was slow",
-        Brief = "writes time out",
+        PresentTense = "times out on writes, although no disk is slow",
+        PastTense = "timed out on writes, although no disk was slow",
+        ShortText = "writes time out",
         State = EndpointState.WriteStalled,
-        Sites = [StallSite.Unclear],
-        Explains = Specificity.Vague,
-        IsProven = WaitsForNoDisk,
+        StallLocations = [StallLocation.Unclear],
+        Specificity = Specificity.Vague,
+        Condition = IsSlowDespiteFastDisks,
     });
 
     // The member has a leader but completes no write in time. The remaining explanation is a very slow disk.
-    public static readonly Cause Crawls = Add(new("crawls", Alerts.EndpointWriteStalled, Verb.Relieve, Thing.Disk)
+    public static readonly Cause WritesTimeOutOnDisk =
+        Add(new("crawls", AlertCatalog.EndpointWriteStalled, RemediationAction.Relieve, RemediationTarget.Disk)
     {
-        Now = "is too slow to complete writes within the timeout",
-        Past = "was too slow to complete writes within the timeout",
-        Brief = "writes time out",
+        PresentTense = "is too slow to complete writes within the timeout",
+        PastTense = "was too slow to complete writes within the timeout",
+        ShortText = "writes time out",
         State = EndpointState.WriteStalled,
-        Sites = [StallSite.Unclear],
-        Explains = Specificity.Vague,
-        IsProven = static (endpoint, round) => !IsShared(endpoint) && endpoint.Probes.Status?.HasLeader == true
-            && round.View.HasLeader == true && round.Probes.Writable == true,
+        StallLocations = [StallLocation.Unclear],
+        Specificity = Specificity.Vague,
+        Condition = static (endpoint, cluster) => !IsProxyOrGateway(endpoint) && endpoint.Probes.Status?.HasLeader == true
+            && cluster.View.HasLeader == true && cluster.Probes.IsWritable == true,
     });
 
-    public static readonly Cause WritesHang = Add(new("writes_hang", Alerts.EndpointWriteStalled, Verb.Look)
+    public static readonly Cause WritesStalled = Add(new("writes_hang", AlertCatalog.EndpointWriteStalled, RemediationAction.Look)
     {
-        Now = "is not completing writes",
-        Past = "did not complete writes",
+        PresentTense = "is not completing writes",
+        PastTense = "did not complete writes",
         State = EndpointState.WriteStalled,
-        Sites = [StallSite.Unclear],
-        Explains = Specificity.Vague,
+        StallLocations = [StallLocation.Unclear],
+        Specificity = Specificity.Vague,
     });
 
     // All members apply the same entries, so a large request is not the cause. Applying a membership change blocks on writing log output.
-    public static readonly Cause ApplyHangs = Add(new("apply_hangs", Alerts.EndpointWriteStalled, Verb.Start, Thing.LogReader)
+    public static readonly Cause ProlongedApplyStall =
+        Add(new("apply_hangs", AlertCatalog.EndpointWriteStalled, RemediationAction.Start, RemediationTarget.LogReader)
     {
-        Now = "stopped applying entries minutes ago, while other members continue",
-        Past = "did not apply entries that other members had applied",
+        PresentTense = "stopped applying entries minutes ago, while other members continue",
+        PastTense = "did not apply entries that other members had applied",
         State = EndpointState.ApplyStalled,
-        IsProven = static (endpoint, round) => endpoint.Lasted >= LongWork
-            && round.View.Members.Any(other => other.Status.RaftAppliedIndex > endpoint.Probes.Status?.RaftAppliedIndex)
-            && !StallWords.AllApplyNothing(round),
+        Condition = static (endpoint, cluster) => endpoint.StateDuration >= LongOperationDuration
+            && cluster.View.Members.Any(other => other.Status.RaftAppliedIndex > endpoint.Probes.Status?.RaftAppliedIndex)
+            && !StallMessages.IsApplyStalledOnAllVoters(cluster),
     });
 
-    public static readonly Cause AppliesNothing = Add(new("applies_nothing", Alerts.EndpointWriteStalled, Verb.Wait)
+    public static readonly Cause ApplyStalled = Add(new("applies_nothing", AlertCatalog.EndpointWriteStalled, RemediationAction.Wait)
     {
-        Now = "persists entries but does not apply them",
-        Past = "persisted entries but did not apply them",
+        PresentTense = "persists entries but does not apply them",
+        PastTense = "persisted entries but did not apply them",
         State = EndpointState.ApplyStalled,
     });
 
-    public static readonly Cause Defragments = Add(new("defragmenting", Alerts.EndpointDown, Verb.Wait)
+    public static readonly Cause Defragmenting = Add(new("defragmenting", AlertCatalog.EndpointDown, RemediationAction.Wait)
     {
-        Now = "is defragmenting its database",
-        Past = "was defragmenting its database",
+        PresentTense = "is defragmenting its database",
+        PastTense = "was defragmenting its database",
         State = EndpointState.Defragmenting,
     });
 
     // The state persists until each failed probe has been repeated, which is one interval later.
-    public static readonly Cause LeaderChanged = Add(new("leader_changed", Alerts.EndpointDown, Verb.Wait)
+    public static readonly Cause LeaderChanged = Add(new("leader_changed", AlertCatalog.EndpointDown, RemediationAction.Wait)
     {
-        Now = "failed requests while it waited for a leader, and now has one",
-        Past = "failed requests while it waited for a leader",
-        Brief = "leader changed",
+        PresentTense = "failed requests while it waited for a leader, and now has one",
+        PastTense = "failed requests while it waited for a leader",
+        ShortText = "leader changed",
         State = EndpointState.NoLeader,
-        Explains = Specificity.Follows,
-        IsProven = static (endpoint, round) => round.View.HasLeader == true && IsLedAgain(endpoint),
+        Specificity = Specificity.Consequence,
+        Condition = static (endpoint, cluster) => cluster.View.HasLeader == true && HasRegainedLeader(endpoint),
     });
 
-    public static readonly Cause CutFromPeers = Add(new("cut_from_peers", Alerts.EndpointDown, Verb.Repair, Thing.Network)
+    public static readonly Cause PartitionedFromPeers =
+        Add(new("cut_from_peers", AlertCatalog.EndpointDown, RemediationAction.Repair, RemediationTarget.Network)
     {
-        Now = "has no leader",
-        Past = "had no leader",
+        PresentTense = "has no leader",
+        PastTense = "had no leader",
         State = EndpointState.NoLeader,
-        Explains = Specificity.Vague,
-        IsProven = static (_, round) => round.View.HasLeader == true,
+        Specificity = Specificity.Vague,
+        Condition = static (_, cluster) => cluster.View.HasLeader == true,
     });
 
-    public static readonly Cause Leaderless = Add(new("no_leader", Alerts.NoLeader, Verb.Repair, Thing.Network)
+    public static readonly Cause Leaderless =
+        Add(new("no_leader", AlertCatalog.NoLeader, RemediationAction.Repair, RemediationTarget.Network)
     {
-        Now = "has no leader",
-        Past = "had no leader",
+        PresentTense = "has no leader",
+        PastTense = "had no leader",
         State = EndpointState.NoLeader,
-        Explains = Specificity.Follows,
+        Specificity = Specificity.Consequence,
         StopsWrites = true,
     });
 
-    public static readonly Cause ReadsWait = Add(new("reads_wait", Alerts.EndpointReadStalled, Verb.Repair, Thing.Network)
+    public static readonly Cause ReadsWaitingForLeader =
+        Add(new("reads_wait", AlertCatalog.EndpointReadStalled, RemediationAction.Repair, RemediationTarget.Network)
     {
-        Now = "gets no response from the leader for linearizable reads",
-        Past = "got no response from the leader for linearizable reads",
+        PresentTense = "gets no response from the leader for linearizable reads",
+        PastTense = "got no response from the leader for linearizable reads",
         State = EndpointState.ReadStalled,
-        IsProven = static (endpoint, _) => endpoint.Probes.Storage?.ReadsWait == true,
+        Condition = static (endpoint, _) => endpoint.Probes.Storage?.HasSlowReads == true,
     });
 
     // etcd counts a read that gets no response from the leader only after five seconds or more.
-    public static readonly Cause ReadsStand = Add(new("reads_stand", Alerts.EndpointReadStalled, Verb.Wait)
+    public static readonly Cause ReadsStalledUndiagnosed = Add(new("reads_stand", AlertCatalog.EndpointReadStalled, RemediationAction.Wait)
     {
-        Now = "is not serving linearizable reads",
-        Past = "did not serve linearizable reads",
+        PresentTense = "is not serving linearizable reads",
+        PastTense = "did not serve linearizable reads",
         State = EndpointState.ReadStalled,
-        IsProven = static (endpoint, _) => endpoint.Probes.Storage is { Objection: null } sight && sight.Lasted < ReadsAreCounted,
+        Condition = static (endpoint, _) => endpoint.Probes.Storage is { Error: null } storage && storage.Duration < SlowReadCountDelay,
     });
 
-    public static readonly Cause ReadsHang = Add(new("reads_hang", Alerts.EndpointReadStalled, Verb.Start, Thing.LogReader)
+    public static readonly Cause LogOutputBlocksReads =
+        Add(new("reads_hang", AlertCatalog.EndpointReadStalled, RemediationAction.Start, RemediationTarget.LogReader)
     {
-        Now = "is not serving linearizable reads",
-        Past = "did not serve linearizable reads",
+        PresentTense = "is not serving linearizable reads",
+        PastTense = "did not serve linearizable reads",
         State = EndpointState.ReadStalled,
     });
 
     // The endpoint stays in the slow state until ten ticks have succeeded again.
-    public static readonly Cause SlowNoMore = Add(new("slow_no_more", Alerts.ProbeSlowWrites, Verb.Wait)
+    public static readonly Cause RecoveringFromSlow = Add(new("slow_no_more", AlertCatalog.ProbeSlowWrites, RemediationAction.Wait)
     {
-        Now = "was slow and is recovering",
-        Past = "was slow",
+        PresentTense = "was slow and is recovering",
+        PastTense = "was slow",
         State = EndpointState.Slow,
-        Explains = Specificity.Vague,
-        IsProven = static (endpoint, _) => endpoint.Probes.Operations.All(
-            operation => operation.InFlight < Soon && operation.Slots.TakeLast(GoodAgain).All(slot => slot.End == SlotEnd.Succeeded)),
+        Specificity = Specificity.Vague,
+        Condition = static (endpoint, _) => endpoint.Probes.Operations.All(
+            operation => operation.InFlightDuration < MaxInFlightWhileRecovering
+                && operation.RecentTicks.TakeLast(RecoveryTicks).All(tick => tick.Outcome == TickOutcome.Succeeded)),
     });
 
-    public static readonly Cause PartIsSlow = Add(new("part_slow", Alerts.ProbeSlowWrites, Verb.Look)
+    public static readonly Cause ProxyPartlySlow = Add(new("part_slow", AlertCatalog.ProbeSlowWrites, RemediationAction.Look)
     {
-        Now = "is slow, or a member behind it is slow",
-        Past = "was slow, or a member behind it was slow",
+        PresentTense = "is slow, or a member behind it is slow",
+        PastTense = "was slow, or a member behind it was slow",
         State = EndpointState.Slow,
-        Explains = Specificity.Vague,
-        IsProven = static (endpoint, _) => IsShared(endpoint),
+        Specificity = Specificity.Vague,
+        Condition = static (endpoint, _) => IsProxyOrGateway(endpoint),
     });
 
     // With a very short interval, ticks are missed before a request counts as slow. The fallback uses serializable reads and status
     // requests, which wait for neither the WAL nor another member.
-    public static readonly Cause SlowWay = Add(new("slow_way", Alerts.ProbeSlowWrites, Verb.Open, Thing.Way)
+    public static readonly Cause SlowClientNetwork =
+        Add(new("slow_way", AlertCatalog.ProbeSlowWrites, RemediationAction.Open, RemediationTarget.Way)
     {
-        Now = "is slow, even for requests that do not use the disk",
-        Past = "was slow, even for requests that did not use the disk",
+        PresentTense = "is slow, even for requests that do not use the disk",
+        PastTense = "was slow, even for requests that did not use the disk",
         State = EndpointState.Slow,
-        Explains = Specificity.Vague,
-        IsProven = static (endpoint, _) => endpoint.Probes.IsWaySlow ?? new[] { ProbeOperation.GetLocal, ProbeOperation.Status }.All(
-            operation => endpoint.Probes.Operation(operation)?.Slots.Any(slot => slot.End is SlotEnd.TimedOut or SlotEnd.Skipped) == true),
+        Specificity = Specificity.Vague,
+        Condition = static (endpoint, _) => endpoint.Probes.IsNetworkSlow ?? new[] { ProbeOperation.GetLocal, ProbeOperation.Status }.All(
+            operation => endpoint.Probes.FindOperation(operation)?.RecentTicks.Any(
+                tick => tick.Outcome is TickOutcome.TimedOut or TickOutcome.Skipped) == true),
     });
 
     // A write through any member waits for the disk of a slow leader.
-    public static readonly Cause SlowWithLeader = Add(new("slow_with_leader", Alerts.ProbeSlowWrites, Verb.Look)
+    public static readonly Cause SlowLeader = Add(new("slow_with_leader", AlertCatalog.ProbeSlowWrites, RemediationAction.Look)
     {
-        Now = "is slow, and so is the leader",
-        Past = "was slow, and so was the leader",
+        PresentTense = "is slow, and so is the leader",
+        PastTense = "was slow, and so was the leader",
         State = EndpointState.Slow,
-        Explains = Specificity.Follows,
-        IsProven = static (endpoint, round) => round.View.Leader?.Endpoint is { } leader && leader != endpoint.Label
-            && round.Endpoint(leader)?.State is EndpointState.Slow or EndpointState.WriteStalled,
+        Specificity = Specificity.Consequence,
+        Condition = static (endpoint, cluster) => cluster.View.Leader?.Endpoint is { } leader && leader != endpoint.Label
+            && cluster.FindEndpoint(leader)?.State is EndpointState.Slow or EndpointState.WriteStalled,
     });
 
-    public static readonly Cause SlowPeers = Add(new("slow_peers", Alerts.ProbeSlowWrites, Verb.Repair, Thing.Network)
+    public static readonly Cause SlowPeerNetwork =
+        Add(new("slow_peers", AlertCatalog.ProbeSlowWrites, RemediationAction.Repair, RemediationTarget.Network)
     {
-        Now = "is slow, although no disk is slow",
-        Past = "was slow, although no disk was slow",
+        PresentTense = "is slow, although no disk is slow",
+        PastTense = "was slow, although no disk was slow",
         State = EndpointState.Slow,
-        Explains = Specificity.Vague,
-        IsProven = WaitsForNoDisk,
+        Specificity = Specificity.Vague,
+        Condition = IsSlowDespiteFastDisks,
     });
 
-    public static readonly Cause Slow = Add(new("slow", Alerts.ProbeSlowWrites, Verb.Relieve, Thing.Disk)
+    public static readonly Cause Slow = Add(new("slow", AlertCatalog.ProbeSlowWrites, RemediationAction.Relieve, RemediationTarget.Disk)
     {
-        Now = "is slow",
-        Past = "was slow",
+        PresentTense = "is slow",
+        PastTense = "was slow",
         State = EndpointState.Slow,
-        Explains = Specificity.Vague,
+        Specificity = Specificity.Vague,
     });
 
-    public static readonly Cause WatchSilent = Add(new("watch_silent", Alerts.WatchStalled, Verb.Restart, Thing.Member)
+    public static readonly Cause WatchStalled =
+        Add(new("watch_silent", AlertCatalog.WatchStalled, RemediationAction.Restart, RemediationTarget.Member)
     {
-        Now = "is not delivering watch events",
-        Past = "did not deliver watch events",
+        PresentTense = "is not delivering watch events",
+        PastTense = "did not deliver watch events",
         State = EndpointState.WatchStalled,
-        Explains = Specificity.Vague,
+        Specificity = Specificity.Vague,
     });
 
-    public static readonly Cause NotEtcd = Add(NoTlsThere with
+    public static readonly Cause NotEtcd = Add(TlsPeerNotEtcd with
     {
         State = EndpointState.Unknown,
-        IsProven = Meets(Obstacle.NotEtcd),
+        Condition = WhenProblemIs(ConnectionProblem.NotEtcd),
     });
 
-    public static readonly Cause NotJudged = Add(new("not_judged", Alerts.EndpointDown, Verb.Wait)
+    public static readonly Cause NotEvaluated = Add(new("not_judged", AlertCatalog.EndpointDown, RemediationAction.Wait)
     {
-        Now = "has not been evaluated yet",
-        Past = "had not been evaluated yet",
-        Brief = "not evaluated yet",
+        PresentTense = "has not been evaluated yet",
+        PastTense = "had not been evaluated yet",
+        ShortText = "not evaluated yet",
         State = EndpointState.Unknown,
-        Explains = Specificity.Vague,
-        IsProven = static (endpoint, _) => !endpoint.Probes.RoundDone,
+        Specificity = Specificity.Vague,
+        Condition = static (endpoint, _) => !endpoint.Probes.IsFirstRoundComplete,
     });
 
-    public static readonly Cause Unclear = Add(new("unknown", Alerts.EndpointDown, Verb.Look)
+    public static readonly Cause Unknown = Add(new("unknown", AlertCatalog.EndpointDown, RemediationAction.Look)
     {
-        Now = "is in an unknown state",
-        Past = "was in an unknown state",
+        PresentTense = "is in an unknown state",
+        PastTense = "was in an unknown state",
         State = EndpointState.Unknown,
-        Explains = Specificity.Vague,
+        Specificity = Specificity.Vague,
     });
 
     // The remaining causes have no state of their own. They apply while the endpoint is in a healthy state.
-    public static readonly Cause ComesAndGoes = Add(new("comes_and_goes", Alerts.EndpointDown, Verb.Look)
+    public static readonly Cause Flapping = Add(new("comes_and_goes", AlertCatalog.EndpointDown, RemediationAction.Look)
     {
-        Now = "is flapping",
-        Past = "was flapping",
+        PresentTense = "is flapping",
+        PastTense = "was flapping",
     });
 
-    public static readonly Cause DataDifferSilently = Add(OwnDataDiffer with
+    public static readonly Cause HashMismatchWithoutAlarm = Add(CorruptAlarmWithHashMismatch with
     {
-        Alert = Alerts.ConsistencyViolation,
+        Alert = AlertCatalog.ConsistencyViolation,
         State = null,
         StopsWrites = false,
     });
 
-    public static readonly Cause LeasesNotRenewed = Add(new("not_renewed", Alerts.LeaseNotRenewed, Verb.Repair, Thing.Network)
+    public static readonly Cause LeasesNotRenewed =
+        Add(new("not_renewed", AlertCatalog.LeaseFailingPage, RemediationAction.Repair, RemediationTarget.Network)
     {
-        Now = "is not renewing leases",
-        Past = "did not renew leases",
+        PresentTense = "is not renewing leases",
+        PastTense = "did not renew leases",
     });
 
     // The leader renews leases on behalf of all members (etcd server/lease/lessor.go: only the primary lessor renews).
-    public static readonly Cause LeasesWaitForLeader = Add(new("leader_hangs", Alerts.LeaseNotRenewed, Verb.Wait)
+    public static readonly Cause LeasesWaitingForLeader = Add(new("leader_hangs", AlertCatalog.LeaseFailingPage, RemediationAction.Wait)
     {
-        Now = "is not renewing leases while the leader is stalled",
-        Past = "did not renew leases while the leader was stalled",
-        Explains = Specificity.Follows,
+        PresentTense = "is not renewing leases while the leader is stalled",
+        PastTense = "did not renew leases while the leader was stalled",
+        Specificity = Specificity.Consequence,
     });
 
-    public static readonly Cause LeaseEndedEarly = Add(new("ended_early", Alerts.LeaseEndsWrongly, Verb.Look)
+    public static readonly Cause LeaseExpiredEarly = Add(new("ended_early", AlertCatalog.LeaseFailingTicket, RemediationAction.Look)
     {
-        Now = "expired a lease early",
-        Past = "expired a lease early",
+        PresentTense = "expired a lease early",
+        PastTense = "expired a lease early",
     });
 
-    public static readonly Cause LeaseNeverEnds = Add(new("never_ends", Alerts.LeaseEndsWrongly, Verb.Look)
+    public static readonly Cause LeaseNotExpiring = Add(new("never_ends", AlertCatalog.LeaseFailingTicket, RemediationAction.Look)
     {
-        Now = "is not expiring an abandoned lease",
-        Past = "did not expire an abandoned lease",
+        PresentTense = "is not expiring an abandoned lease",
+        PastTense = "did not expire an abandoned lease",
     });
 
-    public static readonly Cause LargePacketsLost = Add(new("large_packets_lost", Alerts.LargePacketsLost, Verb.Open, Thing.Way)
+    public static readonly Cause LargePacketsLost =
+        Add(new("large_packets_lost", AlertCatalog.LargePacketsLost, RemediationAction.Open, RemediationTarget.Way)
     {
-        Now = "is unreachable for large packets",
-        Past = "was unreachable for large packets",
+        PresentTense = "is unreachable for large packets",
+        PastTense = "was unreachable for large packets",
     });
 
-    public static readonly Cause WatchStarved = Add(new("watch_starved", Alerts.WatchStarved, Verb.Look)
+    public static readonly Cause WatchStarved = Add(new("watch_starved", AlertCatalog.WatchStarved, RemediationAction.Look)
     {
-        Now = "is delaying watch events",
-        Past = "delayed watch events",
+        PresentTense = "is delaying watch events",
+        PastTense = "delayed watch events",
     });
 
-    public static readonly Cause StaleLeader = Add(new("stale_leader", Alerts.StaleLeader, Verb.Stop, Thing.Member)
+    public static readonly Cause StaleLeader =
+        Add(new("stale_leader", AlertCatalog.StaleLeader, RemediationAction.Stop, RemediationTarget.Member)
     {
-        Now = "is a stale leader",
-        Past = "was a stale leader",
-        Explains = Specificity.Follows,
+        PresentTense = "is a stale leader",
+        PastTense = "was a stale leader",
+        Specificity = Specificity.Consequence,
     });
 
-    private const int GoodAgain = 3;
+    private const int RecoveryTicks = 3;
 
-    private static readonly TimeSpan ReadsAreCounted = TimeSpan.FromSeconds(9);
+    private static readonly TimeSpan SlowReadCountDelay = TimeSpan.FromSeconds(9);
 
     /// <summary>See <see cref="Verdicts.MemberProgress.WasLeaderless"/>.</summary>
-    private static readonly TimeSpan PeersReconnect = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan PeerReconnectGracePeriod = TimeSpan.FromSeconds(30);
 
-    private static readonly TimeSpan Soon = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan MaxInFlightWhileRecovering = TimeSpan.FromMilliseconds(500);
 
     /// <summary>The time that a long defragmentation, delete or compaction takes.</summary>
-    private static readonly TimeSpan LongWork = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan LongOperationDuration = TimeSpan.FromMinutes(2);
 
-    public static IReadOnlyList<Cause> All => Rows;
+    public static IReadOnlyList<Cause> All => Definitions;
 
     /// <summary>Returns the cause that matches the endpoint's state and evidence, or null if the state shows no problem.</summary>
-    public static Cause? Of(EndpointVerdict endpoint, Round round)
+    public static Cause? Find(EndpointHealth endpoint, ClusterState cluster)
     {
         // An endpoint that fails new connections because of its certificate, or the exporter's, is treated as having a TLS error.
-        var state = endpoint.Probes.NewConnectionObjection is { Kind: GrpcFailureKind.Tls } ? EndpointState.TlsError : endpoint.State;
-        return Rows.Find(row => row.Fits(state, endpoint.Stall) && row.IsProven?.Invoke(endpoint, round) != false);
+        var state = endpoint.Probes.NewConnectionError is { Kind: GrpcFailureKind.Tls } ? EndpointState.TlsError : endpoint.State;
+        return Definitions.Find(
+            definition => definition.Matches(state, endpoint.Stall) && definition.Condition?.Invoke(endpoint, cluster) != false);
     }
 
     /// <summary>Returns the severity of the alert for a state, or info if the state has no alert.</summary>
-    /// <param name="isLed">Whether a quorum of the cluster agrees on a leader.</param>
-    public static Severity LevelOf(EndpointState state, bool isLed) =>
-        state == EndpointState.NoLeader && isLed ? CutFromPeers.Level
-            : Rows.FindLast(row => row.State == state)?.Level ?? Severity.Info;
+    /// <param name="hasLeader">Whether a quorum of the cluster agrees on a leader.</param>
+    public static Severity GetSeverity(EndpointState state, bool hasLeader) =>
+        state == EndpointState.NoLeader && hasLeader ? PartitionedFromPeers.Level
+            : Definitions.FindLast(definition => definition.State == state)?.Level ?? Severity.Info;
 
     /// <summary>Whether the member's hash differs from the other members' hashes. etcd itself may not have detected the mismatch.</summary>
-    public static bool HasOtherData(EndpointVerdict endpoint, Round round) =>
-        round.Data?.Differing.Contains(endpoint.Label) == true;
+    public static bool HasHashMismatch(EndpointHealth endpoint, ClusterState cluster) =>
+        cluster.HashComparison?.DifferingEndpoints.Contains(endpoint.Label) == true;
 
     /// <summary>Whether a write through the endpoint was delayed while the metrics of all members showed fast fsyncs.</summary>
-    public static bool WaitsForNoDisk(EndpointVerdict endpoint, Round round) => round.Disks?.SawWriteWait(endpoint.Probes) == true;
+    public static bool IsSlowDespiteFastDisks(EndpointHealth endpoint, ClusterState cluster) =>
+        cluster.HealthyFsyncs?.ContainsSlowPut(endpoint.Probes) == true;
 
     /// <summary>Whether the member responds to its peers, regardless of whether clients can reach it.</summary>
-    private static bool LivesForPeers(EndpointVerdict endpoint, Round round) => round.Peers?.IsAlive(endpoint) == true;
+    private static bool IsAliveForPeers(EndpointHealth endpoint, ClusterState cluster) => cluster.PeerTraffic?.IsAlive(endpoint) == true;
 
     /// <summary>
     /// Whether the member has reported a leader, or served a request that needs one, since it last reported having none. A "leader changed"
     /// error does not count as having none: a member fails its pending reads with it when it learns of a new leader (etcd
     /// server/etcdserver/v3_server.go, leaderChangedNotifier).
     /// </summary>
-    private static bool IsLedAgain(EndpointVerdict endpoint)
+    private static bool HasRegainedLeader(EndpointHealth endpoint)
     {
         var sample = endpoint.Probes.Sample;
-        var without = Last(endpoint).Where(last => last.Failure == FailureReason.NoLeader).Select(last => last.Ended)
-            .Append(sample is { Status.HasLeader: false } ? sample.Received : TimeSpan.MinValue).Max();
-        return (sample is { Status.HasLeader: true } && sample.Sent > without)
+        var leaderlessAt = GetLatestFailures(endpoint).Where(last => last.Failure == FailureReason.NoLeader).Select(last => last.EndedAt)
+            .Append(sample is { Status.HasLeader: false } ? sample.ReceivedAt : TimeSpan.MinValue).Max();
+        return (sample is { Status.HasLeader: true } && sample.SentAt > leaderlessAt)
             || endpoint.Probes.Operations.Any(
-                o => o is { Operation: ProbeOperation.Put or ProbeOperation.Get, Last: { Succeeded: true } last } && last.Sent > without);
+                o => o is { Operation: ProbeOperation.Put or ProbeOperation.Get, Last: { Succeeded: true } last }
+                    && last.SentAt > leaderlessAt);
     }
 
     /// <summary>Whether another member has applied more entries and reports no alarm.</summary>
-    private static bool HasOldAlarm(EndpointVerdict endpoint, Round round) => endpoint.Probes.Status is { } own
-        && round.View.Members.Any(other => other.Status.RaftAppliedIndex > own.RaftAppliedIndex && other.Status.Alarms.Count == 0);
+    private static bool HasStaleAlarm(EndpointHealth endpoint, ClusterState cluster) => endpoint.Probes.Status is { } status
+        && cluster.View.Members.Any(other => other.Status.RaftAppliedIndex > status.RaftAppliedIndex && other.Status.Alarms.Count == 0);
 
     /// <summary>Whether the endpoint may front several members.</summary>
-    private static bool IsShared(EndpointVerdict endpoint) => endpoint.Probes.Kind is EndpointKind.Gateway or EndpointKind.Proxy;
+    private static bool IsProxyOrGateway(EndpointHealth endpoint) => endpoint.Probes.Kind is EndpointKind.Gateway or EndpointKind.Proxy;
 
-    private static Func<EndpointVerdict, Round, bool> Meets(params Obstacle[] obstacles) =>
-        (endpoint, _) => Meets(endpoint, obstacles);
+    private static Func<EndpointHealth, ClusterState, bool> WhenProblemIs(params ConnectionProblem[] problems) =>
+        (endpoint, _) => HasProblem(endpoint, problems);
 
-    private static bool Meets(EndpointVerdict endpoint, params Obstacle[] obstacles) =>
-        Last(endpoint).Select(last => last.Obstacle).Append(endpoint.Probes.NewConnectionObjection?.Obstacle)
-            .Any(met => met is { } obstacle && obstacles.Contains(obstacle));
+    private static bool HasProblem(EndpointHealth endpoint, params ConnectionProblem[] problems) =>
+        GetLatestFailures(endpoint).Select(last => last.Problem).Append(endpoint.Probes.NewConnectionError?.Problem)
+            .Any(observed => observed is { } problem && problems.Contains(problem));
 
-    private static IEnumerable<ProbeResult> Last(EndpointVerdict endpoint) =>
+    private static IEnumerable<ProbeResult> GetLatestFailures(EndpointHealth endpoint) =>
         endpoint.Probes.Operations.Select(operation => operation.Last).OfType<ProbeResult>().Where(last => !last.Succeeded);
 
-    private static Cause Add(Cause row)
+    private static Cause Add(Cause definition)
     {
-        Rows.Add(row);
-        return row;
+        Definitions.Add(definition);
+        return definition;
     }
 }

@@ -17,7 +17,7 @@ internal sealed record Finding(Severity Level, string? Endpoint, string Summary,
     /// <summary>The certificate that the finding warns about, or null for any other finding.</summary>
     public CertificateExpiry? Expiry { get; init; }
 
-    public string RunbookUrl(Uri? exporter) => RunbookLink.UrlOrCommand(exporter, Runbook, Cluster, Endpoint);
+    public string GetRunbookUrl(Uri? exporter) => RunbookLink.GetUrlOrCommand(exporter, Runbook, Cluster, Endpoint);
 
     /// <summary>The name of the cluster, or null until <see cref="Diagnosis"/> sets it.</summary>
     public string? Cluster { get; init; }
@@ -29,7 +29,7 @@ internal sealed record Finding(Severity Level, string? Endpoint, string Summary,
     public FirstStep? Step { get; init; }
 
     /// <summary>The text of <see cref="Step"/> with the endpoint and member filled in, or empty if there is no step.</summary>
-    public string DoNow => Step?.Text ?? "";
+    public string StepText => Step?.Text ?? "";
 
     /// <summary>
     /// Whether the finding opens an incident, because something is failing now or will with the next member failure. False for a problem
@@ -38,15 +38,15 @@ internal sealed record Finding(Severity Level, string? Endpoint, string Summary,
     public bool IsFault { get; init; }
 
     /// <summary>Creates a finding with the same severity as the alert of its cause.</summary>
-    public static Finding Of(Cause cause, string? endpoint, string summary, string evidence = "") =>
+    public static Finding Create(Cause cause, string? endpoint, string summary, string evidence = "") =>
         new(cause.Level, endpoint, summary, cause.Alert.Name) { Cause = cause, Evidence = evidence };
 
     /// <summary>Creates a finding that opens an incident.</summary>
-    public static Finding Fault(Cause cause, string? endpoint, string summary, string evidence = "") =>
-        Of(cause, endpoint, summary, evidence) with { IsFault = true };
+    public static Finding CreateFault(Cause cause, string? endpoint, string summary, string evidence = "") =>
+        Create(cause, endpoint, summary, evidence) with { IsFault = true };
 
     /// <summary>Creates an informational finding that links to the runbook of the alert.</summary>
-    public static Finding Note(Alert alert, string? endpoint, string text) => new(Severity.Info, endpoint, text, alert.Name);
+    public static Finding CreateNote(Alert alert, string? endpoint, string text) => new(Severity.Info, endpoint, text, alert.Name);
 }
 
 /// <summary>Identifies a certificate warning across evaluations, so that the timeline records it once.</summary>
@@ -56,17 +56,17 @@ internal sealed record CertificateExpiry(string Cause, bool IsCa, DateTimeOffset
 internal static class RunbookLink
 {
     /// <summary>The URL of the runbook on the exporter, or the command that prints it if the exporter's address is unknown.</summary>
-    public static string UrlOrCommand(Uri? exporter, string alert, string? cluster, string? endpoint) => exporter is null
-        ? Command(alert)
-        : $"{exporter.AbsoluteUri.TrimEnd('/')}/{Path(alert, cluster, endpoint)}";
+    public static string GetUrlOrCommand(Uri? exporter, string alert, string? cluster, string? endpoint) => exporter is null
+        ? GetCommand(alert)
+        : $"{exporter.AbsoluteUri.TrimEnd('/')}/{GetPath(alert, cluster, endpoint)}";
 
     /// <summary>The command that prints the runbook embedded in the binary.</summary>
-    public static string Command(string alert) => $"etcd-probe-exporter runbook {alert}";
+    public static string GetCommand(string alert) => $"etcd-probe-exporter runbook {alert}";
 
     /// <summary>Returns a path relative to the status page, because a proxy may serve the exporter under a prefix.</summary>
-    public static string Path(string alert, string? cluster, string? endpoint) => $"runbooks/{alert}{Query(cluster, endpoint)}";
+    public static string GetPath(string alert, string? cluster, string? endpoint) => $"runbooks/{alert}{GetQuery(cluster, endpoint)}";
 
     /// <summary>Returns the query string from which the runbook page determines the addresses to use in its commands.</summary>
-    public static string Query(string? cluster, string? endpoint) => cluster is null ? ""
+    public static string GetQuery(string? cluster, string? endpoint) => cluster is null ? ""
         : $"?cluster={Uri.EscapeDataString(cluster)}{(endpoint is null ? "" : $"&endpoint={Uri.EscapeDataString(endpoint)}")}";
 }

@@ -29,14 +29,14 @@ internal sealed partial class HistoryJsonContext : JsonSerializerContext;
 internal static class HistoryJson
 {
     // "<" and non-ASCII characters are not escaped, because this JSON is never embedded in HTML.
-    private static readonly JsonSerializerOptions Readable =
+    private static readonly JsonSerializerOptions RelaxedEscaping =
         new(HistoryJsonContext.Default.Options) { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
     /// <summary>Writes each document on one line.</summary>
-    public static HistoryJsonContext Compact { get; } = new(new JsonSerializerOptions(Readable));
+    public static HistoryJsonContext Compact { get; } = new(new JsonSerializerOptions(RelaxedEscaping));
 
     /// <summary>Writes each document on one line and omits computed properties, such as the headline of an incident.</summary>
-    public static HistoryJsonContext Stored { get; } = new(new JsonSerializerOptions(Readable) { IgnoreReadOnlyProperties = true });
+    public static HistoryJsonContext Stored { get; } = new(new JsonSerializerOptions(RelaxedEscaping) { IgnoreReadOnlyProperties = true });
 
-    public static HistoryJsonContext Indented { get; } = new(new JsonSerializerOptions(Readable) { WriteIndented = true });
+    public static HistoryJsonContext Indented { get; } = new(new JsonSerializerOptions(RelaxedEscaping) { WriteIndented = true });
 }

@@ -38,10 +38,10 @@ internal sealed record Incident
         : Severity.Warning.Label();
 
     [Description("Human-readable headline with the cause and the impact. The wording is not stable.")]
-    public string Sentence => IncidentWords.Sentence(this);
+    public string Sentence => IncidentHeadline.Format(this);
 
     [Description("The fault that best explains the others, usually the earliest specific one. It can change while the incident is open.")]
-    public Fault Cause => IncidentCause.Of(this);
+    public Fault Cause => RootCauseSelector.Select(this);
 
     [Description("All faults of the incident, in the order in which they began.")]
     public required IReadOnlyList<Fault> Faults { get => field ?? []; init; }
@@ -57,7 +57,7 @@ internal sealed record Incident
 
     /// <summary>The duration of the incident, or its duration so far.</summary>
     [JsonIgnore]
-    public TimeSpan Lasted => TimeSpan.FromSeconds(DurationSeconds);
+    public TimeSpan Duration => TimeSpan.FromSeconds(DurationSeconds);
 }
 
 [Description("A failure observed during an incident.")]
@@ -104,7 +104,8 @@ internal sealed record Fault
 
     /// <summary>The definition of the fault's cause.</summary>
     [JsonIgnore]
-    public Cause Row => Findings.Cause.Of(Cause, Alert, EnumLabels.Find<EndpointState>(State), EnumLabels.Find<StallSite>(Stall));
+    public Cause Definition =>
+        Findings.Cause.FromRecordedFault(Cause, Alert, EnumLabels.Find<EndpointState>(State), EnumLabels.Find<StallLocation>(Stall));
 
     /// <summary>Whether the fault has critical severity, which means that clients are affected.</summary>
     [JsonIgnore]
@@ -145,20 +146,21 @@ internal sealed record EndpointCost
 /// (slow) and consequences (no leader, quorum lost), even though those often appear first. For example, followers notice a hung leader
 /// immediately, but the exporter detects the hang only when a request times out.
 /// </summary>
-internal static class IncidentCause
+internal static class RootCauseSelector
 {
     /// <summary>
     /// A specific fault that begins within this time of the first fault explains the earlier faults. A later one must outweigh them.
     /// </summary>
-    public static readonly TimeSpan ShowsWithin = TimeSpan.FromSeconds(30);
+    public static readonly TimeSpan DetectionWindow = TimeSpan.FromSeconds(30);
 
     // The alerts of the consequences, most informative first.
-    private static readonly List<string> Following =
+    private static readonly List<string> ConsequenceOrder =
     [
         .. new[]
         {
-            ClusterCauses.QuorumLost, ClusterCauses.NoLeader, EndpointCauses.StaleLeader, ClusterCauses.WritesFail, ClusterCauses.ReadsFail,
-            ClusterCauses.NoReserve,
+            ClusterCauses.QuorumLost, ClusterCauses.NoLeader, EndpointCauses.StaleLeader, ClusterCauses.WritesFailing,
+            ClusterCauses.ReadsFailing,
+            ClusterCauses.FailureToleranceExhausted,
         }.Select(cause => cause.Alert.Name),
     ];
 
@@ -166,25 +168,25 @@ internal static class IncidentCause
     /// Returns the alerts whose runbooks apply, in the order to follow them. The runbook for a lost quorum comes first, because the order
     /// of the steps then matters.
     /// </summary>
-    public static IEnumerable<string> Runbooks(Incident incident) => new[] { ClusterCauses.QuorumLost.Alert.Name, incident.Cause.Alert }
+    public static IEnumerable<string> GetRunbooks(Incident incident) => new[] { ClusterCauses.QuorumLost.Alert.Name, incident.Cause.Alert }
         .Where(alert => incident.Faults.Any(f => f.Alert == alert)).Distinct();
 
     /// <summary>Returns the root cause. While any fault is ongoing, resolved faults are ignored, because they cannot explain it.</summary>
-    public static Fault Of(Incident incident)
+    public static Fault Select(Incident incident)
     {
         var all = incident.Ended is null && incident.Faults.Any(f => f.Until is null)
             ? [.. incident.Faults.Where(f => f.Until is null)]
             : incident.Faults;
-        var first = all.Min(f => f.Since);
-        var faults = all.ToLookup(f => f.Row.Explains);
+        var firstSince = all.Min(f => f.Since);
+        var faults = all.ToLookup(f => f.Definition.Specificity);
         // When the leader is partitioned, all members lose their leader, but only the partitioned one stays without a leader.
         var vague = faults[Specificity.Vague].MaxBy(f => f.Seconds);
-        var possible = faults[Specificity.Specific].Where(f => vague is null || !IsOutlasted(f, vague)).ToList();
-        var early = possible.FindAll(f => f.Since - first <= ShowsWithin);
-        var specific = early.Count > 0 ? early : possible.FindAll(f => vague is null || Outweighs(f, vague, all));
+        var candidates = faults[Specificity.Specific].Where(f => vague is null || !IsOutlasted(f, vague)).ToList();
+        var early = candidates.FindAll(f => f.Since - firstSince <= DetectionWindow);
+        var specific = early.Count > 0 ? early : candidates.FindAll(f => vague is null || Outweighs(f, vague, all));
         var earliest = specific.MinBy(f => f.Since)
             ?? vague
-            ?? faults[Specificity.Follows].MinBy(f => Following.IndexOf(f.Alert))
+            ?? faults[Specificity.Consequence].MinBy(f => ConsequenceOrder.IndexOf(f.Alert))
             ?? all[0];
 
         // A failing member passes through several states. The longest one best describes its problem.
@@ -195,8 +197,9 @@ internal static class IncidentCause
     /// Whether a member stayed without a leader, while the others had one, for much longer than another member's fault lasted. That fault
     /// then cannot be the explanation.
     /// </summary>
-    private static bool IsOutlasted(Fault specific, Fault vague) => vague.Row.Name == EndpointCauses.CutFromPeers.Name
-        && specific.Until is not null && specific.Endpoint != vague.Endpoint && vague.Seconds - specific.Seconds > ShowsWithin.TotalSeconds;
+    private static bool IsOutlasted(Fault specific, Fault vague) => vague.Definition.Name == EndpointCauses.PartitionedFromPeers.Name
+        && specific.Until is not null && specific.Endpoint != vague.Endpoint
+        && vague.Seconds - specific.Seconds > DetectionWindow.TotalSeconds;
 
     /// <summary>
     /// Whether a specific fault matters more than a vague fault that began long before it. For example, a member that is restarted after
@@ -206,7 +209,7 @@ internal static class IncidentCause
         specific.Until is null
         || specific.Seconds >= vague.Seconds
         || specific.IsCritical
-        || (specific.Endpoint == vague.Endpoint && !specific.Row.IsAbsence)
-        || all.Any(f => f.IsCritical && f.Row.Explains == Specificity.Follows
-            && f.Since >= specific.Since - ShowsWithin && f.Since <= specific.Until);
+        || (specific.Endpoint == vague.Endpoint && !specific.Definition.IsConnectionFailure)
+        || all.Any(f => f.IsCritical && f.Definition.Specificity == Specificity.Consequence
+            && f.Since >= specific.Since - DetectionWindow && f.Since <= specific.Until);
 }

@@ -7,10 +7,10 @@ namespace EtcdProbeExporter.Findings;
 /// <summary>The number of failed probe writes in a period, and the latency of the slowest acknowledged write.</summary>
 internal readonly record struct WriteTally(long Failed, TimeSpan? Slowest)
 {
-    public WriteTally With(ProbeResult put) =>
-        With(put.Succeeded ? new WriteTally(0, put.IsThrottled ? null : put.Duration) : new WriteTally(1, null));
+    public WriteTally Add(ProbeResult put) =>
+        Add(put.Succeeded ? new WriteTally(0, put.IsThrottled ? null : put.Duration) : new WriteTally(1, null));
 
-    public WriteTally With(WriteTally other) => new(
+    public WriteTally Add(WriteTally other) => new(
         Failed + other.Failed, Slowest is null || other.Slowest > Slowest ? other.Slowest : Slowest);
 }
 
@@ -18,62 +18,62 @@ internal readonly record struct WriteTally(long Failed, TimeSpan? Slowest)
 /// Keeps the write tallies of the last two minutes while no incident is open. Some faults are detected only after several ticks, so writes
 /// fail before their incident opens. This class is not thread-safe.
 /// </summary>
-internal sealed class WritesBefore
+internal sealed class RecentWrites
 {
-    private readonly Queue<(TimeSpan At, WriteTally Writes)> _rounds = new();
+    private readonly Queue<(TimeSpan At, WriteTally Writes)> _tallies = new();
 
-    public WriteTally Sum => _rounds.Aggregate(default(WriteTally), (sum, round) => sum.With(round.Writes));
+    public WriteTally Sum => _tallies.Aggregate(default(WriteTally), (sum, entry) => sum.Add(entry.Writes));
 
     public void Add(WriteTally writes, TimeSpan now)
     {
-        while (_rounds.TryPeek(out var oldest) && now - oldest.At > IncidentFold.Longest)
+        while (_tallies.TryPeek(out var oldest) && now - oldest.At > IncidentTracker.MaxLookback)
         {
-            _rounds.Dequeue();
+            _tallies.Dequeue();
         }
 
-        _rounds.Enqueue((now, writes));
+        _tallies.Enqueue((now, writes));
     }
 
-    public void Clear() => _rounds.Clear();
+    public void Clear() => _tallies.Clear();
 }
 
 /// <summary>Accumulates the impact of an incident on clients, one evaluation at a time.</summary>
-/// <param name="Acknowledged">
+/// <param name="LastAcknowledgedAt">
 /// During a write outage, the time of the last acknowledged write, or <see cref="DateTimeOffset.MinValue"/> if there never was one. Null if
 /// writes succeed or their status is unknown.
 /// </param>
-internal readonly record struct IncidentCosts(IncidentCost Cost, DateTimeOffset? Acknowledged)
+internal readonly record struct IncidentCostAccumulator(IncidentCost Cost, DateTimeOffset? LastAcknowledgedAt)
 {
-    /// <param name="since">What happened since the previous evaluation.</param>
-    /// <param name="begins">Whether this is the first evaluation of the incident.</param>
-    public IncidentCosts After(Round round, SinceLastRound since, bool begins)
+    /// <param name="delta">What happened since the previous evaluation.</param>
+    /// <param name="isFirst">Whether this is the first evaluation of the incident.</param>
+    public IncidentCostAccumulator Update(ClusterState state, EvaluationDelta delta, bool isFirst)
     {
-        var (seconds, acknowledged) = NotWritableFor(round, since.Elapsed);
-        var slowest = Math.Max(Cost.SlowestWriteSeconds ?? 0, since.Writes.Slowest?.TotalSeconds ?? 0);
-        return new IncidentCosts(
+        var (seconds, acknowledged) = GetNotWritableTime(state, delta.Elapsed);
+        var slowest = Math.Max(Cost.SlowestWriteSeconds ?? 0, delta.Writes.Slowest?.TotalSeconds ?? 0);
+        return new IncidentCostAccumulator(
             new IncidentCost
             {
-                WritesFailed = Cost.WritesFailed + since.Writes.Failed,
+                WritesFailed = Cost.WritesFailed + delta.Writes.Failed,
                 NotWritableSeconds = seconds is { } known ? Math.Round(known, 3) : null,
                 SlowestWriteSeconds = slowest > 0 ? Math.Round(slowest, 6) : null,
-                Endpoints = Endpoints(round, since, begins),
+                Endpoints = UpdateEndpointCosts(state, delta, isFirst),
             },
             acknowledged);
     }
 
-    private List<EndpointCost> Endpoints(Round round, SinceLastRound since, bool begins)
+    private List<EndpointCost> UpdateEndpointCosts(ClusterState state, EvaluationDelta delta, bool isFirst)
     {
         var endpoints = Cost.Endpoints.ToList();
-        foreach (var endpoint in round.Endpoints.Where(e => e.Traits.LosesWrites))
+        foreach (var endpoint in state.Endpoints.Where(e => e.Traits.FailsWrites))
         {
             var label = endpoint.Label;
             var index = endpoints.FindIndex(e => e.Endpoint == label);
-            var added = begins || HasBecome(since, label)
-                ? round.At - IncidentFold.FirstSign(endpoint.Probes.Operations, null, round.Probes)
-                : since.Elapsed;
+            var added = isFirst || HasJustStartedFailing(delta, label)
+                ? state.TakenAt - IncidentTracker.GetFirstSymptomTime(endpoint.Probes.Operations, null, state.Probes)
+                : delta.Elapsed;
             var seconds = (index < 0 ? 0 : endpoints[index].NotWritableSeconds) + added.TotalSeconds;
-            var name = Wording.OwnNameOf(endpoint.Probes, round.View);
-            var now = new EndpointCost
+            var name = DisplayFormat.GetUniqueMemberName(endpoint.Probes, state.View);
+            var updated = new EndpointCost
             {
                 Endpoint = label,
                 Member = name.Length == 0 && index >= 0 ? endpoints[index].Member : name,
@@ -81,11 +81,11 @@ internal readonly record struct IncidentCosts(IncidentCost Cost, DateTimeOffset?
             };
             if (index >= 0)
             {
-                endpoints[index] = now;
+                endpoints[index] = updated;
             }
-            else if (endpoints.Count < IncidentFold.MostFaults)
+            else if (endpoints.Count < IncidentTracker.MaxFaults)
             {
-                endpoints.Add(now);
+                endpoints.Add(updated);
             }
         }
 
@@ -93,40 +93,41 @@ internal readonly record struct IncidentCosts(IncidentCost Cost, DateTimeOffset?
     }
 
     /// <summary>Whether the endpoint accepted writes until this evaluation.</summary>
-    private static bool HasBecome(SinceLastRound since, string endpoint) => since.Events.Any(
+    private static bool HasJustStartedFailing(EvaluationDelta delta, string endpoint) => delta.Events.Any(
         e => e.Kind == EventKind.State && e.Endpoint == endpoint
-            && !(EnumLabels.Find<EndpointState>(e.Before) is { } before && StateTraits.Of(before).LosesWrites));
+            && !(EnumLabels.Find<EndpointState>(e.Before) is { } before && EndpointStateTraits.Get(before).FailsWrites));
 
     /// <summary>
     /// Returns the total time without writes. Once the cluster probe's put has failed, the outage is measured from the last acknowledged
     /// write to the next. That probe tries every endpoint, so no other client could write either. The cluster is marked not writable only
     /// one interval plus one timeout after the last acknowledgment, which would miss short outages.
     /// </summary>
-    private (double? Seconds, DateTimeOffset? Acknowledged) NotWritableFor(Round round, TimeSpan elapsed)
+    private (double? Seconds, DateTimeOffset? LastAcknowledgedAt) GetNotWritableTime(ClusterState state, TimeSpan elapsed)
     {
-        var probes = round.Probes;
-        if (probes.Writable is not { } writable)
+        var probes = state.Probes;
+        if (probes.IsWritable is not { } writable)
         {
             return (Cost.NotWritableSeconds, null);
         }
 
         var puts = probes.Endpoints.SelectMany(e => e.Operations).Concat(probes.Operations)
             .Where(o => o.Operation == ProbeOperation.Put).ToList();
-        var acknowledged = puts.Select(o => o.LastSuccessAt).OfType<DateTimeOffset>().Where(at => at <= round.At).ToList();
-        var (newest, seconds) = (acknowledged.Count > 0 ? acknowledged.Max() : DateTimeOffset.MinValue, Cost.NotWritableSeconds ?? 0);
-        var put = probes.Last(ProbeOperation.Put);
-        var fails = !writable || (put is { Succeeded: false } failed && probes.EndOf(failed) > newest);
-        if (Acknowledged is { } last)
+        var acknowledged = puts.Select(o => o.LastSuccessAtUtc).OfType<DateTimeOffset>().Where(at => at <= state.TakenAt).ToList();
+        var (latest, seconds) = (acknowledged.Count > 0 ? acknowledged.Max() : DateTimeOffset.MinValue, Cost.NotWritableSeconds ?? 0);
+        var put = probes.GetLastResult(ProbeOperation.Put);
+        var isFailing = !writable || (put is { Succeeded: false } failed && probes.GetEndTimeUtc(failed) > latest);
+        if (LastAcknowledgedAt is { } last)
         {
-            var next = acknowledged.Where(at => at > last).DefaultIfEmpty(round.At).Min();
-            seconds += Math.Max(0, (elapsed - (round.At - next)).TotalSeconds);
-            if (fails && newest <= last)
+            var next = acknowledged.Where(at => at > last).DefaultIfEmpty(state.TakenAt).Min();
+            seconds += Math.Max(0, (elapsed - (state.TakenAt - next)).TotalSeconds);
+            if (isFailing && latest <= last)
             {
                 return (seconds, last);
             }
         }
 
-        var since = round.At - newest <= IncidentFold.Longest ? newest : IncidentFold.FirstSign(puts, null, probes);
-        return fails ? (seconds + (round.At - since).TotalSeconds, newest) : (seconds, null);
+        var outageSince = state.TakenAt - latest <= IncidentTracker.MaxLookback
+            ? latest : IncidentTracker.GetFirstSymptomTime(puts, null, probes);
+        return isFailing ? (seconds + (state.TakenAt - outageSince).TotalSeconds, latest) : (seconds, null);
     }
 }

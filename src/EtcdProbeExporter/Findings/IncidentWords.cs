@@ -4,111 +4,119 @@ namespace EtcdProbeExporter.Findings;
 /// Builds the headline of an incident: the cause, other failing endpoints, the impact on writes, and endpoints that have recovered. Ongoing
 /// faults use the present tense, and resolved faults use the past tense.
 /// </summary>
-internal static class IncidentWords
+internal static class IncidentHeadline
 {
-    private const int MostOthers = 3;
+    private const int MaxListedEndpoints = 3;
 
-    public static string Sentence(Incident incident)
+    public static string Format(Incident incident)
     {
-        var now = Fails(incident);
+        var isOngoing = HasOngoingFault(incident);
         var cause = incident.Cause;
         string[] sentences =
         [
-            $"{(cause.Endpoint is null ? "The cluster" : Subject(cause))} {Predicate(cause, now)}",
-            .. Others(incident, now),
-            .. Impact(incident, now),
-            .. now ? Over(incident) : [],
+            $"{(cause.Endpoint is null ? "The cluster" : GetSubject(cause))} {GetPredicate(cause, isOngoing)}",
+            .. DescribeOtherFaults(incident, isOngoing),
+            .. DescribeImpact(incident, isOngoing),
+            .. isOngoing ? DescribeRecoveries(incident) : [],
         ];
         return $"{string.Join(". ", sentences)}.";
     }
 
     /// <summary>Whether any fault is ongoing. An incident stays open for a recovery period after its last fault clears.</summary>
-    public static bool Fails(Incident incident) => incident.Ended is null && incident.Faults.Any(f => f.Until is null);
+    public static bool HasOngoingFault(Incident incident) => incident.Ended is null && incident.Faults.Any(f => f.Until is null);
 
     /// <summary>Returns the subject of a fault: the member's name, the endpoint if the name is unknown, or the cluster.</summary>
-    public static string Subject(Fault fault) =>
+    public static string GetSubject(Fault fault) =>
         fault.Member.Length > 0 ? fault.Member : fault.Endpoint ?? "the cluster";
 
-    private static string Predicate(Fault fault, bool now) => now ? fault.Row.Now : fault.Row.Past;
+    private static string GetPredicate(Fault fault, bool isOngoing) =>
+        isOngoing ? fault.Definition.PresentTense : fault.Definition.PastTense;
 
     /// <summary>
     /// Describes the other endpoints that have specific faults. While any fault is ongoing, only ongoing faults are included.
     /// </summary>
-    private static IEnumerable<string> Others(Incident incident, bool now)
+    private static IEnumerable<string> DescribeOtherFaults(Incident incident, bool isOngoing)
     {
         var cause = incident.Cause;
-        var others = ByThemselves(incident).Where(f => f.Endpoint != cause.Endpoint && (!now || f.Until is null))
-            .ToLookup(f => f.Row.Name == cause.Row.Name);
-        var same = others[true].Select(Subject).Distinct().ToList();
-        var different = others[false].DistinctBy(Subject).Where(f => !same.Contains(Subject(f))).ToList();
-        var have = !now ? "had" : same.Count == 1 ? "has" : "have";
-        string[] alike = same.Count == 0 ? []
-            : [$"{(same.Count <= MostOthers ? Wording.List(same) : $"{same.Count} other endpoints")} {have} the same problem"];
-        return alike.Concat(different.Count > MostOthers ? [$"{different.Count} other endpoints {(now ? "have" : "had")} other problems"]
-            : different.Select(f => $"{Subject(f)} {Predicate(f, now)}"));
+        var others = GetSpecificEndpointFaults(incident).Where(f => f.Endpoint != cause.Endpoint && (!isOngoing || f.Until is null))
+            .ToLookup(f => f.Definition.Name == cause.Definition.Name);
+        var same = others[true].Select(GetSubject).Distinct().ToList();
+        var different = others[false].DistinctBy(GetSubject).Where(f => !same.Contains(GetSubject(f))).ToList();
+        var have = !isOngoing ? "had" : same.Count == 1 ? "has" : "have";
+        string[] sameProblem = same.Count == 0 ? []
+            : [$"{(same.Count <= MaxListedEndpoints ? DisplayFormat.JoinNames(same) : $"{same.Count} other endpoints")} {have} the same "
+                + $"problem"];
+        return sameProblem.Concat(different.Count > MaxListedEndpoints
+            ? [$"{different.Count} other endpoints {(isOngoing ? "have" : "had")} other problems"]
+            : different.Select(f => $"{GetSubject(f)} {GetPredicate(f, isOngoing)}"));
     }
 
     /// <summary>Describes the endpoints that failed earlier and have recovered while others still fail.</summary>
-    private static IEnumerable<string> Over(Incident incident)
+    private static IEnumerable<string> DescribeRecoveries(Incident incident)
     {
-        var fail = incident.Faults.Where(f => f.Until is null).Select(Subject).ToHashSet(StringComparer.Ordinal);
-        var over = ByThemselves(incident).Where(f => f.Until is not null && !fail.Contains(Subject(f)) && !WasDropped(f, incident))
-            .DistinctBy(Subject).ToList();
-        return over.Count > MostOthers ? [$"{over.Count} other endpoints failed earlier and have recovered"]
-            : over.Select(f => $"{Subject(f)} {Predicate(f, now: false)} for {Span(f.Seconds)} and has recovered");
+        var failing = incident.Faults.Where(f => f.Until is null).Select(GetSubject).ToHashSet(StringComparer.Ordinal);
+        var recovered = GetSpecificEndpointFaults(incident)
+            .Where(f => f.Until is not null && !failing.Contains(GetSubject(f)) && !WasEndpointRemoved(f, incident))
+            .DistinctBy(GetSubject).ToList();
+        return recovered.Count > MaxListedEndpoints ? [$"{recovered.Count} other endpoints failed earlier and have recovered"]
+            : recovered.Select(
+                f => $"{GetSubject(f)} {GetPredicate(f, isOngoing: false)} for {FormatSeconds(f.Seconds)} and has recovered");
     }
 
     /// <summary>Whether the fault ended because its endpoint is no longer probed.</summary>
-    private static bool WasDropped(Fault fault, Incident incident) =>
+    private static bool WasEndpointRemoved(Fault fault, Incident incident) =>
         incident.Timeline.Any(e => e.Kind == EventKind.Membership && e.Endpoint == fault.Endpoint && e.At == fault.Until);
 
-    private static IEnumerable<Fault> ByThemselves(Incident incident) =>
-        incident.Faults.Where(f => f.Endpoint is not null && f.Row.Explains == Specificity.Specific);
+    private static IEnumerable<Fault> GetSpecificEndpointFaults(Incident incident) =>
+        incident.Faults.Where(f => f.Endpoint is not null && f.Definition.Specificity == Specificity.Specific);
 
     /// <summary>Sentences that describe which writes failed and for how long.</summary>
-    private static string[] Impact(Incident incident, bool now)
+    private static string[] DescribeImpact(Incident incident, bool isOngoing)
     {
-        var (cost, cause) = (incident.Cost, incident.Cause.Row);
+        var (cost, cause) = (incident.Cost, incident.Cause.Definition);
         if (cost.NotWritableSeconds is not { } seconds)
         {
-            return cause.IsOurs ? [$"It is not known whether clients {(now ? "can" : "could")} write"]
-                : [now ? "Writes are not probed" : "Writes were not probed"];
+            return cause.IsExporterSide ? [$"It is not known whether clients {(isOngoing ? "can" : "could")} write"]
+                : [isOngoing ? "Writes are not probed" : "Writes were not probed"];
         }
 
         // If the problem is specific to the exporter, or the endpoint fronts several members, other clients may be unaffected.
-        var isOurs = cause.IsOurs || cause.Name == EndpointCauses.PartHangs.Name;
-        var fails = now && incident.Faults.Any(f => f.Until is null && f.Row.StopsWrites);
+        var isExporterSide = cause.IsExporterSide || cause.Name == EndpointCauses.ProxyPartlyUnresponsive.Name;
+        var writesStopped = isOngoing && incident.Faults.Any(f => f.Until is null && f.Definition.StopsWrites);
         var failing = incident.Faults.Where(f => f.Until is null).Select(f => f.Endpoint).ToHashSet();
-        var worst = cost.Endpoints.OrderByDescending(e => now && failing.Contains(e.Endpoint)).ThenByDescending(e => e.NotWritableSeconds)
+        var worst = cost.Endpoints.OrderByDescending(e => isOngoing && failing.Contains(e.Endpoint))
+            .ThenByDescending(e => e.NotWritableSeconds)
             .FirstOrDefault();
-        var isSo = now && failing.Contains(worst?.Endpoint);
-        var writes = isOurs ? "The exporter's writes" : "Writes";
+        var isWorstFailing = isOngoing && failing.Contains(worst?.Endpoint);
+        var writes = isExporterSide ? "The exporter's writes" : "Writes";
         if (seconds > 0)
         {
-            var failed = $"{writes} {(fails ? "have failed" : "failed")} on all endpoints for {Span(seconds)}";
-            return fails || worst is null || worst.NotWritableSeconds < 2 * seconds ? [failed] : [failed, Alone(worst, isSo)];
+            var failed = $"{writes} {(writesStopped ? "have failed" : "failed")} on all endpoints for {FormatSeconds(seconds)}";
+            return writesStopped || worst is null || worst.NotWritableSeconds < 2 * seconds
+                ? [failed] : [failed, DescribeEndpointOutage(worst, isWorstFailing)];
         }
 
-        if (fails)
+        if (writesStopped)
         {
             return [$"{writes} are failing on all endpoints"];
         }
 
-        if (incident.Faults.Any(f => f.Row.StopsWrites)) // No probe was sent during the outage.
+        if (incident.Faults.Any(f => f.Definition.StopsWrites)) // No probe was sent during the outage.
         {
             return worst is null ? ["Writes may have failed briefly"]
-                : [Alone(worst, isSo), "Writes through other endpoints may also have failed"];
+                : [DescribeEndpointOutage(worst, isWorstFailing), "Writes through other endpoints may also have failed"];
         }
 
-        return worst is null ? [now ? "Writes still succeed" : "Writes continued to succeed"]
-            : [Alone(worst, isSo), now ? "The cluster is still writable" : "The cluster remained writable"];
+        return worst is null ? [isOngoing ? "Writes still succeed" : "Writes continued to succeed"]
+            : [DescribeEndpointOutage(worst, isWorstFailing), isOngoing
+                ? "The cluster is still writable" : "The cluster remained writable"];
     }
 
-    private static string Alone(EndpointCost endpoint, bool now)
+    private static string DescribeEndpointOutage(EndpointCost endpoint, bool isOngoing)
     {
-        var who = endpoint.Member.Length > 0 ? endpoint.Member : endpoint.Endpoint;
-        return $"Writes through {who} {(now ? "have failed" : "failed")} for {Span(endpoint.NotWritableSeconds)}";
+        var name = endpoint.Member.Length > 0 ? endpoint.Member : endpoint.Endpoint;
+        return $"Writes through {name} {(isOngoing ? "have failed" : "failed")} for {FormatSeconds(endpoint.NotWritableSeconds)}";
     }
 
-    private static string Span(double seconds) => Wording.OfSpan(TimeSpan.FromSeconds(seconds));
+    private static string FormatSeconds(double seconds) => DisplayFormat.FormatDuration(TimeSpan.FromSeconds(seconds));
 }

@@ -7,52 +7,52 @@ namespace EtcdProbeExporter.Findings;
 
 /// <summary>
 /// Appends events and incidents to a file in the background, so that callers never wait for the disk. If the file cannot be written, up to
-/// <see cref="MostWaiting"/> lines are buffered in memory, and the rest of the exporter is unaffected.
+/// <see cref="MaxBufferedLines"/> lines are buffered in memory, and the rest of the exporter is unaffected.
 /// </summary>
 internal sealed partial class Journal : IAsyncDisposable
 {
-    private const int MostWaiting = 10_000;
+    private const int MaxBufferedLines = 10_000;
 
     /// <summary>The maximum number of bytes between checkpoints, which is also the maximum size of a checkpoint.</summary>
-    private const long MostBetween = 1 << 20;
+    private const long MaxCheckpointBytes = 1 << 20;
 
     /// <summary>The number of bytes read at startup. It is enough to include a full checkpoint, wherever the file was rotated.</summary>
-    private const long ReadAtStart = 4 * MostBetween;
+    private const long StartupReadBytes = 4 * MaxCheckpointBytes;
 
     /// <summary>A line is written at least this often, so that the journal shows how long the exporter ran even after a crash.</summary>
-    private static readonly TimeSpan SignOfLife = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan HeartbeatInterval = TimeSpan.FromMinutes(1);
 
     /// <summary>Shutdown stops waiting if no line is written within this time, so that a stalled disk cannot block it.</summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromMilliseconds(300);
+    private static readonly TimeSpan FlushProgressTimeout = TimeSpan.FromMilliseconds(300);
 
-    private readonly Channel<JournalLine> _lines = Channel.CreateBounded<JournalLine>(MostWaiting);
-    private readonly AppendFile _file;
+    private readonly Channel<JournalLine> _lines = Channel.CreateBounded<JournalLine>(MaxBufferedLines);
+    private readonly RotatingFile _file;
     private readonly TimeProvider _time;
-    private readonly InternalErrors _errors;
+    private readonly InternalErrorReporter _errors;
     private readonly ILogger _logger;
-    private readonly Task _writing;
-    private readonly LastIncidents _last;
-    private JournalContent? _past;
+    private readonly Task _writerTask;
+    private readonly JournalCheckpointer _checkpointer;
+    private JournalContent? _restored;
     private readonly Queue<byte[]> _unwritten = []; // Accessed only by the writer task.
-    private volatile int _waiting; // The length of the queue, for other threads.
-    private volatile JournalBacklog? _broken;
-    private long _lost;
+    private volatile int _unwrittenCount; // The length of the queue, for other threads.
+    private volatile JournalBacklog? _backlog;
+    private long _droppedLines;
 
-    private Journal(AppendFile file, LastIncidents last, InternalErrors errors, TimeProvider time, ILogger logger)
+    private Journal(RotatingFile file, JournalCheckpointer checkpointer, InternalErrorReporter errors, TimeProvider time, ILogger logger)
     {
-        (_file, _last, _errors, _time, _logger) = (file, last, errors, time, logger);
-        _writing = WriteAsync();
+        (_file, _checkpointer, _errors, _time, _logger) = (file, checkpointer, errors, time, logger);
+        _writerTask = WriteAsync();
     }
 
     /// <summary>The number of lines not yet written. It can briefly be nonzero in normal operation.</summary>
-    public int Pending => _waiting + _lines.Reader.Count;
+    public int PendingLines => _unwrittenCount + _lines.Reader.Count;
 
     /// <summary>The backlog while the file is not writable, or null if writes succeed.</summary>
-    public JournalBacklog? Backlog => _broken is { } broken ? broken with { Lines = Pending } : null;
+    public JournalBacklog? Backlog => _backlog is { } backlog ? backlog with { Lines = PendingLines } : null;
 
     /// <summary>Returns the journal, or the error that prevents opening it. Both are null if no journal is configured.</summary>
-    public static (Journal? Journal, string? Objection) Open(
-        JournalConfiguration configuration, InternalErrors errors, TimeProvider time, ILogger logger)
+    public static (Journal? Journal, string? Error) Open(
+        JournalConfiguration configuration, InternalErrorReporter errors, TimeProvider time, ILogger logger)
     {
         if (configuration.File is not { } path)
         {
@@ -61,42 +61,43 @@ internal sealed partial class Journal : IAsyncDisposable
 
         try
         {
-            var past = JournalContent.Of(AppendFile.ReadLines(path, ReadAtStart));
-            var last = new LastIncidents(past.Incidents, Math.Min(MostBetween, configuration.MaxSize / 8));
-            return (new Journal(new AppendFile(path, configuration.MaxSize), last, errors, time, logger) { _past = past }, null);
+            var restored = JournalContent.Parse(RotatingFile.ReadLines(path, StartupReadBytes));
+            var checkpointer = new JournalCheckpointer(restored.Incidents, Math.Min(MaxCheckpointBytes, configuration.MaxSize / 8));
+            return (new Journal(new RotatingFile(path, configuration.MaxSize), checkpointer, errors, time, logger) { _restored = restored },
+                null);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            return (null, Objection(path, e));
+            return (null, FormatError(path, e));
         }
     }
 
     /// <summary>Returns the error that <see cref="Open"/> would report, or null if there is none. Nothing is written.</summary>
-    public static string? ObjectionTo(JournalConfiguration configuration)
+    public static string? Validate(JournalConfiguration configuration)
     {
         try
         {
             if (configuration.File is { } path)
             {
-                AppendFile.Try(path);
+                RotatingFile.CheckWritable(path);
             }
 
             return null;
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            return Objection(configuration.File!, e);
+            return FormatError(configuration.File!, e);
         }
     }
 
     /// <summary>Returns the content written by earlier processes and releases it. Later calls return null.</summary>
-    public JournalContent? TakePast() => Interlocked.Exchange(ref _past, null);
+    public JournalContent? TakeRestoredContent() => Interlocked.Exchange(ref _restored, null);
 
     public void Add(JournalLine line)
     {
         if (!_lines.Writer.TryWrite(line))
         {
-            Interlocked.Increment(ref _lost);
+            Interlocked.Increment(ref _droppedLines);
         }
     }
 
@@ -104,87 +105,87 @@ internal sealed partial class Journal : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         _lines.Writer.TryComplete();
-        int waiting;
+        int queued;
         do
         {
-            waiting = _lines.Reader.Count;
-            await Task.WhenAny(_writing, Task.Delay(Patience, _time));
+            queued = _lines.Reader.Count;
+            await Task.WhenAny(_writerTask, Task.Delay(FlushProgressTimeout, _time));
         }
-        while (!_writing.IsCompleted && _lines.Reader.Count < waiting);
+        while (!_writerTask.IsCompleted && _lines.Reader.Count < queued);
     }
 
-    private static string Objection(string path, Exception e) =>
-        $"journal.file {QuotedText.Of(path)}: cannot write to the file: {RegularFile.Objection(e)}";
+    private static string FormatError(string path, Exception e) =>
+        $"journal.file {QuotedText.Quote(path)}: cannot write to the file: {RegularFile.DescribeError(e)}";
 
     private async Task WriteAsync()
     {
-        if (_file.Objection is { } objection)
+        if (_file.OpenError is { } error)
         {
-            Break(objection);
+            OnWriteFailed(error);
         }
 
-        while (await NextAsync() is { } line)
+        while (await ReadNextLineAsync() is { } line)
         {
             try
             {
-                foreach (var bytes in _last.With(line))
+                foreach (var bytes in _checkpointer.Serialize(line))
                 {
                     _unwritten.Enqueue(bytes);
                 }
 
-                _waiting = _unwritten.Count;
+                _unwrittenCount = _unwritten.Count;
                 while (_unwritten.TryPeek(out var next))
                 {
                     if (_file.Append(next))
                     {
                         // logrotate may have compressed the old file, so its checkpoint cannot be read at startup.
-                        _last.StartAnew();
+                        _checkpointer.ForceCheckpoint();
                     }
 
                     _unwritten.Dequeue();
                 }
 
-                if (_broken is not null || Interlocked.Read(ref _lost) > 0)
+                if (_backlog is not null || Interlocked.Read(ref _droppedLines) > 0)
                 {
-                    Log.Written(_logger, Interlocked.Exchange(ref _lost, 0));
-                    _broken = null;
+                    Log.WritesResumed(_logger, Interlocked.Exchange(ref _droppedLines, 0));
+                    _backlog = null;
                 }
             }
             catch (Exception e) when (e is IOException or UnauthorizedAccessException)
             {
-                for (; _unwritten.Count > MostWaiting; _unwritten.Dequeue())
+                for (; _unwritten.Count > MaxBufferedLines; _unwritten.Dequeue())
                 {
-                    Interlocked.Increment(ref _lost);
+                    Interlocked.Increment(ref _droppedLines);
                 }
 
-                if (_broken is null)
+                if (_backlog is null)
                 {
-                    Break(e.Message);
+                    OnWriteFailed(e.Message);
                 }
             }
             catch (Exception e)
             {
-                Interlocked.Increment(ref _lost);
-                _errors.Report(ExporterPart.History, "journal write", e);
+                Interlocked.Increment(ref _droppedLines);
+                _errors.Report(ExporterComponent.History, "journal write", e);
             }
 
-            _waiting = _unwritten.Count;
+            _unwrittenCount = _unwritten.Count;
         }
     }
 
-    private void Break(string why)
+    private void OnWriteFailed(string error)
     {
-        Log.NotWritten(_logger, why);
-        _broken = new JournalBacklog(0, _time.GetUtcNow(), why);
+        Log.WriteFailed(_logger, error);
+        _backlog = new JournalBacklog(0, _time.GetUtcNow(), error);
     }
 
     /// <summary>Returns the next line, a heartbeat if none arrives in time, or null once the journal is closed.</summary>
-    private async Task<JournalLine?> NextAsync()
+    private async Task<JournalLine?> ReadNextLineAsync()
     {
-        using var silence = new CancellationTokenSource(SignOfLife, _time);
+        using var heartbeat = new CancellationTokenSource(HeartbeatInterval, _time);
         try
         {
-            return await _lines.Reader.ReadAsync(silence.Token);
+            return await _lines.Reader.ReadAsync(heartbeat.Token);
         }
         catch (ChannelClosedException)
         {
@@ -199,23 +200,23 @@ internal sealed partial class Journal : IAsyncDisposable
     private static partial class Log
     {
         [LoggerMessage(401, LogLevel.Error, "journal write failed; buffering entries in memory")]
-        public static partial void NotWritten(ILogger logger, string error);
+        public static partial void WriteFailed(ILogger logger, string error);
 
         [LoggerMessage(402, LogLevel.Warning, "journal writes resumed")]
-        public static partial void Written(ILogger logger, long lost);
+        public static partial void WritesResumed(ILogger logger, long lost);
     }
 }
 
 /// <summary>Describes a journal that cannot be written, for example because the disk is full.</summary>
 /// <param name="Lines">The number of lines buffered in memory.</param>
-/// <param name="Why">The error message from the operating system.</param>
-internal sealed record JournalBacklog(int Lines, DateTimeOffset Since, string Why)
+/// <param name="Error">The error message from the operating system.</param>
+internal sealed record JournalBacklog(int Lines, DateTimeOffset Since, string Error)
 {
     /// <summary>Returns only a note, because etcd is unaffected and nothing is lost while the exporter keeps running.</summary>
-    public Finding ToFinding() => Finding.Note(
-        Alerts.ProbeInternalError,
+    public Finding ToFinding() => Finding.CreateNote(
+        AlertCatalog.ProbeInternalError,
         null,
-        $"journal writes are failing: the file has not been writable since {Wording.OfMoment(Since)} ({Why}). "
+        $"journal writes are failing: the file has not been writable since {DisplayFormat.FormatTimestamp(Since)} ({Error}). "
             + $"{Lines} {(Lines == 1 ? "entry is" : "entries are")} buffered in memory "
             + "and will be lost if the exporter exits before the file is writable again");
 }

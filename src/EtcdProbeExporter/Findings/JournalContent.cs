@@ -7,58 +7,60 @@ namespace EtcdProbeExporter.Findings;
 internal sealed record JournalContent(IReadOnlyList<TimelineEvent> Events, IReadOnlyList<Incident> Incidents, DateTimeOffset? LastSeen)
 {
     /// <summary>Events up to this long before the first failed request also belong to the incident.</summary>
-    private static readonly TimeSpan Before = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan EventLeadTime = TimeSpan.FromSeconds(5);
 
-    public static JournalContent Of(IEnumerable<string> lines)
+    public static JournalContent Parse(IEnumerable<string> lines)
     {
         var events = new List<TimelineEvent>();
         var incidents = new Dictionary<string, (Incident Incident, DateTimeOffset At)>(StringComparer.Ordinal);
-        DateTimeOffset? seen = null;
+        DateTimeOffset? lastSeen = null;
         foreach (var line in lines)
         {
-            if (JournalLine.Parse(line) is not { } written)
+            if (JournalLine.Parse(line) is not { } parsed)
             {
                 continue;
             }
 
-            seen = written.At;
-            if (written.Event is { } happened)
+            lastSeen = parsed.At;
+            if (parsed.Event is { } timelineEvent)
             {
-                events.Add(happened);
+                events.Add(timelineEvent);
             }
 
             // If two exporters write to the same journal, one of them may not have seen the incident end.
-            if (written.Incident is { Faults.Count: > 0 } incident && incidents.GetValueOrDefault(incident.Id).Incident is var known
+            if (parsed.Incident is { Faults.Count: > 0 } incident && incidents.GetValueOrDefault(incident.Id).Incident is var known
                 && !(known is { Ended: not null } && incident.Ended is null))
             {
                 incidents[incident.Id] =
-                    (incident.Timeline.Count > 0 ? incident : incident with { Timeline = known?.Timeline ?? [] }, written.At);
+                    (incident.Timeline.Count > 0 ? incident : incident with { Timeline = known?.Timeline ?? [] }, parsed.At);
             }
         }
 
         return new JournalContent(
-            events, [.. incidents.Values.Select(i => Whole(i.Incident, i.At, events, seen!.Value)).OrderBy(i => i.Began)], seen);
+            events, [.. incidents.Values.Select(i => CompleteOpenIncident(i.Incident, i.At, events, lastSeen!.Value))
+                .OrderBy(i => i.Began)], lastSeen);
     }
 
     /// <summary>
     /// Brings an open incident up to date with the time that has passed and the events that were written since its last line.
     /// </summary>
-    private static Incident Whole(Incident incident, DateTimeOffset written, List<TimelineEvent> events, DateTimeOffset seen)
+    private static Incident CompleteOpenIncident(
+        Incident incident, DateTimeOffset writtenAt, List<TimelineEvent> events, DateTimeOffset lastSeen)
     {
         if (incident.Ended is not null)
         {
             return incident;
         }
 
-        var own = incident.Timeline
-            .Concat(events.Where(e => e.Cluster == incident.Cluster && e.At >= incident.Began - Before))
+        var timeline = incident.Timeline
+            .Concat(events.Where(e => e.Cluster == incident.Cluster && e.At >= incident.Began - EventLeadTime))
             .Distinct().OrderBy(e => e.At).ToList();
-        var surplus = Math.Max(0, own.Count - IncidentFold.MostEvents);
-        own.RemoveRange(Math.Min(own.Count, IncidentFold.FirstEvents), surplus);
+        var surplus = Math.Max(0, timeline.Count - IncidentTracker.MaxEvents);
+        timeline.RemoveRange(Math.Min(timeline.Count, IncidentTracker.LeadingEvents), surplus);
         return incident with
         {
-            DurationSeconds = incident.DurationSeconds + Math.Max(0, (seen - written).TotalSeconds),
-            Timeline = own,
+            DurationSeconds = incident.DurationSeconds + Math.Max(0, (lastSeen - writtenAt).TotalSeconds),
+            Timeline = timeline,
             EventsLeftOut = Math.Max(incident.EventsLeftOut, surplus),
         };
     }

@@ -7,247 +7,256 @@ using EtcdProbeExporter.Verdicts.Consensus;
 namespace EtcdProbeExporter.Findings;
 
 /// <summary>Creates timeline events from the differences between two consecutive cluster states.</summary>
-internal static class RoundChanges
+internal static class TimelineEventFactory
 {
-    public static IReadOnlyList<TimelineEvent> Between(Round before, Round now) =>
+    public static IReadOnlyList<TimelineEvent> FromChanges(ClusterState previous, ClusterState current) =>
     [
-        .. Restores(now),
-        .. States(before, now),
-        .. Writable(before, now),
-        .. Leader(before, now),
-        .. Verdict(before.SplitBrain, now),
-        .. Alarms(before, now),
-        .. Members(before, now),
-        .. now.News.Violations.Select(
-            v => Of(now, EventKind.Violation, $"a consistency guarantee was violated ({v.Kind.Label()}): {v.What}")),
-        .. Certificates(before, now),
-        .. Credentials(before, now),
+        .. GetRestoreEvents(current),
+        .. GetEndpointStateEvents(previous, current),
+        .. GetWritableEvents(previous, current),
+        .. GetLeaderEvents(previous, current),
+        .. GetSplitBrainEvents(previous.SplitBrain, current),
+        .. GetAlarmEvents(previous, current),
+        .. GetMembershipEvents(previous, current),
+        .. current.Changes.Violations.Select(
+            v => Create(current, EventKind.Violation, $"a consistency guarantee was violated ({v.Kind.Label()}): {v.Description}")),
+        .. GetCertificateEvents(previous, current),
+        .. GetCredentialEvents(previous, current),
     ];
 
     /// <summary>Creates events for the problems that are already present in the first evaluation.</summary>
     /// <param name="faults">The faults of the incident that was open before a reload or a restart.</param>
-    public static IReadOnlyList<TimelineEvent> First(Round now, params IEnumerable<Fault> faults) =>
+    public static IReadOnlyList<TimelineEvent> FromInitialState(ClusterState current, params IEnumerable<Fault> faults) =>
     [
-        .. faults.Where(f => f is { Until: null, Endpoint: not null } && now.Endpoint(f.Endpoint) is null)
-            .DistinctBy(f => f.Endpoint).Select(f => Dropped(f.Endpoint!, now)),
-        .. now.Endpoints.Where(e => !e.Traits.IsWell && !IsNew(e.Probes)).Select(e => StateOf(e, null, now)),
-        .. Verdict(SplitBrainVerdict.None, now),
+        .. faults.Where(f => f is { Until: null, Endpoint: not null } && current.FindEndpoint(f.Endpoint) is null)
+            .DistinctBy(f => f.Endpoint).Select(f => CreateEndpointRemovedEvent(f.Endpoint!, current)),
+        .. current.Endpoints.Where(e => !e.Traits.IsNormal && !HasNoResults(e.Probes)).Select(e => CreateStateEvent(e, null, current)),
+        .. GetSplitBrainEvents(SplitBrainStatus.None, current),
     ];
 
-    private static IEnumerable<TimelineEvent> Restores(Round now)
+    private static IEnumerable<TimelineEvent> GetRestoreEvents(ClusterState current)
     {
-        if (now.News.Restored is { } restored)
+        if (current.Changes.Restore is { } restored)
         {
-            yield return Of(now, EventKind.Restore, $"the cluster was restored from a snapshot: {restored}");
+            yield return Create(current, EventKind.Restore, $"the cluster was restored from a snapshot: {restored}");
         }
 
-        if (now.News.Exchanged is { } exchange)
+        if (current.Changes.ClusterIdChange is { } idChange)
         {
-            yield return Of(
-                now, EventKind.Restore,
-                $"most endpoints now point to a different cluster: the cluster ID changed from {EtcdId.Format(exchange.Before)} to "
-                    + EtcdId.Format(exchange.After));
+            yield return Create(
+                current, EventKind.Restore,
+                $"most endpoints now point to a different cluster: the cluster ID changed from {EtcdId.Format(idChange.Before)} to "
+                    + EtcdId.Format(idChange.After));
         }
     }
 
-    private static IEnumerable<TimelineEvent> States(Round before, Round now)
+    private static IEnumerable<TimelineEvent> GetEndpointStateEvents(ClusterState previous, ClusterState current)
     {
-        var known = before.Endpoints.ToDictionary(e => e.Label, StringComparer.Ordinal);
-        foreach (var endpoint in now.Endpoints)
+        var known = previous.Endpoints.ToDictionary(e => e.Label, StringComparer.Ordinal);
+        foreach (var endpoint in current.Endpoints)
         {
             var label = endpoint.Label;
             if (!known.Remove(label, out var last))
             {
-                yield return Of(now, EventKind.Membership, $"{label} is now probed") with { Endpoint = label };
+                yield return Create(current, EventKind.Membership, $"{label} is now probed") with { Endpoint = label };
             }
 
-            var state = last?.State ?? EndpointState.Unknown;
-            var changed = endpoint.State != state
-                && !(IsNew(endpoint.Probes) || (state == EndpointState.Unknown && endpoint.Traits.IsWell));
+            var previousState = last?.State ?? EndpointState.Unknown;
+            var changed = endpoint.State != previousState
+                && !(HasNoResults(endpoint.Probes) || (previousState == EndpointState.Unknown && endpoint.Traits.IsNormal));
 
             // A stall may be reported before its location is known. The incident report names the location, so the timeline must record it
             // too.
             var located = last?.Stall?.IsLocated() == false && endpoint.Stall?.IsLocated() == true;
             if (changed || located)
             {
-                yield return StateOf(endpoint, last, now);
+                yield return CreateStateEvent(endpoint, last, current);
             }
         }
 
-        foreach (var gone in known.Keys)
+        foreach (var removed in known.Keys)
         {
-            yield return Dropped(gone, now);
+            yield return CreateEndpointRemovedEvent(removed, current);
         }
     }
 
-    private static TimelineEvent Dropped(string endpoint, Round now) =>
-        Of(now, EventKind.Membership, $"{endpoint} is no longer probed") with { Endpoint = endpoint };
+    private static TimelineEvent CreateEndpointRemovedEvent(string endpoint, ClusterState current) =>
+        Create(current, EventKind.Membership, $"{endpoint} is no longer probed") with { Endpoint = endpoint };
 
-    private static TimelineEvent StateOf(EndpointVerdict endpoint, EndpointVerdict? last, Round now) =>
-        Of(now, EventKind.State, Words(endpoint, last, now)) with
+    private static TimelineEvent CreateStateEvent(EndpointHealth endpoint, EndpointHealth? last, ClusterState current) =>
+        Create(current, EventKind.State, DescribeState(endpoint, last, current)) with
         {
             Endpoint = endpoint.Label,
             Before = (last?.State ?? EndpointState.Unknown).Label(),
             After = endpoint.State.Label(),
         };
 
-    private static string Words(EndpointVerdict endpoint, EndpointVerdict? last, Round now) =>
-        now.FaultAt(endpoint) is { } fault && !endpoint.Traits.IsWell
+    private static string DescribeState(EndpointHealth endpoint, EndpointHealth? last, ClusterState current) =>
+        current.FindFault(endpoint) is { } fault && !endpoint.Traits.IsNormal
             ? fault.Text
-            : $"{Wording.Who(endpoint.Probes, now.View)} is {endpoint.State.Label()}"
-                + (last is null || endpoint.Entered <= last.Entered || last.Traits.IsWell ? ""
-                    : $" again after {Wording.OfSpan(endpoint.Entered - last.Entered)} in state {last.State.Label()}");
+            : $"{DisplayFormat.FormatEndpoint(endpoint.Probes, current.View)} is {endpoint.State.Label()}"
+                + (last is null || endpoint.EnteredAt <= last.EnteredAt || last.Traits.IsNormal ? ""
+                    : $" again after {DisplayFormat.FormatDuration(endpoint.EnteredAt - last.EnteredAt)} in state {last.State.Label()}");
 
     /// <summary>Whether no probe of the endpoint has completed yet.</summary>
-    private static bool IsNew(EndpointSnapshot endpoint) => endpoint.Operations.All(o => o.Last is null);
+    private static bool HasNoResults(EndpointSnapshot endpoint) => endpoint.Operations.All(o => o.Last is null);
 
-    private static IEnumerable<TimelineEvent> Writable(Round before, Round now)
+    private static IEnumerable<TimelineEvent> GetWritableEvents(ClusterState previous, ClusterState current)
     {
-        if (now.Probes.Writable is { } writable && before.Probes.Writable is { } was && writable != was)
+        if (current.Probes.IsWritable is { } writable && previous.Probes.IsWritable is { } wasWritable && writable != wasWritable)
         {
-            yield return Of(now, EventKind.Writable, writable ? "the cluster is writable again" : "writes fail on all endpoints") with
+            yield return Create(current, EventKind.Writable, writable
+                ? "the cluster is writable again" : "writes fail on all endpoints") with
             {
-                Before = was ? "writable" : "not_writable",
+                Before = wasWritable ? "writable" : "not_writable",
                 After = writable ? "writable" : "not_writable",
             };
         }
     }
 
-    private static IEnumerable<TimelineEvent> Leader(Round before, Round now)
+    private static IEnumerable<TimelineEvent> GetLeaderEvents(ClusterState previous, ClusterState current)
     {
-        var (was, leader) = (before.View.Leader, now.View.Leader);
-        if (leader?.MemberId != was?.MemberId && now.View.HasLeader is not null)
+        var (previousLeader, leader) = (previous.View.Leader, current.View.Leader);
+        if (leader?.MemberId != previousLeader?.MemberId && current.View.HasLeader is not null)
         {
-            var last = was ?? now.LeaderBefore;
-            var text = leader is null ? $"the cluster has no leader{(last is null ? "" : $" (last leader: {Name(last, now)})")}"
-                : $"{Name(leader, now)} is the leader at term {leader.Term}"
-                    + (last is null || last.MemberId == leader.MemberId ? "" : $" (previous leader: {Name(last, now)})");
-            yield return Of(now, EventKind.Leader, text) with
+            var last = previousLeader ?? current.PreviousLeader;
+            var text = leader is null
+                ? $"the cluster has no leader{(last is null ? "" : $" (last leader: {GetLeaderName(last, current)})")}"
+                : $"{GetLeaderName(leader, current)} is the leader at term {leader.Term}"
+                    + (last is null || last.MemberId == leader.MemberId ? "" : $" (previous leader: {GetLeaderName(last, current)})");
+            yield return Create(current, EventKind.Leader, text) with
             {
                 Endpoint = leader is { Endpoint.Length: > 0 } ? leader.Endpoint : null,
-                Before = last is null ? null : Name(last, now),
-                After = leader is null ? null : Name(leader, now),
+                Before = last is null ? null : GetLeaderName(last, current),
+                After = leader is null ? null : GetLeaderName(leader, current),
             };
         }
-        else if (now.News.Leadership.TermRose && leader is not null)
+        else if (current.Changes.Leadership.TermIncreased && leader is not null)
         {
             // Statuses are sampled at different times. The first status with a new term arrives while others still report the old leader.
-            var who = leader.Term < now.View.MaxTerm
-                ? $"the last agreed leader was {Name(leader, now)} at term {leader.Term}"
-                : $"{Name(leader, now)} is still the leader";
-            yield return Of(now, EventKind.Term, $"the term increased to {now.View.MaxTerm}, and {who}");
+            var leaderText = leader.Term < current.View.MaxTerm
+                ? $"the last agreed leader was {GetLeaderName(leader, current)} at term {leader.Term}"
+                : $"{GetLeaderName(leader, current)} is still the leader";
+            yield return Create(current, EventKind.Term, $"the term increased to {current.View.MaxTerm}, and {leaderText}");
         }
     }
 
-    private static IEnumerable<TimelineEvent> Verdict(SplitBrainVerdict was, Round now)
+    private static IEnumerable<TimelineEvent> GetSplitBrainEvents(SplitBrainStatus previousStatus, ClusterState current)
     {
-        var verdict = now.SplitBrain;
-        if (verdict.State != was.State || verdict.TrueLeader?.MemberId != was.TrueLeader?.MemberId)
+        var status = current.SplitBrain;
+        if (status.State != previousStatus.State || status.ActualLeader?.MemberId != previousStatus.ActualLeader?.MemberId)
         {
-            var text = verdict.State switch
+            var text = status.State switch
             {
                 SplitBrainState.None => "the leadership conflict is resolved",
-                SplitBrainState.Suspected => $"split brain suspected: {verdict.Evidence}",
-                SplitBrainState.Confirmed => $"split brain confirmed: {verdict.Evidence}",
-                _ => verdict.Evidence,
+                SplitBrainState.Suspected => $"split brain suspected: {status.Evidence}",
+                SplitBrainState.Confirmed => $"split brain confirmed: {status.Evidence}",
+                _ => status.Evidence,
             };
-            yield return Of(now, EventKind.Verdict, text) with { Before = was.State.Label(), After = verdict.State.Label() };
+            yield return Create(current, EventKind.Verdict, text) with
+            {
+                Before = previousStatus.State.Label(),
+                After = status.State.Label(),
+            };
         }
     }
 
-    private static IEnumerable<TimelineEvent> Alarms(Round before, Round now)
+    private static IEnumerable<TimelineEvent> GetAlarmEvents(ClusterState previous, ClusterState current)
     {
-        if (before.View.Members.Count == 0 || now.View.Members.Count == 0)
+        if (previous.View.Members.Count == 0 || current.View.Members.Count == 0)
         {
             yield break; // Without a member status, the alarms are unknown.
         }
 
-        var (was, alarms) = (AlarmsOf(before.View), AlarmsOf(now.View));
-        foreach (var raised in alarms.Except(was))
+        var (previousAlarms, alarms) = (GetAlarms(previous.View), GetAlarms(current.View));
+        foreach (var raised in alarms.Except(previousAlarms))
         {
-            yield return Of(now, EventKind.Alarm, $"alarm {raised.Label} was raised for {MemberOf(raised.MemberId, now.View)}");
+            yield return Create(
+                current, EventKind.Alarm, $"alarm {raised.Label} was raised for {GetAlarmSubject(raised.MemberId, current.View)}");
         }
 
-        foreach (var cleared in was.Except(alarms))
+        foreach (var cleared in previousAlarms.Except(alarms))
         {
-            yield return Of(now, EventKind.Alarm, $"alarm {cleared.Label} was disarmed for {MemberOf(cleared.MemberId, now.View)}");
+            yield return Create(
+                current, EventKind.Alarm, $"alarm {cleared.Label} was disarmed for {GetAlarmSubject(cleared.MemberId, current.View)}");
         }
     }
 
-    private static HashSet<MemberAlarm> AlarmsOf(ClusterView view) => [.. view.Members.SelectMany(m => m.Status.Alarms)];
+    private static HashSet<MemberAlarm> GetAlarms(ClusterView view) => [.. view.Members.SelectMany(m => m.Status.Alarms)];
 
-    private static IEnumerable<TimelineEvent> Members(Round before, Round now)
+    private static IEnumerable<TimelineEvent> GetMembershipEvents(ClusterState previous, ClusterState current)
     {
-        if (before.View.MemberList is not { } was || now.View.MemberList is not { } list || ReferenceEquals(was, list))
+        if (previous.View.MemberList is not { } previousList || current.View.MemberList is not { } list
+            || ReferenceEquals(previousList, list))
         {
             yield break;
         }
 
         // Removals come first, because one evaluation may see both the removal and the addition of a replaced member.
-        foreach (var removed in was.Where(m => list.All(l => l.Id != m.Id)))
+        foreach (var removed in previousList.Where(m => list.All(l => l.Id != m.Id)))
         {
-            yield return Of(now, EventKind.Membership, $"member {MemberNames.Of(removed.Id, was)} was removed");
+            yield return Create(current, EventKind.Membership, $"member {MemberNames.Format(removed.Id, previousList)} was removed");
         }
 
         foreach (var member in list)
         {
-            var known = was.FirstOrDefault(m => m.Id == member.Id);
+            var known = previousList.FirstOrDefault(m => m.Id == member.Id);
             var change = known is null ? $"was added as a {(member.IsLearner ? "learner" : "voting member")}"
                 : known.IsLearner && !member.IsLearner ? "was promoted to a voting member"
                 : null;
             if (change is not null)
             {
-                yield return Of(now, EventKind.Membership, $"member {MemberNames.Of(member.Id, list)} {change}");
+                yield return Create(current, EventKind.Membership, $"member {MemberNames.Format(member.Id, list)} {change}");
             }
         }
     }
 
-    private static IEnumerable<TimelineEvent> Certificates(Round before, Round now)
+    private static IEnumerable<TimelineEvent> GetCertificateEvents(ClusterState previous, ClusterState current)
     {
-        var known = before.Endpoints.Where(e => e.Probes.PeerCertificate is not null)
-            .ToDictionary(e => e.Label, e => e.Probes.PeerCertificate!, StringComparer.Ordinal);
-        foreach (var probes in now.Endpoints.Select(e => e.Probes).Where(p => p.Kind != EndpointKind.Gateway))
+        var known = previous.Endpoints.Where(e => e.Probes.ServerCertificate is not null)
+            .ToDictionary(e => e.Label, e => e.Probes.ServerCertificate!, StringComparer.Ordinal);
+        foreach (var probes in current.Endpoints.Select(e => e.Probes).Where(p => p.Kind != EndpointKind.Gateway))
         {
-            if (probes.PeerCertificate is { } shown && known.TryGetValue(probes.Address.Label, out var old)
-                && shown.NotAfter != old.NotAfter)
+            if (probes.ServerCertificate is { } certificate && known.TryGetValue(probes.Address.Label, out var old)
+                && certificate.NotAfter != old.NotAfter)
             {
-                yield return Of(
-                    now,
+                yield return Create(
+                    current,
                     EventKind.Certificate,
-                    $"{Wording.Who(probes, now.View)} presents a new certificate, valid until "
-                        + Wording.OfMinute(shown.NotAfter)) with
+                    $"{DisplayFormat.FormatEndpoint(probes, current.View)} presents a new certificate, valid until "
+                        + DisplayFormat.FormatTimestampToMinute(certificate.NotAfter)) with
                 {
                     Endpoint = probes.Address.Label,
                 };
             }
         }
 
-        foreach (var finding in now.Findings.Where(f => IsNewExpiry(f, before)))
+        foreach (var finding in current.Findings.Where(f => IsNewExpiry(f, previous)))
         {
-            yield return Of(now, EventKind.Certificate, finding.Text) with { Endpoint = finding.Endpoint };
+            yield return Create(current, EventKind.Certificate, finding.Text) with { Endpoint = finding.Endpoint };
         }
     }
 
-    private static bool IsNewExpiry(Finding finding, Round before) =>
-        finding.Expiry is not null && !before.Findings.Any(b => b.Endpoint == finding.Endpoint && b.Expiry == finding.Expiry);
+    private static bool IsNewExpiry(Finding finding, ClusterState previous) =>
+        finding.Expiry is not null && !previous.Findings.Any(b => b.Endpoint == finding.Endpoint && b.Expiry == finding.Expiry);
 
-    private static IEnumerable<TimelineEvent> Credentials(Round before, Round now)
+    private static IEnumerable<TimelineEvent> GetCredentialEvents(ClusterState previous, ClusterState current)
     {
-        foreach (var objection in now.CredentialObjections.Except(before.CredentialObjections))
+        foreach (var error in current.CredentialErrors.Except(previous.CredentialErrors))
         {
-            yield return Of(now, EventKind.Configuration, $"the credential files are unusable: {objection}");
+            yield return Create(current, EventKind.Configuration, $"the credential files are unusable: {error}");
         }
 
-        if (now.CredentialObjections.Count == 0 && before.CredentialObjections.Count > 0)
+        if (current.CredentialErrors.Count == 0 && previous.CredentialErrors.Count > 0)
         {
-            yield return Of(now, EventKind.Configuration, "the credential files are usable again");
+            yield return Create(current, EventKind.Configuration, "the credential files are usable again");
         }
     }
 
-    private static string Name(LeaderClaim leader, Round now) => MemberNames.Of(leader, now.View.MemberList);
+    private static string GetLeaderName(LeaderClaim leader, ClusterState current) => MemberNames.Format(leader, current.View.MemberList);
 
-    private static string MemberOf(ulong id, ClusterView view) => id == 0 ? "the cluster" : MemberNames.Of(id, view.MemberList);
+    private static string GetAlarmSubject(ulong id, ClusterView view) => id == 0 ? "the cluster" : MemberNames.Format(id, view.MemberList);
 
-    public static TimelineEvent Of(Round now, EventKind kind, string text) =>
-        new() { At = now.At, Cluster = now.Name, Kind = kind, Text = text };
+    public static TimelineEvent Create(ClusterState current, EventKind kind, string text) =>
+        new() { At = current.TakenAt, Cluster = current.Name, Kind = kind, Text = text };
 }

@@ -8,100 +8,100 @@ using EtcdProbeExporter.Verdicts.Consensus;
 namespace EtcdProbeExporter.Findings;
 
 /// <summary>
-/// Turns each snapshot of probe results into a <see cref="Round"/>. It keeps the context that later evaluations need: past leaders,
+/// Turns each snapshot of probe results into a <see cref="ClusterState"/>. It keeps the context that later evaluations need: past leaders,
 /// leadership claims, acknowledged writes and the member list. This class performs no I/O and reads no clock. Evaluations must not overlap,
-/// but <see cref="Happened"/> may be called from any thread.
+/// but <see cref="OnProbeEvent"/> may be called from any thread.
 /// </summary>
-/// <param name="claimMemory">See <see cref="SplitBrainJudge"/>.</param>
-/// <param name="patience">See <see cref="EndpointJudge"/>. If null, the maximum grace period is used.</param>
-internal sealed class RoundJudge(TimeSpan claimMemory, StallPatience? patience = null)
+/// <param name="claimRetention">See <see cref="SplitBrainDetector"/>.</param>
+/// <param name="stallGracePeriod">See <see cref="EndpointHealthEvaluator"/>. If null, the maximum grace period is used.</param>
+internal sealed class ClusterEvaluator(TimeSpan claimRetention, StallGracePeriod? stallGracePeriod = null)
 {
-    private const int Remembered = 5;
+    private const int MaxRetained = 5;
 
-    private static readonly TimeSpan ElectionIsOver = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan MaxElectionDuration = TimeSpan.FromSeconds(10);
 
-    private readonly EndpointJudge _endpoints = new(patience ?? StallPatience.Longest);
-    private readonly SplitBrainJudge _splitBrain = new(claimMemory);
-    private readonly LeadershipLedger _ledger = new();
+    private readonly EndpointHealthEvaluator _endpointEvaluator = new(stallGracePeriod ?? StallGracePeriod.Max);
+    private readonly SplitBrainDetector _splitBrain = new(claimRetention);
+    private readonly LeadershipTracker _leadership = new();
     private readonly ConsistencyChecker _consistency = new();
     private readonly Lock _lock = new(); // Probes report to the consistency checker concurrently.
-    private readonly List<Violation> _found = []; // Reported since the latest evaluation.
-    private IReadOnlyList<EndpointVerdict> _verdicts = [];
-    private ImmutableList<PastViolation> _violations = [];
-    private ImmutableList<PastRestoration> _restorations = [];
+    private readonly List<ConsistencyViolation> _pendingViolations = []; // Reported since the latest evaluation.
+    private IReadOnlyList<EndpointHealth> _endpointHealth = [];
+    private ImmutableList<RecordedViolation> _violations = [];
+    private ImmutableList<RecordedRestore> _restores = [];
     private IReadOnlyList<ClusterMember>? _memberList;
-    private IReadOnlyList<IReadOnlyList<ClusterMember>> _superseded = [];
-    private readonly HashSet<string> _knowMemberList = new(StringComparer.Ordinal);
+    private IReadOnlyList<IReadOnlyList<ClusterMember>> _supersededLists = [];
+    private readonly HashSet<string> _endpointsWithCurrentList = new(StringComparer.Ordinal);
     private ulong? _clusterId;
     private TimeSpan? _leaderlessSince;
 
     /// <summary>Whether the latest evaluation found something that needs an immediate status refresh.</summary>
-    public bool WantsAnotherLook => _splitBrain.WantsAnotherLook || _verdicts.Any(verdict => verdict.WantsLook);
+    public bool NeedsStatusRefresh => _splitBrain.NeedsStatusRefresh || _endpointHealth.Any(health => health.NeedsStatusRefresh);
 
     /// <param name="now">The current time on the monotonic clock that the samples use.</param>
-    public Round Judge(ClusterSnapshot probes, TimeSpan now)
+    public ClusterState Evaluate(ClusterSnapshot probes, TimeSpan now)
     {
-        var changed = _clusterId is { } before && probes.ClusterId is { } after && before != after
-            ? new ClusterExchange(before, after)
+        var idChange = _clusterId is { } before && probes.ClusterId is { } after && before != after
+            ? new ClusterIdChange(before, after)
             : null;
-        if (changed is not null)
+        if (idChange is not null)
         {
             _memberList = null;
-            Restart();
+            Reset();
         }
 
         _clusterId = probes.ClusterId ?? _clusterId;
-        var endpoints = _verdicts = _endpoints.After(_verdicts, probes, now);
-        var speaking = endpoints.Where(e => e.Probes.Kind.SpeaksForAMember()).ToList();
-        var view = WithoutHope(
-            ClusterView.Of(speaking, new ViewContext
+        var endpoints = _endpointHealth = _endpointEvaluator.Evaluate(_endpointHealth, probes, now);
+        var memberEndpoints = endpoints.Where(e => e.Probes.Kind.RepresentsMember()).ToList();
+        var view = ClearToleranceIfLeaderless(
+            ClusterView.Create(memberEndpoints, new ClusterViewContext
             {
                 ClusterId = _clusterId,
                 MemberList = _memberList,
-                Superseded = _superseded,
-                KnowMemberList = _knowMemberList,
+                SupersededMemberLists = _supersededLists,
+                UpToDateEndpoints = _endpointsWithCurrentList,
                 ClaimedSince = _splitBrain.ClaimedSince,
-                Writable = probes.Writable,
+                IsWritable = probes.IsWritable,
             }),
             now);
-        Follow(view.MemberList, speaking);
-        ConsistencyFindings findings;
-        List<Violation> violations;
+        UpdateMemberList(view.MemberList, memberEndpoints);
+        ConsistencyResult consistency;
+        List<ConsistencyViolation> violations;
         lock (_lock)
         {
-            findings = _consistency.Observe(view);
-            violations = [.. _found, .. findings.Violations];
-            _found.Clear();
+            consistency = _consistency.Evaluate(view);
+            violations = [.. _pendingViolations, .. consistency.Violations];
+            _pendingViolations.Clear();
         }
 
-        if (findings.Restored is { } restored)
+        if (consistency.Restore is { } restored)
         {
-            Restart();
-            _restorations = [.. _restorations.TakeLast(Remembered - 1), new PastRestoration(probes.TakenAt, restored)];
+            Reset();
+            _restores = [.. _restores.TakeLast(MaxRetained - 1), new RecordedRestore(probes.TakenAtUtc, restored)];
         }
 
-        foreach (var violation in findings.Violations.Where(v => v.BreaksLinearizability))
+        foreach (var violation in consistency.Violations.Where(v => v.BreaksLinearizability))
         {
-            _splitBrain.LinearizabilityBroken(now, violation.What);
+            _splitBrain.OnLinearizabilityViolation(now, violation.Description);
         }
 
-        _violations = [.. _violations.Concat(violations.Select(v => new PastViolation(probes.TakenAt, v))).TakeLast(Remembered)];
-        var verdict = _splitBrain.Judge(speaking, view, now);
-        var changes = _ledger.Observe(view, now, probes.TakenAt);
-        return new Round(probes, endpoints, view, verdict)
+        _violations = [.. _violations.Concat(violations.Select(v => new RecordedViolation(probes.TakenAtUtc, v))).TakeLast(MaxRetained)];
+        var splitBrain = _splitBrain.Evaluate(memberEndpoints, view, now);
+        var changes = _leadership.Update(view, now, probes.TakenAtUtc);
+        return new ClusterState(probes, endpoints, view, splitBrain)
         {
-            LeaderSince = view.Leader is null ? null : _ledger.Reign?.Since,
-            LeaderBefore = view.Leader is null ? _ledger.Reign?.Leader : _ledger.Predecessor,
+            LeaderSince = view.Leader is null ? null : _leadership.LastLeader?.Since,
+            PreviousLeader = view.Leader is null ? _leadership.LastLeader?.Leader : _leadership.PreviousLeader,
             Violations = _violations,
-            Restorations = _restorations,
-            News = new RoundNews(changes, violations) { Restored = findings.Restored, Exchanged = changed },
+            Restores = _restores,
+            Changes = new ClusterStateChanges(changes, violations) { Restore = consistency.Restore, ClusterIdChange = idChange },
         };
     }
 
     /// <summary>Passes an acknowledged write or a linearizable read to the consistency checker.</summary>
-    public void Happened(EndpointAddress? endpoint, ProbeEvent happened)
+    public void OnProbeEvent(EndpointAddress? endpoint, ProbeEvent probeEvent)
     {
-        if (happened is not ProbeEvent.Finished { Result: { Answer: { Evidence: { } evidence } answer } result })
+        if (probeEvent is not ProbeEvent.Finished { Result: { Response: { Evidence: { } evidence } response } result })
         {
             return;
         }
@@ -110,21 +110,21 @@ internal sealed class RoundJudge(TimeSpan claimMemory, StallPatience? patience =
         {
             if (result.Operation == ProbeOperation.Put)
             {
-                _consistency.Acknowledged(answer, evidence.Key, result.Ended);
+                _consistency.OnWriteAcknowledged(response, evidence.Key, result.EndedAt);
             }
             else if (evidence.Key is { } key)
             {
-                _consistency.LinearizableRead(answer, key, evidence.ModRevision, result.Sent, result.Ended);
+                _consistency.OnLinearizableRead(response, key, evidence.ModRevision, result.SentAt, result.EndedAt);
             }
         }
     }
 
     /// <summary>Adds a violation that was detected elsewhere to the next evaluation. May be called from any thread.</summary>
-    public void Found(Violation violation)
+    public void ReportViolation(ConsistencyViolation violation)
     {
         lock (_lock)
         {
-            _found.Add(violation);
+            _pendingViolations.Add(violation);
         }
     }
 
@@ -132,30 +132,31 @@ internal sealed class RoundJudge(TimeSpan claimMemory, StallPatience? patience =
     /// Marks the failure tolerance as unknown if there is still no leader after an election should have finished. For example, five members
     /// partitioned into groups of two, two and one all respond, but none accepts writes.
     /// </summary>
-    private ClusterView WithoutHope(ClusterView view, TimeSpan now)
+    private ClusterView ClearToleranceIfLeaderless(ClusterView view, TimeSpan now)
     {
         _leaderlessSince = view.HasLeader == false ? _leaderlessSince ?? now : null;
-        return view.FailureTolerance >= 0 && now - _leaderlessSince >= ElectionIsOver ? view with { FailureTolerance = null } : view;
+        return view.FailureTolerance >= 0 && now - _leaderlessSince >= MaxElectionDuration ? view with { FailureTolerance = null } : view;
     }
 
-    private void Follow(IReadOnlyList<ClusterMember>? list, IEnumerable<EndpointVerdict> endpoints)
+    private void UpdateMemberList(IReadOnlyList<ClusterMember>? list, IEnumerable<EndpointHealth> endpoints)
     {
-        if (_memberList is { } was && list is not null && !ClusterView.AreSame(was, list))
+        if (_memberList is { } previous && list is not null && !ClusterView.HaveSameMembers(previous, list))
         {
-            _superseded = [.. _superseded.Where(old => !ClusterView.AreSame(old, list)).TakeLast(Remembered - 1), was];
-            _knowMemberList.Clear();
+            _supersededLists =
+                [.. _supersededLists.Where(old => !ClusterView.HaveSameMembers(old, list)).TakeLast(MaxRetained - 1), previous];
+            _endpointsWithCurrentList.Clear();
         }
 
         _memberList = list;
-        _knowMemberList.UnionWith(endpoints
-            .Where(e => list is not null && e.Probes.Members is { } told && ClusterView.AreSame(told, list))
+        _endpointsWithCurrentList.UnionWith(endpoints
+            .Where(e => list is not null && e.Probes.Members is { } reported && ClusterView.HaveSameMembers(reported, list))
             .Select(e => e.Label));
     }
 
-    private void Restart()
+    private void Reset()
     {
-        _superseded = []; // A snapshot may contain any of the superseded lists.
-        _splitBrain.Restart();
-        _ledger.Restart();
+        _supersededLists = []; // A snapshot may contain any of the superseded lists.
+        _splitBrain.Reset();
+        _leadership.Reset();
     }
 }

@@ -8,40 +8,41 @@ namespace EtcdProbeExporter.Findings;
 /// Writes one log line for each change between evaluations: the leader, the split-brain status and the members involved, consistency
 /// violations, restores and discovered endpoints.
 /// </summary>
-internal sealed partial class RoundLog(string cluster, ILoggerFactory loggerFactory)
+internal sealed partial class ClusterStateLogger(string cluster, ILoggerFactory loggerFactory)
 {
     private readonly ILogger _healthLogger = loggerFactory.CreateLogger(LogCategories.Health);
     private readonly ILogger _discoveryLogger = loggerFactory.CreateLogger(LogCategories.Discovery);
-    private string _verdict = "";
-    private readonly HashSet<string> _loopback = [];
+    private string _splitBrainKey = "";
+    private readonly HashSet<string> _warnedLoopbackEndpoints = [];
     private ulong? _leader;
-    private bool _tooMany;
+    private bool _isOverDiscoveryLimit;
 
-    public void Write(Round round)
+    public void Write(ClusterState state)
     {
-        if (round.News.Exchanged is { } exchange)
+        if (state.Changes.ClusterIdChange is { } idChange)
         {
-            Log.Exchanged(_healthLogger, cluster, EtcdId.Format(exchange.Before), EtcdId.Format(exchange.After));
+            Log.ClusterIdChanged(_healthLogger, cluster, EtcdId.Format(idChange.Before), EtcdId.Format(idChange.After));
         }
 
-        if (round.News.Restored is { } restored)
+        if (state.Changes.Restore is { } restored)
         {
-            Log.Restored(_healthLogger, cluster, restored);
+            Log.ClusterRestored(_healthLogger, cluster, restored);
         }
 
-        foreach (var violation in round.News.Violations)
+        foreach (var violation in state.Changes.Violations)
         {
-            Log.Violated(_healthLogger, cluster, violation.Kind.Label(), violation.What);
+            Log.ConsistencyViolated(_healthLogger, cluster, violation.Kind.Label(), violation.Description);
         }
 
-        Verdict(round.SplitBrain);
-        Leader(round.View);
-        foreach (var endpoint in round.Probes.Endpoints)
+        LogSplitBrainChange(state.SplitBrain);
+        LogLeaderChange(state.View);
+        foreach (var endpoint in state.Probes.Endpoints)
         {
-            if (!_loopback.Contains(endpoint.Address.Label) && EndpointFindings.LoopbackObjection(endpoint, round.View) is { } objection)
+            if (!_warnedLoopbackEndpoints.Contains(endpoint.Address.Label)
+                && EndpointFindings.GetLoopbackWarning(endpoint, state.View) is { } warning)
             {
-                _loopback.Add(endpoint.Address.Label);
-                Log.Loopback(_healthLogger, endpoint.Address.Label, cluster, objection);
+                _warnedLoopbackEndpoints.Add(endpoint.Address.Label);
+                Log.LoopbackEndpoint(_healthLogger, endpoint.Address.Label, cluster, warning);
             }
         }
     }
@@ -49,52 +50,52 @@ internal sealed partial class RoundLog(string cluster, ILoggerFactory loggerFact
     /// <summary>Logs each added or removed endpoint, and logs once when the member list exceeds the discovery limit.</summary>
     public void Write(DiscoveryChanges changes)
     {
-        if (changes.Left > 0 && !_tooMany)
+        if (changes.SkippedCount > 0 && !_isOverDiscoveryLimit)
         {
-            Log.TooMany(_discoveryLogger, cluster, Discovery.MostDiscovered, changes.Left);
+            Log.DiscoveryLimitReached(_discoveryLogger, cluster, MemberDiscovery.MaxDiscoveredEndpoints, changes.SkippedCount);
         }
 
-        _tooMany = changes.Left > 0;
-        foreach (var address in changes.Gone)
+        _isOverDiscoveryLimit = changes.SkippedCount > 0;
+        foreach (var address in changes.Removed)
         {
-            if (changes.Doubled.Contains(address))
+            if (changes.Duplicates.Contains(address))
             {
-                Log.Doubled(_discoveryLogger, address.Label, cluster);
+                Log.DuplicateEndpointRemoved(_discoveryLogger, address.Label, cluster);
             }
             else
             {
-                Log.Gone(_discoveryLogger, address.Label, cluster);
+                Log.EndpointRemoved(_discoveryLogger, address.Label, cluster);
             }
         }
 
-        foreach (var address in changes.Found)
+        foreach (var address in changes.Added)
         {
-            Log.Found(_discoveryLogger, address.Label, cluster);
+            Log.EndpointDiscovered(_discoveryLogger, address.Label, cluster);
         }
     }
 
     // The stale leaders and the true leader are part of the key, because the logged evidence is out of date when they change.
-    private void Verdict(SplitBrainVerdict verdict)
+    private void LogSplitBrainChange(SplitBrainStatus status)
     {
-        var now = verdict.State == SplitBrainState.None ? ""
-            : $"{verdict.State} {string.Join(',', verdict.StaleClaims.Select(c => c.MemberId).Order())} {verdict.TrueLeader?.MemberId}";
-        if (now == _verdict)
+        var key = status.State == SplitBrainState.None ? ""
+            : $"{status.State} {string.Join(',', status.StaleClaims.Select(c => c.MemberId).Order())} {status.ActualLeader?.MemberId}";
+        if (key == _splitBrainKey)
         {
             return;
         }
 
-        _verdict = now;
-        if (now.Length == 0)
+        _splitBrainKey = key;
+        if (key.Length == 0)
         {
-            Log.SplitBrainOver(_healthLogger, cluster);
+            Log.SplitBrainCleared(_healthLogger, cluster);
         }
         else
         {
-            Log.SplitBrain(_healthLogger, cluster, verdict.State.Label(), verdict.Evidence);
+            Log.SplitBrainChanged(_healthLogger, cluster, status.State.Label(), status.Evidence);
         }
     }
 
-    private void Leader(ClusterView view)
+    private void LogLeaderChange(ClusterView view)
     {
         if (view.Leader?.MemberId == _leader || view.Members.Count == 0 || view.HasLeader is null)
         {
@@ -104,50 +105,50 @@ internal sealed partial class RoundLog(string cluster, ILoggerFactory loggerFact
         _leader = view.Leader?.MemberId;
         if (view.Leader is { } leader)
         {
-            Log.Leads(_healthLogger, leader.MemberName, EtcdId.Format(leader.MemberId), cluster, leader.Term);
+            Log.LeaderChanged(_healthLogger, leader.MemberName, EtcdId.Format(leader.MemberId), cluster, leader.Term);
         }
         else
         {
-            Log.NobodyLeads(_healthLogger, cluster);
+            Log.NoLeader(_healthLogger, cluster);
         }
     }
 
     private static partial class Log
     {
         [LoggerMessage(106, LogLevel.Warning, "split-brain state changed")]
-        public static partial void SplitBrain(ILogger logger, string cluster, string state, string evidence);
+        public static partial void SplitBrainChanged(ILogger logger, string cluster, string state, string evidence);
 
         [LoggerMessage(107, LogLevel.Information, "split-brain state cleared")]
-        public static partial void SplitBrainOver(ILogger logger, string cluster);
+        public static partial void SplitBrainCleared(ILogger logger, string cluster);
 
         [LoggerMessage(108, LogLevel.Information, "leader changed")]
-        public static partial void Leads(ILogger logger, string leader, string memberId, string cluster, ulong term);
+        public static partial void LeaderChanged(ILogger logger, string leader, string memberId, string cluster, ulong term);
 
         [LoggerMessage(109, LogLevel.Warning, "cluster has no leader")]
-        public static partial void NobodyLeads(ILogger logger, string cluster);
+        public static partial void NoLeader(ILogger logger, string cluster);
 
         [LoggerMessage(110, LogLevel.Error, "consistency violation detected")]
-        public static partial void Violated(ILogger logger, string cluster, string kind, string what);
+        public static partial void ConsistencyViolated(ILogger logger, string cluster, string kind, string what);
 
         [LoggerMessage(113, LogLevel.Warning, "cluster restored from a snapshot; earlier writes are no longer verified")]
-        public static partial void Restored(ILogger logger, string cluster, Restoration what);
+        public static partial void ClusterRestored(ILogger logger, string cluster, SnapshotRestore what);
 
         [LoggerMessage(118, LogLevel.Warning, "endpoint is a loopback address")]
-        public static partial void Loopback(ILogger logger, string endpoint, string cluster, string what);
+        public static partial void LoopbackEndpoint(ILogger logger, string endpoint, string cluster, string what);
 
         [LoggerMessage(114, LogLevel.Warning, "cluster ID changed")]
-        public static partial void Exchanged(ILogger logger, string cluster, string before, string after);
+        public static partial void ClusterIdChanged(ILogger logger, string cluster, string before, string after);
 
         [LoggerMessage(111, LogLevel.Information, "endpoint discovered")]
-        public static partial void Found(ILogger logger, string endpoint, string cluster);
+        public static partial void EndpointDiscovered(ILogger logger, string endpoint, string cluster);
 
         [LoggerMessage(112, LogLevel.Information, "endpoint removed; no longer in the member list")]
-        public static partial void Gone(ILogger logger, string endpoint, string cluster);
+        public static partial void EndpointRemoved(ILogger logger, string endpoint, string cluster);
 
         [LoggerMessage(120, LogLevel.Information, "endpoint removed; a configured endpoint points to the same member")]
-        public static partial void Doubled(ILogger logger, string endpoint, string cluster);
+        public static partial void DuplicateEndpointRemoved(ILogger logger, string endpoint, string cluster);
 
         [LoggerMessage(121, LogLevel.Warning, "discovery limit reached; some members are not probed")]
-        public static partial void TooMany(ILogger logger, string cluster, int most, int left);
+        public static partial void DiscoveryLimitReached(ILogger logger, string cluster, int most, int left);
     }
 }

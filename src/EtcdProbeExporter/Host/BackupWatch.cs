@@ -10,14 +10,14 @@ namespace EtcdProbeExporter.Host;
 /// therefore runs on its own thread with a timeout, and at most one listing per pattern is in flight.
 /// </summary>
 /// <param name="cluster">The cluster whose configuration has the backup patterns.</param>
-/// <param name="list">Lists the files that match a pattern, like <see cref="MatchingFiles.Of"/>. It may block indefinitely.</param>
-internal sealed class BackupWatch(ClusterContext cluster, Func<string, IReadOnlyList<ListedFile>> list)
+/// <param name="listFiles">Lists the files that match a pattern, like <see cref="FileGlob.Find"/>. It may block indefinitely.</param>
+internal sealed class BackupProbe(ClusterContext cluster, Func<string, IReadOnlyList<ListedFile>> listFiles)
 {
-    private static readonly TimeSpan Every = TimeSpan.FromMinutes(1);
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan CheckInterval = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan ListTimeout = TimeSpan.FromSeconds(5);
 
     private readonly ConcurrentDictionary<string, BackupState> _states = new(StringComparer.Ordinal);
-    private readonly ConcurrentDictionary<string, Task<IReadOnlyList<ListedFile>>> _hanging = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, Task<IReadOnlyList<ListedFile>>> _pendingListings = new(StringComparer.Ordinal);
 
     /// <summary>The state of each pattern that has been checked, in configuration order.</summary>
     public IReadOnlyList<BackupState> States =>
@@ -28,31 +28,31 @@ internal sealed class BackupWatch(ClusterContext cluster, Func<string, IReadOnly
     {
         while (cluster.Configuration.Backups.Count > 0)
         {
-            await LookAsync(cancellationToken);
-            await Task.Delay(Every, cluster.Time, cancellationToken);
+            await CheckAsync(cancellationToken);
+            await Task.Delay(CheckInterval, cluster.Time, cancellationToken);
         }
     }
 
     /// <summary>Checks all patterns once, waiting no longer than the timeout.</summary>
-    public Task LookAsync(CancellationToken cancellationToken) =>
+    public Task CheckAsync(CancellationToken cancellationToken) =>
         Task.WhenAll(cluster.Configuration.Backups.Select(
-            async pattern => _states[pattern] = await StateOfAsync(pattern, cancellationToken)));
+            async pattern => _states[pattern] = await GetStateAsync(pattern, cancellationToken)));
 
-    private async Task<BackupState> StateOfAsync(string pattern, CancellationToken cancellationToken)
+    private async Task<BackupState> GetStateAsync(string pattern, CancellationToken cancellationToken)
     {
-        var look = _hanging.GetOrAdd(pattern, name => BlockingCall.Start(() => list(name)));
+        var listing = _pendingListings.GetOrAdd(pattern, name => BlockingCall.Start(() => listFiles(name)));
         try
         {
-            var files = await look.WaitAsync(Patience, cluster.Time, cancellationToken);
-            return BackupState.Of(pattern, files, cluster.Time.GetUtcNow());
+            var files = await listing.WaitAsync(ListTimeout, cluster.Time, cancellationToken);
+            return BackupState.Create(pattern, files, cluster.Time.GetUtcNow());
         }
         catch (TimeoutException)
         {
-            return Unknown($"the file system did not respond within {Patience.TotalSeconds:0}s");
+            return CreateUnknownState($"the file system did not respond within {ListTimeout.TotalSeconds:0}s");
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            return Unknown(e switch
+            return CreateUnknownState(e switch
             {
                 DirectoryNotFoundException => "no such directory",
                 UnauthorizedAccessException => "permission denied",
@@ -61,12 +61,12 @@ internal sealed class BackupWatch(ClusterContext cluster, Func<string, IReadOnly
         }
         finally
         {
-            if (look.IsCompleted)
+            if (listing.IsCompleted)
             {
-                _hanging.TryRemove(pattern, out _);
+                _pendingListings.TryRemove(pattern, out _);
             }
         }
 
-        BackupState Unknown(string why) => new(pattern, null) { Objection = why };
+        BackupState CreateUnknownState(string error) => new(pattern, null) { Error = error };
     }
 }

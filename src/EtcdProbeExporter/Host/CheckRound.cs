@@ -14,9 +14,9 @@ namespace EtcdProbeExporter.Host;
 /// <summary>
 /// Implements the <c>check</c> subcommand, which runs one probe round against every cluster and prints the result as a table or as JSON.
 /// </summary>
-internal static class CheckRound
+internal static class CheckRunner
 {
-    private static readonly TimeSpan ExporterPatience = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan ExporterTimeout = TimeSpan.FromSeconds(3);
 
     /// <returns>
     /// The exit code: 0 if healthy, 1 if a finding reaches the --fail-on level or a requested check fails, or 2 if the credential files or
@@ -28,63 +28,67 @@ internal static class CheckRound
         var clusters = new List<ClusterContext>();
         foreach (var cluster in configuration.Clusters)
         {
-            var (credentials, objection) = ClusterCredentials.Open(cluster, NullLogger.Instance);
+            var (credentials, error) = ClusterCredentials.Load(cluster, NullLogger.Instance);
             if (credentials is null)
             {
-                await environment.Error.WriteLineAsync($"error: cluster {cluster.Name}: {objection}");
+                await environment.Error.WriteLineAsync($"error: cluster {cluster.Name}: {error}");
                 return ExitCode.Usage;
             }
 
             // The watch and lease probes need to run continuously, so a single round omits them.
             var probe = cluster.Probe with { Watch = false, Lease = false, ConnectTimeout = configuration.Check.DialTimeout };
-            clusters.Add(ContextOf(cluster with { Probe = probe }, credentials, environment.Time));
+            clusters.Add(CreateContext(cluster with { Probe = probe }, credentials, environment.Time));
         }
 
-        var started = environment.Time.GetTimestamp();
-        var waitingFor = new ConcurrentDictionary<string, bool>(
+        var startedAt = environment.Time.GetTimestamp();
+        var pendingEndpoints = new ConcurrentDictionary<string, bool>(
             configuration.Clusters.SelectMany(c => c.Endpoints).DistinctBy(e => e.Label).Select(e => KeyValuePair.Create(e.Label, true)));
         var probing = Task.WhenAll(clusters.Select(c =>
-            CheckAsync(c, configuration.Check.Hash, endpoint => waitingFor.TryRemove(endpoint.Label, out _), cancellationToken)));
-        await WaitingLine.ShowAsync(probing, () => Waiting(waitingFor.Keys, environment.Time.GetElapsedTime(started)), environment);
+            CheckClusterAsync(
+                c, configuration.Check.Hash, endpoint => pendingEndpoints.TryRemove(endpoint.Label, out _), cancellationToken)));
+        await ProgressIndicator.ShowAsync(
+            probing, () => FormatProgress(pendingEndpoints.Keys, environment.Time.GetElapsedTime(startedAt)), environment);
         var checks = await probing;
-        foreach (var uncompared in checks.Select(check => check.Uncompared).OfType<string>())
+        foreach (var hashError in checks.Select(check => check.HashError).OfType<string>())
         {
-            await environment.Error.WriteLineAsync($"error: {uncompared}");
+            await environment.Error.WriteLineAsync($"error: {hashError}");
         }
 
-        Round[] rounds = [.. checks.Select(check => check.Round)];
+        ClusterState[] states = [.. checks.Select(check => check.State)];
 
         if (configuration.Check.UpgradeTo is { } release)
         {
-            var refusals = rounds.Select(round => (round.Name, Why: UpgradeCheck.Refusal(round, release)))
-                .Where(refused => refused.Why is not null).ToList();
-            foreach (var (name, why) in refusals)
+            var upgradeErrors = states.Select(state => (state.Name, Reason: UpgradeCheck.ValidateTarget(state, release)))
+                .Where(item => item.Reason is not null).ToList();
+            foreach (var (name, reason) in upgradeErrors)
             {
-                await environment.Error.WriteLineAsync($"error: {CheckSettings.UpgradeTo.Flag} {release}: cluster {name}: {why}");
+                await environment.Error.WriteLineAsync($"error: {CheckSettings.UpgradeTo.Flag} {release}: cluster {name}: {reason}");
             }
 
-            if (refusals.Count > 0)
+            if (upgradeErrors.Count > 0)
             {
                 return ExitCode.Usage;
             }
 
-            rounds = [.. rounds.Zip(configuration.Clusters, (r, c) => r with { Upgrade = UpgradeCheck.Of(r, release, HasAuth(c)) })];
+            states =
+                [.. states.Zip(configuration.Clusters, (r, c) => r with { Upgrade = UpgradeCheck.CreatePlan(r, release, HasAuth(c)) })];
         }
 
-        var watched = await WatchedAsync(loaded, environment, cancellationToken);
+        var remoteStatus = await FetchExporterStatusAsync(loaded, environment, cancellationToken);
         await environment.Output.WriteAsync(configuration.Check.Output == CheckOutput.Json
-            ? $"{new StatusDocument(rounds, IncidentOf, watched is null ? null : configuration.Check.Exporter)}\n"
-            : string.Join('\n', rounds.Zip(configuration.Clusters, (round, cluster) =>
-                StatusText.Of(round, environment.OutputHasColour, environment.OutputWidth, IncidentOf(round), cluster))));
-        return checks.Any(check => check.Uncompared is not null) ? ExitCode.Failure : ExitCodeOf(rounds, configuration.Check.FailOn);
+            ? $"{new StatusDocument(states, FindIncident, remoteStatus is null ? null : configuration.Check.Exporter)}\n"
+            : string.Join('\n', states.Zip(configuration.Clusters, (state, cluster) =>
+                StatusTextFormatter.Format(
+                    state, environment.OutputSupportsColor, environment.OutputWidth, FindIncident(state), cluster))));
+        return checks.Any(check => check.HashError is not null) ? ExitCode.Failure : GetExitCode(states, configuration.Check.FailOn);
 
-        OpenIncidentDocument? IncidentOf(Round round) => watched?.Of(round)?.Incident;
+        OpenIncidentDocument? FindIncident(ClusterState state) => remoteStatus?.FindCluster(state)?.Incident;
     }
 
-    private static string Waiting(ICollection<string> endpoints, TimeSpan elapsed)
+    private static string FormatProgress(ICollection<string> endpoints, TimeSpan elapsed)
     {
-        var whom = endpoints.Count switch { 0 => "the cluster", <= 2 => string.Join(" and ", endpoints), var n => $"{n} endpoints" };
-        return $"waiting for {whom}, {elapsed.TotalSeconds:0.0}s";
+        var target = endpoints.Count switch { 0 => "the cluster", <= 2 => string.Join(" and ", endpoints), var n => $"{n} endpoints" };
+        return $"waiting for {target}, {elapsed.TotalSeconds:0.0}s";
     }
 
     // A client certificate's common name may identify an etcd user, so with only a certificate it is unknown whether auth is enabled.
@@ -94,22 +98,22 @@ internal static class CheckRound
     /// <summary>
     /// Returns a failure code if any finding reaches the given level or, for an upgrade check, if any cluster is not ready.
     /// </summary>
-    public static int ExitCodeOf(IReadOnlyList<Round> rounds, FailOn failOn)
+    public static int GetExitCode(IReadOnlyList<ClusterState> states, FailOn failOn)
     {
-        if (rounds.Any(round => round.Upgrade is not null))
+        if (states.Any(state => state.Upgrade is not null))
         {
-            return rounds.Any(round => round.Upgrade is { IsReady: false }) ? ExitCode.Failure : ExitCode.Success;
+            return states.Any(state => state.Upgrade is { IsReady: false }) ? ExitCode.Failure : ExitCode.Success;
         }
 
-        var worst = failOn == FailOn.Critical ? Severity.Critical : Severity.Warning;
-        return rounds.SelectMany(round => round.Findings).Any(f => f.Level <= worst) ? ExitCode.Failure : ExitCode.Success;
+        var threshold = failOn == FailOn.Critical ? Severity.Critical : Severity.Warning;
+        return states.SelectMany(state => state.Findings).Any(f => f.Level <= threshold) ? ExitCode.Failure : ExitCode.Success;
     }
 
     /// <summary>
     /// Fetches the status of a running exporter, which knows when an incident started. A failure prints a warning and does not affect the
     /// exit code.
     /// </summary>
-    private static async Task<ToldStatus?> WatchedAsync(
+    private static async Task<RemoteStatus?> FetchExporterStatusAsync(
         LoadedConfiguration loaded, CliEnvironment environment, CancellationToken cancellationToken)
     {
         var check = loaded.Configuration.Check;
@@ -118,44 +122,47 @@ internal static class CheckRound
             return null;
         }
 
-        var etcd = loaded.Configuration.Clusters is [var only] ? only.Tls : null;
+        var etcdTls = loaded.Configuration.Clusters is [var only] ? only.Tls : null;
         var errors = new ConfigurationErrors(); // Expected to stay empty, because the files were just validated.
-        var client = ExporterCall.ClientOf(check.HttpConfigFile, etcd, environment.ReadFile, errors) with { SpareUser = loaded.TypedUser };
-        var (watched, objection) = await ExporterCall.ReadAsync(
-            exporter, client, "api/v1/status", StatusJsonContext.Default.ToldStatus, ExporterPatience, cancellationToken);
-        if (objection is not null)
+        var client = ExporterClient.LoadClientConfiguration(check.HttpConfigFile, etcdTls, environment.ReadFile, errors) with
         {
-            await environment.Error.WriteLineAsync($"warning: {objection}");
+            FallbackUser = loaded.CommandLineUser,
+        };
+        var (remoteStatus, error) = await ExporterClient.GetJsonAsync(
+            exporter, client, "api/v1/status", StatusJsonContext.Default.RemoteStatus, ExporterTimeout, cancellationToken);
+        if (error is not null)
+        {
+            await environment.Error.WriteLineAsync($"warning: {error}");
         }
 
-        return watched;
+        return remoteStatus;
     }
 
-    private static ClusterContext ContextOf(ClusterConfiguration cluster, ClusterCredentials credentials, TimeProvider time) => new()
+    private static ClusterContext CreateContext(ClusterConfiguration cluster, ClusterCredentials credentials, TimeProvider time) => new()
     {
         Configuration = cluster,
         Credentials = credentials,
-        Exporter = BitConverter.ToUInt32(RandomNumberGenerator.GetBytes(sizeof(uint))),
+        ExporterId = BitConverter.ToUInt32(RandomNumberGenerator.GetBytes(sizeof(uint))),
         Time = time,
         LoggerFactory = NullLoggerFactory.Instance, // The findings report the same events.
-        Errors = new InternalErrors(time, NullLogger.Instance),
+        Errors = new InternalErrorReporter(time, NullLogger.Instance),
     };
 
     /// <returns>The cluster state, and an error if a requested hash comparison was incomplete.</returns>
-    private static async Task<(Round Round, string? Uncompared)> CheckAsync(
-        ClusterContext cluster, bool hash, Action<EndpointAddress> ended, CancellationToken cancellationToken)
+    private static async Task<(ClusterState State, string? HashError)> CheckClusterAsync(
+        ClusterContext cluster, bool compareHashes, Action<EndpointAddress> onEndpointCompleted, CancellationToken cancellationToken)
     {
-        using var monitor = new ClusterMonitor(cluster, static round => Diagnosis.Of(round));
-        var round = await monitor.CheckAsync(ended, cancellationToken);
-        if (!hash)
+        using var monitor = new ClusterMonitor(cluster, static state => Diagnosis.Diagnose(state));
+        var state = await monitor.CheckAsync(onEndpointCompleted, cancellationToken);
+        if (!compareHashes)
         {
-            return (round, null);
+            return (state, null);
         }
 
-        (round, var compared) = await monitor.CheckHashesAsync(cancellationToken);
-        var members = round.View.Voters?.Count(voter => voter.Answers) ?? 0; // Learners do not serve HashKV.
-        return (round, compared >= members && members > 0 ? null
-            : $"{CheckSettings.Hash.Flag}: cluster {cluster.Name}: only {compared} of {members} members returned a data hash. "
+        (state, var hashCount) = await monitor.CheckHashesAsync(cancellationToken);
+        var memberCount = state.View.Voters?.Count(voter => voter.IsResponding) ?? 0; // Learners do not serve HashKV.
+        return (state, hashCount >= memberCount && memberCount > 0 ? null
+            : $"{CheckSettings.Hash.Flag}: cluster {cluster.Name}: only {hashCount} of {memberCount} members returned a data hash. "
                 + "When authentication is enabled, HashKV requires the root role");
     }
 }

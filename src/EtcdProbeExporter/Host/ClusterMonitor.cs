@@ -10,8 +10,8 @@ namespace EtcdProbeExporter.Host;
 
 /// <summary>
 /// Connects probing to evaluation for one cluster. The probes (<see cref="ClusterProber"/>) run on their own schedules. Periodically, the
-/// monitor takes a snapshot of their results, evaluates it (<see cref="RoundJudge"/>) and publishes the resulting <see cref="Round"/>.
-/// Scrapes and the status page read that state and never wait for etcd.
+/// monitor takes a snapshot of their results, evaluates it (<see cref="ClusterEvaluator"/>) and publishes the resulting
+/// <see cref="ClusterState"/>. Scrapes and the status page read that state and never wait for etcd.
 /// </summary>
 /// <remarks>
 /// If an evaluation finds an anomaly, the monitor refreshes the status of all members 250 ms later and evaluates again. It repeats this
@@ -19,71 +19,73 @@ namespace EtcdProbeExporter.Host;
 /// </remarks>
 internal sealed class ClusterMonitor : IDisposable
 {
-    private const int LooksOfCheck = 4;
+    private const int MaxRechecks = 4;
 
     /// <summary>
     /// The number of points in the interval at which evaluations start. Evaluating hundreds of clusters at once would delay all probes, and
     /// giving each cluster its own time would use more CPU.
     /// </summary>
-    private const int MomentsOfRounds = 40;
+    private const int EvaluationPhaseCount = 40;
 
-    private static readonly TimeSpan SecondLookAfter = TimeSpan.FromMilliseconds(250);
-    private static readonly TimeSpan SecondLookTimeout = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan RecheckDelay = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan RecheckTimeout = TimeSpan.FromMilliseconds(500);
 
     private readonly ClusterContext _cluster;
-    private readonly Func<Round, Round> _complete;
+    private readonly Func<ClusterState, ClusterState> _diagnose;
     private readonly TimeProvider _time;
-    private readonly RoundTiming _timing;
+    private readonly EvaluationTiming _timing;
     private readonly ClusterProber _prober;
-    private readonly RoundJudge _judge;
-    private readonly RoundLog _log;
-    private readonly StorageMetrics _storage;
-    private readonly PeerMetrics _peers;
-    private readonly SyncMetrics _syncs;
-    private readonly HashComparison _hashes;
-    private readonly BackupWatch _backups;
+    private readonly ClusterEvaluator _evaluator;
+    private readonly ClusterStateLogger _stateLogger;
+    private readonly StorageSampler _storageSampler;
+    private readonly PeerTrafficSampler _peerSampler;
+    private readonly FsyncSampler _fsyncSampler;
+    private readonly HashProbe _hashProbe;
+    private readonly BackupProbe _backupProbe;
     private readonly LoopGroup _loops;
-    private readonly Discovery? _discovery;
-    private readonly OwnPause _pause;
-    private TimeSpan _comparedAt = TimeSpan.MinValue / 2;
-    private volatile Round _seen;
-    private volatile Round? _newest;
-    private volatile bool _roundDone;
+    private readonly MemberDiscovery? _discovery;
+    private readonly PauseGate _pauseGate;
+    private TimeSpan _lastHashCheckAt = TimeSpan.MinValue / 2;
+    private volatile ClusterState _evaluated;
+    private volatile ClusterState? _latest;
+    private volatile bool _isFirstRoundComplete;
 
-    /// <param name="complete">
+    /// <param name="diagnose">
     /// Called sequentially with each evaluated state. Returns the state with its findings and incident added.
     /// </param>
     /// <param name="observers">Receives all probe events.</param>
-    public ClusterMonitor(ClusterContext cluster, Func<Round, Round> complete, ProbeObserver? observers = null)
+    public ClusterMonitor(ClusterContext cluster, Func<ClusterState, ClusterState> diagnose, ProbeObserver? observers = null)
     {
         _cluster = cluster;
-        _complete = complete;
+        _diagnose = diagnose;
         _time = cluster.Time;
-        _timing = new RoundTiming(cluster.Probe);
-        _pause = new OwnPause(_time);
-        _judge = new RoundJudge(_timing.ClaimMemory, _timing.Patience);
-        _log = new RoundLog(cluster.Name, cluster.LoggerFactory);
-        _prober = new ClusterProber(cluster, observers + _judge.Happened);
-        _storage = new StorageMetrics(cluster);
-        _peers = new PeerMetrics(cluster);
-        _syncs = new SyncMetrics(cluster);
-        _hashes = new HashComparison(_prober, _time);
-        _backups = new BackupWatch(cluster, MatchingFiles.Of);
+        _timing = new EvaluationTiming(cluster.Probe);
+        _pauseGate = new PauseGate(_time);
+        _evaluator = new ClusterEvaluator(_timing.ClaimRetention, _timing.GracePeriod);
+        _stateLogger = new ClusterStateLogger(cluster.Name, cluster.LoggerFactory);
+        _prober = new ClusterProber(cluster, observers + _evaluator.OnProbeEvent);
+        _storageSampler = new StorageSampler(cluster);
+        _peerSampler = new PeerTrafficSampler(cluster);
+        _fsyncSampler = new FsyncSampler(cluster);
+        _hashProbe = new HashProbe(_prober, _time);
+        _backupProbe = new BackupProbe(cluster, FileGlob.Find);
         _loops = new LoopGroup(_time);
-        _discovery = cluster.Configuration.Discover ? new Discovery(cluster.Configuration) : null;
-        _seen = Judge(); // A state must be available before the first probe completes.
+        _discovery = cluster.Configuration.Discover ? new MemberDiscovery(cluster.Configuration) : null;
+        _evaluated = Evaluate(); // A state must be available before the first probe completes.
     }
 
     /// <summary>Runs the probes and evaluations until canceled.</summary>
     public Task RunAsync(CancellationToken cancellationToken)
     {
-        var phase = Math.Floor(SlotSchedule.PhaseOf($"{_cluster.Name} round") * MomentsOfRounds) / MomentsOfRounds;
-        _loops.Add(_cluster.Part(ExporterPart.Probe, "probes"), _prober.RunAsync);
-        SlotTimer.AddTo(_loops, _cluster.Part(ExporterPart.Round, "evaluation"), new(_timing.Every, phase), RoundAsync, _time);
-        _loops.Add(_cluster.Part(ExporterPart.Backup, "backup check"), _backups.RunAsync);
-        if (_cluster.Probe.HashCheckInterval is { Ticks: > 0 } every)
+        var phase = Math.Floor(TickSchedule.ComputePhase($"{_cluster.Name} round") * EvaluationPhaseCount) / EvaluationPhaseCount;
+        _loops.Add(_cluster.CreateErrorBoundary(ExporterComponent.Probe, "probes"), _prober.RunAsync);
+        ProbeScheduler.AddPeriodicTask(_loops, _cluster.CreateErrorBoundary(ExporterComponent.Round, "evaluation"),
+            new(_timing.Interval, phase), RunEvaluationAsync, _time);
+        _loops.Add(_cluster.CreateErrorBoundary(ExporterComponent.Backup, "backup check"), _backupProbe.RunAsync);
+        if (_cluster.Probe.HashCheckInterval is { Ticks: > 0 } hashInterval)
         {
-            SlotTimer.AddTo(_loops, _cluster.Part(ExporterPart.Hash, "hash comparison"), new(every, phase), CompareHashesAsync, _time);
+            ProbeScheduler.AddPeriodicTask(_loops, _cluster.CreateErrorBoundary(ExporterComponent.Hash, "hash comparison"),
+                new(hashInterval, phase), CompareHashesAsync, _time);
         }
 
         return _loops.RunAsync(cancellationToken);
@@ -93,55 +95,59 @@ internal sealed class ClusterMonitor : IDisposable
     /// Runs one probe round and evaluates it, as an alternative to <see cref="RunAsync"/>. An anomaly is rechecked a few times to
     /// distinguish a stale leader from an election in progress.
     /// </summary>
-    public async Task<Round> CheckAsync(Action<EndpointAddress> ended, CancellationToken cancellationToken)
+    public async Task<ClusterState> CheckAsync(Action<EndpointAddress> onEndpointCompleted, CancellationToken cancellationToken)
     {
-        var backups = _cluster.Part(ExporterPart.Backup, "backup check").RunAsync(_backups.LookAsync, cancellationToken);
-        await JudgeDuringAsync(_prober.CheckAsync(ended, cancellationToken), cancellationToken);
-        var found = await DiscoverAsync(Judge());
-        await JudgeDuringAsync(
-            Task.WhenAll(found.Select(endpoint => _prober.CheckAsync(endpoint, ended, cancellationToken))), cancellationToken);
-        await backups;
-        Judge();
-        for (var look = 0; look < LooksOfCheck && _judge.WantsAnotherLook; look++)
+        var backupTask = _cluster.CreateErrorBoundary(ExporterComponent.Backup, "backup check")
+            .RunAsync(_backupProbe.CheckAsync, cancellationToken);
+        await EvaluateUntilCompleteAsync(_prober.CheckAsync(onEndpointCompleted, cancellationToken), cancellationToken);
+        var discovered = await DiscoverAsync(Evaluate());
+        await EvaluateUntilCompleteAsync(
+            Task.WhenAll(discovered.Select(endpoint => _prober.CheckEndpointAsync(endpoint, onEndpointCompleted, cancellationToken))),
+            cancellationToken);
+        await backupTask;
+        Evaluate();
+        for (var recheck = 0; recheck < MaxRechecks && _evaluator.NeedsStatusRefresh; recheck++)
         {
-            await LookAgainAsync(cancellationToken);
+            await RecheckAsync(cancellationToken);
         }
 
-        for (var due = DueForMetrics(); due.Count > 0; due = DueForMetrics())
+        for (var due = GetEndpointsDueForSampling(); due.Count > 0; due = GetEndpointsDueForSampling())
         {
-            await Task.WhenAll(due.Select(e => PartOf(e).RunAsync(token => _storage.AskAsync(e, token), cancellationToken)));
-            if (Judge().Probes.Endpoints.Any(e => e.Storage?.IsOpen == true))
+            await Task.WhenAll(
+                due.Select(e => CreateSamplingBoundary(e).RunAsync(token => _storageSampler.SampleAsync(e, token), cancellationToken)));
+            if (Evaluate().Probes.Endpoints.Any(e => e.Storage?.NeedsMoreSamples == true))
             {
-                await Task.Delay(StorageMetrics.AgainAfter, _time, cancellationToken);
+                await Task.Delay(StorageSampler.SecondSampleDelay, _time, cancellationToken);
             }
         }
 
-        if (_seen.Endpoints.Any(e => e is { WantsLook: true, WantsMetrics: true })) // The member metrics need a fresh status to confirm.
+        // The member metrics need a fresh status to confirm.
+        if (_evaluated.Endpoints.Any(e => e is { NeedsStatusRefresh: true, NeedsMetrics: true }))
         {
-            await LookAgainAsync(cancellationToken);
+            await RecheckAsync(cancellationToken);
         }
 
-        return Newest;
+        return Latest;
     }
 
     /// <summary>Compares the data hashes of all members. Call this after a probe round.</summary>
     /// <returns>The updated state, and the number of members that returned a hash.</returns>
-    public async Task<(Round Round, int Members)> CheckHashesAsync(CancellationToken cancellationToken)
+    public async Task<(ClusterState State, int MemberCount)> CheckHashesAsync(CancellationToken cancellationToken)
     {
-        var members = await CompareHashesAsync(cancellationToken);
-        Judge();
-        return (Newest, members);
+        var memberCount = await CompareHashesAsync(cancellationToken);
+        Evaluate();
+        return (Latest, memberCount);
     }
 
     /// <summary>
     /// Evaluates repeatedly while the probes run. A hang is detected only after a timeout, but locating it requires the members' raft
     /// indexes from before then.
     /// </summary>
-    private async Task JudgeDuringAsync(Task probing, CancellationToken cancellationToken)
+    private async Task EvaluateUntilCompleteAsync(Task probing, CancellationToken cancellationToken)
     {
-        while (await Task.WhenAny(probing, Task.Delay(SecondLookAfter, _time, cancellationToken)) != probing)
+        while (await Task.WhenAny(probing, Task.Delay(RecheckDelay, _time, cancellationToken)) != probing)
         {
-            Judge();
+            Evaluate();
         }
 
         await probing;
@@ -150,123 +156,128 @@ internal sealed class ClusterMonitor : IDisposable
     /// <summary>
     /// Whether every operation has completed its first tick, successfully or not. It stays true if a member is discovered later.
     /// </summary>
-    public bool RoundDone => _roundDone;
+    public bool IsFirstRoundComplete => _isFirstRoundComplete;
 
     /// <summary>The latest cluster state. Throws if the latest evaluation failed, so that callers never get a stale state.</summary>
-    public Round Newest => _newest ?? throw new InvalidOperationException($"the latest evaluation of cluster {_cluster.Name} failed");
+    public ClusterState Latest =>
+        _latest ?? throw new InvalidOperationException($"the latest evaluation of cluster {_cluster.Name} failed");
 
     public void Dispose() => _prober.Dispose();
 
     /// <summary>Runs one scheduled evaluation and starts any follow-up requests that it needs. Calls must not overlap.</summary>
-    internal async Task RoundAsync(CancellationToken cancellationToken)
+    internal async Task RunEvaluationAsync(CancellationToken cancellationToken)
     {
-        if (_pause.WaitsForTheNext())
+        if (_pauseGate.ShouldSkipEvaluation())
         {
             return;
         }
 
-        var round = Judge();
-        var due = DueForMetrics();
+        var state = Evaluate();
+        var due = GetEndpointsDueForSampling();
         foreach (var endpoint in due)
         {
-            _loops.AddOnce(PartOf(endpoint), token => _storage.AskAsync(endpoint, token));
+            _loops.AddOnce(CreateSamplingBoundary(endpoint), token => _storageSampler.SampleAsync(endpoint, token));
         }
 
-        if (_peers.Due(round) is { } asked)
+        if (_peerSampler.GetDueMember(state) is { } peerSource)
         {
             _loops.AddOnce(
-                _cluster.Part(ExporterPart.Witness, "peer traffic sampling"), token => _peers.AskAsync(asked, token));
+                _cluster.CreateErrorBoundary(ExporterComponent.Witness, "peer traffic sampling"),
+                token => _peerSampler.SampleAsync(peerSource, token));
         }
 
-        if (_syncs.Due(_newest ?? round) is { } voters)
+        if (_fsyncSampler.GetDueMembers(_latest ?? state) is { } voters)
         {
-            _loops.AddOnce(_cluster.Part(ExporterPart.Witness, "WAL fsync sampling"), token => _syncs.AskAsync(voters, token));
+            _loops.AddOnce(_cluster.CreateErrorBoundary(ExporterComponent.Witness, "WAL fsync sampling"), token =>
+                _fsyncSampler.SampleAsync(voters, token));
         }
 
-        if ((round.Data?.AreSame == false || round.Endpoints.Any(e => e.WantsHashes))
-            && _time.Now() - _comparedAt >= HashComparison.Every)
+        if ((state.HashComparison?.AllMatch == false || state.Endpoints.Any(e => e.NeedsHashes))
+            && _time.Now() - _lastHashCheckAt >= HashProbe.RecheckInterval)
         {
-            _comparedAt = _time.Now();
+            _lastHashCheckAt = _time.Now();
             _loops.AddOnce(
-                _cluster.Part(ExporterPart.Hash, "hash comparison"), token => _hashes.LookAsync(round.View.MinRevision, token));
+                _cluster.CreateErrorBoundary(ExporterComponent.Hash, "hash comparison"),
+                token => _hashProbe.RefreshAsync(state.View.MinRevision, token));
         }
 
-        await _cluster.Part(ExporterPart.Discovery, "discovery").RunAsync(_ => DiscoverAsync(round), cancellationToken);
-        if (_judge.WantsAnotherLook || due.Count > 0) // The member metrics should have arrived by the time of the recheck.
+        await _cluster.CreateErrorBoundary(ExporterComponent.Discovery, "discovery").RunAsync(_ => DiscoverAsync(state), cancellationToken);
+        if (_evaluator.NeedsStatusRefresh || due.Count > 0) // The member metrics should have arrived by the time of the recheck.
         {
-            await LookAgainAsync(cancellationToken);
+            await RecheckAsync(cancellationToken);
         }
     }
 
-    private async Task LookAgainAsync(CancellationToken cancellationToken)
+    private async Task RecheckAsync(CancellationToken cancellationToken)
     {
-        await Task.Delay(SecondLookAfter, _time, cancellationToken);
-        await _prober.LookAgainAsync(SecondLookTimeout, cancellationToken);
-        if (!_pause.WaitsForTheNext())
+        await Task.Delay(RecheckDelay, _time, cancellationToken);
+        await _prober.RefreshStatusAsync(RecheckTimeout, cancellationToken);
+        if (!_pauseGate.ShouldSkipEvaluation())
         {
-            Judge();
+            Evaluate();
         }
     }
 
-    private IReadOnlyList<EndpointSnapshot> DueForMetrics() =>
-        _storage.Due([.. _seen.Endpoints.Where(e => e.WantsMetrics || e.Traits.MetricsTellWhy).Select(e => e.Probes)]);
+    private IReadOnlyList<EndpointSnapshot> GetEndpointsDueForSampling() =>
+        _storageSampler.GetDueEndpoints(
+            [.. _evaluated.Endpoints.Where(e => e.NeedsMetrics || e.Traits.NeedsMetrics).Select(e => e.Probes)]);
 
-    private SupervisedPart PartOf(EndpointSnapshot endpoint) =>
-        _cluster.Part(ExporterPart.Witness, $"member metrics fetch, endpoint {endpoint.Address.Label}");
+    private ErrorBoundary CreateSamplingBoundary(EndpointSnapshot endpoint) =>
+        _cluster.CreateErrorBoundary(ExporterComponent.Witness, $"member metrics fetch, endpoint {endpoint.Address.Label}");
 
-    private Round Judge()
+    private ClusterState Evaluate()
     {
-        var round = _judge.Judge(_storage.AddTo(_prober.Snapshot()), _time.Now()) with
+        var state = _evaluator.Evaluate(_storageSampler.AttachSamples(_prober.GetSnapshot()), _time.Now()) with
         {
-            LeftUndiscovered = _discovery?.Left ?? 0,
-            CredentialObjections = _cluster.Credentials.Objections,
-            ThrottledShare = Pauses.Of(_time).Throttling.Share(),
-            Backups = _backups.States,
-            Data = _hashes.Newest,
-            Peers = _peers.Newest,
-            Disks = _syncs.Newest,
+            MembersOverDiscoveryLimit = _discovery?.SkippedCount ?? 0,
+            CredentialErrors = _cluster.Credentials.Errors,
+            ThrottledRatio = PauseDetector.For(_time).Throttling.GetThrottledFraction(),
+            Backups = _backupProbe.States,
+            HashComparison = _hashProbe.Latest,
+            PeerTraffic = _peerSampler.Latest,
+            HealthyFsyncs = _fsyncSampler.Latest,
         };
-        _log.Write(round);
-        Round? complete = null;
+        _stateLogger.Write(state);
+        ClusterState? diagnosed = null;
 
         // An exception fails only this evaluation. The next one may succeed.
-        _cluster.Part(ExporterPart.History, "history update").Run(() => complete = _complete(round));
-        (_seen, _newest) = (round, complete);
-        _roundDone |= round.Probes.RoundDone;
-        return round;
+        _cluster.CreateErrorBoundary(ExporterComponent.History, "history update").Run(() => diagnosed = _diagnose(state));
+        (_evaluated, _latest) = (state, diagnosed);
+        _isFirstRoundComplete |= state.Probes.IsFirstRoundComplete;
+        return state;
     }
 
     /// <summary>Applies membership changes to the set of probed endpoints. Returns the endpoints that were added.</summary>
-    private async Task<IReadOnlyList<EndpointAddress>> DiscoverAsync(Round round)
+    private async Task<IReadOnlyList<EndpointAddress>> DiscoverAsync(ClusterState state)
     {
-        if (_discovery?.Follow(round.View, round.Probes.Endpoints) is not { } changes)
+        if (_discovery?.Update(state.View, state.Probes.Endpoints) is not { } changes)
         {
             return [];
         }
 
-        _log.Write(changes);
-        foreach (var address in changes.Gone)
+        _stateLogger.Write(changes);
+        foreach (var address in changes.Removed)
         {
             await _prober.RemoveAsync(address);
         }
 
-        foreach (var address in changes.Found)
+        foreach (var address in changes.Added)
         {
             _prober.AddDiscovered(address);
         }
 
-        return changes.Found;
+        return changes.Added;
     }
 
     private async Task<int> CompareHashesAsync(CancellationToken cancellationToken)
     {
-        var (found, members) = await _hashes.CompareAsync(() => _seen.View.MinRevision, cancellationToken);
+        var (found, memberCount) = await _hashProbe.CompareAsync(() => _evaluated.View.MinRevision, cancellationToken);
         if (found is { } violation)
         {
-            _judge.Found(violation);
+            _evaluator.ReportViolation(violation);
         }
 
-        return members;
+        return memberCount;
     }
 }
 
@@ -274,20 +285,20 @@ internal sealed class ClusterMonitor : IDisposable
 /// Skips one evaluation after an exporter pause, so that the probes can replace their stale results first. It never skips two in a row,
 /// because a continuously throttled exporter would then never evaluate. This class is not thread-safe.
 /// </summary>
-internal sealed class OwnPause(TimeProvider time)
+internal sealed class PauseGate(TimeProvider time)
 {
-    private readonly Pauses _pauses = Pauses.Of(time);
-    private TimeSpan _lookedAt = time.Now();
-    private bool _waited;
+    private readonly PauseDetector _pauses = PauseDetector.For(time);
+    private TimeSpan _lastCheckAt = time.Now();
+    private bool _skippedLast;
 
     /// <summary>
     /// Returns whether to skip this evaluation because the process was paused since the previous call. Call it once before each evaluation.
     /// </summary>
-    public bool WaitsForTheNext()
+    public bool ShouldSkipEvaluation()
     {
         var now = time.Now();
-        _waited = !_waited && _pauses.During(_lookedAt, now) > TimeSpan.Zero;
-        _lookedAt = now;
-        return _waited;
+        _skippedLast = !_skippedLast && _pauses.GetPausedDuration(_lastCheckAt, now) > TimeSpan.Zero;
+        _lastCheckAt = now;
+        return _skippedLast;
     }
 }

@@ -14,210 +14,210 @@ namespace EtcdProbeExporter.Host;
 /// that changed, so the others keep their connections, counters and history.
 /// </summary>
 internal sealed partial class ProbingService(
-    LoadedConfiguration loaded, ProductMetrics metrics, History history, InternalErrors errors, ILoggerFactory loggerFactory)
-    : IHostedService, IServedExporter, IDisposable
+    LoadedConfiguration loaded, MetricsCollector metrics, HistoryStore history, InternalErrorReporter errors, ILoggerFactory loggerFactory)
+    : IHostedService, IExporterStatus, IDisposable
 {
     // This ID is part of every written value, so that an operator can tell which exporter writes a probe key. RandomNumberGenerator is
     // avoided because it loads OpenSSL, which takes 4 MB and is otherwise not needed without TLS.
-    private readonly uint _exporter = BitConverter.ToUInt32(Guid.NewGuid().ToByteArray());
+    private readonly uint _exporterId = BitConverter.ToUInt32(Guid.NewGuid().ToByteArray());
     private readonly ILogger _logger = loggerFactory.CreateLogger(LogCategories.Configuration);
-    private readonly FirstCalls _firstCalls = new();
-    private volatile List<WatchedCluster> _watched = []; // Copy-on-write.
-    private IReadOnlyList<ClusterContext> _accepted = [];
+    private readonly WarmUpLimiter _warmUpLimiter = new();
+    private volatile List<MonitoredCluster> _clusters = []; // Copy-on-write.
+    private IReadOnlyList<ClusterContext> _prepared = [];
 
     private readonly CancellationTokenSource _stopping = new();
-    private readonly SemaphoreSlim _gate = new(0, 1); // Serializes reloads. It is closed before startup and after shutdown.
+    private readonly SemaphoreSlim _reloadLock = new(0, 1); // Serializes reloads. It is closed before startup and after shutdown.
 
-    private volatile ConfigurationResult? _tried; // The latest reload attempt, or null if there has been none.
-    private Task _watching = Task.CompletedTask;
+    private volatile ConfigurationResult? _lastAttempt; // The latest reload attempt, or null if there has been none.
+    private Task _pollingTask = Task.CompletedTask;
 
     public required CliEnvironment Environment { private get; init; }
 
     public string Version => BuildInformation.Current.Version;
 
-    public string Configuration => EffectiveConfiguration.Print(loaded.Configuration with { Clusters = Configurations });
+    public string Configuration => EffectiveConfiguration.Format(loaded.Configuration with { Clusters = Configurations });
 
-    public bool Ready => _watched.All(w => w.Monitor.RoundDone);
+    public bool IsReady => _clusters.All(w => w.Monitor.IsFirstRoundComplete);
 
-    /// <inheritdoc cref="ProbeLoad.Of"/>
-    public double LoadRatio => ProbeLoad.Of(Configurations, Environment.Processors);
+    /// <inheritdoc cref="ProbeLoadEstimator.GetLoadRatio"/>
+    public double LoadRatio => ProbeLoadEstimator.GetLoadRatio(Configurations, Environment.ProcessorCount);
 
     /// <summary>The configurations of the currently monitored clusters.</summary>
-    private IReadOnlyList<ClusterConfiguration> Configurations => [.. _watched.Select(w => w.Context.Configuration)];
+    private IReadOnlyList<ClusterConfiguration> Configurations => [.. _clusters.Select(w => w.Context.Configuration)];
 
-    public IReadOnlyList<Round> Rounds() => [.. _watched.Select(w => w.Monitor.Newest)];
+    public IReadOnlyList<ClusterState> GetClusterStates() => [.. _clusters.Select(w => w.Monitor.Latest)];
 
-    public ClusterContext? ContextOf(string cluster) => _watched.Find(w => w.Context.Name == cluster)?.Context;
+    public ClusterContext? FindClusterContext(string cluster) => _clusters.Find(w => w.Context.Name == cluster)?.Context;
 
     /// <summary>
-    /// Prepares these clusters for the next <see cref="SwitchAsync"/>. Returns an error if a credential file is invalid, in which case
-    /// nothing is changed.
+    /// Prepares these clusters for the next <see cref="ApplyPreparedAsync"/>. Returns an error if a credential file is invalid, in which
+    /// case nothing is changed.
     /// </summary>
-    public string? Accept(IReadOnlyList<ClusterConfiguration> clusters)
+    public string? Prepare(IReadOnlyList<ClusterConfiguration> clusters)
     {
-        var before = _watched;
-        var accepted = new List<ClusterContext>();
+        var previous = _clusters;
+        var prepared = new List<ClusterContext>();
         foreach (var cluster in clusters)
         {
-            var probe = ProbeLoad.Attainable(cluster.Probe, clusters);
-            if (before.Find(w => w.Context.Configuration == cluster && w.Context.Probe.Interval == probe.Interval) is { } kept)
+            var probe = ProbeLoadEstimator.LimitProbeRate(cluster.Probe, clusters);
+            if (previous.Find(w => w.Context.Configuration == cluster && w.Context.Probe.Interval == probe.Interval) is { } existing)
             {
-                accepted.Add(kept.Context);
+                prepared.Add(existing.Context);
                 continue;
             }
 
-            var (credentials, objection) = ClusterCredentials.Open(cluster, loggerFactory.CreateLogger(LogCategories.Etcd));
+            var (credentials, error) = ClusterCredentials.Load(cluster, loggerFactory.CreateLogger(LogCategories.Etcd));
             if (credentials is null)
             {
-                return $"cluster {cluster.Name}: {objection}";
+                return $"cluster {cluster.Name}: {error}";
             }
 
-            accepted.Add(new ClusterContext
+            prepared.Add(new ClusterContext
             {
                 Configuration = cluster,
                 Probe = probe,
                 Credentials = credentials,
-                Exporter = _exporter,
+                ExporterId = _exporterId,
                 Time = Environment.Time,
-                FirstCalls = _firstCalls,
+                WarmUpLimiter = _warmUpLimiter,
                 LoggerFactory = loggerFactory,
                 Errors = errors,
             });
         }
 
-        _accepted = accepted;
+        _prepared = prepared;
         return null;
     }
 
     public async Task StartAsync(CancellationToken cancellationToken)
     {
-        await SwitchAsync();
-        _gate.Release();
-        var file = new FileWatch(loaded.Configuration.AutoReloadInterval, Environment.Time);
-        _watching = file.RunAsync(SaysSomethingElseAsync, ReloadAsync, _stopping.Token);
+        await ApplyPreparedAsync();
+        _reloadLock.Release();
+        var poller = new FilePoller(loaded.Configuration.AutoReloadInterval, Environment.Time);
+        _pollingTask = poller.RunAsync(DetectConfigChangeAsync, ReloadAsync, _stopping.Token);
     }
 
     public async Task StopAsync(CancellationToken cancellationToken)
     {
         await _stopping.CancelAsync();
-        await _watching.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing); // The loop ends only by cancellation.
-        await _gate.WaitAsync(CancellationToken.None);
-        await Task.WhenAll(_watched.Select(watched => watched.StopAsync()));
+        await _pollingTask.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing); // The loop ends only by cancellation.
+        await _reloadLock.WaitAsync(CancellationToken.None);
+        await Task.WhenAll(_clusters.Select(cluster => cluster.StopAsync()));
     }
 
     /// <summary>Reloads the configuration. Returns the errors, or an empty list if the new configuration is in effect.</summary>
     public async Task<IReadOnlyList<string>> ReloadAsync()
     {
-        await _gate.WaitAsync();
+        await _reloadLock.WaitAsync();
         try
         {
-            var objections = await ApplyAsync();
-            metrics.ConfigurationLoaded(accepted: objections.Count == 0);
-            history.ConfigurationObjections = objections;
-            foreach (var objection in objections)
+            var configErrors = await LoadAndApplyAsync();
+            metrics.RecordConfigLoad(succeeded: configErrors.Count == 0);
+            history.ConfigurationErrors = configErrors;
+            foreach (var error in configErrors)
             {
-                Log.Refused(_logger, objection);
-                history.Add(EventKind.Configuration, $"config reload failed; keeping the previous config: {objection}");
+                Log.ReloadFailed(_logger, error);
+                history.AddEvent(EventKind.Configuration, $"config reload failed; keeping the previous config: {error}");
             }
 
-            if (objections.Count == 0)
+            if (configErrors.Count == 0)
             {
                 Log.Reloaded(_logger, Configurations.Count);
-                history.Add(EventKind.Configuration, "config reloaded");
+                history.AddEvent(EventKind.Configuration, "config reloaded");
             }
 
-            return objections;
+            return configErrors;
         }
         finally
         {
-            _gate.Release();
+            _reloadLock.Release();
         }
     }
 
     public void Dispose()
     {
-        _gate.Dispose();
+        _reloadLock.Dispose();
         _stopping.Dispose();
     }
 
     /// <summary>
     /// Returns a fingerprint of the configuration on disk if it differs from the last one attempted, valid or not. Otherwise returns null.
     /// </summary>
-    private async Task<string?> SaysSomethingElseAsync()
+    private async Task<string?> DetectConfigChangeAsync()
     {
         try
         {
-            var (objections, clustersNow) = Content(await loaded.Reload());
-            var (triedErrors, triedClusters) = _tried is { } tried ? Content(tried) : ([], Configurations);
-            return objections.SequenceEqual(triedErrors) && clustersNow.SequenceEqual(triedClusters)
+            var (configErrors, currentClusters) = GetContent(await loaded.Reload());
+            var (lastErrors, lastClusters) = _lastAttempt is { } lastAttempt ? GetContent(lastAttempt) : ([], Configurations);
+            return configErrors.SequenceEqual(lastErrors) && currentClusters.SequenceEqual(lastClusters)
                 ? null
-                : string.Join('\n', [.. objections, .. clustersNow.Select(c => c.ToString())]);
+                : string.Join('\n', [.. configErrors, .. currentClusters.Select(c => c.ToString())]);
         }
         catch (Exception e)
         {
-            errors.Report(ExporterPart.Reload, "config change detection", e);
+            errors.Report(ExporterComponent.Reload, "config change detection", e);
             return null;
         }
     }
 
-    private static (IReadOnlyList<string> Errors, IReadOnlyList<ClusterConfiguration> Clusters) Content(ConfigurationResult result) =>
+    private static (IReadOnlyList<string> Errors, IReadOnlyList<ClusterConfiguration> Clusters) GetContent(ConfigurationResult result) =>
         ([.. result.Errors.Select(e => e.ToString())], result.Configuration?.Clusters ?? []);
 
-    private async Task<IReadOnlyList<string>> ApplyAsync()
+    private async Task<IReadOnlyList<string>> LoadAndApplyAsync()
     {
         try
         {
-            var result = _tried = await loaded.Reload();
+            var result = _lastAttempt = await loaded.Reload();
             if (!result.IsValid)
             {
                 return [.. result.Errors.Select(e => e.ToString())];
             }
 
-            if (Accept(result.Configuration.Clusters) is { } objection)
+            if (Prepare(result.Configuration.Clusters) is { } error)
             {
-                return [objection];
+                return [error];
             }
 
-            await SwitchAsync();
+            await ApplyPreparedAsync();
             return [];
         }
         catch (Exception e)
         {
-            errors.Report(ExporterPart.Reload, "config reload", e);
+            errors.Report(ExporterComponent.Reload, "config reload", e);
             return [$"internal error ({e.GetType().Name}); see the exporter's log output"];
         }
     }
 
     /// <summary>Starts and stops clusters so that exactly the prepared ones are monitored.</summary>
-    private async Task SwitchAsync()
+    private async Task ApplyPreparedAsync()
     {
-        var before = _watched;
+        var previous = _clusters;
 
         // Stop the old clusters first. A changed cluster reuses the same series, and a series can have only one owner.
-        foreach (var gone in before.Where(w => !_accepted.Contains(w.Context)))
+        foreach (var removed in previous.Where(w => !_prepared.Contains(w.Context)))
         {
-            await gone.StopAsync();
+            await removed.StopAsync();
         }
 
-        var after = new List<WatchedCluster>();
-        foreach (var context in _accepted)
+        var updated = new List<MonitoredCluster>();
+        foreach (var context in _prepared)
         {
-            var kept = before.Find(w => w.Context == context);
-            kept?.Context.Credentials.Refresh(); // A reload picks up renewed credential files immediately.
-            after.Add(kept ?? Start(context));
+            var existing = previous.Find(w => w.Context == context);
+            existing?.Context.Credentials.Refresh(); // A reload picks up renewed credential files immediately.
+            updated.Add(existing ?? StartCluster(context));
         }
 
-        _watched = after;
-        history.Keep([.. after.Select(w => w.Context.Name)]);
-        if (ProbeLoad.Objection(Configurations, Environment.Processors) is { } objection)
+        _clusters = updated;
+        history.RetainClusters([.. updated.Select(w => w.Context.Name)]);
+        if (ProbeLoadEstimator.GetOverloadWarning(Configurations, Environment.ProcessorCount) is { } warning)
         {
-            Log.TooMuch(_logger, objection);
+            Log.Overloaded(_logger, warning);
         }
     }
 
-    private WatchedCluster Start(ClusterContext context)
+    private MonitoredCluster StartCluster(ClusterContext context)
     {
-        var cluster = new WatchedCluster(context, metrics, history);
+        var cluster = new MonitoredCluster(context, metrics, history);
         cluster.Start();
         return cluster;
     }
@@ -228,10 +228,10 @@ internal sealed partial class ProbingService(
         public static partial void Reloaded(ILogger logger, int clusters);
 
         [LoggerMessage(206, LogLevel.Error, "config reload failed; keeping the previous config")]
-        public static partial void Refused(ILogger logger, string error);
+        public static partial void ReloadFailed(ILogger logger, string error);
 
         [LoggerMessage(207, LogLevel.Warning, "probe load exceeds exporter capacity")]
-        public static partial void TooMuch(ILogger logger, string objection);
+        public static partial void Overloaded(ILogger logger, string objection);
     }
 }
 
@@ -239,26 +239,26 @@ internal sealed partial class ProbingService(
 /// Detects file changes by polling. Kubernetes updates a ConfigMap volume by swapping symlinks, which a watcher on the file is not notified
 /// of. Sending a reload signal is often not possible there either.
 /// </summary>
-/// <param name="every">The polling interval, or zero to disable polling.</param>
-internal sealed class FileWatch(TimeSpan every, TimeProvider time)
+/// <param name="interval">The polling interval, or zero to disable polling.</param>
+internal sealed class FilePoller(TimeSpan interval, TimeProvider time)
 {
     /// <summary>How long a change must be stable before it is applied, because an editor or a copy may still be writing.</summary>
-    private static readonly TimeSpan Settled = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan SettleDelay = TimeSpan.FromSeconds(1);
 
     /// <summary>Polls until canceled.</summary>
-    /// <param name="look">Returns a fingerprint of the changed content, or null if nothing has changed.</param>
-    /// <param name="changed">Called when a change has been stable for <see cref="Settled"/>.</param>
-    public async Task RunAsync(Func<Task<string?>> look, Func<Task> changed, CancellationToken cancellationToken)
+    /// <param name="detectChange">Returns a fingerprint of the changed content, or null if nothing has changed.</param>
+    /// <param name="onChanged">Called when a change has been stable for <see cref="SettleDelay"/>.</param>
+    public async Task RunAsync(Func<Task<string?>> detectChange, Func<Task> onChanged, CancellationToken cancellationToken)
     {
-        while (every > TimeSpan.Zero)
+        while (interval > TimeSpan.Zero)
         {
-            await Task.Delay(every, time, cancellationToken);
-            if (await look() is { } seen)
+            await Task.Delay(interval, time, cancellationToken);
+            if (await detectChange() is { } fingerprint)
             {
-                await Task.Delay(Settled, time, cancellationToken);
-                if (await look() == seen)
+                await Task.Delay(SettleDelay, time, cancellationToken);
+                if (await detectChange() == fingerprint)
                 {
-                    await changed();
+                    await onChanged();
                 }
             }
         }

@@ -10,73 +10,73 @@ namespace EtcdProbeExporter.Host;
 /// Samples the WAL fsync durations of the voting members while writes are slow for a reason that could be a disk, and for a short time
 /// afterward.
 /// </summary>
-internal sealed class SyncMetrics(ClusterContext cluster)
+internal sealed class FsyncSampler(ClusterContext cluster)
 {
-    private static readonly TimeSpan MostOften = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan MinInterval = TimeSpan.FromSeconds(2);
 
-    private TimeSpan _slowAt = TimeSpan.MinValue / 2;
-    private TimeSpan _askedAt = TimeSpan.MinValue / 2;
-    private volatile bool _isAsking;
-    private volatile QuickDisks? _newest;
+    private TimeSpan _lastSlowAt = TimeSpan.MinValue / 2;
+    private TimeSpan _lastFetchAt = TimeSpan.MinValue / 2;
+    private volatile bool _isSampling;
+    private volatile HealthyFsyncWindow? _latest;
 
     /// <summary>The latest result, or null if writes are not slow or a member could not be sampled.</summary>
-    public QuickDisks? Newest => _newest;
+    public HealthyFsyncWindow? Latest => _latest;
 
     /// <summary>
     /// Returns the members to sample now. Returns null if no sample is due, or if a member that writes may depend on cannot be sampled.
     /// </summary>
-    /// <param name="round">The cluster state, including its findings.</param>
-    public IReadOnlyList<EndpointAddress>? Due(Round round)
+    /// <param name="state">The cluster state, including its findings.</param>
+    public IReadOnlyList<EndpointAddress>? GetDueMembers(ClusterState state)
     {
-        var (now, every) = (cluster.Time.Now(), cluster.Probe.Interval.AtLeast(MostOften));
-        _slowAt = round.Findings.Any(finding => MayBeDisk(finding, round)) ? now : _slowAt;
-        if (now - _slowAt > every * 10 || VotersOf(round) is not { } voters)
+        var (now, interval) = (cluster.Time.Now(), cluster.Probe.Interval.AtLeast(MinInterval));
+        _lastSlowAt = state.Findings.Any(finding => MayBeCausedByDisk(finding, state)) ? now : _lastSlowAt;
+        if (now - _lastSlowAt > interval * 10 || GetVotersToSample(state) is not { } voters)
         {
-            _newest = null;
+            _latest = null;
             return null;
         }
 
-        if (_isAsking || now - _askedAt < every)
+        if (_isSampling || now - _lastFetchAt < interval)
         {
             return null;
         }
 
-        (_isAsking, _askedAt) = (true, now);
+        (_isSampling, _lastFetchAt) = (true, now);
         return voters;
     }
 
-    public async Task AskAsync(IReadOnlyList<EndpointAddress> voters, CancellationToken cancellationToken)
+    public async Task SampleAsync(IReadOnlyList<EndpointAddress> voters, CancellationToken cancellationToken)
     {
-        var readings = new Dictionary<string, MemberReading>(StringComparer.Ordinal);
+        var samples = new Dictionary<string, MemberMetricsSample>(StringComparer.Ordinal);
         try
         {
             foreach (var voter in voters)
             {
-                if (await MetricLines.AskAsync(cluster, voter, cancellationToken) is ({ } reading, _))
+                if (await MetricLineReader.FetchSampleAsync(cluster, voter, cancellationToken) is ({ } sample, _))
                 {
-                    readings[voter.Label] = reading;
+                    samples[voter.Label] = sample;
                 }
             }
 
-            _newest = readings.Count == voters.Count ? QuickDisks.After(_newest, readings, cluster.Time.Now()) : null;
+            _latest = samples.Count == voters.Count ? HealthyFsyncWindow.Update(_latest, samples, cluster.Time.Now()) : null;
         }
         finally
         {
-            _isAsking = false;
+            _isSampling = false;
         }
     }
 
-    private static bool MayBeDisk(Finding finding, Round round) =>
-        finding.Cause is { } cause && (cause.Verb == Verb.Relieve || cause.Name == EndpointCauses.SlowPeers.Name)
-            && round.Endpoint(finding.Endpoint)?.Probes.IsWaySlow == false;
+    private static bool MayBeCausedByDisk(Finding finding, ClusterState state) =>
+        finding.Cause is { } cause && (cause.Action == RemediationAction.Relieve || cause.Name == EndpointCauses.SlowPeerNetwork.Name)
+            && state.FindEndpoint(finding.Endpoint)?.Probes.IsNetworkSlow == false;
 
     /// <summary>
     /// Returns the leader and the responsive voting members. Returns null unless every voting member is probed directly and at least two
     /// qualify, because a single member has no peers to wait for.
     /// </summary>
-    private static List<EndpointAddress>? VotersOf(Round round) =>
-        round.View.Voters is { Count: > 1 } voters && voters.All(v => v.Endpoint?.Probes.Kind == EndpointKind.Member)
-            && voters.Where(v => v.Answers || v.Member.Id == round.View.Leader?.MemberId).ToList() is { Count: > 1 } asked
-            ? [.. asked.Select(v => v.Endpoint!.Probes.Address)]
+    private static List<EndpointAddress>? GetVotersToSample(ClusterState state) =>
+        state.View.Voters is { Count: > 1 } voters && voters.All(v => v.Endpoint?.Probes.Kind == EndpointKind.Member)
+            && voters.Where(v => v.IsResponding || v.Member.Id == state.View.Leader?.MemberId).ToList() is { Count: > 1 } selected
+            ? [.. selected.Select(v => v.Endpoint!.Probes.Address)]
             : null;
 }

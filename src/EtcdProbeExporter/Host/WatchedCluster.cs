@@ -9,21 +9,21 @@ namespace EtcdProbeExporter.Host;
 /// Ties a <see cref="ClusterMonitor"/> to the cluster's history and metrics. Probe events and evaluated states are forwarded to both. The
 /// cluster's series are exported until this object is disposed.
 /// </summary>
-internal sealed class WatchedCluster : IDisposable
+internal sealed class MonitoredCluster : IDisposable
 {
     private readonly ClusterHistory _history;
     private readonly ClusterInstruments _instruments;
     private readonly CancellationTokenSource _stop = new();
-    private Task _running = Task.CompletedTask;
+    private Task _monitorTask = Task.CompletedTask;
 
-    public WatchedCluster(ClusterContext context, ProductMetrics metrics, History history)
+    public MonitoredCluster(ClusterContext context, MetricsCollector metrics, HistoryStore history)
     {
         Context = context;
-        _history = history.Begin(context.Configuration);
+        _history = history.StartCluster(context.Configuration);
         _instruments = new ClusterInstruments(metrics, context.Configuration);
         try
         {
-            Monitor = new ClusterMonitor(context, Complete, (ProbeObserver)_history.Happened + _instruments.Happened);
+            Monitor = new ClusterMonitor(context, Diagnose, (ProbeObserver)_history.OnProbeEvent + _instruments.OnProbeEvent);
         }
         catch
         {
@@ -36,12 +36,12 @@ internal sealed class WatchedCluster : IDisposable
 
     public ClusterMonitor Monitor { get; }
 
-    public void Start() => _running = Monitor.RunAsync(_stop.Token);
+    public void Start() => _monitorTask = Monitor.RunAsync(_stop.Token);
 
     public async Task StopAsync()
     {
         await _stop.CancelAsync();
-        await _running.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing); // The monitor ends only by cancellation.
+        await _monitorTask.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing); // The monitor ends only by cancellation.
         Dispose();
     }
 
@@ -53,16 +53,16 @@ internal sealed class WatchedCluster : IDisposable
     }
 
     /// <summary>Adds the findings and the incident to a state, and publishes it to the metrics even if that step throws.</summary>
-    private Round Complete(Round seen)
+    private ClusterState Diagnose(ClusterState evaluated)
     {
-        var round = seen;
+        var state = evaluated;
         try
         {
-            return round = _history.After(seen);
+            return state = _history.Update(evaluated);
         }
         finally
         {
-            _instruments.Show(round);
+            _instruments.Update(state);
         }
     }
 }

@@ -11,43 +11,44 @@ namespace EtcdProbeExporter.Metrics;
 /// </summary>
 internal sealed class ClusterInstruments : IDisposable
 {
-    private readonly ProductMetrics _metrics;
+    private readonly MetricsCollector _metrics;
     private readonly ClusterConfiguration _cluster;
     private readonly Dictionary<string, EndpointInstruments> _endpoints = new(StringComparer.Ordinal);
-    private SubjectSeries<ProbeEvent>? _probes; // Null after the cluster is removed.
-    private SubjectSeries<Round>? _round;
-    private Round? _unseen; // The latest state, if it has not been applied to the series yet.
-    private Exception? _defect;
+    private SeriesSet<ProbeEvent>? _probeSeries; // Null after the cluster is removed.
+    private SeriesSet<ClusterState>? _stateSeries;
+    private ClusterState? _pendingState; // The latest state, if it has not been applied to the series yet.
+    private Exception? _updateError;
 
-    public ClusterInstruments(ProductMetrics metrics, ClusterConfiguration cluster)
+    public ClusterInstruments(MetricsCollector metrics, ClusterConfiguration cluster)
     {
         (_metrics, _cluster) = (metrics, cluster);
-        metrics.Registry.Changes.Post(() =>
+        metrics.Registry.Updates.Post(() =>
         {
             metrics.Add(cluster.Name, this);
-            _probes = new(metrics.ClusterProbes, cluster.Name);
-            _round = new(metrics.ClusterRounds, cluster.Name);
-            Try(() => _probes.Count(new ProbeEvent.Opened(FailoverProber.OperationsOf(cluster.Probe))));
+            _probeSeries = new(metrics.ClusterProbeFamilies, cluster.Name);
+            _stateSeries = new(metrics.ClusterStateFamilies, cluster.Name);
+            RunGuarded(() => _probeSeries.Record(new ProbeEvent.ProbingStarted(FailoverProber.GetOperations(cluster.Probe))));
         });
     }
 
     /// <inheritdoc cref="ProbeObserver"/>
-    public void Happened(EndpointAddress? endpoint, ProbeEvent happened) => Change(() =>
+    public void OnProbeEvent(EndpointAddress? endpoint, ProbeEvent probeEvent) => PostUpdate(() =>
     {
-        if (happened is ProbeEvent.Opened or ProbeEvent.Closed && endpoint is not null && _endpoints.Remove(endpoint.Label, out var gone))
+        if (probeEvent is ProbeEvent.ProbingStarted or ProbeEvent.ProbingStopped && endpoint is not null
+            && _endpoints.Remove(endpoint.Label, out var removed))
         {
-            gone.Remove();
+            removed.Remove();
         }
 
-        if (happened is ProbeEvent.Opened { Address: { } address })
+        if (probeEvent is ProbeEvent.ProbingStarted { Address: { } address })
         {
             _endpoints.Add(address.Label, new EndpointInstruments(_metrics, _cluster.Name, address.Label));
         }
 
-        if ((endpoint is null ? _probes : _endpoints.GetValueOrDefault(endpoint.Label)?.Probes) is { } series)
+        if ((endpoint is null ? _probeSeries : _endpoints.GetValueOrDefault(endpoint.Label)?.Probes) is { } series)
         {
-            series.Count(happened);
-            _metrics.CountLag(happened);
+            series.Record(probeEvent);
+            _metrics.RecordSchedulerLag(probeEvent);
         }
     });
 
@@ -55,29 +56,29 @@ internal sealed class ClusterInstruments : IDisposable
     /// Records a new cluster state. A state that increments a counter is applied immediately. Otherwise, the gauges are not updated until
     /// the next scrape, because ten or more evaluations occur between scrapes.
     /// </summary>
-    public void Show(Round round) => Change(() =>
+    public void Update(ClusterState state) => PostUpdate(() =>
     {
-        _unseen = round;
-        if (round.News.Counts)
+        _pendingState = state;
+        if (state.Changes.AffectsCounters)
         {
-            Write(round);
+            ApplyState(state);
         }
     });
 
-    public void Dispose() => _metrics.Registry.Changes.Post(() => _metrics.Remove(_cluster.Name, this));
+    public void Dispose() => _metrics.Registry.Updates.Post(() => _metrics.Remove(_cluster.Name, this));
 
-    /// <inheritdoc cref="ProductMetrics.Refresh"/>
+    /// <inheritdoc cref="MetricsCollector.Refresh"/>
     public void Refresh()
     {
-        if (_unseen is { } round)
+        if (_pendingState is { } state)
         {
-            Try(() => Write(round));
+            RunGuarded(() => ApplyState(state));
         }
 
-        if (_defect is { } defect)
+        if (_updateError is { } error)
         {
-            _defect = null; // If the error persists, the next state raises it again.
-            throw new InvalidOperationException($"failed to update the metrics of cluster {_cluster.Name}", defect);
+            _updateError = null; // If the error persists, the next state raises it again.
+            throw new InvalidOperationException($"failed to update the metrics of cluster {_cluster.Name}", error);
         }
 
         foreach (var endpoint in _endpoints.Values)
@@ -89,79 +90,79 @@ internal sealed class ClusterInstruments : IDisposable
     /// <summary>Removes all series. Events and states that are reported later are ignored.</summary>
     public void Remove()
     {
-        _probes?.Remove();
-        _round?.Remove();
+        _probeSeries?.Remove();
+        _stateSeries?.Remove();
         foreach (var endpoint in _endpoints.Values)
         {
             endpoint.Remove();
         }
 
         _endpoints.Clear();
-        (_probes, _round, _unseen) = (null, null, null);
+        (_probeSeries, _stateSeries, _pendingState) = (null, null, null);
     }
 
-    private void Write(Round round)
+    private void ApplyState(ClusterState state)
     {
-        _unseen = null; // Cleared first, so that a state that fails partway is not counted twice.
-        _round!.Show(round);
-        foreach (var endpoint in round.Endpoints)
+        _pendingState = null; // Cleared first, so that a state that fails partway is not counted twice.
+        _stateSeries!.Update(state);
+        foreach (var endpoint in state.Endpoints)
         {
-            if (_endpoints.TryGetValue(endpoint.Probes.Address.Label, out var own))
+            if (_endpoints.TryGetValue(endpoint.Probes.Address.Label, out var instruments))
             {
-                own.Show(new RoundEndpoint(round, endpoint));
+                instruments.Update(new EvaluatedEndpoint(state, endpoint));
             }
         }
     }
 
-    private void Change(Action change) => _metrics.Registry.Changes.Post(() =>
+    private void PostUpdate(Action update) => _metrics.Registry.Updates.Post(() =>
     {
-        if (_probes is not null)
+        if (_probeSeries is not null)
         {
-            Try(change);
+            RunGuarded(update);
         }
     });
 
     /// <summary>Runs an update and saves any exception, so that a bug fails the next scrape instead of the calling probe.</summary>
-    private void Try(Action change)
+    private void RunGuarded(Action update)
     {
         try
         {
-            change();
+            update();
         }
         catch (Exception e)
         {
-            _defect = e;
+            _updateError = e;
         }
     }
 
     /// <summary>Owns the series of one endpoint.</summary>
-    private sealed class EndpointInstruments(ProductMetrics metrics, params string[] subject)
+    private sealed class EndpointInstruments(MetricsCollector metrics, params string[] subjectLabels)
     {
-        private readonly SubjectSeries<RoundEndpoint> _round = new(metrics.EndpointRounds, subject);
-        private readonly SubjectSeries<RoundEndpoint> _running = new(metrics.EndpointsNow, subject);
-        private RoundEndpoint? _newest;
+        private readonly SeriesSet<EvaluatedEndpoint> _stateSeries = new(metrics.EndpointStateFamilies, subjectLabels);
+        private readonly SeriesSet<EvaluatedEndpoint> _inFlightSeries = new(metrics.EndpointInFlightFamilies, subjectLabels);
+        private EvaluatedEndpoint? _latest;
 
-        public SubjectSeries<ProbeEvent> Probes { get; } = new(metrics.EndpointProbes, subject);
+        public SeriesSet<ProbeEvent> Probes { get; } = new(metrics.EndpointProbeFamilies, subjectLabels);
 
-        public void Show(RoundEndpoint found)
+        public void Update(EvaluatedEndpoint endpoint)
         {
-            _newest = found;
-            _round.Show(found);
+            _latest = endpoint;
+            _stateSeries.Update(endpoint);
         }
 
         public void Refresh()
         {
-            if (_newest is { } newest)
+            if (_latest is { } latest)
             {
-                _running.Show(newest);
+                _inFlightSeries.Update(latest);
             }
         }
 
         public void Remove()
         {
             Probes.Remove();
-            _round.Remove();
-            _running.Remove();
+            _stateSeries.Remove();
+            _inFlightSeries.Remove();
         }
     }
 }

@@ -18,13 +18,13 @@ internal static class ClusterMetrics
             "Total number of completed cluster probes, successful or failed. A cluster probe that fails over between endpoints "
                 + "counts once. Probes invalidated by an exporter pause are counted as skipped instead.",
             [Label.Operation],
-            ProbeCounts.Attempts)
+            ProbeCounters.Attempts)
         .Counter(
             "etcd_probe_cluster_failures_total",
             "Total number of cluster probes that did not succeed on any endpoint within the probe timeout, by the most specific "
                 + "failure reason among the endpoints.",
             [Label.Operation, Label.Reason],
-            ProbeCounts.Failures)
+            ProbeCounters.Failures)
         .Counter(
             "etcd_probe_cluster_skipped_total",
             "Total number of scheduled cluster probes that were skipped and not counted as attempts, by reason. in_flight: the "
@@ -32,7 +32,7 @@ internal static class ClusterMetrics
                 + "quota_guard: the write was suppressed because the database is close to its quota. paused: the exporter was overloaded "
                 + "or paused, so the probe was not started or its result was discarded.",
             [Label.Operation, Label.Reason],
-            ProbeCounts.Skipped)
+            ProbeCounters.Skipped)
         .Histogram(
             "etcd_probe_cluster_duration_seconds",
             "Latency of the request that succeeded in each successful cluster probe, from handing it to the connection until the "
@@ -40,49 +40,49 @@ internal static class ClusterMetrics
                 + "the exporter.",
             EndpointMetrics.DurationBounds,
             [Label.Operation],
-            ProbeCounts.Durations)
+            ProbeCounters.Durations)
         .Histogram(
             "etcd_probe_cluster_put_excess_seconds",
             "Latency of successful cluster puts in excess of the network baseline. The baseline is the fastest of the last 60 "
                 + "linearizable reads through the endpoint that served the put. Absent if writes are disabled.",
             EndpointMetrics.ExcessBounds,
             [],
-            ProbeCounts.Excesses);
+            ProbeCounters.PutExcesses);
 
     /// <summary>The metrics that are derived from the evaluated cluster state.</summary>
-    public static readonly MetricTable<Round> Round = new MetricTable<Round>(Label.Cluster)
+    public static readonly MetricTable<ClusterState> State = new MetricTable<ClusterState>(Label.Cluster)
         .Gauge(
             "etcd_probe_cluster_success",
             "Whether the last completed cluster probe succeeded on any endpoint (1) or failed (0). Absent until the first probe completes.",
             [Label.Operation],
-            c => c.Probes.Operations.Select(o => new Sample(Bit(o.Last?.Succeeded), o.Operation.Label())))
+            c => c.Probes.Operations.Select(o => new Sample(FromBoolean(o.Last?.Succeeded), o.Operation.Label())))
         .Gauge(
             "etcd_probe_cluster_last_success_timestamp_seconds",
             "Unix time when the last successful cluster probe completed. Absent until the first success.",
             [Label.Operation],
-            c => c.Probes.Operations.Select(o => new Sample(Seconds(o.LastSuccessAt), o.Operation.Label())))
+            c => c.Probes.Operations.Select(o => new Sample(ToUnixSeconds(o.LastSuccessAtUtc), o.Operation.Label())))
         .Gauge(
             "etcd_probe_cluster_writable",
             "Whether any endpoint probe or cluster probe had a write acknowledged within the last probe interval plus timeout (1) "
                 + "or not (0). Absent before the first result, while probe writes are disabled or suppressed, and if writes fail only "
                 + "because the exporter is denied access.",
-            c => Bit(c.Probes.Writable))
+            c => FromBoolean(c.Probes.IsWritable))
         .Info(
             "etcd_probe_cluster_leader_info",
             "Always 1, labeled with the leader that a quorum of members agrees on. The leader_endpoint label is empty if the leader "
                 + "is not probed or does not respond. Absent if there is no such leader.",
             ["leader_id", "leader_name", "leader_endpoint"],
-            c => View(c)?.Leader is { } leader ? [EtcdId.Format(leader.MemberId), leader.MemberName, leader.Endpoint] : null)
+            c => GetView(c)?.Leader is { } leader ? [EtcdId.Format(leader.MemberId), leader.MemberName, leader.Endpoint] : null)
         .Gauge(
             "etcd_probe_cluster_leader_since_timestamp_seconds",
             "Unix time when this exporter first saw a quorum agree on the current leader. Reelection of the same leader does not "
                 + "reset it. Absent if there is no leader.",
-            c => View(c) is null ? null : Seconds(c.LeaderSince))
+            c => GetView(c) is null ? null : ToUnixSeconds(c.LeaderSince))
         .Gauge(
             "etcd_probe_cluster_incident_open",
             "Whether an incident is open (1) or not (0). An incident opens at the first fault and closes after ten probe intervals "
                 + "(at least 10s, at most 1m) without a fault.",
-            c => Bit(c.Incident is not null))
+            c => FromBoolean(c.Incident is not null))
         .Info(
             "etcd_probe_cluster_incident_info",
             "1 while an incident is open, and absent otherwise. The labels describe its initial cause. The cause label is the state "
@@ -99,55 +99,55 @@ internal static class ClusterMetrics
             "etcd_probe_cluster_has_leader",
             "Whether a quorum of members agrees on a leader (1) or not (0). Also 0 if no member of a known cluster responds. Absent "
                 + "if the result depends on voting members that respond but do not report their status.",
-            c => Bit(View(c)?.HasLeader))
+            c => FromBoolean(GetView(c)?.HasLeader))
         .Gauge(
             "etcd_probe_cluster_raft_term",
             "Highest raft term reported by any member. Absent if no member responds.",
-            c => View(c)?.MaxTerm)
+            c => GetView(c)?.MaxTerm)
         .Counter(
             "etcd_probe_cluster_leader_changes_total",
             "Total number of observed changes of the leader that a quorum agrees on. Reelection of the same leader is not counted.",
-            c => c.Probes.HasMembers ? Bit(c.News.Leadership.LeaderChanged) : null)
+            c => c.Probes.HasMembers ? FromBoolean(c.Changes.Leadership.LeaderChanged) : null)
         .Counter(
             "etcd_probe_cluster_term_changes_total",
             "Total number of observed increases of the cluster's highest raft term. Multiple elections between two observations "
                 + "count as one.",
-            c => c.Probes.HasMembers ? Bit(c.News.Leadership.TermRose) : null)
+            c => c.Probes.HasMembers ? FromBoolean(c.Changes.Leadership.TermIncreased) : null)
         .Counter(
             "etcd_probe_cluster_leaderless_seconds_total",
             "Total time during which members responded but no quorum agreed on a leader.",
-            c => c.Probes.HasMembers ? c.News.Leadership.Leaderless.TotalSeconds : null)
+            c => c.Probes.HasMembers ? c.Changes.Leadership.LeaderlessDuration.TotalSeconds : null)
         .Gauge(
             "etcd_probe_cluster_leaders_claimed",
             "Number of members that report themselves as the leader in their latest status. Absent if no member reports its status.",
-            c => Reported(c)?.Claims.Count)
+            c => GetReportedView(c)?.Claims.Count)
         .Gauge(
             "etcd_probe_cluster_leaders_claimed_in_max_term",
             "Number of members that report themselves as the leader in the cluster's highest raft term. Absent if no member reports "
                 + "its status.",
-            c => Reported(c)?.ClaimsInMaxTerm)
+            c => GetReportedView(c)?.ClaimsInMaxTerm)
         .Gauge(
             "etcd_probe_cluster_leader_views",
             "Number of distinct leaders reported by members. Members without a leader are ignored. Absent if no member reports its status.",
-            c => Reported(c)?.LeaderViews)
+            c => GetReportedView(c)?.DistinctLeaderCount)
         .Gauge(
             "etcd_probe_cluster_cluster_ids",
             "Number of distinct cluster IDs reported by the endpoints. Absent if no member responds.",
-            c => View(c)?.ClusterIds is { Count: > 0 and var ids } ? ids : null)
+            c => GetView(c)?.ClusterIds is { Count: > 0 and var ids } ? ids : null)
         .Gauge(
             "etcd_probe_cluster_member_list_views",
             "Number of distinct member lists reported by members, compared by member ID, role and client URL. Absent if no member "
                 + "reports a member list.",
-            c => View(c) is { MemberListViews: > 0 and var views } ? views : null)
+            c => GetView(c) is { DistinctMemberListCount: > 0 and var views } ? views : null)
         .Gauge(
             "etcd_probe_cluster_term_spread",
             "Difference between the highest and lowest raft term reported by members. Absent if no member responds.",
-            c => View(c)?.MaxTerm - View(c)?.MinTerm)
+            c => GetView(c)?.MaxTerm - GetView(c)?.MinTerm)
         .Gauge(
             "etcd_probe_cluster_revision_spread",
             "Difference between the highest and lowest revision reported by members. Members are queried at different times, so a "
                 + "nonzero value is normal during writes. Absent if no member responds.",
-            c => View(c)?.MaxRevision - View(c)?.MinRevision)
+            c => GetView(c)?.MaxRevision - GetView(c)?.MinRevision)
         .States(
             "etcd_probe_cluster_split_brain",
             "Debounced result of split-brain detection: 1 for the current state and 0 for the others. none: at most one leader. "
@@ -155,31 +155,31 @@ internal static class ClusterMetrics
                 + "confirmed: there is conclusive evidence of a split brain.",
             "state",
             EnumLabels.All<SplitBrainState>().Select(state => state.Label()),
-            c => View(c) is null ? null : c.SplitBrain.State.Label())
+            c => GetView(c) is null ? null : c.SplitBrain.State.Label())
         .Gauge(
             "etcd_probe_cluster_members",
             "Number of members in the last known member list, by role (voter or learner). Absent until a member list has been retrieved.",
             ["role"],
-            c => [new(View(c)?.Voters?.Count, "voter"), new(View(c)?.Learners, "learner")])
+            c => [new(GetView(c)?.Voters?.Count, "voter"), new(GetView(c)?.LearnerCount, "learner")])
         .Gauge(
             "etcd_probe_cluster_members_healthy",
             "Number of voting members whose endpoint is in the healthy state. Absent until a member list has been retrieved.",
-            c => View(c)?.HealthyVoters)
+            c => GetView(c)?.HealthyVoterCount)
         .Gauge(
             "etcd_probe_cluster_members_answering",
             "Number of voting members that respond to requests, even if only with an error. A responding member may still be unable "
                 + "to participate in quorum (see etcd_probe_cluster_failure_tolerance). Absent until a member list has been retrieved.",
-            c => View(c)?.AnsweringVoters)
+            c => GetView(c)?.RespondingVoterCount)
         .Gauge(
             "etcd_probe_cluster_quorum_size",
             "Number of voting members required to commit a write. Absent until a member list has been retrieved.",
-            c => View(c)?.QuorumSize)
+            c => GetView(c)?.QuorumSize)
         .Gauge(
             "etcd_probe_cluster_failure_tolerance",
             "Number of additional voting members that can fail without loss of quorum: the voting members able to participate in "
                 + "quorum, minus the quorum size. A negative value is the number of members missing for quorum. Absent if a voting member "
                 + "is not probed, or if the cluster remains leaderless although enough members appear able to participate.",
-            c => View(c)?.FailureTolerance)
+            c => GetView(c)?.FailureTolerance)
         .Gauge(
             "etcd_probe_cluster_member_mismatch",
             "Number of discrepancies between the probed endpoints and the member list, by kind. not_in_member_list: an endpoint's "
@@ -188,7 +188,7 @@ internal static class ClusterMetrics
                 + "list. duplicate_member: an additional endpoint points to the same member. foreign_cluster: an endpoint belongs to "
                 + "another cluster.",
             ["kind"],
-            c => View(c)?.Mismatch.Kinds.Select(mismatch => new Sample(mismatch.Names.Count, mismatch.Kind)) ?? [])
+            c => GetView(c)?.Mismatch.Kinds.Select(mismatch => new Sample(mismatch.Names.Count, mismatch.Kind)) ?? [])
         .Counter(
             "etcd_probe_consistency_violations_total",
             "Total number of observed violations of etcd's consistency guarantees, by kind. stale_linearizable_read: a read missed "
@@ -197,54 +197,54 @@ internal static class ClusterMetrics
                 + "different revisions at the same applied index. hash_mismatch: members have different data at the same revision.",
             ["kind"],
             c => c.Probes.HasMembers
-                ? EnumLabels.All<ViolationKind>().Select(kind => new Sample(c.News.Violations.Count(v => v.Kind == kind), kind.Label()))
+                ? EnumLabels.All<ViolationKind>().Select(kind => new Sample(c.Changes.Violations.Count(v => v.Kind == kind), kind.Label()))
                 : [])
         .Gauge(
             "etcd_probe_backup_listed",
             "Whether the last attempt to list the files that match the backup pattern succeeded (1) or failed (0). Files are listed "
                 + "once a minute. Absent unless the backups setting is set.",
             ["pattern"],
-            c => c.Backups.Select(backup => new Sample(Bit(backup.Files is not null), backup.Pattern)))
+            c => c.Backups.Select(backup => new Sample(FromBoolean(backup.FileCount is not null), backup.Pattern)))
         .Gauge(
             "etcd_probe_backup_files",
             "Number of backup files that match the pattern. Excludes empty files, and files modified within the last minute because "
                 + "they may be incomplete. Absent if the files could not be listed.",
             ["pattern"],
-            c => c.Backups.Select(backup => new Sample(backup.Files, backup.Pattern)))
+            c => c.Backups.Select(backup => new Sample(backup.FileCount, backup.Pattern)))
         .Gauge(
             "etcd_probe_backup_newest_timestamp_seconds",
             "Modification time of the newest backup file that matches the pattern, in Unix time. Absent if there is no backup file.",
             ["pattern"],
-            c => c.Backups.Select(backup => new Sample(Seconds(backup.Newest?.ModifiedAt), backup.Pattern)))
+            c => c.Backups.Select(backup => new Sample(ToUnixSeconds(backup.Latest?.ModifiedAt), backup.Pattern)))
         .Gauge(
             "etcd_probe_backup_newest_size_bytes",
             "Size of the newest backup file that matches the pattern, in bytes. Absent if there is no backup file.",
             ["pattern"],
-            c => c.Backups.Select(backup => new Sample(backup.Newest?.Size, backup.Pattern)))
+            c => c.Backups.Select(backup => new Sample(backup.Latest?.Size, backup.Pattern)))
         .Gauge(
             "etcd_probe_backup_usual_size_bytes",
             "Median size in bytes of up to seven backup files that precede the newest one. Absent if there are fewer than two "
                 + "backup files.",
             ["pattern"],
-            c => c.Backups.Select(backup => new Sample(backup.UsualSize, backup.Pattern)))
+            c => c.Backups.Select(backup => new Sample(backup.MedianSize, backup.Pattern)))
         .Gauge(
             "etcd_probe_exporter_client_certificate_not_before_timestamp_seconds",
             "Start of validity (NotBefore) of the exporter's client certificate for the cluster, in Unix time. If several are in "
                 + "use, refers to the one that expires first. Absent if no client certificate is in use.",
-            c => Seconds(FirstToExpire(c)?.NotBefore))
+            c => ToUnixSeconds(FindFirstToExpire(c)?.NotBefore))
         .Gauge(
             "etcd_probe_exporter_client_certificate_not_after_timestamp_seconds",
             "Expiry time (NotAfter) of the exporter's client certificate for the cluster, in Unix time. If several are in use, "
                 + "refers to the one that expires first. Absent if no client certificate is in use.",
-            c => Seconds(FirstToExpire(c)?.NotAfter));
+            c => ToUnixSeconds(FindFirstToExpire(c)?.NotAfter));
 
     /// <summary>Returns the cluster view, or null if no endpoint represents an etcd member.</summary>
-    private static ClusterView? View(Round round) => round.Probes.HasMembers ? round.View : null;
+    private static ClusterView? GetView(ClusterState state) => state.Probes.HasMembers ? state.View : null;
 
     /// <summary>Returns the cluster view, or null if no member reports its status.</summary>
-    private static ClusterView? Reported(Round round) => View(round) is { Members.Count: > 0 } view ? view : null;
+    private static ClusterView? GetReportedView(ClusterState state) => GetView(state) is { Members.Count: > 0 } view ? view : null;
 
     /// <summary>Returns the client certificate that expires first, or null if none is in use.</summary>
-    private static ShownCertificate? FirstToExpire(Round round) =>
-        round.Probes.Endpoints.Select(e => e.ClientCertificate).OfType<ShownCertificate>().MinBy(own => own.NotAfter);
+    private static CertificateValidity? FindFirstToExpire(ClusterState state) =>
+        state.Probes.Endpoints.Select(e => e.ClientCertificate).OfType<CertificateValidity>().MinBy(certificate => certificate.NotAfter);
 }

@@ -6,14 +6,14 @@ namespace EtcdProbeExporter.Metrics;
 internal static class DiskMetrics
 {
     /// <summary>The metrics that are updated with each fdatasync duration. A null duration only creates the empty histogram.</summary>
-    public static readonly MetricTable<TimeSpan?> Syncs = new MetricTable<TimeSpan?>()
+    public static readonly MetricTable<TimeSpan?> Fsyncs = new MetricTable<TimeSpan?>()
         .Histogram(
             "etcd_probe_disk_sync_duration_seconds",
             "Latency of fdatasync for each record that the exporter writes to disk.path. Comparable to etcd's own "
                 + "etcd_disk_wal_fsync_duration_seconds. Absent unless disk.path is set.",
             EndpointMetrics.DurationBounds,
             [],
-            took => [new Sample(took?.TotalSeconds)]);
+            duration => [new Sample(duration?.TotalSeconds)]);
 
     /// <summary>The metrics that are read at scrape time.</summary>
     public static readonly MetricTable<DiskSnapshot> State = new MetricTable<DiskSnapshot>()
@@ -21,11 +21,11 @@ internal static class DiskMetrics
             "etcd_probe_disk_in_flight_seconds",
             "Age of the running write to disk.path, or 0 if no write is running. The value rises while the disk is hung. Absent "
                 + "unless disk.path is set.",
-            d => d.InFlight.TotalSeconds)
+            d => d.InFlightDuration.TotalSeconds)
         .Total(
             "etcd_probe_disk_failures_total",
             "Total number of writes to disk.path that failed or did not complete within five seconds. Absent unless disk.path is set.",
-            d => d.Failures)
+            d => d.FailureCount)
         .Gauge(
             "etcd_probe_disk_free_bytes",
             "Free space in bytes on the file system that contains disk.path. Absent unless disk.path is set.",
@@ -33,7 +33,7 @@ internal static class DiskMetrics
         .Gauge(
             "etcd_probe_disk_size_bytes",
             "Total size in bytes of the file system that contains disk.path. Absent unless disk.path is set.",
-            d => d.Space?.Bytes)
+            d => d.Space?.TotalBytes)
         .Gauge(
             "etcd_probe_disk_free_inodes",
             "Number of free inodes on the file system that contains disk.path. Absent if disk.path is not set or the file system "
@@ -43,5 +43,5 @@ internal static class DiskMetrics
             "etcd_probe_disk_inodes",
             "Total number of inodes on the file system that contains disk.path. Absent if disk.path is not set or the file system "
                 + "has no inode limit.",
-            d => d.Space?.Inodes?.All);
+            d => d.Space?.Inodes?.Total);
 }

@@ -29,13 +29,13 @@ internal static class EndpointMetrics
             "Total number of completed probes of the endpoint, successful or failed. For the watch operation, each acknowledged "
                 + "cluster put counts as one expected event. Probes invalidated by an exporter pause are counted as skipped instead.",
             [Label.Operation],
-            ProbeCounts.Attempts)
+            ProbeCounters.Attempts)
         .Counter(
             "etcd_probe_failures_total",
             "Total number of probes of the endpoint that failed or timed out, by reason. For the watch operation, counts events "
                 + "that were not delivered within the probe timeout.",
             [Label.Operation, Label.Reason],
-            ProbeCounts.Failures)
+            ProbeCounters.Failures)
         .Counter(
             "etcd_probe_skipped_total",
             "Total number of scheduled probes of the endpoint that were skipped and not counted as attempts, by reason. in_flight: "
@@ -43,14 +43,14 @@ internal static class EndpointMetrics
                 + "quota_guard: the write was suppressed because the database is close to its quota. paused: the exporter was overloaded "
                 + "or paused, so the probe was not started or its result was discarded.",
             [Label.Operation, Label.Reason],
-            ProbeCounts.Skipped)
+            ProbeCounters.Skipped)
         .Histogram(
             "etcd_probe_duration_seconds",
             "Latency of successful probes of the endpoint, from handing the request to the connection until the full response "
                 + "arrives. Excludes probes delayed by CPU throttling of the exporter.",
             DurationBounds,
             [Label.Operation],
-            ProbeCounts.Durations)
+            ProbeCounters.Durations)
         .Histogram(
             "etcd_probe_put_excess_seconds",
             "Latency of successful puts through the endpoint in excess of the network baseline. The baseline is the fastest of the "
@@ -58,24 +58,24 @@ internal static class EndpointMetrics
                 + "if writes are disabled.",
             ExcessBounds,
             [],
-            ProbeCounts.Excesses)
+            ProbeCounters.PutExcesses)
         .Histogram(
             "etcd_probe_watch_delivery_seconds",
             "Time from sending a cluster put until a watch on the endpoint receives its event. Includes only events delivered "
                 + "within the probe timeout. Absent if watches are not probed.",
             DurationBounds,
             [],
-            ProbeCounts.Deliveries)
+            ProbeCounters.WatchDeliveries)
         .Histogram(
             "etcd_probe_connect_duration_seconds",
             "Duration of each phase of connecting to the endpoint: dns, connect (TCP) or tls. Only phases that completed "
                 + "successfully are observed.",
             ConnectBounds,
             ["phase"],
-            ProbeCounts.Connects);
+            ProbeCounters.ConnectDurations);
 
     /// <summary>The metrics that are derived from the evaluated cluster state.</summary>
-    public static readonly MetricTable<RoundEndpoint> Round = new MetricTable<RoundEndpoint>(Label.Cluster, Label.Endpoint)
+    public static readonly MetricTable<EvaluatedEndpoint> State = new MetricTable<EvaluatedEndpoint>(Label.Cluster, Label.Endpoint)
         .Info(
             "etcd_probe_endpoint_configured",
             "Always 1 for each probed endpoint, even if it has never responded. The source label is configured, or discovered for "
@@ -95,7 +95,7 @@ internal static class EndpointMetrics
                 + "the member list. The series remains while the member is down, so that alerts can name the member. Absent if the member "
                 + "is unknown or the endpoint does not point to a single member.",
             ["member_id", "member_name"],
-            e => e.Probes.Kind != EndpointKind.Gateway && e.Round.View.MemberAt(e.Probes) is var (id, name)
+            e => e.Probes.Kind != EndpointKind.Gateway && e.Cluster.View.FindMember(e.Probes) is var (id, name)
                 ? [EtcdId.Format(id), name]
                 : null)
         .States(
@@ -107,7 +107,7 @@ internal static class EndpointMetrics
         .Gauge(
             "etcd_probe_endpoint_state_since_timestamp_seconds",
             "Unix time when this exporter saw the endpoint enter its current state.",
-            e => Seconds(e.Endpoint.Since))
+            e => ToUnixSeconds(e.Endpoint.Since))
         .Info(
             "etcd_probe_endpoint_stall_info",
             "1 while the member is write_stalled, apply_stalled or defragmenting, and absent otherwise. The where label is the "
@@ -123,36 +123,36 @@ internal static class EndpointMetrics
                 + "than the endpoint state. The first_step label is the recommended action, as shown by the status page and the check "
                 + "subcommand.",
             ["cause", "first_step"],
-            e => e.Round.FaultAt(e.Endpoint) is { Cause: { } cause } fault ? [cause.Name, fault.DoNow] : null)
+            e => e.Cluster.FindFault(e.Endpoint) is { Cause: { } cause } fault ? [cause.Name, fault.StepText] : null)
         .Gauge(
             "etcd_probe_endpoint_large_values_lost",
             "1 if requests or responses with a 4 KiB value fail to get through while small ones succeed, otherwise 0. This "
                 + "indicates dropped packets, typically an MTU problem, and not data loss in etcd. Absent until a large value has been "
                 + "probed.",
-            e => Bit(e.Probes.AreLargeValuesLost))
+            e => FromBoolean(e.Probes.AreLargeValuesDropped))
         .Gauge(
             "etcd_probe_endpoint_watch_delay_beside_reads_seconds",
             "Longest delay of a watch response while ten concurrent readers ran range reads on the same connection. The readers "
                 + "read the key prefix set in probe.read_beside_watch for two seconds once a minute. Absent if that setting is not set, "
                 + "and before the first measurement.",
-            e => e.Probes.WatchDelayBesideReads?.TotalSeconds)
+            e => e.Probes.WatchDelayUnderLoad?.TotalSeconds)
         .Info(
             "etcd_probe_endpoint_lease_info",
             "1 while the endpoint accepts writes but has a lease problem, and absent otherwise. The trouble label is the problem. "
                 + "not_renewed: at least three consecutive keep-alives failed. ended_early: a lease expired before its TTL elapsed "
                 + "(reported for ten minutes). never_ends: a lease that is no longer renewed has not expired after its TTL.",
             ["trouble"],
-            e => LeaseTroubles.Of(e.Probes) is { } trouble ? [trouble.Label()] : null)
+            e => LeaseProblemDetector.Detect(e.Probes) is { } problem ? [problem.Label()] : null)
         .Gauge(
             "etcd_probe_success",
             "Whether the last completed probe of the endpoint succeeded (1) or failed (0). Absent until the first probe completes.",
             [Label.Operation],
-            e => e.Probes.AllOperations.Select(o => new Sample(Bit(o.Last?.Succeeded), o.Operation.Label())))
+            e => e.Probes.AllOperations.Select(o => new Sample(FromBoolean(o.Last?.Succeeded), o.Operation.Label())))
         .Gauge(
             "etcd_probe_last_success_timestamp_seconds",
             "Unix time when the last successful probe of the endpoint completed. Absent until the first success.",
             [Label.Operation],
-            e => e.Probes.AllOperations.Select(o => new Sample(Seconds(o.LastSuccessAt), o.Operation.Label())))
+            e => e.Probes.AllOperations.Select(o => new Sample(ToUnixSeconds(o.LastSuccessAtUtc), o.Operation.Label())))
         .Gauge(
             "etcd_probe_tls_peer_certificate_not_after_timestamp_seconds",
             "Expiry time (NotAfter) of the last server certificate seen, in Unix time. The side label is client for the endpoint "
@@ -161,8 +161,8 @@ internal static class EndpointMetrics
             ["side"],
             e =>
             [
-                new(Seconds(e.Probes.PeerCertificate?.NotAfter), "client"),
-                new(Seconds(e.Probes.PeerPortCertificate?.NotAfter), "peer"),
+                new(ToUnixSeconds(e.Probes.ServerCertificate?.NotAfter), "client"),
+                new(ToUnixSeconds(e.Probes.PeerPortCertificate?.NotAfter), "peer"),
             ])
         .Gauge(
             "etcd_probe_tls_peer_certificate_not_before_timestamp_seconds",
@@ -171,8 +171,8 @@ internal static class EndpointMetrics
             ["side"],
             e =>
             [
-                new(Seconds(e.Probes.PeerCertificate?.NotBefore), "client"),
-                new(Seconds(e.Probes.PeerPortCertificate?.NotBefore), "peer"),
+                new(ToUnixSeconds(e.Probes.ServerCertificate?.NotBefore), "client"),
+                new(ToUnixSeconds(e.Probes.PeerPortCertificate?.NotBefore), "peer"),
             ])
         .Gauge(
             "etcd_probe_tls_peer_chain_not_after_timestamp_seconds",
@@ -181,24 +181,24 @@ internal static class EndpointMetrics
             ["side"],
             e =>
             [
-                new(Seconds(e.Probes.PeerCertificate?.ChainNotAfter), "client"),
-                new(Seconds(e.Probes.PeerPortCertificate?.ChainNotAfter), "peer"),
+                new(ToUnixSeconds(e.Probes.ServerCertificate?.ChainNotAfter), "client"),
+                new(ToUnixSeconds(e.Probes.PeerPortCertificate?.ChainNotAfter), "peer"),
             ]);
 
     /// <summary>
     /// The metrics that are read at scrape time. If they came from the last evaluation, a probe that has completed since then would appear
     /// to be hung.
     /// </summary>
-    public static readonly MetricTable<RoundEndpoint> Running = new MetricTable<RoundEndpoint>(Label.Cluster, Label.Endpoint)
+    public static readonly MetricTable<EvaluatedEndpoint> InFlight = new MetricTable<EvaluatedEndpoint>(Label.Cluster, Label.Endpoint)
         .Gauge(
             "etcd_probe_in_flight_seconds",
             "Age of the oldest running probe of the endpoint at scrape time, or 0 if no probe is running.",
             [Label.Operation],
-            e => e.Probes.AllOperations.Select(o => new Sample(o.InFlightNow.TotalSeconds, o.Operation.Label())));
+            e => e.Probes.AllOperations.Select(o => new Sample(o.CurrentInFlightDuration.TotalSeconds, o.Operation.Label())));
 }
 
 /// <summary>Pairs the health of an endpoint with the cluster state that it belongs to.</summary>
-internal readonly record struct RoundEndpoint(Round Round, EndpointVerdict Endpoint)
+internal readonly record struct EvaluatedEndpoint(ClusterState Cluster, EndpointHealth Endpoint)
 {
     public EndpointSnapshot Probes => Endpoint.Probes;
 }

@@ -6,22 +6,22 @@ namespace EtcdProbeExporter.Metrics;
 
 /// <summary>Holds the state of the exporter itself at scrape time.</summary>
 /// <param name="Build">The version and the source revision of this build.</param>
-internal sealed record ExporterState((string Version, string Revision) Build, InternalErrors Errors)
+internal sealed record ExporterState((string Version, string Revision) Build, InternalErrorReporter Errors)
 {
     /// <summary>Whether the last configuration load succeeded, or null before the first attempt.</summary>
-    public bool? Loaded { get; init; }
+    public bool? LastLoadSucceeded { get; init; }
 
     /// <summary>The number of journal lines that have not been written to the file yet, or null if there is no journal.</summary>
-    public int? PendingLines { get; init; }
+    public int? PendingJournalLines { get; init; }
 
     /// <summary>The configured probe load as a fraction of the estimated CPU capacity, or null if it is not known yet.</summary>
-    public double? Load { get; init; }
+    public double? LoadRatio { get; init; }
 
-    /// <summary>The total time that the process was throttled, or null if unknown. See <see cref="CpuThrottling"/>.</summary>
-    public TimeSpan? Throttled { get; init; }
+    /// <summary>The total time that the process was throttled, or null if unknown. See <see cref="CpuThrottlingTracker"/>.</summary>
+    public TimeSpan? ThrottledDuration { get; init; }
 
     /// <summary>The time at which the current configuration was loaded.</summary>
-    public DateTimeOffset? LoadedAt { get; init; }
+    public DateTimeOffset? ConfigLoadedAt { get; init; }
 }
 
 /// <summary>Defines the exporter's own metrics. The process metrics are in <see cref="ProcessMetrics"/>.</summary>
@@ -39,11 +39,11 @@ internal static class ExporterMetrics
         .Gauge(
             "etcd_probe_exporter_config_last_reload_successful",
             "Whether the last attempt to load the configuration succeeded (1) or failed (0).",
-            e => Bit(e.Loaded))
+            e => FromBoolean(e.LastLoadSucceeded))
         .Gauge(
             "etcd_probe_exporter_config_last_reload_success_timestamp_seconds",
             "Unix time of the last successful configuration load.",
-            e => Seconds(e.LoadedAt))
+            e => ToUnixSeconds(e.ConfigLoadedAt))
         .Total(
             "etcd_probe_exporter_internal_errors_total",
             "Total number of internal exporter errors. Each error fails only the affected probe, evaluation or request. The where "
@@ -51,22 +51,22 @@ internal static class ExporterMetrics
                 + "(hash comparison), witness (fetching a member's own metrics), backup, scrape, page (other HTTP requests), reload or "
                 + "history (incident tracking).",
             ["where"],
-            e => EnumLabels.All<ExporterPart>().Select(part => new Sample(e.Errors.Count(part), part.Label())))
+            e => EnumLabels.All<ExporterComponent>().Select(component => new Sample(e.Errors.GetCount(component), component.Label())))
         .Total(
             "etcd_probe_exporter_cpu_throttled_seconds_total",
             "Total time the exporter was throttled by its CPU limit, summed over all CPUs. Throttled probes are excluded from the "
                 + "latency histograms. Absent if the system does not report throttling.",
-            e => e.Throttled?.TotalSeconds)
+            e => e.ThrottledDuration?.TotalSeconds)
         .Gauge(
             "etcd_probe_exporter_journal_pending_lines",
             "Number of journal lines buffered in memory and not yet written. The value stays high if the journal's disk is full or "
                 + "hung. Absent if no journal is configured.",
-            e => e.PendingLines)
+            e => e.PendingJournalLines)
         .Gauge(
             "etcd_probe_exporter_load_ratio",
             "Probe load implied by the configured endpoints and intervals, as a fraction of the exporter's estimated capacity on "
                 + "the available CPUs. Above 1, probes start late and can time out even though etcd is healthy.",
-            e => e.Load);
+            e => e.LoadRatio);
 
     /// <summary>The metrics that are updated from the probe events of all clusters.</summary>
     public static readonly MetricTable<ProbeEvent> Probes = new MetricTable<ProbeEvent>()
@@ -76,5 +76,5 @@ internal static class ExporterMetrics
                 + "is not included in probe latency.",
             LagBounds,
             [],
-            ProbeCounts.Lags);
+            ProbeCounters.SchedulerLags);
 }

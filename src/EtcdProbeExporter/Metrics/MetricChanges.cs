@@ -8,18 +8,18 @@ namespace EtcdProbeExporter.Metrics;
 /// queued and then applied by the next thread that acquires the semaphore. This class is thread-safe.
 /// </summary>
 #pragma warning disable CA1001 // SemaphoreSlim needs no disposal unless its AvailableWaitHandle is used.
-internal sealed class MetricChanges
+internal sealed class MetricUpdateQueue
 #pragma warning restore CA1001
 {
-    private readonly ConcurrentQueue<Action> _waiting = new();
-    private readonly SemaphoreSlim _gate = new(1, 1);
+    private readonly ConcurrentQueue<Action> _pending = new();
+    private readonly SemaphoreSlim _semaphore = new(1, 1);
 
     /// <summary>Applies an update immediately or, if a scrape is running, after that scrape. Updates run in call order.</summary>
-    /// <param name="change">The update. It must not throw.</param>
-    public void Post(Action change)
+    /// <param name="update">The update. It must not throw.</param>
+    public void Post(Action update)
     {
-        _waiting.Enqueue(change);
-        TakeIn();
+        _pending.Enqueue(update);
+        DrainIfIdle();
     }
 
     /// <summary>Reads the metrics while updates are held back.</summary>
@@ -27,10 +27,10 @@ internal sealed class MetricChanges
     /// <param name="cancellationToken">Cancels the wait for other readers.</param>
     public async Task ReadAsync(Func<Task> read, CancellationToken cancellationToken)
     {
-        await _gate.WaitAsync(cancellationToken);
+        await _semaphore.WaitAsync(cancellationToken);
         try
         {
-            TakeInAll();
+            Drain();
 
             // The read runs outside the thread pool, which has one thread per CPU. Otherwise, probe responses would queue behind the
             // scrape, and the delay would be measured as etcd latency.
@@ -38,32 +38,32 @@ internal sealed class MetricChanges
         }
         finally
         {
-            _gate.Release();
-            TakeIn();
+            _semaphore.Release();
+            DrainIfIdle();
         }
     }
 
-    private void TakeIn()
+    private void DrainIfIdle()
     {
         // Check again after each release, because another thread may have queued an update and left while the semaphore was held.
-        while (!_waiting.IsEmpty && _gate.Wait(0))
+        while (!_pending.IsEmpty && _semaphore.Wait(0))
         {
             try
             {
-                TakeInAll();
+                Drain();
             }
             finally
             {
-                _gate.Release();
+                _semaphore.Release();
             }
         }
     }
 
-    private void TakeInAll()
+    private void Drain()
     {
-        while (_waiting.TryDequeue(out var change))
+        while (_pending.TryDequeue(out var update))
         {
-            change();
+            update();
         }
     }
 }

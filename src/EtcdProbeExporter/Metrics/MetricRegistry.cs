@@ -6,69 +6,71 @@ namespace EtcdProbeExporter.Metrics;
 
 /// <summary>
 /// Wraps the prometheus-net registry and tracks the additional data that the protobuf format needs for each metric family. This class is
-/// not thread-safe, so all access goes through <see cref="Changes"/>.
+/// not thread-safe, so all access goes through <see cref="Updates"/>.
 /// </summary>
 internal sealed class MetricRegistry
 {
     private readonly TimeProvider _time;
     private readonly MetricFactory _factory;
-    private readonly Dictionary<string, Family> _families = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, RegisteredFamily> _families = new(StringComparer.Ordinal);
 
     /// <param name="time">The clock for the start timestamps of counters and histograms.</param>
     public MetricRegistry(TimeProvider time)
     {
         _time = time;
-        Library = Prometheus.Metrics.NewCustomRegistry();
-        _factory = Prometheus.Metrics.WithCustomRegistry(Library);
+        Inner = Prometheus.Metrics.NewCustomRegistry();
+        _factory = Prometheus.Metrics.WithCustomRegistry(Inner);
         _factory.ExemplarBehavior = ExemplarBehavior.NoExemplars(); // Otherwise, each update looks up the current trace for nothing.
     }
 
-    public CollectorRegistry Library { get; }
+    public CollectorRegistry Inner { get; }
 
     /// <summary>The queue that serializes all updates and reads of the metrics.</summary>
-    public MetricChanges Changes { get; } = new();
+    public MetricUpdateQueue Updates { get; } = new();
 
-    public IEnumerable<Family> Families => _families.Values;
+    public IEnumerable<RegisteredFamily> Families => _families.Values;
 
     /// <summary>The current time, which is used as the start timestamp of new series.</summary>
     public DateTimeOffset Now => _time.GetUtcNow();
 
     /// <summary>Registers the metrics in the given tables. Each table can be registered only once.</summary>
-    public Families<T> Add<T>(params MetricTable<T>[] tables) =>
-        new(this, [.. tables.SelectMany(table => table.Rows).Select(row => (row, Add(row)))]);
+    public MetricFamilySet<T> Register<T>(params MetricTable<T>[] tables) =>
+        new(this, [.. tables.SelectMany(table => table.Definitions).Select(definition => (definition, Register(definition)))]);
 
-    private Family Add(Metric row)
+    private RegisteredFamily Register(MetricDefinition definition)
     {
         // A series is not exported until it has a value. Counters are explicitly initialized to 0 when counting starts.
-        Collector collector = row.Type switch
+        Collector collector = definition.Type switch
         {
             MetricType.Gauge => _factory.CreateGauge(
-                row.Name, row.Help, row.Labels, new GaugeConfiguration { SuppressInitialValue = true }),
+                definition.Name, definition.Help, definition.Labels, new GaugeConfiguration { SuppressInitialValue = true }),
             MetricType.Histogram => _factory.CreateHistogram(
-                row.Name, row.Help, row.Labels, new HistogramConfiguration { Buckets = row.Bounds, SuppressInitialValue = true }),
-            _ => _factory.CreateCounter(row.Name, row.Help, row.Labels, new CounterConfiguration { SuppressInitialValue = true }),
+                definition.Name, definition.Help, definition.Labels,
+                new HistogramConfiguration { Buckets = definition.Bounds, SuppressInitialValue = true }),
+            _ => _factory.CreateCounter(
+                definition.Name, definition.Help, definition.Labels, new CounterConfiguration { SuppressInitialValue = true }),
         };
-        var family = new Family(row, collector);
-        _families.Add(row.Name, family); // Throws on a duplicate name, which is a bug.
+        var family = new RegisteredFamily(definition, collector);
+        _families.Add(definition.Name, family); // Throws on a duplicate name, which is a bug.
         return family;
     }
 }
 
 /// <summary>Holds the registered families of one or more tables that read from the same source type.</summary>
-internal sealed record Families<T>(MetricRegistry Registry, (Metric<T> Row, Family Family)[] All);
+internal sealed record MetricFamilySet<T>(MetricRegistry Registry, (MetricDefinition<T> Definition, RegisteredFamily Family)[] All);
 
 /// <summary>Pairs a metric definition with its prometheus-net collector and tracks its series.</summary>
-internal sealed class Family(Metric row, Collector collector)
+internal sealed class RegisteredFamily(MetricDefinition definition, Collector collector)
 {
     private readonly HashSet<Series> _series = [];
 
-    public Metric Row => row;
+    public MetricDefinition Definition => definition;
 
     public IEnumerable<Series> Series => _series;
 
     /// <summary>Creates a series. The caller must not add the same label set twice.</summary>
-    /// <param name="began">The time at which counting started.</param>
-    public Series Add(string[] labels, Timestamp began)
+    /// <param name="startedAt">The time at which counting started.</param>
+    public Series Add(string[] labels, Timestamp startedAt)
     {
         ChildBase child = collector switch
         {
@@ -77,7 +79,7 @@ internal sealed class Family(Metric row, Collector collector)
             Histogram histogram => histogram.WithLabels(labels),
             _ => throw new UnreachableException(),
         };
-        var series = new Series(row, child, labels, began);
+        var series = new Series(definition, child, labels, startedAt);
         _series.Add(series);
         return series;
     }

@@ -5,12 +5,12 @@ namespace EtcdProbeExporter.Metrics;
 /// the same source object.
 /// </summary>
 /// <typeparam name="T">The type of the source object, such as a cluster state or a probe event.</typeparam>
-/// <param name="subject">The names of the labels that identify the subject.</param>
-internal sealed class MetricTable<T>(params string[] subject)
+/// <param name="subjectLabels">The names of the labels that identify the subject.</param>
+internal sealed class MetricTable<T>(params string[] subjectLabels)
 {
-    private readonly List<Metric<T>> _rows = [];
+    private readonly List<MetricDefinition<T>> _definitions = [];
 
-    public IReadOnlyList<Metric<T>> Rows => _rows;
+    public IReadOnlyList<MetricDefinition<T>> Definitions => _definitions;
 
     /// <summary>Adds a gauge with one series. The series is absent while the callback returns null.</summary>
     public MetricTable<T> Gauge(string name, string help, Func<T, double?> value) => Add(MetricType.Gauge, name, help, value);
@@ -22,11 +22,11 @@ internal sealed class MetricTable<T>(params string[] subject)
     /// Adds an info metric, which is always 1 and carries its data in labels. It is absent while the callback returns null.
     /// </summary>
     public MetricTable<T> Info(string name, string help, string[] labels, Func<T, string[]?> values) =>
-        Add(MetricType.Gauge, name, help, labels, (record, emit) =>
+        Add(MetricType.Gauge, name, help, labels, (source, write) =>
         {
-            if (values(record) is { } known)
+            if (values(source) is { } known)
             {
-                emit(1, known);
+                write(1, known);
             }
         });
 
@@ -34,66 +34,67 @@ internal sealed class MetricTable<T>(params string[] subject)
     /// Adds a gauge with one series per state: 1 for the current state and 0 for the others. All series are absent while the callback
     /// returns null.
     /// </summary>
-    public MetricTable<T> States(string name, string help, string label, IEnumerable<string> all, Func<T, string?> present)
+    public MetricTable<T> States(string name, string help, string label, IEnumerable<string> all, Func<T, string?> getCurrent)
     {
         string[] states = [.. all];
-        return Add(MetricType.Gauge, name, help, [label], (record, emit) =>
+        return Add(MetricType.Gauge, name, help, [label], (source, write) =>
         {
-            var now = present(record);
-            foreach (var state in now is null ? [] : states)
+            var current = getCurrent(source);
+            foreach (var state in current is null ? [] : states)
             {
-                emit(state == now ? 1 : 0, state);
+                write(state == current ? 1 : 0, state);
             }
         });
     }
 
     /// <summary>Adds a counter with one series. The callback returns the increment, or null for no value.</summary>
-    public MetricTable<T> Counter(string name, string help, Func<T, double?> added) => Add(MetricType.Counter, name, help, added);
+    public MetricTable<T> Counter(string name, string help, Func<T, double?> getIncrement) =>
+        Add(MetricType.Counter, name, help, getIncrement);
 
-    public MetricTable<T> Counter(string name, string help, string[] labels, Func<T, IEnumerable<Sample>> added) =>
-        Add(MetricType.Counter, name, help, labels, added);
+    public MetricTable<T> Counter(string name, string help, string[] labels, Func<T, IEnumerable<Sample>> getIncrement) =>
+        Add(MetricType.Counter, name, help, labels, getIncrement);
 
     /// <summary>Adds a counter that is maintained elsewhere. The callback returns the running total, or null for no value.</summary>
-    public MetricTable<T> Total(string name, string help, Func<T, double?> reached) => Add(MetricType.Total, name, help, reached);
+    public MetricTable<T> Total(string name, string help, Func<T, double?> getTotal) => Add(MetricType.Total, name, help, getTotal);
 
-    public MetricTable<T> Total(string name, string help, string[] labels, Func<T, IEnumerable<Sample>> reached) =>
-        Add(MetricType.Total, name, help, labels, reached);
+    public MetricTable<T> Total(string name, string help, string[] labels, Func<T, IEnumerable<Sample>> getTotal) =>
+        Add(MetricType.Total, name, help, labels, getTotal);
 
     public MetricTable<T> Histogram(
-        string name, string help, double[] bounds, string[] labels, Func<T, IEnumerable<Sample>> observed) =>
-        Add(MetricType.Histogram, name, help, labels, Each(observed), bounds);
+        string name, string help, double[] bounds, string[] labels, Func<T, IEnumerable<Sample>> getObservations) =>
+        Add(MetricType.Histogram, name, help, labels, WriteEach(getObservations), bounds);
 
-    private static Action<T, Emit> Each(Func<T, IEnumerable<Sample>> series) => (record, emit) =>
+    private static Action<T, SampleWriter> WriteEach(Func<T, IEnumerable<Sample>> series) => (source, write) =>
     {
-        foreach (var sample in series(record))
+        foreach (var sample in series(source))
         {
-            emit(sample.Value, sample.Labels);
+            write(sample.Value, sample.Labels);
         }
     };
 
     private MetricTable<T> Add(MetricType type, string name, string help, string[] labels, Func<T, IEnumerable<Sample>> series) =>
-        Add(type, name, help, labels, Each(series));
+        Add(type, name, help, labels, WriteEach(series));
 
     private MetricTable<T> Add(MetricType type, string name, string help, Func<T, double?> value) =>
-        Add(type, name, help, [], (record, emit) =>
+        Add(type, name, help, [], (source, write) =>
         {
-            if (value(record) is { } known)
+            if (value(source) is { } known)
             {
-                emit(known);
+                write(known);
             }
         });
 
     private MetricTable<T> Add(
-        MetricType type, string name, string help, string[] labels, Action<T, Emit> read, double[]? bounds = null)
+        MetricType type, string name, string help, string[] labels, Action<T, SampleWriter> collect, double[]? bounds = null)
     {
-        _rows.Add(new Metric<T>
+        _definitions.Add(new MetricDefinition<T>
         {
             Type = type,
             Name = name,
             Help = help,
-            Labels = [.. subject, .. labels],
+            Labels = [.. subjectLabels, .. labels],
             Bounds = bounds ?? [],
-            Read = read,
+            Collect = collect,
         });
         return this;
     }
@@ -103,7 +104,7 @@ internal sealed class MetricTable<T>(params string[] subject)
 /// Defines one metric. Both the registry and docs/metrics.md are generated from these definitions, so adding a metric only requires adding
 /// a definition to a table.
 /// </summary>
-internal abstract class Metric
+internal abstract class MetricDefinition
 {
     public required MetricType Type { get; init; }
 
@@ -120,10 +121,10 @@ internal abstract class Metric
 }
 
 /// <typeparam name="T">The type of the source object that the values are read from.</typeparam>
-internal sealed class Metric<T> : Metric
+internal sealed class MetricDefinition<T> : MetricDefinition
 {
     /// <summary>The callback that writes one sample for each series of the metric.</summary>
-    public required Action<T, Emit> Read { get; init; }
+    public required Action<T, SampleWriter> Collect { get; init; }
 }
 
 /// <summary>Receives the sample for one series.</summary>
@@ -132,9 +133,9 @@ internal sealed class Metric<T> : Metric
 /// but can be used to create an empty histogram.
 /// </param>
 /// <param name="labels">The label values, excluding the table's subject labels.</param>
-internal delegate void Emit(double? value, params ReadOnlySpan<string> labels);
+internal delegate void SampleWriter(double? value, params ReadOnlySpan<string> labels);
 
-/// <summary>Holds the value and label values for one series. See <see cref="Emit"/>.</summary>
+/// <summary>Holds the value and label values for one series. See <see cref="SampleWriter"/>.</summary>
 internal readonly record struct Sample(double? Value, params string[] Labels);
 
 internal enum MetricType
@@ -165,7 +166,7 @@ internal static class Label
 /// <summary>Converts non-numeric values to gauge values.</summary>
 internal static class GaugeValue
 {
-    public static double? Bit(bool? value) => value is { } known ? (known ? 1 : 0) : null;
+    public static double? FromBoolean(bool? value) => value is { } known ? (known ? 1 : 0) : null;
 
-    public static double? Seconds(DateTimeOffset? at) => at is { } known ? known.ToUnixTimeMilliseconds() / 1000.0 : null;
+    public static double? ToUnixSeconds(DateTimeOffset? at) => at is { } known ? known.ToUnixTimeMilliseconds() / 1000.0 : null;
 }

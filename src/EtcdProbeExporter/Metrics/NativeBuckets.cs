@@ -5,24 +5,24 @@ namespace EtcdProbeExporter.Metrics;
 /// <summary>
 /// Stores the bucket counts of a native histogram (https://prometheus.io/docs/specs/native_histograms/). The bucket bounds grow by a
 /// constant factor, so quantiles have the same relative error at one millisecond as at ten seconds. If the values span more than
-/// <see cref="MostBuckets"/> buckets, adjacent buckets are merged in pairs. This class is not thread-safe.
+/// <see cref="MaxBuckets"/> buckets, adjacent buckets are merged in pairs. This class is not thread-safe.
 /// </summary>
 internal sealed class NativeBuckets
 {
     /// <summary>The initial resolution. Each bound is 2^(1/8) times the previous one, which is about 9% larger.</summary>
-    public const int FinestSchema = 3;
+    public const int MaxSchema = 3;
 
-    public const int MostBuckets = 160;
+    public const int MaxBuckets = 160;
 
     /// <summary>The upper bound of the zero bucket. The value is 2^-128, as in the Go client.</summary>
     public const double ZeroThreshold = 2.938735877055719e-39;
 
     /// <summary>The number of buckets allocated at a time. Most latencies of one operation are within a factor of 16.</summary>
-    private const int Together = 4 << FinestSchema;
+    private const int GrowthStep = 4 << MaxSchema;
 
-    private int _schema = FinestSchema;
-    private ulong _zero;
-    private int _first; // The bucket index of _counts[0].
+    private int _schema = MaxSchema;
+    private ulong _zeroCount;
+    private int _firstIndex; // The bucket index of _counts[0].
     private ulong[] _counts = []; // The counts of consecutive buckets.
 
     // The lower bounds of the buckets between 0.5 and 1, which are 2^(i/8) / 2. The digits match the Go client (prometheus/histogram.go,
@@ -40,13 +40,13 @@ internal sealed class NativeBuckets
     {
         if (value <= ZeroThreshold)
         {
-            _zero++;
+            _zeroCount++;
         }
         else if (double.IsFinite(value))
         {
-            var index = Coarser(IndexOf(value), FinestSchema - _schema);
-            index = Coarser(index, MakeRoom(index));
-            _counts[index - _first]++;
+            var index = Downscale(GetBucketIndex(value), MaxSchema - _schema);
+            index = Downscale(index, EnsureBucket(index));
+            _counts[index - _firstIndex]++;
         }
     }
 
@@ -58,10 +58,10 @@ internal sealed class NativeBuckets
     public void WriteTo(Histogram message)
     {
         // The zero threshold marks a histogram as native even before its first observation.
-        (message.Schema, message.ZeroThreshold, message.ZeroCount) = (_schema, ZeroThreshold, _zero);
+        (message.Schema, message.ZeroThreshold, message.ZeroCount) = (_schema, ZeroThreshold, _zeroCount);
         message.PositiveSpan.Clear();
         message.PositiveDelta.Clear();
-        var (next, before) = (0, 0L);
+        var (nextIndex, previousCount) = (0, 0L);
         for (var i = 0; i < _counts.Length; i++)
         {
             if (_counts[i] == 0)
@@ -69,7 +69,7 @@ internal sealed class NativeBuckets
                 continue;
             }
 
-            var gap = _first + i - next;
+            var gap = _firstIndex + i - nextIndex;
             if (message.PositiveSpan.Count == 0 || gap > 2)
             {
                 message.PositiveSpan.Add(new BucketSpan { Offset = gap });
@@ -78,36 +78,36 @@ internal sealed class NativeBuckets
 
             for (; gap > 0; gap--)
             {
-                Add(0);
+                AppendBucket(0);
             }
 
-            Add((long)_counts[i]);
-            next = _first + i + 1;
+            AppendBucket((long)_counts[i]);
+            nextIndex = _firstIndex + i + 1;
         }
 
-        void Add(long count)
+        void AppendBucket(long count)
         {
             message.PositiveSpan[^1].Length++;
-            message.PositiveDelta.Add(count - before);
-            before = count;
+            message.PositiveDelta.Add(count - previousCount);
+            previousCount = count;
         }
     }
 
     /// <summary>Returns the index i of the bucket (2^((i-1)/8), 2^(i/8)] that contains a positive, finite value.</summary>
-    public static int IndexOf(double value)
+    public static int GetBucketIndex(double value)
     {
         var exponent = Math.ILogB(value); // value = 2^exponent * [1, 2)
-        var place = Bounds.BinarySearch(Math.ScaleB(value, -exponent - 1));
-        return (exponent << FinestSchema) + (place < 0 ? ~place : place);
+        var position = Bounds.BinarySearch(Math.ScaleB(value, -exponent - 1));
+        return (exponent << MaxSchema) + (position < 0 ? ~position : position);
     }
 
     // Each step squares the growth factor and merges adjacent buckets. Only the upper bounds with an even index remain.
-    private static int Coarser(int index, int steps) => (index + (1 << steps) - 1) >> steps;
+    private static int Downscale(int index, int steps) => (index + (1 << steps) - 1) >> steps;
 
     /// <summary>Extends the stored range to include a bucket, and returns the number of times the resolution was halved.</summary>
-    private int MakeRoom(int index)
+    private int EnsureBucket(int index)
     {
-        if (index >= _first && index - _first < _counts.Length)
+        if (index >= _firstIndex && index - _firstIndex < _counts.Length)
         {
             return 0;
         }
@@ -115,28 +115,28 @@ internal sealed class NativeBuckets
         var (steps, first, last) = (0, index, index);
         if (_counts.Length > 0)
         {
-            first = Math.Min(first, _first + Array.FindIndex(_counts, count => count > 0));
-            last = Math.Max(last, _first + Array.FindLastIndex(_counts, count => count > 0));
+            first = Math.Min(first, _firstIndex + Array.FindIndex(_counts, count => count > 0));
+            last = Math.Max(last, _firstIndex + Array.FindLastIndex(_counts, count => count > 0));
         }
 
-        while (last - first >= MostBuckets)
+        while (last - first >= MaxBuckets)
         {
-            (steps, first, last) = (steps + 1, Coarser(first, 1), Coarser(last, 1));
+            (steps, first, last) = (steps + 1, Downscale(first, 1), Downscale(last, 1));
         }
 
         // Allocate spare buckets, so that the array is not copied repeatedly during the first observations.
-        first = Math.Max(first & -Together, last - MostBuckets + 1);
-        last = Math.Min(last | (Together - 1), first + MostBuckets - 1);
+        first = Math.Max(first & -GrowthStep, last - MaxBuckets + 1);
+        last = Math.Min(last | (GrowthStep - 1), first + MaxBuckets - 1);
         var counts = new ulong[last - first + 1];
         for (var i = 0; i < _counts.Length; i++)
         {
             if (_counts[i] > 0)
             {
-                counts[Coarser(_first + i, steps) - first] += _counts[i];
+                counts[Downscale(_firstIndex + i, steps) - first] += _counts[i];
             }
         }
 
-        (_schema, _first, _counts) = (_schema - steps, first, counts);
+        (_schema, _firstIndex, _counts) = (_schema - steps, first, counts);
         return steps;
     }
 }

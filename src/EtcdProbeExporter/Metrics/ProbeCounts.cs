@@ -12,99 +12,100 @@ namespace EtcdProbeExporter.Metrics;
 /// because <c>increase()</c> misses an event that creates its series. The initialization is in separate methods, because its closures would
 /// otherwise be allocated for every probe.
 /// </summary>
-internal static class ProbeCounts
+internal static class ProbeCounters
 {
-    public static IEnumerable<Sample> Attempts(ProbeEvent happened) => happened switch
+    public static IEnumerable<Sample> Attempts(ProbeEvent probeEvent) => probeEvent switch
     {
-        ProbeEvent.Opened opened => opened.Operations.Select(operation => new Sample(0, operation.Label())),
+        ProbeEvent.ProbingStarted opened => opened.Operations.Select(operation => new Sample(0, operation.Label())),
         ProbeEvent.Finished { Result: var result } => [new Sample(1, result.Operation.Label())],
         _ => [],
     };
 
-    public static IEnumerable<Sample> Failures(ProbeEvent happened) => happened switch
+    public static IEnumerable<Sample> Failures(ProbeEvent probeEvent) => probeEvent switch
     {
-        ProbeEvent.Opened opened => PossibleFailures(opened),
+        ProbeEvent.ProbingStarted opened => InitializeFailures(opened),
         ProbeEvent.Finished { Result: { Failure: { } reason } failed } => [new Sample(1, failed.Operation.Label(), reason.Label())],
         _ => [],
     };
 
-    public static IEnumerable<Sample> Skipped(ProbeEvent happened) => happened switch
+    public static IEnumerable<Sample> Skipped(ProbeEvent probeEvent) => probeEvent switch
     {
-        ProbeEvent.Opened opened => PossibleSkips(opened),
+        ProbeEvent.ProbingStarted opened => InitializeSkips(opened),
         ProbeEvent.Skipped skipped => [new Sample(1, skipped.Operation.Label(), skipped.Reason.Label())],
         _ => [],
     };
 
-    public static IEnumerable<Sample> Durations(ProbeEvent happened) => happened switch
+    public static IEnumerable<Sample> Durations(ProbeEvent probeEvent) => probeEvent switch
     {
-        ProbeEvent.Opened opened =>
+        ProbeEvent.ProbingStarted opened =>
             opened.Operations.Except([ProbeOperation.Watch]).Select(operation => new Sample(null, operation.Label())),
         ProbeEvent.Finished { Result: { Failure: null, IsThrottled: false, Operation: not ProbeOperation.Watch } result } =>
             [new Sample(result.Duration.TotalSeconds, result.Operation.Label())],
         _ => [],
     };
 
-    public static IEnumerable<Sample> Excesses(ProbeEvent happened) => happened switch
+    public static IEnumerable<Sample> PutExcesses(ProbeEvent probeEvent) => probeEvent switch
     {
-        ProbeEvent.Opened opened => opened.Operations.Contains(ProbeOperation.Put) ? [new Sample(null)] : [],
+        ProbeEvent.ProbingStarted opened => opened.Operations.Contains(ProbeOperation.Put) ? [new Sample(null)] : [],
         ProbeEvent.Finished { Result: { Failure: null, IsThrottled: false, Operation: ProbeOperation.Put } result } =>
-            [new Sample(result.Excess.TotalSeconds)],
+            [new Sample(result.ExcessLatency.TotalSeconds)],
         _ => [],
     };
 
-    public static IEnumerable<Sample> Deliveries(ProbeEvent happened) => happened switch
+    public static IEnumerable<Sample> WatchDeliveries(ProbeEvent probeEvent) => probeEvent switch
     {
-        ProbeEvent.Opened opened => opened.Operations.Contains(ProbeOperation.Watch) ? [new Sample(null)] : [],
+        ProbeEvent.ProbingStarted opened => opened.Operations.Contains(ProbeOperation.Watch) ? [new Sample(null)] : [],
         ProbeEvent.Finished { Result: { Failure: null, IsThrottled: false, Operation: ProbeOperation.Watch } result } =>
             [new Sample(result.Duration.TotalSeconds)],
         _ => [],
     };
 
-    public static IEnumerable<Sample> Connects(ProbeEvent happened) => happened switch
+    public static IEnumerable<Sample> ConnectDurations(ProbeEvent probeEvent) => probeEvent switch
     {
-        ProbeEvent.Opened { Address: { } address } => PossiblePhases(address),
-        ProbeEvent.Connected { Attempt: var attempt } =>
+        ProbeEvent.ProbingStarted { Address: { } address } => InitializePhases(address),
+        ProbeEvent.ConnectAttempted { Attempt: var attempt } =>
         [
-            .. Took(ConnectPhase.Dns, attempt.Dns), .. Took(ConnectPhase.Connect, attempt.Connect), .. Took(ConnectPhase.Tls, attempt.Tls),
+            .. ObservePhase(ConnectPhase.Dns, attempt.Dns), .. ObservePhase(ConnectPhase.Connect, attempt.Connect),
+            .. ObservePhase(ConnectPhase.Tls, attempt.Tls),
         ],
         _ => [],
     };
 
-    public static IEnumerable<Sample> Lags(ProbeEvent happened) => happened switch
+    public static IEnumerable<Sample> SchedulerLags(ProbeEvent probeEvent) => probeEvent switch
     {
-        ProbeEvent.Opened => [new Sample(null)],
+        ProbeEvent.ProbingStarted => [new Sample(null)],
         ProbeEvent.Started started => [new Sample(started.Lag.TotalSeconds)],
         _ => [],
     };
 
-    private static IEnumerable<Sample> PossibleFailures(ProbeEvent.Opened opened) =>
+    private static IEnumerable<Sample> InitializeFailures(ProbeEvent.ProbingStarted opened) =>
         from operation in opened.Operations
         from reason in EnumLabels.All<FailureReason>()
-        where Possible.Has(reason, operation, opened.Address)
+        where ValidLabelSets.CanOccur(reason, operation, opened.Address)
         select new Sample(0, operation.Label(), reason.Label());
 
-    private static IEnumerable<Sample> PossibleSkips(ProbeEvent.Opened opened) =>
+    private static IEnumerable<Sample> InitializeSkips(ProbeEvent.ProbingStarted opened) =>
         from operation in opened.Operations
         from reason in EnumLabels.All<SkipReason>()
-        where Possible.Has(reason, operation)
+        where ValidLabelSets.CanOccur(reason, operation)
         select new Sample(0, operation.Label(), reason.Label());
 
-    private static IEnumerable<Sample> PossiblePhases(EndpointAddress address) =>
+    private static IEnumerable<Sample> InitializePhases(EndpointAddress address) =>
         from phase in EnumLabels.All<ConnectPhase>()
-        where Possible.Has(phase, address)
+        where ValidLabelSets.CanOccur(phase, address)
         select new Sample(null, phase.Label());
 
-    private static IEnumerable<Sample> Took(ConnectPhase phase, TimeSpan? took) =>
-        took is { } known ? [new Sample(known.TotalSeconds, phase.Label())] : [];
+    private static IEnumerable<Sample> ObservePhase(ConnectPhase phase, TimeSpan? duration) =>
+        duration is { } known ? [new Sample(known.TotalSeconds, phase.Label())] : [];
 }
 
 /// <summary>Determines which label combinations can occur. No series is initialized for the others.</summary>
-internal static class Possible
+internal static class ValidLabelSets
 {
     /// <param name="address">The probed endpoint, or null for the cluster probe.</param>
-    public static bool Has(FailureReason reason, ProbeOperation operation, EndpointAddress? address) => reason switch
+    public static bool CanOccur(FailureReason reason, ProbeOperation operation, EndpointAddress? address) => reason switch
     {
-        FailureReason.Dns => address is null || Has(ConnectPhase.Dns, address),
+        FailureReason.Dns => address is null || CanOccur(ConnectPhase.Dns, address),
         FailureReason.Tls => address is null || address.IsTls,
         FailureReason.NoSpace => operation is ProbeOperation.Put or ProbeOperation.Lease,
         FailureReason.LeaderChanged or FailureReason.Learner or FailureReason.TooManyRequests or FailureReason.ClusterMismatch =>
@@ -118,14 +119,14 @@ internal static class Possible
     /// Returns whether an operation can be skipped for a reason. Only puts are suppressed by alarms and the quota guard. A watch has no
     /// ticks, so its events are skipped only if an exporter pause invalidates them.
     /// </summary>
-    public static bool Has(SkipReason reason, ProbeOperation operation) => reason switch
+    public static bool CanOccur(SkipReason reason, ProbeOperation operation) => reason switch
     {
         SkipReason.Paused => true,
         SkipReason.InFlight => operation != ProbeOperation.Watch,
         _ => operation == ProbeOperation.Put,
     };
 
-    public static bool Has(ConnectPhase phase, EndpointAddress address) => phase switch
+    public static bool CanOccur(ConnectPhase phase, EndpointAddress address) => phase switch
     {
         ConnectPhase.Dns => !IPAddress.TryParse(address.Host, out _),
         ConnectPhase.Tls => address.IsTls,

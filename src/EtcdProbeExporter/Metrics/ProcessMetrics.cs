@@ -21,7 +21,7 @@ internal static class ProcessMetrics
             p => (double?)p.Stat?.ResidentPages * Environment.SystemPageSize)
         .Gauge("process_virtual_memory_bytes", "Virtual memory size in bytes.", p => p.Stat?.VirtualBytes)
         .Gauge("process_open_fds", "Number of open file descriptors.", p => p.OpenFiles)
-        .Gauge("process_max_fds", "Maximum number of open file descriptors.", p => p.MaxFiles)
+        .Gauge("process_max_fds", "Maximum number of open file descriptors.", p => p.MaxOpenFiles)
         .Gauge("process_start_time_seconds", "Start time of the process since unix epoch in seconds.", p => p.StartTime)
         .Gauge("process_threads", "Number of OS threads in the process.", p => p.Stat?.Threads)
         .Total(
@@ -30,7 +30,8 @@ internal static class ProcessMetrics
             ["generation"],
             // The counts are not made exclusive by subtraction. A collection between two reads could lower the difference, which would look
             // like a counter reset.
-            _ => Enumerable.Range(0, GC.MaxGeneration + 1).Select(age => new Sample(GC.CollectionCount(age), $"{age}")))
+            _ =>
+                Enumerable.Range(0, GC.MaxGeneration + 1).Select(generation => new Sample(GC.CollectionCount(generation), $"{generation}")))
         .Total(
             "dotnet_gc_pause_seconds_total",
             "Total time that garbage collection paused all managed threads.",
@@ -49,14 +50,14 @@ internal static class ProcessMetrics
 /// Reads the statistics of this process from <c>/proc</c>. It avoids <c>System.Diagnostics.Process</c>, which opens one file per thread. A
 /// value is null if it cannot be read, for example on another operating system or in a sandbox.
 /// </summary>
-internal sealed class ProcessState(string procPath = ProcessState.Proc)
+internal sealed class ProcessState(string procPath = ProcessState.DefaultProcPath)
 {
-    private const string Proc = "/proc";
+    private const string DefaultProcPath = "/proc";
 
     // This is read only once, because btime changes whenever the wall clock is stepped. A changed start time looks like a restart.
     public double? StartTime { get; } =
-        RegularFile.TextOrNull($"{procPath}/self/stat") is { } text && ProcStat.Parse(text) is { } stat
-        && RegularFile.TextOrNull($"{procPath}/stat") is { } system && ProcText.ParseBootTime(system) is { } boot
+        RegularFile.ReadTextOrNull($"{procPath}/self/stat") is { } text && ProcStat.Parse(text) is { } stat
+        && RegularFile.ReadTextOrNull($"{procPath}/stat") is { } system && ProcFileParser.ParseBootTime(system) is { } boot
             ? boot + (stat.StartTicks / ProcStat.TicksPerSecond)
             : null;
 
@@ -64,14 +65,15 @@ internal sealed class ProcessState(string procPath = ProcessState.Proc)
 
     public int? OpenFiles { get; private set; }
 
-    public double? MaxFiles { get; private set; }
+    public double? MaxOpenFiles { get; private set; }
 
     /// <summary>Rereads the statistics and returns this instance.</summary>
-    public ProcessState Now()
+    public ProcessState Refresh()
     {
-        Stat = RegularFile.TextOrNull($"{procPath}/self/stat") is { } text ? ProcStat.Parse(text) : null;
+        Stat = RegularFile.ReadTextOrNull($"{procPath}/self/stat") is { } text ? ProcStat.Parse(text) : null;
         OpenFiles = CountOpenFiles();
-        MaxFiles = RegularFile.TextOrNull($"{procPath}/self/limits") is { } limits ? ProcText.ParseMaxOpenFiles(limits) : null;
+        MaxOpenFiles = RegularFile.ReadTextOrNull($"{procPath}/self/limits") is { } limits
+            ? ProcFileParser.ParseMaxOpenFiles(limits) : null;
         return this;
     }
 
@@ -79,7 +81,7 @@ internal sealed class ProcessState(string procPath = ProcessState.Proc)
     {
         // Since Linux 6.2, the size of this directory is the number of open descriptors (Documentation/filesystems/proc.rst). That is
         // cheaper than listing every entry.
-        if (procPath == Proc && FileStatus.Of($"{Proc}/self/fd") is { Size: > 0 and var open })
+        if (procPath == DefaultProcPath && FileStatus.FromPath($"{DefaultProcPath}/self/fd") is { Size: > 0 and var open })
         {
             return (int)open;
         }
@@ -111,14 +113,14 @@ internal readonly record struct ProcStat(ulong CpuTicks, long Threads, ulong Sta
     public static ProcStat? Parse(string text)
     {
         // The second field is the executable name in parentheses. The name itself can contain spaces and parentheses.
-        var afterName = text.LastIndexOf(')');
-        if (afterName < 0)
+        var nameEnd = text.LastIndexOf(')');
+        if (nameEnd < 0)
         {
             return null;
         }
 
         // The man page numbers the fields from 1, so the first field after the name is field 3.
-        var fields = text[(afterName + 1)..].Split(' ', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
+        var fields = text[(nameEnd + 1)..].Split(' ', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
         string? Field(int number) => number - 3 < fields.Length ? fields[number - 3] : null;
 
         return ulong.TryParse(Field(14), CultureInfo.InvariantCulture, out var user)
@@ -133,18 +135,19 @@ internal readonly record struct ProcStat(ulong CpuTicks, long Threads, ulong Sta
 }
 
 /// <summary>Parses single values from line-based <c>/proc</c> files. Each method returns null if the line is missing.</summary>
-internal static class ProcText
+internal static class ProcFileParser
 {
     /// <summary>Returns the soft limit from <c>/proc/self/limits</c>, which is the limit at which opening a file fails.</summary>
-    public static double? ParseMaxOpenFiles(string limits) => FirstNumberAfter("Max open files ", limits);
+    public static double? ParseMaxOpenFiles(string limits) => ParseLineValue("Max open files ", limits);
 
     /// <summary>Returns the boot time from <c>/proc/stat</c>, in seconds since the Unix epoch.</summary>
-    public static double? ParseBootTime(string stat) => FirstNumberAfter("btime ", stat);
+    public static double? ParseBootTime(string stat) => ParseLineValue("btime ", stat);
 
-    private static double? FirstNumberAfter(string start, string text) =>
-        Array.Find(text.Split('\n'), line => line.StartsWith(start, StringComparison.Ordinal))?[start.Length..].Trim().Split(' ')[0] switch
+    private static double? ParseLineValue(string prefix, string text) =>
+        Array.Find(text.Split('\n'), line => line.StartsWith(prefix, StringComparison.Ordinal))?[prefix.Length..].Trim()
+            .Split(' ')[0] switch
         {
             "unlimited" => double.PositiveInfinity,
-            var word => ulong.TryParse(word, NumberStyles.None, null, out var number) ? number : null,
+            var token => ulong.TryParse(token, NumberStyles.None, null, out var number) ? number : null,
         };
 }

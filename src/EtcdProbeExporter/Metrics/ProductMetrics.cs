@@ -8,77 +8,78 @@ namespace EtcdProbeExporter.Metrics;
 /// Registers every metric that the exporter exposes, tracks the clusters that currently have series, and refreshes the values that are read
 /// at scrape time.
 /// </summary>
-internal sealed class ProductMetrics
+internal sealed class MetricsCollector
 {
     private readonly TimeProvider _time;
-    private readonly SubjectSeries<ProbeEvent> _lags;
-    private readonly SubjectSeries<ExporterState> _exporter;
-    private readonly SubjectSeries<TimeSpan?> _syncs;
-    private readonly SubjectSeries<DiskSnapshot> _disk;
-    private readonly SubjectSeries<ProcessState> _process;
+    private readonly SeriesSet<ProbeEvent> _schedulerLag;
+    private readonly SeriesSet<ExporterState> _exporter;
+    private readonly SeriesSet<TimeSpan?> _fsyncs;
+    private readonly SeriesSet<DiskSnapshot> _disk;
+    private readonly SeriesSet<ProcessState> _process;
     private readonly Dictionary<string, ClusterInstruments> _clusters = new(StringComparer.Ordinal);
     private readonly ProcessState _processState = new();
     private ExporterState _state;
 
     /// <param name="build">The version and the source revision of this build.</param>
-    public ProductMetrics(TimeProvider time, (string Version, string Revision) build, InternalErrors errors)
+    public MetricsCollector(TimeProvider time, (string Version, string Revision) build, InternalErrorReporter errors)
     {
         (_time, _state) = (time, new ExporterState(build, errors));
         Registry = new MetricRegistry(time);
-        _exporter = new(Registry.Add(ExporterMetrics.State));
-        _lags = new(Registry.Add(ExporterMetrics.Probes));
-        _syncs = new(Registry.Add(DiskMetrics.Syncs));
-        _disk = new(Registry.Add(DiskMetrics.State));
-        EndpointProbes = Registry.Add(EndpointMetrics.Probes);
-        EndpointRounds = Registry.Add(EndpointMetrics.Round, StatusMetrics.Round);
-        EndpointsNow = Registry.Add(EndpointMetrics.Running);
-        ClusterProbes = Registry.Add(ClusterMetrics.Probes);
-        ClusterRounds = Registry.Add(ClusterMetrics.Round);
-        _process = new(Registry.Add(ProcessMetrics.State));
-        _lags.Count(new ProbeEvent.Opened([]));
+        _exporter = new(Registry.Register(ExporterMetrics.State));
+        _schedulerLag = new(Registry.Register(ExporterMetrics.Probes));
+        _fsyncs = new(Registry.Register(DiskMetrics.Fsyncs));
+        _disk = new(Registry.Register(DiskMetrics.State));
+        EndpointProbeFamilies = Registry.Register(EndpointMetrics.Probes);
+        EndpointStateFamilies = Registry.Register(EndpointMetrics.State, StatusMetrics.State);
+        EndpointInFlightFamilies = Registry.Register(EndpointMetrics.InFlight);
+        ClusterProbeFamilies = Registry.Register(ClusterMetrics.Probes);
+        ClusterStateFamilies = Registry.Register(ClusterMetrics.State);
+        _process = new(Registry.Register(ProcessMetrics.State));
+        _schedulerLag.Record(new ProbeEvent.ProbingStarted([]));
     }
 
     /// <summary>All metric definitions, in the order of docs/metrics.md.</summary>
-    public static IReadOnlyList<Metric> Rows { get; } =
+    public static IReadOnlyList<MetricDefinition> Definitions { get; } =
     [
-        .. ExporterMetrics.State.Rows, .. ExporterMetrics.Probes.Rows,
-        .. EndpointMetrics.Probes.Rows, .. EndpointMetrics.Running.Rows, .. EndpointMetrics.Round.Rows, .. StatusMetrics.Round.Rows,
-        .. ClusterMetrics.Probes.Rows, .. ClusterMetrics.Round.Rows,
-        .. DiskMetrics.Syncs.Rows, .. DiskMetrics.State.Rows,
-        .. ProcessMetrics.State.Rows,
+        .. ExporterMetrics.State.Definitions, .. ExporterMetrics.Probes.Definitions,
+        .. EndpointMetrics.Probes.Definitions, .. EndpointMetrics.InFlight.Definitions, .. EndpointMetrics.State.Definitions,
+        .. StatusMetrics.State.Definitions,
+        .. ClusterMetrics.Probes.Definitions, .. ClusterMetrics.State.Definitions,
+        .. DiskMetrics.Fsyncs.Definitions, .. DiskMetrics.State.Definitions,
+        .. ProcessMetrics.State.Definitions,
     ];
 
-    /// <summary>Supplies <see cref="ExporterState.PendingLines"/> at scrape time.</summary>
-    public Func<int?> PendingLines { private get; set; } = static () => null;
+    /// <summary>Supplies <see cref="ExporterState.PendingJournalLines"/> at scrape time.</summary>
+    public Func<int?> GetPendingJournalLines { private get; set; } = static () => null;
 
-    /// <summary>Supplies <see cref="ExporterState.Load"/> at scrape time.</summary>
-    public Func<double?> Load { private get; set; } = static () => null;
+    /// <summary>Supplies <see cref="ExporterState.LoadRatio"/> at scrape time.</summary>
+    public Func<double?> GetLoadRatio { private get; set; } = static () => null;
 
     /// <summary>Supplies the state of the disk probe at scrape time, or null if no disk is probed.</summary>
-    public Func<DiskSnapshot?> Disk { private get; set; } = static () => null;
+    public Func<DiskSnapshot?> GetDiskSnapshot { private get; set; } = static () => null;
 
     public MetricRegistry Registry { get; }
 
-    public Families<ProbeEvent> EndpointProbes { get; }
+    public MetricFamilySet<ProbeEvent> EndpointProbeFamilies { get; }
 
-    public Families<RoundEndpoint> EndpointRounds { get; }
+    public MetricFamilySet<EvaluatedEndpoint> EndpointStateFamilies { get; }
 
-    public Families<RoundEndpoint> EndpointsNow { get; }
+    public MetricFamilySet<EvaluatedEndpoint> EndpointInFlightFamilies { get; }
 
-    public Families<ProbeEvent> ClusterProbes { get; }
+    public MetricFamilySet<ProbeEvent> ClusterProbeFamilies { get; }
 
-    public Families<Round> ClusterRounds { get; }
+    public MetricFamilySet<ClusterState> ClusterStateFamilies { get; }
 
     /// <summary>Records whether an attempt to load the configuration succeeded.</summary>
-    public void ConfigurationLoaded(bool accepted) => Registry.Changes.Post(() =>
-        _state = _state with { Loaded = accepted, LoadedAt = accepted ? _time.GetUtcNow() : _state.LoadedAt });
+    public void RecordConfigLoad(bool succeeded) => Registry.Updates.Post(() =>
+        _state = _state with { LastLoadSucceeded = succeeded, ConfigLoadedAt = succeeded ? _time.GetUtcNow() : _state.ConfigLoadedAt });
 
     /// <summary>Records the scheduler lag if the event is the start of a probe.</summary>
-    public void CountLag(ProbeEvent happened) => _lags.Count(happened);
+    public void RecordSchedulerLag(ProbeEvent probeEvent) => _schedulerLag.Record(probeEvent);
 
     /// <summary>Records a completed write of the disk probe.</summary>
-    /// <param name="took">The fdatasync duration, or null to create the empty histogram before the first write.</param>
-    public void CountSync(TimeSpan? took) => Registry.Changes.Post(() => _syncs.Count(took));
+    /// <param name="duration">The fdatasync duration, or null to create the empty histogram before the first write.</param>
+    public void RecordFsync(TimeSpan? duration) => Registry.Updates.Post(() => _fsyncs.Record(duration));
 
     /// <summary>
     /// Starts exporting a cluster. An existing cluster with the same name is removed immediately, even if it has not been disposed yet,
@@ -86,9 +87,9 @@ internal sealed class ProductMetrics
     /// </summary>
     public void Add(string name, ClusterInstruments cluster)
     {
-        if (_clusters.Remove(name, out var before))
+        if (_clusters.Remove(name, out var previous))
         {
-            before.Remove();
+            previous.Remove();
         }
 
         _clusters.Add(name, cluster);
@@ -109,11 +110,16 @@ internal sealed class ProductMetrics
     /// </exception>
     public void Refresh()
     {
-        _exporter.Show(_state with { Throttled = Pauses.Of(_time).Throttling.Look(), PendingLines = PendingLines(), Load = Load() });
-        _process.Show(_processState.Now());
-        if (Disk() is { } disk)
+        _exporter.Update(_state with
         {
-            _disk.Show(disk);
+            ThrottledDuration = PauseDetector.For(_time).Throttling.Sample(),
+            PendingJournalLines = GetPendingJournalLines(),
+            LoadRatio = GetLoadRatio(),
+        });
+        _process.Update(_processState.Refresh());
+        if (GetDiskSnapshot() is { } disk)
+        {
+            _disk.Update(disk);
         }
 
         foreach (var cluster in _clusters.Values)

@@ -7,15 +7,15 @@ namespace EtcdProbeExporter.Metrics;
 /// Wraps a prometheus-net series and adds the data that the library does not track: native buckets, the start timestamp and the encoded
 /// protobuf labels.
 /// </summary>
-internal sealed class Series(Metric row, ChildBase child, string[] labels, Timestamp began)
+internal sealed class Series(MetricDefinition definition, ChildBase child, string[] labels, Timestamp startedAt)
 {
-    private readonly ulong[] _counts = row.Type == MetricType.Histogram ? new ulong[row.Bounds.Length] : [];
+    private readonly ulong[] _bucketCounts = definition.Type == MetricType.Histogram ? new ulong[definition.Bounds.Length] : [];
 
     /// <summary>The label values, in the order of the definition's label names.</summary>
     public string[] Labels => labels;
 
     /// <summary>The time at which counting started, or null for gauges and for counters that are maintained elsewhere.</summary>
-    public Timestamp? Began => row.Type is MetricType.Counter or MetricType.Histogram ? began : null;
+    public Timestamp? StartedAt => definition.Type is MetricType.Counter or MetricType.Histogram ? startedAt : null;
 
     /// <summary>The current value of a gauge or a counter.</summary>
     public double Value => child is Gauge.Child gauge ? gauge.Value : ((Counter.Child)child).Value;
@@ -27,13 +27,13 @@ internal sealed class Series(Metric row, ChildBase child, string[] labels, Times
     public long Count => ((Histogram.Child)child).Count;
 
     /// <summary>The number of observations in each classic bucket of a histogram. The counts are not cumulative.</summary>
-    public ReadOnlySpan<ulong> Counts => _counts;
+    public ReadOnlySpan<ulong> BucketCounts => _bucketCounts;
 
     /// <summary>The native buckets of a histogram.</summary>
     public NativeBuckets Native => field ??= new();
 
     /// <summary>The bytes that <see cref="ProtobufWriter"/> reuses in every scrape, or null before the first protobuf scrape.</summary>
-    public byte[]? Written { get; set; }
+    public byte[]? EncodedPrefix { get; set; }
 
     /// <summary>Sets a gauge, advances a total, increments a counter or observes a histogram value, depending on the metric type.</summary>
     public void Record(double value)
@@ -43,7 +43,7 @@ internal sealed class Series(Metric row, ChildBase child, string[] labels, Times
             case Gauge.Child gauge:
                 gauge.Set(value);
                 break;
-            case Counter.Child counter when row.Type == MetricType.Total:
+            case Counter.Child counter when definition.Type == MetricType.Total:
                 counter.IncTo(value);
                 break;
             case Counter.Child counter:
@@ -52,11 +52,11 @@ internal sealed class Series(Metric row, ChildBase child, string[] labels, Times
             case Histogram.Child histogram:
                 histogram.Observe(value);
                 Native.Add(value);
-                var found = Array.BinarySearch(row.Bounds, value);
+                var found = Array.BinarySearch(definition.Bounds, value);
                 var bucket = found < 0 ? ~found : found;
-                if (bucket < _counts.Length && !double.IsNaN(value))
+                if (bucket < _bucketCounts.Length && !double.IsNaN(value))
                 {
-                    _counts[bucket]++;
+                    _bucketCounts[bucket]++;
                 }
 
                 break;

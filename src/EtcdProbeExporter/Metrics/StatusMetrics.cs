@@ -11,39 +11,39 @@ namespace EtcdProbeExporter.Metrics;
 /// </summary>
 internal static class StatusMetrics
 {
-    public static readonly MetricTable<RoundEndpoint> Round = new MetricTable<RoundEndpoint>(Label.Cluster, Label.Endpoint)
+    public static readonly MetricTable<EvaluatedEndpoint> State = new MetricTable<EvaluatedEndpoint>(Label.Cluster, Label.Endpoint)
         .Info(
             "etcd_probe_member_info",
             "Always 1, labeled with the member ID (hex), name, etcd version and cluster ID (hex) of the member that responds at the "
                 + "endpoint. The version is empty if the exporter is denied permission to call Status. Absent while the member does not "
                 + "respond.",
             ["member_id", "member_name", "version", "cluster_id"],
-            e => e.Probes.Status is { } status ? Member(e, status.MemberId, status.Version, status.ClusterId)
-                : e.Probes.Headers is { } headers ? Member(e, headers.MemberId, "", headers.ClusterId)
+            e => e.Probes.Status is { } status ? GetMemberLabels(e, status.MemberId, status.Version, status.ClusterId)
+                : e.Probes.FallbackMetadata is { } headers ? GetMemberLabels(e, headers.MemberId, "", headers.ClusterId)
                 : null)
         .Info(
             "etcd_probe_member_leader_info",
             "Always 1, labeled with the leader that the member reports. Absent if the member has no leader or the last status probe "
                 + "failed.",
             ["leader_id", "leader_name"],
-            e => e.Probes.Status is { HasLeader: true, Leader: var leader } ? [EtcdId.Format(leader), NameOf(e, leader)] : null)
+            e => e.Probes.Status is { HasLeader: true, Leader: var leader } ? [EtcdId.Format(leader), GetMemberName(e, leader)] : null)
         .Gauge(
             "etcd_probe_member_is_leader",
             "Whether the member reports itself as the leader (1) or not (0). Absent if the last status probe failed.",
-            e => Bit(e.Probes.Status?.ClaimsLeadership))
+            e => FromBoolean(e.Probes.Status?.ClaimsLeadership))
         .Gauge(
             "etcd_probe_member_is_learner",
             "Whether the member is a learner (1) or a voting member (0). Absent if the last status probe failed.",
-            e => Bit(e.Probes.Status?.IsLearner))
+            e => FromBoolean(e.Probes.Status?.IsLearner))
         .Gauge(
             "etcd_probe_member_has_leader",
             "Whether the member reports a leader (1) or not (0). Absent if the last status probe failed.",
-            e => Bit(e.Probes.Status?.HasLeader))
+            e => FromBoolean(e.Probes.Status?.HasLeader))
         .Gauge(
             "etcd_probe_member_raft_term",
             "Raft term of the last entry that the member applied. The value does not advance while the member is not applying "
                 + "entries. Absent while the member does not report it.",
-            e => e.Endpoint.Facts?.Term)
+            e => e.Endpoint.Metadata?.Term)
         .Gauge(
             "etcd_probe_member_raft_index",
             "Raft commit index reported by the member. Absent if the last status probe failed.",
@@ -55,7 +55,7 @@ internal static class StatusMetrics
         .Gauge(
             "etcd_probe_member_revision",
             "Current revision of the member's key-value store. Absent while the member does not report it.",
-            e => e.Endpoint.Facts?.Revision)
+            e => e.Endpoint.Metadata?.Revision)
         .Gauge(
             "etcd_probe_member_db_size_bytes",
             "Size of the member's backend database file in bytes. Absent if the last status probe failed.",
@@ -85,7 +85,8 @@ internal static class StatusMetrics
             "etcd_probe_member_term_changes_total",
             "Total number of observed increases of the member's raft term. Multiple elections between two observations count as "
                 + "one. Absent if the endpoint does not represent an etcd member.",
-            e => e.Round.News.Leadership.TermRoseOn.Contains(e.Probes.Address.Label) ? 1 : e.Probes.Kind.SpeaksForAMember() ? 0 : null)
+            e => e.Cluster.Changes.Leadership.TermIncreasedEndpoints.Contains(e.Probes.Address.Label) ? 1 : e.Probes.Kind.RepresentsMember()
+                ? 0 : null)
         .Gauge(
             "etcd_probe_member_alarm",
             "1 for each active alarm that the member reports. The alarm_member_id label is the ID (hex) of the member that the "
@@ -93,8 +94,8 @@ internal static class StatusMetrics
             ["alarm", "alarm_member_id"],
             e => e.Probes.Status?.Alarms.Distinct().Select(alarm => new Sample(1, alarm.Label, EtcdId.Format(alarm.MemberId))) ?? []);
 
-    private static string[] Member(RoundEndpoint e, ulong id, string version, ulong cluster) =>
-        [EtcdId.Format(id), NameOf(e, id), version, EtcdId.Format(cluster)];
+    private static string[] GetMemberLabels(EvaluatedEndpoint e, ulong id, string version, ulong cluster) =>
+        [EtcdId.Format(id), GetMemberName(e, id), version, EtcdId.Format(cluster)];
 
-    private static string NameOf(RoundEndpoint e, ulong id) => ClusterView.NameOf(e.Round.View.MemberList, id);
+    private static string GetMemberName(EvaluatedEndpoint e, ulong id) => ClusterView.GetMemberName(e.Cluster.View.MemberList, id);
 }

@@ -7,81 +7,81 @@ namespace EtcdProbeExporter.Metrics;
 /// together. Keep the overhead per series low, because series account for more than half of the exporter's retained objects.
 /// </summary>
 /// <typeparam name="T">The type of the source object that the values are read from.</typeparam>
-internal sealed class SubjectSeries<T>
+internal sealed class SeriesSet<T>
 {
-    private readonly (Metric<T> Row, Family Family)[] _rows;
+    private readonly (MetricDefinition<T> Definition, RegisteredFamily Family)[] _metrics;
     private readonly Series[][] _series; // One array per metric.
-    private readonly string[] _subject;
-    private readonly Timestamp _began;
-    private readonly Emit _count;
-    private readonly Emit _show;
-    private int _row; // The metric that is currently being read.
-    private int _mentioned; // The number of its series that were just updated. They are at the front of its array.
+    private readonly string[] _subjectLabels;
+    private readonly Timestamp _startedAt;
+    private readonly SampleWriter _recordSample;
+    private readonly SampleWriter _updateSample;
+    private int _metricIndex; // The metric that is currently being read.
+    private int _updatedCount; // The number of its series that were just updated. They are at the front of its array.
 
-    /// <param name="subject">The values of the labels that identify the subject.</param>
-    public SubjectSeries(Families<T> families, params string[] subject)
+    /// <param name="subjectLabels">The values of the labels that identify the subject.</param>
+    public SeriesSet(MetricFamilySet<T> families, params string[] subjectLabels)
     {
-        (_rows, _subject, _began) = (families.All, subject, families.Registry.Now.ToTimestamp());
-        _series = Array.ConvertAll(_rows, _ => Array.Empty<Series>());
-        (_count, _show) = (CountValue, ShowValue);
+        (_metrics, _subjectLabels, _startedAt) = (families.All, subjectLabels, families.Registry.Now.ToTimestamp());
+        _series = Array.ConvertAll(_metrics, _ => Array.Empty<Series>());
+        (_recordSample, _updateSample) = (RecordSample, UpdateSample);
     }
 
     /// <summary>Records an event. This can create series, but never removes any.</summary>
-    public void Count(T happened)
+    public void Record(T source)
     {
-        for (_row = 0; _row < _rows.Length; _row++)
+        for (_metricIndex = 0; _metricIndex < _metrics.Length; _metricIndex++)
         {
-            _rows[_row].Row.Read(happened, _count);
+            _metrics[_metricIndex].Definition.Collect(source, _recordSample);
         }
     }
 
     /// <summary>Updates the series from the current state, and removes those for which the state has no value.</summary>
-    public void Show(T record)
+    public void Update(T source)
     {
-        for (_row = 0; _row < _rows.Length; _row++)
+        for (_metricIndex = 0; _metricIndex < _metrics.Length; _metricIndex++)
         {
-            _mentioned = 0;
-            _rows[_row].Row.Read(record, _show);
-            KeepFirst(_mentioned);
+            _updatedCount = 0;
+            _metrics[_metricIndex].Definition.Collect(source, _updateSample);
+            Truncate(_updatedCount);
         }
     }
 
     /// <summary>Removes all series of the subject.</summary>
     public void Remove()
     {
-        for (_row = 0; _row < _rows.Length; _row++)
+        for (_metricIndex = 0; _metricIndex < _metrics.Length; _metricIndex++)
         {
-            KeepFirst(0);
+            Truncate(0);
         }
     }
 
-    private void CountValue(double? value, ReadOnlySpan<string> labels)
+    private void RecordSample(double? value, ReadOnlySpan<string> labels)
     {
-        var place = PlaceOf(labels, likely: 0);
+        var index = FindOrAddSeries(labels, startIndex: 0);
         if (value is { } known)
         {
-            _series[_row][place].Record(known);
+            _series[_metricIndex][index].Record(known);
         }
         else
         {
-            _series[_row][place].Publish();
+            _series[_metricIndex][index].Publish();
         }
     }
 
-    private void ShowValue(double? value, ReadOnlySpan<string> labels)
+    private void UpdateSample(double? value, ReadOnlySpan<string> labels)
     {
         if (value is not { } known)
         {
             return;
         }
 
-        var place = PlaceOf(labels, likely: _mentioned); // Most updates list the same series in the same order.
-        var series = _series[_row];
-        series[place].Record(known);
-        if (place >= _mentioned)
+        var index = FindOrAddSeries(labels, startIndex: _updatedCount); // Most updates list the same series in the same order.
+        var series = _series[_metricIndex];
+        series[index].Record(known);
+        if (index >= _updatedCount)
         {
-            (series[_mentioned], series[place]) = (series[place], series[_mentioned]);
-            _mentioned++;
+            (series[_updatedCount], series[index]) = (series[index], series[_updatedCount]);
+            _updatedCount++;
         }
     }
 
@@ -89,28 +89,28 @@ internal sealed class SubjectSeries<T>
     /// Returns the index of a series of the current metric, and creates the series if necessary. A lookup in prometheus-net would need a
     /// new array with all label values.
     /// </summary>
-    private int PlaceOf(ReadOnlySpan<string> labels, int likely)
+    private int FindOrAddSeries(ReadOnlySpan<string> labels, int startIndex)
     {
-        var series = _series[_row];
+        var series = _series[_metricIndex];
         for (var i = 0; i < series.Length; i++)
         {
-            var place = (likely + i) % series.Length;
-            if (labels.SequenceEqual(series[place].Labels.AsSpan(_subject.Length)))
+            var index = (startIndex + i) % series.Length;
+            if (labels.SequenceEqual(series[index].Labels.AsSpan(_subjectLabels.Length)))
             {
-                return place;
+                return index;
             }
         }
 
-        _series[_row] = [.. series, _rows[_row].Family.Add([.. _subject, .. labels], _began)];
+        _series[_metricIndex] = [.. series, _metrics[_metricIndex].Family.Add([.. _subjectLabels, .. labels], _startedAt)];
         return series.Length;
     }
 
-    private void KeepFirst(int count)
+    private void Truncate(int count)
     {
-        if (count < _series[_row].Length)
+        if (count < _series[_metricIndex].Length)
         {
-            Array.ForEach(_series[_row][count..], _rows[_row].Family.Remove);
-            _series[_row] = _series[_row][..count];
+            Array.ForEach(_series[_metricIndex][count..], _metrics[_metricIndex].Family.Remove);
+            _series[_metricIndex] = _series[_metricIndex][..count];
         }
     }
 }

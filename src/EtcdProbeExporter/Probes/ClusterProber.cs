@@ -14,127 +14,130 @@ internal sealed class ClusterProber : IDisposable
 {
     /// <summary>
     /// How often credential files are checked for changes, short enough that an operator need not wait for a renewal to take effect.
-    /// <see cref="RotatingLink"/> then replaces the connections.
+    /// <see cref="RotatingConnection"/> then replaces the connections.
     /// </summary>
-    private static readonly TimeSpan CredentialsEvery = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan CredentialsRefreshInterval = TimeSpan.FromSeconds(5);
 
-    private static readonly TimeSpan StatusPatience = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan MaxStatusWait = TimeSpan.FromMilliseconds(500);
 
     private readonly ClusterContext _cluster;
     private readonly TimeProvider _time;
-    private readonly ProbeObserver _tell;
-    private readonly Timetable _timetable;
-    private readonly StartBarrier _start;
-    private readonly FailoverProber _failover;
+    private readonly ProbeObserver _observer;
+    private readonly ProbeTimetable _timetable;
+    private readonly StartBarrier _startBarrier;
+    private readonly FailoverProber _clusterProbe;
     private readonly LoopGroup _loops;
-    private readonly Dictionary<EndpointProber, LoopGroup.Loop> _running = [];
+    private readonly Dictionary<EndpointProber, LoopGroup.Loop> _endpointLoops = [];
     private volatile List<EndpointProber> _endpoints = []; // Copy-on-write.
-    private int _place = Timetable.ClusterPlace; // The most recently assigned timetable position.
+    private int _lastPosition = ProbeTimetable.ClusterPosition; // The most recently assigned timetable position.
 
     public ClusterProber(ClusterContext cluster, ProbeObserver observers)
     {
-        (_cluster, _tell, _time) = (cluster, observers, cluster.Time);
-        var configured = cluster.Configuration.Endpoints.Count;
-        _timetable = new Timetable(cluster.Name, configured, cluster.Probe.Interval, cluster.Configuration.Discover);
-        _start = new StartBarrier(configured, _time);
+        (_cluster, _observer, _time) = (cluster, observers, cluster.Time);
+        var configuredCount = cluster.Configuration.Endpoints.Count;
+        _timetable = new ProbeTimetable(cluster.Name, configuredCount, cluster.Probe.Interval, cluster.Configuration.Discover);
+        _startBarrier = new StartBarrier(configuredCount, _time);
         _loops = new LoopGroup(_time);
-        _failover = new FailoverProber(cluster, _timetable, _tell, () => _endpoints);
+        _clusterProbe = new FailoverProber(cluster, _timetable, _observer, () => _endpoints);
         foreach (var address in cluster.Configuration.Endpoints)
         {
-            Start(address, EndpointSource.Configured);
+            StartEndpoint(address, EndpointSource.Configured);
         }
 
-        _loops.Add(cluster.Part(ExporterPart.Probe, "cluster probe"), token => _failover.RunAsync(_start, token));
-        _loops.Repeat(
-            cluster.Part(ExporterPart.Link, "credential reload"),
+        _loops.Add(
+            cluster.CreateErrorBoundary(ExporterComponent.Probe, "cluster probe"), token => _clusterProbe.RunAsync(_startBarrier, token));
+        _loops.AddRecurring(
+            cluster.CreateErrorBoundary(ExporterComponent.Link, "credential reload"),
             RefreshCredentialsAsync,
-            CredentialsEvery * SlotSchedule.PhaseOf($"{cluster.Name} credentials"));
+            CredentialsRefreshInterval * TickSchedule.ComputePhase($"{cluster.Name} credentials"));
     }
 
     /// <summary>Runs the probes until canceled.</summary>
     public Task RunAsync(CancellationToken cancellationToken) => _loops.RunAsync(cancellationToken);
 
     /// <summary>Runs one probe round immediately, as an alternative to <see cref="RunAsync"/>.</summary>
-    /// <param name="ended">Called for each endpoint when its probes have completed.</param>
-    public async Task CheckAsync(Action<EndpointAddress> ended, CancellationToken cancellationToken)
+    /// <param name="onEndpointCompleted">Called for each endpoint when its probes have completed.</param>
+    public async Task CheckAsync(Action<EndpointAddress> onEndpointCompleted, CancellationToken cancellationToken)
     {
         var endpoints = _endpoints;
-        var statuses = endpoints.ToDictionary(e => e, e => e.CheckStatusAsync(cancellationToken));
-        await WaitABitAsync(Task.WhenAll(statuses.Values), cancellationToken);
+        var statusTasks = endpoints.ToDictionary(e => e, e => e.CheckStatusAsync(cancellationToken));
+        await WaitForStatusAsync(Task.WhenAll(statusTasks.Values), cancellationToken);
         await Task.WhenAll([
-            .. endpoints.Select(e => CheckAsync(e, statuses[e], ended, cancellationToken)), _failover.CheckAsync(cancellationToken)]);
+            .. endpoints.Select(e => CompleteCheckAsync(e, statusTasks[e], onEndpointCompleted, cancellationToken)),
+            _clusterProbe.CheckAsync(cancellationToken)]);
 
         // The round overlapped an election and the endpoint probes have since succeeded on a retry, so retry the cluster probe too.
-        if (_failover.Snapshot().Any(o => o.Last is { Succeeded: false }) && Snapshot().Writable == true)
+        if (_clusterProbe.GetSnapshots().Any(o => o.Last is { Succeeded: false }) && GetSnapshot().IsWritable == true)
         {
-            await _failover.CheckAsync(cancellationToken);
+            await _clusterProbe.CheckAsync(cancellationToken);
         }
     }
 
     /// <summary>Runs one probe round against an endpoint that was discovered during the first round.</summary>
-    public async Task CheckAsync(EndpointAddress address, Action<EndpointAddress> ended, CancellationToken cancellationToken)
+    public async Task CheckEndpointAsync(
+        EndpointAddress address, Action<EndpointAddress> onEndpointCompleted, CancellationToken cancellationToken)
     {
         if (_endpoints.Find(e => e.Address == address) is { } endpoint)
         {
-            var status = endpoint.CheckStatusAsync(cancellationToken);
-            await WaitABitAsync(status, cancellationToken);
-            await CheckAsync(endpoint, status, ended, cancellationToken);
+            var statusTask = endpoint.CheckStatusAsync(cancellationToken);
+            await WaitForStatusAsync(statusTask, cancellationToken);
+            await CompleteCheckAsync(endpoint, statusTask, onEndpointCompleted, cancellationToken);
         }
     }
 
     /// <summary>Starts probing a discovered endpoint and includes it in the cluster probe.</summary>
-    public void AddDiscovered(EndpointAddress address) => Start(address, EndpointSource.Discovered);
+    public void AddDiscovered(EndpointAddress address) => StartEndpoint(address, EndpointSource.Discovered);
 
     /// <summary>Stops probing an endpoint and notifies the observers, which remove its series.</summary>
     public async Task RemoveAsync(EndpointAddress address)
     {
-        if (_endpoints.Find(e => e.Address == address) is { } gone)
+        if (_endpoints.Find(e => e.Address == address) is { } prober)
         {
-            _endpoints = [.. _endpoints.Where(e => e != gone)];
-            _running.Remove(gone, out var loop);
+            _endpoints = [.. _endpoints.Where(e => e != prober)];
+            _endpointLoops.Remove(prober, out var loop);
             await loop!.StopAsync();
             _cluster.Identity.Remove(address.Label);
-            _tell(address, new ProbeEvent.Closed());
-            gone.Dispose();
+            _observer(address, new ProbeEvent.ProbingStopped());
+            prober.Dispose();
         }
     }
 
-    public ClusterSnapshot Snapshot()
+    public ClusterSnapshot GetSnapshot()
     {
-        IReadOnlyList<EndpointSnapshot> endpoints = [.. _endpoints.Select(e => e.Snapshot())];
-        var operations = _failover.Snapshot();
+        IReadOnlyList<EndpointSnapshot> endpoints = [.. _endpoints.Select(e => e.GetSnapshot())];
+        var operations = _clusterProbe.GetSnapshots();
         var puts = endpoints.SelectMany(e => e.Operations).Concat(operations).Where(o => o.Operation == ProbeOperation.Put);
         return new ClusterSnapshot
         {
             Name = _cluster.Name,
-            TakenAt = _time.GetUtcNow(),
-            Taken = _time.Now(),
+            TakenAtUtc = _time.GetUtcNow(),
+            TakenAt = _time.Now(),
             Endpoints = endpoints,
             Operations = operations,
-            ClusterId = endpoints.Any(e => e.Kind.SpeaksForAMember()) ? _cluster.Identity.Id : null,
-            Writable = Writable(
+            ClusterId = endpoints.Any(e => e.Kind.RepresentsMember()) ? _cluster.Identity.Id : null,
+            IsWritable = IsWritable(
                 [.. puts],
-                Pauses.Of(_time).AwakeNow() - _cluster.Probe.Interval - _cluster.Probe.Timeout,
-                [.. _failover.WriteRefusals(slot: 1)]),
+                PauseDetector.For(_time).GetUnpausedTime() - _cluster.Probe.Interval - _cluster.Probe.Timeout,
+                [.. _clusterProbe.GetWriteSkipReasons(tick: 1)]),
         };
     }
 
     /// <summary>
-    /// Requests the status of all members concurrently, outside the schedule. See <see cref="EndpointProber.LookAgainAsync"/>.
+    /// Requests the status of all members concurrently, outside the schedule. See <see cref="EndpointProber.RefreshStatusAsync"/>.
     /// </summary>
-    public Task LookAgainAsync(TimeSpan timeout, CancellationToken cancellationToken) =>
-        Task.WhenAll(_endpoints.Select(e => e.LookAgainAsync(timeout, cancellationToken)));
+    public Task RefreshStatusAsync(TimeSpan timeout, CancellationToken cancellationToken) =>
+        Task.WhenAll(_endpoints.Select(e => e.RefreshStatusAsync(timeout, cancellationToken)));
 
     /// <summary>
     /// Requests the data hash of each member. The requests are sequential because HashKV scans all keys and delays the member's commits
     /// while it runs.
     /// </summary>
-    public async Task<IReadOnlyList<MemberHash>> HashesAsync(long revision, TimeSpan timeout, CancellationToken cancellationToken)
+    public async Task<IReadOnlyList<MemberHash>> GetHashesAsync(long revision, TimeSpan timeout, CancellationToken cancellationToken)
     {
         var hashes = new List<MemberHash>();
         foreach (var endpoint in _endpoints)
         {
-            if (await endpoint.HashAsync(revision, timeout, cancellationToken) is { } hash
+            if (await endpoint.GetHashAsync(revision, timeout, cancellationToken) is { } hash
                 && hashes.TrueForAll(h => h.MemberId != hash.MemberId))
             {
                 hashes.Add(hash);
@@ -146,13 +149,14 @@ internal sealed class ClusterProber : IDisposable
 
     public void Dispose() => _endpoints.ForEach(e => e.Dispose());
 
-    /// <summary>Computes <see cref="ClusterSnapshot.Writable"/>.</summary>
+    /// <summary>Computes <see cref="ClusterSnapshot.IsWritable"/>.</summary>
     /// <param name="puts">The put probes of all endpoints and of the cluster.</param>
-    /// <param name="since">Successes before this time are ignored. It uses the clock of <see cref="Pauses.AwakeNow"/>.</param>
-    /// <param name="refusals">For each endpoint, the reason that puts are skipped, or null if they are not.</param>
-    internal static bool? Writable(IReadOnlyList<OperationSnapshot> puts, TimeSpan since, IReadOnlyList<SkipReason?> refusals)
+    /// <param name="since">Successes before this time are ignored. It uses the clock of
+    /// <see cref="PauseDetector.GetUnpausedTime"/>.</param>
+    /// <param name="skipReasons">For each endpoint, the reason that puts are skipped, or null if they are not.</param>
+    internal static bool? IsWritable(IReadOnlyList<OperationSnapshot> puts, TimeSpan since, IReadOnlyList<SkipReason?> skipReasons)
     {
-        if (puts.Any(p => p.LastSuccess > since))
+        if (puts.Any(p => p.LastSuccessAt > since))
         {
             return true;
         }
@@ -160,36 +164,38 @@ internal sealed class ClusterProber : IDisposable
         // During an alarm, every member rejects every write, even if no put has been attempted since it was raised. While the quota guard
         // skips puts, the only puts that fail are those to members that are down. An old success with no later failure means that no put
         // was attempted. A member that rejects the exporter may still serve other clients.
-        return refusals.Contains(SkipReason.Alarm) && puts.Any(p => p.Last is not null) ? false
-            : !refusals.Contains(SkipReason.QuotaGuard) && puts.Any(p => p.Last is { Succeeded: false, IsOurs: false }) ? false
+        return skipReasons.Contains(SkipReason.Alarm) && puts.Any(p => p.Last is not null) ? false
+            : !skipReasons.Contains(SkipReason.QuotaGuard) && puts.Any(p => p.Last is { Succeeded: false, IsExporterSpecific: false })
+                ? false
             : null;
     }
 
     // A member's status determines which other requests may be sent to it. The wait is short so that a hung member does not delay the other
     // probes by a full timeout.
-    private Task<Task> WaitABitAsync(Task statuses, CancellationToken cancellationToken) =>
-        Task.WhenAny(statuses, Task.Delay(StatusPatience, _time, cancellationToken));
+    private Task<Task> WaitForStatusAsync(Task statusTasks, CancellationToken cancellationToken) =>
+        Task.WhenAny(statusTasks, Task.Delay(MaxStatusWait, _time, cancellationToken));
 
-    private static async Task CheckAsync(
-        EndpointProber endpoint, Task status, Action<EndpointAddress> ended, CancellationToken cancellationToken)
+    private static async Task CompleteCheckAsync(
+        EndpointProber endpoint, Task statusTask, Action<EndpointAddress> onEndpointCompleted, CancellationToken cancellationToken)
     {
-        await endpoint.CheckDataAsync(status, cancellationToken);
-        ended(endpoint.Address);
+        await endpoint.CheckDataAsync(statusTask, cancellationToken);
+        onEndpointCompleted(endpoint.Address);
     }
 
-    private void Start(EndpointAddress address, EndpointSource source)
+    private void StartEndpoint(EndpointAddress address, EndpointSource source)
     {
-        _tell(address, new ProbeEvent.Opened(EndpointProber.OperationsOf(_cluster.Probe), address));
+        _observer(address, new ProbeEvent.ProbingStarted(EndpointProber.GetOperations(_cluster.Probe), address));
         _cluster.Identity.Add(address.Label);
-        var prober = new EndpointProber(address, ++_place, _timetable, _cluster, _tell) { Source = source };
-        _running.Add(prober, _loops.Add(_cluster.Part(ExporterPart.Probe, address.Label), token => prober.RunAsync(_start, token)));
+        var prober = new EndpointProber(address, ++_lastPosition, _timetable, _cluster, _observer) { Source = source };
+        _endpointLoops.Add(prober, _loops.Add(
+            _cluster.CreateErrorBoundary(ExporterComponent.Probe, address.Label), token => prober.RunAsync(_startBarrier, token)));
         _endpoints = [.. _endpoints, prober];
     }
 
     private Task<TimeSpan> RefreshCredentialsAsync(CancellationToken cancellationToken)
     {
         _cluster.Credentials.Refresh();
-        return Task.FromResult(CredentialsEvery);
+        return Task.FromResult(CredentialsRefreshInterval);
     }
 }
 
@@ -197,27 +203,27 @@ internal sealed class ClusterProber : IDisposable
 /// Delays the first write until all endpoints of a cluster have completed their initial reads, because the first endpoint to respond may
 /// belong to another cluster. The wait is limited so that an unresponsive endpoint does not block the others.
 /// </summary>
-internal sealed class StartBarrier(int endpoints, TimeProvider time)
+internal sealed class StartBarrier(int endpointCount, TimeProvider time)
 {
-    private static readonly TimeSpan Longest = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan MaxWait = TimeSpan.FromMilliseconds(500);
 
-    private readonly TaskCompletionSource _all = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private int _missing = endpoints;
+    private readonly TaskCompletionSource _allArrived = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private int _remaining = endpointCount;
 
     /// <summary>Signals that an endpoint has completed its initial reads.</summary>
-    public void Arrive()
+    public void Signal()
     {
-        if (Interlocked.Decrement(ref _missing) <= 0)
+        if (Interlocked.Decrement(ref _remaining) <= 0)
         {
-            _all.TrySetResult();
+            _allArrived.TrySetResult();
         }
     }
 
     public async Task WaitAsync(CancellationToken cancellationToken)
     {
-        using var enough = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        await Task.WhenAny(_all.Task, Task.Delay(Longest, time, enough.Token));
-        await enough.CancelAsync();
+        using var delayCts = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        await Task.WhenAny(_allArrived.Task, Task.Delay(MaxWait, time, delayCts.Token));
+        await delayCts.CancelAsync();
         cancellationToken.ThrowIfCancellationRequested();
     }
 }

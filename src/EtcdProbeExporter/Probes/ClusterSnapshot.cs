@@ -7,10 +7,10 @@ internal sealed record ClusterSnapshot
 {
     public required string Name { get; init; }
 
-    public required DateTimeOffset TakenAt { get; init; }
+    public required DateTimeOffset TakenAtUtc { get; init; }
 
-    /// <summary><see cref="TakenAt"/> on the monotonic clock, or zero if it was not recorded.</summary>
-    public TimeSpan Taken { get; init; }
+    /// <summary><see cref="TakenAtUtc"/> on the monotonic clock, or zero if it was not recorded.</summary>
+    public TimeSpan TakenAt { get; init; }
 
     public required IReadOnlyList<EndpointSnapshot> Endpoints { get; init; }
 
@@ -25,20 +25,21 @@ internal sealed record ClusterSnapshot
     /// pauses. Null if writes are disabled or skipped, if no put has completed yet, or if the only failures are specific to the exporter,
     /// such as rejected credentials.
     /// </summary>
-    public required bool? Writable { get; init; }
+    public required bool? IsWritable { get; init; }
 
     /// <summary>Whether there is a cluster to evaluate. False if every endpoint is known not to represent an etcd member.</summary>
-    public bool HasMembers => Endpoints.Count == 0 || Endpoints.Any(e => e.Kind.SpeaksForAMember());
+    public bool HasMembers => Endpoints.Count == 0 || Endpoints.Any(e => e.Kind.RepresentsMember());
 
     /// <summary>Returns the latest result of the cluster probe for an operation, or null if no attempt has completed.</summary>
-    public ProbeResult? Last(ProbeOperation operation) => Operations.FirstOrDefault(o => o.Operation == operation)?.Last;
+    public ProbeResult? GetLastResult(ProbeOperation operation) => Operations.FirstOrDefault(o => o.Operation == operation)?.Last;
 
     /// <summary>
     /// Returns when a probe ended, relative to this snapshot's wall clock. The system time may have changed since the probe.
     /// </summary>
-    public DateTimeOffset EndOf(ProbeResult result) => Taken > TimeSpan.Zero ? TakenAt - (Taken - result.Ended) : result.EndedAt;
+    public DateTimeOffset GetEndTimeUtc(ProbeResult result) =>
+        TakenAt > TimeSpan.Zero ? TakenAtUtc - (TakenAt - result.EndedAt) : result.EndedAtUtc;
 
-    public bool RoundDone => Endpoints.All(e => e.RoundDone) && Operations.All(o => o.SlotDone);
+    public bool IsFirstRoundComplete => Endpoints.All(e => e.IsFirstRoundComplete) && Operations.All(o => o.IsFirstTickComplete);
 }
 
 /// <summary>

@@ -6,59 +6,60 @@ using EtcdProbeExporter.Settings;
 namespace EtcdProbeExporter.Probes;
 
 /// <summary>
-/// Probes one endpoint over a dedicated connection. Each operation has its own <see cref="Probe"/>, so a hung put does not delay a get, and
-/// a hung endpoint does not delay other endpoints. The class also runs the endpoint's auxiliary checks, such as the member list poll and
-/// connection rotation. <see cref="RunAsync"/> lists them all.
+/// Probes one endpoint over a dedicated connection. Each operation has its own <see cref="ScheduledProbe"/>, so a hung put does not delay a
+/// get, and a hung endpoint does not delay other endpoints. The class also runs the endpoint's auxiliary checks, such as the member list
+/// poll and connection rotation. <see cref="RunAsync"/> lists them all.
 /// </summary>
 internal sealed partial class EndpointProber : IDisposable
 {
     private readonly ILogger _logger;
     private readonly WatchProbe? _watch;
-    private readonly Probe? _lease;
-    private readonly ProbeObserver _tell;
-    private readonly Timetable _timetable;
+    private readonly ScheduledProbe? _lease;
+    private readonly ProbeObserver _observer;
+    private readonly ProbeTimetable _timetable;
     private readonly ClusterContext _cluster;
-    private readonly EndpointCalls _calls;
+    private readonly EndpointRequests _requests;
     private readonly TimeProvider _time;
-    private readonly RotatingLink _link;
-    private readonly IReadOnlyList<Probe> _operations;
-    private readonly OperationState _get;
-    private readonly OperationState? _put;
-    private readonly int _place;
-    private readonly ServerRecognition _server;
-    private readonly KnownMember _member;
+    private readonly RotatingConnection _connection;
+    private readonly IReadOnlyList<ScheduledProbe> _probes;
+    private readonly OperationState _getState;
+    private readonly OperationState? _putState;
+    private readonly int _position;
+    private readonly EndpointKindDetector _kindDetector;
+    private readonly MemberTracker _member;
     private readonly MemberListProbe _memberList;
-    private readonly WayProbe _way;
-    private readonly PeerPort _peerPort;
-    private readonly NewConnections _newConnections;
-    private readonly LargeValues _largeValues;
-    private readonly WatchBesideReads? _watchBesideReads;
+    private readonly NetworkDelayProbe _networkDelay;
+    private readonly PeerCertificateProbe _peerCertificate;
+    private readonly NewConnectionProbe _newConnections;
+    private readonly LargeValueProbe _largeValues;
+    private readonly WatchStarvationProbe? _watchStarvation;
 
-    /// <param name="place">The endpoint's position in the cluster's <see cref="Timetable"/>.</param>
-    public EndpointProber(EndpointAddress address, int place, Timetable timetable, ClusterContext cluster, ProbeObserver tell)
+    /// <param name="position">The endpoint's position in the cluster's <see cref="ProbeTimetable"/>.</param>
+    public EndpointProber(EndpointAddress address, int position, ProbeTimetable timetable, ClusterContext cluster, ProbeObserver observer)
     {
-        (Address, _place, _timetable, _cluster, _tell, _time) = (address, place, timetable, cluster, tell, cluster.Time);
+        (Address, _position, _timetable, _cluster, _observer, _time) = (address, position, timetable, cluster, observer, cluster.Time);
         _logger = cluster.LoggerFactory.CreateLogger(LogCategories.Probing);
-        _server = new ServerRecognition(OnRecognised);
-        _member = new KnownMember(address.Label, cluster.Identity, _server);
-        _link = new RotatingLink(address, cluster, OnConnectAttempt);
-        _memberList = new MemberListProbe(_link, _member, cluster.Probe.Timeout, _time);
-        _way = new WayProbe(cluster.Probe.Timeout, _time);
-        _peerPort = new PeerPort(_member, cluster);
-        _newConnections = new NewConnections(_link, _member, cluster);
-        _largeValues = new LargeValues(_link, address.Label, place, cluster, () => LastPut);
-        _watchBesideReads = cluster.Probe.ReadBesideWatch is { Length: > 0 }
-            ? new(_link, address.Label, cluster, () => _server.Kind == EndpointKind.Member && IsDue(ProbeOperation.Watch))
+        _kindDetector = new EndpointKindDetector(OnKindChanged);
+        _member = new MemberTracker(address.Label, cluster.Identity, _kindDetector);
+        _connection = new RotatingConnection(address, cluster, OnConnectAttempt);
+        _memberList = new MemberListProbe(_connection, _member, cluster.Probe.Timeout, _time);
+        _networkDelay = new NetworkDelayProbe(cluster.Probe.Timeout, _time);
+        _peerCertificate = new PeerCertificateProbe(_member, cluster);
+        _newConnections = new NewConnectionProbe(_connection, _member, cluster);
+        _largeValues = new LargeValueProbe(_connection, address.Label, position, cluster, () => LastPut);
+        _watchStarvation = cluster.Probe.ReadBesideWatch is { Length: > 0 }
+            ? new(_connection, address.Label, cluster, () => _kindDetector.Kind == EndpointKind.Member && ShouldProbe(ProbeOperation.Watch))
             : null;
-        Unsupported = new UnsupportedOperations(address.Label, cluster, _server);
-        _calls = new EndpointCalls(cluster, _member, _memberList, Unsupported);
-        _operations = [.. EndpointCalls.OperationsOf(cluster.Probe).Select(ProbeOf)];
-        _get = _operations.Select(o => o.State).First(o => o.Operation == ProbeOperation.Get);
-        _put = _operations.Select(o => o.State).FirstOrDefault(o => o.Operation == ProbeOperation.Put);
-        _watch = Watches(cluster.Probe)
-            ? new(cluster.Keys.Cluster, cluster.Probe, new(ProbeOperation.Watch, Tell, _time), Part(ExporterPart.Watch, "watch"), _time)
+        Unsupported = new UnsupportedOperations(address.Label, cluster, _kindDetector);
+        _requests = new EndpointRequests(cluster, _member, _memberList, Unsupported);
+        _probes = [.. EndpointRequests.GetHealthOperations(cluster.Probe).Select(CreateProbe)];
+        _getState = _probes.Select(o => o.State).First(o => o.Operation == ProbeOperation.Get);
+        _putState = _probes.Select(o => o.State).FirstOrDefault(o => o.Operation == ProbeOperation.Put);
+        _watch = IsWatchEnabled(cluster.Probe)
+            ? new(cluster.Keys.Cluster, cluster.Probe, new(ProbeOperation.Watch, Publish, _time),
+                CreateBoundary(ExporterComponent.Watch, "watch"), _time)
             : null;
-        _lease = HoldsLease(cluster.Probe) ? ProbeOf(ProbeOperation.Lease) : null;
+        _lease = IsLeaseEnabled(cluster.Probe) ? CreateProbe(ProbeOperation.Lease) : null;
     }
 
     public EndpointAddress Address { get; }
@@ -72,159 +73,162 @@ internal sealed partial class EndpointProber : IDisposable
     /// </summary>
     public MemberStatus? Status => _member.Sample?.Status;
 
-    public bool IsLearner => _server.Kind.SpeaksForAMember() && Status is { IsLearner: true };
+    public bool IsLearner => _kindDetector.Kind.RepresentsMember() && Status is { IsLearner: true };
 
     /// <summary>The latest put result, or null if no put has completed or writes are disabled.</summary>
-    public ProbeResult? LastPut => _put?.Last;
+    public ProbeResult? LastPut => _putState?.Last;
 
-    public ProbeResult? LastGet => _get.Last;
+    public ProbeResult? LastGet => _getState.Last;
 
-    /// <inheritdoc cref="OperationState.Fastest"/>
-    public TimeSpan FastestGet => _get.Fastest;
+    /// <inheritdoc cref="OperationState.MinLatency"/>
+    public TimeSpan MinGetLatency => _getState.MinLatency;
 
     /// <summary>Returns all operations that are probed on each endpoint under this configuration.</summary>
-    public static IReadOnlyList<ProbeOperation> OperationsOf(ProbeConfiguration probe) =>
+    public static IReadOnlyList<ProbeOperation> GetOperations(ProbeConfiguration options) =>
     [
-        .. EndpointCalls.OperationsOf(probe),
-        .. Enumerable.Repeat(ProbeOperation.Lease, HoldsLease(probe) ? 1 : 0),
-        .. Enumerable.Repeat(ProbeOperation.Watch, Watches(probe) ? 1 : 0),
+        .. EndpointRequests.GetHealthOperations(options),
+        .. Enumerable.Repeat(ProbeOperation.Lease, IsLeaseEnabled(options) ? 1 : 0),
+        .. Enumerable.Repeat(ProbeOperation.Watch, IsWatchEnabled(options) ? 1 : 0),
     ];
 
     /// <summary>Returns whether the watch probe is enabled. It requires real puts, because only those produce events.</summary>
-    private static bool Watches(ProbeConfiguration probe) => probe is { Watch: true, Write: WriteMode.Put };
+    private static bool IsWatchEnabled(ProbeConfiguration options) => options is { Watch: true, Write: WriteMode.Put };
 
     /// <summary>Returns whether the lease probe is enabled. It requires real puts, because granting a lease is a write.</summary>
-    private static bool HoldsLease(ProbeConfiguration probe) => probe is { Lease: true, Write: WriteMode.Put };
+    private static bool IsLeaseEnabled(ProbeConfiguration options) => options is { Lease: true, Write: WriteMode.Put };
 
     /// <summary>Warms up the connection and then runs the probes until canceled.</summary>
-    public async Task RunAsync(StartBarrier start, CancellationToken cancellationToken)
+    public async Task RunAsync(StartBarrier startBarrier, CancellationToken cancellationToken)
     {
         // The first call in a process spends about 50 ms on JIT compilation, and it opens the connection. Warm up first, so that this time
         // is not reported as etcd latency. Only a few endpoints warm up at once, because .NET permanently retains the buffers that
         // concurrent starts allocate.
-        await InTurnAsync(() => Task.WhenAll(
-            _link.UseAsync(client => _calls.ReadAsync(client, cancellationToken)), RecogniseGatewayAsync(cancellationToken)));
-        start.Arrive();
-        await start.WaitAsync(cancellationToken);
-        await InTurnAsync(() => _link.UseAsync(client => _calls.FirstPutAsync(client, cancellationToken)));
+        await WarmUpAsync(() => Task.WhenAll(
+            _connection.UseAsync(client => _requests.SendReadsAsync(client, cancellationToken)), DetectGatewayAsync(cancellationToken)));
+        startBarrier.Signal();
+        await startBarrier.WaitAsync(cancellationToken);
+        await WarmUpAsync(() => _connection.UseAsync(client => _requests.SendWarmUpPutAsync(client, cancellationToken)));
 
         var loops = new LoopGroup(_time);
-        foreach (var operation in _lease is null ? _operations : _operations.Append(_lease))
+        foreach (var probe in _lease is null ? _probes : _probes.Append(_lease))
         {
-            loops.Add(Part(ExporterPart.Probe, "probe scheduler"), operation.RunAsync);
+            loops.Add(CreateBoundary(ExporterComponent.Probe, "probe scheduler"), probe.RunAsync);
         }
 
-        SlotTimer.AddTo(loops, Part(ExporterPart.Probe, "member list poll"), _timetable.OfMemberList(_place), _memberList.AskAsync, _time);
+        ProbeScheduler.AddPeriodicTask(loops, CreateBoundary(ExporterComponent.Probe, "member list poll"),
+            _timetable.GetMemberListPace(_position), _memberList.PollAsync, _time);
         if (_watch is { } watch)
         {
-            loops.Add(Part(ExporterPart.Watch, "watch"), token => _link.StreamAsync(watch.WatchAsync, token));
+            loops.Add(CreateBoundary(ExporterComponent.Watch, "watch"), token => _connection.RunStreamAsync(watch.WatchAsync, token));
         }
 
-        if (_watchBesideReads is { } beside)
+        if (_watchStarvation is { } watchStarvation)
         {
-            loops.Repeat(Part(ExporterPart.Watch, "watch probe under read load"), beside.LookAsync, beside.First);
+            loops.AddRecurring(CreateBoundary(ExporterComponent.Watch, "watch probe under read load"), watchStarvation.CheckAsync,
+                watchStarvation.InitialDelay);
         }
 
-        loops.Repeat(Part(ExporterPart.Link, "connection rotation"), token => _link.LookAsync(_calls.ProveAsync, token));
-        loops.Repeat(Part(ExporterPart.Link, "peer port check"), _peerPort.LookAsync);
-        loops.Repeat(Part(ExporterPart.Link, "new connection check"), _newConnections.LookAsync);
+        loops.AddRecurring(CreateBoundary(ExporterComponent.Link, "connection rotation"), token =>
+            _connection.RotateIfNeededAsync(_requests.ValidateConnectionAsync, token));
+        loops.AddRecurring(CreateBoundary(ExporterComponent.Link, "peer port check"), _peerCertificate.CheckAsync);
+        loops.AddRecurring(CreateBoundary(ExporterComponent.Link, "new connection check"), _newConnections.CheckIfDueAsync);
         try
         {
             await loops.RunAsync(cancellationToken);
         }
         finally
         {
-            using var link = _link.Use();
-            await _calls.Lease.RevokeAsync(link.Client);
+            using var connection = _connection.Acquire();
+            await _requests.Lease.RevokeAsync(connection.Client);
         }
 
-        Task InTurnAsync(Func<Task> calls) => _cluster.FirstCalls.MakeAsync(calls, _time, cancellationToken);
+        Task WarmUpAsync(Func<Task> calls) => _cluster.WarmUpLimiter.RunAsync(calls, _time, cancellationToken);
     }
 
     /// <summary>Runs the first half of a one-off probe round: the status, which determines which other requests may be sent.</summary>
-    public Task CheckStatusAsync(CancellationToken cancellationToken) => _operations[^1].ProbeNowAsync(0, cancellationToken);
+    public Task CheckStatusAsync(CancellationToken cancellationToken) => _probes[^1].ProbeNowAsync(0, cancellationToken);
 
     /// <summary>
     /// Runs the second half of a one-off probe round. The remaining operations run concurrently, so that a hung member costs only one
     /// timeout. Those that succeed are repeated, because their first call includes connection setup and JIT compilation. If the round
     /// overlapped an election, all operations are repeated to report the state after the election.
     /// </summary>
-    /// <param name="status">The first half, which may still be running.</param>
-    public async Task CheckDataAsync(Task status, CancellationToken cancellationToken)
+    /// <param name="statusTask">The first half, which may still be running.</param>
+    public async Task CheckDataAsync(Task statusTask, CancellationToken cancellationToken)
     {
-        Task[] others = [_memberList.AskAsync(cancellationToken), RecogniseGatewayAsync(cancellationToken), status];
-        await Task.WhenAll([.. _operations.SkipLast(1).Select(o => o.ProbeNowAsync(0, cancellationToken)), .. others]);
+        Task[] others = [_memberList.PollAsync(cancellationToken), DetectGatewayAsync(cancellationToken), statusTask];
+        await Task.WhenAll([.. _probes.SkipLast(1).Select(o => o.ProbeNowAsync(0, cancellationToken)), .. others]);
 
         // Status is excluded because it also reports "no leader" for a partitioned member, which a retry does not change.
-        var failures = _operations.SkipLast(1).Select(o => o.State.Last?.Failure);
+        var failures = _probes.SkipLast(1).Select(o => o.State.Last?.Failure);
         if (failures.Any(f => f is FailureReason.NoLeader or FailureReason.LeaderChanged))
         {
-            await Task.WhenAll(_operations.Select(o => o.ProbeNowAsync(0, cancellationToken)));
+            await Task.WhenAll(_probes.Select(o => o.ProbeNowAsync(0, cancellationToken)));
             return;
         }
 
-        var peerPort = _peerPort.LookAsync(cancellationToken);
-        foreach (var operation in _operations.Where(o => o.State.Last is { Succeeded: true }))
+        var peerCertificateTask = _peerCertificate.CheckAsync(cancellationToken);
+        foreach (var probe in _probes.Where(o => o.State.Last is { Succeeded: true }))
         {
-            await operation.ProbeNowAsync(0, cancellationToken);
+            await probe.ProbeNowAsync(0, cancellationToken);
         }
 
-        await peerPort;
+        await peerCertificateTask;
     }
 
     /// <summary>Runs a request of the cluster probe on this endpoint's connection.</summary>
-    public async Task<ProbeResult> AskAsync(ProbeOperation operation, Func<EtcdClient, Task<ProbeResult>> call)
+    public async Task<ProbeResult> SendAsync(ProbeOperation operation, Func<EtcdClient, Task<ProbeResult>> call)
     {
-        using var link = _link.Use();
-        return await _calls.NoteAsync(operation, link.Client, () => call(link.Client));
+        using var connection = _connection.Acquire();
+        return await _requests.SendAndRecordAsync(operation, connection.Client, () => call(connection.Client));
     }
 
     /// <summary>Registers an expected watch event. See <see cref="WatchProbe.Expect"/>.</summary>
-    public void ExpectEvent(long revision, TimeSpan sent)
+    public void ExpectEvent(long revision, TimeSpan sentAt)
     {
-        if (IsDue(ProbeOperation.Watch))
+        if (ShouldProbe(ProbeOperation.Watch))
         {
-            _watch?.Expect(revision, sent);
+            _watch?.Expect(revision, sentAt);
         }
     }
 
     /// <summary>Fails an expected watch event that has not arrived. See <see cref="WatchProbe.Expire"/>.</summary>
     public void ExpireEvent(long revision) => _watch?.Expire(revision);
 
-    public EndpointSnapshot Snapshot()
+    public EndpointSnapshot GetSnapshot()
     {
-        var members = _member.List;
-        var kind = _server.Kind;
+        var memberList = _member.MemberList;
+        var kind = _kindDetector.Kind;
 
         // Member data is omitted until the endpoint is known to represent a member.
-        var speaks = kind is EndpointKind.Member or EndpointKind.Gateway;
-        var probed = _operations.Select(o => o.State).Where(o => Unsupported.Has(o.Operation));
+        var representsMember = kind is EndpointKind.Member or EndpointKind.Gateway;
+        var probed = _probes.Select(o => o.State).Where(o => Unsupported.IsSupported(o.Operation));
         return new EndpointSnapshot
         {
             Address = Address,
             Source = Source,
             Kind = kind,
-            Operations = [.. (_watch is null ? probed : probed.Append(_watch.State)).Select(o => o.Snapshot())],
-            Lease = speaks && _lease is not null && Unsupported.Has(ProbeOperation.Lease)
-                ? new LeaseSnapshot(_lease.State.Snapshot(), _calls.Lease.SinceEndedEarly, _calls.Lease.Overdue)
+            Operations = [.. (_watch is null ? probed : probed.Append(_watch.State)).Select(o => o.GetSnapshot())],
+            Lease = representsMember && _lease is not null && Unsupported.IsSupported(ProbeOperation.Lease)
+                ? new LeaseSnapshot(_lease.State.GetSnapshot(), _requests.Lease.TimeSinceEarlyExpiry, _requests.Lease.OverdueDuration)
                 : null,
-            Sample = speaks ? _member.Sample : null,
-            LastMemberId = speaks ? _member.LastId : null,
+            Sample = representsMember ? _member.Sample : null,
+            LastMemberId = representsMember ? _member.LastId : null,
 
             // Members is empty if the endpoint returned a list that does not describe etcd members.
-            Members = speaks || members.List is null ? members.List : [],
-            MembersAnsweredAt = members.AnsweredAt,
-            MembersSilentSince = members.SilentSince,
-            ClientCertificate = _link.Current.Certificate,
-            PeerCertificate = _link.PeerCertificate,
-            PeerPortCertificate = _peerPort.Certificate,
-            NewConnectionObjection = _newConnections.Objection,
-            AcceptsConnections = _link.AcceptsConnections,
-            AnswersLate = IsAway() && _link.Current.Connection.HeardAt is { } heard
-                && heard > _operations.Select(o => o.State.Last).OfType<ProbeResult>().Max(last => last.Sent),
-            IsWaySlow = _way.IsSlow,
-            AreLargeValuesLost = _largeValues.AreLost,
-            WatchDelayBesideReads = _watchBesideReads?.Delay,
+            Members = representsMember || memberList.Members is null ? memberList.Members : [],
+            MemberListReceivedAt = memberList.ReceivedAt,
+            MemberListUnresponsiveSince = memberList.UnresponsiveSince,
+            ClientCertificate = _connection.Current.ClientCertificate,
+            ServerCertificate = _connection.ServerCertificate,
+            PeerPortCertificate = _peerCertificate.Certificate,
+            NewConnectionError = _newConnections.Error,
+            AcceptsConnections = _connection.AcceptsConnections,
+            HasLateResponses = IsUnresponsive() && _connection.Current.Connection.LastReceivedAt is { } lastReceivedAt
+                && lastReceivedAt > _probes.Select(o => o.State.Last).OfType<ProbeResult>().Max(last => last.SentAt),
+            IsNetworkSlow = _networkDelay.IsSlow,
+            AreLargeValuesDropped = _largeValues.AreDropped,
+            WatchDelayUnderLoad = _watchStarvation?.Delay,
             Unsupported = Unsupported.All,
         };
     }
@@ -233,13 +237,13 @@ internal sealed partial class EndpointProber : IDisposable
     /// Requests the status outside the schedule to confirm an anomaly. The request is not counted in the metrics. If it fails, the previous
     /// status is kept.
     /// </summary>
-    public async Task LookAgainAsync(TimeSpan timeout, CancellationToken cancellationToken)
+    public async Task RefreshStatusAsync(TimeSpan timeout, CancellationToken cancellationToken)
     {
-        var sent = _time.Now();
-        var answer = await _link.UseAsync(client => client.StatusAsync(timeout, cancellationToken));
-        if (answer.IsOk && MemberStatus.From(answer.Message) is { } status)
+        var sentAt = _time.Now();
+        var response = await _connection.UseAsync(client => client.StatusAsync(timeout, cancellationToken));
+        if (response.IsOk && MemberStatus.From(response.Message) is { } status)
         {
-            _member.Keep(new MemberSample(Address.Label, status, sent, _time.Now()));
+            _member.RecordStatus(new StatusSample(Address.Label, status, sentAt, _time.Now()));
         }
     }
 
@@ -247,135 +251,138 @@ internal sealed partial class EndpointProber : IDisposable
     /// Returns the hash of the member's data up to <paramref name="revision"/>, or null if the endpoint does not represent a member or the
     /// request fails (for example, on a timeout, a denied permission or a compacted revision).
     /// </summary>
-    public async Task<MemberHash?> HashAsync(long revision, TimeSpan timeout, CancellationToken cancellationToken)
+    public async Task<MemberHash?> GetHashAsync(long revision, TimeSpan timeout, CancellationToken cancellationToken)
     {
-        if (!_server.Kind.SpeaksForAMember())
+        if (!_kindDetector.Kind.RepresentsMember())
         {
             return null;
         }
 
-        var answer = await _link.UseAsync(client => client.HashKVAsync(revision, timeout, cancellationToken));
-        return answer.IsOk && ResponseFacts.From(answer.Message.Header) is { } facts
-            ? new MemberHash(Address.Label, facts.MemberId, answer.Message.Hash, answer.Message.CompactRevision)
+        var response = await _connection.UseAsync(client => client.HashKVAsync(revision, timeout, cancellationToken));
+        return response.IsOk && ResponseMetadata.From(response.Message.Header) is { } metadata
+            ? new MemberHash(Address.Label, metadata.MemberId, response.Message.Hash, response.Message.CompactRevision)
             : null;
     }
 
-    public void Dispose() => _link.Dispose();
+    public void Dispose() => _connection.Dispose();
 
-    private Probe ProbeOf(ProbeOperation operation) => new(
-        new OperationState(operation, Tell, _time),
-        _timetable.Of(_place, operation),
-        Part(ExporterPart.Probe, operation.Label()),
+    private ScheduledProbe CreateProbe(ProbeOperation operation) => new(
+        new OperationState(operation, Publish, _time),
+        _timetable.GetPace(_position, operation),
+        CreateBoundary(ExporterComponent.Probe, operation.Label()),
         _time)
     {
-        IsDue = () => IsDue(operation),
-        Refusal = slot => operation == ProbeOperation.Put ? WriteGuard.Refusal(Status, slot.Number) : null,
-        Call = (slot, cancellationToken) => CallAsync(operation, slot, cancellationToken),
+        ShouldRun = () => ShouldProbe(operation),
+        GetSkipReason = tick => operation == ProbeOperation.Put ? WriteGuard.GetSkipReason(Status, tick.Number) : null,
+        Execute = (tick, cancellationToken) => ProbeAsync(operation, tick, cancellationToken),
     };
 
     /// <summary>
     /// Returns whether an operation currently applies to this endpoint. A learner serves no writes, linearizable reads, watches or leases.
     /// A lease is requested only while puts succeed, so that a grant that cannot succeed does not cost a raft proposal on every tick.
     /// </summary>
-    private bool IsDue(ProbeOperation operation) =>
+    private bool ShouldProbe(ProbeOperation operation) =>
         !(IsLearner && operation is ProbeOperation.Put or ProbeOperation.Get or ProbeOperation.Watch or ProbeOperation.Lease)
-        && Unsupported.IsDue(operation)
-        && (operation != ProbeOperation.Lease || (_server.Kind is EndpointKind.Member or EndpointKind.Gateway
-            && (!_calls.Lease.NeedsGrant || LastPut is { Succeeded: true })));
+        && Unsupported.ShouldProbe(operation)
+        && (operation != ProbeOperation.Lease || (_kindDetector.Kind is EndpointKind.Member or EndpointKind.Gateway
+            && (!_requests.Lease.NeedsGrant || LastPut is { Succeeded: true })));
 
-    private async Task<ProbeResult> CallAsync(ProbeOperation operation, Slot slot, CancellationToken cancellationToken)
+    private async Task<ProbeResult> ProbeAsync(ProbeOperation operation, Tick tick, CancellationToken cancellationToken)
     {
-        var large = operation == ProbeOperation.Put && _server.Kind == EndpointKind.Member
-            ? await _largeValues.PutAsync(slot, cancellationToken)
+        var largePutResult = operation == ProbeOperation.Put && _kindDetector.Kind == EndpointKind.Member
+            ? await _largeValues.TryPutAsync(tick, cancellationToken)
             : null;
-        if (large is not { } result)
+        if (largePutResult is not { } result)
         {
-            using var link = _link.Use();
-            var call = _calls.CallAsync(operation, link.Client, cancellationToken);
-            await ((Task)call).WaitAsync(_way.Late, _time, CancellationToken.None).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            using var connection = _connection.Acquire();
+            var call = _requests.SendAsync(operation, connection.Client, cancellationToken);
+            await ((Task)call).WaitAsync(_networkDelay.SlowThreshold, _time, CancellationToken.None)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             if (!call.IsCompleted && !cancellationToken.IsCancellationRequested)
             {
                 // Racing two operations gives enough evidence. Racing all of them would double the requests to a member that is already
                 // slow.
-                var isRaced = operation is ProbeOperation.Put or ProbeOperation.GetLocal;
+                var shouldRace = operation is ProbeOperation.Put or ProbeOperation.GetLocal;
                 await Task.WhenAll(
-                    isRaced ? _way.RaceAsync(call, link.Client, cancellationToken) : Task.CompletedTask,
-                    _memberList.LookForAsync(call, _way.Late, cancellationToken));
+                    shouldRace ? _networkDelay.RaceAsync(call, connection.Client, cancellationToken) : Task.CompletedTask,
+                    _memberList.CheckLivenessAsync(call, _networkDelay.SlowThreshold, cancellationToken));
             }
 
             result = await call;
         }
 
-        _member.Recognise(result.Answer?.ClusterId, result.Answer?.MemberId);
-        return operation == ProbeOperation.Put ? result with { Way = FastestGet } : result;
+        _member.RecordIds(result.Response?.ClusterId, result.Response?.MemberId);
+        return operation == ProbeOperation.Put ? result with { BaselineLatency = MinGetLatency } : result;
     }
 
-    private void Tell(ProbeEvent happened)
+    private void Publish(ProbeEvent probeEvent)
     {
-        _tell(Address, happened);
-        if (happened is not ProbeEvent.Finished { IsNews: true, Result: var result })
+        _observer(Address, probeEvent);
+        if (probeEvent is not ProbeEvent.Finished { HasOutcomeChanged: true, Result: var result })
         {
             return;
         }
 
         if (result.Failure is { } reason)
         {
-            Log.Failing(_logger, result.Operation.Label(), Address.Label, _cluster.Name, reason.Label(), result.Detail);
+            Log.ProbeFailed(_logger, result.Operation.Label(), Address.Label, _cluster.Name, reason.Label(), result.Detail);
         }
         else
         {
-            Log.Succeeding(_logger, result.Operation.Label(), Address.Label, _cluster.Name);
+            Log.ProbeRecovered(_logger, result.Operation.Label(), Address.Label, _cluster.Name);
         }
     }
 
-    private SupervisedPart Part(ExporterPart where, string what) => _cluster.Part(where, $"{what}, endpoint {Address.Label}");
+    private ErrorBoundary CreateBoundary(ExporterComponent component, string description) =>
+        _cluster.CreateErrorBoundary(component, $"{description}, endpoint {Address.Label}");
 
     /// <summary>
     /// Sends a read on a second connection. A gateway that picks a different member for each connection is then detected immediately,
     /// instead of at the first connection rotation ten minutes later.
     /// </summary>
-    private Task<ProbeResult> RecogniseGatewayAsync(CancellationToken cancellationToken) =>
-        _link.UseAnotherAsync(client => _calls.CallAsync(ProbeOperation.GetLocal, client, cancellationToken, isTrial: true));
+    private Task<ProbeResult> DetectGatewayAsync(CancellationToken cancellationToken) =>
+        _connection.UseSeparateConnectionAsync(
+            client => _requests.SendAsync(ProbeOperation.GetLocal, client, cancellationToken, isValidation: true));
 
-    private void OnRecognised(EndpointKind? before, EndpointKind kind)
+    private void OnKindChanged(EndpointKind? previous, EndpointKind kind)
     {
         if (kind != EndpointKind.Member)
         {
-            Log.NoMember(_logger, Address.Label, _cluster.Name, $"the endpoint {kind.Explain()}");
+            Log.NotSingleMember(_logger, Address.Label, _cluster.Name, $"the endpoint {kind.Describe()}");
         }
-        else if (before is not null)
+        else if (previous is not null)
         {
-            Log.Member(_logger, Address.Label, _cluster.Name);
+            Log.SingleMember(_logger, Address.Label, _cluster.Name);
         }
     }
 
     /// <summary>
     /// Returns whether the latest attempt of every operation timed out, failed to connect or found the endpoint unavailable.
     /// </summary>
-    private bool IsAway() =>
-        _operations.All(o => o.State.Last?.Failure is FailureReason.Timeout or FailureReason.Connect or FailureReason.Unavailable);
+    private bool IsUnresponsive() =>
+        _probes.All(o => o.State.Last?.Failure is FailureReason.Timeout or FailureReason.Connect or FailureReason.Unavailable);
 
     private void OnConnectAttempt(ConnectAttempt attempt)
     {
-        Unsupported.Connected(attempt);
+        Unsupported.OnConnectAttempt(attempt);
 
         // This runs inside the HTTP handler, which would treat an exception as a connection failure.
-        Part(ExporterPart.Link, "connection event").Run(() => Tell(new ProbeEvent.Connected(attempt)));
+        CreateBoundary(ExporterComponent.Link, "connection event").Run(() => Publish(new ProbeEvent.ConnectAttempted(attempt)));
     }
 
     private static partial class Log
     {
         [LoggerMessage(115, LogLevel.Information, "endpoint is not a single etcd member")]
-        public static partial void NoMember(ILogger logger, string endpoint, string cluster, string explanation);
+        public static partial void NotSingleMember(ILogger logger, string endpoint, string cluster, string explanation);
 
         [LoggerMessage(116, LogLevel.Information, "endpoint now points to a single etcd member")]
-        public static partial void Member(ILogger logger, string endpoint, string cluster);
+        public static partial void SingleMember(ILogger logger, string endpoint, string cluster);
 
         [LoggerMessage(102, LogLevel.Warning, "probe failed")]
-        public static partial void Failing(
+        public static partial void ProbeFailed(
             ILogger logger, string operation, string endpoint, string cluster, string reason, string detail);
 
         [LoggerMessage(103, LogLevel.Information, "probe recovered")]
-        public static partial void Succeeding(ILogger logger, string operation, string endpoint, string cluster);
+        public static partial void ProbeRecovered(ILogger logger, string operation, string endpoint, string cluster);
     }
 }

@@ -16,45 +16,45 @@ namespace EtcdProbeExporter.Probes;
 internal sealed partial class FailoverProber
 {
     /// <summary>The lower bound of the hedge delay. A shorter delay can be a slow disk write rather than a hang.</summary>
-    private static readonly TimeSpan ShortestPatience = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan MinHedgeDelay = TimeSpan.FromMilliseconds(100);
 
-    private static readonly TimeSpan LongestPatience = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan MaxHedgeDelay = TimeSpan.FromMilliseconds(500);
 
     private readonly ILogger _logger;
     private readonly ClusterContext _cluster;
-    private readonly ProbeObserver _tell;
-    private readonly KeyProbe _key;
+    private readonly ProbeObserver _observer;
+    private readonly KeyProbe _keyProbe;
     private readonly TimeProvider _time;
     private volatile LoopGroup? _loops; // Null during a one-off check, which does not wait for watch events.
-    private readonly Func<List<EndpointProber>> _endpoints;
-    private readonly IReadOnlyList<Probe> _operations;
+    private readonly Func<List<EndpointProber>> _getEndpoints;
+    private readonly IReadOnlyList<ScheduledProbe> _probes;
 
-    /// <param name="endpoints">
+    /// <param name="getEndpoints">
     /// Returns the current endpoint probers, which provide each endpoint's latest results and its connection.
     /// </param>
-    public FailoverProber(ClusterContext cluster, Timetable timetable, ProbeObserver tell, Func<List<EndpointProber>> endpoints)
+    public FailoverProber(ClusterContext cluster, ProbeTimetable timetable, ProbeObserver observer, Func<List<EndpointProber>> getEndpoints)
     {
-        (_cluster, _tell, _endpoints, _time) = (cluster, tell, endpoints, cluster.Time);
+        (_cluster, _observer, _getEndpoints, _time) = (cluster, observer, getEndpoints, cluster.Time);
         _logger = cluster.LoggerFactory.CreateLogger(LogCategories.Probing);
-        _key = new KeyProbe(cluster, cluster.Keys.Cluster);
-        _operations = [.. OperationsOf(cluster.Probe).Select(operation => ProbeOf(operation, timetable))];
+        _keyProbe = new KeyProbe(cluster, cluster.Keys.Cluster);
+        _probes = [.. GetOperations(cluster.Probe).Select(operation => CreateProbe(operation, timetable))];
     }
 
     /// <summary>Returns the operations of the cluster probe under this configuration.</summary>
-    public static IReadOnlyList<ProbeOperation> OperationsOf(ProbeConfiguration probe) =>
-        probe.Write == WriteMode.None ? [ProbeOperation.Get] : [ProbeOperation.Put, ProbeOperation.Get];
+    public static IReadOnlyList<ProbeOperation> GetOperations(ProbeConfiguration options) =>
+        options.Write == WriteMode.None ? [ProbeOperation.Get] : [ProbeOperation.Put, ProbeOperation.Get];
 
-    public IReadOnlyList<OperationSnapshot> Snapshot() =>
-        [.. _operations.Select(o => o.State).Where(o => IsDue(o.Operation)).Select(o => o.Snapshot())];
+    public IReadOnlyList<OperationSnapshot> GetSnapshots() =>
+        [.. _probes.Select(o => o.State).Where(o => ShouldProbe(o.Operation)).Select(o => o.GetSnapshot())];
 
     /// <summary>Runs the cluster probe until canceled.</summary>
-    public async Task RunAsync(StartBarrier start, CancellationToken cancellationToken)
+    public async Task RunAsync(StartBarrier startBarrier, CancellationToken cancellationToken)
     {
-        await start.WaitAsync(cancellationToken);
+        await startBarrier.WaitAsync(cancellationToken);
         var loops = new LoopGroup(_time);
-        foreach (var operation in _operations)
+        foreach (var probe in _probes)
         {
-            loops.Add(Part(ExporterPart.Probe, "scheduler"), operation.RunAsync);
+            loops.Add(CreateBoundary(ExporterComponent.Probe, "scheduler"), probe.RunAsync);
         }
 
         _loops = loops;
@@ -67,10 +67,10 @@ internal sealed partial class FailoverProber
     /// </summary>
     public async Task CheckAsync(CancellationToken cancellationToken)
     {
-        await Task.WhenAll(_operations.Select(o => o.ProbeNowAsync(0, cancellationToken)));
-        foreach (var operation in _operations.Where(o => o.State.Last is { Succeeded: true }))
+        await Task.WhenAll(_probes.Select(o => o.ProbeNowAsync(0, cancellationToken)));
+        foreach (var probe in _probes.Where(o => o.State.Last is { Succeeded: true }))
         {
-            await operation.ProbeNowAsync(1, cancellationToken);
+            await probe.ProbeNowAsync(1, cancellationToken);
         }
     }
 
@@ -78,21 +78,22 @@ internal sealed partial class FailoverProber
     /// Returns the order in which endpoints are tried. The starting endpoint rotates with each tick, and endpoints whose own probe failed
     /// come last. Learners reject linearizable requests, so they are used only if there are no other endpoints.
     /// </summary>
-    internal static IEnumerable<T> Order<T>(IReadOnlyList<T> endpoints, long slot, Func<T, bool> hasFailed, Func<T, bool> isLearner)
+    internal static IEnumerable<T> OrderEndpoints<T>(
+        IReadOnlyList<T> endpoints, long tick, Func<T, bool> hasFailed, Func<T, bool> isLearner)
     {
-        var turned = endpoints.Select((_, i) => endpoints[(int)((slot + i) % endpoints.Count)]).ToList();
-        var voters = turned.FindAll(e => !isLearner(e));
-        return voters.Count > 0 ? voters.OrderBy(hasFailed) : turned;
+        var rotated = endpoints.Select((_, i) => endpoints[(int)((tick + i) % endpoints.Count)]).ToList();
+        var voters = rotated.FindAll(e => !isLearner(e));
+        return voters.Count > 0 ? voters.OrderBy(hasFailed) : rotated;
     }
 
     /// <summary>
     /// Returns how long to wait for an endpoint before also trying the next one. The delay is short enough to try several endpoints within
     /// the timeout, and long enough that a uniformly slow cluster does not receive every request twice.
     /// </summary>
-    internal static TimeSpan PatienceOf(TimeSpan timeout) => (timeout / 4).AtLeast(ShortestPatience).AtMost(LongestPatience);
+    internal static TimeSpan GetHedgeDelay(TimeSpan timeout) => (timeout / 4).AtLeast(MinHedgeDelay).AtMost(MaxHedgeDelay);
 
     /// <summary>Returns the most informative failure: an error from etcd, then a timeout, then a connection failure.</summary>
-    internal static ProbeResult MostTelling(IReadOnlyList<ProbeResult> failures) => failures.MinBy(f => f.Failure switch
+    internal static ProbeResult SelectMostInformativeFailure(IReadOnlyList<ProbeResult> failures) => failures.MinBy(f => f.Failure switch
     {
         _ when f.IsUnsupported => 3,
         FailureReason.Timeout => 1,
@@ -104,87 +105,92 @@ internal sealed partial class FailoverProber
     /// Returns, for each endpoint, the reason to skip the put on this tick, or null if there is none. Alarms and the quota apply to the
     /// whole cluster, regardless of which member reports them. Endpoints that belong to another cluster are ignored.
     /// </summary>
-    public IEnumerable<SkipReason?> WriteRefusals(long slot) =>
-        _endpoints().Select(e => e.Status).Where(s => _cluster.Identity.Means(s?.ClusterId)).Select(s => WriteGuard.Refusal(s, slot));
+    public IEnumerable<SkipReason?> GetWriteSkipReasons(long tick) =>
+        _getEndpoints().Select(e => e.Status).Where(s => _cluster.Identity.Matches(s?.ClusterId))
+            .Select(s => WriteGuard.GetSkipReason(s, tick));
 
     /// <summary>
     /// Expects a watch event on every endpoint for an acknowledged cluster put. Events that do not arrive within the timeout fail.
     /// </summary>
-    private async Task AwaitEventsAsync(long revision, TimeSpan sent, CancellationToken cancellationToken)
+    private async Task ExpectWatchEventsAsync(long revision, TimeSpan sentAt, CancellationToken cancellationToken)
     {
-        _endpoints().ForEach(e => e.ExpectEvent(revision, sent));
+        _getEndpoints().ForEach(e => e.ExpectEvent(revision, sentAt));
 
         // Round up, because timers truncate to whole milliseconds and would otherwise fire early.
-        var left = Math.Ceiling((sent + _cluster.Probe.Timeout - _time.Now()).TotalMilliseconds);
-        await Task.Delay(TimeSpan.FromMilliseconds(Math.Max(0, left)), _time, cancellationToken);
-        _endpoints().ForEach(e => e.ExpireEvent(revision));
+        var remainingMs = Math.Ceiling((sentAt + _cluster.Probe.Timeout - _time.Now()).TotalMilliseconds);
+        await Task.Delay(TimeSpan.FromMilliseconds(Math.Max(0, remainingMs)), _time, cancellationToken);
+        _getEndpoints().ForEach(e => e.ExpireEvent(revision));
     }
 
-    private void Tell(ProbeEvent happened)
+    private void Publish(ProbeEvent probeEvent)
     {
-        _tell(null, happened);
-        if (happened is not ProbeEvent.Finished { Result: var result } finished)
+        _observer(null, probeEvent);
+        if (probeEvent is not ProbeEvent.Finished { Result: var result } finished)
         {
             return;
         }
 
-        if (result is { Operation: ProbeOperation.Put, Answer: { } answer } && _cluster.Probe.Write == WriteMode.Put)
+        if (result is { Operation: ProbeOperation.Put, Response: { } response } && _cluster.Probe.Write == WriteMode.Put)
         {
             _loops?.AddOnce(
-                _cluster.Part(ExporterPart.Watch, "watch event delivery"), token => AwaitEventsAsync(answer.Revision, result.Sent, token));
+                _cluster.CreateErrorBoundary(ExporterComponent.Watch, "watch event delivery"),
+                token => ExpectWatchEventsAsync(response.Revision, result.SentAt, token));
         }
 
-        if (!finished.IsNews)
+        if (!finished.HasOutcomeChanged)
         {
             return;
         }
 
         if (result.Failure is { } reason)
         {
-            Log.Failing(_logger, result.Operation.Label(), _cluster.Name, reason.Label(), result.Detail);
+            Log.ProbeFailed(_logger, result.Operation.Label(), _cluster.Name, reason.Label(), result.Detail);
         }
         else
         {
-            Log.Succeeding(_logger, result.Operation.Label(), _cluster.Name);
+            Log.ProbeRecovered(_logger, result.Operation.Label(), _cluster.Name);
         }
     }
 
     /// <summary>Returns whether at least one endpoint supports the operation.</summary>
-    private bool IsDue(ProbeOperation operation) => _endpoints().Count == 0 || WhoHave(operation).Count > 0;
+    private bool ShouldProbe(ProbeOperation operation) => _getEndpoints().Count == 0 || GetSupportingEndpoints(operation).Count > 0;
 
-    private List<EndpointProber> WhoHave(ProbeOperation operation) => _endpoints().FindAll(e => e.Unsupported.Has(operation));
+    private List<EndpointProber> GetSupportingEndpoints(ProbeOperation operation) =>
+        _getEndpoints().FindAll(e => e.Unsupported.IsSupported(operation));
 
-    private Probe ProbeOf(ProbeOperation operation, Timetable timetable) => new(
-        new OperationState(operation, Tell, _time),
-        timetable.Of(Timetable.ClusterPlace, operation),
-        Part(ExporterPart.Probe, operation.Label()),
+    private ScheduledProbe CreateProbe(ProbeOperation operation, ProbeTimetable timetable) => new(
+        new OperationState(operation, Publish, _time),
+        timetable.GetPace(ProbeTimetable.ClusterPosition, operation),
+        CreateBoundary(ExporterComponent.Probe, operation.Label()),
         _time)
     {
-        IsDue = () => IsDue(operation),
-        Refusal = slot => operation == ProbeOperation.Put ? WriteRefusals(slot.Number).FirstOrDefault(r => r is not null) : null,
-        Call = (slot, cancellationToken) => CallAsync(operation, slot, cancellationToken),
+        ShouldRun = () => ShouldProbe(operation),
+        GetSkipReason = tick => operation == ProbeOperation.Put
+            ? GetWriteSkipReasons(tick.Number).FirstOrDefault(r => r is not null) : null,
+        Execute = (tick, cancellationToken) => ProbeAsync(operation, tick, cancellationToken),
     };
 
-    private SupervisedPart Part(ExporterPart where, string what) => _cluster.Part(where, $"cluster probe {what}");
+    private ErrorBoundary CreateBoundary(ExporterComponent component, string description) =>
+        _cluster.CreateErrorBoundary(component, $"cluster probe {description}");
 
-    private async Task<ProbeResult> CallAsync(ProbeOperation operation, Slot slot, CancellationToken cancellationToken)
+    private async Task<ProbeResult> ProbeAsync(ProbeOperation operation, Tick tick, CancellationToken cancellationToken)
     {
         // The last supporting endpoint may have reported the operation as unsupported since this tick began.
-        var endpoints = WhoHave(operation) is { Count: > 0 } some ? some : _endpoints();
-        var began = _time.Now();
+        var endpoints = GetSupportingEndpoints(operation) is { Count: > 0 } supporting ? supporting : _getEndpoints();
+        var startedAt = _time.Now();
         using var deadline = new CancellationTokenSource(_cluster.Probe.Timeout, _time);
         using var linked = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
         var call = new HedgedCall<EndpointProber, ProbeResult>(
-            (endpoint, token) => AskAsync(operation, endpoint, token), r => r.Succeeded, _time);
+            (endpoint, token) => SendAsync(operation, endpoint, token), r => r.Succeeded, _time);
         try
         {
-            var order = Order(endpoints, slot.Number, e => HasFailed(e, operation), e => e.IsLearner);
-            if (await call.RunAsync(order, PatienceOf(_cluster.Probe.Timeout), linked.Token) is not ({ } server, { } served))
+            var order = OrderEndpoints(endpoints, tick.Number, e => HasFailed(e, operation), e => e.IsLearner);
+            if (await call.RunAsync(order, GetHedgeDelay(_cluster.Probe.Timeout), linked.Token) is not ({ } winner, { } success))
             {
-                return MostTelling(call.Failures) with { Sent = began, Duration = _time.Now() - began };
+                return SelectMostInformativeFailure(call.Failures) with { SentAt = startedAt, Duration = _time.Now() - startedAt };
             }
 
-            return operation == ProbeOperation.Put ? served with { Way = server.FastestGet } : served;
+            return operation == ProbeOperation.Put ? success with { BaselineLatency = winner.MinGetLatency } : success;
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
@@ -195,20 +201,20 @@ internal sealed partial class FailoverProber
     private static bool HasFailed(EndpointProber endpoint, ProbeOperation operation) =>
         (operation == ProbeOperation.Put ? endpoint.LastPut : endpoint.LastGet) is { Succeeded: false };
 
-    private async Task<ProbeResult> AskAsync(ProbeOperation operation, EndpointProber endpoint, CancellationToken cancellationToken)
+    private async Task<ProbeResult> SendAsync(ProbeOperation operation, EndpointProber endpoint, CancellationToken cancellationToken)
     {
-        var result = await endpoint.AskAsync(operation, client => operation == ProbeOperation.Put
-            ? new GuardedPut(_cluster, _key, endpoint.Address.Label).PutAsync(client, cancellationToken)
-            : _key.GetLinearizableAsync(client, cancellationToken));
+        var result = await endpoint.SendAsync(operation, client => operation == ProbeOperation.Put
+            ? new GuardedPut(_cluster, _keyProbe, endpoint.Address.Label).PutAsync(client, cancellationToken)
+            : _keyProbe.GetLinearizableAsync(client, cancellationToken));
         return result.Succeeded ? result : result with { Detail = $"{endpoint.Address.Label}: {result.Detail}" };
     }
 
     private static partial class Log
     {
         [LoggerMessage(104, LogLevel.Error, "cluster probe failed")]
-        public static partial void Failing(ILogger logger, string operation, string cluster, string reason, string detail);
+        public static partial void ProbeFailed(ILogger logger, string operation, string cluster, string reason, string detail);
 
         [LoggerMessage(105, LogLevel.Information, "cluster probe recovered")]
-        public static partial void Succeeding(ILogger logger, string operation, string cluster);
+        public static partial void ProbeRecovered(ILogger logger, string operation, string cluster);
     }
 }

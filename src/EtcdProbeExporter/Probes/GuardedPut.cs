@@ -8,19 +8,19 @@ namespace EtcdProbeExporter.Probes;
 /// name, a load balancer or a reassigned address can point to another cluster. A server that reports no cluster ID (kine, some proxies) is
 /// assumed to be the expected cluster.
 /// </summary>
-internal sealed class GuardedPut(ClusterContext cluster, KeyProbe key, string endpoint)
+internal sealed class GuardedPut(ClusterContext cluster, KeyProbe keyProbe, string endpoint)
 {
     public async Task<ProbeResult> PutAsync(EtcdClient client, CancellationToken cancellationToken)
     {
-        for (var isSecond = false; ; isSecond = true)
+        for (var isSecondAttempt = false; ; isSecondAttempt = true)
         {
-            var (refusal, connection, isEtcd) = await FindAsync(client, cancellationToken);
-            var result = refusal
-                ?? await (isEtcd ? key.PutAsync(client, connection, cancellationToken)
-                    : key.PutAsKubernetesAsync(client, connection, cancellationToken));
+            var (failure, connection, isEtcd) = await VerifyClusterAsync(client, cancellationToken);
+            var result = failure
+                ?? await (isEtcd ? keyProbe.PutAsync(client, connection, cancellationToken)
+                    : keyProbe.ConditionalPutAsync(client, connection, cancellationToken));
 
             // The second iteration does not retry a write: it runs only if the first request was never sent.
-            if (isSecond || result.Detail != GrpcConnection.NotSent.Detail)
+            if (isSecondAttempt || result.Detail != GrpcConnection.NotSent.Detail)
             {
                 return result;
             }
@@ -30,37 +30,37 @@ internal sealed class GuardedPut(ClusterContext cluster, KeyProbe key, string en
     /// <summary>
     /// Returns the number of a connection that is verified to reach the expected cluster, or the failure that prevents a write.
     /// </summary>
-    public async Task<(ProbeResult? Refusal, int Connection, bool IsEtcd)> FindAsync(
+    public async Task<(ProbeResult? Failure, int Connection, bool IsEtcd)> VerifyClusterAsync(
         EtcdClient client, CancellationToken cancellationToken)
     {
-        if (client.Found is not { } found || found.Connection != client.Connections)
+        if (client.ObservedCluster is not { } identity || identity.Connection != client.ConnectionCount)
         {
-            (var failure, found) = await AskAsync(client, cancellationToken);
+            (var failure, identity) = await IdentifyConnectionAsync(client, cancellationToken);
             if (failure is not null)
             {
                 return (failure.Value with { IsUnsupported = false }, 0, false); // The failure is for a read, not for the put.
             }
 
-            client.Found = found;
-            cluster.Identity.Shows(endpoint, found.ClusterId);
+            client.ObservedCluster = identity;
+            cluster.Identity.Record(endpoint, identity.ClusterId);
         }
 
-        return found.ClusterId != 0 && cluster.Identity.Id is { } meant && meant != found.ClusterId
+        return identity.ClusterId != 0 && cluster.Identity.Id is { } expectedId && expectedId != identity.ClusterId
             ? (ProbeResult.Failed(
                 FailureReason.ClusterMismatch,
-                $"write skipped because the endpoint belongs to another cluster ({EtcdId.Format(found.ClusterId)})"), 0, true)
-            : (null, found.Connection, found.ClusterId != 0);
+                $"write skipped because the endpoint belongs to another cluster ({EtcdId.Format(identity.ClusterId)})"), 0, true)
+            : (null, identity.Connection, identity.ClusterId != 0);
     }
 
     /// <summary>Returns the cluster ID and the connection on which it was reported, or the failure of the request.</summary>
-    private async Task<(ProbeResult? Failure, (int Connection, ulong ClusterId) Found)> AskAsync(
+    private async Task<(ProbeResult? Failure, (int Connection, ulong ClusterId) Identity)> IdentifyConnectionAsync(
         EtcdClient client, CancellationToken cancellationToken)
     {
         while (true)
         {
-            var connection = client.Connections;
-            var (failure, clusterId) = await AskOnceAsync(client, cancellationToken);
-            if (failure is not null || (connection > 0 && connection == client.Connections))
+            var connection = client.ConnectionCount;
+            var (failure, clusterId) = await GetClusterIdAsync(client, cancellationToken);
+            if (failure is not null || (connection > 0 && connection == client.ConnectionCount))
             {
                 // If a connection was opened during the request, the response could have come from either connection, so the loop repeats.
                 return (failure, (connection, clusterId));
@@ -68,7 +68,7 @@ internal sealed class GuardedPut(ClusterContext cluster, KeyProbe key, string en
         }
     }
 
-    private async Task<(ProbeResult? Failure, ulong ClusterId)> AskOnceAsync(EtcdClient client, CancellationToken cancellationToken)
+    private async Task<(ProbeResult? Failure, ulong ClusterId)> GetClusterIdAsync(EtcdClient client, CancellationToken cancellationToken)
     {
         var status = await client.StatusAsync(cluster.Probe.Timeout, cancellationToken);
         if (status.IsOk)
@@ -76,15 +76,15 @@ internal sealed class GuardedPut(ClusterContext cluster, KeyProbe key, string en
             return (null, status.Message.Header?.ClusterId ?? 0);
         }
 
-        var refused = ProbeResult.From(status, r => r.Header);
-        if (!refused.Failure.IsWithheld() && !refused.IsUnsupported)
+        var statusFailure = ProbeResult.From(status, r => r.Header);
+        if (!statusFailure.Failure.IsStatusDenied() && !statusFailure.IsUnsupported)
         {
-            return (refused, 0);
+            return (statusFailure, 0);
         }
 
-        var read = await key.GetLocalAsync(client, cancellationToken); // Every response header carries the cluster ID.
-        read = !read.IsUnsupported ? read : await key.GetLinearizableAsync(client, cancellationToken);
-        return read.Succeeded ? (null, read.Answer?.ClusterId ?? 0) : (read, 0);
+        var read = await keyProbe.GetLocalAsync(client, cancellationToken); // Every response header carries the cluster ID.
+        read = !read.IsUnsupported ? read : await keyProbe.GetLinearizableAsync(client, cancellationToken);
+        return read.Succeeded ? (null, read.Response?.ClusterId ?? 0) : (read, 0);
     }
 }
 
@@ -95,16 +95,16 @@ internal static class WriteGuard
     /// The fraction of the backend quota at which probes stop writing. The put that exceeds the quota raises the NOSPACE alarm, which
     /// blocks writes for all clients (etcd server/storage/quota.go). A probe must never be that put.
     /// </summary>
-    public const double QuotaShare = 0.95;
+    public const double QuotaThreshold = 0.95;
 
     /// <summary>
     /// While an alarm blocks all writes, a put is sent once per this many ticks. That is enough to detect recovery and adds little load to
     /// an unhealthy member.
     /// </summary>
-    public const int SlotsPerWriteUnderAlarm = 10;
+    public const int TicksPerWriteDuringAlarm = 10;
 
     /// <summary>Returns the reason to skip the write on this tick, or null if the write is allowed.</summary>
-    public static SkipReason? Refusal(MemberStatus? status, long slot)
+    public static SkipReason? GetSkipReason(MemberStatus? status, long tick)
     {
         if (status is null)
         {
@@ -113,9 +113,9 @@ internal static class WriteGuard
 
         if (status.Alarms.Count > 0)
         {
-            return slot % SlotsPerWriteUnderAlarm == 0 ? null : SkipReason.Alarm;
+            return tick % TicksPerWriteDuringAlarm == 0 ? null : SkipReason.Alarm;
         }
 
-        return status.DbSizeQuota is { } quota && status.DbSize >= quota * QuotaShare ? SkipReason.QuotaGuard : null;
+        return status.DbSizeQuota is { } quota && status.DbSize >= quota * QuotaThreshold ? SkipReason.QuotaGuard : null;
     }
 }

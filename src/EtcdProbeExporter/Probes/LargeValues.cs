@@ -13,42 +13,44 @@ namespace EtcdProbeExporter.Probes;
 /// A scheduled put is periodically replaced by a 4 KiB put that is then read back. It uses a separate connection, because that connection
 /// may hang. If it does not complete quickly, the regular put is sent as well. On a healthy path, the probe therefore adds no writes.
 /// </remarks>
-/// <param name="place">The endpoint's position in the cluster's <see cref="Timetable"/>.</param>
-/// <param name="lastPut">Returns the latest put result on the regular connection.</param>
-internal sealed class LargeValues(RotatingLink link, string endpoint, int place, ClusterContext cluster, Func<ProbeResult?> lastPut)
+/// <param name="position">The endpoint's position in the cluster's <see cref="ProbeTimetable"/>.</param>
+/// <param name="getLastPut">Returns the latest put result on the regular connection.</param>
+internal sealed class LargeValueProbe(
+    RotatingConnection connection, string endpoint, int position, ClusterContext cluster, Func<ProbeResult?> getLastPut)
 {
-    public const int Size = 4096;
+    public const int ValueSize = 4096;
 
     /// <summary>Each attempt opens a connection, so attempts are rate-limited regardless of the probe interval.</summary>
-    private static readonly TimeSpan AtMostEvery = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan MinInterval = TimeSpan.FromMinutes(1);
 
     /// <summary>The number of consecutive timeouts required, because a single timeout can be caused by a load spike.</summary>
-    private const int LossesThatTell = 2;
+    private const int FailureThreshold = 2;
 
-    private readonly KeyProbe _key = new(cluster, cluster.Keys.Large) { ValueSize = Size };
-    private Task<ProbeResult?> _running = Task.FromResult<ProbeResult?>(null);
-    private TimeSpan _next;
-    private int _losses;
-    private volatile bool _isLost;
+    private readonly KeyProbe _keyProbe = new(cluster, cluster.Keys.Large) { ValueSize = ValueSize };
+    private Task<ProbeResult?> _attemptTask = Task.FromResult<ProbeResult?>(null);
+    private TimeSpan _nextAttemptAt;
+    private int _consecutiveTimeouts;
+    private volatile bool _isDropped;
     private volatile bool _isKnown; // Written last, because evaluations read both flags on other threads.
 
     /// <summary>Whether large values time out while small values succeed, or null if that is not known yet.</summary>
-    public bool? AreLost => _isKnown ? _isLost : null;
+    public bool? AreDropped => _isKnown ? _isDropped : null;
 
     /// <summary>Sends a large put if one is due on this tick.</summary>
     /// <returns>The result if the put succeeded quickly, or null if the caller should send the regular put.</returns>
-    public async ValueTask<ProbeResult?> PutAsync(Slot slot, CancellationToken cancellationToken)
+    public async ValueTask<ProbeResult?> TryPutAsync(Tick tick, CancellationToken cancellationToken)
     {
-        var every = cluster.Probe.Write == WriteMode.Put ? cluster.Probe.LargeValueEvery : 0;
-        var perMinute = (int)(AtMostEvery / cluster.Probe.Interval);
-        if (!Timetable.IsTurnOf(place, slot, every, perMinute) || cluster.Time.Now() < _next || !_running.IsCompleted)
+        var period = cluster.Probe.Write == WriteMode.Put ? cluster.Probe.LargeValueEvery : 0;
+        var ticksPerMinute = (int)(MinInterval / cluster.Probe.Interval);
+        if (!ProbeTimetable.IsTurn(position, tick, period, ticksPerMinute) || cluster.Time.Now() < _nextAttemptAt
+            || !_attemptTask.IsCompleted)
         {
             return null;
         }
 
-        _running = RunAsync(cancellationToken);
-        var patience = Task.Delay(cluster.Probe.Timeout / 4, cluster.Time, cancellationToken);
-        return await Task.WhenAny(_running, patience) == patience ? null : await _running;
+        _attemptTask = RunAsync(cancellationToken);
+        var delayTask = Task.Delay(cluster.Probe.Timeout / 4, cluster.Time, cancellationToken);
+        return await Task.WhenAny(_attemptTask, delayTask) == delayTask ? null : await _attemptTask;
     }
 
     // This task can outlive its tick, and its exceptions would then go unobserved, so they are reported here.
@@ -56,33 +58,33 @@ internal sealed class LargeValues(RotatingLink link, string endpoint, int place,
     {
         try
         {
-            return await link.UseAnotherAsync(client => TryAsync(client, cancellationToken));
+            return await connection.UseSeparateConnectionAsync(client => PutAndReadBackAsync(client, cancellationToken));
         }
         catch (Exception e) when (!cancellationToken.IsCancellationRequested)
         {
-            cluster.Part(ExporterPart.Probe, "large value probe").Failed(e);
+            cluster.CreateErrorBoundary(ExporterComponent.Probe, "large value probe").Report(e);
             return null;
         }
     }
 
-    private async Task<ProbeResult?> TryAsync(EtcdClient client, CancellationToken cancellationToken)
+    private async Task<ProbeResult?> PutAndReadBackAsync(EtcdClient client, CancellationToken cancellationToken)
     {
-        var began = cluster.Time.Now();
-        var written = await new GuardedPut(cluster, _key, endpoint).PutAsync(client, cancellationToken);
-        var isWritten = written.Succeeded;
-        var last = isWritten ? await _key.GetLocalAsync(client, cancellationToken) : written;
+        var startedAt = cluster.Time.Now();
+        var putResult = await new GuardedPut(cluster, _keyProbe, endpoint).PutAsync(client, cancellationToken);
+        var isWritten = putResult.Succeeded;
+        var lastResult = isWritten ? await _keyProbe.GetLocalAsync(client, cancellationToken) : putResult;
 
         // A small request succeeded on this connection and a small put succeeded on the regular one, so the size caused the timeout.
-        var isLost = last.Failure == FailureReason.Timeout && client.Found is not null
-            && lastPut() is { Succeeded: true } small && (isWritten || small.Ended > began);
-        _losses = isLost ? _losses + 1 : 0;
-        if (_losses >= LossesThatTell || last.Succeeded)
+        var isDropped = lastResult.Failure == FailureReason.Timeout && client.ObservedCluster is not null
+            && getLastPut() is { Succeeded: true } smallPut && (isWritten || smallPut.EndedAt > startedAt);
+        _consecutiveTimeouts = isDropped ? _consecutiveTimeouts + 1 : 0;
+        if (_consecutiveTimeouts >= FailureThreshold || lastResult.Succeeded)
         {
-            _isLost = !last.Succeeded;
+            _isDropped = !lastResult.Succeeded;
             _isKnown = true;
         }
 
-        _next = isLost ? TimeSpan.Zero : cluster.Time.Now() + AtMostEvery;
-        return isWritten ? written : null;
+        _nextAttemptAt = isDropped ? TimeSpan.Zero : cluster.Time.Now() + MinInterval;
+        return isWritten ? putResult : null;
     }
 }

@@ -12,38 +12,39 @@ namespace EtcdProbeExporter.Probes;
 /// <remarks>
 /// The first lease, and then one lease per hour, is abandoned and replaced to verify that it expires. Calls must not overlap.
 /// </remarks>
-/// <param name="writes">Ensures that a lease is granted only by the expected cluster.</param>
-internal sealed class LeaseProbe(GuardedPut writes, ProbeConfiguration probe, TimeProvider time)
+/// <param name="guardedPut">Ensures that a lease is granted only by the expected cluster.</param>
+internal sealed class LeaseProbe(GuardedPut guardedPut, ProbeConfiguration options, TimeProvider time)
 {
-    public static readonly TimeSpan LeftAloneEvery = TimeSpan.FromHours(1);
+    public static readonly TimeSpan ExpiryCheckInterval = TimeSpan.FromHours(1);
 
     /// <summary>
     /// How long after its expiry a lease must be gone. etcd revokes 1,000 leases per second (etcd server/lease/lessor.go: leaseRevokeRate),
     /// so this is exceeded only if tens of thousands of other leases expired first.
     /// </summary>
-    public static readonly TimeSpan Grace = TimeSpan.FromSeconds(30);
+    public static readonly TimeSpan ExpiryGracePeriod = TimeSpan.FromSeconds(30);
 
-    private static readonly TimeSpan LongestGoodbye = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan MaxRevokeTimeout = TimeSpan.FromSeconds(1);
 
     private HeldLease? _held;
-    private HeldLease? _leftAlone;
-    private TimeSpan? _lastLeftAloneAt;
-    private volatile Irregular _irregular = new(null, null); // Immutable, because evaluations read it on other threads.
+    private HeldLease? _abandoned;
+    private TimeSpan? _lastAbandonedAt;
+    private volatile LeaseAnomalies _anomalies = new(null, null); // Immutable, because evaluations read it on other threads.
 
     /// <summary>Whether no lease is held. The next tick then requests a grant, which is a write.</summary>
     public bool NeedsGrant => _held is null;
 
     /// <summary>The time since a lease was found to have expired early, or null if none has.</summary>
-    public TimeSpan? SinceEndedEarly => time.Now() - _irregular.EndedEarly;
+    public TimeSpan? TimeSinceEarlyExpiry => time.Now() - _anomalies.ExpiredEarlyAt;
 
     /// <summary>How long the abandoned lease has been known to be overdue, or null if it is gone or not yet due to expire.</summary>
-    public TimeSpan? Overdue => time.Now() - _irregular.OverdueSince;
+    public TimeSpan? OverdueDuration => time.Now() - _anomalies.OverdueSince;
 
     /// <summary>
     /// Returns the TTL to request, which is long enough for three keep-alive attempts. With a TTL below five minutes, etcd writes no lease
     /// checkpoints to the WAL (etcd server/lease/lessor.go: defaultLeaseCheckpointInterval).
     /// </summary>
-    public static TimeSpan LifeFor(ProbeConfiguration probe) => ((probe.Interval + probe.Timeout) * 3).AtLeast(TimeSpan.FromMinutes(1));
+    public static TimeSpan GetTtl(ProbeConfiguration options) =>
+        ((options.Interval + options.Timeout) * 3).AtLeast(TimeSpan.FromMinutes(1));
 
     /// <summary>
     /// Sends one keep-alive, first requesting a lease if none is held. The keep-alive is a single call instead of a long-lived stream,
@@ -51,15 +52,16 @@ internal sealed class LeaseProbe(GuardedPut writes, ProbeConfiguration probe, Ti
     /// </summary>
     public async Task<ProbeResult> KeepAliveAsync(EtcdClient client, CancellationToken cancellationToken)
     {
-        if (_held is { } old && _leftAlone is null && !(time.Now() - _lastLeftAloneAt < LeftAloneEvery))
+        if (_held is { } current && _abandoned is null && !(time.Now() - _lastAbandonedAt < ExpiryCheckInterval))
         {
-            (_held, _leftAlone, _lastLeftAloneAt) = (null, old, time.Now());
+            (_held, _abandoned, _lastAbandonedAt) = (null, current, time.Now());
         }
 
         var result = await RenewAsync(client, cancellationToken);
-        if (result.Succeeded && _leftAlone is { } left && time.Now() >= left.Renewed.At + left.Life + Grace)
+        if (result.Succeeded && _abandoned is { } abandoned
+            && time.Now() >= abandoned.RenewedAt.Monotonic + abandoned.Ttl + ExpiryGracePeriod)
         {
-            await LookAtAsync(left, client, cancellationToken);
+            await CheckExpiryAsync(abandoned, client, cancellationToken);
         }
 
         return result;
@@ -68,50 +70,52 @@ internal sealed class LeaseProbe(GuardedPut writes, ProbeConfiguration probe, Ti
     /// <summary>Revokes the probe's leases with a short timeout. A lease that is not revoked expires on its own.</summary>
     public Task RevokeAsync(EtcdClient client)
     {
-        var leases = new[] { _held, _leftAlone }.OfType<HeldLease>().ToList();
-        (_held, _leftAlone) = (null, null);
-        var patience = probe.Timeout.AtMost(LongestGoodbye);
-        return Task.WhenAll(leases.Select(l => client.RevokeLeaseAsync(l.Id, patience, default)));
+        var leases = new[] { _held, _abandoned }.OfType<HeldLease>().ToList();
+        (_held, _abandoned) = (null, null);
+        var timeout = options.Timeout.AtMost(MaxRevokeTimeout);
+        return Task.WhenAll(leases.Select(l => client.RevokeLeaseAsync(l.Id, timeout, default)));
     }
 
     private async Task<ProbeResult> RenewAsync(EtcdClient client, CancellationToken cancellationToken)
     {
-        for (var isSecond = false; ; isSecond = true)
+        for (var isSecondAttempt = false; ; isSecondAttempt = true)
         {
-            if (_held is null && await GrantAsync(client, cancellationToken) is { } refusal)
+            if (_held is null && await GrantAsync(client, cancellationToken) is { } failure)
             {
-                return refusal;
+                return failure;
             }
 
             var held = _held!;
-            var asked = (time.Now(), time.GetUtcNow());
-            var answer = await client.KeepLeaseAliveAsync(held.Id, probe.Timeout, cancellationToken);
-            var result = ProbeResult.From(answer, r => r.Header);
-            if (!answer.IsOk || result.Answer is not { } facts)
+            var sentAt = (time.Now(), time.GetUtcNow());
+            var response = await client.KeepLeaseAliveAsync(held.Id, options.Timeout, cancellationToken);
+            var result = ProbeResult.From(response, r => r.Header);
+            if (!response.IsOk || result.Response is not { } metadata)
             {
                 return result;
             }
 
-            if (answer.Message.TTL > 0)
+            if (response.Message.TTL > 0)
             {
-                _held = held with { Term = facts.Term, Renewed = asked, Life = TimeSpan.FromSeconds(answer.Message.TTL) };
+                _held = held with { Term = metadata.Term, RenewedAt = sentAt, Ttl = TimeSpan.FromSeconds(response.Message.TTL) };
                 return result;
             }
 
             _held = null;
             var now = time.Now();
-            if (facts.ClusterId == held.ClusterId && now - held.Renewed.At < held.Life && time.GetUtcNow() - held.Renewed.Wall < held.Life)
+            if (metadata.ClusterId == held.ClusterId && now - held.RenewedAt.Monotonic < held.Ttl
+                && time.GetUtcNow() - held.RenewedAt.Utc < held.Ttl)
             {
-                _irregular = _irregular with { EndedEarly = now };
+                _anomalies = _anomalies with { ExpiredEarlyAt = now };
                 return result with
                 {
                     Failure = FailureReason.Other,
-                    Detail = $"the lease was not found {(now - held.Renewed.At).TotalSeconds:0}s after it was renewed with a TTL of "
-                        + $"{held.Life.TotalSeconds:0}s",
+                    Detail =
+                        $"the lease was not found {(now - held.RenewedAt.Monotonic).TotalSeconds:0}s after it was renewed with a TTL of "
+                        + $"{held.Ttl.TotalSeconds:0}s",
                 };
             }
 
-            if (isSecond)
+            if (isSecondAttempt)
             {
                 return result with { Failure = FailureReason.Other, Detail = "the lease was not found right after it was granted" };
             }
@@ -121,21 +125,21 @@ internal sealed class LeaseProbe(GuardedPut writes, ProbeConfiguration probe, Ti
     /// <summary>Requests a lease. Returns the failure, or null if the lease was granted.</summary>
     private async Task<ProbeResult?> GrantAsync(EtcdClient client, CancellationToken cancellationToken)
     {
-        var (refusal, connection, _) = await writes.FindAsync(client, cancellationToken);
-        if (refusal is not null)
+        var (failure, connection, _) = await guardedPut.VerifyClusterAsync(client, cancellationToken);
+        if (failure is not null)
         {
-            return refusal;
+            return failure;
         }
 
-        var asked = (time.Now(), time.GetUtcNow());
-        var answer = await client.GrantLeaseAsync(LifeFor(probe), connection, probe.Timeout, cancellationToken);
-        var result = ProbeResult.From(answer, r => r.Header);
-        if (!answer.IsOk || result.Answer is not { } facts)
+        var sentAt = (time.Now(), time.GetUtcNow());
+        var response = await client.GrantLeaseAsync(GetTtl(options), connection, options.Timeout, cancellationToken);
+        var result = ProbeResult.From(response, r => r.Header);
+        if (!response.IsOk || result.Response is not { } metadata)
         {
             return result;
         }
 
-        _held = new HeldLease(answer.Message.ID, facts.ClusterId, facts.Term, asked, TimeSpan.FromSeconds(answer.Message.TTL));
+        _held = new HeldLease(response.Message.ID, metadata.ClusterId, metadata.Term, sentAt, TimeSpan.FromSeconds(response.Message.TTL));
         return null;
     }
 
@@ -143,45 +147,45 @@ internal sealed class LeaseProbe(GuardedPut writes, ProbeConfiguration probe, Ti
     /// Checks whether the abandoned lease has expired. Call this only after a successful keep-alive, because a follower that cannot reach
     /// its leader retries the request in a tight loop (etcd server/etcdserver/v3_server.go: leaseTimeToLive).
     /// </summary>
-    private async Task LookAtAsync(HeldLease left, EtcdClient client, CancellationToken cancellationToken)
+    private async Task CheckExpiryAsync(HeldLease abandoned, EtcdClient client, CancellationToken cancellationToken)
     {
-        var answer = await client.LeaseTimeToLiveAsync(left.Id, probe.Timeout, cancellationToken);
-        if (!answer.IsOk || ResponseFacts.From(answer.Message.Header) is not { } facts)
+        var response = await client.LeaseTimeToLiveAsync(abandoned.Id, options.Timeout, cancellationToken);
+        if (!response.IsOk || ResponseMetadata.From(response.Message.Header) is not { } metadata)
         {
             return; // The next tick retries.
         }
 
         // GrantedTTL is 0 if the lease does not exist. TTL cannot be used for this, because it can be negative for a lease that exists.
-        if (answer.Message.GrantedTTL == 0 || facts.ClusterId != left.ClusterId)
+        if (response.Message.GrantedTTL == 0 || metadata.ClusterId != abandoned.ClusterId)
         {
-            (_leftAlone, _irregular) = (null, _irregular with { OverdueSince = null });
+            (_abandoned, _anomalies) = (null, _anomalies with { OverdueSince = null });
         }
-        else if (facts.Term > left.Term)
+        else if (metadata.Term > abandoned.Term)
         {
             // A new leader resets every lease to its full TTL (etcd server/lease/lessor.go: Promote).
-            _leftAlone = left with { Term = facts.Term, Renewed = (time.Now(), time.GetUtcNow()) };
-            _irregular = _irregular with { OverdueSince = null };
+            _abandoned = abandoned with { Term = metadata.Term, RenewedAt = (time.Now(), time.GetUtcNow()) };
+            _anomalies = _anomalies with { OverdueSince = null };
         }
         else
         {
-            _irregular = _irregular with { OverdueSince = _irregular.OverdueSince ?? time.Now() };
+            _anomalies = _anomalies with { OverdueSince = _anomalies.OverdueSince ?? time.Now() };
         }
     }
 
     /// <summary>A lease as of its latest renewal.</summary>
-    /// <param name="Renewed">
+    /// <param name="RenewedAt">
     /// When the renewal request was sent, which is a lower bound for when etcd renewed the lease. Both clocks are recorded because the
     /// monotonic clock stops while the host is suspended.
     /// </param>
-    private sealed record HeldLease(long Id, ulong ClusterId, ulong Term, (TimeSpan At, DateTimeOffset Wall) Renewed, TimeSpan Life);
+    private sealed record HeldLease(long Id, ulong ClusterId, ulong Term, (TimeSpan Monotonic, DateTimeOffset Utc) RenewedAt, TimeSpan Ttl);
 
-    /// <param name="EndedEarly">When a lease was found to be gone before its TTL had elapsed.</param>
+    /// <param name="ExpiredEarlyAt">When a lease was found to be gone before its TTL had elapsed.</param>
     /// <param name="OverdueSince">When the abandoned lease was first found to be overdue.</param>
-    private sealed record Irregular(TimeSpan? EndedEarly, TimeSpan? OverdueSince);
+    private sealed record LeaseAnomalies(TimeSpan? ExpiredEarlyAt, TimeSpan? OverdueSince);
 }
 
 /// <summary>The state of one endpoint's lease probe.</summary>
 /// <param name="KeepAlives">The keep-alive results for the held lease.</param>
-/// <param name="SinceEndedEarly">See <see cref="LeaseProbe.SinceEndedEarly"/>.</param>
-/// <param name="Overdue">See <see cref="LeaseProbe.Overdue"/>.</param>
-internal sealed record LeaseSnapshot(OperationSnapshot KeepAlives, TimeSpan? SinceEndedEarly, TimeSpan? Overdue);
+/// <param name="TimeSinceEarlyExpiry">See <see cref="LeaseProbe.TimeSinceEarlyExpiry"/>.</param>
+/// <param name="OverdueDuration">See <see cref="LeaseProbe.OverdueDuration"/>.</param>
+internal sealed record LeaseSnapshot(OperationSnapshot KeepAlives, TimeSpan? TimeSinceEarlyExpiry, TimeSpan? OverdueDuration);

@@ -8,24 +8,24 @@ namespace EtcdProbeExporter.Probes;
 /// watch event triggered it, and is published as a <see cref="ProbeEvent"/>. Probes write the state, and evaluations and scrapes read it on
 /// other threads.
 /// </summary>
-/// <param name="tell">Receives each event as it occurs.</param>
-internal sealed class OperationState(ProbeOperation operation, Action<ProbeEvent> tell, TimeProvider time)
+/// <param name="publish">Receives each event as it occurs.</param>
+internal sealed class OperationState(ProbeOperation operation, Action<ProbeEvent> publish, TimeProvider time)
 {
     /// <summary>The number of recent results that are kept for display and for the baseline latency.</summary>
-    public const int Remembered = 60;
+    public const int MaxRecentResults = 60;
 
     /// <summary>The number of recent ticks that are kept for health evaluation.</summary>
-    public const int JudgedSlots = 10;
+    public const int MaxRecentTicks = 10;
 
     private readonly Lock _lock = new();
-    private readonly Pauses _pauses = Pauses.Of(time);
-    private readonly Queue<ProbeResult> _recent = new(Remembered);
-    private PastSlot[] _slots = []; // Copy-on-write, because snapshots share the array.
-    private TimeSpan? _runningSince;
+    private readonly PauseDetector _pauses = PauseDetector.For(time);
+    private readonly Queue<ProbeResult> _recent = new(MaxRecentResults);
+    private TickRecord[] _recentTicks = []; // Copy-on-write, because snapshots share the array.
+    private TimeSpan? _inFlightSince;
     private ProbeResult? _last;
-    private bool _heldBack;
-    private DateTimeOffset? _lastSuccessAt;
-    private TimeSpan? _lastSuccess;
+    private bool _isExempt;
+    private DateTimeOffset? _lastSuccessAtUtc;
+    private TimeSpan? _lastSuccessAt;
 
     public ProbeOperation Operation => operation;
 
@@ -42,37 +42,37 @@ internal sealed class OperationState(ProbeOperation operation, Action<ProbeEvent
     }
 
     /// <summary>The lowest latency among the recent successful attempts, or zero if there are none.</summary>
-    public TimeSpan Fastest
+    public TimeSpan MinLatency
     {
         get
         {
             lock (_lock)
             {
-                TimeSpan? fastest = null;
-                foreach (var probe in _recent)
+                TimeSpan? min = null;
+                foreach (var result in _recent)
                 {
-                    fastest = probe.Succeeded && !(probe.Duration >= fastest) ? probe.Duration : fastest;
+                    min = result.Succeeded && !(result.Duration >= min) ? result.Duration : min;
                 }
 
-                return fastest ?? TimeSpan.Zero;
+                return min ?? TimeSpan.Zero;
             }
         }
     }
 
     /// <summary>Records the start of an attempt.</summary>
-    /// <param name="began">When the attempt started. Its in-flight age is measured from this time.</param>
+    /// <param name="startedAt">When the attempt started. Its in-flight age is measured from this time.</param>
     /// <param name="lag">How long after its tick the attempt started, or null if it was not triggered by a tick.</param>
-    public void Begin(TimeSpan began, TimeSpan? lag = null)
+    public void Begin(TimeSpan startedAt, TimeSpan? lag = null)
     {
-        _pauses.Throttling.Look();
+        _pauses.Throttling.Sample();
         lock (_lock)
         {
-            _runningSince = began;
+            _inFlightSince = startedAt;
         }
 
-        if (lag is { } late)
+        if (lag is { } value)
         {
-            tell(new ProbeEvent.Started(operation, late));
+            publish(new ProbeEvent.Started(operation, value));
         }
     }
 
@@ -81,41 +81,41 @@ internal sealed class OperationState(ProbeOperation operation, Action<ProbeEvent
     {
         lock (_lock)
         {
-            _runningSince = null;
+            _inFlightSince = null;
         }
     }
 
     /// <summary>
-    /// Records the result of an attempt. <paramref name="began"/> and <paramref name="ended"/> are on the monotonic clock. If an exporter
-    /// pause makes the result unreliable, the attempt is counted as skipped instead.
+    /// Records the result of an attempt. <paramref name="startedAt"/> and <paramref name="endedAt"/> are on the monotonic clock. If an
+    /// exporter pause makes the result unreliable, the attempt is counted as skipped instead.
     /// </summary>
-    public void End(ProbeResult result, TimeSpan began, TimeSpan ended)
+    public void End(ProbeResult result, TimeSpan startedAt, TimeSpan endedAt)
     {
-        if (_pauses.Spoils(began, ended, result.Failure == FailureReason.Timeout))
+        if (_pauses.InvalidatesCall(startedAt, endedAt, result.Failure == FailureReason.Timeout))
         {
             Abandon();
             Skip(SkipReason.Paused);
             return;
         }
 
-        result = result.Sent > TimeSpan.Zero ? result : result with { Sent = began, Duration = ended - began };
+        result = result.SentAt > TimeSpan.Zero ? result : result with { SentAt = startedAt, Duration = endedAt - startedAt };
         result = result with
         {
             Operation = operation,
-            EndedAt = time.GetUtcNow(),
-            IsThrottled = _pauses.Throttling.Touched(result.Sent, result.Ended),
+            EndedAtUtc = time.GetUtcNow(),
+            IsThrottled = _pauses.Throttling.WasThrottledDuring(result.SentAt, result.EndedAt),
         };
-        tell(new ProbeEvent.Finished(result) { IsNews = Keep(result) });
+        publish(new ProbeEvent.Finished(result) { HasOutcomeChanged = Record(result) });
     }
 
     /// <summary>
     /// Records that the operation does not currently apply, such as a put on a learner, so that readiness does not wait for it.
     /// </summary>
-    public void LeaveOut()
+    public void MarkNotApplicable()
     {
         lock (_lock)
         {
-            _heldBack = true;
+            _isExempt = true;
         }
     }
 
@@ -126,26 +126,26 @@ internal sealed class OperationState(ProbeOperation operation, Action<ProbeEvent
         {
             if (reason == SkipReason.InFlight)
             {
-                Add(new PastSlot(SlotEnd.Skipped, time.Now()));
+                AddTick(new TickRecord(TickOutcome.Skipped, time.Now()));
             }
 
-            _heldBack |= reason is SkipReason.Alarm or SkipReason.QuotaGuard;
+            _isExempt |= reason is SkipReason.Alarm or SkipReason.QuotaGuard;
         }
 
-        tell(new ProbeEvent.Skipped(operation, reason));
+        publish(new ProbeEvent.Skipped(operation, reason));
     }
 
     /// <summary>Returns the age of the in-flight attempt, or zero if there is none.</summary>
-    public TimeSpan Age()
+    public TimeSpan GetInFlightDuration()
     {
         lock (_lock)
         {
-            return time.Now() - _runningSince is { Ticks: > 0 } age ? age : TimeSpan.Zero;
+            return time.Now() - _inFlightSince is { Ticks: > 0 } age ? age : TimeSpan.Zero;
         }
     }
 
     /// <summary>Returns a copy of the recent results, oldest first.</summary>
-    public ProbeResult[] Recent()
+    public ProbeResult[] GetRecentResults()
     {
         lock (_lock)
         {
@@ -153,98 +153,99 @@ internal sealed class OperationState(ProbeOperation operation, Action<ProbeEvent
         }
     }
 
-    public OperationSnapshot Snapshot()
+    public OperationSnapshot GetSnapshot()
     {
         lock (_lock)
         {
-            return new OperationSnapshot(operation, _last, _lastSuccessAt, Age())
+            return new OperationSnapshot(operation, _last, _lastSuccessAtUtc, GetInFlightDuration())
             {
-                Live = this,
-                SlotDone = _last is not null || _heldBack,
-                LastSuccess = _lastSuccess,
-                Slots = _slots,
+                LiveState = this,
+                IsFirstTickComplete = _last is not null || _isExempt,
+                LastSuccessAt = _lastSuccessAt,
+                RecentTicks = _recentTicks,
             };
         }
     }
 
     /// <summary>Stores a result. Returns whether its outcome (success or failure reason) differs from the previous one.</summary>
-    private bool Keep(ProbeResult result)
+    private bool Record(ProbeResult result)
     {
         lock (_lock)
         {
-            _runningSince = null;
+            _inFlightSince = null;
             var changed = _last is { } last ? last.Failure != result.Failure : !result.Succeeded;
             _last = result;
 
             // Only the latest result needs its response metadata. Keeping it for all 60 would double the memory.
-            _recent.Add(result with { Answer = null }, Remembered);
+            _recent.EnqueueBounded(result with { Response = null }, MaxRecentResults);
             if (result.Failure != FailureReason.Internal)
             {
-                Add(new PastSlot(EndOf(result.Failure), result.Sent)); // An exporter bug is not evidence about etcd.
+                AddTick(new TickRecord(GetOutcome(result.Failure), result.SentAt)); // An exporter bug is not evidence about etcd.
             }
 
             if (result.Succeeded)
             {
-                _lastSuccessAt = result.EndedAt;
-                _lastSuccess = _pauses.AwakeNow();
+                _lastSuccessAtUtc = result.EndedAtUtc;
+                _lastSuccessAt = _pauses.GetUnpausedTime();
             }
 
             return changed;
         }
     }
 
-    private void Add(PastSlot slot) => _slots = [.. _slots.AsSpan(_slots.Length < JudgedSlots ? 0 : 1), slot];
+    private void AddTick(TickRecord tick) => _recentTicks = [.. _recentTicks.AsSpan(_recentTicks.Length < MaxRecentTicks ? 0 : 1), tick];
 
-    private static SlotEnd EndOf(FailureReason? failure) => failure switch
+    private static TickOutcome GetOutcome(FailureReason? failure) => failure switch
     {
-        null => SlotEnd.Succeeded,
-        FailureReason.Timeout => SlotEnd.TimedOut,
-        _ => SlotEnd.Failed,
+        null => TickOutcome.Succeeded,
+        FailureReason.Timeout => TickOutcome.TimedOut,
+        _ => TickOutcome.Failed,
     };
 }
 
 /// <summary>The state of one operation at one point in time.</summary>
 /// <param name="Last">The latest result, or null if no attempt has completed.</param>
-/// <param name="LastSuccessAt">The wall-clock time of the latest success, or null if there is none.</param>
-/// <param name="InFlight">The age of the in-flight attempt, or zero if there is none.</param>
+/// <param name="LastSuccessAtUtc">The wall-clock time of the latest success, or null if there is none.</param>
+/// <param name="InFlightDuration">The age of the in-flight attempt, or zero if there is none.</param>
 internal sealed record OperationSnapshot(
-    ProbeOperation Operation, ProbeResult? Last, DateTimeOffset? LastSuccessAt, TimeSpan InFlight)
+    ProbeOperation Operation, ProbeResult? Last, DateTimeOffset? LastSuccessAtUtc, TimeSpan InFlightDuration)
 {
     /// <summary>
-    /// When the latest success ended, on the clock of <see cref="Pauses.AwakeNow"/>, so that its age excludes exporter pauses. The
-    /// wall-clock time is for display only, because the system time can change.
+    /// When the latest success ended, on the clock of <see cref="PauseDetector.GetUnpausedTime"/>, so that its age excludes exporter
+    /// pauses. The wall-clock time is for display only, because the system time can change.
     /// </summary>
-    public TimeSpan? LastSuccess { get; init; }
+    public TimeSpan? LastSuccessAt { get; init; }
 
     /// <summary>Whether at least one tick has completed, successfully or not, or was deliberately skipped.</summary>
-    public bool SlotDone { get => field || Last is not null; init; }
+    public bool IsFirstTickComplete { get => field || Last is not null; init; }
 
     /// <summary>
     /// The current age of the in-flight attempt, rather than its age at snapshot time. Scrapes must use this live value, because an attempt
     /// that completed after the latest evaluation would otherwise appear to be hung.
     /// </summary>
-    public TimeSpan InFlightNow => Live?.Age() ?? InFlight;
+    public TimeSpan CurrentInFlightDuration => LiveState?.GetInFlightDuration() ?? InFlightDuration;
 
     /// <summary>
-    /// The source of <see cref="InFlightNow"/> and <see cref="Recent"/>, or null if the snapshot was not taken from a running prober.
+    /// The source of <see cref="CurrentInFlightDuration"/> and <see cref="RecentResults"/>, or null if the snapshot was not taken from a
+    /// running prober.
     /// </summary>
-    public OperationState? Live { private get; init; }
+    public OperationState? LiveState { private get; init; }
 
     /// <summary>
-    /// The current recent results, oldest first, up to <see cref="OperationState.Remembered"/>. They are copied on access instead of at
-    /// snapshot time, because most snapshots are never displayed.
+    /// The current recent results, oldest first, up to <see cref="OperationState.MaxRecentResults"/>. They are copied on access instead of
+    /// at snapshot time, because most snapshots are never displayed.
     /// </summary>
-    public IReadOnlyList<ProbeResult> Recent { get => Live?.Recent() ?? field; init; } = [];
+    public IReadOnlyList<ProbeResult> RecentResults { get => LiveState?.GetRecentResults() ?? field; init; } = [];
 
     /// <summary>
-    /// The recent ticks, oldest first, up to <see cref="OperationState.JudgedSlots"/>. This includes ticks that were skipped because an
+    /// The recent ticks, oldest first, up to <see cref="OperationState.MaxRecentTicks"/>. This includes ticks that were skipped because an
     /// attempt was still in flight.
     /// </summary>
-    public IReadOnlyList<PastSlot> Slots { get; init; } = [];
+    public IReadOnlyList<TickRecord> RecentTicks { get; init; } = [];
 }
 
 /// <summary>The outcome of a tick or of an expected watch event.</summary>
-internal enum SlotEnd
+internal enum TickOutcome
 {
     Succeeded,
 
@@ -259,6 +260,7 @@ internal enum SlotEnd
 }
 
 /// <summary>
-/// A recent tick of an operation. <paramref name="Began"/> is when the request was sent or the tick was skipped, on the monotonic clock.
+/// A recent tick of an operation. <paramref name="StartedAt"/> is when the request was sent or the tick was skipped, on the monotonic
+/// clock.
 /// </summary>
-internal readonly record struct PastSlot(SlotEnd End, TimeSpan Began);
+internal readonly record struct TickRecord(TickOutcome Outcome, TimeSpan StartedAt);

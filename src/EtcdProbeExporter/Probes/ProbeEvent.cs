@@ -10,10 +10,10 @@ namespace EtcdProbeExporter.Probes;
 internal abstract record ProbeEvent
 {
     /// <summary>Probing of these operations has started for an endpoint, or for the cluster probe if the address is null.</summary>
-    internal sealed record Opened(IReadOnlyList<ProbeOperation> Operations, EndpointAddress? Address = null) : ProbeEvent;
+    internal sealed record ProbingStarted(IReadOnlyList<ProbeOperation> Operations, EndpointAddress? Address = null) : ProbeEvent;
 
     /// <summary>The endpoint is no longer probed. Attempts that were in flight may still publish events, which must be ignored.</summary>
-    internal sealed record Closed : ProbeEvent;
+    internal sealed record ProbingStopped : ProbeEvent;
 
     /// <summary>An attempt started, <paramref name="Lag"/> after its tick was due.</summary>
     internal sealed record Started(ProbeOperation Operation, TimeSpan Lag) : ProbeEvent;
@@ -25,11 +25,11 @@ internal abstract record ProbeEvent
     internal sealed record Finished(ProbeResult Result) : ProbeEvent
     {
         /// <summary>Whether the outcome (success or failure reason) differs from that of the previous attempt.</summary>
-        public bool IsNews { get; init; }
+        public bool HasOutcomeChanged { get; init; }
     }
 
     /// <summary>A connection attempt succeeded or failed.</summary>
-    internal sealed record Connected(ConnectAttempt Attempt) : ProbeEvent;
+    internal sealed record ConnectAttempted(ConnectAttempt Attempt) : ProbeEvent;
 }
 
 /// <summary>The reason that a tick was skipped or its result discarded. The names are values of the <c>reason</c> label.</summary>
@@ -55,4 +55,4 @@ internal enum SkipReason
 /// Receives the probe events of one cluster as they occur. It can be called on any thread. Events of one operation arrive in order.
 /// </summary>
 /// <param name="endpoint">The endpoint that the event concerns, or null for the cluster probe.</param>
-internal delegate void ProbeObserver(EndpointAddress? endpoint, ProbeEvent happened);
+internal delegate void ProbeObserver(EndpointAddress? endpoint, ProbeEvent probeEvent);

@@ -10,27 +10,27 @@ namespace EtcdProbeExporter.Probes;
 /// transaction of <see cref="WriteMode.Commit"/>. An unsupported operation is omitted instead of counted as a failure. It is retried once
 /// on each new connection, because the server may have been upgraded. This class is thread-safe.
 /// </summary>
-internal sealed partial class UnsupportedOperations(string endpoint, ClusterContext cluster, ServerRecognition server)
+internal sealed partial class UnsupportedOperations(string endpoint, ClusterContext cluster, EndpointKindDetector kindDetector)
 {
     private readonly ILogger _logger = cluster.LoggerFactory.CreateLogger(LogCategories.Probing);
     private readonly Lock _lock = new();
-    private readonly HashSet<ProbeOperation> _told = [];
+    private readonly HashSet<ProbeOperation> _logged = [];
     private volatile IReadOnlyList<UnsupportedOperation> _all = []; // Copy-on-write.
 
     public IReadOnlyList<UnsupportedOperation> All => _all;
 
     /// <summary>Returns true unless the operation is known to be unsupported.</summary>
-    public bool Has(ProbeOperation operation) => Find(operation) is null && !IsAgainstItsKind(operation);
+    public bool IsSupported(ProbeOperation operation) => Find(operation) is null && !IsUnsupportedByKind(operation);
 
     /// <summary>Returns whether the operation is supported or due for a retry.</summary>
-    public bool IsDue(ProbeOperation operation) => Find(operation)?.MayHaveCome ?? !IsAgainstItsKind(operation);
+    public bool ShouldProbe(ProbeOperation operation) => Find(operation)?.ShouldRetry ?? !IsUnsupportedByKind(operation);
 
     /// <summary>Makes all unsupported operations due for a retry if a new connection was established.</summary>
-    public void Connected(ConnectAttempt attempt)
+    public void OnConnectAttempt(ConnectAttempt attempt)
     {
         lock (_lock)
         {
-            _all = attempt.FailedPhase is null ? [.. _all.Select(u => u with { MayHaveCome = true })] : _all;
+            _all = attempt.FailedPhase is null ? [.. _all.Select(u => u with { ShouldRetry = true })] : _all;
         }
     }
 
@@ -38,15 +38,15 @@ internal sealed partial class UnsupportedOperations(string endpoint, ClusterCont
     /// Records the result of a call. In the returned result, <see cref="ProbeResult.IsUnsupported"/> is set only if the result should not
     /// count as a failure.
     /// </summary>
-    public ProbeResult Heard(ProbeOperation operation, ProbeResult result)
+    public ProbeResult RecordResult(ProbeOperation operation, ProbeResult result)
     {
         // A server that supports no operation at all is not etcd-compatible, which is a failure. A put is sent only after the server has
         // responded to another request.
-        if (result.IsUnsupported && (operation == ProbeOperation.Put || server.Kind is not null))
+        if (result.IsUnsupported && (operation == ProbeOperation.Put || kindDetector.Kind is not null))
         {
-            if (!IsAgainstItsKind(operation))
+            if (!IsUnsupportedByKind(operation))
             {
-                Leave(new UnsupportedOperation(
+                MarkUnsupported(new UnsupportedOperation(
                     operation, result.Detail, operation == ProbeOperation.Put && cluster.Probe.Write == WriteMode.Commit));
             }
 
@@ -64,24 +64,24 @@ internal sealed partial class UnsupportedOperations(string endpoint, ClusterCont
         return result with { IsUnsupported = false };
     }
 
-    private void Leave(UnsupportedOperation missing)
+    private void MarkUnsupported(UnsupportedOperation unsupported)
     {
-        bool isNews;
+        bool isFirstReport;
         lock (_lock)
         {
-            _all = [.. _all.Where(u => u.Operation != missing.Operation), missing];
-            isNews = _told.Add(missing.Operation);
+            _all = [.. _all.Where(u => u.Operation != unsupported.Operation), unsupported];
+            isFirstReport = _logged.Add(unsupported.Operation);
         }
 
-        if (isNews)
+        if (isFirstReport)
         {
-            Log.Unsupported(_logger, endpoint, cluster.Name, $"the endpoint {missing.Explain()}");
+            Log.OperationUnsupported(_logger, endpoint, cluster.Name, $"the endpoint {unsupported.Describe()}");
         }
     }
 
     /// <summary>No kine release supports serializable reads. That is expected, so it is not reported.</summary>
-    private bool IsAgainstItsKind(ProbeOperation operation) =>
-        operation == ProbeOperation.GetLocal && server.Kind == EndpointKind.Compatible;
+    private bool IsUnsupportedByKind(ProbeOperation operation) =>
+        operation == ProbeOperation.GetLocal && kindDetector.Kind == EndpointKind.Compatible;
 
     private UnsupportedOperation? Find(ProbeOperation operation)
     {
@@ -100,24 +100,24 @@ internal sealed partial class UnsupportedOperations(string endpoint, ClusterCont
     private static partial class Log
     {
         [LoggerMessage(117, LogLevel.Information, "operation not supported by the server")]
-        public static partial void Unsupported(ILogger logger, string endpoint, string cluster, string explanation);
+        public static partial void OperationUnsupported(ILogger logger, string endpoint, string cluster, string explanation);
     }
 }
 
 /// <summary>An operation that a server does not support.</summary>
-/// <param name="Why">The server's error message.</param>
+/// <param name="ServerMessage">The server's error message.</param>
 /// <param name="IsTransaction">
 /// Whether only the transaction of <see cref="WriteMode.Commit"/> was rejected. A plain put may still work.
 /// </param>
-internal sealed record UnsupportedOperation(ProbeOperation Operation, string Why, bool IsTransaction)
+internal sealed record UnsupportedOperation(ProbeOperation Operation, string ServerMessage, bool IsTransaction)
 {
     /// <summary>Whether a new connection has been opened since the server rejected the operation.</summary>
-    public bool MayHaveCome { get; init; }
+    public bool ShouldRetry { get; init; }
 
     /// <summary>Describes the consequence for the user. The text continues a sentence that starts with the server's name.</summary>
-    public string Explain() => IsTransaction
-        ? $"does not support the transaction used by write mode commit (\"{Why}\"). Writes are not probed on this endpoint, "
+    public string Describe() => IsTransaction
+        ? $"does not support the transaction used by write mode commit (\"{ServerMessage}\"). Writes are not probed on this endpoint, "
             + "so its health is based on the other probes. Try write mode put"
-        : $"does not support {Operation.Label()} (\"{Why}\"). The operation is not probed on this endpoint, "
+        : $"does not support {Operation.Label()} (\"{ServerMessage}\"). The operation is not probed on this endpoint, "
             + "so its health is based on the other probes";
 }

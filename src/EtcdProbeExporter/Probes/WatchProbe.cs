@@ -16,23 +16,24 @@ namespace EtcdProbeExporter.Probes;
 /// A closed stream is reopened at the revision after the last one seen, so a reconnect loses no events. After a compaction, it is reopened
 /// at the compact revision. No event is expected for a put that precedes the first watched revision.
 /// </remarks>
-internal sealed class WatchProbe(ByteString key, ProbeConfiguration probe, OperationState state, SupervisedPart part, TimeProvider time)
+internal sealed class WatchProbe(
+    ByteString key, ProbeConfiguration options, OperationState state, ErrorBoundary errorBoundary, TimeProvider time)
 {
     /// <summary>
     /// The maximum number of events that are buffered until their put is acknowledged. No put is in flight for longer than this many
     /// events.
     /// </summary>
-    private const int KeptArrivals = 64;
+    private const int MaxBufferedEvents = 64;
 
     /// <summary>The maximum delay before a closed stream is reopened.</summary>
-    private static readonly TimeSpan LongestPause = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan MaxReopenDelay = TimeSpan.FromSeconds(1);
 
     private readonly Lock _lock = new();
     private readonly Dictionary<long, TimeSpan> _expected = []; // Maps each expected revision to the time that its put was sent.
-    private readonly Queue<(long Revision, TimeSpan At)> _arrivals = new();
+    private readonly Queue<(long Revision, TimeSpan ArrivedAt)> _arrivals = new();
     private long _nextRevision;
     private long _firstRevision; // 0 until it is known.
-    private ProbeResult? _down = ProbeResult.Failed(FailureReason.Unavailable, "the watch is not open yet");
+    private ProbeResult? _streamFailure = ProbeResult.Failed(FailureReason.Unavailable, "the watch is not open yet");
 
     /// <summary>The results of the expected events.</summary>
     public OperationState State => state;
@@ -49,18 +50,18 @@ internal sealed class WatchProbe(ByteString key, ProbeConfiguration probe, Opera
         }
         catch (Exception e) when (e is not OperationCanceledException || !cancellationToken.IsCancellationRequested)
         {
-            part.Failed(e);
-            Down(ProbeResult.Defect(e));
+            errorBoundary.Report(e);
+            RecordStreamFailure(ProbeResult.FromException(e));
         }
 
-        await Task.Delay(probe.Interval.AtMost(LongestPause), time, cancellationToken);
+        await Task.Delay(options.Interval.AtMost(MaxReopenDelay), time, cancellationToken);
     }
 
     /// <summary>Expects the event for a cluster put that was acknowledged at <paramref name="revision"/>.</summary>
-    /// <param name="sent">When the put was sent, on the monotonic clock.</param>
-    public void Expect(long revision, TimeSpan sent)
+    /// <param name="sentAt">When the put was sent, on the monotonic clock.</param>
+    public void Expect(long revision, TimeSpan sentAt)
     {
-        TimeSpan? arrived;
+        TimeSpan? arrivedAt;
         lock (_lock)
         {
             if (revision < _firstRevision)
@@ -68,50 +69,50 @@ internal sealed class WatchProbe(ByteString key, ProbeConfiguration probe, Opera
                 return;
             }
 
-            arrived = Arrival(revision);
-            if (arrived is null)
+            arrivedAt = FindArrivalTime(revision);
+            if (arrivedAt is null)
             {
-                _expected[revision] = sent;
-                state.Begin(sent);
+                _expected[revision] = sentAt;
+                state.Begin(sentAt);
             }
         }
 
-        if (arrived is { } at)
+        if (arrivedAt is { } at)
         {
-            End(sent, at, new ProbeResult()); // The default result is a success.
+            RecordResult(sentAt, at, new ProbeResult()); // The default result is a success.
         }
     }
 
     /// <summary>Fails the expected event if it has not arrived. Called when its timeout has elapsed.</summary>
     public void Expire(long revision)
     {
-        TimeSpan sent;
+        TimeSpan sentAt;
         ProbeResult result;
         lock (_lock)
         {
-            if (!_expected.Remove(revision, out sent))
+            if (!_expected.Remove(revision, out sentAt))
             {
                 return;
             }
 
-            result = _down ?? ProbeResult.Failed(
-                FailureReason.Timeout, $"no watch event within {probe.Timeout.TotalSeconds:0.###}s");
+            result = _streamFailure ?? ProbeResult.Failed(
+                FailureReason.Timeout, $"no watch event within {options.Timeout.TotalSeconds:0.###}s");
         }
 
-        End(sent, time.Now(), result);
+        RecordResult(sentAt, time.Now(), result);
     }
 
     // The stream's read loop calls this, so an exception must not propagate. An event can appear to precede its put only if the clock was
     // changed in between.
-    private void End(TimeSpan sent, TimeSpan ended, ProbeResult result) =>
-        part.Run(() => state.End(result, sent, ended >= sent ? ended : time.Now()));
+    private void RecordResult(TimeSpan sentAt, TimeSpan endedAt, ProbeResult result) =>
+        errorBoundary.Run(() => state.End(result, sentAt, endedAt >= sentAt ? endedAt : time.Now()));
 
     private async Task OpenAndReadAsync(EtcdClient client, CancellationToken cancellationToken)
     {
-        var opened = await client.WatchAsync(key, _nextRevision, probe.Timeout, cancellationToken);
+        var opened = await client.WatchAsync(key, _nextRevision, options.Timeout, cancellationToken);
         if (!opened.IsOk)
         {
-            Down(opened.Failure);
+            RecordStreamFailure(opened.Failure);
             return;
         }
 
@@ -121,7 +122,7 @@ internal sealed class WatchProbe(ByteString key, ProbeConfiguration probe, Opera
             var read = await stream.ReadAsync(cancellationToken);
             if (!read.IsOk)
             {
-                Down(read.Failure);
+                RecordStreamFailure(read.Failure);
                 return;
             }
 
@@ -131,20 +132,20 @@ internal sealed class WatchProbe(ByteString key, ProbeConfiguration probe, Opera
                 // If the requested revision was compacted, resume at the oldest available revision. Other cancellations carry their own
                 // reason.
                 _nextRevision = message.CompactRevision > 0 ? message.CompactRevision : _nextRevision;
-                Down(WatchEnd.Why(message));
+                RecordStreamFailure(WatchCancellation.ToFailure(message));
                 return;
             }
 
             if (message.Created && message.Header?.Revision is { } revision && revision + 1 < _nextRevision)
             {
-                GoBackTo(revision);
+                RewindTo(revision);
                 return;
             }
 
-            var arrived = client.HeardAt ?? time.Now();
-            foreach (var sent in Deliver(message, arrived))
+            var arrivedAt = client.LastReceivedAt ?? time.Now();
+            foreach (var sentAt in ProcessResponse(message, arrivedAt))
             {
-                End(sent, arrived, new ProbeResult());
+                RecordResult(sentAt, arrivedAt, new ProbeResult());
             }
         }
     }
@@ -154,30 +155,30 @@ internal sealed class WatchProbe(ByteString key, ProbeConfiguration probe, Opera
     /// receive nothing until the cluster passed the last revision seen. If the member is only lagging, it resends known events, which is
     /// harmless.
     /// </summary>
-    private void GoBackTo(long revision)
+    private void RewindTo(long revision)
     {
         lock (_lock)
         {
             _nextRevision = revision + 1;
-            BeginAt(_nextRevision);
+            SetFirstRevision(_nextRevision);
             _arrivals.Clear(); // These events belong to the discarded history.
-            _down = ProbeResult.Failed(
+            _streamFailure = ProbeResult.Failed(
                 FailureReason.Unavailable,
                 $"the member's revision ({revision}) is lower than that of the last event; restarting the watch from that revision");
         }
     }
 
     /// <summary>Processes a watch response. Returns the send times of the puts whose expected events it contains.</summary>
-    private List<TimeSpan> Deliver(WatchResponse message, TimeSpan now)
+    private List<TimeSpan> ProcessResponse(WatchResponse message, TimeSpan now)
     {
         var delivered = new List<TimeSpan>(message.Events.Count);
         lock (_lock)
         {
-            _down = null;
-            if (message.Created && _nextRevision == 0 && message.Header is { Revision: > 0 and var revisionThen })
+            _streamFailure = null;
+            if (message.Created && _nextRevision == 0 && message.Header is { Revision: > 0 and var headerRevision })
             {
-                _nextRevision = revisionThen + 1;
-                BeginAt(_nextRevision);
+                _nextRevision = headerRevision + 1;
+                SetFirstRevision(_nextRevision);
             }
 
             foreach (var revision in message.Events.Select(e => e.Kv?.ModRevision ?? 0))
@@ -185,17 +186,17 @@ internal sealed class WatchProbe(ByteString key, ProbeConfiguration probe, Opera
                 if (_firstRevision == 0)
                 {
                     // A gRPC proxy confirms a watch before it has contacted a member, so its confirmation has no revision.
-                    BeginAt(revision);
+                    SetFirstRevision(revision);
                 }
 
                 _nextRevision = Math.Max(_nextRevision, revision + 1);
-                if (_expected.Remove(revision, out var sent))
+                if (_expected.Remove(revision, out var sentAt))
                 {
-                    delivered.Add(sent);
+                    delivered.Add(sentAt);
                     continue;
                 }
 
-                _arrivals.Add((revision, now), KeptArrivals);
+                _arrivals.EnqueueBounded((revision, now), MaxBufferedEvents);
             }
         }
 
@@ -203,7 +204,7 @@ internal sealed class WatchProbe(ByteString key, ProbeConfiguration probe, Opera
     }
 
     /// <summary>Sets the first watched revision and stops expecting events for earlier puts.</summary>
-    private void BeginAt(long revision)
+    private void SetFirstRevision(long revision)
     {
         _firstRevision = revision;
         foreach (var earlier in _expected.Keys.Where(expected => expected < revision).ToList())
@@ -214,11 +215,11 @@ internal sealed class WatchProbe(ByteString key, ProbeConfiguration probe, Opera
     }
 
     /// <summary>Returns when the event arrived, or null if it has not. An event can arrive before its put is acknowledged.</summary>
-    private TimeSpan? Arrival(long revision)
+    private TimeSpan? FindArrivalTime(long revision)
     {
-        foreach (var (arrived, at) in _arrivals)
+        foreach (var (arrivedRevision, at) in _arrivals)
         {
-            if (arrived == revision)
+            if (arrivedRevision == revision)
             {
                 return at;
             }
@@ -227,13 +228,14 @@ internal sealed class WatchProbe(ByteString key, ProbeConfiguration probe, Opera
         return null;
     }
 
-    private void Down(GrpcFailure failure) => Down(ProbeResult.Failed(FailureReasons.Classify(failure), failure.Detail));
+    private void RecordStreamFailure(GrpcFailure failure) =>
+        RecordStreamFailure(ProbeResult.Failed(FailureReasons.Classify(failure), failure.Detail));
 
-    private void Down(ProbeResult why)
+    private void RecordStreamFailure(ProbeResult result)
     {
         lock (_lock)
         {
-            _down = why;
+            _streamFailure = result;
         }
     }
 }

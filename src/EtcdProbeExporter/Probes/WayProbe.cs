@@ -12,23 +12,23 @@ namespace EtcdProbeExporter.Probes;
 /// A slow request is followed, on the same connection, by a MemberList request, which the member serves from memory. TCP preserves order,
 /// so MemberList overtakes a request that is waiting in the member, but not one that is delayed or dropped in the network.
 /// </remarks>
-internal sealed class WayProbe(TimeSpan timeout, TimeProvider time)
+internal sealed class NetworkDelayProbe(TimeSpan timeout, TimeProvider time)
 {
     /// <summary>
     /// The number of recent races that are considered. A single race can mislead: one dropped packet looks like a slow network, and one
     /// lost response looks like a slow member.
     /// </summary>
-    private const int Remembered = 3;
+    private const int MaxRaces = 3;
 
-    private static readonly TimeSpan Latest = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan MaxSlowThreshold = TimeSpan.FromMilliseconds(200);
 
-    private static readonly TimeSpan Memory = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan RaceRetention = TimeSpan.FromMinutes(1);
 
     private readonly Lock _lock = new();
-    private volatile (TimeSpan At, bool WasOvertaken)[] _races = []; // Copy-on-write, oldest first.
+    private volatile (TimeSpan EndedAt, bool WasOvertaken)[] _races = []; // Copy-on-write, oldest first.
 
     /// <summary>The age at which an in-flight request is considered slow.</summary>
-    public TimeSpan Late { get; } = (timeout / 4).AtMost(Latest);
+    public TimeSpan SlowThreshold { get; } = (timeout / 4).AtMost(MaxSlowThreshold);
 
     /// <summary>
     /// Whether the network is the cause, by a majority of the last three races or by the latest race if there are fewer. Null if no request
@@ -37,7 +37,7 @@ internal sealed class WayProbe(TimeSpan timeout, TimeProvider time)
     public bool? IsSlow => _races switch
     {
         [] => null,
-        [.., var last] when time.Now() - last.At > Memory => null,
+        [.., var last] when time.Now() - last.EndedAt > RaceRetention => null,
         [var first, var second, _] when first.WasOvertaken == second.WasOvertaken => !first.WasOvertaken,
         [.., var last] => !last.WasOvertaken,
     };
@@ -48,27 +48,27 @@ internal sealed class WayProbe(TimeSpan timeout, TimeProvider time)
     /// </summary>
     public async Task RaceAsync(Task<ProbeResult> call, EtcdClient client, CancellationToken cancellationToken)
     {
-        var asked = time.Now();
-        if (StoodStillSince(asked - Late))
+        var sentAt = time.Now();
+        if (WasPausedSince(sentAt - SlowThreshold))
         {
             return;
         }
 
-        using var ended = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        var question = AskAsync(client, ended.Token);
+        using var cts = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        var memberListTask = SendMemberListAsync(client, cts.Token);
         try
         {
-            Keep(await call, asked, question.IsCompletedSuccessfully ? await question : null);
+            RecordRace(await call, sentAt, memberListTask.IsCompletedSuccessfully ? await memberListTask : null);
         }
         finally
         {
-            await ended.CancelAsync();
-            await ((Task)question).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await cts.CancelAsync();
+            await ((Task)memberListTask).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
 
-        if (question.IsFaulted)
+        if (memberListTask.IsFaulted)
         {
-            await question; // Rethrow the unexpected exception, which fails this attempt.
+            await memberListTask; // Rethrow the unexpected exception, which fails this attempt.
         }
     }
 
@@ -76,26 +76,27 @@ internal sealed class WayProbe(TimeSpan timeout, TimeProvider time)
     /// Records a race whose call has just completed. The race is inconclusive if the call completed soon after the race began, or if it
     /// failed for a reason other than a timeout.
     /// </summary>
-    /// <param name="answered">When the MemberList response arrived, or null if it has not.</param>
-    internal void Keep(ProbeResult call, TimeSpan asked, TimeSpan? answered)
+    /// <param name="respondedAt">When the MemberList response arrived, or null if it has not.</param>
+    internal void RecordRace(ProbeResult call, TimeSpan sentAt, TimeSpan? respondedAt)
     {
         var now = time.Now();
-        if (call.Failure is null or FailureReason.Timeout && now - asked >= Late && !StoodStillSince(asked))
+        if (call.Failure is null or FailureReason.Timeout && now - sentAt >= SlowThreshold && !WasPausedSince(sentAt))
         {
             lock (_lock)
             {
-                _races = [.. _races.Where(race => now - race.At <= Memory).TakeLast(Remembered - 1), (now, now - answered >= Late / 2)];
+                _races = [.. _races.Where(race => now - race.EndedAt <= RaceRetention)
+                    .TakeLast(MaxRaces - 1), (now, now - respondedAt >= SlowThreshold / 2)];
             }
         }
     }
 
-    private bool StoodStillSince(TimeSpan moment) => Pauses.Of(time).During(moment, time.Now()) > TimeSpan.Zero;
+    private bool WasPausedSince(TimeSpan since) => PauseDetector.For(time).GetPausedDuration(since, time.Now()) > TimeSpan.Zero;
 
-    private async Task<TimeSpan?> AskAsync(EtcdClient client, CancellationToken cancellationToken)
+    private async Task<TimeSpan?> SendMemberListAsync(EtcdClient client, CancellationToken cancellationToken)
     {
-        var answer = await client.LocalMemberListAsync(timeout, cancellationToken);
+        var response = await client.LocalMemberListAsync(timeout, cancellationToken);
 
         // An error status also crossed the network.
-        return answer.IsOk || answer.Failure.Kind == GrpcFailureKind.Status ? time.Now() : null;
+        return response.IsOk || response.Failure.Kind == GrpcFailureKind.Status ? time.Now() : null;
     }
 }

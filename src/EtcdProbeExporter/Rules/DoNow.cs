@@ -8,19 +8,19 @@ namespace EtcdProbeExporter.Rules;
 /// Each list item starts with the cases that it applies to, and the last item starts with <c>otherwise</c>. Findings, alert descriptions
 /// and runbook pages take their first step from this class.
 /// </summary>
-internal sealed partial class DoNow
+internal sealed partial class RunbookSteps
 {
     /// <summary>The case for a problem that affects the cluster rather than a single endpoint.</summary>
-    public const string Cluster = "cluster";
+    public const string ClusterCase = "cluster";
 
-    public const string Section = "Do now";
+    public const string SectionTitle = "Do now";
 
-    private const string Otherwise = "otherwise";
+    private const string DefaultCase = "otherwise";
 
-    private static readonly ConcurrentDictionary<string, DoNow> Known = new(StringComparer.Ordinal);
+    private static readonly ConcurrentDictionary<string, RunbookSteps> Cache = new(StringComparer.Ordinal);
 
     /// <summary>Maps each placeholder to the Prometheus template that replaces it in an alert description.</summary>
-    private static readonly Dictionary<string, string> Labels = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, string> ProbeLabelTemplates = new(StringComparer.Ordinal)
     {
         ["endpoint"] = "{{ $labels.etcd_endpoint }}",
         ["member"] = "{{ or $labels.etcd_member $labels.etcd_endpoint }}",
@@ -29,56 +29,59 @@ internal sealed partial class DoNow
     };
 
     /// <summary>The templates for alerts on etcd's own metrics, where the scrape target is the member itself.</summary>
-    private static readonly Dictionary<string, string> LabelsOfTarget = new(Labels, StringComparer.Ordinal)
+    private static readonly Dictionary<string, string> TargetLabelTemplates = new(ProbeLabelTemplates, StringComparer.Ordinal)
     {
         ["endpoint"] = "{{ $labels.instance }}",
         ["member"] = "{{ or $labels.etcd_member $labels.instance }}",
-        ["node"] = RulesText.NodeOfTarget,
+        ["node"] = RuleGenerator.TargetNodeTemplate,
         ["cluster"] = "{{ or $labels.etcd_cluster $labels.job }}",
     };
 
-    private DoNow(IReadOnlyList<Advice> cases) => Cases = cases;
+    private RunbookSteps(IReadOnlyList<RunbookStep> steps) => Steps = steps;
 
-    public IReadOnlyList<Advice> Cases { get; }
+    public IReadOnlyList<RunbookStep> Steps { get; }
 
     /// <summary>Returns the cached steps for the alert with the given name.</summary>
-    public static DoNow Of(string alert) => Known.GetOrAdd(alert, static name => Read(ShippedFiles.Runbook(name) ?? ""));
+    public static RunbookSteps ForAlert(string alertName) =>
+        Cache.GetOrAdd(alertName, static name => Parse(ShippedFiles.FindRunbook(name) ?? ""));
 
     /// <summary>Parses the Markdown of a runbook. The result has no steps if the section is missing.</summary>
-    public static DoNow Read(string runbook)
+    public static RunbookSteps Parse(string runbook)
     {
-        var begin = runbook.IndexOf($"\n## {Section}\n", StringComparison.Ordinal);
-        var section = begin < 0 ? "" : runbook[(begin + Section.Length + 5)..];
+        var start = runbook.IndexOf($"\n## {SectionTitle}\n", StringComparison.Ordinal);
+        var section = start < 0 ? "" : runbook[(start + SectionTitle.Length + 5)..];
         var end = section.IndexOf("\n## ", StringComparison.Ordinal);
         var lines = (end < 0 ? section : section[..end])
             .Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
-        return new DoNow([.. lines.Select(line => Item().Match(line) is { Success: true } item
-            ? new Advice(item.Groups[1].Value.Split(", "), item.Groups[2].Value)
-            : new Advice([Otherwise], line))]);
+        return new RunbookSteps([.. lines.Select(line => ListItemRegex().Match(line) is { Success: true } item
+            ? new RunbookStep(item.Groups[1].Value.Split(", "), item.Groups[2].Value)
+            : new RunbookStep([DefaultCase], line))]);
     }
 
     /// <summary>
     /// Returns the text for the first of the given cases that has a step, or the default text if none does. Placeholders are not replaced.
     /// </summary>
-    public string For(IEnumerable<string> cases) =>
-        cases.Select(one => Cases.FirstOrDefault(c => c.When.Contains(one))).FirstOrDefault(found => found is not null)?.Sentence
-            ?? (Cases is [.., var last] ? last.Sentence : "");
+    public string GetText(IEnumerable<string> cases) =>
+        cases.Select(candidate => Steps.FirstOrDefault(step => step.Cases.Contains(candidate)))
+            .FirstOrDefault(step => step is not null)?.Text
+            ?? (Steps is [.., var last] ? last.Text : "");
 
     /// <summary>Replaces placeholders such as <c>{member}</c> with their values.</summary>
-    public static string Fill(string sentence, Func<string, string> valueOf) =>
-        Placeholder().Replace(sentence, found => valueOf(found.Groups[1].Value));
+    public static string FillPlaceholders(string text, Func<string, string> getValue) =>
+        PlaceholderRegex().Replace(text, match => getValue(match.Groups[1].Value));
 
     /// <summary>Returns the default step as a Prometheus template, for the end of an alert description.</summary>
-    public string TemplateFor(Alert alert) => Fill(Cases[^1].Sentence, name => (alert.NodeInLabel ? LabelsOfTarget : Labels)[name]);
+    public string GetDescriptionTemplate(Alert alert) =>
+        FillPlaceholders(Steps[^1].Text, name => (alert.HasNodeLabel ? TargetLabelTemplates : ProbeLabelTemplates)[name]);
 
     [GeneratedRegex("^- ([a-z_]+(?:, [a-z_]+)*): (.+)$")]
-    private static partial Regex Item();
+    private static partial Regex ListItemRegex();
 
     [GeneratedRegex(@"\{(endpoint|member|node|cluster)\}")]
-    private static partial Regex Placeholder();
+    private static partial Regex PlaceholderRegex();
 }
 
 /// <summary>
 /// A first step and the cases that it applies to. A case is a stall location, an endpoint state or a kind that the alert distinguishes.
 /// </summary>
-internal sealed record Advice(IReadOnlyList<string> When, string Sentence);
+internal sealed record RunbookStep(IReadOnlyList<string> Cases, string Text);

@@ -6,22 +6,22 @@ namespace EtcdProbeExporter.Rules;
 internal static class RuleSettings
 {
     public static IReadOnlyList<RuleSetting> All { get; } =
-        [.. ShippedFiles.Yaml("settings.yml").Select(row => Read(row.Key, (YamlMappingNode)row.Value))];
+        [.. ShippedFiles.ReadYamlTemplate("settings.yml").Select(definition => Parse(definition.Key, (YamlMappingNode)definition.Value))];
 
     /// <summary>The settings that are not specific to one alert.</summary>
     public static IEnumerable<RuleSetting> General => All.Where(setting => !setting.Key.StartsWith("Etcd", StringComparison.Ordinal));
 
-    public static RuleSetting Of(string key) => All.First(setting => setting.Key == key);
+    public static RuleSetting Get(string key) => All.First(setting => setting.Key == key);
 
-    private static RuleSetting Read(string key, YamlMappingNode row)
+    private static RuleSetting Parse(string key, YamlMappingNode definition)
     {
-        var facts = row.ToDictionary(fact => fact.Key.ToString(), fact => fact.Value.ToString());
-        var kind = facts.Keys.First(RuleForm.ByName.ContainsKey);
-        return new(key, kind, facts[kind], facts["help"])
+        var fields = definition.ToDictionary(pair => pair.Key.ToString(), pair => pair.Value.ToString());
+        var kind = fields.Keys.First(RuleValueParser.ByKind.ContainsKey);
+        return new(key, kind, fields[kind], fields["help"])
         {
-            Limits = facts.GetValueOrDefault("limits"),
-            Below = facts.GetValueOrDefault("below"),
-            GrowsWith = facts.GetValueOrDefault("grows_with"),
+            Limits = fields.GetValueOrDefault("limits"),
+            LessThanKey = fields.GetValueOrDefault("below"),
+            ScalesWithKey = fields.GetValueOrDefault("grows_with"),
         };
     }
 }
@@ -32,7 +32,7 @@ internal static class RuleSettings
 /// </summary>
 internal sealed record RuleSetting(string Key, string Kind, string Default, string Help)
 {
-    public RuleForm Form => RuleForm.ByName[Kind];
+    public RuleValueParser Parser => RuleValueParser.ByKind[Kind];
 
     /// <summary>
     /// The allowed range (<c>1ms to 8s</c>, <c>at least 1</c>, <c>at most 1h</c>), or null if any valid value is allowed.
@@ -40,16 +40,16 @@ internal sealed record RuleSetting(string Key, string Kind, string Default, stri
     public string? Limits { get; init; }
 
     /// <summary>The key of another setting that this value must be less than, or null if there is no such constraint.</summary>
-    public string? Below { get; init; }
+    public string? LessThanKey { get; init; }
 
     /// <summary>The key of another setting whose value multiplies the default, or null if the default is fixed.</summary>
-    public string? GrowsWith { get; init; }
+    public string? ScalesWithKey { get; init; }
 
     /// <summary>Returns an error if the value is invalid, or null if it is valid. Constraints between settings are not checked.</summary>
-    public string? Objection(string text)
+    public string? Validate(string text)
     {
-        var (value, error) = Form.Read(text);
-        (string? least, string? most) = Limits?.Split(' ') switch
+        var (value, error) = Parser.Parse(text);
+        (string? min, string? max) = Limits?.Split(' ') switch
         {
             [var from, "to", var to] => (from, to),
             ["at", "least", var from] => (from, null),
@@ -57,8 +57,8 @@ internal sealed record RuleSetting(string Key, string Kind, string Default, stri
             _ => (null, null),
         };
         return error is not null ? error
-            : (least is null || value >= Form.Read(least).Number) && (most is null || value <= Form.Read(most).Number) ? null
-            : least is null || most is null ? $"must be {Limits}"
-            : $"must be between {least} and {most}";
+            : (min is null || value >= Parser.Parse(min).Number) && (max is null || value <= Parser.Parse(max).Number) ? null
+            : min is null || max is null ? $"must be {Limits}"
+            : $"must be between {min} and {max}";
     }
 }

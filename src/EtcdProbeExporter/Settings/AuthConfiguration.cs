@@ -11,7 +11,7 @@ internal sealed record AuthConfiguration
     public string? PasswordFile { get; init; }
 
     /// <summary>Extracts the password from the content of a password file. Leading and trailing line breaks are removed.</summary>
-    public static (string? Password, string? Objection) PasswordIn(string text) => text.Trim('\r', '\n') switch
+    public static (string? Password, string? Error) ParsePasswordFile(string text) => text.Trim('\r', '\n') switch
     {
         var blank when string.IsNullOrWhiteSpace(blank) => (null, "the file is empty"),
         var lines when lines.AsSpan().ContainsAny('\r', '\n') =>
@@ -26,37 +26,37 @@ internal sealed record AuthConfiguration
 
 internal static class AuthSettings
 {
-    private static readonly AuthConfiguration Nobody = new() { Username = "" };
+    private static readonly AuthConfiguration Anonymous = new() { Username = "" };
 
-    public static readonly SettingRows<ClusterConfiguration, AuthConfiguration> Rows = new(
-        Nobody, cluster => cluster.Auth ?? Nobody, (cluster, auth) => cluster with { Auth = auth });
+    public static readonly SettingGroup<ClusterConfiguration, AuthConfiguration> Group = new(
+        Anonymous, cluster => cluster.Auth ?? Anonymous, (cluster, auth) => cluster with { Auth = auth });
 
-    public static readonly Setting Username = Rows.Add(
-        "auth.username --user ETCDCTL_USER", ValueForms.Text("name[:password]") with { SecretMark = ':' },
+    public static readonly Setting Username = Group.Add(
+        "auth.username --user ETCDCTL_USER", ValueParsers.Text("name[:password]") with { SecretMarker = ':' },
         "User name for etcd authentication. The exporter never prompts for a password.",
         auth => auth.Username.Length == 0 ? null : auth.Username, (auth, name) => auth with { Username = name ?? "" });
 
-    public static readonly Setting Password = Rows.Add(
-        "auth.password --password ETCDCTL_PASSWORD", ValueForms.Text("password") with { IsSecret = true },
+    public static readonly Setting Password = Group.Add(
+        "auth.password --password ETCDCTL_PASSWORD", ValueParsers.Text("password") with { IsSecret = true },
         "Password for etcd authentication. If set, --user is not split at the colon.",
         auth => auth.Password, (auth, text) => auth with { Password = text ?? "" });
 
-    public static readonly Setting PasswordFile = Rows.Add(
-        "auth.password_file", ValueForms.File with { Inspect = InspectPassword },
+    public static readonly Setting PasswordFile = Group.Add(
+        "auth.password_file", ValueParsers.File with { ValidateFile = ValidatePasswordFile },
         "File that contains the password. It is reread at every login and used verbatim, except for leading and trailing line breaks.",
         auth => auth.PasswordFile, (auth, path) => auth with { PasswordFile = path });
 
-    private static void InspectPassword(Written path, NamedFiles files)
+    private static void ValidatePasswordFile(RawSetting path, SettingFileReader files)
     {
         if (files.Read(path) is not { } content)
         {
             return;
         }
 
-        var (password, objection) = AuthConfiguration.PasswordIn(content);
-        if (!files.Errors.Refuse(path, objection) && TypedText.Oddity(password!) is { } oddity)
+        var (password, error) = AuthConfiguration.ParsePasswordFile(content);
+        if (!files.Errors.Add(path, error) && FlagValueCleaner.GetPasswordWarning(password!) is { } warning)
         {
-            files.Errors.Warn(path, $"the password in the file {oddity}");
+            files.Errors.AddWarning(path, $"the password in the file {warning}");
         }
     }
 
@@ -65,79 +65,80 @@ internal static class AuthSettings
     /// contain a colon (ctlv3/command/global.go: getAuthCfg). A password from a flag or an environment variable overrides the password
     /// file.
     /// </summary>
-    public static void SplitUser(WrittenValues typed)
+    public static void SplitUser(RawSettings commandLine)
     {
-        if (typed[Password] is { Text.Length: 0 })
+        if (commandLine[Password] is { Text.Length: 0 })
         {
-            typed.Refuse(Password); // An empty password counts as unset.
+            commandLine.Discard(Password); // An empty password counts as unset.
         }
 
-        if (typed[Password] is null && typed[Username] is { } user && user.Text.Split(':', 2) is [var name, var password])
+        if (commandLine[Password] is null && commandLine[Username] is { } user && user.Text.Split(':', 2) is [var name, var password])
         {
-            typed.Add(Username.Name, user with { Text = name, Shown = name });
-            typed.Add(Password.Name, new Written(password, user.Origin));
+            commandLine.Add(Username.Name, user with { Text = name, DisplayText = name });
+            commandLine.Add(Password.Name, new RawSetting(password, user.Origin));
         }
 
-        if (typed[Password] is { } given)
+        if (commandLine[Password] is { } given)
         {
-            typed.Add(PasswordFile.Name, given with { Text = "" });
+            commandLine.Add(PasswordFile.Name, given with { Text = "" });
         }
     }
 
     /// <summary>Gets the credentials given as flags, or null unless both a user name and a password are given.</summary>
-    public static AuthConfiguration? Typed(IReadOnlyDictionary<string, IReadOnlyList<string>> flags, ConfigurationErrors errors)
+    public static AuthConfiguration? FromFlags(IReadOnlyDictionary<string, IReadOnlyList<string>> flags, ConfigurationErrors errors)
     {
-        var typed = TypedValues.Read([.. Rows.All], flags, _ => null, errors);
-        return (typed[Username], typed[Password]) is ({ IsNone: false } user, { } password)
+        var commandLine = CommandLineSettings.Read([.. Group.All], flags, _ => null, errors);
+        return (commandLine[Username], commandLine[Password]) is ({ IsEmptyFlag: false } user, { } password)
             ? new AuthConfiguration { Username = user.Text, Password = password.Text }
             : null;
     }
 
     /// <summary>Validates the authentication settings in combination. Without a user name, authentication is disabled.</summary>
-    public static ClusterConfiguration Check(ClusterConfiguration cluster, WrittenValues values, ConfigurationErrors errors)
+    public static ClusterConfiguration Validate(ClusterConfiguration cluster, RawSettings values, ConfigurationErrors errors)
     {
         var (password, file) = (values[Password], values[PasswordFile]);
         if (password is { IsInFile: true } && file is not null)
         {
-            errors.Refuse(file, $"set {Password.Key} or {PasswordFile.Key}, not both");
+            errors.Add(file, $"set {Password.Key} or {PasswordFile.Key}, not both");
         }
 
-        var secret = (password ?? file)?.Origin;
+        var passwordOrigin = (password ?? file)?.Origin;
         if (values[Username] is not { Text.Length: > 0 } user)
         {
-            if (secret is { File: not null })
+            if (passwordOrigin is { File: not null })
             {
-                errors.Refuse(secret, "a password requires auth.username");
+                errors.Add(passwordOrigin, "a password requires auth.username");
             }
-            else if (secret is not null)
+            else if (passwordOrigin is not null)
             {
                 // This is only a warning because etcdctl ignores the password, and ETCDCTL_PASSWORD may be set for other reasons.
-                errors.Warn(secret, "has no effect without --user or ETCDCTL_USER");
+                errors.AddWarning(passwordOrigin, "has no effect without --user or ETCDCTL_USER");
             }
 
             return cluster with { Auth = null };
         }
 
-        if (secret is null)
+        if (passwordOrigin is null)
         {
-            errors.Refuse(user,
+            errors.Add(user,
                 "no password is set for this user; use name:password, --password, ETCDCTL_PASSWORD or auth.password_file "
                     + "(the exporter never prompts)");
         }
 
-        if (password is { IsInFile: false } && TypedText.Oddity(password.Text) is { } oddity)
+        if (password is { IsInFile: false } && FlagValueCleaner.GetPasswordWarning(password.Text) is { } warning)
         {
-            errors.Warn(password, $"the password {oddity}");
+            errors.AddWarning(password, $"the password {warning}");
         }
 
-        if (password is { Text: EffectiveConfiguration.Secret })
+        if (password is { Text: EffectiveConfiguration.SecretPlaceholder })
         {
-            errors.Warn(password, $"{EffectiveConfiguration.Secret} is the placeholder that check-config prints; set the real password");
+            errors.AddWarning(
+                password, $"{EffectiveConfiguration.SecretPlaceholder} is the placeholder that check-config prints; set the real password");
         }
 
-        if (cluster.Endpoints.FirstOrDefault(endpoint => !endpoint.IsTls) is { } plain)
+        if (cluster.Endpoints.FirstOrDefault(endpoint => !endpoint.IsTls) is { } plaintextEndpoint)
         {
-            errors.Warn(user, $"the password is sent unencrypted to {plain}");
+            errors.AddWarning(user, $"the password is sent unencrypted to {plaintextEndpoint}");
         }
 
         return cluster;

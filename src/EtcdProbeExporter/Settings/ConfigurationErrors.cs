@@ -10,29 +10,29 @@ internal sealed class ConfigurationErrors
 
     public bool HasErrors => _errors.Count > 0;
 
-    public IReadOnlyList<ConfigurationError> Errors => InReadingOrder(_errors);
+    public IReadOnlyList<ConfigurationError> Errors => SortByLocation(_errors);
 
-    public IReadOnlyList<string> Warnings => [.. InReadingOrder(_warnings).Select(warning => warning.ToString())];
+    public IReadOnlyList<string> Warnings => [.. SortByLocation(_warnings).Select(warning => warning.ToString())];
 
-    public void Refuse(params IEnumerable<ConfigurationError> errors) => _errors.AddRange(errors);
+    public void Add(params IEnumerable<ConfigurationError> errors) => _errors.AddRange(errors);
 
-    public void Refuse(Origin place, string objection) => Refuse(new ConfigurationError(place, null, objection));
+    public void Add(SettingOrigin origin, string message) => Add(new ConfigurationError(origin, null, message));
 
     /// <summary>Records an error for a value unless the message is null. Returns whether an error was recorded.</summary>
-    public bool Refuse(Written written, [NotNullWhen(true)] string? objection)
+    public bool Add(RawSetting raw, [NotNullWhen(true)] string? message)
     {
-        Refuse(objection is null ? [] : [written.Error(objection)]);
-        return objection is not null;
+        Add(message is null ? [] : [raw.CreateError(message)]);
+        return message is not null;
     }
 
-    public void Warn(ConfigurationError warning) => _warnings.Add(warning);
+    public void AddWarning(ConfigurationError warning) => _warnings.Add(warning);
 
-    public void Warn(Origin place, string warning) => Warn(new ConfigurationError(place, null, warning));
+    public void AddWarning(SettingOrigin origin, string warning) => AddWarning(new ConfigurationError(origin, null, warning));
 
-    public void Warn(Written written, string warning) => Warn(written.Error(warning));
+    public void AddWarning(RawSetting raw, string warning) => AddWarning(raw.CreateError(warning));
 
-    private static List<ConfigurationError> InReadingOrder(List<ConfigurationError> found) =>
-        [.. found.Distinct().OrderBy(finding => finding.File is null ? -1 : finding.Line ?? 0)];
+    private static List<ConfigurationError> SortByLocation(List<ConfigurationError> errors) =>
+        [.. errors.Distinct().OrderBy(error => error.File is null ? -1 : error.Line ?? 0)];
 }
 
 /// <summary>One configuration error or warning.</summary>
@@ -43,8 +43,8 @@ internal sealed class ConfigurationErrors
 /// <param name="Message">What is wrong and how to fix it.</param>
 internal sealed record ConfigurationError(string Key, string? Value, string Message)
 {
-    public ConfigurationError(Origin place, string? value, string message)
-        : this(place.Key, value, message) => (_, File, Line, Column) = place;
+    public ConfigurationError(SettingOrigin origin, string? value, string message)
+        : this(origin.Key, value, message) => (_, File, Line, Column) = origin;
 
     public string? File { get; }
 
@@ -56,7 +56,7 @@ internal sealed record ConfigurationError(string Key, string? Value, string Mess
     public override string ToString()
     {
         var position = string.Concat(new[] { Line, Column }.OfType<long>().Select(number => $"{number}:"));
-        return $"{(File is null ? "" : $"{File}:{position} ")}{Key}{(Value is null ? "" : $" {QuotedText.Of(Value)}")}: {Message}";
+        return $"{(File is null ? "" : $"{File}:{position} ")}{Key}{(Value is null ? "" : $" {QuotedText.Quote(Value)}")}: {Message}";
     }
 }
 

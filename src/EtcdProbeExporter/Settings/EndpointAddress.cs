@@ -23,7 +23,7 @@ internal sealed record EndpointAddress(string Scheme, string Host, int Port)
     public string Label => Name ?? Authority;
 
     /// <summary>The address as host:port, with an IPv6 address in brackets.</summary>
-    public string Authority { get; } = $"{HostName.InUrl(Host)}:{Port}";
+    public string Authority { get; } = $"{HostName.FormatForUrl(Host)}:{Port}";
 
     public bool IsTls => Scheme == "https";
 
@@ -38,7 +38,7 @@ internal sealed record EndpointAddress(string Scheme, string Host, int Port)
     /// Returns whether a client URL from the member list is a loopback address. Such a URL has a scheme, host and port, but no path (etcd
     /// pkg/types/urls.go).
     /// </summary>
-    public static bool LeadsBack(string url)
+    public static bool IsLoopbackUrl(string url)
     {
         var authority = url.AsSpan(url.IndexOf("://", StringComparison.Ordinal) is >= 0 and var scheme ? scheme + 3 : 0);
         var port = authority.LastIndexOf(':');
@@ -53,19 +53,19 @@ internal sealed record EndpointAddress(string Scheme, string Host, int Port)
     /// Parses <c>host</c>, <c>host:port</c> or an http(s) URL without a path. As in etcdctl, the default scheme is http, or https if the
     /// cluster has a TLS option. The error never includes text that may contain a password.
     /// </summary>
-    public static (EndpointAddress? Address, string? Objection) Parse(string text, bool tlsByDefault)
+    public static (EndpointAddress? Address, string? Error) Parse(string text, bool tlsByDefault)
     {
         var parts = text.Split("://", 2);
         var scheme = parts.Length == 2 ? parts[0].ToLowerInvariant() : tlsByDefault ? "https" : "http";
 
         // Other tools print endpoints with a trailing slash, which is ignored.
         var authority = parts[^1].EndsWith('/') ? parts[^1][..^1] : parts[^1];
-        var (host, port, ofAuthority) = HostAndPort.Parse(authority);
-        var objection = scheme is not ("http" or "https") ? "unsupported scheme; use http:// or https://"
+        var (host, port, authorityError) = HostAndPort.Parse(authority);
+        var error = scheme is not ("http" or "https") ? "unsupported scheme; use http:// or https://"
             : authority.Contains('@') ? "an endpoint must not contain credentials; use --user or auth.username"
             : authority.IndexOfAny(['/', '?', '#', '\\']) >= 0 ? "an endpoint must not contain a path or query"
             : authority.Any(c => char.IsWhiteSpace(c) || char.IsControl(c)) ? "an endpoint must not contain whitespace"
-            : ofAuthority;
-        return (objection is null ? new EndpointAddress(scheme, host, port) : null, objection);
+            : authorityError;
+        return (error is null ? new EndpointAddress(scheme, host, port) : null, error);
     }
 }

@@ -8,21 +8,21 @@ namespace EtcdProbeExporter.Settings;
 internal static class EtcdctlVariables
 {
     private const string Prefix = "ETCDCTL_";
-    private const string InsecureTransport = "--insecure-transport";
-    private const string Token = "--auth-jwt-token";
+    private const string InsecureTransportFlag = "--insecure-transport";
+    private const string TokenFlag = "--auth-jwt-token";
 
-    private static readonly string[] Known = [.. SettingTable.All.SelectMany(setting => setting.Variables)];
+    private static readonly string[] SupportedVariables = [.. SettingCatalog.All.SelectMany(setting => setting.Variables)];
 
     /// <summary>
     /// Gets a hint for an etcdctl flag that the exporter does not support, or null if etcdctl has no such flag. The flags are from etcdctl
     /// --help (3.4 to 3.7) and from its v2 API.
     /// </summary>
-    public static string? Hint(string flag) => flag switch
+    public static string? GetHint(string flag) => flag switch
     {
         "--dial-timeout" => "use --probe.timeout, which includes the time to connect",
         "--write-out" or "-w" => "use -w or --write-out with the check subcommand",
-        InsecureTransport => "select TLS with the endpoint's scheme: https://HOST:PORT or http://HOST:PORT",
-        Token => "token authentication is not supported; use --user",
+        InsecureTransportFlag => "select TLS with the endpoint's scheme: https://HOST:PORT or http://HOST:PORT",
+        TokenFlag => "token authentication is not supported; use --user",
         "--debug" => "use --log.level debug",
         "--keepalive-time" or "--keepalive-timeout" => "dead connections are detected by --probe.timeout",
         "--hex" or "--max-recv-bytes" or "--max-request-bytes" or "--watch-key" or "--watch-range-end" =>
@@ -36,61 +36,64 @@ internal static class EtcdctlVariables
         _ => null,
     };
 
-    public static void Judge(IEnumerable<string> names, Func<string, string?> variable, WrittenValues typed, ConfigurationErrors errors)
+    public static void Validate(
+        IEnumerable<string> names, Func<string, string?> getVariable, RawSettings commandLine, ConfigurationErrors errors)
     {
-        var unread = names.Where(name => name.StartsWith(Prefix, StringComparison.Ordinal) && variable(name) is { Length: > 0 });
-        foreach (var name in unread.Except(Known).Order(StringComparer.Ordinal))
+        var present = names.Where(name => name.StartsWith(Prefix, StringComparison.Ordinal) && getVariable(name) is { Length: > 0 });
+        foreach (var name in present.Except(SupportedVariables).Order(StringComparer.Ordinal))
         {
-            Judge(new Written(TypedText.Of(variable(name)!), new Origin(name)), typed, errors);
+            ValidateUnsupported(new RawSetting(FlagValueCleaner.Clean(getVariable(name)!), new SettingOrigin(name)), commandLine, errors);
         }
 
-        foreach (var setting in SettingTable.All)
+        foreach (var setting in SettingCatalog.All)
         {
-            var isRead = typed.TextsOf(setting).Any(written => written.Origin.Key == setting.Variable);
-            foreach (var older in setting.Variables.Skip(1).Where(
-                name => isRead && variable(name) is { Length: > 0 } text && text != variable(setting.Variable!)))
+            var isUsed = commandLine.GetValues(setting).Any(raw => raw.Origin.Key == setting.Variable);
+            foreach (var legacyName in setting.Variables.Skip(1).Where(
+                name => isUsed && getVariable(name) is { Length: > 0 } text && text != getVariable(setting.Variable!)))
             {
-                errors.Warn(new Origin(older), $"ignored because {setting.Variable} is also set");
+                errors.AddWarning(new SettingOrigin(legacyName), $"ignored because {setting.Variable} is also set");
             }
         }
     }
 
-    private static void Judge(Written set, WrittenValues typed, ConfigurationErrors errors)
+    private static void ValidateUnsupported(RawSetting value, RawSettings commandLine, ConfigurationErrors errors)
     {
-        var name = set.Origin.Key[Prefix.Length..];
+        var name = value.Origin.Key[Prefix.Length..];
         var flag = "--" + name.ToLowerInvariant().Replace('_', '-');
         if (name == "API")
         {
-            if (set.Text != "3")
+            if (value.Text != "3")
             {
-                errors.Warn(set, "ignored because the exporter always uses the v3 API");
+                errors.AddWarning(value, "ignored because the exporter always uses the v3 API");
             }
         }
-        else if (Hint(flag) is not { } hint)
+        else if (GetHint(flag) is not { } hint)
         {
-            var nearest = NearestName.Find(name, Known.Select(known => known[Prefix.Length..]));
-            errors.Warn(set.Origin, $"unrecognized environment variable{(nearest is null ? "" : $"; did you mean {Prefix}{nearest}?")}");
+            var nearest = NameSuggester.Suggest(name, SupportedVariables.Select(known => known[Prefix.Length..]));
+            errors.AddWarning(
+                value.Origin, $"unrecognized environment variable{(nearest is null ? "" : $"; did you mean {Prefix}{nearest}?")}");
         }
-        else if (ChangesWhatIsProbed(flag, set, typed))
+        else if (ChangesWhatIsProbed(flag, value, commandLine))
         {
-            errors.Refuse(flag == Token ? set with { Shown = null } : set, hint);
+            errors.Add(flag == TokenFlag ? value with { DisplayText = null } : value, hint);
         }
-        else if (flag != InsecureTransport)
+        else if (flag != InsecureTransportFlag)
         {
-            errors.Warn(set.Origin, $"has no effect; {hint}");
+            errors.AddWarning(value.Origin, $"has no effect; {hint}");
         }
     }
 
     /// <summary>
     /// Returns whether ignoring the variable would change what is probed. It would not if a supported setting overrides it.
     /// </summary>
-    private static bool ChangesWhatIsProbed(string flag, Written set, WrittenValues typed) => flag switch
+    private static bool ChangesWhatIsProbed(string flag, RawSetting value, RawSettings commandLine) => flag switch
     {
-        Token => typed[AuthSettings.Username] is null,
-        InsecureTransport => ValueForms.Switch.Parse(set) is (false, null) && !TlsSettings.AreGiven(typed)
-            && (typed.TextsOf(ClusterSettings.Endpoints).ToList() is { Count: > 0 } endpoints
-                ? endpoints.SelectMany(EndpointsSetting.Split).Any(one => !one.Address.Text.Contains("://", StringComparison.Ordinal))
-                : typed[ConfigurationFile.Location] is null),
+        TokenFlag => commandLine[AuthSettings.Username] is null,
+        InsecureTransportFlag => ValueParsers.Switch.Parse(value) is (false, null) && !TlsSettings.HasAnyOption(commandLine)
+            && (commandLine.GetValues(ClusterSettings.Endpoints).ToList() is { Count: > 0 } endpoints
+                ? endpoints.SelectMany(EndpointsSetting.Split)
+                    .Any(endpoint => !endpoint.Address.Text.Contains("://", StringComparison.Ordinal))
+                : commandLine[ConfigurationFile.Location] is null),
         _ => false,
     };
 }

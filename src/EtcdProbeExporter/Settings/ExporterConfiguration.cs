@@ -26,18 +26,18 @@ internal sealed record ExporterConfiguration
 
 internal static class LogSettings
 {
-    public static readonly SettingRows<ExporterConfiguration, LogConfiguration> Rows = new(
+    public static readonly SettingGroup<ExporterConfiguration, LogConfiguration> Group = new(
         new(), exporter => exporter.Log, (exporter, log) => exporter with { Log = log });
 
-    public static readonly Setting Level = Rows.Add(
+    public static readonly Setting Level = Group.Add(
         "--log.level",
-        ValueForms.OneOf(
+        ValueParsers.OneOf(
             "level", [("debug", LogLevel.Debug), ("info", LogLevel.Information), ("warn", LogLevel.Warning), ("error", LogLevel.Error)]),
         "Minimum log level: debug, info, warn or error.",
         log => log.Level, (log, level) => log with { Level = level });
 
-    public static readonly Setting Format = Rows.Add(
-        "--log.format", ValueForms.OneOf<LogFormat>("format"), "Log format: logfmt or json.",
+    public static readonly Setting Format = Group.Add(
+        "--log.format", ValueParsers.OneOf<LogFormat>("format"), "Log format: logfmt or json.",
         log => log.Format, (log, format) => log with { Format = format });
 }
 
@@ -52,17 +52,17 @@ internal sealed record DiskConfiguration
 
 internal static class DiskSettings
 {
-    public static readonly SettingRows<ExporterConfiguration, DiskConfiguration> Rows = new(
+    public static readonly SettingGroup<ExporterConfiguration, DiskConfiguration> Group = new(
         new(), exporter => exporter.Disk, (exporter, disk) => exporter with { Disk = disk });
 
-    public static readonly Setting Path = Rows.Add(
-        "disk.path --disk.path", ValueForms.File with { Name = "directory" },
+    public static readonly Setting Path = Group.Add(
+        "disk.path --disk.path", ValueParsers.File with { Name = "directory" },
         "Directory on etcd's disk, for an exporter that runs on the same host. The disk probe writes and syncs a record there, as etcd "
             + "does for its WAL, to distinguish a slow disk from a slow etcd. Must not be etcd's member directory.",
-        disk => disk.Path, (disk, path) => disk with { Path = path }, otherwise: "none");
+        disk => disk.Path, (disk, path) => disk with { Path = path }, defaultDescription: "none");
 
-    public static readonly Setting Interval = Rows.Add(
-        "disk.interval", ValueForms.Duration.Between(TimeSpan.FromSeconds(1), TimeSpan.FromHours(1)), "Interval between disk probes.",
+    public static readonly Setting Interval = Group.Add(
+        "disk.interval", ValueParsers.Duration.Between(TimeSpan.FromSeconds(1), TimeSpan.FromHours(1)), "Interval between disk probes.",
         disk => disk.Interval, (disk, interval) => disk with { Interval = interval });
 }
 
@@ -78,32 +78,32 @@ internal sealed record JournalConfiguration
 
 internal static class JournalSettings
 {
-    public static readonly SettingRows<ExporterConfiguration, JournalConfiguration> Rows = new(
+    public static readonly SettingGroup<ExporterConfiguration, JournalConfiguration> Group = new(
         new(), exporter => exporter.Journal, (exporter, journal) => exporter with { Journal = journal });
 
     private static readonly (string Name, int Shift)[] Units = [("GiB", 30), ("MiB", 20), ("KiB", 10), ("B", 0)];
 
-    public static readonly Setting File = Rows.Add(
-        "journal.file --journal.file", ValueForms.File,
+    public static readonly Setting File = Group.Add(
+        "journal.file --journal.file", ValueParsers.File,
         "Persist events and incidents to this file as JSON lines, so that they survive a restart. Without it, they are kept only in "
             + "memory. A full file is rotated to FILE.1. The running exporter writes no other files, except under disk.path.",
         journal => journal.File, (journal, file) => journal with { File = file },
-        otherwise: "none");
+        defaultDescription: "none");
 
-    public static readonly Setting MaxSize = Rows.Add(
-        "journal.max_size", new ValueForm<long>("size", Size) { Print = Format }.Between(1 << 20, 1L << 40),
+    public static readonly Setting MaxSize = Group.Add(
+        "journal.max_size", new ValueParser<long>("size", ParseSize) { Format = FormatSize }.Between(1 << 20, 1L << 40),
         "Maximum combined size of the journal file and its rotated copy. At least the newest half is retained.",
         journal => journal.MaxSize, (journal, size) => journal with { MaxSize = size });
 
     /// <summary>Parses a number with a binary unit (powers of 1024), as in Kubernetes and Prometheus.</summary>
-    private static (long Bytes, string? Objection) Size(Written written) =>
-        Array.Find(Units, unit => written.Text.EndsWith(unit.Name, StringComparison.Ordinal)) is (string name, var shift)
-        && long.TryParse(written.Text[..^name.Length], NumberStyles.None, CultureInfo.InvariantCulture, out var number)
+    private static (long Bytes, string? Error) ParseSize(RawSetting raw) =>
+        Array.Find(Units, unit => raw.Text.EndsWith(unit.Name, StringComparison.Ordinal)) is (string name, var shift)
+        && long.TryParse(raw.Text[..^name.Length], NumberStyles.None, CultureInfo.InvariantCulture, out var number)
         && number <= long.MaxValue >> shift
             ? (number << shift, null)
             : (0, "expected a whole number with a unit, such as 64MiB");
 
-    private static string Format(long value)
+    private static string FormatSize(long value)
     {
         var (name, shift) = Units.First(unit => value % (1L << unit.Shift) == 0);
         return $"{value >> shift}{name}";

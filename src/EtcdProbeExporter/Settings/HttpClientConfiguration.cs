@@ -22,7 +22,7 @@ internal sealed record HttpClientConfiguration
     /// The credentials to retry with if an unauthenticated request is rejected. They may be etcd's credentials, so they are never sent
     /// unencrypted over a network.
     /// </summary>
-    public AuthConfiguration? SpareUser { private get; init; }
+    public AuthConfiguration? FallbackUser { private get; init; }
 
     /// <summary>The trusted CAs, or null to use the system trust store.</summary>
     public X509Certificate2Collection? Ca { get; private init; }
@@ -39,15 +39,15 @@ internal sealed record HttpClientConfiguration
 
     /// <param name="path">The path of the file, or an empty value for no file. Paths in the file are relative to its directory.</param>
     /// <param name="files">Reads the file and the files that it references. The result is meaningless if errors were recorded.</param>
-    public static HttpClientConfiguration Read(Written path, NamedFiles files)
+    public static HttpClientConfiguration Read(RawSetting path, SettingFileReader files)
     {
-        var values = YamlFile.OfPrometheus(path, Keys, files);
-        var pem = new PemSettings(values.Below("tls_config"), files);
+        var values = YamlFile.ReadPrometheusFile(path, Keys, files);
+        var pem = new PemSettings(values.GetSection("tls_config"), files);
         var password = values["basic_auth.password"]?.Text
             ?? (values["basic_auth.password_file"] is { } file ? files.Read(file)?.Trim() : null); // as prometheus/common does
-        if (pem.IsGiven("cert") || pem.IsGiven("key"))
+        if (pem.IsSet("cert") || pem.IsSet("key"))
         {
-            pem.RequirePair();
+            pem.RequireKeyPair();
         }
 
         var identity = pem.Read();
@@ -55,64 +55,66 @@ internal sealed record HttpClientConfiguration
         {
             User = values.Has("basic_auth") ? (values["basic_auth.username"]?.Text ?? "", password ?? "") : null,
             Ca = identity.Roots,
-            Certificate = identity.Context(),
+            Certificate = identity.CreateCertificateContext(),
             ServerName = values["tls_config.server_name"]?.Text,
-            InsecureSkipVerify = ValueForms.GoYamlSwitch.Read(values["tls_config.insecure_skip_verify"], preset: false, files.Errors),
+            InsecureSkipVerify =
+                ValueParsers.GoYamlSwitch.ParseOrDefault(values["tls_config.insecure_skip_verify"], defaultValue: false, files.Errors),
         };
     }
 
     /// <summary>Creates a configuration from those of etcd's TLS files that can be read. The system's root CAs are also trusted.</summary>
-    public static HttpClientConfiguration Beside(TlsConfiguration etcd, Func<string, string> readFile)
+    public static HttpClientConfiguration FromEtcdTls(TlsConfiguration etcd, Func<string, string> readFile)
     {
-        var paths = new WrittenValues();
-        paths.Add("ca_file", new Written(etcd.CaFile ?? "", new Origin("")));
-        paths.Add("cert_file", new Written(etcd.CertFile ?? "", new Origin("")));
-        paths.Add("key_file", new Written(etcd.KeyFile ?? "", new Origin("")));
+        var paths = new RawSettings();
+        paths.Add("ca_file", new RawSetting(etcd.CaFile ?? "", new SettingOrigin("")));
+        paths.Add("cert_file", new RawSetting(etcd.CertFile ?? "", new SettingOrigin("")));
+        paths.Add("key_file", new RawSetting(etcd.KeyFile ?? "", new SettingOrigin("")));
         var client = new HttpClientConfiguration { InsecureSkipVerify = etcd.InsecureSkipVerify }
-            .WithCertificates(paths, new NamedFiles(readFile, new ConfigurationErrors()));
-        using var system = new X509Store(StoreName.Root, StoreLocation.LocalMachine, OpenFlags.ReadOnly);
-        return client.Ca is null ? client : client with { Ca = [.. client.Ca, .. system.Certificates] };
+            .WithCertificates(paths, new SettingFileReader(readFile, new ConfigurationErrors()));
+        using var systemStore = new X509Store(StoreName.Root, StoreLocation.LocalMachine, OpenFlags.ReadOnly);
+        return client.Ca is null ? client : client with { Ca = [.. client.Ca, .. systemStore.Certificates] };
     }
 
     /// <summary>Returns a copy in which the etcdctl-style TLS and authentication flags override the current values.</summary>
-    public HttpClientConfiguration With(IReadOnlyDictionary<string, IReadOnlyList<string>> flags, NamedFiles files)
+    public HttpClientConfiguration WithFlags(IReadOnlyDictionary<string, IReadOnlyList<string>> flags, SettingFileReader files)
     {
         // Environment variables are ignored because the ETCDCTL_ variables hold credentials for etcd.
-        var typed = TypedValues.Read([.. TlsSettings.Rows.All, .. AuthSettings.Rows.All], flags, _ => null, files.Errors);
-        var client = WithCertificates(typed.Below("tls"), files);
-        var (cert, key, user) = (Given(TlsSettings.CertFile), Given(TlsSettings.KeyFile), Given(AuthSettings.Username));
+        var commandLine = CommandLineSettings.Read([.. TlsSettings.Group.All, .. AuthSettings.Group.All], flags, _ => null, files.Errors);
+        var client = WithCertificates(commandLine.GetSection("tls"), files);
+        var (cert, key, user) = (GetIfSet(TlsSettings.CertFile), GetIfSet(TlsSettings.KeyFile), GetIfSet(AuthSettings.Username));
         if (cert is null != key is null)
         {
-            files.Errors.Refuse((cert ?? key)!.Origin, "--cert and --key must be set together");
+            files.Errors.Add((cert ?? key)!.Origin, "--cert and --key must be set together");
         }
 
-        var password = typed[AuthSettings.Password];
+        var password = commandLine[AuthSettings.Password];
         if (user is not null && password is null)
         {
-            files.Errors.Refuse(user, "no password is set for this user; use name:password or --password");
+            files.Errors.Add(user, "no password is set for this user; use name:password or --password");
         }
 
         return client with
         {
             User = user is null || password is null ? User : (user.Text, password.Text),
-            InsecureSkipVerify = ValueForms.Switch.Read(typed[TlsSettings.InsecureSkipVerify], InsecureSkipVerify, files.Errors),
+            InsecureSkipVerify =
+                ValueParsers.Switch.ParseOrDefault(commandLine[TlsSettings.InsecureSkipVerify], InsecureSkipVerify, files.Errors),
         };
 
-        Written? Given(Setting setting) => typed[setting] is { IsNone: false } written ? written : null;
+        RawSetting? GetIfSet(Setting setting) => commandLine[setting] is { IsEmptyFlag: false } raw ? raw : null;
     }
 
     /// <summary>
-    /// Returns a copy that uses <see cref="SpareUser"/>, or null if there are no fallback credentials that may be sent to the URL.
+    /// Returns a copy that uses <see cref="FallbackUser"/>, or null if there are no fallback credentials that may be sent to the URL.
     /// </summary>
-    public HttpClientConfiguration? AsSpareUser(Uri url) =>
-        User is null && SpareUser is { Password: { } password } && (url.Scheme == Uri.UriSchemeHttps || url.IsLoopback)
-            ? this with { User = (SpareUser.Username, password) }
+    public HttpClientConfiguration? WithFallbackUser(Uri url) =>
+        User is null && FallbackUser is { Password: { } password } && (url.Scheme == Uri.UriSchemeHttps || url.IsLoopback)
+            ? this with { User = (FallbackUser.Username, password) }
             : null;
 
-    private HttpClientConfiguration WithCertificates(WrittenValues paths, NamedFiles files)
+    private HttpClientConfiguration WithCertificates(RawSettings paths, SettingFileReader files)
     {
         var identity = new PemSettings(paths, files).Read();
         var name = identity.Roots is null ? CaName : paths["ca_file"]!.Text;
-        return this with { Ca = identity.Roots ?? Ca, CaName = name, Certificate = identity.Context() ?? Certificate };
+        return this with { Ca = identity.Roots ?? Ca, CaName = name, Certificate = identity.CreateCertificateContext() ?? Certificate };
     }
 }

@@ -5,7 +5,7 @@ namespace EtcdProbeExporter.Settings;
 /// <summary>
 /// Reads the files that settings reference. A failure is recorded as an error of that setting and never includes file content.
 /// </summary>
-internal sealed class NamedFiles(Func<string, string> read, ConfigurationErrors errors)
+internal sealed class SettingFileReader(Func<string, string> read, ConfigurationErrors errors)
 {
     private readonly HashSet<(string Path, string? Text)> _seen = [];
 
@@ -20,12 +20,12 @@ internal sealed class NamedFiles(Func<string, string> read, ConfigurationErrors 
     /// <summary>Rereads every requested file, and returns whether each has the same content or is still unreadable.</summary>
     public bool AreUnchanged()
     {
-        var now = new NamedFiles(read, new ConfigurationErrors());
-        return _seen.All(seen => now.Read(new Written(seen.Path, new Origin(""))) == seen.Text);
+        var reader = new SettingFileReader(read, new ConfigurationErrors());
+        return _seen.All(seen => reader.Read(new RawSetting(seen.Path, new SettingOrigin(""))) == seen.Text);
     }
 
     /// <summary>Reads a file. Returns null if the path is empty. Records an error and returns null if the file cannot be read.</summary>
-    public string? Read(Written path)
+    public string? Read(RawSetting path)
     {
         try
         {
@@ -45,9 +45,9 @@ internal sealed class NamedFiles(Func<string, string> read, ConfigurationErrors 
 
             // If a relative path was resolved, include the full path in the message.
             var resolved = path.Text == path.Path ? "" : $" (resolved to {path.Path})";
-            errors.Refuse(path, exception is FileNotFoundException or DirectoryNotFoundException
-                ? $"{RegularFile.Objection(exception)}{resolved}"
-                : $"cannot read the file: {RegularFile.Objection(exception)}");
+            errors.Add(path, exception is FileNotFoundException or DirectoryNotFoundException
+                ? $"{RegularFile.DescribeError(exception)}{resolved}"
+                : $"cannot read the file: {RegularFile.DescribeError(exception)}");
             return null;
         }
     }

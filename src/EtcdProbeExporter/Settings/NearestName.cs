@@ -1,16 +1,17 @@
 namespace EtcdProbeExporter.Settings;
 
 /// <summary>Suggests a correction for a misspelled name.</summary>
-internal static class NearestName
+internal static class NameSuggester
 {
     /// <summary>Finds the closest known name. Returns null if it differs by more than one edit per three characters.</summary>
-    public static string? Find(string written, IEnumerable<string> known)
+    public static string? Suggest(string input, IEnumerable<string> known)
     {
-        var best = known.Select(name => (Name: name, Edits: Edits(written, name))).OrderBy(candidate => candidate.Edits).FirstOrDefault();
-        return best.Name is not null && best.Edits <= Math.Max(1, best.Name.Length / 3) ? best.Name : null;
+        var best = known.Select(name => (Name: name, Distance: GetEditDistance(input, name))).OrderBy(candidate => candidate.Distance)
+            .FirstOrDefault();
+        return best.Name is not null && best.Distance <= Math.Max(1, best.Name.Length / 3) ? best.Name : null;
     }
 
-    private static int Edits(string a, string b)
+    private static int GetEditDistance(string a, string b)
     {
         var previous = Enumerable.Range(0, b.Length + 1).ToArray();
         for (var i = 1; i <= a.Length; i++)

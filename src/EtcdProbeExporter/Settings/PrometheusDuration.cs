@@ -10,7 +10,7 @@ namespace EtcdProbeExporter.Settings;
 internal static partial class PrometheusDuration
 {
     // Prometheus stores a duration as an int64 of nanoseconds.
-    private const long LargestMilliseconds = long.MaxValue / 1_000_000;
+    private const long MaxMilliseconds = long.MaxValue / 1_000_000;
 
     /// <summary>The units in the order in which they must appear. Each may appear at most once.</summary>
     private static readonly (string Unit, long Milliseconds)[] Units =
@@ -19,15 +19,15 @@ internal static partial class PrometheusDuration
         ("h", 3600 * 1000), ("m", 60 * 1000), ("s", 1000), ("ms", 1),
     ];
 
-    public static (TimeSpan Value, string? Objection) Parse(string text)
+    public static (TimeSpan Value, string? Error) Parse(string text)
     {
-        var match = Form().Match(text);
+        var match = DurationRegex().Match(text);
         var total = Units.Where(unit => match.Groups[unit.Unit].Success)
             .Sum(unit => double.Parse(match.Groups[unit.Unit].Value, CultureInfo.InvariantCulture) * unit.Milliseconds);
         var error = text == "0" ? null
             : text.Length > 0 && text.All(char.IsAsciiDigit) ? $"the duration has no unit; use {text}s or {text}ms, for example"
             : text.Length == 0 || !match.Success ? "expected a duration such as 500ms, 5s or 1m30s"
-            : total > LargestMilliseconds ? "the duration is too long"
+            : total > MaxMilliseconds ? "the duration is too long"
             : null;
         return (error is null ? TimeSpan.FromMilliseconds(total) : TimeSpan.Zero, error);
     }
@@ -35,18 +35,18 @@ internal static partial class PrometheusDuration
     /// <summary>Formats a duration, truncated to whole milliseconds.</summary>
     public static string Format(TimeSpan duration)
     {
-        var rest = (long)duration.TotalMilliseconds;
+        var remaining = (long)duration.TotalMilliseconds;
         var text = new StringBuilder();
         foreach (var (unit, milliseconds) in Units)
         {
             // Years and weeks are written only when nothing remains, so that 8d does not become 1w1d.
-            if (rest < milliseconds || (unit is "y" or "w" && rest % milliseconds != 0))
+            if (remaining < milliseconds || (unit is "y" or "w" && remaining % milliseconds != 0))
             {
                 continue;
             }
 
-            text.Append($"{rest / milliseconds}{unit}");
-            rest %= milliseconds;
+            text.Append($"{remaining / milliseconds}{unit}");
+            remaining %= milliseconds;
         }
 
         return text.Length == 0 ? "0s" : text.ToString();
@@ -55,7 +55,7 @@ internal static partial class PrometheusDuration
     [GeneratedRegex(
         @"\A((?<y>[0-9]+)y)?((?<w>[0-9]+)w)?((?<d>[0-9]+)d)?((?<h>[0-9]+)h)?((?<m>[0-9]+)m)?((?<s>[0-9]+)s)?((?<ms>[0-9]+)ms)?\z",
         RegexOptions.ExplicitCapture)]
-    private static partial Regex Form();
+    private static partial Regex DurationRegex();
 }
 
 /// <summary>
@@ -64,7 +64,7 @@ internal static partial class PrometheusDuration
 /// </summary>
 internal static partial class GoDuration
 {
-    private static readonly Dictionary<string, double> Milliseconds = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, double> MillisecondsPerUnit = new(StringComparer.Ordinal)
     {
         ["h"] = 3_600_000,
         ["m"] = 60_000,
@@ -75,15 +75,15 @@ internal static partial class GoDuration
         ["ns"] = 0.000_001,
     };
 
-    public static (TimeSpan Value, string? Objection) Parse(string text)
+    public static (TimeSpan Value, string? Error) Parse(string text)
     {
-        var total = Form().Match(text) is { Success: true } match
+        var total = DurationRegex().Match(text) is { Success: true } match
             ? match.Groups["number"].Captures.Zip(match.Groups["unit"].Captures)
-                .Sum(part => double.Parse(part.First.Value, CultureInfo.InvariantCulture) * Milliseconds[part.Second.Value])
+                .Sum(part => double.Parse(part.First.Value, CultureInfo.InvariantCulture) * MillisecondsPerUnit[part.Second.Value])
             : double.MaxValue;
         return total > TimeSpan.MaxValue.TotalMilliseconds / 2 ? PrometheusDuration.Parse(text) : (TimeSpan.FromMilliseconds(total), null);
     }
 
     [GeneratedRegex(@"^((?<number>[0-9]+(\.[0-9]*)?|\.[0-9]+)(?<unit>h|ms|m|us|µs|ns|s))+$", RegexOptions.CultureInvariant)]
-    private static partial Regex Form();
+    private static partial Regex DurationRegex();
 }

@@ -1,11 +1,11 @@
 namespace EtcdProbeExporter.Settings;
 
 /// <summary>
-/// The definition of a setting in <see cref="SettingTable"/>, or of a subcommand's own flag. Flag parsing, environment variables, the
+/// The definition of a setting in <see cref="SettingCatalog"/>, or of a subcommand's own flag. Flag parsing, environment variables, the
 /// configuration file, the help page, check-config, docs/configuration.md and the tests are all driven by these definitions.
 /// </summary>
 /// <param name="names">The key path, flags and environment variables of the setting, separated by spaces.</param>
-internal abstract class Setting(string names, ValueForm form, string help)
+internal abstract class Setting(string names, ValueParser parser, string help)
 {
     /// <summary>
     /// The key path in the file, such as <c>probe.interval</c> (relative to its cluster), or null if the file cannot set it.
@@ -24,7 +24,7 @@ internal abstract class Setting(string names, ValueForm form, string help)
 
     public string? Variable => Variables is [var variable, ..] ? variable : null;
 
-    /// <summary>The key of the setting in <see cref="WrittenValues"/>.</summary>
+    /// <summary>The key of the setting in <see cref="RawSettings"/>.</summary>
     public string Name => Path ?? Flag!;
 
     /// <summary>
@@ -35,7 +35,7 @@ internal abstract class Setting(string names, ValueForm form, string help)
     /// <summary>The key of the setting within its section.</summary>
     public string Key => Name.Split('.')[^1];
 
-    public ValueForm Form => form;
+    public ValueParser Parser => parser;
 
     /// <summary>The help text. It omits the default, limits and environment variable, which are appended automatically.</summary>
     public string Help => help;
@@ -44,109 +44,111 @@ internal abstract class Setting(string names, ValueForm form, string help)
     public string? DefaultText { get; init; }
 
     /// <summary>A description of the default, for a default that cannot be written as a value.</summary>
-    public string? DefaultInWords { get; init; }
+    public string? DefaultDescription { get; init; }
 
     /// <summary>
     /// Whether the flag applies to every cluster in the file. Other cluster flags are rejected if there are multiple clusters.
     /// </summary>
-    public bool IsForAllClusters { get; init; }
+    public bool AppliesToAllClusters { get; init; }
 
     /// <summary>Whether only the <c>check</c> subcommand accepts the setting.</summary>
-    public bool IsOfCheck => CheckSettings.Rows.All.Contains(this);
+    public bool IsCheckOnly => CheckSettings.Group.All.Contains(this);
 
     public bool IsRepeatable { get; init; }
 
     /// <summary>Reports and discards values that cannot be parsed, even if another source would override them.</summary>
-    public virtual void Check(WrittenValues values, ConfigurationErrors errors)
+    public virtual void Validate(RawSettings values, ConfigurationErrors errors)
     {
-        foreach (var written in values.TextsOf(this).ToList())
+        foreach (var raw in values.GetValues(this).ToList())
         {
-            if (errors.Refuse(written, form.Objection(written)))
+            if (errors.Add(raw, parser.GetParseError(raw)))
             {
-                values.Refuse(this);
+                values.Discard(this);
             }
         }
     }
 }
 
 /// <typeparam name="TOwner">The configuration record that contains the setting.</typeparam>
-internal abstract class Setting<TOwner>(string names, ValueForm form, string help) : Setting(names, form, help)
+internal abstract class Setting<TOwner>(string names, ValueParser parser, string help) : Setting(names, parser, help)
 {
     /// <summary>Returns the configuration with the setting's values applied, and records any validation errors.</summary>
-    public abstract TOwner Apply(TOwner owner, WrittenValues values, NamedFiles files);
+    public abstract TOwner Apply(TOwner owner, RawSettings values, SettingFileReader files);
 
     /// <summary>Formats the current values as a user would write them. The result is empty if the setting is not set.</summary>
-    public abstract IEnumerable<string> Print(TOwner owner);
+    public abstract IEnumerable<string> FormatValues(TOwner owner);
 
     /// <summary>Formats the key and values as YAML lines. A setting that exists only as a flag is formatted as a comment.</summary>
-    public IEnumerable<string> Lines(TOwner owner) =>
-        Path is null ? Print(owner).Select(value => $"# {Flag}={value}")
-        : IsRepeatable && Print(owner).Any() ? Print(owner).Select(value => $"  - {value}").Prepend($"{Key}:")
-        : Print(owner).Select(value => $"{Key}: {value}");
+    public IEnumerable<string> FormatYaml(TOwner owner) =>
+        Path is null ? FormatValues(owner).Select(value => $"# {Flag}={value}")
+        : IsRepeatable && FormatValues(owner).Any() ? FormatValues(owner).Select(value => $"  - {value}").Prepend($"{Key}:")
+        : FormatValues(owner).Select(value => $"{Key}: {value}");
 }
 
 /// <summary>
 /// A setting whose values are parsed individually. It uses getter and setter delegates because reflection is not trim-safe.
 /// </summary>
 internal sealed class Setting<TOwner, T>(
-    string names, ValueForm<T> form, string help, Func<TOwner, IReadOnlyList<T>> get, Func<TOwner, IReadOnlyList<T>, TOwner> set)
-    : Setting<TOwner>(names, form, help)
+    string names, ValueParser<T> parser, string help, Func<TOwner, IReadOnlyList<T>> get, Func<TOwner, IReadOnlyList<T>, TOwner> set)
+    : Setting<TOwner>(names, parser, help)
 {
-    public new ValueForm<T> Form { get; } = form;
+    public new ValueParser<T> Parser { get; } = parser;
 
-    public override TOwner Apply(TOwner owner, WrittenValues values, NamedFiles files)
+    public override TOwner Apply(TOwner owner, RawSettings values, SettingFileReader files)
     {
-        var read = new List<T>();
-        foreach (var written in values.TextsOf(this))
+        var parsed = new List<T>();
+        foreach (var raw in values.GetValues(this))
         {
-            read.Add(Form.Parse(written).Value);
-            files.Errors.Refuse(written, Form.Limit(read[^1]));
-            Form.Inspect?.Invoke(written, files);
+            parsed.Add(Parser.Parse(raw).Value);
+            files.Errors.Add(raw, Parser.Constraint(parsed[^1]));
+            Parser.ValidateFile?.Invoke(raw, files);
         }
 
-        return read.Count == 0 ? owner : set(owner, read);
+        return parsed.Count == 0 ? owner : set(owner, parsed);
     }
 
-    public override IEnumerable<string> Print(TOwner owner) => get(owner).Select(value =>
-        Form.IsSecret ? QuotedText.Of(EffectiveConfiguration.Secret)
-        : Path is not null && value is string text ? QuotedText.WhereNeeded(text)
-        : Form.Print(value));
+    public override IEnumerable<string> FormatValues(TOwner owner) => get(owner).Select(value =>
+        Parser.IsSecret ? QuotedText.Quote(EffectiveConfiguration.SecretPlaceholder)
+        : Path is not null && value is string text ? QuotedText.QuoteIfNeeded(text)
+        : Parser.Format(value));
 }
 
 /// <summary>
-/// Collects the settings that a class declares, so that each of them appears in <see cref="SettingTable"/>. It must be declared before
+/// Collects the settings that a class declares, so that each of them appears in <see cref="SettingCatalog"/>. It must be declared before
 /// those settings because static fields are initialized in textual order.
 /// </summary>
 /// <param name="defaults">The section's default values.</param>
-/// <param name="part">Gets the section of the configuration that these settings belong to.</param>
-internal sealed class SettingRows<TOwner, TPart>(TPart defaults, Func<TOwner, TPart> part, Func<TOwner, TPart, TOwner> with)
+/// <param name="getSection">Gets the section of the configuration that these settings belong to.</param>
+internal sealed class SettingGroup<TOwner, TSection>(
+    TSection defaults, Func<TOwner, TSection> getSection, Func<TOwner, TSection, TOwner> setSection)
 {
-    private readonly List<Setting<TOwner>> _rows = [];
+    private readonly List<Setting<TOwner>> _settings = [];
 
-    public IReadOnlyList<Setting<TOwner>> All => _rows;
+    public IReadOnlyList<Setting<TOwner>> All => _settings;
 
-    public TSetting Add<TSetting>(TSetting row)
+    public TSetting Add<TSetting>(TSetting setting)
         where TSetting : Setting<TOwner>
     {
-        _rows.Add(row);
-        return row;
+        _settings.Add(setting);
+        return setting;
     }
 
     /// <summary>Adds a single-valued setting. A null value means that it is not set.</summary>
     public Setting<TOwner, T> Add<T>(
         string names,
-        ValueForm<T> form,
+        ValueParser<T> parser,
         string help,
-        Func<TPart, T> get,
-        Func<TPart, T, TPart> set,
-        string? otherwise = null,
-        bool isForAllClusters = false) =>
+        Func<TSection, T> get,
+        Func<TSection, T, TSection> set,
+        string? defaultDescription = null,
+        bool appliesToAllClusters = false) =>
         Add(new Setting<TOwner, T>(
-            names, form, help,
-            owner => get(part(owner)) is { } value ? [value] : [], (owner, values) => with(owner, set(part(owner), values[^1])))
+            names, parser, help,
+            owner => get(getSection(owner)) is { } value ? [value] : [],
+            (owner, values) => setSection(owner, set(getSection(owner), values[^1])))
         {
-            DefaultText = get(defaults) is { } preset ? form.Print(preset) : null,
-            DefaultInWords = otherwise,
-            IsForAllClusters = isForAllClusters,
+            DefaultText = get(defaults) is { } defaultValue ? parser.Format(defaultValue) : null,
+            DefaultDescription = defaultDescription,
+            AppliesToAllClusters = appliesToAllClusters,
         });
 }

@@ -5,34 +5,34 @@ namespace EtcdProbeExporter.Settings;
 /// for <see cref="ProbeConfiguration"/>. To add a setting, add a property to the record and a definition to the corresponding settings
 /// class.
 /// </summary>
-internal static class SettingTable
+internal static class SettingCatalog
 {
     /// <summary>The settings grouped by help heading, in the order used by the help page, docs/configuration.md and check-config.</summary>
-    public static IReadOnlyList<Topic> Topics { get; } =
+    public static IReadOnlyList<HelpTopic> Topics { get; } =
     [
         new("Endpoints and credentials, as in etcdctl (precedence: flag, environment, file):",
-            [.. ClusterSettings.Rows.All, .. TlsSettings.Rows.All, .. AuthSettings.Rows.All],
+            [.. ClusterSettings.Group.All, .. TlsSettings.Group.All, .. AuthSettings.Group.All],
             "Except for --discover, these are rejected if the file has multiple clusters."),
-        new("Configuration file:", ConfigurationFile.Rows.All, "--config.check is an alias for the check-config subcommand."),
+        new("Configuration file:", ConfigurationFile.Group.All, "--config.check is an alias for the check-config subcommand."),
         new("Probing (applies to all clusters and overrides the configuration file):",
-            ProbeSettings.Rows.All,
+            ProbeSettings.Group.All,
             "Durations are written as 500ms, 5s or 1m30s."),
-        new("Journal:", JournalSettings.Rows.All),
-        new("Disk:", DiskSettings.Rows.All),
-        new("Web:", WebSettings.Rows.All),
-        new("Logging (to standard error):", LogSettings.Rows.All),
-        new("Flags of the check subcommand:", CheckSettings.Rows.All),
+        new("Journal:", JournalSettings.Group.All),
+        new("Disk:", DiskSettings.Group.All),
+        new("Web:", WebSettings.Group.All),
+        new("Logging (to standard error):", LogSettings.Group.All),
+        new("Flags of the check subcommand:", CheckSettings.Group.All),
     ];
 
-    public static IReadOnlyList<Setting> All { get; } = [.. Topics.SelectMany(topic => topic.Rows)];
+    public static IReadOnlyList<Setting> All { get; } = [.. Topics.SelectMany(topic => topic.Settings)];
 
-    public static IReadOnlyList<Setting<ClusterConfiguration>> OfCluster { get; } = [.. All.OfType<Setting<ClusterConfiguration>>()];
+    public static IReadOnlyList<Setting<ClusterConfiguration>> PerCluster { get; } = [.. All.OfType<Setting<ClusterConfiguration>>()];
 
-    public static IReadOnlyList<Setting<ExporterConfiguration>> OfExporter { get; } = [.. All.OfType<Setting<ExporterConfiguration>>()];
+    public static IReadOnlyList<Setting<ExporterConfiguration>> Global { get; } = [.. All.OfType<Setting<ExporterConfiguration>>()];
 }
 
 /// <summary>The settings under one heading of the help page, with an optional note.</summary>
-internal sealed record Topic(string Heading, IReadOnlyList<Setting> Rows, string? Note = null);
+internal sealed record HelpTopic(string Heading, IReadOnlyList<Setting> Settings, string? Note = null);
 
 /// <summary>
 /// Formats the effective configuration as YAML that can be loaded again. Secrets are redacted, and settings that exist only as flags become
@@ -41,18 +41,18 @@ internal sealed record Topic(string Heading, IReadOnlyList<Setting> Rows, string
 internal static class EffectiveConfiguration
 {
     /// <summary>The text that is printed instead of a secret.</summary>
-    public const string Secret = "<secret>";
+    public const string SecretPlaceholder = "<secret>";
 
-    public static string Print(ExporterConfiguration configuration) => string.Concat(
-        Lines(SettingTable.OfExporter.Where(setting => !setting.IsOfCheck), configuration).Append("clusters:")
+    public static string Format(ExporterConfiguration configuration) => string.Concat(
+        FormatSections(SettingCatalog.Global.Where(setting => !setting.IsCheckOnly), configuration).Append("clusters:")
             .Concat(configuration.Clusters.SelectMany(cluster =>
-                Lines(SettingTable.OfCluster, cluster).Select((line, index) => $"{(index == 0 ? "  - " : "    ")}{line}")))
+                FormatSections(SettingCatalog.PerCluster, cluster).Select((line, index) => $"{(index == 0 ? "  - " : "    ")}{line}")))
             .Select(line => $"{line}\n"));
 
-    private static IEnumerable<string> Lines<TOwner>(IEnumerable<Setting<TOwner>> settings, TOwner owner) =>
-        settings.GroupBy(setting => setting.Section).SelectMany(rows =>
+    private static IEnumerable<string> FormatSections<TOwner>(IEnumerable<Setting<TOwner>> settings, TOwner owner) =>
+        settings.GroupBy(setting => setting.Section).SelectMany(section =>
         {
-            List<string> lines = [.. rows.SelectMany(setting => setting.Lines(owner))];
-            return rows.Key.Length == 0 || lines.Count == 0 ? lines : lines.Select(line => $"  {line}").Prepend($"{rows.Key}:");
+            List<string> lines = [.. section.SelectMany(setting => setting.FormatYaml(owner))];
+            return section.Key.Length == 0 || lines.Count == 0 ? lines : lines.Select(line => $"  {line}").Prepend($"{section.Key}:");
         });
 }

@@ -18,28 +18,28 @@ internal sealed record TlsConfiguration
 
 internal static class TlsSettings
 {
-    public static readonly SettingRows<ClusterConfiguration, TlsConfiguration> Rows = new(
+    public static readonly SettingGroup<ClusterConfiguration, TlsConfiguration> Group = new(
         new(), cluster => cluster.Tls, (cluster, tls) => cluster with { Tls = tls });
 
-    public static readonly Setting CaFile = Rows.Add(
-        "tls.ca_file --cacert ETCDCTL_CACERT ETCDCTL_CA_FILE", ValueForms.File, "CA bundle for verifying server certificates.",
+    public static readonly Setting CaFile = Group.Add(
+        "tls.ca_file --cacert ETCDCTL_CACERT ETCDCTL_CA_FILE", ValueParsers.File, "CA bundle for verifying server certificates.",
         tls => tls.CaFile, (tls, path) => tls with { CaFile = path });
 
-    public static readonly Setting CertFile = Rows.Add(
-        "tls.cert_file --cert ETCDCTL_CERT ETCDCTL_CERT_FILE", ValueForms.File, "Client certificate.",
+    public static readonly Setting CertFile = Group.Add(
+        "tls.cert_file --cert ETCDCTL_CERT ETCDCTL_CERT_FILE", ValueParsers.File, "Client certificate.",
         tls => tls.CertFile, (tls, path) => tls with { CertFile = path });
 
-    public static readonly Setting KeyFile = Rows.Add(
-        "tls.key_file --key ETCDCTL_KEY ETCDCTL_KEY_FILE", ValueForms.File, "Private key of the client certificate.",
+    public static readonly Setting KeyFile = Group.Add(
+        "tls.key_file --key ETCDCTL_KEY ETCDCTL_KEY_FILE", ValueParsers.File, "Private key of the client certificate.",
         tls => tls.KeyFile, (tls, path) => tls with { KeyFile = path });
 
-    public static readonly Setting ServerName = Rows.Add(
-        "tls.server_name", ValueForms.Text("text"), "Name that server certificates are verified against.",
+    public static readonly Setting ServerName = Group.Add(
+        "tls.server_name", ValueParsers.Text("text"), "Name that server certificates are verified against.",
         tls => tls.ServerName, (tls, name) => tls with { ServerName = name },
-        otherwise: "the endpoint's host");
+        defaultDescription: "the endpoint's host");
 
-    public static readonly Setting InsecureSkipVerify = Rows.Add(
-        "tls.insecure_skip_verify --insecure-skip-tls-verify ETCDCTL_INSECURE_SKIP_TLS_VERIFY", ValueForms.Switch,
+    public static readonly Setting InsecureSkipVerify = Group.Add(
+        "tls.insecure_skip_verify --insecure-skip-tls-verify ETCDCTL_INSECURE_SKIP_TLS_VERIFY", ValueParsers.Switch,
         "Skip server certificate verification.",
         tls => tls.InsecureSkipVerify, (tls, value) => tls with { InsecureSkipVerify = value });
 
@@ -47,36 +47,36 @@ internal static class TlsSettings
     /// Returns whether any TLS option is set, which makes https the default scheme, as in etcdctl. In etcdctl 3.6,
     /// --insecure-skip-tls-verify alone is enough for that, but in 3.5 and earlier it is not.
     /// </summary>
-    public static bool AreGiven(WrittenValues values) => Given(values).Any();
+    public static bool HasAnyOption(RawSettings values) => GetOptions(values).Any();
 
     /// <summary>Validates the TLS files, and checks the TLS settings against each other and against the endpoints.</summary>
-    public static void Check(ClusterConfiguration cluster, WrittenValues values, NamedFiles files)
+    public static void Validate(ClusterConfiguration cluster, RawSettings values, SettingFileReader files)
     {
-        new PemSettings(values.Below("tls"), files).Read();
-        if (values[CertFile] is { IsNone: false } cert && cluster.Tls.KeyFile is null)
+        new PemSettings(values.GetSection("tls"), files).Read();
+        if (values[CertFile] is { IsEmptyFlag: false } cert && cluster.Tls.KeyFile is null)
         {
-            files.Errors.Refuse(cert, "the certificate requires a private key; set --key, ETCDCTL_KEY or tls.key_file");
+            files.Errors.Add(cert, "the certificate requires a private key; set --key, ETCDCTL_KEY or tls.key_file");
         }
 
-        if (values[KeyFile] is { IsNone: false } key && cluster.Tls.CertFile is null)
+        if (values[KeyFile] is { IsEmptyFlag: false } key && cluster.Tls.CertFile is null)
         {
-            files.Errors.Refuse(key, "the private key requires a certificate; set --cert, ETCDCTL_CERT or tls.cert_file");
+            files.Errors.Add(key, "the private key requires a certificate; set --cert, ETCDCTL_CERT or tls.cert_file");
         }
 
-        if (cluster.Endpoints.FirstOrDefault(endpoint => !endpoint.IsTls) is not { } plain)
+        if (cluster.Endpoints.FirstOrDefault(endpoint => !endpoint.IsTls) is not { } plaintextEndpoint)
         {
             return;
         }
 
         var isMixed = cluster.Endpoints.Any(endpoint => endpoint.IsTls);
-        foreach (var option in Given(values).Take(isMixed ? 1 : int.MaxValue))
+        foreach (var option in GetOptions(values).Take(isMixed ? 1 : int.MaxValue))
         {
-            files.Errors.Warn(option.Origin, isMixed
-                ? $"does not apply to the endpoint {plain}, which is probed without TLS"
+            files.Errors.AddWarning(option.Origin, isMixed
+                ? $"does not apply to the endpoint {plaintextEndpoint}, which is probed without TLS"
                 : "has no effect because no endpoint of this cluster uses https");
         }
     }
 
-    private static IEnumerable<Written> Given(WrittenValues values) => Rows.All.SelectMany(setting =>
-        values.TextsOf(setting).Where(written => setting.Form.IsSwitch ? ValueForms.Switch.Parse(written).Value : !written.IsNone));
+    private static IEnumerable<RawSetting> GetOptions(RawSettings values) => Group.All.SelectMany(setting =>
+        values.GetValues(setting).Where(raw => setting.Parser.IsSwitch ? ValueParsers.Switch.Parse(raw).Value : !raw.IsEmptyFlag));
 }

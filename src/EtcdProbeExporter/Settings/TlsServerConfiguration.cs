@@ -14,7 +14,7 @@ internal sealed record TlsServerConfiguration
         "cipher_suites[]", "prefer_server_cipher_suites", "curve_preferences", "curve_preferences[]", "cert", "key", "client_ca",
     ];
 
-    private static readonly ValueForm<ClientAuthentication> ClientAuthTypes = ValueForms.OneOf("type",
+    private static readonly ValueParser<ClientAuthentication> ClientAuthTypeParser = ValueParsers.OneOf("type",
     [
         ("NoClientCert", ClientAuthentication.None),
         ("RequestClientCert", ClientAuthentication.Request),
@@ -24,13 +24,13 @@ internal sealed record TlsServerConfiguration
         ("RequireAndVerifyClientCert", ClientAuthentication.RequireAndVerify),
     ]);
 
-    private static readonly ValueForm<SslProtocols> Versions = ValueForms.OneOf(
+    private static readonly ValueParser<SslProtocols> VersionParser = ValueParsers.OneOf(
         "version", [("TLS12", SslProtocols.Tls12), ("TLS13", SslProtocols.Tls13)]);
 
     /// <summary>
     /// The suites in Go's tls.CipherSuites, the only ones that exporter-toolkit accepts. TLS 1.3 always uses its own suites.
     /// </summary>
-    private static readonly ValueForm<TlsCipherSuite> Suites = ValueForms.OneOf("suite", [.. new[]
+    private static readonly ValueParser<TlsCipherSuite> CipherSuiteParser = ValueParsers.OneOf("suite", [.. new[]
     {
         TlsCipherSuite.TLS_AES_128_GCM_SHA256,
         TlsCipherSuite.TLS_AES_256_GCM_SHA384,
@@ -66,63 +66,65 @@ internal sealed record TlsServerConfiguration
     /// <summary>
     /// Reads the section. Returns null if TLS is not configured, or if the certificate is invalid, which records an error.
     /// </summary>
-    public static TlsServerConfiguration? Read(WrittenValues values, NamedFiles files)
+    public static TlsServerConfiguration? Read(RawSettings values, SettingFileReader files)
     {
         var (pem, errors) = (new PemSettings(values, files), files.Errors);
-        if (!pem.IsGiven("cert") && !pem.IsGiven("key") && !pem.IsGiven("client_ca") && !values.Has("client_auth_type"))
+        if (!pem.IsSet("cert") && !pem.IsSet("key") && !pem.IsSet("client_ca") && !values.Has("client_auth_type"))
         {
             if (Keys.FirstOrDefault(values.Has) is { } other)
             {
-                errors.Warn(values.PlaceOf(other), "has no effect because TLS is disabled; set cert_file and key_file to enable it");
+                errors.AddWarning(
+                    values.GetOrigin(other), "has no effect because TLS is disabled; set cert_file and key_file to enable it");
             }
 
             return null;
         }
 
-        pem.RequirePair();
+        pem.RequireKeyPair();
         var identity = pem.Read("client_ca");
-        var authentication = ClientAuthTypes.Read(values["client_auth_type"], ClientAuthentication.None, errors);
-        var least = Versions.Read(values["min_version"], SslProtocols.Tls12, errors);
-        var most = Versions.Read(values["max_version"], SslProtocols.Tls13, errors);
-        if (least > most)
+        var authentication = ClientAuthTypeParser.ParseOrDefault(values["client_auth_type"], ClientAuthentication.None, errors);
+        var minVersion = VersionParser.ParseOrDefault(values["min_version"], SslProtocols.Tls12, errors);
+        var maxVersion = VersionParser.ParseOrDefault(values["max_version"], SslProtocols.Tls13, errors);
+        if (minVersion > maxVersion)
         {
-            errors.Refuse(values.PlaceOf("min_version"), "must not be higher than max_version");
+            errors.Add(values.GetOrigin("min_version"), "must not be higher than max_version");
         }
 
-        if (pem.IsGiven("client_ca") && authentication == ClientAuthentication.None)
+        if (pem.IsSet("client_ca") && authentication == ClientAuthentication.None)
         {
-            errors.Refuse(values.PlaceOf("client_auth_type"),
+            errors.Add(values.GetOrigin("client_auth_type"),
                 "a client CA is set, but client certificates are not requested; use RequireAndVerifyClientCert");
         }
 
-        var names = Values("client_allowed_sans", ValueForms.Name);
+        var names = ReadList("client_allowed_sans", ValueParsers.Name);
         if (names.Count > 0 && authentication is not (ClientAuthentication.RequireAny or ClientAuthentication.RequireAndVerify))
         {
-            errors.Refuse(values.PlaceOf("client_allowed_sans"),
+            errors.Add(values.GetOrigin("client_allowed_sans"),
                 "applies only if client certificates are required; set client_auth_type to RequireAndVerifyClientCert");
         }
 
         if (values.Has("curve_preferences"))
         {
-            errors.Refuse(values.PlaceOf("curve_preferences"),
+            errors.Add(values.GetOrigin("curve_preferences"),
                 "not supported by this exporter; remove it and set Groups in the OpenSSL configuration instead");
         }
 
         // The value is only validated. Go has ignored this setting since 1.17, and so does the exporter.
-        ValueForms.GoYamlSwitch.Read(values["prefer_server_cipher_suites"], true, errors);
-        var suites = Values("cipher_suites", Suites);
-        return identity.Context() is not { } pair ? null : new TlsServerConfiguration
+        ValueParsers.GoYamlSwitch.ParseOrDefault(values["prefer_server_cipher_suites"], true, errors);
+        var suites = ReadList("cipher_suites", CipherSuiteParser);
+        return identity.CreateCertificateContext() is not { } pair ? null : new TlsServerConfiguration
         {
             Certificate = pair,
             ClientAuthentication = authentication,
             ClientCa = identity.Roots,
             ClientAllowedNames = names,
-            Protocols = least | most,
+            Protocols = minVersion | maxVersion,
             CipherSuites = suites,
         };
 
-        List<T> Values<T>(string name, ValueForm<T> form) =>
-            [.. values.Items(name).Select(key => values[key]).OfType<Written>().Select(written => form.Read(written, default!, errors))];
+        List<T> ReadList<T>(string name, ValueParser<T> parser) =>
+            [.. values.GetItemKeys(name).Select(key => values[key]).OfType<RawSetting>()
+                .Select(raw => parser.ParseOrDefault(raw, default!, errors))];
     }
 }
 

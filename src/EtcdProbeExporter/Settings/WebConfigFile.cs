@@ -9,7 +9,7 @@ namespace EtcdProbeExporter.Settings;
 /// </summary>
 internal sealed partial record WebConfigFile
 {
-    private const string RateLimit = "rate_limit";
+    private const string RateLimitKey = "rate_limit";
 
     /// <summary>The headers that exporter-toolkit allows, with their allowed values if those are restricted (web/handler.go).</summary>
     private static readonly Dictionary<string, string[]> KnownHeaders = new()
@@ -27,8 +27,8 @@ internal sealed partial record WebConfigFile
         "http_server_config.http2",
         .. KnownHeaders.Keys.Select(name => $"http_server_config.headers.{name}"),
         "basic_auth_users.*",
-        RateLimit,
-        $"{RateLimit}.*",
+        RateLimitKey,
+        $"{RateLimitKey}.*",
     ];
 
     /// <summary>The TLS settings, or null for plain HTTP.</summary>
@@ -46,58 +46,58 @@ internal sealed partial record WebConfigFile
     /// <summary>Reads the file. An empty file is valid and enables neither TLS nor authentication.</summary>
     /// <param name="path">The path of the file, or an empty value for no file. Paths in the file are relative to its directory.</param>
     /// <param name="files">Reads the file and the files that it references. The result is meaningless if errors were recorded.</param>
-    public static WebConfigFile Read(Written path, NamedFiles files)
+    public static WebConfigFile Read(RawSetting path, SettingFileReader files)
     {
-        var values = YamlFile.OfPrometheus(path, Keys, files);
-        if (values.Has(RateLimit))
+        var values = YamlFile.ReadPrometheusFile(path, Keys, files);
+        if (values.Has(RateLimitKey))
         {
-            files.Errors.Refuse(values.PlaceOf(RateLimit), "not supported by this exporter; remove it");
+            files.Errors.Add(values.GetOrigin(RateLimitKey), "not supported by this exporter; remove it");
         }
 
         return new WebConfigFile
         {
-            Tls = TlsServerConfiguration.Read(values.Below("tls_server_config"), files),
-            Http2 = ValueForms.GoYamlSwitch.Read(values["http_server_config.http2"], preset: true, files.Errors),
-            Headers = ReadHeaders(values.Below("http_server_config.headers"), files.Errors),
-            Users = ReadUsers(values.Below("basic_auth_users"), files.Errors),
+            Tls = TlsServerConfiguration.Read(values.GetSection("tls_server_config"), files),
+            Http2 = ValueParsers.GoYamlSwitch.ParseOrDefault(values["http_server_config.http2"], defaultValue: true, files.Errors),
+            Headers = ReadHeaders(values.GetSection("http_server_config.headers"), files.Errors),
+            Users = ReadUsers(values.GetSection("basic_auth_users"), files.Errors),
         };
     }
 
-    private static Dictionary<string, string> ReadHeaders(WrittenValues headers, ConfigurationErrors errors)
+    private static Dictionary<string, string> ReadHeaders(RawSettings headers, ConfigurationErrors errors)
     {
-        foreach (var (name, value) in headers.Texts)
+        foreach (var (name, value) in headers.Scalars)
         {
             var allowed = KnownHeaders[name];
-            errors.Refuse(value, allowed.Length > 0 && !allowed.Contains(value.Text) ? $"expected {string.Join(" or ", allowed)}"
+            errors.Add(value, allowed.Length > 0 && !allowed.Contains(value.Text) ? $"expected {string.Join(" or ", allowed)}"
                 : value.Text.Any(c => c is < ' ' or > '~') ? "a header value must be a single line of printable ASCII"
                 : null);
         }
 
-        return headers.Texts.ToDictionary(header => header.Key, header => header.Value.Text);
+        return headers.Scalars.ToDictionary(header => header.Key, header => header.Value.Text);
     }
 
-    private static Dictionary<string, string> ReadUsers(WrittenValues users, ConfigurationErrors errors)
+    private static Dictionary<string, string> ReadUsers(RawSettings users, ConfigurationErrors errors)
     {
-        foreach (var (name, hash) in users.Texts)
+        foreach (var (name, hash) in users.Scalars)
         {
             if (name.Contains(':', StringComparison.Ordinal))
             {
-                errors.Refuse(hash.Origin, "a user name must not contain a colon (RFC 7617)");
+                errors.Add(hash.Origin, "a user name must not contain a colon (RFC 7617)");
             }
 
-            if (!Bcrypt().IsMatch(hash.Text))
+            if (!BcryptRegex().IsMatch(hash.Text))
             {
                 // The error omits the value because it may be a plaintext password.
-                errors.Refuse(hash.Origin,
+                errors.Add(hash.Origin,
                     hash.Text.StartsWith("$$2", StringComparison.Ordinal)
                         ? "invalid bcrypt hash; replace each $$ with $ (only Compose files need $$)"
                         : "expected a bcrypt hash such as $2y$10$...; generate one with htpasswd -nBC 10 \"\"");
             }
         }
 
-        return users.Texts.ToDictionary(user => user.Key, user => user.Value.Text);
+        return users.Scalars.ToDictionary(user => user.Key, user => user.Value.Text);
     }
 
     [GeneratedRegex(@"\A\$2[abxy]\$(0[4-9]|[12][0-9]|3[01])\$[./A-Za-z0-9]{53}\z")]
-    private static partial Regex Bcrypt();
+    private static partial Regex BcryptRegex();
 }

@@ -5,10 +5,10 @@ namespace EtcdProbeExporter.Settings;
 /// <summary>The settings of the web server, which can be set only by flags.</summary>
 internal sealed record WebConfiguration
 {
-    private static readonly IReadOnlyList<ListenAddress> Everywhere = [new(null, 10379)];
+    private static readonly IReadOnlyList<ListenAddress> DefaultListenAddresses = [new(null, 10379)];
 
     /// <summary>The addresses to listen on. There is at least one.</summary>
-    public IReadOnlyList<ListenAddress> ListenAddresses { get; init; } = Everywhere;
+    public IReadOnlyList<ListenAddress> ListenAddresses { get; init; } = DefaultListenAddresses;
 
     public bool SystemdSocket { get; init; }
 
@@ -30,13 +30,13 @@ internal sealed record WebConfiguration
 
 internal static class WebSettings
 {
-    public static readonly SettingRows<ExporterConfiguration, WebConfiguration> Rows = new(
+    public static readonly SettingGroup<ExporterConfiguration, WebConfiguration> Group = new(
         new(), exporter => exporter.Web, (exporter, web) => exporter with { Web = web });
 
-    private static readonly string[] OwnFolders = ["/-/", "/api/", "/sd/", "/runbooks"];
+    private static readonly string[] ReservedPrefixes = ["/-/", "/api/", "/sd/", "/runbooks"];
 
-    public static readonly Setting ListenAddresses = Rows.Add(new Setting<ExporterConfiguration, ListenAddress>(
-        "--web.listen-address", new("address", written => ListenAddress.Parse(written.Text)!),
+    public static readonly Setting ListenAddresses = Group.Add(new Setting<ExporterConfiguration, ListenAddress>(
+        "--web.listen-address", new("address", raw => ListenAddress.Parse(raw.Text)!),
         "Address on which to serve HTTP. Can be repeated.",
         exporter => exporter.Web.ListenAddresses,
         (exporter, addresses) => exporter with { Web = exporter.Web with { ListenAddresses = [.. addresses.Distinct()] } })
@@ -45,63 +45,63 @@ internal static class WebSettings
         DefaultText = $"{new WebConfiguration().ListenAddresses[0]}",
     });
 
-    public static readonly Setting SystemdSocket = Rows.Add(
-        "--web.systemd-socket", ValueForms.Switch,
+    public static readonly Setting SystemdSocket = Group.Add(
+        "--web.systemd-socket", ValueParsers.Switch,
         "Use systemd socket activation instead of --web.listen-address. Supports ports below 1024 and Unix sockets.",
         web => web.SystemdSocket, (web, use) => web with { SystemdSocket = use });
 
-    public static readonly Setting TelemetryPath = Rows.Add(
-        "--web.telemetry-path", new ValueForm<string>("path", FreePath), "Path under which to expose metrics.",
+    public static readonly Setting TelemetryPath = Group.Add(
+        "--web.telemetry-path", new ValueParser<string>("path", ParseTelemetryPath), "Path under which to expose metrics.",
         web => web.TelemetryPath, (web, path) => web with { TelemetryPath = path });
 
-    public static readonly Setting NativeHistogramsOnly = Rows.Add(
-        "--metrics.native-histograms-only", ValueForms.Switch,
+    public static readonly Setting NativeHistogramsOnly = Group.Add(
+        "--metrics.native-histograms-only", ValueParsers.Switch,
         "Omit classic buckets when Prometheus requests native histograms. This cuts the series count to about a quarter, but the "
             + "bundled alerting rules for slow probe writes require classic buckets.",
         web => web.NativeHistogramsOnly,
         (web, only) => web with { NativeHistogramsOnly = only });
 
-    public static readonly Setting ExternalUrl = Rows.Add(
-        "--web.external-url", ValueForms.ExporterUrl,
+    public static readonly Setting ExternalUrl = Group.Add(
+        "--web.external-url", ValueParsers.ExporterUrl,
         "URL under which the exporter is externally reachable, including any path prefix that a reverse proxy strips. Used for the "
             + "/sd/etcd targets and for runbook links in JSON responses.",
         web => web.ExternalUrl, (web, url) => web with { ExternalUrl = url },
-        otherwise: "the Host header of the request");
+        defaultDescription: "the Host header of the request");
 
-    public static readonly Setting RoutePrefix = Rows.Add(
-        "--web.route-prefix", new ValueForm<string>("path", Prefix),
+    public static readonly Setting RoutePrefix = Group.Add(
+        "--web.route-prefix", new ValueParser<string>("path", ParseRoutePrefix),
         "Path prefix for all routes, for a reverse proxy that does not strip it. /-/healthy and /-/ready are also served without the "
             + "prefix.",
         web => web.RoutePrefix, (web, path) => web with { RoutePrefix = path });
 
-    public static readonly Setting EnableLifecycle = Rows.Add(
-        "--web.enable-lifecycle", ValueForms.Switch, "Enable reloads through POST /-/reload. SIGHUP works without this flag.",
+    public static readonly Setting EnableLifecycle = Group.Add(
+        "--web.enable-lifecycle", ValueParsers.Switch, "Enable reloads through POST /-/reload. SIGHUP works without this flag.",
         web => web.EnableLifecycle, (web, enable) => web with { EnableLifecycle = enable });
 
-    public static readonly Setting ConfigFile = Rows.Add(
-        "--web.config.file", ValueForms.Text("file") with { Inspect = (path, files) => WebConfigFile.Read(path, files) },
+    public static readonly Setting ConfigFile = Group.Add(
+        "--web.config.file", ValueParsers.Text("file") with { ValidateFile = (path, files) => WebConfigFile.Read(path, files) },
         "Web configuration file (TLS, basic authentication and headers) in the Prometheus exporter-toolkit format. Changes and renewed "
             + "certificates apply at the next connection or request. An invalid change is logged and ignored. Enabling or disabling "
             + "TLS requires a restart.",
         web => web.ConfigFile, (web, path) => web with { ConfigFile = path },
-        otherwise: "none");
+        defaultDescription: "none");
 
     /// <summary>Parses a path that must not conflict with another route. Routing ignores case and a trailing slash.</summary>
-    private static (string Path, string? Objection) FreePath(Written written)
+    private static (string Path, string? Error) ParseTelemetryPath(RawSetting raw)
     {
-        var route = written.Text.TrimEnd('/').ToLowerInvariant();
-        var isTaken = route is "/etcd/metrics" || OwnFolders.Any(folder => route.StartsWith(folder, StringComparison.Ordinal));
-        return !written.Text.StartsWith('/') ? ("", "the path must start with \"/\"")
+        var route = raw.Text.TrimEnd('/').ToLowerInvariant();
+        var isReserved = route is "/etcd/metrics" || ReservedPrefixes.Any(prefix => route.StartsWith(prefix, StringComparison.Ordinal));
+        return !raw.Text.StartsWith('/') ? ("", "the path must start with \"/\"")
             : route.Length == 0 ? ("", "the path is reserved for the status page")
-            : isTaken ? ("", "the path is reserved for another route of the exporter")
-            : Route(written.Text);
+            : isReserved ? ("", "the path is reserved for another route of the exporter")
+            : ParseRoutePath(raw.Text);
     }
 
     /// <summary>Parses a route prefix. As in Prometheus, leading and trailing slashes are optional.</summary>
-    private static (string Path, string? Objection) Prefix(Written written) => Route($"/{written.Text.Trim('/')}");
+    private static (string Path, string? Error) ParseRoutePrefix(RawSetting raw) => ParseRoutePath($"/{raw.Text.Trim('/')}");
 
     // The characters are restricted because a route template would treat braces and asterisks as parameters.
-    private static (string Path, string? Objection) Route(string path) => (path,
+    private static (string Path, string? Error) ParseRoutePath(string path) => (path,
         !path.All(c => char.IsAsciiLetterOrDigit(c) || c is '/' or '-' or '_' or '.')
             ? "the path may contain only letters, digits and \"/-_.\""
         : path.Contains("//", StringComparison.Ordinal) ? "the path must not contain consecutive slashes"
@@ -120,10 +120,10 @@ internal sealed record ListenAddress(IPAddress? Address, int Port)
     /// Parses <c>:10379</c>, <c>127.0.0.1:10379</c>, <c>[::1]:10379</c> or <c>localhost:10379</c> (IPv4). An IPv4 address in brackets is
     /// also accepted, for manifests that use [$(HOST_IP)]:10379.
     /// </summary>
-    public static (ListenAddress? Address, string? Objection) Parse(string text)
+    public static (ListenAddress? Address, string? Error) Parse(string text)
     {
         var colon = text.LastIndexOf(':');
-        if (colon < 0 || ValueForms.WholeNumber(text[(colon + 1)..]) is not (<= 65535 and int port))
+        if (colon < 0 || ValueParsers.ParseWholeNumber(text[(colon + 1)..]) is not (<= 65535 and int port))
         {
             return (null, "expected an address such as :10379, 127.0.0.1:10379 or [::1]:10379");
         }
@@ -131,8 +131,8 @@ internal sealed record ListenAddress(IPAddress? Address, int Port)
         var address = text[..colon] switch
         {
             "localhost" => "127.0.0.1",
-            ['[', .. var inner, ']'] => HostName.Ipv6(inner) ?? HostName.Ipv4(inner),
-            var host => HostName.Ipv4(host),
+            ['[', .. var inner, ']'] => HostName.NormalizeIpv6(inner) ?? HostName.NormalizeIpv4(inner),
+            var host => HostName.NormalizeIpv4(host),
         };
         return colon == 0 ? (new ListenAddress(null, port), null)
             : address is not null ? (new ListenAddress(IPAddress.Parse(address), port), null)

@@ -4,94 +4,94 @@ namespace EtcdProbeExporter.Settings;
 /// The unparsed values from a configuration source, keyed by path, such as <c>clusters[0].probe.interval</c>. The configuration file
 /// produces one instance, and flags and environment variables produce another that is merged over it.
 /// </summary>
-internal sealed class WrittenValues(params IEnumerable<KeyValuePair<string, Written>> written)
+internal sealed class RawSettings(params IEnumerable<KeyValuePair<string, RawSetting>> values)
 {
-    private readonly Dictionary<string, Written> _written = new(written);
+    private readonly Dictionary<string, RawSetting> _values = new(values);
 
     /// <summary>The lower-precedence values that these were merged over, or null if this is not the result of a merge.</summary>
-    public WrittenValues? Beaten { get; private init; }
+    public RawSettings? Overridden { get; private init; }
 
     /// <summary>Gets a scalar value. Returns null if the key is not set, holds a mapping or a list, or was discarded.</summary>
-    public Written? this[string key] => _written.GetValueOrDefault(key) is { HasText: true } text ? text : null;
+    public RawSetting? this[string key] => _values.GetValueOrDefault(key) is { HasText: true } text ? text : null;
 
     /// <inheritdoc cref="this[string]"/>
-    public Written? this[Setting setting] => this[setting.Name] is { } text ? setting.Form.Shown(text) : null;
+    public RawSetting? this[Setting setting] => this[setting.Name] is { } text ? setting.Parser.Redact(text) : null;
 
-    public IEnumerable<KeyValuePair<string, Written>> Texts => _written.Where(pair => pair.Value.HasText);
+    public IEnumerable<KeyValuePair<string, RawSetting>> Scalars => _values.Where(pair => pair.Value.HasText);
 
-    public void Add(string key, Written written) => _written[key] = written;
+    public void Add(string key, RawSetting raw) => _values[key] = raw;
 
     /// <summary>Reports and discards the values that the given settings cannot parse. Returns this instance.</summary>
-    public WrittenValues Checked(IEnumerable<Setting> settings, ConfigurationErrors errors)
+    public RawSettings DiscardInvalid(IEnumerable<Setting> settings, ConfigurationErrors errors)
     {
         foreach (var setting in settings)
         {
-            setting.Check(this, errors);
+            setting.Validate(this, errors);
         }
 
         return this;
     }
 
     /// <summary>Discards a setting's values. Their keys remain, so that an invalid value is not also reported as missing.</summary>
-    public void Refuse(Setting setting)
+    public void Discard(Setting setting)
     {
-        foreach (var key in _written.Keys.Where(key => Root(key) == setting.Name).ToList())
+        foreach (var key in _values.Keys.Where(key => GetRootKey(key) == setting.Name).ToList())
         {
-            _written[key] = _written[key] with { HasText = false };
+            _values[key] = _values[key] with { HasText = false };
         }
     }
 
     /// <summary>Returns whether the key is present, even if its value was discarded.</summary>
-    public bool Has(string key) => _written.ContainsKey(key);
+    public bool Has(string key) => _values.ContainsKey(key);
 
     /// <summary>Gets the location of a key. For a missing key, the location is derived from its closest parent.</summary>
-    public Origin PlaceOf(string key)
+    public SettingOrigin GetOrigin(string key)
     {
-        if (_written.TryGetValue(key, out var written))
+        if (_values.TryGetValue(key, out var raw))
         {
-            return written.Origin;
+            return raw.Origin;
         }
 
         var dot = key.LastIndexOf('.');
-        var above = key.Length == 0 ? new Origin("") : PlaceOf(dot < 0 ? "" : key[..dot]);
-        return above with { Key = above.Key.Length == 0 ? key : $"{above.Key}.{key[(dot + 1)..]}" };
+        var parent = key.Length == 0 ? new SettingOrigin("") : GetOrigin(dot < 0 ? "" : key[..dot]);
+        return parent with { Key = parent.Key.Length == 0 ? key : $"{parent.Key}.{key[(dot + 1)..]}" };
     }
 
     /// <summary>Gets the keys of a list's items. A scalar counts as a list with one item.</summary>
-    public IReadOnlyList<string> Items(string list) => this[list] is not null ? [list]
-        : [.. _written.Keys.Where(key => key.StartsWith($"{list}[", StringComparison.Ordinal) && key.IndexOf(']') == key.Length - 1)];
+    public IReadOnlyList<string> GetItemKeys(string list) => this[list] is not null ? [list]
+        : [.. _values.Keys.Where(key => key.StartsWith($"{list}[", StringComparison.Ordinal) && key.IndexOf(']') == key.Length - 1)];
 
     /// <summary>Gets the values of a setting. Only a repeatable setting can have more than one.</summary>
-    public IEnumerable<Written> TextsOf(Setting setting) =>
-        Items(setting.Name).Select(key => this[key]).OfType<Written>().Select(setting.Form.Shown);
+    public IEnumerable<RawSetting> GetValues(Setting setting) =>
+        GetItemKeys(setting.Name).Select(key => this[key]).OfType<RawSetting>().Select(setting.Parser.Redact);
 
     /// <summary>Gets the values under a key, with paths relative to that key.</summary>
-    public WrittenValues Below(string key) => new(_written
+    public RawSettings GetSection(string key) => new(_values
         .Where(pair => pair.Key.StartsWith(key, StringComparison.Ordinal) && pair.Key.AsSpan(key.Length) is [] or ['.', ..])
         .Select(pair => KeyValuePair.Create(pair.Key == key ? "" : pair.Key[(key.Length + 1)..], pair.Value)));
 
     /// <summary>Merges these values over lower-precedence ones. A list replaces the other list entirely.</summary>
-    public WrittenValues Over(WrittenValues lower)
+    public RawSettings MergeOver(RawSettings lower)
     {
-        var spoken = Texts.Select(pair => Root(pair.Key)).ToHashSet();
-        return new(lower._written.Where(pair => !spoken.Contains(Root(pair.Key)))
-            .Concat(_written.Where(pair => spoken.Contains(Root(pair.Key)))))
+        var overridingKeys = Scalars.Select(pair => GetRootKey(pair.Key)).ToHashSet();
+        return new(lower._values.Where(pair => !overridingKeys.Contains(GetRootKey(pair.Key)))
+            .Concat(_values.Where(pair => overridingKeys.Contains(GetRootKey(pair.Key)))))
         {
-            Beaten = lower,
+            Overridden = lower,
         };
     }
 
-    private static string Root(string key) => key.Split('[')[0];
+    private static string GetRootKey(string key) => key.Split('[')[0];
 }
 
 /// <summary>An unparsed value and its location, so that errors found after merging still point to the right source.</summary>
-internal sealed record Written(string Text, Origin Origin)
+internal sealed record RawSetting(string Text, SettingOrigin Origin)
 {
     /// <summary>Whether there is a scalar value. If false, this instance only records the location of a key.</summary>
     public bool HasText { get; init; } = true;
 
     /// <summary>The text to show in error messages, or null if the value may contain a secret.</summary>
-    public string? Shown { get; init; } = Text;
+    public string? DisplayText { get; init; } = Text;
 
     public bool IsInFile => Origin.File is not null;
 
@@ -106,13 +106,13 @@ internal sealed record Written(string Text, Origin Origin)
     /// Whether this is an empty flag, which clears the value from an environment variable or the file. An empty value in the file is
     /// treated as a mistake instead.
     /// </summary>
-    public bool IsNone => Text.Length == 0 && !IsInFile;
+    public bool IsEmptyFlag => Text.Length == 0 && !IsInFile;
 
-    public ConfigurationError Error(string message) => new(Origin, Shown, message);
+    public ConfigurationError CreateError(string message) => new(Origin, DisplayText, message);
 
     // The generated ToString would print Text, which may be a password.
-    public override string ToString() => $"{Origin.Key} {Shown}";
+    public override string ToString() => $"{Origin.Key} {DisplayText}";
 }
 
 /// <summary>The location of a value: its flag, environment variable or key path, and its position if it is in a file.</summary>
-internal sealed record Origin(string Key, string? File = null, long? Line = null, long? Column = null);
+internal sealed record SettingOrigin(string Key, string? File = null, long? Line = null, long? Column = null);

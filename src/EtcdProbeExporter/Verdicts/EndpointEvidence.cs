@@ -20,16 +20,16 @@ internal readonly record struct EndpointEvidence
     /// <summary>
     /// Whether the member responded to MemberList. etcd serves that call from memory, so it works even when the disk hangs.
     /// </summary>
-    public bool MemberListAnswered { get; init; }
+    public bool HasMemberListResponse { get; init; }
 
     /// <summary>The latest Status response, or null if the request failed.</summary>
     public MemberStatus? Member { get; init; }
 
     /// <summary>The stall location, determined over several evaluations, or null if the member is not stalled.</summary>
-    public StallSite? Stall { get; init; }
+    public StallLocation? Stall { get; init; }
 
     /// <summary>Whether the member reports no leader because its WAL is stalled.</summary>
-    public bool HangsWithoutLeader { get; init; }
+    public bool IsStalledWithoutLeader { get; init; }
 
     /// <summary>Whether recent linearizable reads all timed out while puts, serializable reads and Status succeeded.</summary>
     public bool AreReadsStalled { get; init; }
@@ -38,35 +38,35 @@ internal readonly record struct EndpointEvidence
     public bool IsSlow { get; init; }
 
     /// <summary>Whether the watch missed its last two expected events while nothing else was wrong.</summary>
-    public bool IsWatchSilent { get; init; }
+    public bool IsWatchStalled { get; init; }
 
     /// <summary>Whether some operation has yet to complete its first tick. That operation may be hung.</summary>
-    public bool IsNew { get; init; }
+    public bool HasPendingFirstProbe { get; init; }
 
     /// <summary>Whether new connections fail while an established connection still works.</summary>
-    public bool IsClosedToNewClients { get; init; }
+    public bool RejectsNewConnections { get; init; }
 
     /// <summary>Whether the member belongs to a different cluster than the other configured endpoints.</summary>
     public bool IsForeign { get; init; }
 
     /// <summary>Returns whether any of the available results satisfies the predicate.</summary>
-    public bool Any(Func<ProbeResult, bool> holds) => (Put is { } put && holds(put)) || (Get is { } get && holds(get))
-        || (GetLocal is { } local && holds(local)) || (Status is { } status && holds(status));
+    public bool Any(Func<ProbeResult, bool> predicate) => (Put is { } put && predicate(put)) || (Get is { } get && predicate(get))
+        || (GetLocal is { } local && predicate(local)) || (Status is { } status && predicate(status));
 
-    public static EndpointEvidence Of(EndpointSnapshot endpoint, ulong? mainClusterId)
+    public static EndpointEvidence Create(EndpointSnapshot endpoint, ulong? mainClusterId)
     {
-        var since = SilentSince(endpoint);
+        var since = GetUnresponsiveSince(endpoint);
         return new EndpointEvidence
         {
-            Put = Newest(endpoint, ProbeOperation.Put, since),
-            Get = Newest(endpoint, ProbeOperation.Get, since),
-            GetLocal = Newest(endpoint, ProbeOperation.GetLocal, since),
-            Status = Newest(endpoint, ProbeOperation.Status, since),
-            IsNew = endpoint.Operations.Any(o => !o.SlotDone && o.Operation != ProbeOperation.Watch),
-            IsClosedToNewClients = endpoint.NewConnectionObjection is not null,
-            MemberListAnswered = since is null && endpoint.Members is not null,
+            Put = GetCurrentResult(endpoint, ProbeOperation.Put, since),
+            Get = GetCurrentResult(endpoint, ProbeOperation.Get, since),
+            GetLocal = GetCurrentResult(endpoint, ProbeOperation.GetLocal, since),
+            Status = GetCurrentResult(endpoint, ProbeOperation.Status, since),
+            HasPendingFirstProbe = endpoint.Operations.Any(o => !o.IsFirstTickComplete && o.Operation != ProbeOperation.Watch),
+            RejectsNewConnections = endpoint.NewConnectionError is not null,
+            HasMemberListResponse = since is null && endpoint.Members is not null,
             Member = endpoint.Status,
-            IsForeign = endpoint.Facts?.ClusterId is { } id && mainClusterId is { } main && id != main,
+            IsForeign = endpoint.Metadata?.ClusterId is { } id && mainClusterId is { } expectedId && id != expectedId,
         };
     }
 
@@ -75,35 +75,37 @@ internal readonly record struct EndpointEvidence
     /// starts when the earliest timed-out request was sent, or when a later MemberList request that got no response was sent. Earlier
     /// responses do not show that the member is still alive.
     /// </summary>
-    private static TimeSpan? SilentSince(EndpointSnapshot endpoint)
+    private static TimeSpan? GetUnresponsiveSince(EndpointSnapshot endpoint)
     {
         if (!endpoint.Operations.Any(o => o is { Operation: not ProbeOperation.Watch, Last.Failure: FailureReason.Timeout }))
         {
             return null;
         }
 
-        var ended = endpoint.Operations.Where(o => o.Operation != ProbeOperation.Watch).Select(o => o.Last).OfType<ProbeResult>().ToList();
-        var timeouts = ended.FindAll(r => r.Failure == FailureReason.Timeout);
-        var since = timeouts.Min(r => r.Sent);
+        var results = endpoint.Operations.Where(o => o.Operation != ProbeOperation.Watch).Select(o => o.Last).OfType<ProbeResult>()
+            .ToList();
+        var timeouts = results.FindAll(r => r.Failure == FailureReason.Timeout);
+        var since = timeouts.Min(r => r.SentAt);
 
         // MemberList gets only half of the probe timeout. If a recent response took longer than that, a missing MemberList response proves
         // nothing.
-        var patience = timeouts.Max(r => r.Ended - r.Sent) / 2;
-        var isSlow = ended.Exists(r => !r.Failure.IsSilence() && r.Ended - r.Sent > patience);
-        since = endpoint.MembersSilentSince is { } asked && asked > since && !isSlow ? asked : since;
-        var listed = endpoint.Members is not null && (endpoint.MembersAnsweredAt is not { } at || at >= since);
-        var answered = ended.Where(r => r.Ended >= since && !r.Failure.IsSilence()).Max(r => (TimeSpan?)r.Ended);
-        var gone = ended.Where(IsUnconnected).Max(r => (TimeSpan?)r.Ended);
-        if (answered < gone && !(endpoint.MembersAnsweredAt > gone))
+        var memberListTimeout = timeouts.Max(r => r.EndedAt - r.SentAt) / 2;
+        var isSlow = results.Exists(r => !r.Failure.IsUnresponsive() && r.EndedAt - r.SentAt > memberListTimeout);
+        since = endpoint.MemberListUnresponsiveSince is { } memberListSentAt && memberListSentAt > since && !isSlow
+            ? memberListSentAt : since;
+        var hasRecentMemberList = endpoint.Members is not null && (endpoint.MemberListReceivedAt is not { } at || at >= since);
+        var lastResponseAt = results.Where(r => r.EndedAt >= since && !r.Failure.IsUnresponsive()).Max(r => (TimeSpan?)r.EndedAt);
+        var lastDisconnectAt = results.Where(IsConnectionFailure).Max(r => (TimeSpan?)r.EndedAt);
+        if (lastResponseAt < lastDisconnectAt && !(endpoint.MemberListReceivedAt > lastDisconnectAt))
         {
             return since; // The hang ended, but the connection then failed and nothing has responded since.
         }
 
-        return listed || answered is not null ? null : since;
+        return hasRecentMemberList || lastResponseAt is not null ? null : since;
     }
 
-    private static ProbeResult? Newest(EndpointSnapshot endpoint, ProbeOperation operation, TimeSpan? silentSince) =>
-        endpoint.Operation(operation)?.Last is { } last && (silentSince is null || last.Failure.IsSilence())
+    private static ProbeResult? GetCurrentResult(EndpointSnapshot endpoint, ProbeOperation operation, TimeSpan? unresponsiveSince) =>
+        endpoint.FindOperation(operation)?.Last is { } last && (unresponsiveSince is null || last.Failure.IsUnresponsive())
             && !IsOutdated(endpoint, last)
             ? last
             : null;
@@ -114,16 +116,16 @@ internal readonly record struct EndpointEvidence
     /// </summary>
     private static bool IsOutdated(EndpointSnapshot endpoint, ProbeResult result)
     {
-        var isUnconnected = IsUnconnected(result);
-        if (!isUnconnected && result.Failure.IsSilence())
+        var isConnectionFailure = IsConnectionFailure(result);
+        if (!isConnectionFailure && result.Failure.IsUnresponsive())
         {
             return false;
         }
 
         for (var i = 0; i < endpoint.Operations.Count; i++)
         {
-            if (endpoint.Operations[i] is { Operation: not ProbeOperation.Watch, Last: { } other } && other.Ended > result.Ended
-                && (isUnconnected ? !other.Failure.IsSilence() : IsUnconnected(other)))
+            if (endpoint.Operations[i] is { Operation: not ProbeOperation.Watch, Last: { } other } && other.EndedAt > result.EndedAt
+                && (isConnectionFailure ? !other.Failure.IsUnresponsive() : IsConnectionFailure(other)))
             {
                 return true;
             }
@@ -133,6 +135,6 @@ internal readonly record struct EndpointEvidence
     }
 
     // FailureReason.Unavailable is not enough, because etcd itself also responds with that code.
-    private static bool IsUnconnected(ProbeResult result) =>
+    private static bool IsConnectionFailure(ProbeResult result) =>
         result.IsConnectionLost || result.Failure is FailureReason.Connect or FailureReason.Dns or FailureReason.Tls;
 }

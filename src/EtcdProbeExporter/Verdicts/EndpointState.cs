@@ -3,7 +3,7 @@ using EtcdProbeExporter.Probes;
 
 namespace EtcdProbeExporter.Verdicts;
 
-/// <summary>The overall state of an endpoint. <see cref="EndpointStates"/> defines which evidence produces which state.</summary>
+/// <summary>The overall state of an endpoint. <see cref="EndpointStateClassifier"/> defines which evidence produces which state.</summary>
 internal enum EndpointState
 {
     Healthy,
@@ -49,86 +49,86 @@ internal enum EndpointState
 /// <item><c>healthy</c>: none of the above applies. Status may be denied to the exporter, and an isolated tick may have been missed.</item>
 /// </list>
 /// </summary>
-internal static class EndpointStates
+internal static class EndpointStateClassifier
 {
-    public static EndpointState Of(EndpointEvidence evidence)
+    public static EndpointState Classify(EndpointEvidence evidence)
     {
         if (!evidence.Any(static _ => true))
         {
             return EndpointState.Unknown;
         }
 
-        if (Unanswered(evidence) is { } silence)
+        if (ClassifyNoResponse(evidence) is { } noResponseState)
         {
-            return silence;
+            return noResponseState;
         }
 
-        bool AnyConsensus(params ReadOnlySpan<FailureReason> reasons) =>
+        bool PutOrGetFailedWith(params ReadOnlySpan<FailureReason> reasons) =>
             (evidence.Put?.Failure is { } put && reasons.Contains(put)) || (evidence.Get?.Failure is { } get && reasons.Contains(get));
-        bool Alarmed(AlarmKind kind) => evidence.Member?.Alarms.Select(static a => a.Kind).Contains(kind) == true;
+        bool HasAlarm(AlarmKind kind) => evidence.Member?.Alarms.Select(static a => a.Kind).Contains(kind) == true;
 
-        if (evidence.IsForeign || AnyConsensus(FailureReason.ClusterMismatch))
+        if (evidence.IsForeign || PutOrGetFailedWith(FailureReason.ClusterMismatch))
         {
             return EndpointState.Foreign;
         }
 
-        if (Alarmed(AlarmKind.Corrupt) || AnyConsensus(FailureReason.Corrupt))
+        if (HasAlarm(AlarmKind.Corrupt) || PutOrGetFailedWith(FailureReason.Corrupt))
         {
             return EndpointState.Corrupt;
         }
 
-        if (Alarmed(AlarmKind.NoSpace) || AnyConsensus(FailureReason.NoSpace))
+        if (HasAlarm(AlarmKind.NoSpace) || PutOrGetFailedWith(FailureReason.NoSpace))
         {
             return EndpointState.NoSpace;
         }
 
-        if (evidence.Member?.IsLearner == true || AnyConsensus(FailureReason.Learner))
+        if (evidence.Member?.IsLearner == true || PutOrGetFailedWith(FailureReason.Learner))
         {
             return EndpointState.Learner;
         }
 
-        if (AnyConsensus(FailureReason.Unauthenticated, FailureReason.PermissionDenied)
+        if (PutOrGetFailedWith(FailureReason.Unauthenticated, FailureReason.PermissionDenied)
             || evidence.GetLocal?.Failure is FailureReason.Unauthenticated or FailureReason.PermissionDenied)
         {
             return EndpointState.Unauthorized;
         }
 
         if (evidence.Member is { HasLeader: false } || evidence.Status?.Failure == FailureReason.NoLeader
-            || AnyConsensus(FailureReason.NoLeader, FailureReason.LeaderChanged))
+            || PutOrGetFailedWith(FailureReason.NoLeader, FailureReason.LeaderChanged))
         {
-            return evidence.HangsWithoutLeader ? EndpointState.WriteStalled : EndpointState.NoLeader;
+            return evidence.IsStalledWithoutLeader ? EndpointState.WriteStalled : EndpointState.NoLeader;
         }
 
         if (evidence.Stall is { } stall)
         {
-            return stall.State();
+            return stall.ToEndpointState();
         }
 
-        if (AnyConsensus(FailureReason.TooManyRequests))
+        if (PutOrGetFailedWith(FailureReason.TooManyRequests))
         {
             return EndpointState.ApplyStalled;
         }
 
         var dataServed = IsServed(evidence.Put) && IsServed(evidence.Get) && IsServed(evidence.GetLocal);
-        var statusServed = IsServed(evidence.Status) || evidence.Status?.Failure.IsWithheld() == true;
+        var statusServed = IsServed(evidence.Status) || evidence.Status?.Failure.IsStatusDenied() == true;
         return !dataServed || !statusServed ? EndpointState.Unknown
-            : evidence.IsClosedToNewClients ? EndpointState.Unreachable
+            : evidence.RejectsNewConnections ? EndpointState.Unreachable
             : evidence.AreReadsStalled ? EndpointState.ReadStalled
             : evidence.IsSlow ? EndpointState.Slow
-            : evidence.IsWatchSilent ? EndpointState.WatchStalled
-            : evidence.IsNew ? EndpointState.Unknown
+            : evidence.IsWatchStalled ? EndpointState.WatchStalled
+            : evidence.HasPendingFirstProbe ? EndpointState.Unknown
             : EndpointState.Healthy;
     }
 
     private static bool IsServed(ProbeResult? result) => result is null or { Succeeded: true } or { Failure: FailureReason.Timeout };
 
     /// <summary>Classifies an endpoint that sent no response. Returns null if there was any response, even an error from etcd.</summary>
-    private static EndpointState? Unanswered(EndpointEvidence evidence)
+    private static EndpointState? ClassifyNoResponse(EndpointEvidence evidence)
     {
         // A MemberList response distinguishes a stalled member from an unresponsive one, but it counts only if a probe timed out. If the
         // probes failed to connect, the response either predates the failure or arrived before the first probe after recovery.
-        if (evidence.Any(static v => !v.Failure.IsSilence())
-            || (evidence.MemberListAnswered && evidence.Any(static v => v.Failure == FailureReason.Timeout)))
+        if (evidence.Any(static v => !v.Failure.IsUnresponsive())
+            || (evidence.HasMemberListResponse && evidence.Any(static v => v.Failure == FailureReason.Timeout)))
         {
             return null;
         }
@@ -150,7 +150,7 @@ internal static class EndpointStates
 /// Where writes are stalled on a member that still responds to some requests, as far as the evidence shows. The member names are the values
 /// of the <c>where</c> label of <c>etcd_probe_endpoint_stall_info</c>.
 /// </summary>
-internal enum StallSite
+internal enum StallLocation
 {
     /// <summary>A WAL write is blocked. The member's raft index has stopped advancing and is behind that of other members.</summary>
     Log,
@@ -181,53 +181,81 @@ internal enum StallSite
     Unclear,
 }
 
-internal static class StallSites
+internal static class StallLocationExtensions
 {
-    public static EndpointState State(this StallSite site) => site switch
+    public static EndpointState ToEndpointState(this StallLocation location) => location switch
     {
-        StallSite.Apply => EndpointState.ApplyStalled,
-        StallSite.Defragmentation => EndpointState.Defragmenting,
+        StallLocation.Apply => EndpointState.ApplyStalled,
+        StallLocation.Defragmentation => EndpointState.Defragmenting,
         _ => EndpointState.WriteStalled,
     };
 
     /// <summary>Returns whether the location identifies one component instead of several candidates.</summary>
-    public static bool IsLocated(this StallSite site) => site is not (StallSite.Backend or StallSite.Unclear);
+    public static bool IsLocated(this StallLocation location) => location is not (StallLocation.Backend or StallLocation.Unclear);
 
     /// <summary>Returns whether the member still writes its WAL, which is all that a quorum needs from it.</summary>
-    public static bool SavesLog(this StallSite site) => site is StallSite.Apply or StallSite.Defragmentation or StallSite.Database;
+    public static bool CanWriteWal(this StallLocation location) =>
+        location is StallLocation.Apply or StallLocation.Defragmentation or StallLocation.Database;
 }
 
 /// <summary>The properties of each endpoint state, in one table so that a new state has to be described in only one place.</summary>
-/// <param name="Word">A short name for display in tables. Alerts and queries use the state's label instead.</param>
-/// <param name="Vote">Whether a member in this state counts toward quorum.</param>
-internal sealed record StateTraits(string Word, Vote Vote)
+/// <param name="DisplayName">A short name for display in tables. Alerts and queries use the state's label instead.</param>
+/// <param name="Participation">Whether a member in this state counts toward quorum.</param>
+internal sealed record EndpointStateTraits(string DisplayName, QuorumParticipation Participation)
 {
-    private static readonly Dictionary<EndpointState, StateTraits> Rows = new()
+    private static readonly Dictionary<EndpointState, EndpointStateTraits> Definitions = new()
     {
-        [EndpointState.Healthy] = new("healthy", Vote.Counts) { IsWell = true, IsUsable = true },
-        [EndpointState.Slow] = new("slow", Vote.Counts) { IsUsable = true },
+        [EndpointState.Healthy] = new("healthy", QuorumParticipation.Always) { IsNormal = true, IsUsable = true },
+        [EndpointState.Slow] = new("slow", QuorumParticipation.Always) { IsUsable = true },
         [EndpointState.WriteStalled] =
-            new("writes stalled", Vote.WhileNobodyLeads) { LosesWrites = true, IsOut = true, Hangs = true, MetricsTellWhy = true },
-        [EndpointState.ApplyStalled] = new("apply stalled", Vote.Counts) { LosesWrites = true, IsOut = true, Hangs = true },
-        [EndpointState.ReadStalled] = new("reads stalled", Vote.Counts) { IsOut = true, MetricsTellWhy = true },
-        [EndpointState.WatchStalled] = new("watch stalled", Vote.Counts) { IsUsable = true },
-        [EndpointState.Defragmenting] = new("defragmenting", Vote.Counts) { LosesWrites = true, Hangs = true },
-        [EndpointState.Unresponsive] = new("unresponsive", Vote.None) { LosesWrites = true, IsOut = true, IsSilent = true },
+            new("writes stalled", QuorumParticipation.WhileLeaderless)
+            {
+                FailsWrites = true,
+                IsOutage = true,
+                HasStallLocation = true,
+                NeedsMetrics = true,
+            },
+        [EndpointState.ApplyStalled] = new("apply stalled", QuorumParticipation.Always)
+        {
+            FailsWrites = true,
+            IsOutage = true,
+            HasStallLocation = true,
+        },
+        [EndpointState.ReadStalled] = new("reads stalled", QuorumParticipation.Always) { IsOutage = true, NeedsMetrics = true },
+        [EndpointState.WatchStalled] = new("watch stalled", QuorumParticipation.Always) { IsUsable = true },
+        [EndpointState.Defragmenting] = new("defragmenting", QuorumParticipation.Always) { FailsWrites = true, HasStallLocation = true },
+        [EndpointState.Unresponsive] = new("unresponsive", QuorumParticipation.Never)
+        {
+            FailsWrites = true,
+            IsOutage = true,
+            HasNoResponse = true,
+        },
         [EndpointState.Unreachable] =
-            new("unreachable", Vote.IfItAnswers) { LosesWrites = true, IsOut = true, IsGone = true, IsSilent = true },
-        [EndpointState.TlsError] = new("TLS error", Vote.Counts) { LosesWrites = true, IsOut = true, IsGone = true },
-        [EndpointState.Unauthorized] = new("unauthorized", Vote.Counts),
-        [EndpointState.NoLeader] = new("no leader", Vote.WhileNobodyLeads) { LosesWrites = true },
-        [EndpointState.NoSpace] = new("database full", Vote.Counts) { LosesWrites = true, IsAlarmed = true },
-        [EndpointState.Corrupt] = new("corrupt", Vote.Counts) { LosesWrites = true, IsAlarmed = true },
+            new("unreachable", QuorumParticipation.IfResponding)
+            {
+                FailsWrites = true,
+                IsOutage = true,
+                IsDisconnected = true,
+                HasNoResponse = true,
+            },
+        [EndpointState.TlsError] = new("TLS error", QuorumParticipation.Always)
+        {
+            FailsWrites = true,
+            IsOutage = true,
+            IsDisconnected = true,
+        },
+        [EndpointState.Unauthorized] = new("unauthorized", QuorumParticipation.Always),
+        [EndpointState.NoLeader] = new("no leader", QuorumParticipation.WhileLeaderless) { FailsWrites = true },
+        [EndpointState.NoSpace] = new("database full", QuorumParticipation.Always) { FailsWrites = true, HasAlarm = true },
+        [EndpointState.Corrupt] = new("corrupt", QuorumParticipation.Always) { FailsWrites = true, HasAlarm = true },
         // This applies to a learner that was just promoted. The member list shows the promotion before the member's own status does.
-        [EndpointState.Learner] = new("learner", Vote.Counts) { IsWell = true },
-        [EndpointState.Foreign] = new("foreign cluster", Vote.None),
-        [EndpointState.Unknown] = new("unknown", Vote.IfItAnswers),
+        [EndpointState.Learner] = new("learner", QuorumParticipation.Always) { IsNormal = true },
+        [EndpointState.Foreign] = new("foreign cluster", QuorumParticipation.Never),
+        [EndpointState.Unknown] = new("unknown", QuorumParticipation.IfResponding),
     };
 
     /// <summary>Whether the state indicates no problem.</summary>
-    public bool IsWell { get; private init; }
+    public bool IsNormal { get; private init; }
 
     /// <summary>Whether clients can be sent to the endpoint.</summary>
     public bool IsUsable { get; private init; }
@@ -235,50 +263,50 @@ internal sealed record StateTraits(string Word, Vote Vote)
     /// <summary>
     /// Whether writes fail for clients that use only this endpoint. A problem with the exporter's own credentials does not count.
     /// </summary>
-    public bool LosesWrites { get; private init; }
+    public bool FailsWrites { get; private init; }
 
     /// <summary>
     /// Whether the endpoint itself is failing. Clients also fail on a member that has no leader or is out of space, but those are reported
     /// as cluster problems.
     /// </summary>
-    public bool IsOut { get; private init; }
+    public bool IsOutage { get; private init; }
 
     /// <summary>Whether connections to the endpoint fail.</summary>
-    public bool IsGone { get; private init; }
+    public bool IsDisconnected { get; private init; }
 
     /// <summary>Whether a new client gets no response at all, not even a TLS error.</summary>
-    public bool IsSilent { get; private init; }
+    public bool HasNoResponse { get; private init; }
 
     /// <summary>
-    /// Whether the member responds to some requests but completes no writes, and therefore has a <see cref="StallSite"/>.
+    /// Whether the member responds to some requests but completes no writes, and therefore has a <see cref="StallLocation"/>.
     /// </summary>
-    public bool Hangs { get; private init; }
+    public bool HasStallLocation { get; private init; }
 
     /// <summary>Whether the member's own metrics are needed, because the possible causes look the same from outside.</summary>
-    public bool MetricsTellWhy { get; private init; }
+    public bool NeedsMetrics { get; private init; }
 
     /// <summary>Whether an etcd alarm rejects all writes.</summary>
-    public bool IsAlarmed { get; private init; }
+    public bool HasAlarm { get; private init; }
 
-    public static StateTraits Of(EndpointState state) => Rows[state];
+    public static EndpointStateTraits Get(EndpointState state) => Definitions[state];
 }
 
 /// <summary>Whether a member in a given endpoint state counts toward quorum.</summary>
-internal enum Vote
+internal enum QuorumParticipation
 {
     /// <summary>
     /// The member participates in raft regardless of what clients see. This includes a member that writes its WAL and stalls at a later
     /// stage.
     /// </summary>
-    Counts,
+    Always,
 
     /// <summary>
     /// The member counts only while there is no leader, because any voting member that responds may be part of the next quorum.
     /// </summary>
-    WhileNobodyLeads,
+    WhileLeaderless,
 
     /// <summary>The member counts if it responds.</summary>
-    IfItAnswers,
+    IfResponding,
     /// <summary>The member does not count.</summary>
-    None,
+    Never,
 }

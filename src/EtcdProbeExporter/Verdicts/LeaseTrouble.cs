@@ -3,7 +3,7 @@ using EtcdProbeExporter.Probes;
 namespace EtcdProbeExporter.Verdicts;
 
 /// <summary>A lease problem on an endpoint that accepts writes. The member names are the values of the <c>trouble</c> label.</summary>
-internal enum LeaseTrouble
+internal enum LeaseProblem
 {
     /// <summary>Keep-alives fail, so clients that renew leases through this endpoint lose them.</summary>
     NotRenewed,
@@ -16,33 +16,33 @@ internal enum LeaseTrouble
 }
 
 /// <summary>Detects lease problems from the probe results of one endpoint.</summary>
-internal static class LeaseTroubles
+internal static class LeaseProblemDetector
 {
     /// <summary>How long an early expiry is reported. The holder of an affected lease may take this long to notice.</summary>
-    public static readonly TimeSpan Remembered = TimeSpan.FromMinutes(10);
+    public static readonly TimeSpan EarlyExpiryRetention = TimeSpan.FromMinutes(10);
 
-    private const int KeepAlivesThatTell = 3;
+    private const int KeepAliveFailureThreshold = 3;
 
-    public static LeaseTrouble? Of(EndpointSnapshot endpoint) => endpoint.Lease switch
+    public static LeaseProblem? Detect(EndpointSnapshot endpoint) => endpoint.Lease switch
     {
         null => null,
-        var lease when IsNotRenewed(lease.KeepAlives, endpoint.Operation(ProbeOperation.Put)) => LeaseTrouble.NotRenewed,
-        { SinceEndedEarly: { } since } when since < Remembered => LeaseTrouble.EndedEarly,
-        { Overdue: not null } => LeaseTrouble.NeverEnds,
+        var lease when IsNotRenewed(lease.KeepAlives, endpoint.FindOperation(ProbeOperation.Put)) => LeaseProblem.NotRenewed,
+        { TimeSinceEarlyExpiry: { } since } when since < EarlyExpiryRetention => LeaseProblem.EndedEarly,
+        { OverdueDuration: not null } => LeaseProblem.NeverEnds,
         _ => null,
     };
 
     /// <summary>Returns whether at least the last three keep-alives failed while every put since the first of them succeeded.</summary>
     private static bool IsNotRenewed(OperationSnapshot keepAlives, OperationSnapshot? put)
     {
-        if (keepAlives.Slots is not [.., { End: not SlotEnd.Succeeded }] || put is null)
+        if (keepAlives.RecentTicks is not [.., { Outcome: not TickOutcome.Succeeded }] || put is null)
         {
             return false; // This is the common case.
         }
 
-        var lost = keepAlives.Slots.Reverse().TakeWhile(s => s.End != SlotEnd.Succeeded).ToList();
-        return lost.Count >= KeepAlivesThatTell
-            && put.Slots.Where(s => s.Began >= lost[^1].Began).ToList() is { Count: > 1 } puts
-            && puts.TrueForAll(s => s.End == SlotEnd.Succeeded);
+        var failed = keepAlives.RecentTicks.Reverse().TakeWhile(s => s.Outcome != TickOutcome.Succeeded).ToList();
+        return failed.Count >= KeepAliveFailureThreshold
+            && put.RecentTicks.Where(s => s.StartedAt >= failed[^1].StartedAt).ToList() is { Count: > 1 } puts
+            && puts.TrueForAll(s => s.Outcome == TickOutcome.Succeeded);
     }
 }

@@ -7,35 +7,35 @@ namespace EtcdProbeExporter.Verdicts;
 /// Draws conclusions from the ticks that an endpoint missed. A tick is missed if its probe timed out or if it was skipped because the
 /// previous probe was still running. The watch has no schedule of its own, so it is evaluated separately.
 /// </summary>
-internal static class LostSlots
+internal static class MissedTicks
 {
     /// <summary>
     /// An election of one or two seconds causes one-second ticks to be skipped. This many skips in ten ticks is more than an election
     /// explains.
     /// </summary>
-    public const int SkippedThatTell = 3;
+    public const int SkippedTickThreshold = 3;
 
     /// <summary>
     /// Returns whether some tick succeeded while one of the last ten ticks of an operation timed out or several were skipped. Missed ticks
     /// that began before <paramref name="since"/> have another explanation and are ignored.
     /// </summary>
-    public static bool Enough(EndpointSnapshot endpoint, TimeSpan since) =>
-        Any(endpoint, since) && ManyOrTimeouts(endpoint, since); // The first check is cheap and almost always false.
+    public static bool IsSlow(EndpointSnapshot endpoint, TimeSpan since) =>
+        HasAny(endpoint, since) && ExceedsSlowThreshold(endpoint, since); // The first check is cheap and almost always false.
 
-    private static bool ManyOrTimeouts(EndpointSnapshot endpoint, TimeSpan since) =>
-        endpoint.Operations.Any(o => o.Slots.Any(s => s.End == SlotEnd.Succeeded))
-        && Probed(endpoint).Any(o =>
-            o.Slots.Any(s => s.End == SlotEnd.TimedOut && s.Began >= since)
-            || o.Slots.Count(s => s.End == SlotEnd.Skipped && s.Began >= since) >= SkippedThatTell);
+    private static bool ExceedsSlowThreshold(EndpointSnapshot endpoint, TimeSpan since) =>
+        endpoint.Operations.Any(o => o.RecentTicks.Any(s => s.Outcome == TickOutcome.Succeeded))
+        && GetScheduledOperations(endpoint).Any(o =>
+            o.RecentTicks.Any(s => s.Outcome == TickOutcome.TimedOut && s.StartedAt >= since)
+            || o.RecentTicks.Count(s => s.Outcome == TickOutcome.Skipped && s.StartedAt >= since) >= SkippedTickThreshold);
 
-    public static bool Any(EndpointSnapshot endpoint, TimeSpan since)
+    public static bool HasAny(EndpointSnapshot endpoint, TimeSpan since)
     {
         for (var i = 0; i < endpoint.Operations.Count; i++)
         {
-            var slots = endpoint.Operations[i].Slots;
-            for (var j = 0; j < slots.Count && endpoint.Operations[i].Operation != ProbeOperation.Watch; j++)
+            var ticks = endpoint.Operations[i].RecentTicks;
+            for (var j = 0; j < ticks.Count && endpoint.Operations[i].Operation != ProbeOperation.Watch; j++)
             {
-                if (slots[j].End is SlotEnd.TimedOut or SlotEnd.Skipped && slots[j].Began >= since)
+                if (ticks[j].Outcome is TickOutcome.TimedOut or TickOutcome.Skipped && ticks[j].StartedAt >= since)
                 {
                     return true;
                 }
@@ -51,28 +51,31 @@ internal static class LostSlots
     /// dedicated loop, which blocks if nothing drains the member's log output (etcd server/etcdserver/v3_server.go: linearizableReadLoop
     /// logs every slow read).
     /// </summary>
-    public static bool InReads(EndpointSnapshot endpoint, TimeSpan since)
+    public static bool AreReadsStalled(EndpointSnapshot endpoint, TimeSpan since)
     {
-        if (endpoint.Operation(ProbeOperation.Get) is not { Last: { Failure: FailureReason.Timeout } read } gets
-            || gets.Slots.Reverse().TakeWhile(s => s.End is SlotEnd.TimedOut or SlotEnd.Skipped).ToList() is not { Count: >= 3 } lost
-            || (lost.Count(s => s.End == SlotEnd.TimedOut) < 2 && lost.Count < OperationState.JudgedSlots) || lost[^1].Began < since)
+        if (endpoint.FindOperation(ProbeOperation.Get) is not { Last: { Failure: FailureReason.Timeout } read } gets
+            || gets.RecentTicks.Reverse().TakeWhile(s => s.Outcome is TickOutcome.TimedOut or TickOutcome.Skipped)
+                .ToList() is not { Count: >= 3 } missed
+            || (missed.Count(s => s.Outcome == TickOutcome.TimedOut) < 2 && missed.Count < OperationState.MaxRecentTicks)
+            || missed[^1].StartedAt < since)
         {
             return false;
         }
 
-        return endpoint.Operation(ProbeOperation.Put)?.Last is { Succeeded: true } put && put.Duration * 4 < read.Duration
+        return endpoint.FindOperation(ProbeOperation.Put)?.Last is { Succeeded: true } put && put.Duration * 4 < read.Duration
             && endpoint.Operations.Where(o => o.Operation is not (ProbeOperation.Get or ProbeOperation.Watch))
-                .All(o => o.Slots.Where(s => s.Began >= lost[^1].Began).All(s => s.End == SlotEnd.Succeeded));
+                .All(o => o.RecentTicks.Where(s => s.StartedAt >= missed[^1].StartedAt).All(s => s.Outcome == TickOutcome.Succeeded));
     }
 
     /// <summary>
     /// Returns whether the last two expected watch events failed to arrive. Events that were due before <paramref name="since"/> have
     /// another explanation and are ignored.
     /// </summary>
-    public static bool InWatch(EndpointSnapshot endpoint, TimeSpan since) =>
-        endpoint.Operation(ProbeOperation.Watch)?.Slots is [.., var before, var last]
-        && before.Began >= since && last.Began >= since && before.End != SlotEnd.Succeeded && last.End != SlotEnd.Succeeded;
+    public static bool IsWatchStalled(EndpointSnapshot endpoint, TimeSpan since) =>
+        endpoint.FindOperation(ProbeOperation.Watch)?.RecentTicks is [.., var before, var last]
+        && before.StartedAt >= since && last.StartedAt >= since && before.Outcome != TickOutcome.Succeeded
+        && last.Outcome != TickOutcome.Succeeded;
 
-    private static IEnumerable<OperationSnapshot> Probed(EndpointSnapshot endpoint) =>
+    private static IEnumerable<OperationSnapshot> GetScheduledOperations(EndpointSnapshot endpoint) =>
         endpoint.Operations.Where(o => o.Operation != ProbeOperation.Watch);
 }

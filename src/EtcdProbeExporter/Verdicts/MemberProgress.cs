@@ -4,7 +4,7 @@ namespace EtcdProbeExporter.Verdicts;
 
 /// <summary>
 /// The raft progress that the member behind an endpoint reports, and when each value last changed. Times are on the monotonic clock and
-/// refer to when a Status request was sent, except in <see cref="Known"/>, which uses the time of the response.
+/// refer to when a Status request was sent, except in <see cref="IndexHistory"/>, which uses the time of the response.
 /// </summary>
 internal sealed record MemberProgress
 {
@@ -19,20 +19,20 @@ internal sealed record MemberProgress
 
     public required ulong RaftIndex { get; init; }
 
-    public required TimeSpan RaftSince { get; init; }
+    public required TimeSpan RaftIndexSince { get; init; }
 
     public required ulong AppliedIndex { get; init; }
 
-    public required TimeSpan AppliedSince { get; init; }
+    public required TimeSpan AppliedIndexSince { get; init; }
 
     /// <summary>Since when the applied index has been unchanged and behind the raft index, or null if it is not behind.</summary>
     public required TimeSpan? BehindSince { get; init; }
 
     /// <summary>When the latest sample was requested.</summary>
-    public required TimeSpan Seen { get; init; }
+    public required TimeSpan SampledAt { get; init; }
 
     /// <summary>The member's recent raft indexes and when the exporter learned each of them.</summary>
-    public required KnownIndex Known { get; init; }
+    public required RaftIndexHistory IndexHistory { get; init; }
 
     /// <summary>
     /// Whether the member has reported no leader at some point since its raft index stopped advancing. If so, the missing entries may not
@@ -46,43 +46,45 @@ internal sealed record MemberProgress
     public ulong Leader { get; init; }
 
     /// <summary>How long the raft index has been unchanged.</summary>
-    public TimeSpan LogStands => Seen - RaftSince;
+    public TimeSpan RaftStallDuration => SampledAt - RaftIndexSince;
 
     /// <summary>How long the member has had entries to apply without applying any.</summary>
-    public TimeSpan ApplyStands => BehindSince is { } since ? Seen - since : TimeSpan.Zero;
+    public TimeSpan ApplyStallDuration => BehindSince is { } since ? SampledAt - since : TimeSpan.Zero;
 
     /// <summary>
     /// Returns the progress after a sample. Nothing changes unless the sample is new. Tracking restarts if a different member responds at
     /// the endpoint.
     /// </summary>
-    public static MemberProgress? After(MemberProgress? before, MemberSample? sample)
+    public static MemberProgress? Update(MemberProgress? previous, StatusSample? sample)
     {
-        if (sample is null || sample.Sent <= before?.Seen)
+        if (sample is null || sample.SentAt <= previous?.SampledAt)
         {
-            return before;
+            return previous;
         }
 
-        var (status, sent) = (sample.Status, sample.Sent);
-        var past = before?.MemberId == status.MemberId && before.ClusterId == status.ClusterId ? before : null;
-        var goesOn = past is null || past.RaftIndex != status.RaftIndex;
-        var applies = past is null || past.AppliedIndex != status.RaftAppliedIndex;
+        var (status, sentAt) = (sample.Status, sample.SentAt);
+        var sameMember = previous?.MemberId == status.MemberId && previous.ClusterId == status.ClusterId ? previous : null;
+        var raftIndexChanged = sameMember is null || sameMember.RaftIndex != status.RaftIndex;
+        var appliedIndexChanged = sameMember is null || sameMember.AppliedIndex != status.RaftAppliedIndex;
         return new MemberProgress
         {
             MemberId = status.MemberId,
             ClusterId = status.ClusterId,
             Term = status.Term,
-            TermSince = past is not null && past.Term == status.Term ? past.TermSince : sent,
+            TermSince = sameMember is not null && sameMember.Term == status.Term ? sameMember.TermSince : sentAt,
             RaftIndex = status.RaftIndex,
-            RaftSince = goesOn ? sent : past!.RaftSince,
+            RaftIndexSince = raftIndexChanged ? sentAt : sameMember!.RaftIndexSince,
             AppliedIndex = status.RaftAppliedIndex,
-            AppliedSince = applies ? sent : past!.AppliedSince,
-            BehindSince = status.RaftAppliedIndex >= status.RaftIndex ? null : applies ? sent : past!.BehindSince ?? sent,
-            Seen = sent,
+            AppliedIndexSince = appliedIndexChanged ? sentAt : sameMember!.AppliedIndexSince,
+            BehindSince = status.RaftAppliedIndex >= status.RaftIndex ? null : appliedIndexChanged
+                ? sentAt : sameMember!.BehindSince ?? sentAt,
+            SampledAt = sentAt,
             Leader = status.Leader,
             // The first heartbeat may advance the index, because it commits entries that arrived before the partition (etcd-io/raft
             // raft.go, sendHeartbeat).
-            WasLeaderless = !status.HasLeader || past is { Leader: 0 } || (!goesOn && past!.WasLeaderless),
-            Known = goesOn ? KnownIndex.After(past?.Known, sample.Received, status.RaftIndex) : past!.Known,
+            WasLeaderless = !status.HasLeader || sameMember is { Leader: 0 } || (!raftIndexChanged && sameMember!.WasLeaderless),
+            IndexHistory = raftIndexChanged
+                ? RaftIndexHistory.Append(sameMember?.IndexHistory, sample.ReceivedAt, status.RaftIndex) : sameMember!.IndexHistory,
         };
     }
 }
@@ -91,38 +93,39 @@ internal sealed record MemberProgress
 /// The recent raft indexes of a member, each with the time at which the exporter learned it. This is an immutable linked list, newest
 /// first. Every evaluation of every endpoint adds a value, so copying an array would dominate the allocations of an evaluation.
 /// </summary>
-internal sealed class KnownIndex
+internal sealed class RaftIndexHistory
 {
     /// <summary>The number of values that a lookup considers.</summary>
-    public const int Kept = 32;
+    public const int Capacity = 32;
 
     private readonly TimeSpan _since;
     private readonly ulong _raftIndex;
-    private readonly KnownIndex? _before;
+    private readonly RaftIndexHistory? _previous;
     private readonly int _length;
 
-    private KnownIndex(TimeSpan since, ulong raftIndex, KnownIndex? before) =>
-        (_since, _raftIndex, _before, _length) = (since, raftIndex, before, (before?._length ?? 0) + 1);
+    private RaftIndexHistory(TimeSpan since, ulong raftIndex, RaftIndexHistory? previous) =>
+        (_since, _raftIndex, _previous, _length) = (since, raftIndex, previous, (previous?._length ?? 0) + 1);
 
-    public static KnownIndex After(KnownIndex? before, TimeSpan since, ulong raftIndex) =>
-        new(since, raftIndex, before is { _length: 2 * Kept } ? before.Newest(Kept) : before); // Trimming frees the oldest.
+    public static RaftIndexHistory Append(RaftIndexHistory? previous, TimeSpan since, ulong raftIndex) =>
+        // Trimming frees the oldest.
+        new(since, raftIndex, previous is { _length: 2 * Capacity } ? previous.CopyLatest(Capacity) : previous);
 
     /// <summary>Returns the latest index that was known at the given time, or 0 if none was known or the time is too far back.</summary>
-    public ulong At(TimeSpan moment)
+    public ulong GetIndexAt(TimeSpan time)
     {
-        var known = this;
-        for (var i = 0; i < Kept && known is not null; i++)
+        var node = this;
+        for (var i = 0; i < Capacity && node is not null; i++)
         {
-            if (known._since <= moment)
+            if (node._since <= time)
             {
-                return known._raftIndex;
+                return node._raftIndex;
             }
 
-            known = known._before;
+            node = node._previous;
         }
 
         return 0;
     }
 
-    private KnownIndex Newest(int count) => new(_since, _raftIndex, count == 1 ? null : _before?.Newest(count - 1));
+    private RaftIndexHistory CopyLatest(int count) => new(_since, _raftIndex, count == 1 ? null : _previous?.CopyLatest(count - 1));
 }

@@ -4,17 +4,17 @@ using EtcdProbeExporter.Settings;
 namespace EtcdProbeExporter.Verdicts;
 
 /// <summary>Derives the evaluation interval and related time limits from the probe interval and timeout.</summary>
-internal sealed class RoundTiming(ProbeConfiguration probe)
+internal sealed class EvaluationTiming(ProbeConfiguration probe)
 {
-    private static readonly TimeSpan Longest = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan MaxInterval = TimeSpan.FromSeconds(1);
 
     /// <summary>The time between two evaluations.</summary>
-    public TimeSpan Every => probe.Interval.AtMost(Longest);
+    public TimeSpan Interval => probe.Interval.AtMost(MaxInterval);
 
-    /// <summary>How long a leadership claim is kept without being seen again. See <see cref="Consensus.SplitBrainJudge"/>.</summary>
-    public TimeSpan ClaimMemory => probe.Interval + probe.Timeout;
+    /// <summary>How long a leadership claim is kept without being seen again. See <see cref="Consensus.SplitBrainDetector"/>.</summary>
+    public TimeSpan ClaimRetention => probe.Interval + probe.Timeout;
 
-    public StallPatience Patience => StallPatience.For(probe.Interval, probe.Timeout);
+    public StallGracePeriod GracePeriod => StallGracePeriod.Create(probe.Interval, probe.Timeout);
 }
 
 /// <summary>
@@ -23,24 +23,24 @@ internal sealed class RoundTiming(ProbeConfiguration probe)
 /// comes later if the grace period expires between two evaluations or if the indexes must be observed for longer. docs/states.md gives the
 /// limits.
 /// </summary>
-/// <param name="Indexes">The grace period for a member that still reports its indexes, measured from the first evaluation that sees the
-/// hang. With a short probe timeout it is extended, because an index must be unchanged for some time to indicate a stall.</param>
-/// <param name="Silence">The grace period for a member whose Status also hangs, measured from when the hang was noticed. The only further
-/// evidence is the member's metrics, which the first evaluation requests.</param>
-internal readonly record struct StallPatience(TimeSpan Indexes, TimeSpan Silence)
+/// <param name="WhenStatusResponds">The grace period for a member that still reports its indexes, measured from the first evaluation that
+/// sees the hang. With a short probe timeout it is extended, because an index must be unchanged for some time to indicate a stall.</param>
+/// <param name="WhenStatusHangs">The grace period for a member whose Status also hangs, measured from when the hang was noticed. The only
+/// further evidence is the member's metrics, which the first evaluation requests.</param>
+internal readonly record struct StallGracePeriod(TimeSpan WhenStatusResponds, TimeSpan WhenStatusHangs)
 {
     /// <summary>The upper limit, which allows for two more Status requests or one metrics response.</summary>
-    public static readonly StallPatience Longest = new(TimeSpan.FromSeconds(3), TimeSpan.FromSeconds(3));
+    public static readonly StallGracePeriod Max = new(TimeSpan.FromSeconds(3), TimeSpan.FromSeconds(3));
 
-    public static StallPatience For(TimeSpan interval, TimeSpan timeout)
+    public static StallGracePeriod Create(TimeSpan interval, TimeSpan timeout)
     {
-        var needed = StallEvidence.Still + TimeSpan.FromSeconds(0.5) - timeout;
-        var silence = interval.AtMost(Longest.Silence);
-        return new StallPatience(needed.AtLeast(silence).AtMost(Longest.Indexes), silence);
+        var indexObservationTime = StallEvidence.MinStallDuration + TimeSpan.FromSeconds(0.5) - timeout;
+        var whenStatusHangs = interval.AtMost(Max.WhenStatusHangs);
+        return new StallGracePeriod(indexObservationTime.AtLeast(whenStatusHangs).AtMost(Max.WhenStatusResponds), whenStatusHangs);
     }
 
-    /// <param name="noticed">When the first operation timed out.</param>
-    /// <param name="first">The time of the first evaluation that could not locate the stall.</param>
-    public bool Ends(bool inStatus, TimeSpan noticed, TimeSpan first, TimeSpan now) =>
-        inStatus ? now > first && now - noticed >= Silence : now - first >= Indexes;
+    /// <param name="noticedAt">When the first operation timed out.</param>
+    /// <param name="firstEvaluatedAt">The time of the first evaluation that could not locate the stall.</param>
+    public bool HasExpired(bool isStatusHung, TimeSpan noticedAt, TimeSpan firstEvaluatedAt, TimeSpan now) =>
+        isStatusHung ? now > firstEvaluatedAt && now - noticedAt >= WhenStatusHangs : now - firstEvaluatedAt >= WhenStatusResponds;
 }

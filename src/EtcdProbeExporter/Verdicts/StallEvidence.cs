@@ -13,66 +13,69 @@ namespace EtcdProbeExporter.Verdicts;
 /// <item>Backend: Status hangs. The member's metrics show whether it is defragmenting and whether WAL fsyncs continue.</item>
 /// </list>
 /// </summary>
-/// <param name="Site">The stall location, or null if it is not known yet or the member is not stalled.</param>
+/// <param name="Location">The stall location, or null if it is not known yet or the member is not stalled.</param>
 /// <param name="IsUndecided">Whether more samples are needed to decide.</param>
-/// <param name="WantsMetrics">Whether the member's own metrics could narrow down the location.</param>
-internal sealed record StallEvidence(StallSite? Site, bool IsUndecided = false, bool WantsMetrics = false)
+/// <param name="NeedsMetrics">Whether the member's own metrics could narrow down the location.</param>
+internal sealed record StallEvidence(StallLocation? Location, bool IsUndecided = false, bool NeedsMetrics = false)
 {
     /// <summary>
     /// How long an index must be unchanged to count as stalled. A slow disk causes shorter pauses: with every fsync delayed by 600 ms, the
     /// raft index advances once every one to two seconds (measured).
     /// </summary>
-    public static readonly TimeSpan Still = TimeSpan.FromSeconds(2);
+    public static readonly TimeSpan MinStallDuration = TimeSpan.FromSeconds(2);
 
     /// <summary>
     /// Another member's index counts only if it was known this long before the sample. A healthy follower learns it with the next
     /// heartbeat.
     /// </summary>
-    private static readonly TimeSpan Lag = TimeSpan.FromSeconds(1.5);
+    private static readonly TimeSpan MaxReplicationLag = TimeSpan.FromSeconds(1.5);
 
     /// <summary>
     /// A working member processes a heartbeat within this time. It is shorter than the delay before a follow-up Status request.
     /// </summary>
-    private static readonly TimeSpan TakenIn = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan HeartbeatProcessingTime = TimeSpan.FromMilliseconds(200);
 
     private static readonly StallEvidence Undecided = new(null, IsUndecided: true);
-    private static readonly StallEvidence Moves = new((StallSite?)null);
+    private static readonly StallEvidence NotStalled = new((StallLocation?)null);
 
     /// <param name="others">The raft progress of the other members of the cluster.</param>
     /// <param name="now">The time of the snapshot, on the monotonic clock.</param>
-    public static StallEvidence Of(
-        EndpointSnapshot endpoint, Hang hang, MemberProgress? own, IReadOnlyList<MemberProgress> others, TimeSpan now)
+    public static StallEvidence Evaluate(
+        EndpointSnapshot endpoint, Hang hang, MemberProgress? progress, IReadOnlyList<MemberProgress> others, TimeSpan now)
     {
         if (endpoint.Kind is not (null or EndpointKind.Member))
         {
             // Behind a gateway or proxy, responses come from varying members or from none. Their indexes are not comparable, and the
             // metrics cannot be attributed to a member.
-            return Hang.IsComplete(endpoint) ? new StallEvidence(StallSite.Unclear) : Moves;
+            return Hang.AreAllTicksMissed(endpoint) ? new StallEvidence(StallLocation.Unclear) : NotStalled;
         }
 
-        if (endpoint.Sample is null || own is null || own.Seen < hang.NoticedAt)
+        if (endpoint.Sample is null || progress is null || progress.SampledAt < hang.NoticedAt)
         {
-            return Hang.InStatus(endpoint) ? ByItsMetrics(endpoint, hang, others)
-                : endpoint.Operation(ProbeOperation.Status)?.Last?.Failure.IsWithheld() == true ? Withheld(endpoint, hang, others)
+            return Hang.IsStatusHung(endpoint) ? EvaluateFromMetrics(endpoint, hang, others)
+                : endpoint.FindOperation(ProbeOperation.Status)?.Last?.Failure.IsStatusDenied() == true
+                    ? EvaluateWithoutStatus(endpoint, hang, others)
                 : Undecided;
         }
 
-        if (others.Count == 0 && own.BehindSince is not null && endpoint.Operation(ProbeOperation.Put) is { } put)
+        if (others.Count == 0 && progress.BehindSince is not null && endpoint.FindOperation(ProbeOperation.Put) is { } put)
         {
-            return OfTheOnlyOne(put, hang, own, now);
+            return EvaluateSingleMember(put, hang, progress, now);
         }
 
-        var ahead = others.Count > 0 && others.Max(o => o.Known.At(own.Seen - Lag)) > own.RaftIndex;
-        var standsThroughout = own.RaftSince <= hang.Since;
-        var log = new StallEvidence(own.WasLeaderless || endpoint.Storage?.AnswersLeader == true ? StallSite.Unclear : StallSite.Log);
-        return ahead && own.LogStands >= Still ? log
-            : own.ApplyStands >= Still ? new StallEvidence(StallSite.Apply)
-            : own.AppliedSince > hang.NoticedAt ? Moves
+        var isBehindOthers = others.Count > 0
+            && others.Max(o => o.IndexHistory.GetIndexAt(progress.SampledAt - MaxReplicationLag)) > progress.RaftIndex;
+        var isUnchangedSinceHang = progress.RaftIndexSince <= hang.Since;
+        var walStall = new StallEvidence(progress.WasLeaderless || endpoint.Storage?.IsRespondingWithoutWrites == true
+            ? StallLocation.Unclear : StallLocation.Log);
+        return isBehindOthers && progress.RaftStallDuration >= MinStallDuration ? walStall
+            : progress.ApplyStallDuration >= MinStallDuration ? new StallEvidence(StallLocation.Apply)
+            : progress.AppliedIndexSince > hang.NoticedAt ? NotStalled
             // No other member is known, so only this one could have committed the put.
-            : own.BehindSince is null && standsThroughout && hang.HoldsPut && others.Count == 0 ? log
-            : own.Seen - hang.NoticedAt < Still ? Undecided
-            : own.BehindSince is null && standsThroughout && hang.HoldsPut ? new StallEvidence(StallSite.Unclear)
-            : Moves;
+            : progress.BehindSince is null && isUnchangedSinceHang && hang.IncludesPut && others.Count == 0 ? walStall
+            : progress.SampledAt - hang.NoticedAt < MinStallDuration ? Undecided
+            : progress.BehindSince is null && isUnchangedSinceHang && hang.IncludesPut ? new StallEvidence(StallLocation.Unclear)
+            : NotStalled;
     }
 
     /// <summary>
@@ -83,23 +86,25 @@ internal sealed record StallEvidence(StallSite? Site, bool IsUndecided = false, 
     /// while the leader still claims leadership. The leader's own claim is required because followers keep reporting a leader for several
     /// seconds after a rejoining member has forced it to step down.</para>
     /// </summary>
-    /// <param name="wasFound">Whether the previous evaluation found a blocked WAL.</param>
+    /// <param name="wasWalStalled">Whether the previous evaluation found a blocked WAL.</param>
     /// <returns>The evidence, or null if this case does not apply.</returns>
-    public static StallEvidence? WithoutLeader(EndpointSnapshot endpoint, IReadOnlyList<MemberProgress> members, bool wasFound)
+    public static StallEvidence? EvaluateWithoutLeader(EndpointSnapshot endpoint, IReadOnlyList<MemberProgress> members, bool wasWalStalled)
     {
         if (endpoint is not { Kind: EndpointKind.Member, Sample: { Status.HasLeader: false } sample } || members.All(m => m.Leader == 0))
         {
             return null;
         }
 
-        if (endpoint.Storage?.Readings is not [var before, var now] || now.HasWrittenSince(before)
-            || members.Where(m => m.Leader == m.MemberId && now.HasHeardSince(before, m.Leader)).MaxBy(m => m.Seen) is not { } led)
+        if (endpoint.Storage?.Samples is not [var previous, var latest] || latest.HasWalAdvancedSince(previous)
+            || members.Where(m => m.Leader == m.MemberId && latest.HasReceivedHeartbeatsSince(previous, m.Leader))
+                .MaxBy(m => m.SampledAt) is not { } leader)
         {
-            return new StallEvidence(null, WantsMetrics: true);
+            return new StallEvidence(null, NeedsMetrics: true);
         }
 
-        var isCertain = wasFound || (sample.Sent > now.At + TakenIn && led.Seen > now.At);
-        return new StallEvidence(isCertain ? StallSite.Log : null, IsUndecided: !isCertain, WantsMetrics: true);
+        var isCertain = wasWalStalled
+            || (sample.SentAt > latest.RequestedAt + HeartbeatProcessingTime && leader.SampledAt > latest.RequestedAt);
+        return new StallEvidence(isCertain ? StallLocation.Log : null, IsUndecided: !isCertain, NeedsMetrics: true);
     }
 
     /// <summary>
@@ -107,18 +112,20 @@ internal sealed record StallEvidence(StallSite? Site, bool IsUndecided = false, 
     /// the raft index but not the applied index, wherever the stall is. Only later puts are conclusive: they advance the raft index if the
     /// WAL works and leave it unchanged if the WAL is blocked (measured on 3.5).
     /// </summary>
-    private static StallEvidence OfTheOnlyOne(OperationSnapshot put, Hang hang, MemberProgress own, TimeSpan now)
+    private static StallEvidence EvaluateSingleMember(OperationSnapshot put, Hang hang, MemberProgress progress, TimeSpan now)
     {
-        List<TimeSpan> sent = [.. put.Slots.Where(s => s.End == SlotEnd.TimedOut && s.Began >= hang.Since).Select(s => s.Began)];
-        if (put.InFlight > TimeSpan.Zero)
+        List<TimeSpan> putTimes =
+            [.. put.RecentTicks.Where(s => s.Outcome == TickOutcome.TimedOut && s.StartedAt >= hang.Since).Select(s => s.StartedAt)];
+        if (put.InFlightDuration > TimeSpan.Zero)
         {
-            sent.Add(now - put.InFlight);
+            putTimes.Add(now - put.InFlightDuration);
         }
 
-        return sent.Count < 2 ? Undecided
-            : own.RaftSince < sent[^1] ? own.Seen - sent[^1] >= Still ? new StallEvidence(StallSite.Log) : Undecided
-            : own.ApplyStands >= Still ? new StallEvidence(StallSite.Apply)
-            : own.AppliedSince > hang.NoticedAt ? Moves
+        return putTimes.Count < 2 ? Undecided
+            : progress.RaftIndexSince < putTimes[^1] ? progress.SampledAt - putTimes[^1] >= MinStallDuration
+                ? new StallEvidence(StallLocation.Log) : Undecided
+            : progress.ApplyStallDuration >= MinStallDuration ? new StallEvidence(StallLocation.Apply)
+            : progress.AppliedIndexSince > hang.NoticedAt ? NotStalled
             : Undecided;
     }
 
@@ -126,31 +133,32 @@ internal sealed record StallEvidence(StallSite? Site, bool IsUndecided = false, 
     /// Evaluates a member that rejects Status, using only its metrics. A working WAL does not prove a blocked backend here, because the
     /// member may be applying a large delete.
     /// </summary>
-    private static StallEvidence Withheld(EndpointSnapshot endpoint, Hang hang, IReadOnlyList<MemberProgress> others) =>
-        ByItsMetrics(endpoint, hang, others) switch
+    private static StallEvidence EvaluateWithoutStatus(EndpointSnapshot endpoint, Hang hang, IReadOnlyList<MemberProgress> others) =>
+        EvaluateFromMetrics(endpoint, hang, others) switch
         {
-            { Site: null } => new StallEvidence(StallSite.Unclear),
-            { Site: StallSite.Database } shown => shown with { Site = StallSite.Backend },
-            var shown => shown,
+            { Location: null } => new StallEvidence(StallLocation.Unclear),
+            { Location: StallLocation.Database } evidence => evidence with { Location = StallLocation.Backend },
+            var evidence => evidence,
         };
 
-    private static StallEvidence ByItsMetrics(EndpointSnapshot endpoint, Hang hang, IReadOnlyList<MemberProgress> others)
+    private static StallEvidence EvaluateFromMetrics(EndpointSnapshot endpoint, Hang hang, IReadOnlyList<MemberProgress> others)
     {
-        var sight = endpoint.Storage ?? StorageSight.None;
-        var readings = sight.Readings.Where(r => r.At >= hang.Since).ToList();
-        StallSite? site = readings switch
+        var storage = endpoint.Storage ?? StorageSamples.None;
+        var samples = storage.Samples.Where(r => r.RequestedAt >= hang.Since).ToList();
+        StallLocation? location = samples switch
         {
             // A defragmentation that just finished explains the requests that are still waiting. If they keep hanging, the next sample
             // shows why.
-            [.., { IsDefragmenting: true }] or [.., { IsDefragmenting: true }, _] => StallSite.Defragmentation,
-            [var first, var last] when last.HasWrittenSince(first) =>
-                last.IsDefragmenting is null ? StallSite.Backend : StallSite.Database,
-            [var first, var last] when others.Count == 0 || others.Any(o => o.Known.At(last.At) > o.Known.At(first.At)) =>
-                StallSite.Disk,
-            [_, ..] => StallSite.Backend,
-            _ when sight.Objection is not null => StallSite.Backend,
+            [.., { IsDefragmenting: true }] or [.., { IsDefragmenting: true }, _] => StallLocation.Defragmentation,
+            [var first, var last] when last.HasWalAdvancedSince(first) =>
+                last.IsDefragmenting is null ? StallLocation.Backend : StallLocation.Database,
+            [var first, var last] when others.Count == 0
+                || others.Any(o => o.IndexHistory.GetIndexAt(last.RequestedAt) > o.IndexHistory.GetIndexAt(first.RequestedAt)) =>
+                StallLocation.Disk,
+            [_, ..] => StallLocation.Backend,
+            _ when storage.Error is not null => StallLocation.Backend,
             _ => null,
         };
-        return new StallEvidence(site, site is null, WantsMetrics: true);
+        return new StallEvidence(location, location is null, NeedsMetrics: true);
     }
 }

@@ -9,101 +9,108 @@ namespace EtcdProbeExporter.Views;
 /// <summary>Renders one cluster on the status page: client impact, first step and findings, then endpoints and history.</summary>
 internal static class ClusterSection
 {
-    private const int FailuresShown = 12;
+    private const int MaxFailureRows = 12;
 
-    public static void Write(HtmlText html, Round round)
+    public static void Write(HtmlBuilder html, ClusterState state)
     {
-        html.Add($"<section class=\"cluster\">\n<h2><span class=\"badge {Class(round)}\">{Word(round)}</span> {round.Name}</h2>\n");
-        if (round.Incident is { } open)
+        html.Add(
+            $"<section class=\"cluster\">\n<h2><span class=\"badge {GetCssClass(state)}\">{GetStatusLabel(state)}</span> {state.Name}</h2>"
+                + $"\n");
+        if (state.Incident is { } incident)
         {
-            html.Add($"<p class=\"sentence\">{open.Sentence}</p>\n");
-            html.Add($"<p>Since {PageClock.Moment(open.Began, round.At)} UTC{Duration(open)}.</p>\n");
+            html.Add($"<p class=\"sentence\">{incident.Sentence}</p>\n");
+            html.Add($"<p>Since {TimeFormat.FormatRecent(incident.Began, state.TakenAt)} UTC{FormatDuration(incident)}.</p>\n");
         }
 
-        if (round.FirstStep is { } step)
+        if (state.FirstStep is { } step)
         {
             html.Add($"<p class=\"now\"><strong>Do now:</strong> {step.Text}</p>\n");
         }
 
-        FindingList.Write(html, round);
-        html.Add($"<p>{Wording.Summary(round)}{Leader(round)}</p>\n");
-        if (round.Probes.Operations.Any(o => o.Last is not null))
+        FindingList.Write(html, state);
+        html.Add($"<p>{DisplayFormat.FormatClusterSummary(state)}{FormatLeaderHistory(state)}</p>\n");
+        if (state.Probes.Operations.Any(o => o.Last is not null))
         {
             html.AddLiteral("<p class=\"muted\">cluster probe: ");
-            html.Add($"{string.Join(", ", round.Probes.Operations.Select(o => $"{Wording.Of(o.Operation)} {Wording.Of(o)}"))}</p>\n");
+            var results = state.Probes.Operations
+                .Select(o => $"{DisplayFormat.FormatOperation(o.Operation)} {DisplayFormat.FormatLatestResult(o)}");
+            html.Add($"{string.Join(", ", results)}</p>\n");
         }
 
-        if (round.Incident is null)
+        if (state.Incident is null)
         {
-            DaySection.Write(html, round);
+            StateHistorySection.Write(html, state);
         }
 
-        EndpointCards.Write(html, round);
-        if (round.Incident is not null) // During an incident, current endpoint health comes before the history.
+        EndpointCards.Write(html, state);
+        if (state.Incident is not null) // During an incident, current endpoint health comes before the history.
         {
-            DaySection.Write(html, round);
+            StateHistorySection.Write(html, state);
         }
 
-        WriteFailures(html, round);
-        IncidentSection.Write(html, round);
+        WriteFailures(html, state);
+        IncidentSection.Write(html, state);
         html.AddLiteral("</section>\n");
     }
 
-    public static string Class(Round round) => round.IsHealthy ? "ok"
-        : round.Findings[0].Level == Severity.Critical ? "critical" : "warning";
+    public static string GetCssClass(ClusterState state) => state.IsHealthy ? "ok"
+        : state.Findings[0].Level == Severity.Critical ? "critical" : "warning";
 
-    public static string Word(Round round) => round.IsHealthy ? "healthy" : round.Findings[0].Level.Label();
+    public static string GetStatusLabel(ClusterState state) => state.IsHealthy ? "healthy" : state.Findings[0].Level.Label();
 
     /// <summary>
     /// Formats the incident's duration, unless its summary already says how long writes failed. Two durations would be confusing.
     /// </summary>
-    private static string Duration(Incident open) =>
-        open.Cost.NotWritableSeconds > 0 || open.Cost.Endpoints.Count > 0 ? "" : $", for {Wording.OfSpan(open.Lasted)}";
+    private static string FormatDuration(Incident incident) =>
+        incident.Cost.NotWritableSeconds > 0 || incident.Cost.Endpoints.Count > 0
+            ? "" : $", for {DisplayFormat.FormatDuration(incident.Duration)}";
 
-    private static string Leader(Round round) =>
-        (round.LeaderSince is { } since ? $"; leader since {PageClock.Moment(since, round.At)} UTC" : "")
-        + (round.LeaderBefore is { } before
-            ? $" (previous leader: {MemberNames.Of(before, round.View.MemberList)})"
+    private static string FormatLeaderHistory(ClusterState state) =>
+        (state.LeaderSince is { } since ? $"; leader since {TimeFormat.FormatRecent(since, state.TakenAt)} UTC" : "")
+        + (state.PreviousLeader is { } previousLeader
+            ? $" (previous leader: {MemberNames.Format(previousLeader, state.View.MemberList)})"
             : "");
 
     /// <summary>
     /// Writes the recent probe failures, grouped by endpoint, operation and reason, so that a repeated timeout takes only one row.
     /// </summary>
-    private static void WriteFailures(HtmlText html, Round round)
+    private static void WriteFailures(HtmlBuilder html, ClusterState state)
     {
-        var failures = round.Endpoints
-            .SelectMany(e => e.Probes.Operations.Select(o => (Endpoint: e.Label, o.Operation, o.Recent)))
-            .SelectMany(o => o.Recent.Where(p => p.Failure is not null).Select((p, i) => (
+        var failures = state.Endpoints
+            .SelectMany(e => e.Probes.Operations.Select(o => (Endpoint: e.Label, o.Operation, o.RecentResults)))
+            .SelectMany(o => o.RecentResults.Where(p => p.Failure is not null).Select((p, i) => (
                 o.Endpoint,
                 o.Operation,
                 Probe: p,
                 // If the oldest retained probe failed, earlier probes may have failed too.
-                MayBeOlder: i == 0 && o.Recent.Count == OperationState.Remembered && o.Recent[0].Failure is not null)))
+                MayHaveStartedEarlier: i == 0 && o.RecentResults.Count == OperationState.MaxRecentResults
+                    && o.RecentResults[0].Failure is not null)))
             .GroupBy(f => (f.Endpoint, f.Operation, f.Probe.Failure))
-            .OrderByDescending(g => g.Max(f => f.Probe.EndedAt))
-            .Take(FailuresShown)
+            .OrderByDescending(g => g.Max(f => f.Probe.EndedAtUtc))
+            .Take(MaxFailureRows)
             .ToList();
         if (failures.Count == 0)
         {
             return;
         }
 
-        html.Add($"<details data-key=\"failures {round.Name}\">");
-        html.Add($"<summary>Failures among the last {OperationState.Remembered} probes of each operation, by reason: ");
+        html.Add($"<details data-key=\"failures {state.Name}\">");
+        html.Add($"<summary>Failures among the last {OperationState.MaxRecentResults} probes of each operation, by reason: ");
         html.Add($"{failures.Count}</summary>\n<table>\n");
         html.AddLiteral("<thead><tr><th>Endpoint</th><th>Operation</th><th>Reason</th><th>Count</th><th>First (UTC)</th><th>Last</th>"
             + "<th>Last error</th></tr></thead>\n<tbody>\n");
         foreach (var group in failures)
         {
             var (endpoint, operation, reason) = group.Key;
-            var (first, last) = (group.MinBy(f => f.Probe.EndedAt), group.MaxBy(f => f.Probe.EndedAt).Probe);
-            html.Add($"<tr><th data-of=\"Endpoint\">{endpoint}</th><td data-of=\"Operation\">{Wording.Of(operation)}</td>");
-            html.Add($"<td data-of=\"Reason\">{(reason is { } known ? Wording.Of(known) : "")}</td>");
+            var (first, last) = (group.MinBy(f => f.Probe.EndedAtUtc), group.MaxBy(f => f.Probe.EndedAtUtc).Probe);
+            html.Add(
+                $"<tr><th data-of=\"Endpoint\">{endpoint}</th><td data-of=\"Operation\">{DisplayFormat.FormatOperation(operation)}</td>");
+            html.Add($"<td data-of=\"Reason\">{(reason is { } failureReason ? DisplayFormat.FormatReason(failureReason) : "")}</td>");
             html.Add($"<td data-of=\"Count\">{group.Count()}</td>");
-            html.Add($"<td data-of=\"First (UTC)\">{PageClock.OfDay(first.Probe.EndedAt)}");
-            html.Add($"{(first.MayBeOlder ? " or earlier" : "")}</td>");
-            html.Add($"<td data-of=\"Last\">{PageClock.OfDay(last.EndedAt)}</td>");
-            html.Add($"<td data-of=\"Detail\">after {Wording.Of(last.Duration)}{(last.Detail.Length > 0 ? ": " : "")}");
+            html.Add($"<td data-of=\"First (UTC)\">{TimeFormat.FormatTimeOfDay(first.Probe.EndedAtUtc)}");
+            html.Add($"{(first.MayHaveStartedEarlier ? " or earlier" : "")}</td>");
+            html.Add($"<td data-of=\"Last\">{TimeFormat.FormatTimeOfDay(last.EndedAtUtc)}</td>");
+            html.Add($"<td data-of=\"Detail\">after {DisplayFormat.FormatLatency(last.Duration)}{(last.Detail.Length > 0 ? ": " : "")}");
             html.Add($"{last.Detail}</td></tr>\n");
         }
 
@@ -114,20 +121,20 @@ internal static class ClusterSection
 /// <summary>Renders a cluster's findings, most severe first, each with its recommended action and a link to its runbook.</summary>
 internal static class FindingList
 {
-    public static void Write(HtmlText html, Round round)
+    public static void Write(HtmlBuilder html, ClusterState state)
     {
-        if (round.IsHealthy)
+        if (state.IsHealthy)
         {
             html.AddLiteral("<p>No problems found.</p>\n");
         }
 
-        if (round.Findings.Count == 0)
+        if (state.Findings.Count == 0)
         {
             return;
         }
 
         html.AddLiteral("<ul class=\"findings\">\n");
-        foreach (var (finding, text, step) in Diagnosis.Told(round))
+        foreach (var (finding, text, step) in Diagnosis.FormatFindings(state))
         {
             var level = finding.Level.Label();
             html.Add($"<li class=\"{level}\"><strong>{level}</strong> {text}");
@@ -136,7 +143,7 @@ internal static class FindingList
                 html.Add($"<p class=\"now\"><strong>Then:</strong> {step}</p>");
             }
 
-            var runbook = RunbookLink.Path(finding.Runbook, round.Name, finding.Endpoint);
+            var runbook = RunbookLink.GetPath(finding.Runbook, state.Name, finding.Endpoint);
             html.Add($" <a href=\"{runbook}\">Runbook</a> <small class=\"muted\">{finding.Runbook}</small></li>\n");
         }
 

@@ -7,42 +7,42 @@ namespace EtcdProbeExporter.Views;
 /// <summary>
 /// Renders each endpoint's states over the last 24 hours as a row of colored bands. Unhealthy bands link to their incident.
 /// </summary>
-internal static class DaySection
+internal static class StateHistorySection
 {
-    private const int MostRows = 12;
+    private const int MaxRows = 12;
     private const int Width = 1000;
 
     /// <summary>The minimum width of an unhealthy band, so that even a short one is visible and can be tapped.</summary>
-    private const int LeastWidth = 6;
+    private const int MinUnhealthyWidth = 6;
 
-    private static readonly TimeSpan Day = TimeSpan.FromHours(24);
+    private static readonly TimeSpan Window = TimeSpan.FromHours(24);
 
-    public static void Write(HtmlText html, Round round)
+    public static void Write(HtmlBuilder html, ClusterState cluster)
     {
-        if (round.KnownSince is not { } knownSince)
+        if (cluster.ObservedSince is not { } knownSince)
         {
             return;
         }
 
-        var (from, to) = (round.At - Day, round.At);
-        var incidents = round.Incidents.Count(i => (i.Ended ?? to) >= from);
-        var endpoints = round.Endpoints;
-        var names = endpoints.Select(e => Wording.NameOf(e.Probes, round.View)).ToList();
-        var areNames = names.All(name => name.Length > 0) && names.Distinct().Count() == names.Count;
+        var (from, to) = (cluster.TakenAt - Window, cluster.TakenAt);
+        var incidentCount = cluster.Incidents.Count(i => (i.Ended ?? to) >= from);
+        var endpoints = cluster.Endpoints;
+        var names = endpoints.Select(e => DisplayFormat.GetMemberName(e.Probes, cluster.View)).ToList();
+        var hasUniqueNames = names.All(name => name.Length > 0) && names.Distinct().Count() == names.Count;
         var rows = endpoints.Zip(names)
             .Select(e => (
-                Name: areNames ? e.Second : e.First.Label,
-                Bands: EndpointDay.Of(e.First, round, from)))
+                Name: hasUniqueNames ? e.Second : e.First.Label,
+                Bands: StateHistory.GetBands(e.First, cluster, from)))
             .ToList();
-        var shown = rows.OrderBy(row => row.Bands.All(IsCalm)).Take(MostRows).Select(row => row.Name).ToHashSet();
-        html.Add($"<h3>{Heading(incidents, knownSince > from ? knownSince : null, to)}</h3>\n<div class=\"drawing day\">\n");
-        foreach (var (name, bands) in rows.Where(row => shown.Contains(row.Name)))
+        var visibleNames = rows.OrderBy(row => row.Bands.All(IsHealthyOrUnknown)).Take(MaxRows).Select(row => row.Name).ToHashSet();
+        html.Add($"<h3>{FormatHeading(incidentCount, knownSince > from ? knownSince : null, to)}</h3>\n<div class=\"drawing day\">\n");
+        foreach (var (name, bands) in rows.Where(row => visibleNames.Contains(row.Name)))
         {
             html.Add($"<span>{name}</span><svg viewBox=\"0 0 {Width} 12\" preserveAspectRatio=\"none\" role=\"img\" ");
             html.Add($"aria-label=\"{name} in the last 24 hours\">");
-            foreach (var band in bands.OrderByDescending(IsCalm)) // Unhealthy bands may be widened, so they are drawn on top.
+            foreach (var band in bands.OrderByDescending(IsHealthyOrUnknown)) // Unhealthy bands may be widened, so they are drawn on top.
             {
-                WriteBand(html, name, band, round);
+                WriteBand(html, name, band, cluster);
             }
 
             html.AddLiteral("</svg>\n");
@@ -51,45 +51,49 @@ internal static class DaySection
         html.AddLiteral("<span></span><span class=\"axis\">");
         for (var hours = 24; hours > 0; hours -= 6)
         {
-            html.Add($"<span>{PageClock.OfHour(to - TimeSpan.FromHours(hours))}</span>");
+            html.Add($"<span>{TimeFormat.FormatHourMinute(to - TimeSpan.FromHours(hours))}</span>");
         }
 
         html.AddLiteral("<span>now</span></span></div>\n");
-        if (rows.Count > shown.Count)
+        if (rows.Count > visibleNames.Count)
         {
-            html.Add($"<p class=\"muted\">and {rows.Count - shown.Count} more endpoints</p>\n");
+            html.Add($"<p class=\"muted\">and {rows.Count - visibleNames.Count} more endpoints</p>\n");
         }
     }
 
-    private static void WriteBand(HtmlText html, string name, StateBand band, Round round)
+    private static void WriteBand(HtmlBuilder html, string name, StateBand band, ClusterState cluster)
     {
-        var (from, to) = (X(band.From), X(band.To));
-        var colour = band.State is { } state ? EndpointCards.Class(state, isLed: true) : "unknown";
-        var width = IsCalm(band) ? to - from : Math.Max(LeastWidth, to - from);
-        var incident = IsCalm(band) ? null : round.Incidents.TakeLast(IncidentSection.Shown)
-            .LastOrDefault(i => i.Began <= band.To && (i.Ended ?? round.At) >= band.From);
+        var (from, to) = (GetX(band.From), GetX(band.To));
+        var cssClass = band.State is { } state ? EndpointCards.GetCssClass(state, hasLeader: true) : "unknown";
+        var width = IsHealthyOrUnknown(band) ? to - from : Math.Max(MinUnhealthyWidth, to - from);
+        var incident = IsHealthyOrUnknown(band) ? null : cluster.Incidents.TakeLast(IncidentSection.MaxIncidents)
+            .LastOrDefault(i => i.Began <= band.To && (i.Ended ?? cluster.TakenAt) >= band.From);
         if (incident is not null)
         {
             html.Add($"<a href=\"#{Uri.EscapeDataString(incident.Id)}\">");
         }
 
-        html.Add($"<rect class=\"{colour}\" x=\"{Math.Min(from, Width - width)}\" width=\"{width}\" height=\"12\"><title>{name}: ");
-        html.Add($"{(band.State is { } known ? StateTraits.Of(known).Word : "no data")} from {PageClock.Moment(band.From, round.At)} ");
-        html.Add($"to {PageClock.Moment(band.To, round.At)}</title></rect>");
+        html.Add($"<rect class=\"{cssClass}\" x=\"{Math.Min(from, Width - width)}\" width=\"{width}\" height=\"12\"><title>{name}: ");
+        html.Add(
+            $"{(band.State is { } knownState ? EndpointStateTraits.Get(knownState).DisplayName : "no data")} from "
+                + $"{TimeFormat.FormatRecent(band.From, cluster.TakenAt)} ");
+        html.Add($"to {TimeFormat.FormatRecent(band.To, cluster.TakenAt)}</title></rect>");
         html.AddLiteral(incident is null ? "" : "</a>");
 
-        int X(DateTimeOffset at) => (int)Math.Round(Width * (1 - ((round.At - at) / Day)));
+        int GetX(DateTimeOffset at) => (int)Math.Round(Width * (1 - ((cluster.TakenAt - at) / Window)));
     }
 
-    private static string Heading(int incidents, DateTimeOffset? knownSince, DateTimeOffset now) => (incidents, knownSince) switch
+    private static string FormatHeading(int incidentCount, DateTimeOffset? knownSince, DateTimeOffset now) =>
+        (incidentCount, knownSince) switch
     {
         (0, null) => "No incidents in the last 24 hours",
-        (0, { } since) => $"No incidents since {PageClock.Moment(since, now)}, when monitoring started",
+        (0, { } since) => $"No incidents since {TimeFormat.FormatRecent(since, now)}, when monitoring started",
         (1, _) => "1 incident in the last 24 hours",
-        _ => $"{incidents} incidents in the last 24 hours",
+        _ => $"{incidentCount} incidents in the last 24 hours",
     };
 
-    private static bool IsCalm(StateBand band) => band.State is not { } state || EndpointCards.Class(state, isLed: true) == "ok";
+    private static bool IsHealthyOrUnknown(StateBand band) =>
+        band.State is not { } state || EndpointCards.GetCssClass(state, hasLeader: true) == "ok";
 }
 
 /// <summary>A period during which an endpoint was in one state.</summary>
@@ -99,64 +103,64 @@ internal static class DaySection
 internal sealed record StateBand(DateTimeOffset From, DateTimeOffset To, EndpointState? State);
 
 /// <summary>Reconstructs an endpoint's past states from timeline events.</summary>
-internal static class EndpointDay
+internal static class StateHistory
 {
     /// <summary>
     /// Returns contiguous bands, newest first. The method walks backward from the current state, because an endpoint that stays healthy has
     /// no events. After a gap in monitoring, only unhealthy states are recorded as events.
     /// </summary>
-    public static IReadOnlyList<StateBand> Of(EndpointVerdict endpoint, Round round, DateTimeOffset from)
+    public static IReadOnlyList<StateBand> GetBands(EndpointHealth endpoint, ClusterState cluster, DateTimeOffset from)
     {
         var label = endpoint.Label;
         var bands = new List<StateBand>();
-        var end = round.At;
+        var end = cluster.TakenAt;
         EndpointState? state = endpoint.State == EndpointState.Unknown ? null : endpoint.State;
-        var isTold = false; // After crossing a gap, the state must come from the next older event.
-        foreach (var change in round.Events.Reverse())
+        var isBeforeGap = false; // After crossing a gap, the state must come from the next older event.
+        foreach (var change in cluster.Events.Reverse())
         {
             if (change.NothingKnownSince is { } since)
             {
-                Add(change.At, isTold ? EndpointState.Healthy : state);
-                Add(since, null);
-                isTold = true;
+                AddBand(change.At, isBeforeGap ? EndpointState.Healthy : state);
+                AddBand(since, null);
+                isBeforeGap = true;
             }
             else if (change.Endpoint == label && change.Kind == EventKind.State)
             {
-                Add(change.At, isTold ? Named(change.After) : state);
-                (state, isTold) = (Named(change.Before), false);
+                AddBand(change.At, isBeforeGap ? ParseState(change.After) : state);
+                (state, isBeforeGap) = (ParseState(change.Before), false);
             }
             else if (change.Endpoint == label && change.Kind == EventKind.Membership)
             {
-                Add(change.At, isTold ? EndpointState.Healthy : state);
-                (state, isTold) = (null, false); // The endpoint was not probed before this event.
+                AddBand(change.At, isBeforeGap ? EndpointState.Healthy : state);
+                (state, isBeforeGap) = (null, false); // The endpoint was not probed before this event.
             }
         }
 
-        Add(round.KnownSince ?? end, isTold ? EndpointState.Healthy : state);
-        Add(from, null);
+        AddBand(cluster.ObservedSince ?? end, isBeforeGap ? EndpointState.Healthy : state);
+        AddBand(from, null);
         return bands;
 
-        void Add(DateTimeOffset began, EndpointState? was)
+        void AddBand(DateTimeOffset start, EndpointState? bandState)
         {
-            began = began < from ? from : began;
-            if (began >= end)
+            start = start < from ? from : start;
+            if (start >= end)
             {
                 return;
             }
 
-            if (bands is [.., var newer] && newer.State == was)
+            if (bands is [.., var newer] && newer.State == bandState)
             {
-                bands[^1] = newer with { From = began };
+                bands[^1] = newer with { From = start };
             }
             else
             {
-                bands.Add(new StateBand(began, end, was));
+                bands.Add(new StateBand(start, end, bandState));
             }
 
-            end = began;
+            end = start;
         }
     }
 
-    private static EndpointState? Named(string? label) =>
+    private static EndpointState? ParseState(string? label) =>
         EnumLabels.Find<EndpointState>(label ?? "") is { } state and not EndpointState.Unknown ? state : null;
 }

@@ -9,7 +9,7 @@ using EtcdProbeExporter.Verdicts.Consensus;
 namespace EtcdProbeExporter.Views;
 
 /// <summary>A table of endpoints, most severe state first. The status page and the terminal output share this model.</summary>
-internal sealed record FactTable(IReadOnlyList<string> Columns, IReadOnlyList<IReadOnlyList<Fact>> Rows)
+internal sealed record EndpointTable(IReadOnlyList<string> Columns, IReadOnlyList<IReadOnlyList<TableCell>> Rows)
 {
     /// <summary>The columns of the probe results table.</summary>
     public static readonly IReadOnlyList<string> ProbeColumns = ["Endpoint", "Name", "State", "Put", "Get", "Serializable", "Status"];
@@ -21,59 +21,61 @@ internal sealed record FactTable(IReadOnlyList<string> Columns, IReadOnlyList<IR
     private static readonly ProbeOperation[] Operations =
         [ProbeOperation.Put, ProbeOperation.Get, ProbeOperation.GetLocal, ProbeOperation.Status];
 
-    public static FactTable OfProbes(Round round) => new(ProbeColumns, [.. WorstFirst(round).Select(e => ProbeRow(e, round))]);
+    public static EndpointTable CreateProbeTable(ClusterState state) =>
+        new(ProbeColumns, [.. OrderBySeverity(state).Select(e => CreateProbeRow(e, state))]);
 
-    public static FactTable OfMembers(Round round) => new(
-        MemberColumns, [.. WorstFirst(round).Where(e => e.Probes.Kind.SpeaksForAMember()).Select(e => MemberRow(e.Probes, round.View))]);
+    public static EndpointTable CreateMemberTable(ClusterState state) => new(
+        MemberColumns,
+        [.. OrderBySeverity(state).Where(e => e.Probes.Kind.RepresentsMember()).Select(e => CreateMemberRow(e.Probes, state.View))]);
 
-    public static IReadOnlyList<Fact> ProbeRow(EndpointVerdict endpoint, Round round) =>
+    public static IReadOnlyList<TableCell> CreateProbeRow(EndpointHealth endpoint, ClusterState state) =>
     [
         new(endpoint.Label),
-        new(Wording.Behind(endpoint.Probes, round.View)),
-        new(endpoint.State.Label(), LevelOf(endpoint, round)),
-        .. Operations.Select(operation => OfOperation(endpoint, operation)),
+        new(DisplayFormat.DescribeServer(endpoint.Probes, state.View)),
+        new(endpoint.State.Label(), GetSeverity(endpoint, state)),
+        .. Operations.Select(operation => CreateOperationCell(endpoint, operation)),
     ];
 
-    public static IReadOnlyList<Fact> MemberRow(EndpointSnapshot probes, ClusterView view) => probes.Status is not { } status
+    public static IReadOnlyList<TableCell> CreateMemberRow(EndpointSnapshot probes, ClusterView view) => probes.Status is not { } status
         ?
         [
             new(probes.Address.Label),
-            new(probes.LastMemberId is { } last ? EtcdId.Format(last) : "-"),
-            .. Enumerable.Repeat(new Fact("-"), MemberColumns.Count - 3),
+            new(probes.LastMemberId is { } lastMemberId ? EtcdId.Format(lastMemberId) : "-"),
+            .. Enumerable.Repeat(new TableCell("-"), MemberColumns.Count - 3),
             new(""),
         ]
         :
         [
             new(probes.Address.Label),
             new(EtcdId.Format(status.MemberId)),
-            new(Wording.OfVersion(status)),
-            new(Wording.OfSize(status)),
-            new(Bool(status.ClaimsLeadership), status.ClaimsLeadership && view.Claims.Count > 1 ? Severity.Critical : null),
-            new(Bool(status.IsLearner)),
-            new(Number(status.Term)),
-            new(Number(status.RaftIndex)),
-            new(Number(status.RaftAppliedIndex)),
+            new(DisplayFormat.FormatVersion(status)),
+            new(DisplayFormat.FormatDatabaseSize(status)),
+            new(FormatBool(status.ClaimsLeadership), status.ClaimsLeadership && view.Claims.Count > 1 ? Severity.Critical : null),
+            new(FormatBool(status.IsLearner)),
+            new(FormatNumber(status.Term)),
+            new(FormatNumber(status.RaftIndex)),
+            new(FormatNumber(status.RaftAppliedIndex)),
             new(string.Join("; ", status.Errors)),
         ];
 
-    public static IEnumerable<EndpointVerdict> WorstFirst(Round round) => round.Endpoints.OrderBy(e => LevelOf(e, round));
+    public static IEnumerable<EndpointHealth> OrderBySeverity(ClusterState state) => state.Endpoints.OrderBy(e => GetSeverity(e, state));
 
     /// <summary>Returns the severity of the alert for the endpoint's state.</summary>
-    public static Severity LevelOf(EndpointVerdict endpoint, Round round) =>
-        EndpointCauses.LevelOf(endpoint.State, round.View.HasLeader == true);
+    public static Severity GetSeverity(EndpointHealth endpoint, ClusterState state) =>
+        EndpointCauses.GetSeverity(endpoint.State, state.View.HasLeader == true);
 
     // Puts are rarely attempted while an alarm is active, so the last result may be an outdated success.
-    private static Fact OfOperation(EndpointVerdict endpoint, ProbeOperation operation) =>
-        operation == ProbeOperation.Put && endpoint.Traits.IsAlarmed
+    private static TableCell CreateOperationCell(EndpointHealth endpoint, ProbeOperation operation) =>
+        operation == ProbeOperation.Put && endpoint.Traits.HasAlarm
             ? new("rejected", Severity.Critical)
-            : endpoint.Probes.Operation(operation) is var probed && probed?.Last is { Succeeded: false }
-                ? new(Wording.OfRunning(probed), Severity.Critical)
-                : new(Wording.OfRunning(probed));
+            : endpoint.Probes.FindOperation(operation) is var snapshot && snapshot?.Last is { Succeeded: false }
+                ? new(DisplayFormat.FormatInFlightOrLatest(snapshot), Severity.Critical)
+                : new(DisplayFormat.FormatInFlightOrLatest(snapshot));
 
-    private static string Bool(bool value) => value ? "true" : "false";
+    private static string FormatBool(bool value) => value ? "true" : "false";
 
-    private static string Number(ulong value) => value.ToString();
+    private static string FormatNumber(ulong value) => value.ToString();
 }
 
 /// <summary>A table cell. <c>Level</c> is the severity to highlight it with, or null for no highlighting.</summary>
-internal readonly record struct Fact(string Text, Severity? Level = null);
+internal readonly record struct TableCell(string Text, Severity? Level = null);

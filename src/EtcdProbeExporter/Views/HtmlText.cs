@@ -11,14 +11,14 @@ namespace EtcdProbeExporter.Views;
 /// Builds HTML from interpolated strings. Literal parts are markup and interpolated values are HTML-encoded, so names and error messages
 /// from etcd cannot inject markup.
 /// </summary>
-internal sealed class HtmlText
+internal sealed class HtmlBuilder
 {
     private readonly StringBuilder _text = new();
 
     /// <summary>Starts a page and writes its title. The head element is left open.</summary>
-    public static HtmlText Page(string title)
+    public static HtmlBuilder BeginPage(string title)
     {
-        var html = new HtmlText();
+        var html = new HtmlBuilder();
         return html.Add($"""
             <!doctype html>
             <html lang="en">
@@ -31,17 +31,18 @@ internal sealed class HtmlText
     }
 
     /// <summary>Returns the hash by which a Content-Security-Policy allows an inline style or script.</summary>
-    public static string Hash(string content) => "sha256-" + Convert.ToBase64String(SHA256.HashData(Encoding.UTF8.GetBytes(content)));
+    public static string ComputeCspHash(string content) =>
+        "sha256-" + Convert.ToBase64String(SHA256.HashData(Encoding.UTF8.GetBytes(content)));
 
     /// <summary>Appends markup. Interpolated values are HTML-encoded and formatted with the invariant culture.</summary>
-    public HtmlText Add([InterpolatedStringHandlerArgument("")] ref Markup markup)
+    public HtmlBuilder Add([InterpolatedStringHandlerArgument("")] ref MarkupHandler markup)
     {
         _ = markup; // The handler has already written to this builder.
         return this;
     }
 
     /// <summary>Appends trusted markup without encoding it.</summary>
-    public HtmlText AddLiteral(string markup)
+    public HtmlBuilder AddLiteral(string markup)
     {
         _text.Append(markup);
         return this;
@@ -50,20 +51,20 @@ internal sealed class HtmlText
     public override string ToString() => _text.ToString();
 
     [InterpolatedStringHandler]
-    internal readonly ref struct Markup
+    internal readonly ref struct MarkupHandler
     {
-        private readonly StringBuilder _to;
+        private readonly StringBuilder _builder;
 
         // The interpolated string handler pattern requires the first two parameters.
-        public Markup(int literalLength, int formattedCount, HtmlText html)
+        public MarkupHandler(int literalLength, int formattedCount, HtmlBuilder html)
         {
-            _to = html._text;
-            _to.EnsureCapacity(_to.Length + literalLength + (formattedCount * 8));
+            _builder = html._text;
+            _builder.EnsureCapacity(_builder.Length + literalLength + (formattedCount * 8));
         }
 
-        public void AppendLiteral(string markup) => _to.Append(markup);
+        public void AppendLiteral(string markup) => _builder.Append(markup);
 
-        public void AppendFormatted(string? text) => _to.Append(HtmlEncoder.Default.Encode(text ?? ""));
+        public void AppendFormatted(string? text) => _builder.Append(HtmlEncoder.Default.Encode(text ?? ""));
 
         public void AppendFormatted<T>(T value)
             where T : IFormattable => AppendFormatted(value.ToString(null, CultureInfo.InvariantCulture));
@@ -71,18 +72,18 @@ internal sealed class HtmlText
 }
 
 /// <summary>Formats times for the status page and incident reports. All times are in UTC.</summary>
-internal static class PageClock
+internal static class TimeFormat
 {
     /// <summary>Formats the time of day, and includes the date if the time is at least 12 hours ago.</summary>
-    public static string Moment(DateTimeOffset at, DateTimeOffset now) =>
-        now - at < TimeSpan.FromHours(12) ? OfDay(at) : at.UtcDateTime.ToString("yyyy-MM-dd HH:mm");
+    public static string FormatRecent(DateTimeOffset at, DateTimeOffset now) =>
+        now - at < TimeSpan.FromHours(12) ? FormatTimeOfDay(at) : at.UtcDateTime.ToString("yyyy-MM-dd HH:mm");
 
     /// <summary>Returns a formatter for an incident's times. It includes the date if the incident crosses midnight.</summary>
-    public static Func<DateTimeOffset, string> Within(Incident incident, DateTimeOffset now) =>
-        incident.Began.UtcDateTime.Date == (incident.Ended ?? now).UtcDateTime.Date ? OfDay
+    public static Func<DateTimeOffset, string> CreateIncidentFormatter(Incident incident, DateTimeOffset now) =>
+        incident.Began.UtcDateTime.Date == (incident.Ended ?? now).UtcDateTime.Date ? FormatTimeOfDay
             : at => at.UtcDateTime.ToString("yyyy-MM-dd HH:mm:ss");
 
-    public static string OfHour(DateTimeOffset at) => at.UtcDateTime.ToString("HH:mm");
+    public static string FormatHourMinute(DateTimeOffset at) => at.UtcDateTime.ToString("HH:mm");
 
-    public static string OfDay(DateTimeOffset at) => at.UtcDateTime.ToString("HH:mm:ss");
+    public static string FormatTimeOfDay(DateTimeOffset at) => at.UtcDateTime.ToString("HH:mm:ss");
 }

@@ -5,51 +5,53 @@ using EtcdProbeExporter.Findings;
 namespace EtcdProbeExporter.Views;
 
 /// <summary>Formats incidents for the <c>report</c> subcommand, as terminal text or as Markdown for a postmortem.</summary>
-internal static class IncidentText
+internal static class IncidentReportFormatter
 {
     /// <param name="now">The time as of which the incidents are reported.</param>
     /// <param name="exporter">The address of the exporter that serves the runbooks, or null if it is unknown.</param>
-    public static string Of(IReadOnlyList<Incident> incidents, DateTimeOffset now, Uri? exporter, int width)
+    public static string FormatText(IReadOnlyList<Incident> incidents, DateTimeOffset now, Uri? exporter, int width)
     {
         var text = new StringBuilder();
         foreach (var incident in incidents)
         {
             text.Append(text.Length > 0 ? "\n" : "").Append(incident.Cluster).Append(": ")
-                .Append(WrappedText.Of(incident.Sentence, incident.Cluster.Length + 2, "  ", width));
-            foreach (var (name, value, _) in Facts(incident, now, exporter))
+                .Append(TextWrapper.Wrap(incident.Sentence, incident.Cluster.Length + 2, "  ", width));
+            foreach (var (name, value, _) in GetSummaryRows(incident, now, exporter))
             {
                 text.Append("  ").Append(name.PadRight(10))
-                    .Append(WrappedText.Of(value, 12, "            ", width));
+                    .Append(TextWrapper.Wrap(value, 12, "            ", width));
             }
 
             text.Append("  timeline\n");
-            foreach (var (at, what) in Timeline(incident, now))
+            foreach (var (at, description) in GetTimelineRows(incident, now))
             {
                 text.Append("    ").Append(at).Append("  ")
-                    .Append(WrappedText.Of(what, at.Length + 6, new string(' ', at.Length + 6), width));
+                    .Append(TextWrapper.Wrap(description, at.Length + 6, new string(' ', at.Length + 6), width));
             }
         }
 
         return text.Length > 0 ? text.ToString() : "No incidents.\n";
     }
 
-    /// <inheritdoc cref="Of"/>
-    public static string Markdown(IReadOnlyList<Incident> incidents, DateTimeOffset now, Uri? exporter)
+    /// <inheritdoc cref="FormatText"/>
+    public static string FormatMarkdown(IReadOnlyList<Incident> incidents, DateTimeOffset now, Uri? exporter)
     {
         var text = new StringBuilder("# etcd incidents\n");
         foreach (var incident in incidents)
         {
-            text.Append($"\n## {Escaped(incident.Cluster)}, {Wording.OfMinute(incident.Began)}\n\n{Escaped(incident.Sentence)}\n\n")
+            text.Append(
+                $"\n## {EscapeMarkdown(incident.Cluster)}, "
+                    + $"{DisplayFormat.FormatTimestampToMinute(incident.Began)}\n\n{EscapeMarkdown(incident.Sentence)}\n\n")
                 .Append("| | |\n|---|---|\n");
-            foreach (var (name, value, isCommand) in Facts(incident, now, exporter))
+            foreach (var (name, value, isCommand) in GetSummaryRows(incident, now, exporter))
             {
-                text.Append($"| {name} | {(isCommand ? $"`{Escaped(value)}`" : Escaped(value))} |\n");
+                text.Append($"| {name} | {(isCommand ? $"`{EscapeMarkdown(value)}`" : EscapeMarkdown(value))} |\n");
             }
 
             text.Append("\n| UTC | event |\n|---|---|\n");
-            foreach (var (at, what) in Timeline(incident, now))
+            foreach (var (at, description) in GetTimelineRows(incident, now))
             {
-                text.Append($"| {at} | {Escaped(what)} |\n");
+                text.Append($"| {at} | {EscapeMarkdown(description)} |\n");
             }
         }
 
@@ -57,7 +59,7 @@ internal static class IncidentText
     }
 
     /// <summary>Summarizes the client impact that the probes observed, in one line.</summary>
-    public static string Cost(Incident incident)
+    public static string FormatImpact(Incident incident)
     {
         var cost = incident.Cost;
         var parts = new List<string>();
@@ -68,34 +70,35 @@ internal static class IncidentText
 
         if (cost.NotWritableSeconds is > 0 and var seconds)
         {
-            parts.Add($"no endpoint acknowledged writes for {Span(seconds)}");
+            parts.Add($"no endpoint acknowledged writes for {FormatDuration(seconds)}");
         }
 
         parts.AddRange(cost.Endpoints.Select(
-            e => $"writes through {(e.Member.Length > 0 ? e.Member : e.Endpoint)} failed for {Span(e.NotWritableSeconds)}"));
+            e => $"writes through {(e.Member.Length > 0 ? e.Member : e.Endpoint)} failed for {FormatDuration(e.NotWritableSeconds)}"));
         if (cost.SlowestWriteSeconds is { } slowest)
         {
-            parts.Add($"the slowest successful write took {Wording.Of(TimeSpan.FromSeconds(slowest))}");
+            parts.Add($"the slowest successful write took {DisplayFormat.FormatLatency(TimeSpan.FromSeconds(slowest))}");
         }
 
         return string.Join("; ", parts);
     }
 
-    private static IEnumerable<ReportRow> Facts(Incident incident, DateTimeOffset now, Uri? exporter)
+    private static IEnumerable<ReportRow> GetSummaryRows(Incident incident, DateTimeOffset now, Uri? exporter)
     {
-        var (lasted, clock) = (Wording.OfSpan(incident.Lasted), PageClock.Within(incident, now));
+        var (duration, formatTime) = (DisplayFormat.FormatDuration(incident.Duration), TimeFormat.CreateIncidentFormatter(incident, now));
         yield return new("when", incident.Ended is { } end
-            ? $"{Wording.OfMoment(incident.Began)} to {Wording.OfMoment(end)}, {lasted}"
-            : $"since {Wording.OfMoment(incident.Began)}, for {lasted}, {(IncidentWords.Fails(incident) ? "ongoing" : "recovering")} as of "
-                + Wording.OfMoment(now));
+            ? $"{DisplayFormat.FormatTimestamp(incident.Began)} to {DisplayFormat.FormatTimestamp(end)}, {duration}"
+            : $"since {DisplayFormat.FormatTimestamp(incident.Began)}, for {duration}, "
+                + $"{(IncidentHeadline.HasOngoingFault(incident) ? "ongoing" : "recovering")} as of "
+                + DisplayFormat.FormatTimestamp(now));
         var cause = incident.Cause;
         yield return new("cause", cause.Text);
         foreach (var fault in incident.Faults.Where(f => f != cause).OrderBy(f => f.Since))
         {
-            yield return new("also", $"{clock(fault.Since)} {fault.Text}");
+            yield return new("also", $"{formatTime(fault.Since)} {fault.Text}");
         }
 
-        yield return new("impact", Cost(incident));
+        yield return new("impact", FormatImpact(incident));
         if (incident.EndedBy is { } ended)
         {
             yield return new("ended by", ended);
@@ -106,9 +109,9 @@ internal static class IncidentText
             yield return new("do now", step);
         }
 
-        foreach (var alert in IncidentCause.Runbooks(incident))
+        foreach (var alert in RootCauseSelector.GetRunbooks(incident))
         {
-            yield return new("runbook", RunbookOf(alert, incident, exporter), IsCommand: exporter is null);
+            yield return new("runbook", GetRunbookReference(alert, incident, exporter), IsCommand: exporter is null);
         }
     }
 
@@ -117,31 +120,31 @@ internal static class IncidentText
     /// address.
     /// </summary>
     /// <param name="exporter">The address of the exporter that serves the runbooks, or null if it is unknown.</param>
-    private static string RunbookOf(string alert, Incident incident, Uri? exporter)
+    private static string GetRunbookReference(string alert, Incident incident, Uri? exporter)
     {
         var fault = incident.Cause.Alert == alert ? incident.Cause : incident.Faults.FirstOrDefault(f => f.Alert == alert);
-        return RunbookLink.UrlOrCommand(exporter, alert, incident.Cluster, fault?.Endpoint);
+        return RunbookLink.GetUrlOrCommand(exporter, alert, incident.Cluster, fault?.Endpoint);
     }
 
     /// <summary>Returns the timeline entries, with a marker where events were omitted from the middle of a long timeline.</summary>
-    private static IEnumerable<(string At, string What)> Timeline(Incident incident, DateTimeOffset now)
+    private static IEnumerable<(string At, string Description)> GetTimelineRows(Incident incident, DateTimeOffset now)
     {
-        var clock = PageClock.Within(incident, now);
-        foreach (var (index, happened) in incident.Timeline.Index())
+        var formatTime = TimeFormat.CreateIncidentFormatter(incident, now);
+        foreach (var (index, timelineEvent) in incident.Timeline.Index())
         {
-            if (index == IncidentFold.FirstEvents && incident.EventsLeftOut > 0)
+            if (index == IncidentTracker.LeadingEvents && incident.EventsLeftOut > 0)
             {
-                yield return ("...".PadRight(clock(incident.Began).Length), $"{incident.EventsLeftOut} events omitted");
+                yield return ("...".PadRight(formatTime(incident.Began).Length), $"{incident.EventsLeftOut} events omitted");
             }
 
-            yield return (clock(happened.At), happened.Text);
+            yield return (formatTime(timelineEvent.At), timelineEvent.Text);
         }
     }
 
-    private static string Span(double seconds) => Wording.OfSpan(TimeSpan.FromSeconds(seconds));
+    private static string FormatDuration(double seconds) => DisplayFormat.FormatDuration(TimeSpan.FromSeconds(seconds));
 
     /// <summary>Escapes text from members or network errors so that it cannot break a table or inject HTML.</summary>
-    private static string Escaped(string text) => text
+    private static string EscapeMarkdown(string text) => text
         .Replace("\n", " ", StringComparison.Ordinal)
         .Replace("|", "\\|", StringComparison.Ordinal)
         .Replace("<", "&lt;", StringComparison.Ordinal);

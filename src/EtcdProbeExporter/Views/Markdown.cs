@@ -7,110 +7,110 @@ namespace EtcdProbeExporter.Views;
 /// Parses the subset of Markdown that the runbooks use. Blocks are a title, section headings, paragraphs, hyphen lists, command blocks and
 /// tables. Inline elements are code, bold text and links to other runbooks. Anything else is plain text, so parsing never fails.
 /// </summary>
-internal static partial class Markdown
+internal static partial class MarkdownParser
 {
     private const string Fence = "```";
 
-    public static IReadOnlyList<MarkdownBlock> Read(string text)
+    public static IReadOnlyList<MarkdownBlock> Parse(string text)
     {
         var blocks = new List<MarkdownBlock>();
-        var rest = new Queue<string>(text.ReplaceLineEndings("\n").Split('\n'));
-        while (rest.TryDequeue(out var line))
+        var remaining = new Queue<string>(text.ReplaceLineEndings("\n").Split('\n'));
+        while (remaining.TryDequeue(out var line))
         {
-            if (KindOf(line) is not { } kind)
+            if (GetBlockKind(line) is not { } kind)
             {
                 continue;
             }
 
-            List<string> lines = kind == MarkdownKind.Commands ? [] : [Content(line, kind)];
-            while (rest.TryPeek(out var next) && GoesOn(kind, next))
+            List<string> lines = kind == MarkdownBlockKind.Commands ? [] : [StripMarker(line, kind)];
+            while (remaining.TryPeek(out var next) && ContinuesBlock(kind, next))
             {
-                rest.Dequeue();
-                if (kind == MarkdownKind.Text || (kind == MarkdownKind.List && !IsItem(next)))
+                remaining.Dequeue();
+                if (kind == MarkdownBlockKind.Text || (kind == MarkdownBlockKind.List && !IsListItem(next)))
                 {
                     lines[^1] += " " + next.Trim();
                 }
                 else
                 {
-                    lines.Add(Content(next, kind));
+                    lines.Add(StripMarker(next, kind));
                 }
             }
 
-            if (kind == MarkdownKind.Commands)
+            if (kind == MarkdownBlockKind.Commands)
             {
-                rest.TryDequeue(out _); // Skip the closing fence.
+                remaining.TryDequeue(out _); // Skip the closing fence.
             }
 
-            blocks.Add(new MarkdownBlock(kind, kind == MarkdownKind.Table ? [.. lines.Where(row => !IsRule(row))] : lines));
+            blocks.Add(new MarkdownBlock(kind, kind == MarkdownBlockKind.Table ? [.. lines.Where(row => !IsDelimiterRow(row))] : lines));
         }
 
         return blocks;
     }
 
     /// <summary>Splits a table row into its cells.</summary>
-    public static IReadOnlyList<string> Cells(string row) => row.Trim().Trim('|').Split('|', StringSplitOptions.TrimEntries);
+    public static IReadOnlyList<string> SplitCells(string row) => row.Trim().Trim('|').Split('|', StringSplitOptions.TrimEntries);
 
     /// <summary>Splits a line into its inline elements, in order.</summary>
-    public static IEnumerable<MarkdownSpan> Spans(string line)
+    public static IEnumerable<MarkdownSpan> ParseSpans(string line)
     {
         var end = 0;
-        foreach (Match found in Marked().Matches(line))
+        foreach (Match match in InlineElementRegex().Matches(line))
         {
-            if (found.Index > end)
+            if (match.Index > end)
             {
-                yield return new MarkdownSpan(SpanKind.Text, line[end..found.Index]);
+                yield return new MarkdownSpan(MarkdownSpanKind.Text, line[end..match.Index]);
             }
 
-            end = found.Index + found.Length;
-            yield return found.Groups["code"] is { Success: true } code ? new MarkdownSpan(SpanKind.Code, code.Value)
-                : found.Groups["bold"] is { Success: true } bold ? new MarkdownSpan(SpanKind.Bold, bold.Value)
-                : new MarkdownSpan(SpanKind.Runbook, found.Groups["name"].Value);
+            end = match.Index + match.Length;
+            yield return match.Groups["code"] is { Success: true } code ? new MarkdownSpan(MarkdownSpanKind.Code, code.Value)
+                : match.Groups["bold"] is { Success: true } bold ? new MarkdownSpan(MarkdownSpanKind.Bold, bold.Value)
+                : new MarkdownSpan(MarkdownSpanKind.Runbook, match.Groups["name"].Value);
         }
 
         if (end < line.Length)
         {
-            yield return new MarkdownSpan(SpanKind.Text, line[end..]);
+            yield return new MarkdownSpan(MarkdownSpanKind.Text, line[end..]);
         }
     }
 
-    private static MarkdownKind? KindOf(string line) => line switch
+    private static MarkdownBlockKind? GetBlockKind(string line) => line switch
     {
         _ when string.IsNullOrWhiteSpace(line) => null,
-        _ when line.StartsWith(Fence, StringComparison.Ordinal) => MarkdownKind.Commands,
-        _ when line.StartsWith("# ", StringComparison.Ordinal) => MarkdownKind.Title,
-        _ when line.StartsWith("## ", StringComparison.Ordinal) => MarkdownKind.Section,
-        _ when line.StartsWith('|') => MarkdownKind.Table,
-        _ when IsItem(line) => MarkdownKind.List,
-        _ => MarkdownKind.Text,
+        _ when line.StartsWith(Fence, StringComparison.Ordinal) => MarkdownBlockKind.Commands,
+        _ when line.StartsWith("# ", StringComparison.Ordinal) => MarkdownBlockKind.Title,
+        _ when line.StartsWith("## ", StringComparison.Ordinal) => MarkdownBlockKind.Section,
+        _ when line.StartsWith('|') => MarkdownBlockKind.Table,
+        _ when IsListItem(line) => MarkdownBlockKind.List,
+        _ => MarkdownBlockKind.Text,
     };
 
-    private static bool GoesOn(MarkdownKind kind, string next) => kind switch
+    private static bool ContinuesBlock(MarkdownBlockKind kind, string next) => kind switch
     {
-        MarkdownKind.Title or MarkdownKind.Section => false,
-        MarkdownKind.Commands => !next.StartsWith(Fence, StringComparison.Ordinal),
-        MarkdownKind.List => KindOf(next) == MarkdownKind.List
-            || (KindOf(next) == MarkdownKind.Text && next.StartsWith("  ", StringComparison.Ordinal)),
-        _ => KindOf(next) == kind,
+        MarkdownBlockKind.Title or MarkdownBlockKind.Section => false,
+        MarkdownBlockKind.Commands => !next.StartsWith(Fence, StringComparison.Ordinal),
+        MarkdownBlockKind.List => GetBlockKind(next) == MarkdownBlockKind.List
+            || (GetBlockKind(next) == MarkdownBlockKind.Text && next.StartsWith("  ", StringComparison.Ordinal)),
+        _ => GetBlockKind(next) == kind,
     };
 
-    private static string Content(string line, MarkdownKind kind) => kind switch
+    private static string StripMarker(string line, MarkdownBlockKind kind) => kind switch
     {
-        MarkdownKind.Title or MarkdownKind.List => line[2..],
-        MarkdownKind.Section => line[3..],
+        MarkdownBlockKind.Title or MarkdownBlockKind.List => line[2..],
+        MarkdownBlockKind.Section => line[3..],
         _ => line,
     };
 
-    private static bool IsItem(string line) => line.StartsWith("- ", StringComparison.Ordinal);
+    private static bool IsListItem(string line) => line.StartsWith("- ", StringComparison.Ordinal);
 
-    private static bool IsRule(string row) => row.AsSpan().Trim("|- :").IsEmpty && row.Contains('-', StringComparison.Ordinal);
+    private static bool IsDelimiterRow(string row) => row.AsSpan().Trim("|- :").IsEmpty && row.Contains('-', StringComparison.Ordinal);
 
     // A runbook name becomes a link even without link syntax.
     [GeneratedRegex(
         @"`(?<code>[^`]+)`|\*\*(?<bold>[^*]+)\*\*|\[[^\]\[]+\]\((?<name>\w+)\.md\)|\b(?<name>Etcd[A-Z][a-z]+[A-Z][A-Za-z]+)\b")]
-    private static partial Regex Marked();
+    private static partial Regex InlineElementRegex();
 }
 
-internal enum MarkdownKind
+internal enum MarkdownBlockKind
 {
     Title,
     Section,
@@ -123,9 +123,9 @@ internal enum MarkdownKind
 }
 
 /// <summary>A block with one line per list item, table row or command. A title, heading or paragraph has a single line.</summary>
-internal sealed record MarkdownBlock(MarkdownKind Kind, IReadOnlyList<string> Lines);
+internal sealed record MarkdownBlock(MarkdownBlockKind Kind, IReadOnlyList<string> Lines);
 
-internal enum SpanKind
+internal enum MarkdownSpanKind
 {
     Text,
     Code,
@@ -135,21 +135,21 @@ internal enum SpanKind
     Runbook,
 }
 
-internal readonly record struct MarkdownSpan(SpanKind Kind, string Text);
+internal readonly record struct MarkdownSpan(MarkdownSpanKind Kind, string Text);
 
 /// <summary>Splits a runbook into sections and puts those needed first (what to do and what not to do) at the top.</summary>
 internal static class RunbookSections
 {
-    private const string Variables = "Set these variables first";
+    private const string VariablesTitle = "Set these variables first";
 
-    private static readonly string[] First = [DoNow.Section, Variables, "Remedy", "Do not"];
+    private static readonly string[] LeadingTitles = [RunbookSteps.SectionTitle, VariablesTitle, "Remedy", "Do not"];
 
-    public static IReadOnlyList<RunbookSection> Of(string runbook)
+    public static IReadOnlyList<RunbookSection> Parse(string runbook)
     {
         var sections = new List<RunbookSection>();
-        foreach (var block in Markdown.Read(runbook).Where(block => block.Kind != MarkdownKind.Title))
+        foreach (var block in MarkdownParser.Parse(runbook).Where(block => block.Kind != MarkdownBlockKind.Title))
         {
-            if (block.Kind == MarkdownKind.Section)
+            if (block.Kind == MarkdownBlockKind.Section)
             {
                 sections.Add(new RunbookSection(block.Lines[0], []));
             }
@@ -160,7 +160,8 @@ internal static class RunbookSections
         }
 
         MoveVariables(sections);
-        return [.. sections.OrderBy(section => Array.IndexOf(First, section.Title) is >= 0 and var rank ? rank : First.Length)];
+        return [.. sections.OrderBy(section => Array.IndexOf(LeadingTitles, section.Title) is >= 0 and var rank
+            ? rank : LeadingTitles.Length)];
     }
 
     /// <summary>
@@ -170,19 +171,19 @@ internal static class RunbookSections
     {
         foreach (var blocks in sections.Select(section => section.Blocks))
         {
-            var place = blocks.FindIndex(block => block.Kind == MarkdownKind.Commands && IsVariable(block.Lines[0]));
-            if (place >= 0)
+            var index = blocks.FindIndex(block => block.Kind == MarkdownBlockKind.Commands && IsExport(block.Lines[0]));
+            if (index >= 0)
             {
-                var lines = blocks[place].Lines;
-                var (set, others) = (lines.TakeWhile(IsVariable), lines.SkipWhile(IsVariable));
-                sections.Add(new RunbookSection(Variables, [new MarkdownBlock(MarkdownKind.Commands, [.. set])]));
-                blocks.RemoveAt(place);
-                blocks.InsertRange(place, others.Any() ? [new MarkdownBlock(MarkdownKind.Commands, [.. others])] : []);
+                var lines = blocks[index].Lines;
+                var (assignments, commands) = (lines.TakeWhile(IsExport), lines.SkipWhile(IsExport));
+                sections.Add(new RunbookSection(VariablesTitle, [new MarkdownBlock(MarkdownBlockKind.Commands, [.. assignments])]));
+                blocks.RemoveAt(index);
+                blocks.InsertRange(index, commands.Any() ? [new MarkdownBlock(MarkdownBlockKind.Commands, [.. commands])] : []);
                 return;
             }
         }
 
-        static bool IsVariable(string line) => line.StartsWith("export ", StringComparison.Ordinal);
+        static bool IsExport(string line) => line.StartsWith("export ", StringComparison.Ordinal);
     }
 }
 

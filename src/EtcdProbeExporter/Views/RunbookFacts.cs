@@ -13,9 +13,9 @@ namespace EtcdProbeExporter.Views;
 /// cluster. The exporter serves them as <c>/runbooks/NAME.json</c> for a remote <c>runbook</c> subcommand, so the property names are JSON
 /// fields. This type never contains secrets.
 /// </summary>
-internal sealed record RunbookFacts
+internal sealed record RunbookContext
 {
-    private const int MostNames = 10;
+    private const int MaxListedNames = 10;
 
     /// <summary>The cluster name, or null if the cluster is unknown or ambiguous.</summary>
     public string? Cluster { get; init; }
@@ -70,59 +70,61 @@ internal sealed record RunbookFacts
     /// <summary>Creates the context from the configuration alone.</summary>
     /// <param name="cluster">The cluster's configuration. It has no name or endpoints if the cluster is unknown.</param>
     /// <param name="endpoint">The affected endpoint, or null if there is none or it is unknown.</param>
-    public static RunbookFacts Of(ClusterConfiguration cluster, EndpointAddress? endpoint)
+    public static RunbookContext FromConfiguration(ClusterConfiguration cluster, EndpointAddress? endpoint)
     {
-        var facts = new RunbookFacts
+        var context = new RunbookContext
         {
             Cluster = cluster.Name.Length > 0 ? cluster.Name : null,
-            Endpoints = [.. cluster.Endpoints.Select(Address)],
-            One = cluster.Endpoints.Select(Address).FirstOrDefault(),
+            Endpoints = [.. cluster.Endpoints.Select(FormatAddress)],
+            One = cluster.Endpoints.Select(FormatAddress).FirstOrDefault(),
             Concerned = endpoint is null ? null : new RunbookEndpoint
             {
                 Label = endpoint.Label,
-                Address = Address(endpoint),
+                Address = FormatAddress(endpoint),
                 Node = endpoint.IsLoopback ? endpoint.Name ?? endpoint.Host : endpoint.Host,
                 Member = endpoint.Name ?? "",
                 Metrics = MetricsUrlTemplate.Resolve(cluster, endpoint).ToString(),
             },
         };
-        return facts.With(cluster);
+        return context.WithCredentials(cluster);
     }
 
     /// <summary>Creates the context from the cluster state that an exporter observed.</summary>
     /// <param name="configuration">The configuration of the same cluster, or null if it is unknown.</param>
     /// <param name="endpoint">The label of the affected endpoint, or null if there is none or it is unknown.</param>
     /// <param name="exporter">The URL at which the reader can reach this exporter, or null if it is unknown.</param>
-    public static RunbookFacts Of(Round round, ClusterConfiguration? configuration, string? endpoint, Uri? exporter)
+    public static RunbookContext FromClusterState(ClusterState state, ClusterConfiguration? configuration, string? endpoint, Uri? exporter)
     {
-        var concerned = round.Endpoint(endpoint);
-        var named = round.View.MemberList is { Count: > 0 } list && list.All(m => m.Name.Length > 0 && m.PeerUrls.Count > 0)
+        var affected = state.FindEndpoint(endpoint);
+        var namedMembers = state.View.MemberList is { Count: > 0 } list && list.All(m => m.Name.Length > 0 && m.PeerUrls.Count > 0)
             && !list.Any(m => MemberNames.IsShared(m.Name, list)) ? list : [];
-        var facts = new RunbookFacts
+        var context = new RunbookContext
         {
-            Cluster = round.Name,
-            Endpoints = [.. round.Endpoints.Select(e => Address(e.Probes.Address))],
-            One = round.Endpoints.Where(e => e.Probes is { Status: not null, Kind: null or EndpointKind.Member })
+            Cluster = state.Name,
+            Endpoints = [.. state.Endpoints.Select(e => FormatAddress(e.Probes.Address))],
+            One = state.Endpoints.Where(e => e.Probes is { Status: not null, Kind: null or EndpointKind.Member })
                 .OrderByDescending(e => e.IsHealthy).ThenByDescending(e => e.Probes.Status!.RaftIndex)
-                .Select(e => Address(e.Probes.Address)).FirstOrDefault(),
-            Concerned = concerned is null ? null : Endpoint(concerned, round, exporter),
-            Order = Ordered(round),
-            InitialCluster = named.Count == 0 ? null : string.Join(',', named.SelectMany(m => m.PeerUrls.Select(url => $"{m.Name}={url}"))),
+                .Select(e => FormatAddress(e.Probes.Address)).FirstOrDefault(),
+            Concerned = affected is null ? null : CreateEndpoint(affected, state, exporter),
+            Order = GetRollingOrder(state),
+            InitialCluster = namedMembers.Count == 0
+                ? null : string.Join(',', namedMembers.SelectMany(m => m.PeerUrls.Select(url => $"{m.Name}={url}"))),
             Exporter = exporter?.ToString().TrimEnd('/'),
-            Notice = IsCalm(round, concerned)
-                ? $"The exporter currently reports no problems with {concerned?.Label ?? $"cluster {round.Name}"}. "
+            Notice = HasNoProblems(state, affected)
+                ? $"The exporter currently reports no problems with {affected?.Label ?? $"cluster {state.Name}"}. "
                     + "Confirm that the alert is still firing before you act."
                 : null,
         };
-        return facts.With(configuration) with { HasForeignPaths = true };
+        return context.WithCredentials(configuration) with { HasForeignPaths = true };
     }
 
     /// <summary>Formats names to choose from. The list is truncated because a fleet may have hundreds.</summary>
-    public static string Some(IReadOnlyList<string> names) =>
-        names.Count > MostNames ? $"{string.Join(", ", names.Take(MostNames))} and {names.Count - MostNames} more" : Wording.List(names);
+    public static string FormatChoices(IReadOnlyList<string> names) =>
+        names.Count > MaxListedNames
+            ? $"{string.Join(", ", names.Take(MaxListedNames))} and {names.Count - MaxListedNames} more" : DisplayFormat.JoinNames(names);
 
     /// <summary>Returns a copy with the TLS paths and authentication settings of the local configuration.</summary>
-    public RunbookFacts With(ClusterConfiguration? cluster) => cluster is null ? this : this with
+    public RunbookContext WithCredentials(ClusterConfiguration? cluster) => cluster is null ? this : this with
     {
         HasForeignPaths = false,
         CaFile = cluster.Tls.CaFile,
@@ -132,19 +134,19 @@ internal sealed record RunbookFacts
         HasUsers = HasUsers || cluster.Auth is not null,
     };
 
-    private static RunbookEndpoint Endpoint(EndpointVerdict endpoint, Round round, Uri? exporter)
+    private static RunbookEndpoint CreateEndpoint(EndpointHealth endpoint, ClusterState state, Uri? exporter)
     {
-        var (probes, view) = (endpoint.Probes, round.View);
+        var (probes, view) = (endpoint.Probes, state.View);
         return new RunbookEndpoint
         {
             Label = probes.Address.Label,
-            Address = Address(probes.Address),
-            Node = FirstStep.NodeOf(probes, view),
-            Member = Wording.OwnNameOf(probes, view),
+            Address = FormatAddress(probes.Address),
+            Node = FirstStep.GetNodeName(probes, view),
+            Member = DisplayFormat.GetUniqueMemberName(probes, view),
 
             // The URL goes through the exporter, which has the client certificate that the member may require.
             Metrics = exporter is null ? null
-                : $"{exporter.ToString().TrimEnd('/')}/etcd/metrics?cluster={Uri.EscapeDataString(round.Name)}"
+                : $"{exporter.ToString().TrimEnd('/')}/etcd/metrics?cluster={Uri.EscapeDataString(state.Name)}"
                     + $"&endpoint={Uri.EscapeDataString(probes.Address.Label)}",
         };
     }
@@ -153,29 +155,29 @@ internal sealed record RunbookFacts
     /// Lists each member once, with the leader last, by its probed address or else an advertised one. The list is empty unless every member
     /// has an address, because the reader would not notice an omitted member.
     /// </summary>
-    private static List<RunbookMember> Ordered(Round round)
+    private static List<RunbookMember> GetRollingOrder(ClusterState state)
     {
-        var view = round.View;
+        var view = state.View;
         if (view.Leader is not { } leader || view.MemberList is not { } list)
         {
             return [];
         }
 
-        var probed = round.Endpoints.Select(e => e.Probes).Where(p => p.Kind is null or EndpointKind.Member)
-            .ToLookup(p => view.MemberAt(p)?.Id, p => Address(p.Address));
+        var probedAddresses = state.Endpoints.Select(e => e.Probes).Where(p => p.Kind is null or EndpointKind.Member)
+            .ToLookup(p => view.FindMember(p)?.Id, p => FormatAddress(p.Address));
         var members = list.OrderBy(m => m.Id == leader.MemberId).Select(m => new RunbookMember(
-            probed[m.Id].FirstOrDefault() ?? m.ClientUrls.FirstOrDefault(url => !EndpointAddress.LeadsBack(url)) ?? "",
+            probedAddresses[m.Id].FirstOrDefault() ?? m.ClientUrls.FirstOrDefault(url => !EndpointAddress.IsLoopbackUrl(url)) ?? "",
             m.Name,
             m.Id == leader.MemberId)).ToList();
         return members.TrueForAll(m => m.Address.Length > 0) && members.Exists(m => m.Leads) ? members : [];
     }
 
-    private static bool IsCalm(Round round, EndpointVerdict? concerned) => concerned is null ? round.IsHealthy
-        : concerned.IsHealthy
-            && round.Findings.All(f => f.Level == Severity.Info || f.Endpoint != concerned.Label);
+    private static bool HasNoProblems(ClusterState state, EndpointHealth? affected) => affected is null ? state.IsHealthy
+        : affected.IsHealthy
+            && state.Findings.All(f => f.Level == Severity.Info || f.Endpoint != affected.Label);
 
     // Without a scheme, etcdctl uses TLS only if it is given a certificate.
-    private static string Address(EndpointAddress address) => address.IsTls ? address.ToString() : address.Authority;
+    private static string FormatAddress(EndpointAddress address) => address.IsTls ? address.ToString() : address.Authority;
 }
 
 /// <summary>The endpoint that a runbook is opened for. The property names are JSON fields.</summary>
@@ -201,5 +203,5 @@ internal sealed record RunbookEndpoint
 internal sealed record RunbookMember(string Address, string Name, bool Leads);
 
 [JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.SnakeCaseLower)]
-[JsonSerializable(typeof(RunbookFacts))]
+[JsonSerializable(typeof(RunbookContext))]
 internal sealed partial class RunbookJsonContext : JsonSerializerContext;

@@ -7,94 +7,97 @@ using EtcdProbeExporter.Settings;
 namespace EtcdProbeExporter.Views;
 
 /// <summary>Formats runbooks for a terminal. Prose is wrapped, but commands are not, so that they can be copied.</summary>
-internal static class RunbookText
+internal static class RunbookTextFormatter
 {
     /// <summary>Longer lines are hard to read.</summary>
-    private const int Widest = 100;
+    private const int MaxWidth = 100;
 
     /// <summary>Replaces spaces in inline code during wrapping, which keeps the code on one line.</summary>
-    private const char Unbroken = '\u00a0';
+    private const char NonBreakingSpace = '\u00a0';
 
     /// <summary>Formats a runbook, or returns null if there is no runbook with that name.</summary>
     /// <param name="values">The cluster's values to substitute.</param>
-    public static string? Of(string name, RunbookValues values, int width)
+    public static string? Format(string name, RunbookSubstitutions values, int width)
     {
-        if (Alerts.All.FirstOrDefault(alert => alert.Name == name) is not { } alert || ShippedFiles.Runbook(name) is not { } runbook)
+        if (AlertCatalog.All.FirstOrDefault(alert => alert.Name == name) is not { } alert
+            || ShippedFiles.FindRunbook(name) is not { } runbook)
         {
             return null;
         }
 
         var text = new StringBuilder(name).Append('\n');
-        var facts = values.Facts;
-        Line(text, facts.Wrong ?? alert.Summary, "", "");
-        if (facts.Notice is { } notice && facts.Wrong is null)
+        var context = values.Context;
+        AppendLine(text, context.Wrong ?? alert.Summary, "", "");
+        if (context.Notice is { } notice && context.Wrong is null)
         {
-            Line(text, notice, "", "");
+            AppendLine(text, notice, "", "");
         }
 
-        foreach (var section in RunbookSections.Of(runbook))
+        foreach (var section in RunbookSections.Parse(runbook))
         {
             text.Append('\n').Append(section.Title).Append('\n');
-            MarkdownBlock? before = null;
-            foreach (var block in section.Title == DoNow.Section && facts.DoNow is { } step
-                ? [new MarkdownBlock(MarkdownKind.Text, [step])]
+            MarkdownBlock? previous = null;
+            foreach (var block in section.Title == RunbookSteps.SectionTitle && context.DoNow is { } step
+                ? [new MarkdownBlock(MarkdownBlockKind.Text, [step])]
                 : section.Blocks)
             {
                 // Blank lines around commands make them easier to select with a mouse.
-                var isSetOff = before is not null && (before.Kind == MarkdownKind.Commands || block.Kind == MarkdownKind.Commands);
-                text.Append(isSetOff ? "\n" : "");
-                Block(block);
-                before = block;
+                var needsBlankLine = previous is not null
+                    && (previous.Kind == MarkdownBlockKind.Commands || block.Kind == MarkdownBlockKind.Commands);
+                text.Append(needsBlankLine ? "\n" : "");
+                AppendBlock(block);
+                previous = block;
             }
         }
 
         return text.ToString();
 
-        void Block(MarkdownBlock block)
+        void AppendBlock(MarkdownBlock block)
         {
             switch (block.Kind)
             {
-                case MarkdownKind.Commands:
-                    text.AppendJoin("", block.Lines.SelectMany(values.Commands).Select(line => $"    {line}\n"));
+                case MarkdownBlockKind.Commands:
+                    text.AppendJoin("", block.Lines.SelectMany(values.ExpandCommand).Select(line => $"    {line}\n"));
                     break;
-                case MarkdownKind.List:
-                    Each(block.Lines, "  - ", "    ");
+                case MarkdownBlockKind.List:
+                    AppendLines(block.Lines, "  - ", "    ");
                     break;
-                case MarkdownKind.Table:
-                    Each(block.Lines.Skip(1).Select(Row), "  - ", "    ");
+                case MarkdownBlockKind.Table:
+                    AppendLines(block.Lines.Skip(1).Select(FormatRow), "  - ", "    ");
                     break;
                 default:
-                    Each(block.Lines, "  ", "  ");
+                    AppendLines(block.Lines, "  ", "  ");
                     break;
             }
         }
 
-        void Each(IEnumerable<string> lines, string first, string others)
+        void AppendLines(IEnumerable<string> lines, string firstIndent, string hangingIndent)
         {
             foreach (var line in lines)
             {
-                Line(text, line, first, others);
+                AppendLine(text, line, firstIndent, hangingIndent);
             }
         }
 
-        void Line(StringBuilder to, string line, string first, string others)
+        void AppendLine(StringBuilder output, string line, string firstIndent, string hangingIndent)
         {
-            var words = string.Concat(Markdown.Spans(line).Select(span => span.Kind switch
+            var content = string.Concat(MarkdownParser.ParseSpans(line).Select(span => span.Kind switch
             {
-                SpanKind.Code => $"`{values.Code(span.Text).Replace(' ', Unbroken)}`",
-                SpanKind.Text => values.Text(span.Text),
+                MarkdownSpanKind.Code => $"`{values.ExpandInlineCode(span.Text).Replace(' ', NonBreakingSpace)}`",
+                MarkdownSpanKind.Text => values.ExpandText(span.Text),
                 _ => span.Text,
             }));
-            to.Append(first).Append(WrappedText.Of(words, first.Length, others, Math.Min(width, Widest)).Replace(Unbroken, ' '));
+            output.Append(firstIndent).Append(
+                TextWrapper.Wrap(content, firstIndent.Length, hangingIndent, Math.Min(width, MaxWidth)).Replace(NonBreakingSpace, ' '));
         }
     }
 
-    private static string Row(string row) => string.Join("; ", Markdown.Cells(row).Where(cell => cell.Length > 0));
+    private static string FormatRow(string row) => string.Join("; ", MarkdownParser.SplitCells(row).Where(cell => cell.Length > 0));
 
     /// <summary>Lists the name and summary of every runbook.</summary>
-    public static string List()
+    public static string FormatIndex()
     {
-        var alerts = Alerts.All.DistinctBy(alert => alert.Name).OrderBy(alert => alert.Name, StringComparer.Ordinal).ToList();
+        var alerts = AlertCatalog.All.DistinctBy(alert => alert.Name).OrderBy(alert => alert.Name, StringComparer.Ordinal).ToList();
         var column = alerts.Max(alert => alert.Name.Length) + 2;
         return string.Concat(alerts.Select(alert => $"{alert.Name.PadRight(column)}{alert.Summary}\n"));
     }
@@ -104,16 +107,16 @@ internal static class RunbookText
 /// Builds the command line that prints a finding's runbook with the cluster's own addresses. It is meant to be pasted into the shell that
 /// ran <c>check</c>. It never includes a password, because the runbook does not need one.
 /// </summary>
-internal static class RunbookLine
+internal static class RunbookCommandLine
 {
-    /// <param name="round">The state of the same cluster, which also includes discovered endpoints.</param>
-    public static string Of(Finding finding, Round round, ClusterConfiguration cluster)
+    /// <param name="state">The state of the same cluster, which also includes discovered endpoints.</param>
+    public static string Build(Finding finding, ClusterState state, ClusterConfiguration cluster)
     {
-        var (tls, addresses) = (cluster.Tls, round.Endpoints.Select(e => e.Probes.Address).ToList());
+        var (tls, addresses) = (cluster.Tls, state.Endpoints.Select(e => e.Probes.Address).ToList());
 
         // If any TLS flag is given, an address without a scheme means https.
-        var isPlain = addresses.TrueForAll(a => !a.IsTls) && (tls.CaFile ?? tls.CertFile) is null && !tls.InsecureSkipVerify;
-        var endpoints = addresses.Select(a => (a.Name is null ? "" : $"{a.Name}=") + (isPlain ? a.Authority : a.ToString()));
+        var isPlaintext = addresses.TrueForAll(a => !a.IsTls) && (tls.CaFile ?? tls.CertFile) is null && !tls.InsecureSkipVerify;
+        var endpoints = addresses.Select(a => (a.Name is null ? "" : $"{a.Name}=") + (isPlaintext ? a.Authority : a.ToString()));
         (string Flag, string? Value)[] flags =
         [
             (ClusterSettings.Endpoints.Flag!, string.Join(',', endpoints)),
@@ -123,9 +126,9 @@ internal static class RunbookLine
             (AuthSettings.Username.Flag!, cluster.Auth?.Username),
             ("--endpoint", finding.Endpoint),
         ];
-        var given = flags.Select(flag => (flag.Flag, Value: flag.Value is null ? null : RunbookValues.Quoted(flag.Value)))
+        var arguments = flags.Select(flag => (flag.Flag, Value: flag.Value is null ? null : RunbookSubstitutions.ShellQuote(flag.Value)))
             .Where(flag => flag.Value is not null).Select(flag => $" {flag.Flag} {flag.Value}");
-        return $"etcd-probe-exporter runbook {finding.Runbook}{string.Concat(given)}"
+        return $"etcd-probe-exporter runbook {finding.Runbook}{string.Concat(arguments)}"
             + (tls.InsecureSkipVerify ? $" {TlsSettings.InsecureSkipVerify.Flag}" : "");
     }
 }

@@ -8,16 +8,16 @@ namespace EtcdProbeExporter.Views;
 /// shell-quoted. Commands must be safe to paste when a value is unknown, so its <c>export</c> line is commented out and commands that need
 /// it fail.
 /// </summary>
-internal sealed partial class RunbookValues
+internal sealed partial class RunbookSubstitutions
 {
-    private const string EveryEndpoint = "ETCDCTL_ENDPOINTS";
+    private const string EndpointsVariable = "ETCDCTL_ENDPOINTS";
 
-    private const string Endpoint = "ENDPOINT";
+    private const string EndpointVariable = "ENDPOINT";
 
-    private const string Metrics = "METRICS";
+    private const string MetricsVariable = "METRICS";
 
     /// <summary>The fallback phrases for placeholders without a value. Longer phrases come first so that they match first.</summary>
-    private static readonly (string Phrase, string Instead)[] Unnamed =
+    private static readonly (string Phrase, string Replacement)[] Fallbacks =
     [
         ("member {member} on node {node}", "the affected member"),
         ("member {member}", "the affected member"),
@@ -30,107 +30,110 @@ internal sealed partial class RunbookValues
     ];
 
     /// <summary>The values for prose, keyed by placeholder name.</summary>
-    private readonly Dictionary<string, string> _names = [];
+    private readonly Dictionary<string, string> _placeholders = [];
 
     /// <summary>The shell-quoted values for commands, keyed by variable name.</summary>
     private readonly Dictionary<string, string> _variables = [];
 
-    public RunbookValues(RunbookFacts facts)
+    public RunbookSubstitutions(RunbookContext context)
     {
-        Facts = facts;
-        Name("cluster", facts.Cluster);
-        Set(EveryEndpoint, facts.Endpoints.Count > 0 ? string.Join(',', facts.Endpoints) : null);
-        Set("ONE", facts.One);
-        Set("INITIAL_CLUSTER", facts.InitialCluster);
-        Set("EXPORTER", Uri.TryCreate(facts.Exporter, UriKind.Absolute, out var url) && url is { Scheme: "http", AbsolutePath: "/" }
+        Context = context;
+        SetPlaceholder("cluster", context.Cluster);
+        SetVariable(EndpointsVariable, context.Endpoints.Count > 0 ? string.Join(',', context.Endpoints) : null);
+        SetVariable("ONE", context.One);
+        SetVariable("INITIAL_CLUSTER", context.InitialCluster);
+        SetVariable(
+            "EXPORTER", Uri.TryCreate(context.Exporter, UriKind.Absolute, out var url) && url is { Scheme: "http", AbsolutePath: "/" }
             ? url.Authority : null);
-        if (facts.Concerned is { } concerned)
+        if (context.Concerned is { } affected)
         {
-            Name("endpoint", concerned.Label);
-            Name("node", concerned.Node);
-            Name("member", concerned.Member.Length > 0 ? concerned.Member : concerned.Label);
-            Set(Endpoint, concerned.Address);
-            Set("MEMBER", concerned.Member.Length > 0 ? concerned.Member : null);
-            Set("NODE", concerned.Member.Length > 0 ? concerned.Member : null); // kubeadm names each member after its node.
-            Set("HOST", concerned.Node);
-            Set(Metrics, concerned.Metrics);
+            SetPlaceholder("endpoint", affected.Label);
+            SetPlaceholder("node", affected.Node);
+            SetPlaceholder("member", affected.Member.Length > 0 ? affected.Member : affected.Label);
+            SetVariable(EndpointVariable, affected.Address);
+            SetVariable("MEMBER", affected.Member.Length > 0 ? affected.Member : null);
+            SetVariable("NODE", affected.Member.Length > 0 ? affected.Member : null); // kubeadm names each member after its node.
+            SetVariable("HOST", affected.Node);
+            SetVariable(MetricsVariable, affected.Metrics);
         }
     }
 
-    public RunbookFacts Facts { get; }
+    public RunbookContext Context { get; }
 
-    private bool IsTls => Facts.Endpoints.Any(endpoint => endpoint.StartsWith("https:", StringComparison.Ordinal));
+    private bool IsTls => Context.Endpoints.Any(endpoint => endpoint.StartsWith("https:", StringComparison.Ordinal));
 
     /// <summary>
     /// The TLS files with their curl options and etcdctl variables. Empty for a plaintext cluster, because they would make etcdctl use TLS.
     /// </summary>
-    private IEnumerable<(string Option, string Variable, string Path)> Files => new[]
+    private IEnumerable<(string Option, string Variable, string Path)> TlsFiles => new[]
     {
-        ("--cacert", "ETCDCTL_CACERT", Facts.CaFile!),
-        ("--cert", "ETCDCTL_CERT", Facts.CertFile!),
-        ("--key", "ETCDCTL_KEY", Facts.KeyFile!),
+        ("--cacert", "ETCDCTL_CACERT", Context.CaFile!),
+        ("--cert", "ETCDCTL_CERT", Context.CertFile!),
+        ("--key", "ETCDCTL_KEY", Context.KeyFile!),
     }.Where(file => file.Item3 is not null && IsTls);
 
     /// <summary>Replaces the placeholders in prose with their values, or with fallback phrases.</summary>
-    public string Text(string text)
+    public string ExpandText(string text)
     {
-        text = DoNow.Fill(text, name => _names.GetValueOrDefault(name, $"{{{name}}}"));
-        return Unnamed.Aggregate(text, (said, one) => said.Replace(one.Phrase, one.Instead, StringComparison.Ordinal));
+        text = RunbookSteps.FillPlaceholders(text, name => _placeholders.GetValueOrDefault(name, $"{{{name}}}"));
+        return Fallbacks.Aggregate(
+            text, (result, fallback) => result.Replace(fallback.Phrase, fallback.Replacement, StringComparison.Ordinal));
     }
 
     /// <summary>
     /// Substitutes values into a command line. The result can have several lines, because credential settings are added and a loop over
     /// members is unrolled.
     /// </summary>
-    public IEnumerable<string> Commands(string line)
+    public IEnumerable<string> ExpandCommand(string line)
     {
-        if (Loop().Match(line) is { Success: true } loop && Facts.Order.Count > 0 && Facts.Order.All(m => Quoted(m.Address) is not null))
+        if (MemberLoopRegex().Match(line) is { Success: true } loop && Context.Order.Count > 0
+            && Context.Order.All(m => ShellQuote(m.Address) is not null))
         {
             var command = loop.Groups["command"].Value;
-            return Facts.Order.Select(member => command.Replace("$member", Quoted(member.Address), StringComparison.Ordinal)
-                + (Quoted(member.Name) is null ? "" : $"     # {member.Name}{(member.Leads ? " (leader)" : "")}"));
+            return Context.Order.Select(member => command.Replace("$member", ShellQuote(member.Address), StringComparison.Ordinal)
+                + (ShellQuote(member.Name) is null ? "" : $"     # {member.Name}{(member.Leads ? " (leader)" : "")}"));
         }
 
         if (!line.StartsWith("export ", StringComparison.Ordinal))
         {
-            return [Guarded(line)];
+            return [PrepareCommand(line)];
         }
 
-        var assignments = Assignment().Matches(line);
-        if (assignments.All(found => !_variables.ContainsKey(found.Groups["name"].Value)))
+        var assignments = AssignmentRegex().Matches(line);
+        if (assignments.All(match => !_variables.ContainsKey(match.Groups["name"].Value)))
         {
-            return [assignments.Any(found => Example().IsMatch(found.Groups["value"].Value)) ? $"# {line}" : line];
+            return [assignments.Any(match => ExampleValueRegex().IsMatch(match.Groups["value"].Value)) ? $"# {line}" : line];
         }
 
         // The trailing comment only explains what to fill in, so it is removed.
-        var filled = Remark().Replace(Assignment().Replace(line, found =>
-            _variables.TryGetValue(found.Groups["name"].Value, out var value) ? $"{found.Groups["name"].Value}={value}" : found.Value), "");
-        return line.Contains(EveryEndpoint, StringComparison.Ordinal) ? [filled, .. Credentials()] : [filled];
+        var filled = CommentRegex().Replace(AssignmentRegex().Replace(line, match =>
+            _variables.TryGetValue(match.Groups["name"].Value, out var value) ? $"{match.Groups["name"].Value}={value}" : match.Value), "");
+        return line.Contains(EndpointsVariable, StringComparison.Ordinal) ? [filled, .. GetCredentialLines()] : [filled];
     }
 
     /// <summary>Substitutes values into inline code. An unknown value is left blank for the reader to type.</summary>
-    public string Code(string text) => text.StartsWith("export ", StringComparison.Ordinal)
-        && Assignment().Match(text) is { Success: true } found && !_variables.ContainsKey(found.Groups["name"].Value)
-        && Example().IsMatch(found.Groups["value"].Value)
-            ? $"export {found.Groups["name"].Value}="
-            : Commands(text).First();
+    public string ExpandInlineCode(string text) => text.StartsWith("export ", StringComparison.Ordinal)
+        && AssignmentRegex().Match(text) is { Success: true } match && !_variables.ContainsKey(match.Groups["name"].Value)
+        && ExampleValueRegex().IsMatch(match.Groups["value"].Value)
+            ? $"export {match.Groups["name"].Value}="
+            : ExpandCommand(text).First();
 
     /// <summary>Quotes a value for a POSIX shell if needed. Returns null if it contains control characters or line separators.</summary>
-    public static string? Quoted(string value) => value.Any(c => char.IsControl(c) || c is '\u2028' or '\u2029') ? null
-        : Plain().IsMatch(value) ? value
+    public static string? ShellQuote(string value) => value.Any(c => char.IsControl(c) || c is '\u2028' or '\u2029') ? null
+        : ShellSafeRegex().IsMatch(value) ? value
         : $"'{value.Replace("'", "'\\''", StringComparison.Ordinal)}'";
 
-    private void Name(string placeholder, string? value)
+    private void SetPlaceholder(string placeholder, string? value)
     {
         if (value is not null)
         {
-            _names[placeholder] = value;
+            _placeholders[placeholder] = value;
         }
     }
 
-    private void Set(string variable, string? value)
+    private void SetVariable(string variable, string? value)
     {
-        if (value is not null && Quoted(value) is { } quoted)
+        if (value is not null && ShellQuote(value) is { } quoted)
         {
             _variables[variable] = quoted;
         }
@@ -140,53 +143,55 @@ internal sealed partial class RunbookValues
     /// Makes a command fail if a variable with an unknown value is unset, because an empty value could target the wrong member or all
     /// members. Also adds TLS options to curl commands that fetch metrics directly from the member.
     /// </summary>
-    private string Guarded(string line)
+    private string PrepareCommand(string line)
     {
-        var guarded = Use().Replace(
-            line, use => _variables.ContainsKey(use.Groups[1].Value) ? use.Value : $"${{{use.Groups[1].Value}:?}}");
-        var options = string.Concat(Files.Select(file => $"{file.Option} \"${file.Variable}\" ")) + (Facts.InsecureSkipVerify ? "-k " : "");
-        return Facts is { Exporter: null, Concerned.Metrics: { } url } && url.StartsWith("https:", StringComparison.Ordinal)
-            ? guarded.Replace($"curl -s \"${Metrics}\"", $"curl -s {options}\"${Metrics}\"", StringComparison.Ordinal)
+        var guarded = RequiredVariableRegex().Replace(
+            line, reference => _variables.ContainsKey(reference.Groups[1].Value) ? reference.Value : $"${{{reference.Groups[1].Value}:?}}");
+        var options = string.Concat(TlsFiles.Select(file => $"{file.Option} \"${file.Variable}\" "))
+            + (Context.InsecureSkipVerify ? "-k " : "");
+        return Context is { Exporter: null, Concerned.Metrics: { } url } && url.StartsWith("https:", StringComparison.Ordinal)
+            ? guarded.Replace($"curl -s \"${MetricsVariable}\"", $"curl -s {options}\"${MetricsVariable}\"", StringComparison.Ordinal)
             : guarded;
     }
 
-    private IEnumerable<string> Credentials()
+    private IEnumerable<string> GetCredentialLines()
     {
-        var paths = Files.Where(file => Quoted(file.Path) is not null).Select(file => $"{file.Variable}={Quoted(file.Path)}").ToList();
+        var paths = TlsFiles.Where(file => ShellQuote(file.Path) is not null).Select(file => $"{file.Variable}={ShellQuote(file.Path)}")
+            .ToList();
         if (paths.Count > 0)
         {
-            yield return $"export {string.Join(' ', paths)}{(Facts.HasForeignPaths ? "     # paths on the exporter's host" : "")}";
+            yield return $"export {string.Join(' ', paths)}{(Context.HasForeignPaths ? "     # paths on the exporter's host" : "")}";
         }
 
-        if (Facts.InsecureSkipVerify && IsTls)
+        if (Context.InsecureSkipVerify && IsTls)
         {
             yield return "export ETCDCTL_INSECURE_SKIP_TLS_VERIFY=true";
         }
 
-        if (Facts.HasUsers)
+        if (Context.HasUsers)
         {
             yield return "# this cluster requires authentication: also set ETCDCTL_USER";
         }
     }
 
     [GeneratedRegex(@"\b(?<name>[A-Z_]+)=(?<value>\S+)")]
-    private static partial Regex Assignment();
+    private static partial Regex AssignmentRegex();
 
     [GeneratedRegex(@"\s{2,}#.*$")]
-    private static partial Regex Remark();
+    private static partial Regex CommentRegex();
 
     /// <summary>Matches the example addresses and names that the reader must replace.</summary>
     [GeneratedRegex(@"\b10\.0\.0\.\d|\bnode-1\b|\bm1\b")]
-    private static partial Regex Example();
+    private static partial Regex ExampleValueRegex();
 
     /// <summary>Matches references to variables whose example values are not usable defaults.</summary>
     [GeneratedRegex(@"\$(ENDPOINT|HOST|INITIAL_CLUSTER|MEMBER|METRICS|NIC|NODE|ONE|PEER)\b")]
-    private static partial Regex Use();
+    private static partial Regex RequiredVariableRegex();
 
     /// <summary>Matches a loop that runs a command on each member, with the leader last.</summary>
     [GeneratedRegex(@"^for member in \$\(.+\); do (?<command>.+?)(?: \|\| break)?; done(?:\s{2,}#.*)?$")]
-    private static partial Regex Loop();
+    private static partial Regex MemberLoopRegex();
 
     [GeneratedRegex(@"^[A-Za-z0-9_./:,@%+=-]+\z")]
-    private static partial Regex Plain();
+    private static partial Regex ShellSafeRegex();
 }

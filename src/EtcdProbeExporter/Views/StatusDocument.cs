@@ -19,13 +19,14 @@ namespace EtcdProbeExporter.Views;
 internal sealed class StatusDocument
 {
     // "<" and non-ASCII characters are not escaped, because the document is served as application/json and never embedded in HTML.
-    private static readonly StatusJsonContext Readable =
+    private static readonly StatusJsonContext RelaxedJsonContext =
         new(new JsonSerializerOptions(StatusJsonContext.Default.Options) { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping });
 
-    /// <param name="incidentOf">Returns a cluster's open incident, possibly from a remote exporter, or null if none is known.</param>
+    /// <param name="getOpenIncident">Returns a cluster's open incident, possibly from a remote exporter, or null if none is known.</param>
     /// <param name="exporter">The address of the exporter that serves the runbooks, or null if it is unknown.</param>
-    internal StatusDocument(IEnumerable<Round> rounds, Func<Round, OpenIncidentDocument?> incidentOf, Uri? exporter = null) =>
-        Clusters = [.. rounds.Select(round => new ClusterDocument(round, incidentOf(round), exporter))];
+    internal StatusDocument(
+        IEnumerable<ClusterState> states, Func<ClusterState, OpenIncidentDocument?> getOpenIncident, Uri? exporter = null) =>
+        Clusters = [.. states.Select(state => new ClusterDocument(state, getOpenIncident(state), exporter))];
 
     [Description("True if all clusters are healthy.")]
     public bool Healthy => Clusters.All(cluster => cluster.Healthy);
@@ -33,100 +34,102 @@ internal sealed class StatusDocument
     [Description("The clusters, in configuration order.")]
     public IReadOnlyList<ClusterDocument> Clusters { get; }
 
-    public override string ToString() => JsonSerializer.Serialize(this, Readable.StatusDocument);
+    public override string ToString() => JsonSerializer.Serialize(this, RelaxedJsonContext.StatusDocument);
 
     /// <summary>Streams the document, which can reach a megabyte for a large fleet.</summary>
     public Task WriteAsync(Stream output, CancellationToken cancellationToken) =>
-        JsonSerializer.SerializeAsync(output, this, Readable.StatusDocument, cancellationToken);
+        JsonSerializer.SerializeAsync(output, this, RelaxedJsonContext.StatusDocument, cancellationToken);
 }
 
 /// <summary>The part of an exporter's status document that <c>check --exporter</c> reads. The property names are JSON fields.</summary>
-internal sealed record ToldStatus(IReadOnlyList<ToldStatus.Cluster> Clusters)
+internal sealed record RemoteStatus(IReadOnlyList<RemoteStatus.Cluster> Clusters)
 {
     /// <summary>
     /// Finds the entry for a locally probed cluster, even if the exporter uses a different name. Returns null if there is no match or the
     /// match is ambiguous. Neither IDs nor addresses are unique: clusters bootstrapped from the same file share an ID, and every host may
     /// reach its member at <c>localhost:2379</c>.
     /// </summary>
-    public Cluster? Of(Round round)
+    public Cluster? FindCluster(ClusterState state)
     {
-        var alike = Clusters.Where(c => c.ClusterId is { } id && round.View.MainClusterId is { } known ? id.Value == known : IsShared(c))
+        var candidates =
+            Clusters.Where(c => c.ClusterId is { } id && state.View.MainClusterId is { } localId ? id.Value == localId : SharesEndpoint(c))
             .ToList();
-        return alike.Count == 1 ? alike[0] : alike.Find(IsShared) ?? alike.Find(c => c.Name == round.Name);
+        return candidates.Count == 1 ? candidates[0] : candidates.Find(SharesEndpoint) ?? candidates.Find(c => c.Name == state.Name);
 
-        bool IsShared(Cluster cluster) => cluster.Endpoints.Any(e => round.Endpoint(e.Endpoint) is not null);
+        bool SharesEndpoint(Cluster cluster) => cluster.Endpoints.Any(e => state.FindEndpoint(e.Endpoint) is not null);
     }
 
-    internal sealed record Cluster(string Name, EtcdId? ClusterId, IReadOnlyList<Probed> Endpoints, OpenIncidentDocument? Incident = null);
+    internal sealed record Cluster(
+        string Name, EtcdId? ClusterId, IReadOnlyList<RemoteEndpoint> Endpoints, OpenIncidentDocument? Incident = null);
 
-    internal sealed record Probed(string Endpoint);
+    internal sealed record RemoteEndpoint(string Endpoint);
 }
 
 [Description("Status of one configured cluster.")]
 internal sealed class ClusterDocument
 {
-    private readonly Round _round;
+    private readonly ClusterState _state;
     private readonly OpenIncidentDocument? _incident;
     private readonly Uri? _exporter;
 
-    internal ClusterDocument(Round round, OpenIncidentDocument? incident, Uri? exporter) =>
-        (_round, _incident, _exporter) = (round, incident, exporter);
+    internal ClusterDocument(ClusterState state, OpenIncidentDocument? incident, Uri? exporter) =>
+        (_state, _incident, _exporter) = (state, incident, exporter);
 
     [Description("Cluster name, as in the etcd_cluster metric label.")]
-    public string Name => _round.Name;
+    public string Name => _state.Name;
 
     [Description("Time of the evaluation (RFC 3339).")]
-    public DateTimeOffset TakenAt => _round.At;
+    public DateTimeOffset TakenAt => _state.TakenAt;
 
     [Description("True if there are no critical or warning findings.")]
-    public bool Healthy => _round.IsHealthy;
+    public bool Healthy => _state.IsHealthy;
 
     [Description(
         "True if a write was acknowledged within the last probe interval plus timeout. Null if unknown, for example when probe "
         + "writes are disabled.")]
-    public bool? Writable => _round.Probes.Writable;
+    public bool? Writable => _state.Probes.IsWritable;
 
     [Description("Cluster ID in hexadecimal. Null if unknown.")]
-    public EtcdId? ClusterId => EtcdId.Of(_round.View.MainClusterId);
+    public EtcdId? ClusterId => EtcdId.FromNullable(_state.View.MainClusterId);
 
     [Description("The leader that a quorum of members agrees on. Null if there is none.")]
     public LeaderDocument? Leader =>
-        _round.View.Leader is { } leader ? new(new(leader.MemberId), leader.MemberName, leader.Endpoint, _round.LeaderSince) : null;
+        _state.View.Leader is { } leader ? new(new(leader.MemberId), leader.MemberName, leader.Endpoint, _state.LeaderSince) : null;
 
     [Description("Highest raft term reported by any member. Null if no member responds.")]
-    public ulong? RaftTerm => _round.View.MaxTerm;
+    public ulong? RaftTerm => _state.View.MaxTerm;
 
     [Description("Number of voting members. Null until a member list is known.")]
-    public int? Voters => _round.View.Voters?.Count;
+    public int? Voters => _state.View.Voters?.Count;
 
     [Description("Number of learners. Null until a member list is known.")]
-    public int? Learners => _round.View.Learners;
+    public int? Learners => _state.View.LearnerCount;
 
     [Description("Number of voting members whose endpoint is healthy. Null until a member list is known.")]
-    public int? HealthyVoters => _round.View.HealthyVoters;
+    public int? HealthyVoters => _state.View.HealthyVoterCount;
 
     [Description("Number of voting members that respond, even if only with an error. Null until a member list is known.")]
-    public int? AnsweringVoters => _round.View.AnsweringVoters;
+    public int? AnsweringVoters => _state.View.RespondingVoterCount;
 
     [Description("Number of voting members required to commit a write. Null until a member list is known.")]
-    public int? QuorumSize => _round.View.QuorumSize;
+    public int? QuorumSize => _state.View.QuorumSize;
 
     [Description(
         "Number of additional voting members that can fail without loss of quorum. Negative if quorum is lost. Null if unknown, for "
         + "example when a voting member is not probed.")]
-    public int? FailureTolerance => _round.View.FailureTolerance;
+    public int? FailureTolerance => _state.View.FailureTolerance;
 
     [Description("Debounced result of split-brain detection.")]
-    public SplitBrainDocument SplitBrain => new(_round.SplitBrain.State.Label(), _round.SplitBrain.Evidence);
+    public SplitBrainDocument SplitBrain => new(_state.SplitBrain.State.Label(), _state.SplitBrain.Evidence);
 
     [Description("Latest cluster probe results, keyed by operation: put, get. Only probed operations are present.")]
-    public IReadOnlyDictionary<string, OperationDocument> Operations => OperationDocument.ByName(_round.Probes.Operations);
+    public IReadOnlyDictionary<string, OperationDocument> Operations => OperationDocument.ToDictionary(_state.Probes.Operations);
 
     [Description("The endpoints, in configuration order, followed by discovered endpoints.")]
-    public IReadOnlyList<EndpointDocument> Endpoints => [.. _round.Endpoints.Select(e => new EndpointDocument(e, _round.View))];
+    public IReadOnlyList<EndpointDocument> Endpoints => [.. _state.Endpoints.Select(e => new EndpointDocument(e, _state.View))];
 
     [Description("The findings, most severe first.")]
-    public IReadOnlyList<FindingDocument> Findings => [.. _round.Findings.Select(finding => new FindingDocument(finding, _exporter))];
+    public IReadOnlyList<FindingDocument> Findings => [.. _state.Findings.Select(finding => new FindingDocument(finding, _exporter))];
 
     [Description(
         "The open incident, as tracked by a running exporter. Null if there is none, or if the check subcommand has no incident "
@@ -134,10 +137,10 @@ internal sealed class ClusterDocument
     public OpenIncidentDocument? Incident => _incident;
 
     [Description("The most urgent recommended action. Null if no action is needed.")]
-    public FirstStepDocument? FirstStep => _round.FirstStep is { } step ? new(step) : null;
+    public FirstStepDocument? FirstStep => _state.FirstStep is { } step ? new(step) : null;
 
     [Description("Result of the upgrade check. Null unless requested with check --upgrade-to.")]
-    public UpgradeDocument? Upgrade => _round.Upgrade is { } plan ? new(plan) : null;
+    public UpgradeDocument? Upgrade => _state.Upgrade is { } plan ? new(plan) : null;
 }
 
 [Description("The most urgent recommended action, in machine-readable and human-readable form.")]
@@ -151,14 +154,14 @@ internal sealed class FirstStepDocument
         "The action: start, restart, open (restore connectivity), repair, renew, correct (fix a setting or credential), free "
         + "(reclaim space), disarm, replace, stop, relieve (reduce load), wait (the condition resolves on its own) or look "
         + "(investigate before acting).")]
-    public string Verb => _step.Verb.Label();
+    public string Verb => _step.Action.Label();
 
     [Description(
         "The target of the action: member, log_reader (the process that reads the member's log output), way (the network path from "
         + "clients to the endpoint), network (between this member and its peers), names (DNS), certificate (the endpoint's server "
         + "certificate), peer_certificate, client_certificate (the exporter's), configuration (the exporter's), credentials (the "
         + "exporter's), space (in the database), alarm or disk. Empty if the action is wait or look.")]
-    public string What => _step.Object == Thing.Nothing ? "" : _step.Object.Label();
+    public string What => _step.Target == RemediationTarget.Nothing ? "" : _step.Target.Label();
 
     [Description("The affected endpoint as host:port. Null if the action applies to the whole cluster.")]
     public string? Endpoint => _step.Endpoint;
@@ -170,7 +173,7 @@ internal sealed class FirstStepDocument
     public string Node => _step.Node;
 
     [Description("Endpoints to apply the action to, one at a time in this order. If empty, the endpoint field is the only target.")]
-    public IReadOnlyList<string> Order => _step.Order;
+    public IReadOnlyList<string> Order => _step.EndpointOrder;
 
     [Description("The action as a sentence. Human-readable; the wording may change.")]
     public string Text => _step.Text;
@@ -198,25 +201,26 @@ internal sealed class UpgradeDocument
     public bool Ready => _plan.IsReady;
 
     [Description("Summary of the result. Human-readable; the wording may change.")]
-    public string Sentence => _plan.Sentence;
+    public string Sentence => _plan.Summary;
 
     [Description("The version to install next: the requested version, or the earliest recommended patch release.")]
-    public string Install => _plan.Install.ToString();
+    public string Install => _plan.ReleaseToInstall.ToString();
 
     [Description("Names of the members that need the upgrade, in upgrade order.")]
-    public IReadOnlyList<string> Order => _plan.Order;
+    public IReadOnlyList<string> Order => _plan.MemberOrder;
 
     [Description("URL of etcd's upgrade guide or changelog for this upgrade.")]
-    public string Guide => _plan.Guide;
+    public string Guide => _plan.GuideUrl;
 
     [Description("Blocking issues that must be resolved before the upgrade.")]
-    public IReadOnlyList<UpgradePointDocument> First => Points(first: true);
+    public IReadOnlyList<UpgradePointDocument> First => GetAdvice(blocking: true);
 
     [Description("Advisories to review. They do not block the upgrade.")]
-    public IReadOnlyList<UpgradePointDocument> Looks => Points(first: false);
+    public IReadOnlyList<UpgradePointDocument> Looks => GetAdvice(blocking: false);
 
-    private List<UpgradePointDocument> Points(bool first) =>
-        [.. _plan.Points.Where(point => point.ComesFirst == first).Select(point => new UpgradePointDocument(point.Text, point.Source))];
+    private List<UpgradePointDocument> GetAdvice(bool blocking) =>
+        [.. _plan.Advice.Where(advice => advice.IsBlocker == blocking)
+            .Select(advice => new UpgradePointDocument(advice.Text, advice.Source))];
 }
 
 [Description("A blocking issue or an advisory for an upgrade.")]
@@ -232,7 +236,7 @@ internal sealed record OpenIncidentDocument(
     [property: Description("Duration of the incident so far, in seconds.")] double DurationSeconds,
     [property: Description("Summary of the failure and its impact. Human-readable; the wording may change.")] string Sentence)
 {
-    public static OpenIncidentDocument? Of(Incident? incident) =>
+    public static OpenIncidentDocument? FromIncident(Incident? incident) =>
         incident is null ? null : new(incident.Id, incident.Began, incident.DurationSeconds, incident.Sentence);
 }
 
@@ -249,10 +253,10 @@ internal sealed record SplitBrainDocument(
 [Description("Status of one endpoint. Values that the member does not currently report are null.")]
 internal sealed class EndpointDocument
 {
-    private readonly EndpointVerdict _endpoint;
+    private readonly EndpointHealth _endpoint;
     private readonly ClusterView _view;
 
-    internal EndpointDocument(EndpointVerdict endpoint, ClusterView view) => (_endpoint, _view) = (endpoint, view);
+    internal EndpointDocument(EndpointHealth endpoint, ClusterView view) => (_endpoint, _view) = (endpoint, view);
 
     [Description("The endpoint as host:port, as in the etcd_endpoint metric label.")]
     public string Endpoint => _endpoint.Label;
@@ -275,10 +279,10 @@ internal sealed class EndpointDocument
     public string? Stall => _endpoint.Stall?.Label();
 
     [Description("Member name. Empty if unknown.")]
-    public string Name => Wording.NameOf(_endpoint.Probes, _view);
+    public string Name => DisplayFormat.GetMemberName(_endpoint.Probes, _view);
 
     [Description("ID of the member that last responded at this endpoint, in hexadecimal as in etcd's log output.")]
-    public EtcdId? MemberId => EtcdId.Of(Status?.MemberId ?? _endpoint.Probes.LastMemberId);
+    public EtcdId? MemberId => EtcdId.FromNullable(Status?.MemberId ?? _endpoint.Probes.LastMemberId);
 
     [Description("The member's etcd version.")]
     public string? Version => Status?.Version;
@@ -321,7 +325,7 @@ internal sealed class EndpointDocument
 
     [Description(
         "Latest probe results, keyed by operation: put, get, get_local, status, watch, lease. Only probed operations are present.")]
-    public IReadOnlyDictionary<string, OperationDocument> Operations => OperationDocument.ByName(_endpoint.Probes.AllOperations);
+    public IReadOnlyDictionary<string, OperationDocument> Operations => OperationDocument.ToDictionary(_endpoint.Probes.AllOperations);
 
     private MemberStatus? Status => _endpoint.Probes.Status;
 }
@@ -348,15 +352,15 @@ internal sealed class OperationDocument
     public string? Detail => _operation.Last is { Succeeded: false } failed ? failed.Detail : null;
 
     [Description("Time when the last probe completed (RFC 3339). Null before the first result.")]
-    public DateTimeOffset? EndedAt => _operation.Last?.EndedAt;
+    public DateTimeOffset? EndedAt => _operation.Last?.EndedAtUtc;
 
     [Description("Time of the last successful probe (RFC 3339). Null if no probe has succeeded since startup.")]
-    public DateTimeOffset? LastSuccessAt => _operation.LastSuccessAt;
+    public DateTimeOffset? LastSuccessAt => _operation.LastSuccessAtUtc;
 
     [Description("Age of the running probe in seconds, or 0 if no probe is running.")]
-    public double InFlightSeconds => Math.Round(_operation.InFlight.TotalSeconds, 3);
+    public double InFlightSeconds => Math.Round(_operation.InFlightDuration.TotalSeconds, 3);
 
-    public static Dictionary<string, OperationDocument> ByName(IEnumerable<OperationSnapshot> operations) =>
+    public static Dictionary<string, OperationDocument> ToDictionary(IEnumerable<OperationSnapshot> operations) =>
         operations.ToDictionary(operation => operation.Operation.Label(), operation => new OperationDocument(operation));
 }
 
@@ -378,7 +382,7 @@ internal sealed class FindingDocument
     public string Text => _finding.Text;
 
     [Description("The recommended first step, or empty if no action is needed. Human-readable; the wording may change.")]
-    public string DoNow => _finding.DoNow;
+    public string DoNow => _finding.StepText;
 
     [Description("Name of the corresponding alert and its runbook.")]
     public string Runbook => _finding.Runbook;
@@ -386,11 +390,11 @@ internal sealed class FindingDocument
     [Description(
         "URL of the runbook on the exporter. If the exporter's address is not known, as in the check subcommand, this is the "
         + "command that prints the runbook instead: etcd-probe-exporter runbook NAME.")]
-    public string RunbookUrl => _finding.RunbookUrl(_exporter).ToString();
+    public string RunbookUrl => _finding.GetRunbookUrl(_exporter).ToString();
 }
 
 [JsonSourceGenerationOptions(
     PropertyNamingPolicy = JsonKnownNamingPolicy.SnakeCaseLower, WriteIndented = true, RespectRequiredConstructorParameters = true)]
-[JsonSerializable(typeof(ToldStatus))]
+[JsonSerializable(typeof(RemoteStatus))]
 [JsonSerializable(typeof(StatusDocument))]
 internal sealed partial class StatusJsonContext : JsonSerializerContext;

@@ -10,44 +10,47 @@ namespace EtcdProbeExporter.Views;
 /// </summary>
 /// <param name="version">The exporter's version.</param>
 /// <param name="telemetryPath">The target of the metrics link.</param>
-internal sealed class StatusPage(string version, string telemetryPath)
+internal sealed class StatusPageRenderer(string version, string telemetryPath)
 {
     /// <summary>The maximum number of unhealthy clusters shown in full. The limit keeps a page of 50 clusters small and readable.</summary>
-    public const int MostInFull = 3;
+    public const int MaxDetailedClusters = 3;
 
-    private static readonly string Style = ShippedFiles.Read("page.css");
-    private static readonly string Script = ShippedFiles.Read("page.js");
+    private static readonly string Style = ShippedFiles.ReadResource("page.css");
+    private static readonly string Script = ShippedFiles.ReadResource("page.js");
 
     /// <summary>The policy allows only the page's own style and script, identified by their hashes, and same-origin requests.</summary>
     public static readonly string ContentSecurityPolicy =
-        $"default-src 'none'; style-src '{HtmlText.Hash(Style)}'; script-src '{HtmlText.Hash(Script)}'; connect-src 'self'; "
+        $"default-src 'none'; style-src '{HtmlBuilder.ComputeCspHash(Style)}'; script-src '{HtmlBuilder.ComputeCspHash(Script)}'; "
+            + $"connect-src 'self'; "
         + "base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
     /// <summary>Renders the page, or returns null if the requested cluster does not exist.</summary>
     /// <param name="clusters">The cluster states, in configuration order.</param>
-    /// <param name="chosen">The name of the requested cluster, or null for all clusters.</param>
+    /// <param name="clusterName">The name of the requested cluster, or null for all clusters.</param>
     /// <param name="configuration">The effective configuration as text, with secrets already redacted.</param>
-    public string? Of(IReadOnlyList<Round> clusters, string? chosen, string configuration)
+    public string? Render(IReadOnlyList<ClusterState> clusters, string? clusterName, string configuration)
     {
-        var shown = chosen is null ? clusters : [.. clusters.Where(c => c.Name == chosen)];
-        if (shown.Count == 0 && chosen is not null)
+        var selected = clusterName is null ? clusters : [.. clusters.Where(c => c.Name == clusterName)];
+        if (selected.Count == 0 && clusterName is not null)
         {
             return null;
         }
 
-        var html = HtmlText.Page(Title(shown));
+        var html = HtmlBuilder.BeginPage(FormatTitle(selected));
         html.AddLiteral("\n<noscript><meta http-equiv=\"refresh\" content=\"5\"></noscript>\n<style>").AddLiteral(Style)
             .AddLiteral("</style>\n</head>\n<body>\n");
         html.AddLiteral("<main id=\"status\">\n");
-        html.Add($"<header><h1>etcd probe exporter</h1><p class=\"muted\">version {version}, as of {Clock(shown)}</p></header>\n");
-        if (shown.Count == 1)
+        html.Add(
+            $"<header><h1>etcd probe exporter</h1><p class=\"muted\">version {version}, as of {FormatEvaluationTime(selected)}</p></header>"
+                + $"\n");
+        if (selected.Count == 1)
         {
             html.AddLiteral(clusters.Count > 1 ? "<p><a href=\"./\">All clusters</a></p>\n" : "");
-            ClusterSection.Write(html, shown[0]);
+            ClusterSection.Write(html, selected[0]);
         }
         else
         {
-            WriteOverview(html, shown);
+            WriteOverview(html, selected);
         }
 
         html.AddLiteral("</main>\n<footer>\n");
@@ -60,31 +63,31 @@ internal sealed class StatusPage(string version, string telemetryPath)
         return html.ToString();
     }
 
-    private static void WriteOverview(HtmlText html, IReadOnlyList<Round> clusters)
+    private static void WriteOverview(HtmlBuilder html, IReadOnlyList<ClusterState> clusters)
     {
-        var sick = clusters.Where(c => !c.IsHealthy).OrderBy(c => c.Findings[0].Level)
-            .ThenBy(c => c.Probes.Writable).ToList(); // Unwritable clusters sort before writable ones.
+        var unhealthy = clusters.Where(c => !c.IsHealthy).OrderBy(c => c.Findings[0].Level)
+            .ThenBy(c => c.Probes.IsWritable).ToList(); // Unwritable clusters sort before writable ones.
         var healthy = clusters.Where(c => c.IsHealthy).ToList();
-        var whose = sick.Count == 0 ? $"All {clusters.Count}" : $"{healthy.Count} of {clusters.Count}";
-        html.Add($"<p class=\"sentence\">{whose} clusters are healthy.</p>\n");
-        if (sick.Count > 0)
+        var healthyCount = unhealthy.Count == 0 ? $"All {clusters.Count}" : $"{healthy.Count} of {clusters.Count}";
+        html.Add($"<p class=\"sentence\">{healthyCount} clusters are healthy.</p>\n");
+        if (unhealthy.Count > 0)
         {
             html.AddLiteral("<table>\n<thead><tr><th>Cluster</th><th>State</th><th>Problem</th><th>Since</th></tr></thead>\n")
                 .AddLiteral("<tbody>\n");
-            foreach (var cluster in sick)
+            foreach (var cluster in unhealthy)
             {
-                html.Add($"<tr><th data-of=\"Cluster\" class=\"whole\"><a href=\"{Link(cluster)}\">{cluster.Name}</a></th>");
-                html.Add($"<td data-of=\"State\"><span class=\"badge {ClusterSection.Class(cluster)}\">");
-                html.Add($"{ClusterSection.Word(cluster)}</span></td>");
+                html.Add($"<tr><th data-of=\"Cluster\" class=\"whole\"><a href=\"{GetClusterUrl(cluster)}\">{cluster.Name}</a></th>");
+                html.Add($"<td data-of=\"State\"><span class=\"badge {ClusterSection.GetCssClass(cluster)}\">");
+                html.Add($"{ClusterSection.GetStatusLabel(cluster)}</span></td>");
                 html.Add($"<td data-of=\"Problem\">{cluster.Incident?.Sentence ?? cluster.Findings[0].Text}</td>");
-                var since = cluster.Incident is { } open ? PageClock.Moment(open.Began, cluster.At) : "";
+                var since = cluster.Incident is { } incident ? TimeFormat.FormatRecent(incident.Began, cluster.TakenAt) : "";
                 html.Add($"<td data-of=\"Since\" class=\"whole\">{since}</td></tr>\n");
             }
 
             html.AddLiteral("</tbody></table>\n");
         }
 
-        foreach (var cluster in sick.Take(MostInFull))
+        foreach (var cluster in unhealthy.Take(MaxDetailedClusters))
         {
             ClusterSection.Write(html, cluster);
         }
@@ -95,28 +98,28 @@ internal sealed class StatusPage(string version, string telemetryPath)
             html.AddLiteral("<table>\n<tbody>\n");
             foreach (var cluster in healthy)
             {
-                html.Add($"<tr><th data-of=\"Cluster\" class=\"whole\"><a href=\"{Link(cluster)}\">{cluster.Name}</a></th>");
-                html.Add($"<td data-of=\"State\">{Wording.Summary(cluster)}</td></tr>\n");
+                html.Add($"<tr><th data-of=\"Cluster\" class=\"whole\"><a href=\"{GetClusterUrl(cluster)}\">{cluster.Name}</a></th>");
+                html.Add($"<td data-of=\"State\">{DisplayFormat.FormatClusterSummary(cluster)}</td></tr>\n");
             }
 
             html.AddLiteral("</tbody></table></details>\n");
         }
     }
 
-    private static string Link(Round cluster) => "?cluster=" + Uri.EscapeDataString(cluster.Name);
+    private static string GetClusterUrl(ClusterState cluster) => "?cluster=" + Uri.EscapeDataString(cluster.Name);
 
     /// <summary>Builds a title that identifies the clusters and their health in a browser tab.</summary>
-    private static string Title(IReadOnlyList<Round> clusters)
+    private static string FormatTitle(IReadOnlyList<ClusterState> clusters)
     {
-        var sick = clusters.Where(c => !c.IsHealthy).Select(c => c.Name).ToList();
-        return sick.Count switch
+        var unhealthy = clusters.Where(c => !c.IsHealthy).Select(c => c.Name).ToList();
+        return unhealthy.Count switch
         {
             0 => $"OK: {(clusters.Count == 1 ? clusters[0].Name : $"{clusters.Count} clusters")}",
-            <= 3 => $"PROBLEM: {string.Join(", ", sick)}",
+            <= 3 => $"PROBLEM: {string.Join(", ", unhealthy)}",
             var n => $"PROBLEM: {n} of {clusters.Count} clusters",
         };
     }
 
-    private static string Clock(IReadOnlyList<Round> clusters) =>
-        clusters.Count > 0 ? Wording.OfMoment(clusters.Max(c => c.At)) : "never";
+    private static string FormatEvaluationTime(IReadOnlyList<ClusterState> clusters) =>
+        clusters.Count > 0 ? DisplayFormat.FormatTimestamp(clusters.Max(c => c.TakenAt)) : "never";
 }

@@ -14,28 +14,28 @@ namespace EtcdProbeExporter.Web;
 /// credentials, because container runtimes and load balancers have none and the responses reveal nothing about etcd.
 /// </summary>
 /// <param name="config">The source of the current web configuration.</param>
-internal sealed class Admission(WebConfigWatch config)
+internal sealed class AuthenticationMiddleware(WebConfigMonitor config)
 {
-    private readonly PasswordCheck _passwords = new();
+    private readonly BasicAuthVerifier _verifier = new();
 
-    public async Task AnswerAsync(HttpContext context, RequestDelegate next)
+    public async Task InvokeAsync(HttpContext context, RequestDelegate next)
     {
         var current = config.Current;
         if (current.Headers.Count > 0)
         {
-            context.Response.OnStarting(() => AddAsync(current, context.Response.Headers));
+            context.Response.OnStarting(() => AddHeadersAsync(current, context.Response.Headers));
         }
 
         var isHealthCheck = context.Request.Path.Value is "/-/healthy" or "/-/ready";
-        if (!isHealthCheck && context.Features.Get<HealthCheckOnly>() is not null)
+        if (!isHealthCheck && context.Features.Get<HealthCheckOnlyFeature>() is not null)
         {
-            await RefuseAsync(context, StatusCodes.Status403Forbidden, "client certificate required\n");
+            await RejectAsync(context, StatusCodes.Status403Forbidden, "client certificate required\n");
         }
         else if (!isHealthCheck && current.Users.Count > 0
-            && !await _passwords.AcceptAsync(current.Users, context.Request.Headers.Authorization.ToString(), context.RequestAborted))
+            && !await _verifier.VerifyAsync(current.Users, context.Request.Headers.Authorization.ToString(), context.RequestAborted))
         {
             context.Response.Headers.WWWAuthenticate = "Basic";
-            await RefuseAsync(context, StatusCodes.Status401Unauthorized, "valid username and password required\n");
+            await RejectAsync(context, StatusCodes.Status401Unauthorized, "valid username and password required\n");
         }
         else
         {
@@ -43,13 +43,13 @@ internal sealed class Admission(WebConfigWatch config)
         }
     }
 
-    private static Task RefuseAsync(HttpContext context, int status, string why)
+    private static Task RejectAsync(HttpContext context, int status, string message)
     {
-        Answers.SetCommonHeaders(context.Response);
-        return Answers.SendAsync(context, status, why);
+        HttpResponseExtensions.SetCommonHeaders(context.Response);
+        return HttpResponseExtensions.SendAsync(context, status, message);
     }
 
-    private static Task AddAsync(WebConfigFile current, IHeaderDictionary headers)
+    private static Task AddHeadersAsync(WebConfigFile current, IHeaderDictionary headers)
     {
         foreach (var (name, value) in current.Headers)
         {
@@ -66,22 +66,22 @@ internal sealed class Admission(WebConfigWatch config)
 /// more than one CPU away from the probes.
 /// </summary>
 [SuppressMessage("Design", "CA1001", Justification = "The single instance lives as long as the process.")]
-internal sealed class PasswordCheck
+internal sealed class BasicAuthVerifier
 {
     /// <summary>The cache size, which is enough for a few scrapers and users. Additional entries are likely password guesses.</summary>
-    private const int MostVerdicts = 100;
+    private const int MaxCachedResults = 100;
 
     private static readonly UTF8Encoding Utf8 = new(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);
 
-    private readonly MemoryCache _verdicts = new(new MemoryCacheOptions { SizeLimit = MostVerdicts });
-    private readonly SemaphoreSlim _turn = new(1, 1);
-    private readonly byte[] _key = RandomNumberGenerator.GetBytes(32); // Keeps passwords from being recovered from the cache keys.
+    private readonly MemoryCache _cache = new(new MemoryCacheOptions { SizeLimit = MaxCachedResults });
+    private readonly SemaphoreSlim _semaphore = new(1, 1);
+    private readonly byte[] _hmacKey = RandomNumberGenerator.GetBytes(32); // Keeps passwords from being recovered from the cache keys.
 
     /// <param name="users">The password hashes by username. There must be at least one.</param>
-    public async ValueTask<bool> AcceptAsync(
+    public async ValueTask<bool> VerifyAsync(
         IReadOnlyDictionary<string, string> users, string authorization, CancellationToken cancellationToken)
     {
-        if (Credentials(authorization) is not var (name, password))
+        if (ParseCredentials(authorization) is not var (name, password))
         {
             return false;
         }
@@ -89,35 +89,35 @@ internal sealed class PasswordCheck
         // An unknown user is checked against another user's hash, so that the response time does not reveal which users exist.
         var isKnown = users.TryGetValue(name, out var hash);
         hash ??= users.Values.First();
-        var question = Convert.ToHexString(HMACSHA256.HashData(_key, Encoding.UTF8.GetBytes($"{hash}:{isKnown}:{password}")));
-        if (_verdicts.TryGetValue(question, out bool verdict))
+        var cacheKey = Convert.ToHexString(HMACSHA256.HashData(_hmacKey, Encoding.UTF8.GetBytes($"{hash}:{isKnown}:{password}")));
+        if (_cache.TryGetValue(cacheKey, out bool isValid))
         {
-            return verdict;
+            return isValid;
         }
 
-        await _turn.WaitAsync(cancellationToken);
+        await _semaphore.WaitAsync(cancellationToken);
         try
         {
-            if (!_verdicts.TryGetValue(question, out verdict)) // Another request may have verified the same credentials.
+            if (!_cache.TryGetValue(cacheKey, out isValid)) // Another request may have verified the same credentials.
             {
-                verdict = BCrypt.Net.BCrypt.Verify(password, hash) && isKnown;
-                _verdicts.Set(question, verdict, new MemoryCacheEntryOptions
+                isValid = BCrypt.Net.BCrypt.Verify(password, hash) && isKnown;
+                _cache.Set(cacheKey, isValid, new MemoryCacheEntryOptions
                 {
                     Size = 1,
-                    Priority = verdict ? CacheItemPriority.High : CacheItemPriority.Low, // Guesses do not evict valid credentials.
+                    Priority = isValid ? CacheItemPriority.High : CacheItemPriority.Low, // Guesses do not evict valid credentials.
                 });
             }
 
-            return verdict;
+            return isValid;
         }
         finally
         {
-            _turn.Release();
+            _semaphore.Release();
         }
     }
 
     /// <summary>Returns the credentials in an Authorization header, or null if they are missing or malformed.</summary>
-    private static (string Name, string Password)? Credentials(string authorization)
+    private static (string Name, string Password)? ParseCredentials(string authorization)
     {
         if (!AuthenticationHeaderValue.TryParse(authorization, out var header) || header.Parameter is not { } encoded
             || !header.Scheme.Equals("Basic", StringComparison.OrdinalIgnoreCase))
@@ -141,12 +141,12 @@ internal sealed class PasswordCheck
 /// A connection feature that limits a connection to the liveness and readiness routes. It is set on local connections that lack the
 /// required client certificate, because a container health check has no certificate.
 /// </summary>
-internal sealed class HealthCheckOnly
+internal sealed class HealthCheckOnlyFeature
 {
-    private static readonly HealthCheckOnly Instance = new();
+    private static readonly HealthCheckOnlyFeature Instance = new();
 
     /// <summary>Sets the feature on a local connection. Returns false for a remote connection, which must be rejected.</summary>
-    public static bool Mark(ConnectionContext connection)
+    public static bool TrySet(ConnectionContext connection)
     {
         if (connection is not { RemoteEndPoint: IPEndPoint remote, LocalEndPoint: IPEndPoint local }
             || !remote.Address.Equals(local.Address))

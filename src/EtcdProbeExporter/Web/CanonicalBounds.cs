@@ -7,9 +7,9 @@ namespace EtcdProbeExporter.Web;
 /// text format 0.0.4 and the second in OpenMetrics. A series must have the same labels in every format, and the second form is the one that
 /// no Prometheus version rewrites.
 /// </summary>
-internal sealed class CanonicalBounds(Stream output) : Stream
+internal sealed class BucketBoundNormalizingStream(Stream output) : Stream
 {
-    private readonly ArrayBufferWriter<byte> _begun = new(); // The start of a line whose newline has not arrived yet.
+    private readonly ArrayBufferWriter<byte> _partialLine = new(); // The start of a line whose newline has not arrived yet.
 
     public override bool CanRead => false;
 
@@ -21,21 +21,21 @@ internal sealed class CanonicalBounds(Stream output) : Stream
 
     public override long Position { get => throw new NotSupportedException(); set => throw new NotSupportedException(); }
 
-    private static ReadOnlySpan<byte> Label => "le=\""u8;
+    private static ReadOnlySpan<byte> BoundLabelPrefix => "le=\""u8;
 
     public override void Write(ReadOnlySpan<byte> buffer)
     {
-        if (_begun.WrittenCount > 0 && buffer.IndexOf((byte)'\n') is >= 0 and var first)
+        if (_partialLine.WrittenCount > 0 && buffer.IndexOf((byte)'\n') is >= 0 and var first)
         {
-            _begun.Write(buffer[..(first + 1)]);
-            WriteLines(_begun.WrittenSpan);
-            _begun.ResetWrittenCount();
+            _partialLine.Write(buffer[..(first + 1)]);
+            WriteLines(_partialLine.WrittenSpan);
+            _partialLine.ResetWrittenCount();
             buffer = buffer[(first + 1)..];
         }
 
         var end = buffer.LastIndexOf((byte)'\n') + 1;
         WriteLines(buffer[..end]);
-        _begun.Write(buffer[end..]);
+        _partialLine.Write(buffer[end..]);
     }
 
     public override void Write(byte[] buffer, int offset, int count) => Write(buffer.AsSpan(offset, count));
@@ -65,19 +65,20 @@ internal sealed class CanonicalBounds(Stream output) : Stream
 
     private void WriteLines(ReadOnlySpan<byte> lines)
     {
-        var (written, at) = (0, 0);
-        while (lines[at..].IndexOf(Label) is >= 0 and var found)
+        var (written, position) = (0, 0);
+        while (lines[position..].IndexOf(BoundLabelPrefix) is >= 0 and var found)
         {
-            at += found + Label.Length;
-            var end = at + lines[at..].IndexOf((byte)'"');
-            if (lines[at - Label.Length - 1] is (byte)',' or (byte)'{' && !lines[at..end].ContainsAnyExceptInRange((byte)'0', (byte)'9'))
+            position += found + BoundLabelPrefix.Length;
+            var end = position + lines[position..].IndexOf((byte)'"');
+            if (lines[position - BoundLabelPrefix.Length - 1] is (byte)',' or (byte)'{'
+                && !lines[position..end].ContainsAnyExceptInRange((byte)'0', (byte)'9'))
             {
                 output.Write(lines[written..end]);
                 output.Write(".0"u8);
                 written = end;
             }
 
-            at = end;
+            position = end;
         }
 
         output.Write(lines[written..]);

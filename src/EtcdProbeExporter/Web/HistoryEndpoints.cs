@@ -13,51 +13,55 @@ namespace EtcdProbeExporter.Web;
 /// <c>?since=</c>.
 /// </summary>
 /// <param name="exporter">The source of the current cluster states.</param>
-internal sealed class HistoryEndpoints(History history, IServedExporter exporter)
+internal sealed class HistoryEndpoints(HistoryStore history, IExporterStatus exporter)
 {
-    public Task IncidentsAsync(HttpContext context) => AnswerAsync(context, (cluster, since) => JsonSerializer.SerializeToUtf8Bytes(
-        new IncidentsDocument { Incidents = history.Incidents(cluster, since) }, HistoryJson.Indented.IncidentsDocument));
+    public Task HandleIncidentsAsync(HttpContext context) =>
+        SendFilteredAsync(context, (cluster, since) => JsonSerializer.SerializeToUtf8Bytes(
+        new IncidentsDocument { Incidents = history.GetIncidents(cluster, since) }, HistoryJson.Indented.IncidentsDocument));
 
-    public Task EventsAsync(HttpContext context) => AnswerAsync(context, (cluster, since) => JsonSerializer.SerializeToUtf8Bytes(
-        new EventsDocument { Events = history.Events(cluster, since) }, HistoryJson.Indented.EventsDocument));
+    public Task HandleEventsAsync(HttpContext context) =>
+        SendFilteredAsync(context, (cluster, since) => JsonSerializer.SerializeToUtf8Bytes(
+        new EventsDocument { Events = history.GetEvents(cluster, since) }, HistoryJson.Indented.EventsDocument));
 
     /// <summary>Responds with 200 if the cluster or endpoint is usable, and 503 otherwise. The body is a one-line reason.</summary>
-    public Task HealthAsync(HttpContext context)
+    public Task HandleHealthAsync(HttpContext context)
     {
-        var (cluster, endpoint) = (context.Request.Asked("cluster"), context.Request.Asked("endpoint"));
-        var found = exporter.Rounds().Where(r => cluster is null || r.Name == cluster).ToList();
-        if (found.Count != 1)
+        var (cluster, endpoint) = (context.Request.GetQueryValue("cluster"), context.Request.GetQueryValue("endpoint"));
+        var clusters = exporter.GetClusterStates().Where(r => cluster is null || r.Name == cluster).ToList();
+        if (clusters.Count != 1)
         {
-            return found.Count == 0
-                ? Answers.SendAsync(context, StatusCodes.Status404NotFound, "cluster not found\n")
-                : Answers.SendAsync(
+            return clusters.Count == 0
+                ? HttpResponseExtensions.SendAsync(context, StatusCodes.Status404NotFound, "cluster not found\n")
+                : HttpResponseExtensions.SendAsync(
                     context, StatusCodes.Status400BadRequest, "multiple clusters are configured; select one with ?cluster=NAME\n");
         }
 
-        var one = found[0].Endpoints.FirstOrDefault(e => endpoint == e.Label || endpoint == e.Probes.Address.Authority);
-        var health = endpoint is null ? WriteHealth.Of(found[0]) : one is not null ? WriteHealth.Of(one) : null;
+        var match = clusters[0].Endpoints.FirstOrDefault(e => endpoint == e.Label || endpoint == e.Probes.Address.Authority);
+        var health = endpoint is null ? HealthCheckResult.ForCluster(clusters[0]) : match is not null
+            ? HealthCheckResult.ForEndpoint(match) : null;
         return health is null
-            ? Answers.SendAsync(context, StatusCodes.Status404NotFound, "endpoint not found\n")
-            : Answers.SendAsync(
-                context, health.Serves ? StatusCodes.Status200OK : StatusCodes.Status503ServiceUnavailable, health.Line + "\n");
+            ? HttpResponseExtensions.SendAsync(context, StatusCodes.Status404NotFound, "endpoint not found\n")
+            : HttpResponseExtensions.SendAsync(
+                context, health.IsUsable ? StatusCodes.Status200OK : StatusCodes.Status503ServiceUnavailable, health.Message + "\n");
     }
 
-    private Task AnswerAsync(HttpContext context, Func<string?, DateTimeOffset?, byte[]> answer)
+    private Task SendFilteredAsync(HttpContext context, Func<string?, DateTimeOffset?, byte[]> serialize)
     {
-        var text = context.Request.Asked("since");
-        var since = text is null ? null : Since(text);
+        var text = context.Request.GetQueryValue("since");
+        var since = text is null ? null : ParseSince(text);
         if (text is not null && since is null)
         {
-            return Answers.SendAsync(
+            return HttpResponseExtensions.SendAsync(
                 context,
                 StatusCodes.Status400BadRequest,
                 "invalid since parameter: expected a duration (2h) or a timestamp (2026-03-01T03:00:00Z)\n");
         }
 
-        return Answers.SendAsync(context, StatusCodes.Status200OK, Answers.Json, answer(context.Request.Asked("cluster"), since));
+        return HttpResponseExtensions.SendAsync(
+            context, StatusCodes.Status200OK, HttpResponseExtensions.Json, serialize(context.Request.GetQueryValue("cluster"), since));
     }
 
-    private DateTimeOffset? Since(string text) =>
+    private DateTimeOffset? ParseSince(string text) =>
         PrometheusDuration.Parse(text) is (var span, null) ? history.Now - span
         : DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var at) ? at
         : null;
@@ -66,26 +70,27 @@ internal sealed class HistoryEndpoints(History history, IServedExporter exporter
 /// <summary>
 /// Indicates whether clients can use an endpoint or a cluster. It is intended for load balancers, keepalived and Patroni.
 /// </summary>
-/// <param name="Line">The state and the reason, on one line.</param>
-internal sealed record WriteHealth(bool Serves, string Line)
+/// <param name="Message">The state and the reason, on one line.</param>
+internal sealed record HealthCheckResult(bool IsUsable, string Message)
 {
-    public static WriteHealth Of(Round round) => round.Probes.Writable switch
+    public static HealthCheckResult ForCluster(ClusterState state) => state.Probes.IsWritable switch
     {
-        true => new WriteHealth(true, "writable"),
-        false => new WriteHealth(false, $"not writable: {Reason(round)}"),
-        null when round.Probes.Last(ProbeOperation.Get) is { Succeeded: true } => new WriteHealth(true, "readable; writes are not probed"),
-        null => new WriteHealth(false, "unknown: no recent successful probe"),
+        true => new HealthCheckResult(true, "writable"),
+        false => new HealthCheckResult(false, $"not writable: {GetFailureReason(state)}"),
+        null when state.Probes.GetLastResult(ProbeOperation.Get) is { Succeeded: true } =>
+            new HealthCheckResult(true, "readable; writes are not probed"),
+        null => new HealthCheckResult(false, "unknown: no recent successful probe"),
     };
 
-    public static WriteHealth Of(EndpointVerdict endpoint)
+    public static HealthCheckResult ForEndpoint(EndpointHealth endpoint)
     {
-        var failures = StallWords.LabelledFailures(endpoint.Probes);
-        return new WriteHealth(
+        var failures = StallMessages.FormatLabeledFailures(endpoint.Probes);
+        return new HealthCheckResult(
             endpoint.Traits.IsUsable,
             failures.Length == 0 ? endpoint.State.Label() : $"{endpoint.State.Label()}: {failures}");
     }
 
-    private static string Reason(Round round) =>
-        round.Probes.Last(ProbeOperation.Put) is { Succeeded: false } put ? Wording.LabelledFailure(put)
+    private static string GetFailureReason(ClusterState state) =>
+        state.Probes.GetLastResult(ProbeOperation.Put) is { Succeeded: false } put ? DisplayFormat.FormatLabeledFailure(put)
             : "no endpoint has acknowledged a write recently";
 }

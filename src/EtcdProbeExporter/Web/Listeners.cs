@@ -16,11 +16,11 @@ namespace EtcdProbeExporter.Web;
 internal static class Listeners
 {
     /// <param name="webConfig">The web configuration, or null if there is no web configuration file and therefore no TLS.</param>
-    public static void Add(KestrelServerOptions kestrel, WebConfiguration web, WebConfigWatch? webConfig)
+    public static void Configure(KestrelServerOptions kestrel, WebConfiguration web, WebConfigMonitor? webConfig)
     {
         if (web.SystemdSocket)
         {
-            kestrel.UseSystemd(Secure);
+            kestrel.UseSystemd(ConfigureTls);
             return;
         }
 
@@ -28,21 +28,21 @@ internal static class Listeners
         {
             if (address.Address is { } ip && !ip.Equals(IPAddress.IPv6Any)) // For [::], ListenAnyIP falls back to IPv4 if necessary.
             {
-                kestrel.Listen(ip, address.Port, Secure);
+                kestrel.Listen(ip, address.Port, ConfigureTls);
             }
             else
             {
-                kestrel.ListenAnyIP(address.Port, Secure);
+                kestrel.ListenAnyIP(address.Port, ConfigureTls);
             }
         }
 
-        void Secure(ListenOptions options)
+        void ConfigureTls(ListenOptions options)
         {
             if (webConfig?.Current.Tls is not null)
             {
                 options.UseHttps(new TlsHandshakeCallbackOptions
                 {
-                    OnConnection = hello => ValueTask.FromResult(ServerHandshake.Options(webConfig, hello.Connection)),
+                    OnConnection = handshake => ValueTask.FromResult(ServerTlsOptions.GetOrCreate(webConfig, handshake.Connection)),
                 });
             }
         }
@@ -52,22 +52,22 @@ internal static class Listeners
     /// Creates a bound socket for <see cref="SocketTransportOptions.CreateBoundListenSocket"/>. On failure, it throws an
     /// <see cref="IOException"/> that names the address and the problem. Kestrel reports these only if the port is already in use.
     /// </summary>
-    public static Socket Bind(EndPoint at)
+    public static Socket Bind(EndPoint endPoint)
     {
         try
         {
-            return SocketTransportOptions.CreateDefaultBoundListenSocket(at);
+            return SocketTransportOptions.CreateDefaultBoundListenSocket(endPoint);
         }
         // For [::], most errors must reach Kestrel unchanged, so that it can fall back to IPv4 (AnyIPListenOptions).
-        catch (SocketException e) when (at is IPEndPoint address
+        catch (SocketException e) when (endPoint is IPEndPoint address
             && (!address.Address.Equals(IPAddress.IPv6Any)
                 || e.SocketErrorCode is SocketError.AddressAlreadyInUse or SocketError.AccessDenied))
         {
-            throw new IOException($"{address}: {Objection(e, address.Port)}", e);
+            throw new IOException($"{address}: {DescribeBindError(e, address.Port)}", e);
         }
     }
 
-    private static string Objection(SocketException e, int port) => e.SocketErrorCode switch
+    private static string DescribeBindError(SocketException e, int port) => e.SocketErrorCode switch
     {
         SocketError.AddressAlreadyInUse => "address already in use by another process",
         SocketError.AddressNotAvailable => "address is not assigned to any interface on this host",
@@ -79,11 +79,11 @@ internal static class Listeners
 }
 
 /// <summary>Creates the server's TLS handshake options and validates client certificates.</summary>
-internal static class ServerHandshake
+internal static class ServerTlsOptions
 {
-    private const string SubjectAlternativeName = "2.5.29.17"; // RFC 5280 section 4.2.1.6
+    private const string SubjectAlternativeNameOid = "2.5.29.17"; // RFC 5280 section 4.2.1.6
 
-    private static readonly TlsCipherSuite[] OfTls13 =
+    private static readonly TlsCipherSuite[] Tls13CipherSuites =
     [
         TlsCipherSuite.TLS_AES_128_GCM_SHA256, TlsCipherSuite.TLS_AES_256_GCM_SHA384, TlsCipherSuite.TLS_CHACHA20_POLY1305_SHA256,
     ];
@@ -92,18 +92,18 @@ internal static class ServerHandshake
     /// Returns the options for a connection, and caches them on that connection. A client whose first key share is unsuitable sends a
     /// second ClientHello (RFC 8446 section 4.1.4). SslStream then requests the options again and rejects a different validation callback.
     /// </summary>
-    public static SslServerAuthenticationOptions Options(WebConfigWatch config, ConnectionContext connection)
+    public static SslServerAuthenticationOptions GetOrCreate(WebConfigMonitor config, ConnectionContext connection)
     {
         if (connection.Features.Get<SslServerAuthenticationOptions>() is not { } options)
         {
-            options = NewOptions(config.Current, connection);
+            options = Create(config.Current, connection);
             connection.Features.Set(options);
         }
 
         return options;
     }
 
-    private static SslServerAuthenticationOptions NewOptions(WebConfigFile config, ConnectionContext connection)
+    private static SslServerAuthenticationOptions Create(WebConfigFile config, ConnectionContext connection)
     {
         var tls = config.Tls!; // TLS cannot be disabled without a restart.
         var anchors = new TrustAnchors(tls.ClientCa);
@@ -115,36 +115,38 @@ internal static class ServerHandshake
                 ? [SslApplicationProtocol.Http2, SslApplicationProtocol.Http11]
                 : [SslApplicationProtocol.Http11],
             ClientCertificateRequired = tls.ClientAuthentication != ClientAuthentication.None,
-            CertificateChainPolicy = anchors.ChainPolicy(),
+            CertificateChainPolicy = anchors.CreateChainPolicy(),
         };
         if (tls.CipherSuites.Count > 0 && OperatingSystem.IsLinux())
         {
-            options.CipherSuitesPolicy = new CipherSuitesPolicy(tls.CipherSuites.Union(OfTls13)); // As in Go, the list covers only TLS 1.2.
+            // As in Go, the list covers only TLS 1.2.
+            options.CipherSuitesPolicy = new CipherSuitesPolicy(tls.CipherSuites.Union(Tls13CipherSuites));
         }
 
         if (options.ClientCertificateRequired)
         {
             options.AllowTlsResume = false; // A resumed session would keep the validation result of an older configuration.
-            options.RemoteCertificateValidationCallback = (_, certificate, chain, errors) => certificate is X509Certificate2 shown
-                ? IsGood(tls, shown, errors == SslPolicyErrors.None || anchors.End(chain))
+            options.RemoteCertificateValidationCallback = (_, certificate, chain, errors) =>
+                certificate is X509Certificate2 clientCertificate
+                ? IsAllowed(tls, clientCertificate, errors == SslPolicyErrors.None || anchors.IsAnchored(chain))
                 : tls.ClientAuthentication is ClientAuthentication.Request or ClientAuthentication.VerifyIfGiven
-                    || HealthCheckOnly.Mark(connection);
+                    || HealthCheckOnlyFeature.TrySet(connection);
         }
 
         return options;
     }
 
-    private static bool IsGood(TlsServerConfiguration tls, X509Certificate2 shown, bool isTrusted) =>
+    private static bool IsAllowed(TlsServerConfiguration tls, X509Certificate2 clientCertificate, bool isTrusted) =>
         (isTrusted || tls.ClientAuthentication is ClientAuthentication.Request or ClientAuthentication.RequireAny)
-        && (tls.ClientAllowedNames.Count == 0 || AlternativeNames(shown).Any(tls.ClientAllowedNames.Contains));
+        && (tls.ClientAllowedNames.Count == 0 || GetAlternativeNames(clientCertificate).Any(tls.ClientAllowedNames.Contains));
 
     /// <summary>Returns the SANs of the types that exporter-toolkit compares: DNS names, email addresses, IP addresses and URIs.</summary>
-    private static List<string> AlternativeNames(X509Certificate2 certificate)
+    private static List<string> GetAlternativeNames(X509Certificate2 certificate)
     {
         var found = new List<string>();
         try
         {
-            var extension = certificate.Extensions.FirstOrDefault(e => e.Oid?.Value == SubjectAlternativeName);
+            var extension = certificate.Extensions.FirstOrDefault(e => e.Oid?.Value == SubjectAlternativeNameOid);
             var names = extension is null ? null : new AsnReader(extension.RawData, AsnEncodingRules.DER).ReadSequence();
             while (names is { HasData: true })
             {

@@ -15,49 +15,49 @@ namespace EtcdProbeExporter.Web;
 /// complete one.
 /// </summary>
 [SuppressMessage("Design", "CA1001", Justification = "The single instance lives as long as the process.")]
-internal sealed class MemberMetricsEndpoint(IServedExporter exporter)
+internal sealed class MemberMetricsEndpoint(IExporterStatus exporter)
 {
     private const int BlockSize = 64 * 1024;
-    private const int LongestReason = 300;
+    private const int MaxErrorLength = 300;
 
     /// <summary>
     /// The queue limit per member. It allows for two Prometheus servers and two users. More is likely a mistake or abuse.
     /// </summary>
-    public const int MostWaiting = 4;
+    public const int MaxQueuedRequests = 4;
 
     private static readonly TimeSpan DefaultTimeout = TimeSpan.FromSeconds(10); // The default scrape timeout of Prometheus.
 
     /// <summary>The part of the scrape timeout that is reserved for the response to reach Prometheus.</summary>
-    private static readonly TimeSpan Margin = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan TimeoutMargin = TimeSpan.FromMilliseconds(250);
 
-    private static readonly TimeSpan ShortestTimeout = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan MinTimeout = TimeSpan.FromMilliseconds(100);
 
     /// <summary>The upper limit for the timeout. It also limits how long one request can block the others in the queue.</summary>
-    private static readonly TimeSpan LongestTimeout = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan MaxTimeout = TimeSpan.FromMinutes(2);
 
-    private readonly PartitionedRateLimiter<(string Cluster, string Endpoint)> _turns = TurnsAtMembers();
+    private readonly PartitionedRateLimiter<(string Cluster, string Endpoint)> _limiter = CreateLimiter();
 
     public async Task HandleAsync(HttpContext context)
     {
         var (cluster, endpoint) = (context.Request.Query["cluster"].ToString(), context.Request.Query["endpoint"].ToString());
-        if (exporter.ContextOf(cluster) is not { } reached
-            || exporter.Rounds().FirstOrDefault(round => round.Name == cluster)?.Endpoint(endpoint) is not { } probed)
+        if (exporter.FindClusterContext(cluster) is not { } clusterContext
+            || exporter.GetClusterStates().FirstOrDefault(state => state.Name == cluster)?.FindEndpoint(endpoint) is not { } probed)
         {
-            await RefuseAsync(
+            await SendErrorAsync(
                 context, StatusCodes.Status404NotFound, "cluster or endpoint not found; see /sd/etcd for the available targets");
             return;
         }
 
-        var timeout = TimeoutOf(context.Request.Headers["X-Prometheus-Scrape-Timeout-Seconds"].ToString());
+        var timeout = GetTimeout(context.Request.Headers["X-Prometheus-Scrape-Timeout-Seconds"].ToString());
         using var deadline = CancellationTokenSource.CreateLinkedTokenSource(context.RequestAborted);
         deadline.CancelAfter(timeout);
         try
         {
-            await InTurnAsync(context, reached, probed.Probes.Address, deadline.Token);
+            await FetchAndRelayAsync(context, clusterContext, probed.Probes.Address, deadline.Token);
         }
         catch (OperationCanceledException) when (!context.RequestAborted.IsCancellationRequested)
         {
-            await EndAsync(
+            await FailAsync(
                 context,
                 StatusCodes.Status504GatewayTimeout,
                 $"failed to fetch metrics from {endpoint}: timed out after {timeout.TotalSeconds:0.##} s");
@@ -68,11 +68,11 @@ internal sealed class MemberMetricsEndpoint(IServedExporter exporter)
         }
         catch (Exception e) when (e is HttpRequestException or IOException)
         {
-            var why = (e.InnerException ?? e).Message; // May contain untrusted text from the peer.
-            await EndAsync(
+            var message = (e.InnerException ?? e).Message; // May contain untrusted text from the peer.
+            await FailAsync(
                 context,
                 StatusCodes.Status502BadGateway,
-                $"failed to fetch metrics from {endpoint}: {(why.Length > LongestReason ? why[..LongestReason] : why)}");
+                $"failed to fetch metrics from {endpoint}: {(message.Length > MaxErrorLength ? message[..MaxErrorLength] : message)}");
         }
     }
 
@@ -80,18 +80,18 @@ internal sealed class MemberMetricsEndpoint(IServedExporter exporter)
     /// Creates a limiter that allows one fetch per member at a time, so that many concurrent scrapers cannot overload a slow member. A few
     /// requests are queued, and the rest are rejected.
     /// </summary>
-    internal static PartitionedRateLimiter<(string Cluster, string Endpoint)> TurnsAtMembers() =>
+    internal static PartitionedRateLimiter<(string Cluster, string Endpoint)> CreateLimiter() =>
         PartitionedRateLimiter.Create(static ((string Cluster, string Endpoint) member) => RateLimitPartition.GetConcurrencyLimiter(
             member,
             static _ => new ConcurrencyLimiterOptions
             {
                 PermitLimit = 1,
-                QueueLimit = MostWaiting,
+                QueueLimit = MaxQueuedRequests,
                 QueueProcessingOrder = QueueProcessingOrder.OldestFirst,
             }));
 
     /// <summary>Returns the timeout for the fetch, which is the scraper's timeout minus a margin.</summary>
-    internal static TimeSpan TimeoutOf(string header)
+    internal static TimeSpan GetTimeout(string header)
     {
         if (!double.TryParse(header, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var seconds)
             || seconds is not (> 0 and < 3600))
@@ -99,51 +99,53 @@ internal sealed class MemberMetricsEndpoint(IServedExporter exporter)
             return DefaultTimeout;
         }
 
-        return (TimeSpan.FromSeconds(seconds) - Margin).AtLeast(ShortestTimeout).AtMost(LongestTimeout);
+        return (TimeSpan.FromSeconds(seconds) - TimeoutMargin).AtLeast(MinTimeout).AtMost(MaxTimeout);
     }
 
-    private async Task InTurnAsync(
+    private async Task FetchAndRelayAsync(
         HttpContext context, ClusterContext cluster, EndpointAddress endpoint, CancellationToken cancellationToken)
     {
-        using var turn = await _turns.AcquireAsync((cluster.Name, endpoint.Label), cancellationToken: cancellationToken);
-        if (!turn.IsAcquired)
+        using var lease = await _limiter.AcquireAsync((cluster.Name, endpoint.Label), cancellationToken: cancellationToken);
+        if (!lease.IsAcquired)
         {
             context.Response.Headers.RetryAfter = "1";
-            await RefuseAsync(
+            await SendErrorAsync(
                 context, StatusCodes.Status503ServiceUnavailable, $"too many concurrent requests for the metrics of {endpoint.Label}");
             return;
         }
 
-        using var fetch = await MemberFetch.StartAsync(cluster, endpoint, context.Request.Headers.Accept.ToString(), cancellationToken);
-        if (fetch.Objection is { } objection)
+        using var upstream =
+            await MemberMetricsResponse.FetchAsync(cluster, endpoint, context.Request.Headers.Accept.ToString(), cancellationToken);
+        if (upstream.Error is { } error)
         {
-            await RefuseAsync(context, StatusCodes.Status502BadGateway, $"failed to fetch metrics from {endpoint.Label}: {objection}");
+            await SendErrorAsync(context, StatusCodes.Status502BadGateway, $"failed to fetch metrics from {endpoint.Label}: {error}");
             return;
         }
 
         using var block = MemoryPool<byte>.Shared.Rent(BlockSize);
-        await PassOnAsync(context.Response, fetch, block.Memory[..BlockSize], cancellationToken);
+        await RelayAsync(context.Response, upstream, block.Memory[..BlockSize], cancellationToken);
     }
 
-    private static async Task PassOnAsync(HttpResponse response, MemberFetch fetch, Memory<byte> block, CancellationToken cancellationToken)
+    private static async Task RelayAsync(
+        HttpResponse response, MemberMetricsResponse upstream, Memory<byte> block, CancellationToken cancellationToken)
     {
         var total = 0L;
         int length;
         do
         {
             // Read a full block before sending anything. Most errors occur early and can then be reported with a status code.
-            length = await fetch.Body.ReadAtLeastAsync(block, block.Length, throwOnEndOfStream: false, cancellationToken);
+            length = await upstream.Body.ReadAtLeastAsync(block, block.Length, throwOnEndOfStream: false, cancellationToken);
             total += length;
-            if (total > MemberFetch.LargestBody)
+            if (total > MemberMetricsResponse.MaxBodySize)
             {
-                throw new IOException($"response exceeds {MemberFetch.LargestBody / 1024 / 1024} MiB");
+                throw new IOException($"response exceeds {MemberMetricsResponse.MaxBodySize / 1024 / 1024} MiB");
             }
 
             if (total == length)
             {
-                response.ContentType = fetch.ContentType;
-                response.ContentLength = fetch.Length;
-                if (fetch.ContentEncoding is { } encoding)
+                response.ContentType = upstream.ContentType;
+                response.ContentLength = upstream.Length;
+                if (upstream.ContentEncoding is { } encoding)
                 {
                     response.Headers.ContentEncoding = encoding;
                 }
@@ -159,7 +161,7 @@ internal sealed class MemberMetricsEndpoint(IServedExporter exporter)
     }
 
     /// <summary>Sends an error response, or aborts the connection if the response has already started.</summary>
-    private static Task EndAsync(HttpContext context, int status, string why)
+    private static Task FailAsync(HttpContext context, int status, string message)
     {
         if (context.Response.HasStarted)
         {
@@ -168,8 +170,9 @@ internal sealed class MemberMetricsEndpoint(IServedExporter exporter)
         }
 
         context.Response.Headers.ContentEncoding = default;
-        return RefuseAsync(context, status, why);
+        return SendErrorAsync(context, status, message);
     }
 
-    private static Task RefuseAsync(HttpContext context, int status, string why) => Answers.SendAsync(context, status, why + "\n");
+    private static Task SendErrorAsync(HttpContext context, int status, string message) =>
+        HttpResponseExtensions.SendAsync(context, status, message + "\n");
 }

@@ -16,34 +16,34 @@ namespace EtcdProbeExporter.Web;
 /// <param name="refresh">Updates the values that are read at scrape time.</param>
 /// <param name="errors">Receives the exceptions that are thrown during collection.</param>
 /// <param name="nativeOnly">Whether to omit classic buckets for scrapers that accept native histograms.</param>
-internal sealed class MetricsEndpoint(MetricRegistry registry, Action refresh, InternalErrors errors, bool nativeOnly = false)
+internal sealed class MetricsEndpoint(MetricRegistry registry, Action refresh, InternalErrorReporter errors, bool nativeOnly = false)
 {
     private const int BlockSize = 1 << 14;
 
-    private readonly ProtobufWriter _protobuf = new(registry, classic: !nativeOnly); // Only one scrape is rendered at a time.
-    private MemoryStream? _idle; // Reused between scrapes. With many endpoints, it would be the largest source of garbage.
+    private readonly ProtobufWriter _protobuf = new(registry, includeClassicBuckets: !nativeOnly); // Only one scrape is rendered at a time.
+    private MemoryStream? _spareBuffer; // Reused between scrapes. With many endpoints, it would be the largest source of garbage.
 
     public void Map(IEndpointRouteBuilder routes, string path) => routes
-        .MapMetrics(settings => settings.Registry = registry.Library, path)
-        .WithMetadata(new HttpMethodMetadata(Routes.Reading))
+        .MapMetrics(settings => settings.Registry = registry.Inner, path)
+        .WithMetadata(new HttpMethodMetadata(Routes.ReadMethods))
         .Add(endpoint =>
         {
-            var write = endpoint.RequestDelegate!;
-            endpoint.RequestDelegate = context => AnswerAsync(context, write);
+            var writeText = endpoint.RequestDelegate!;
+            endpoint.RequestDelegate = context => HandleAsync(context, writeText);
         });
 
-    private async Task AnswerAsync(HttpContext context, RequestDelegate write)
+    private async Task HandleAsync(HttpContext context, RequestDelegate writeText)
     {
         var format = ExpositionFormat.Select(context.Request.GetTypedHeaders().Accept);
-        var body = Interlocked.Exchange(ref _idle, null) ?? new MemoryStream();
+        var body = Interlocked.Exchange(ref _spareBuffer, null) ?? new MemoryStream();
         try
         {
-            await registry.Changes.ReadAsync(
+            await registry.Updates.ReadAsync(
                 async () =>
                 {
                     refresh();
-                    await using var packed = Pack(body);
-                    await WriteAsync(context, write, format, packed);
+                    await using var compressed = CreateCompressor(body);
+                    await RenderAsync(context, writeText, format, compressed);
                 },
                 context.RequestAborted);
             context.Response.Headers.Vary = "Accept, Accept-Encoding";
@@ -55,14 +55,14 @@ internal sealed class MetricsEndpoint(MetricRegistry registry, Action refresh, I
         }
         catch (Exception e) when (!context.Response.HasStarted && !context.RequestAborted.IsCancellationRequested)
         {
-            errors.Report(ExporterPart.Scrape, "collecting metrics", e);
-            await Answers.SendAsync(
+            errors.Report(ExporterComponent.Scrape, "collecting metrics", e);
+            await HttpResponseExtensions.SendAsync(
                 context, StatusCodes.Status500InternalServerError, "failed to collect metrics; see the exporter's log output\n");
         }
         finally
         {
             body.SetLength(0);
-            _idle = body;
+            _spareBuffer = body;
         }
     }
 
@@ -70,13 +70,13 @@ internal sealed class MetricsEndpoint(MetricRegistry registry, Action refresh, I
     /// Creates a stream that compresses into the buffer. With 300 endpoints, a scrape is several megabytes. Gzip reduces that to about a
     /// tenth, and Prometheus requests gzip anyway.
     /// </summary>
-    private static BufferedStream Pack(MemoryStream body) =>
+    private static BufferedStream CreateCompressor(MemoryStream body) =>
         new(new GZipStream(body, CompressionLevel.Fastest, leaveOpen: true), BlockSize);
 
     /// <summary>Renders the metrics to memory. ProtobufWriter produces protobuf, and prometheus-net produces the text formats.</summary>
-    private async Task WriteAsync(HttpContext context, RequestDelegate write, ExpositionFormat format, Stream memory)
+    private async Task RenderAsync(HttpContext context, RequestDelegate writeText, ExpositionFormat format, Stream memory)
     {
-        if (format.IsNative)
+        if (format.IsProtobuf)
         {
             _protobuf.Write(memory);
             return;
@@ -85,40 +85,40 @@ internal sealed class MetricsEndpoint(MetricRegistry registry, Action refresh, I
         // prometheus-net selects its format from the Accept header, unless a query parameter overrides it.
         context.Request.Headers.Accept = format.IsOpenMetrics ? "application/openmetrics-text" : "text/plain";
         context.Request.QueryString = default;
-        var client = context.Response.Body;
-        await using var canonical = new CanonicalBounds(memory);
-        context.Response.Body = format.IsOpenMetrics ? memory : canonical;
+        var responseBody = context.Response.Body;
+        await using var normalizer = new BucketBoundNormalizingStream(memory);
+        context.Response.Body = format.IsOpenMetrics ? memory : normalizer;
         try
         {
-            await write(context);
+            await writeText(context);
         }
         finally
         {
-            context.Response.Body = client;
+            context.Response.Body = responseBody;
         }
 
         context.RequestAborted.ThrowIfCancellationRequested(); // prometheus-net swallows the cancellation.
     }
 
     /// <summary>Sends the body in blocks, because Kestrel copies each write in full before it waits for a slow client.</summary>
-    private static async Task SendAsync(HttpContext context, MemoryStream packed)
+    private static async Task SendAsync(HttpContext context, MemoryStream compressed)
     {
         var encodings = context.RequestServices.GetRequiredService<IResponseCompressionProvider>();
         if (encodings.GetCompressionProvider(context) is GzipCompressionProvider)
         {
             context.Response.Headers.ContentEncoding = "gzip";
-            var left = packed.GetBuffer().AsMemory(0, (int)packed.Length);
-            while (Math.Min(left.Length, BlockSize) is > 0 and var length)
+            var remaining = compressed.GetBuffer().AsMemory(0, (int)compressed.Length);
+            while (Math.Min(remaining.Length, BlockSize) is > 0 and var length)
             {
-                await context.Response.Body.WriteAsync(left[..length], context.RequestAborted);
-                left = left[length..];
+                await context.Response.Body.WriteAsync(remaining[..length], context.RequestAborted);
+                remaining = remaining[length..];
             }
 
             return;
         }
 
-        packed.Position = 0;
-        await using var plain = new GZipStream(packed, CompressionMode.Decompress, leaveOpen: true);
+        compressed.Position = 0;
+        await using var plain = new GZipStream(compressed, CompressionMode.Decompress, leaveOpen: true);
         await plain.CopyToAsync(context.Response.Body, context.RequestAborted);
     }
 }
@@ -136,7 +136,7 @@ internal sealed record ExpositionFormat(string ContentType, bool IsOpenMetrics =
     /// Whether the format is protobuf. Only this format carries start timestamps and native histograms here, and Prometheus prefers it when
     /// it is configured to store them.
     /// </summary>
-    public bool IsNative => ContentType == ProtobufWriter.ContentType;
+    public bool IsProtobuf => ContentType == ProtobufWriter.ContentType;
 
     public static ExpositionFormat Select(IEnumerable<MediaTypeHeaderValue> accept)
     {
@@ -155,24 +155,25 @@ internal sealed record ExpositionFormat(string ContentType, bool IsOpenMetrics =
 
     private static ExpositionFormat? Match(MediaTypeHeaderValue range)
     {
-        var isFamilies = Parameter(range, "proto") == "io.prometheus.client.MetricFamily" && Parameter(range, "encoding") == "delimited";
-        return (range.MediaType.Value?.ToLowerInvariant(), Parameter(range, "version")) switch
+        var isDelimitedMetricFamily = GetParameter(range, "proto") == "io.prometheus.client.MetricFamily"
+            && GetParameter(range, "encoding") == "delimited";
+        return (range.MediaType.Value?.ToLowerInvariant(), GetParameter(range, "version")) switch
         {
             ("text/plain", null or "0.0.4") or ("text/*" or "*/*", _) => Text,
 
             // Prometheus 3 requests this version. No exported name needs escaping, so the output is identical to 0.0.4.
-            ("text/plain", "1.0.0") => new($"text/plain; {Version1(range)}"),
+            ("text/plain", "1.0.0") => new($"text/plain; {FormatVersion1Parameters(range)}"),
             ("application/openmetrics-text", null or "1.0.0") =>
-                new($"application/openmetrics-text; {Version1(range)}", IsOpenMetrics: true),
-            ("application/vnd.google.protobuf", _) when isFamilies => new(ProtobufWriter.ContentType),
+                new($"application/openmetrics-text; {FormatVersion1Parameters(range)}", IsOpenMetrics: true),
+            ("application/vnd.google.protobuf", _) when isDelimitedMetricFamily => new(ProtobufWriter.ContentType),
             _ => null,
         };
     }
 
     // The escaping scheme is echoed in a response header, so only the values in the specification are allowed.
-    private static string Version1(MediaTypeHeaderValue range) => "version=1.0.0; charset=utf-8; escaping="
-        + (Parameter(range, "escaping") is { } asked and ("allow-utf-8" or "dots" or "values") ? asked : "underscores");
+    private static string FormatVersion1Parameters(MediaTypeHeaderValue range) => "version=1.0.0; charset=utf-8; escaping="
+        + (GetParameter(range, "escaping") is { } requested and ("allow-utf-8" or "dots" or "values") ? requested : "underscores");
 
-    private static string? Parameter(MediaTypeHeaderValue range, string name) =>
+    private static string? GetParameter(MediaTypeHeaderValue range, string name) =>
         range.Parameters.FirstOrDefault(p => p.Name.Equals(name, StringComparison.OrdinalIgnoreCase))?.GetUnescapedValue().Value;
 }

@@ -5,9 +5,9 @@ namespace EtcdProbeExporter.Web;
 /// prefix, because the healthcheck subcommand and container manifests do not know it.
 /// </summary>
 /// <param name="prefix">The prefix, with a leading slash and no trailing slash.</param>
-internal sealed class RoutePrefix(PathString prefix)
+internal sealed class RoutePrefixMiddleware(PathString prefix)
 {
-    public Task AnswerAsync(HttpContext context, RequestDelegate next)
+    public Task InvokeAsync(HttpContext context, RequestDelegate next)
     {
         var request = context.Request;
         if (request.Path.Value is "/-/healthy" or "/-/ready")
@@ -25,12 +25,13 @@ internal sealed class RoutePrefix(PathString prefix)
         }
         else if (request.Path != "/")
         {
-            Answers.SetCommonHeaders(context.Response);
-            return Answers.SendAsync(context, StatusCodes.Status404NotFound, $"not found; all routes are served under {prefix}/\n");
+            HttpResponseExtensions.SetCommonHeaders(context.Response);
+            return HttpResponseExtensions.SendAsync(
+                context, StatusCodes.Status404NotFound, $"not found; all routes are served under {prefix}/\n");
         }
 
         // The status page uses relative links, which resolve correctly only if its URL ends with a slash.
-        Answers.SetCommonHeaders(context.Response);
+        HttpResponseExtensions.SetCommonHeaders(context.Response);
         context.Response.Redirect($"{prefix}/{request.QueryString}");
         return Task.CompletedTask;
     }

@@ -11,15 +11,15 @@ namespace EtcdProbeExporter.Web;
 /// <summary>Maps each HTTP route to its handler, and provides the error handling that all routes share.</summary>
 /// <param name="web">The web settings: the metrics path, the external URL and whether reloading over HTTP is enabled.</param>
 internal sealed class Routes(
-    WebConfiguration web, IServedExporter exporter, History history, MetricsEndpoint metrics, InternalErrors errors)
+    WebConfiguration web, IExporterStatus exporter, HistoryStore history, MetricsEndpoint metrics, InternalErrorReporter errors)
 {
     /// <summary>
     /// The methods that read-only routes accept. All of them return the same status code. HAProxy health checks use OPTIONS by default
     /// (option httpchk), and so does the configuration in the Patroni documentation.
     /// </summary>
-    public static readonly string[] Reading = [HttpMethods.Get, HttpMethods.Head, HttpMethods.Options];
+    public static readonly string[] ReadMethods = [HttpMethods.Get, HttpMethods.Head, HttpMethods.Options];
 
-    private readonly StatusPage _page = new(exporter.Version, web.TelemetryPath);
+    private readonly StatusPageRenderer _page = new(exporter.Version, web.TelemetryPath);
     private readonly MemberMetricsEndpoint _memberMetrics = new(exporter);
 
     /// <summary>Registers the services that <see cref="Map"/> requires.</summary>
@@ -41,37 +41,38 @@ internal sealed class Routes(
 
     public void Map(WebApplication app)
     {
-        app.Use(AnswerAsync);
+        app.Use(HandleErrorsAsync);
         app.UseResponseCompression();
         app.UseRouting();
         metrics.Map(app, web.TelemetryPath);
-        Read("/", PageAsync);
-        Read("/api/v1/status", StatusAsync);
-        var past = new HistoryEndpoints(history, exporter);
-        Read("/api/v1/incidents", past.IncidentsAsync);
-        Read("/api/v1/events", past.EventsAsync);
-        Read("/api/v1/health", past.HealthAsync);
-        Read("/sd/etcd", TargetsAsync);
-        Read("/runbooks/{name?}", new Runbooks(exporter, ScrapedAt).AnswerAsync);
-        Read("/-/healthy", context => Answers.SendAsync(context, StatusCodes.Status200OK, "the exporter is running\n"));
-        Read("/-/ready", context => exporter.Ready
-            ? Answers.SendAsync(context, StatusCodes.Status200OK, "ready: every cluster has been probed\n")
-            : Answers.SendAsync(context, StatusCodes.Status503ServiceUnavailable, "not ready: waiting for the first probe results\n"));
+        MapRead("/", HandleStatusPageAsync);
+        MapRead("/api/v1/status", HandleStatusAsync);
+        var historyEndpoints = new HistoryEndpoints(history, exporter);
+        MapRead("/api/v1/incidents", historyEndpoints.HandleIncidentsAsync);
+        MapRead("/api/v1/events", historyEndpoints.HandleEventsAsync);
+        MapRead("/api/v1/health", historyEndpoints.HandleHealthAsync);
+        MapRead("/sd/etcd", HandleTargetsAsync);
+        MapRead("/runbooks/{name?}", new RunbookEndpoints(exporter, GetScrapeAddress).HandleAsync);
+        MapRead("/-/healthy", context => HttpResponseExtensions.SendAsync(context, StatusCodes.Status200OK, "the exporter is running\n"));
+        MapRead("/-/ready", context => exporter.IsReady
+            ? HttpResponseExtensions.SendAsync(context, StatusCodes.Status200OK, "ready: every cluster has been probed\n")
+            : HttpResponseExtensions.SendAsync(
+                context, StatusCodes.Status503ServiceUnavailable, "not ready: waiting for the first probe results\n"));
         app.MapMethods("/etcd/metrics", [HttpMethods.Get], _memberMetrics.HandleAsync); // HEAD would still fetch the full body.
-        app.MapMethods("/-/reload", [HttpMethods.Post], ReloadAsync);
-        void Read(string path, RequestDelegate answer) => app.MapMethods(path, Reading, answer);
+        app.MapMethods("/-/reload", [HttpMethods.Post], HandleReloadAsync);
+        void MapRead(string path, RequestDelegate handler) => app.MapMethods(path, ReadMethods, handler);
     }
 
     /// <summary>Wraps every request, so that an unhandled exception fails only that request.</summary>
-    private async Task AnswerAsync(HttpContext context, RequestDelegate next)
+    private async Task HandleErrorsAsync(HttpContext context, RequestDelegate next)
     {
-        Answers.SetCommonHeaders(context.Response);
+        HttpResponseExtensions.SetCommonHeaders(context.Response);
         try
         {
             await next(context);
             if (context.GetEndpoint() is null && !context.Response.HasStarted)
             {
-                await Answers.SendAsync(context, StatusCodes.Status404NotFound, "not found\n");
+                await HttpResponseExtensions.SendAsync(context, StatusCodes.Status404NotFound, "not found\n");
             }
         }
         catch (Exception) when (context.RequestAborted.IsCancellationRequested)
@@ -82,41 +83,41 @@ internal sealed class Routes(
         {
             // Log the route pattern instead of the request path, which is untrusted input.
             var path = (context.GetEndpoint() as RouteEndpoint)?.RoutePattern.RawText ?? "unmatched route";
-            errors.Report(path == web.TelemetryPath ? ExporterPart.Scrape : ExporterPart.Page, path, e);
+            errors.Report(path == web.TelemetryPath ? ExporterComponent.Scrape : ExporterComponent.Page, path, e);
             await FailAsync(context);
         }
     }
 
-    private Task StatusAsync(HttpContext context)
+    private Task HandleStatusAsync(HttpContext context)
     {
         // The document is streamed as it is serialized, because it reaches several megabytes with 300 endpoints.
-        context.Response.ContentType = Answers.Json;
-        var address = ScrapedAt(context.Request) is { } at
+        context.Response.ContentType = HttpResponseExtensions.Json;
+        var address = GetScrapeAddress(context.Request) is { } at
             && Uri.TryCreate($"{at.Scheme}://{at.Authority}{at.PathPrefix}", UriKind.Absolute, out var url) ? url : null;
-        return new StatusDocument(exporter.Rounds(), round => OpenIncidentDocument.Of(round.Incident), address)
+        return new StatusDocument(exporter.GetClusterStates(), state => OpenIncidentDocument.FromIncident(state.Incident), address)
             .WriteAsync(context.Response.Body, context.RequestAborted);
     }
 
-    private Task PageAsync(HttpContext context)
+    private Task HandleStatusPageAsync(HttpContext context)
     {
-        var page = _page.Of(exporter.Rounds(), context.Request.Asked("cluster"), exporter.Configuration);
+        var page = _page.Render(exporter.GetClusterStates(), context.Request.GetQueryValue("cluster"), exporter.Configuration);
         if (page is null)
         {
-            return Answers.SendAsync(context, StatusCodes.Status404NotFound, "cluster not found\n");
+            return HttpResponseExtensions.SendAsync(context, StatusCodes.Status404NotFound, "cluster not found\n");
         }
 
-        context.Response.Headers.ContentSecurityPolicy = StatusPage.ContentSecurityPolicy;
-        return Answers.SendAsync(context, StatusCodes.Status200OK, "text/html; charset=utf-8", Encoding.UTF8.GetBytes(page));
+        context.Response.Headers.ContentSecurityPolicy = StatusPageRenderer.ContentSecurityPolicy;
+        return HttpResponseExtensions.SendAsync(context, StatusCodes.Status200OK, "text/html; charset=utf-8", Encoding.UTF8.GetBytes(page));
     }
 
-    private Task TargetsAsync(HttpContext context)
+    private Task HandleTargetsAsync(HttpContext context)
     {
         var direct = context.Request.Query["direct"] == "true";
-        if (ScrapedAt(context.Request) is not { } address)
+        if (GetScrapeAddress(context.Request) is not { } address)
         {
             if (!direct)
             {
-                return Answers.SendAsync(
+                return HttpResponseExtensions.SendAsync(
                     context,
                     StatusCodes.Status400BadRequest,
                     "cannot build target addresses: missing or invalid Host header; send a valid one or set --web.external-url\n");
@@ -125,13 +126,13 @@ internal sealed class Routes(
             address = new ScrapeAddress("http", "", "");
         }
 
-        return Answers.SendAsync(
-            context, StatusCodes.Status200OK, Answers.Json, ServiceDiscovery.Write(exporter, address, direct));
+        return HttpResponseExtensions.SendAsync(
+            context, StatusCodes.Status200OK, HttpResponseExtensions.Json, ServiceDiscovery.Serialize(exporter, address, direct));
     }
 
     // Unless an external URL is configured, assume that the client will scrape the same address that it used for this request. Kestrel
     // rejects a Host header that is not host or host:port with 400 (HttpUtilities.IsHostHeaderValid), but allows an empty one.
-    private ScrapeAddress? ScrapedAt(HttpRequest request) => (web.ExternalUrl, request.Host) switch
+    private ScrapeAddress? GetScrapeAddress(HttpRequest request) => (web.ExternalUrl, request.Host) switch
     {
         ({ } url, _) => new ScrapeAddress(url.Scheme, url.Authority, url.AbsolutePath.TrimEnd('/')),
         (null, { Value: { Length: > 0 } host, Port: null or (> 0 and <= ushort.MaxValue) }) => new ScrapeAddress(
@@ -139,24 +140,26 @@ internal sealed class Routes(
         _ => null,
     };
 
-    private async Task ReloadAsync(HttpContext context)
+    private async Task HandleReloadAsync(HttpContext context)
     {
         if (!web.EnableLifecycle)
         {
-            await Answers.SendAsync(context, StatusCodes.Status403Forbidden, "reloading over HTTP requires --web.enable-lifecycle\n");
+            await HttpResponseExtensions.SendAsync(
+                context, StatusCodes.Status403Forbidden, "reloading over HTTP requires --web.enable-lifecycle\n");
             return;
         }
 
-        if (Requests.IsForeign(context.Request, web.ExternalUrl))
+        if (HttpRequestExtensions.IsCrossOrigin(context.Request, web.ExternalUrl))
         {
-            await Answers.SendAsync(context, StatusCodes.Status403Forbidden, "cross-origin reload requests are not allowed\n");
+            await HttpResponseExtensions.SendAsync(
+                context, StatusCodes.Status403Forbidden, "cross-origin reload requests are not allowed\n");
             return;
         }
 
         var errors = await exporter.ReloadAsync();
         await (errors.Count == 0
-            ? Answers.SendAsync(context, StatusCodes.Status200OK, "configuration reloaded\n")
-            : Answers.SendAsync(
+            ? HttpResponseExtensions.SendAsync(context, StatusCodes.Status200OK, "configuration reloaded\n")
+            : HttpResponseExtensions.SendAsync(
                 context, StatusCodes.Status500InternalServerError,
                 $"config reload failed; keeping the previous config:\n{string.Join('\n', errors)}\n"));
     }
@@ -170,23 +173,24 @@ internal sealed class Routes(
         }
 
         context.Response.Clear();
-        Answers.SetCommonHeaders(context.Response);
-        await Answers.SendAsync(context, StatusCodes.Status500InternalServerError, "internal error; see the exporter's log output\n");
+        HttpResponseExtensions.SetCommonHeaders(context.Response);
+        await HttpResponseExtensions.SendAsync(
+            context, StatusCodes.Status500InternalServerError, "internal error; see the exporter's log output\n");
     }
 }
 
 /// <summary>Provides helpers for reading query parameters and checking the origin of a request.</summary>
-internal static class Requests
+internal static class HttpRequestExtensions
 {
     /// <summary>Returns a query parameter, or null if it is missing or empty.</summary>
-    public static string? Asked(this HttpRequest request, string name) =>
+    public static string? GetQueryValue(this HttpRequest request, string name) =>
         request.Query[name].ToString() is { Length: > 0 } value ? value : null;
 
     /// <summary>
     /// Returns whether a browser sent the request on behalf of another site. Other clients send neither Sec-Fetch-Site nor Origin. The
     /// origin may match either the Host header or, behind a proxy that rewrites that header, the external URL.
     /// </summary>
-    public static bool IsForeign(HttpRequest request, Uri? externalUrl)
+    public static bool IsCrossOrigin(HttpRequest request, Uri? externalUrl)
     {
         // "none" means that the user navigated directly, for example by typing the URL (https://www.w3.org/TR/fetch-metadata/).
         if (request.Headers["Sec-Fetch-Site"].ToString() is not ("" or "same-origin" or "none"))
@@ -196,16 +200,17 @@ internal static class Requests
 
         var origin = request.Headers.Origin.ToString();
         return origin.Length > 0
-            && !(Uri.TryCreate(origin, UriKind.Absolute, out var from)
-                && (Same(from.Authority, request.Host.Value) || Same(from.Authority, externalUrl?.Authority)));
+            && !(Uri.TryCreate(origin, UriKind.Absolute, out var originUri)
+                && (IsSameAuthority(originUri.Authority, request.Host.Value)
+                    || IsSameAuthority(originUri.Authority, externalUrl?.Authority)));
     }
 
-    private static bool Same(string authority, string? host) =>
+    private static bool IsSameAuthority(string authority, string? host) =>
         authority.Length > 0 && authority.Equals(host, StringComparison.OrdinalIgnoreCase);
 }
 
 /// <summary>Exposes the parts of the running exporter that the HTTP routes need.</summary>
-internal interface IServedExporter
+internal interface IExporterStatus
 {
     /// <summary>The version of this build.</summary>
     string Version { get; }
@@ -214,20 +219,20 @@ internal interface IServedExporter
     string Configuration { get; }
 
     /// <summary>Whether every cluster has been evaluated at least once.</summary>
-    bool Ready { get; }
+    bool IsReady { get; }
 
     /// <summary>Returns the latest state of each cluster, in configuration order.</summary>
-    IReadOnlyList<Round> Rounds();
+    IReadOnlyList<ClusterState> GetClusterStates();
 
     /// <summary>Returns the connection context of a cluster, or null if no cluster with that name is currently configured.</summary>
-    ClusterContext? ContextOf(string cluster);
+    ClusterContext? FindClusterContext(string cluster);
 
     /// <summary>Reloads the configuration. Returns all errors that prevented the reload, or an empty list on success.</summary>
     Task<IReadOnlyList<string>> ReloadAsync();
 }
 
 /// <summary>Provides helpers for writing HTTP responses.</summary>
-internal static class Answers
+internal static class HttpResponseExtensions
 {
     public const string PlainText = "text/plain; charset=utf-8";
 

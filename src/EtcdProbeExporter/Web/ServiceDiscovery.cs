@@ -15,25 +15,25 @@ namespace EtcdProbeExporter.Web;
 /// </summary>
 internal static class ServiceDiscovery
 {
-    public static byte[] Write(IServedExporter exporter, ScrapeAddress address, bool direct) => JsonSerializer.SerializeToUtf8Bytes(
+    public static byte[] Serialize(IExporterStatus exporter, ScrapeAddress address, bool direct) => JsonSerializer.SerializeToUtf8Bytes(
         [
-            .. from round in exporter.Rounds()
-               let cluster = exporter.ContextOf(round.Name)?.Configuration
+            .. from state in exporter.GetClusterStates()
+               let cluster = exporter.FindClusterContext(state.Name)?.Configuration
                where cluster is not null
-               from endpoint in OneOfEachMember(round)
-               select Of(cluster, endpoint.Address, Wording.NameOf(endpoint, round.View), address, direct),
+               from endpoint in GetMemberEndpoints(state)
+               select CreateTarget(cluster, endpoint.Address, DisplayFormat.GetMemberName(endpoint, state.View), address, direct),
         ],
         ServiceDiscoveryJsonContext.Default.DiscoveredTargetArray);
 
     /// <summary>Returns one endpoint per member, so that no member is scraped twice. Members of other clusters are excluded.</summary>
-    private static IEnumerable<EndpointSnapshot> OneOfEachMember(Round round)
+    private static IEnumerable<EndpointSnapshot> GetMemberEndpoints(ClusterState state)
     {
-        var others = round.View.Mismatch.DuplicateMember.Concat(round.View.Mismatch.ForeignCluster).ToHashSet(StringComparer.Ordinal);
-        return round.Probes.Endpoints.Where(endpoint => !others.Contains(endpoint.Address.Label));
+        var excluded = state.View.Mismatch.DuplicateMember.Concat(state.View.Mismatch.ForeignCluster).ToHashSet(StringComparer.Ordinal);
+        return state.Probes.Endpoints.Where(endpoint => !excluded.Contains(endpoint.Address.Label));
     }
 
     /// <param name="member">The member's name, or an empty string if it is not known yet.</param>
-    private static DiscoveredTarget Of(
+    private static DiscoveredTarget CreateTarget(
         ClusterConfiguration cluster, EndpointAddress endpoint, string member, ScrapeAddress exporter, bool direct)
     {
         var url = MetricsUrlTemplate.Resolve(cluster, endpoint);

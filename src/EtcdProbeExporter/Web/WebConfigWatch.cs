@@ -7,37 +7,37 @@ namespace EtcdProbeExporter.Web;
 /// request. A renewed certificate or a revoked password therefore takes effect without a signal or a restart. If a new version is invalid,
 /// the previous one remains in effect.
 /// </summary>
-internal sealed partial class WebConfigWatch
+internal sealed partial class WebConfigMonitor
 {
     private readonly string _path;
-    private readonly Func<string, string> _read;
+    private readonly Func<string, string> _readFile;
     private readonly ILogger _logger;
-    private readonly Lock _gate = new();
+    private readonly Lock _lock = new();
 
     private WebConfigFile _current;
-    private NamedFiles _seen;
+    private SettingFileReader _files;
 
-    /// <param name="read">Reads a file, and throws the same exceptions as File.ReadAllText.</param>
+    /// <param name="readFile">Reads a file, and throws the same exceptions as File.ReadAllText.</param>
     /// <param name="logger">Receives one message for each new version of the file.</param>
-    public WebConfigWatch(string path, Func<string, string> read, ILogger logger)
+    public WebConfigMonitor(string path, Func<string, string> readFile, ILogger logger)
     {
-        (_path, _read, _logger) = (path, read, logger);
-        (_current, _seen, AtStart) = Load();
+        (_path, _readFile, _logger) = (path, readFile, logger);
+        (_current, _files, StartupErrors) = Load();
     }
 
     /// <summary>The errors from the initial load. The list is empty if the file is valid.</summary>
-    public IReadOnlyList<ConfigurationError> AtStart { get; }
+    public IReadOnlyList<ConfigurationError> StartupErrors { get; }
 
     /// <summary>The configuration in effect. It is reloaded first if any of its files has changed.</summary>
     public WebConfigFile Current
     {
         get
         {
-            lock (_gate)
+            lock (_lock)
             {
-                if (!_seen.AreUnchanged())
+                if (!_files.AreUnchanged())
                 {
-                    Follow();
+                    Reload();
                 }
 
                 return _current;
@@ -45,30 +45,30 @@ internal sealed partial class WebConfigWatch
         }
     }
 
-    private void Follow()
+    private void Reload()
     {
-        (var loaded, _seen, var errors) = Load();
+        (var loaded, _files, var errors) = Load();
         if (errors.Count > 0)
         {
-            Log.Refused(_logger, string.Join("; ", errors));
+            Log.ReloadFailed(_logger, string.Join("; ", errors));
         }
         else if (loaded.Tls is null != _current.Tls is null)
         {
             // Clients are configured for either HTTP or HTTPS. A mistake in the file must not cause passwords to be sent in plain text.
-            Log.Refused(_logger, $"{_path}: enabling or disabling TLS requires a restart");
+            Log.ReloadFailed(_logger, $"{_path}: enabling or disabling TLS requires a restart");
         }
         else
         {
             _current = loaded;
-            Log.Loaded(_logger);
+            Log.Reloaded(_logger);
         }
     }
 
-    private (WebConfigFile Loaded, NamedFiles Seen, IReadOnlyList<ConfigurationError> Errors) Load()
+    private (WebConfigFile Loaded, SettingFileReader Files, IReadOnlyList<ConfigurationError> Errors) Load()
     {
         var errors = new ConfigurationErrors();
-        var files = new NamedFiles(_read, errors);
-        var path = new Written(_path, new Origin(WebSettings.ConfigFile.Flag!));
+        var files = new SettingFileReader(_readFile, errors);
+        var path = new RawSetting(_path, new SettingOrigin(WebSettings.ConfigFile.Flag!));
         var loaded = new WebConfigFile();
         try
         {
@@ -78,7 +78,7 @@ internal sealed partial class WebConfigWatch
         {
             // This runs on the request path, so an unexpected exception must not keep requests from using the last valid version. The
             // exception message is omitted because it may contain a secret.
-            errors.Refuse(path.Error($"internal error: {e.GetType().Name}"));
+            errors.Add(path.CreateError($"internal error: {e.GetType().Name}"));
         }
 
         return (loaded, files, errors.Errors);
@@ -87,9 +87,9 @@ internal sealed partial class WebConfigWatch
     private static partial class Log
     {
         [LoggerMessage(210, LogLevel.Information, "web config reloaded")]
-        public static partial void Loaded(ILogger logger);
+        public static partial void Reloaded(ILogger logger);
 
         [LoggerMessage(211, LogLevel.Error, "web config reload failed; keeping the previous config")]
-        public static partial void Refused(ILogger logger, string error);
+        public static partial void ReloadFailed(ILogger logger, string error);
     }
 }

@@ -6,181 +6,186 @@ namespace EtcdProbeExporter.Campaign.Blind;
 /// <summary>
 /// Runs one remediation trial. It injects faults and leaves all repairs to an operator that follows the exporter's first step.
 /// </summary>
-internal sealed class BlindEpisode(BlindPlan plan, Origin origin)
+internal sealed class RemediationTrial(RemediationTrialPlan plan, RunInfo runInfo)
 {
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(450);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(450);
 
     /// <summary>How long the trial waits without progress. No fault that ends by itself lasts longer.</summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(40);
+    private static readonly TimeSpan ProgressTimeout = TimeSpan.FromSeconds(40);
 
     /// <summary>How long the trial waits without progress while the first step is to wait.</summary>
-    private static readonly TimeSpan PatienceToWait = TimeSpan.FromMinutes(2.5);
+    private static readonly TimeSpan WaitStepTimeout = TimeSpan.FromMinutes(2.5);
 
-    private static readonly TimeSpan Longest = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan MaxDuration = TimeSpan.FromMinutes(5);
 
     /// <summary>How long an injection may block the operator. One that takes longer may need the operator to act first.</summary>
-    private static readonly TimeSpan SetsInWithin = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan MaxInjectionWait = TimeSpan.FromSeconds(5);
 
-    private readonly Queue<PlannedFault> _faults = new(plan.Episode.Faults);
-    private readonly List<Task> _work = [];
+    private readonly Queue<PlannedFault> _faults = new(plan.Trial.Faults);
+    private readonly List<Task> _injections = [];
 
-    public async Task<(BlindResult Result, string Evidence)> RunAsync()
+    public async Task<(RemediationResult Result, string Evidence)> RunAsync()
     {
-        var episode = plan.Episode;
-        var result = new BlindResult
+        var trial = plan.Trial;
+        var result = new RemediationResult
         {
-            Seed = episode.Seed,
-            Number = episode.Number,
-            Faults = [.. episode.Faults.Select(f => f.Fault.Name)],
+            Seed = trial.Seed,
+            TrialNumber = trial.TrialNumber,
+            Faults = [.. trial.Faults.Select(f => f.Fault.Name)],
             Timing = plan.Timing.ToString().ToLowerInvariant(),
-            Releases = [.. episode.Cluster.Releases.Distinct()],
-            Members = episode.Cluster.Members,
-            Began = DateTimeOffset.UtcNow,
-            Revision = origin.Revision,
-            AtHand = origin.Releases,
-            Arguments = origin.Arguments,
+            Releases = [.. trial.Cluster.Releases.Distinct()],
+            MemberCount = trial.Cluster.MemberCount,
+            StartedAt = DateTimeOffset.UtcNow,
+            Revision = runInfo.Revision,
+            AvailableReleases = runInfo.Releases,
+            Arguments = runInfo.Arguments,
         };
-        (BlindResult, string)? played = null;
+        (RemediationResult, string)? outcome = null;
         try
         {
-            await using var stage = await Stage.SetAsync(episode);
-            played = await PlayedAsync(stage, result);
+            await using var fixture = await TrialFixture.StartAsync(trial);
+            outcome = await RunAndEvaluateAsync(fixture, result);
         }
-        catch (Exception e) when (played is null)
+        catch (Exception e) when (outcome is null)
         {
-            return (result with { Void = e.Message.Split('\n')[0] }, e.ToString());
+            return (result with { InconclusiveReason = e.Message.Split('\n')[0] }, e.ToString());
         }
-        catch (Exception e) when (Breakdown.IsOfEtcdOrTools(e))
+        catch (Exception e) when (AbortedTrial.IsInfrastructureError(e))
         {
             // A cleanup failure does not discard a completed result.
         }
 
-        return played!.Value;
+        return outcome!.Value;
     }
 
-    private async Task<(BlindResult Result, string Evidence)> PlayedAsync(Stage stage, BlindResult result)
+    private async Task<(RemediationResult Result, string Evidence)> RunAndEvaluateAsync(TrialFixture fixture, RemediationResult result)
     {
-        await stage.CalmAsync("at the start");
-        await stage.WarmAsync();
-        var operated = new BlindOperator(stage.Scene);
-        var why = await PlayAsync(stage, operated);
-        stage.Ledger.Note(why is null ? "RECOVERED" : "NOT RECOVERED: " + why);
-        await stage.Scene.Exporter.EndWatchAsync();
-        await CleanUpAsync(stage);
+        await fixture.WaitUntilHealthyAsync("at the start");
+        await fixture.WarmUpAsync();
+        var automatedOperator = new AutomatedOperator(fixture.Context);
+        var failureReason = await RunUntilRecoveredAsync(fixture, automatedOperator);
+        fixture.FaultLog.Write(failureReason is null ? "RECOVERED" : "NOT RECOVERED: " + failureReason);
+        await fixture.Context.Exporter.StopScrapingAsync();
+        await CleanUpAsync(fixture);
         result = result with
         {
-            Seconds = Math.Round(stage.Clock.Now.TotalSeconds),
-            NotHealed = why ?? stage.Scene.Exporter.Problems.Select(p => "exporter: " + p).FirstOrDefault(),
-            Harms = [.. operated.Harms.Distinct()],
-            Steps = operated.Steps,
-            NotApplied = stage.NotApplied,
+            DurationSeconds = Math.Round(fixture.Clock.Now.TotalSeconds),
+            FailureReason = failureReason ?? fixture.Context.Exporter.Failures.Select(p => "exporter: " + p).FirstOrDefault(),
+            Harms = [.. automatedOperator.Harms.Distinct()],
+            Steps = automatedOperator.Steps,
+            SkippedFaults = fixture.SkippedFaults,
         };
-        return (result, EvidenceText.Of(stage, ("plan", [plan.ToString()]), ("harm", result.Harms)));
+        return (result, TrialEvidenceFormatter.Format(fixture, ("plan", [plan.ToString()]), ("harm", result.Harms)));
     }
 
     /// <summary>
     /// Runs until the cluster is healthy and no step remains. Returns null on recovery, or else the reason for the failure.
     /// </summary>
-    private async Task<string?> PlayAsync(Stage stage, BlindOperator operated)
+    private async Task<string?> RunUntilRecoveredAsync(TrialFixture fixture, AutomatedOperator automatedOperator)
     {
-        var clock = stage.Clock;
-        var (next, changed) = ((TimeSpan?)clock.Now, clock.Now);
-        TimeSpan? wellSince = null;
+        var clock = fixture.Clock;
+        var (nextFaultAt, lastProgressAt) = ((TimeSpan?)clock.Now, clock.Now);
+        TimeSpan? healthySince = null;
         while (true)
         {
-            if (_faults.Count > 0 && next <= clock.Now)
+            if (_faults.Count > 0 && nextFaultAt <= clock.Now)
             {
-                await BeginAsync(stage, _faults.Dequeue());
-                next = plan.Timing == Timing.After ? null : clock.Now + plan.Gap;
-                changed = clock.Now;
+                await InjectAsync(fixture, _faults.Dequeue());
+                nextFaultAt = plan.Timing == FaultTiming.AfterRecovery ? null : clock.Now + plan.Gap;
+                lastProgressAt = clock.Now;
             }
 
-            var done = operated.Steps.Count;
-            await operated.LookAsync();
-            var isOver = _work.TrueForAll(w => w.IsCompleted);
-            changed = operated.Steps.Count > done || !isOver ? clock.Now : operated.ToldSince > changed ? operated.ToldSince : changed;
-            wellSince = IsWell(stage) ? wellSince ?? clock.Now : null;
-            if (wellSince is not null && operated.IdleSince is not null)
+            var previousStepCount = automatedOperator.Steps.Count;
+            await automatedOperator.PollAsync();
+            var injectionsCompleted = _injections.TrueForAll(w => w.IsCompleted);
+            lastProgressAt = automatedOperator.Steps.Count > previousStepCount || !injectionsCompleted
+                ? clock.Now : automatedOperator.CurrentStepSince > lastProgressAt ? automatedOperator.CurrentStepSince : lastProgressAt;
+            healthySince = IsHealthy(fixture) ? healthySince ?? clock.Now : null;
+            if (healthySince is not null && automatedOperator.IdleSince is not null)
             {
-                operated.Succeed();
+                automatedOperator.OnRecovered();
             }
 
-            if (operated.GivesUp is { } why)
+            if (automatedOperator.GiveUpReason is { } failureReason)
             {
-                return why;
+                return failureReason;
             }
 
             if (_faults.Count > 0)
             {
-                next ??= isOver && wellSince is not null ? clock.Now + plan.Gap : null;
+                nextFaultAt ??= injectionsCompleted && healthySince is not null ? clock.Now + plan.Gap : null;
             }
-            else if (isOver && clock.Now > changed + plan.Episode.Bound && Lasts(wellSince) && Lasts(operated.IdleSince)
-                && (await stage.Client.UnreadableAsync()).Count == 0)
+            else if (injectionsCompleted && clock.Now > lastProgressAt + plan.Trial.Deadline && IsStable(healthySince)
+                && IsStable(automatedOperator.IdleSince)
+                && (await fixture.Client.FindUnreadableEndpointsAsync()).Count == 0)
             {
                 return null;
             }
 
-            if (clock.Now > changed + (operated.IsToWait ? PatienceToWait : Patience) + plan.Gap || clock.Now > Longest)
+            if (clock.Now > lastProgressAt + (automatedOperator.IsWaiting ? WaitStepTimeout : ProgressTimeout) + plan.Gap
+                || clock.Now > MaxDuration)
             {
-                return $"{(wellSince is null ? "cluster is unhealthy" : "cluster is healthy")}; first step: {operated.Told}";
+                return $"{(healthySince is null ? "cluster is unhealthy" : "cluster is healthy")}; first step: "
+                    + $"{automatedOperator.CurrentStepText}";
             }
 
-            await Task.Delay(Pause);
+            await Task.Delay(PollInterval);
         }
 
-        bool Lasts(TimeSpan? since) => since + plan.Episode.Bound < clock.Now;
+        bool IsStable(TimeSpan? since) => since + plan.Trial.Deadline < clock.Now;
     }
 
-    private static bool IsWell(Stage stage) => !stage.Scene.Ailments.Any(a => a.Ended is null && a.MustGo)
-        && stage.Scene.Differing.Count == 0
-        && stage.Client.IsCalmFor(TimeSpan.FromSeconds(1.5), TimeSpan.FromSeconds(1));
+    private static bool IsHealthy(TrialFixture fixture) => !fixture.Context.Conditions.Any(a => a.EndedAt is null && a.NeedsRepair)
+        && fixture.Context.CorruptedMembers.Count == 0
+        && fixture.Client.IsHealthyFor(TimeSpan.FromSeconds(1.5), TimeSpan.FromSeconds(1));
 
     // The operator does not act during an injection, unless the injection takes long.
-    private async Task BeginAsync(Stage stage, PlannedFault fault)
+    private async Task InjectAsync(TrialFixture fixture, PlannedFault fault)
     {
-        var begin = stage.BeginAsync(fault);
-        _work.Add(fault.Fault.EndsByItself ? EndAsync(stage, fault, begin) : begin);
-        if (!fault.Fault.GoesOn)
+        var injection = fixture.InjectAsync(fault);
+        _injections.Add(fault.Fault.EndsByItself ? EndAfterDurationAsync(fixture, fault, injection) : injection);
+        if (!fault.Fault.HasLongInjection)
         {
-            await Task.WhenAny(begin, Task.Delay(SetsInWithin));
+            await Task.WhenAny(injection, Task.Delay(MaxInjectionWait));
         }
     }
 
-    private static async Task EndAsync(Stage stage, PlannedFault fault, Task<Repair> begin)
+    private static async Task EndAfterDurationAsync(TrialFixture fixture, PlannedFault fault, Task<RepairAction> injection)
     {
-        var repair = await begin;
-        await Task.Delay(fault.Hold);
-        stage.Ledger.Note($"{fault.Fault.Name}: ending without intervention");
-        for (var until = stage.Clock.Now + Patience; stage.Clock.Now < until;)
+        var repair = await injection;
+        await Task.Delay(fault.Duration);
+        fixture.FaultLog.Write($"{fault.Fault.Name}: ending without intervention");
+        for (var until = fixture.Clock.Now + ProgressTimeout; fixture.Clock.Now < until;)
         {
             try
             {
                 await repair();
                 return;
             }
-            catch (Exception e) when (Breakdown.IsOfEtcdOrTools(e))
+            catch (Exception e) when (AbortedTrial.IsInfrastructureError(e))
             {
-                stage.Ledger.Note($"ending the fault failed: {e.Message}");
-                await Task.Delay(Pause);
+                fixture.FaultLog.Write($"ending the fault failed: {e.Message}");
+                await Task.Delay(PollInterval);
             }
         }
     }
 
     // Removes the conditions that block a process, because they would also block its shutdown.
-    private async Task CleanUpAsync(Stage stage)
+    private async Task CleanUpAsync(TrialFixture fixture)
     {
-        foreach (var ailment in stage.Scene.Ailments.Where(a => a.Ended is null && a.Place is (Place.Disk or Place.Work)).ToList())
+        foreach (var condition in fixture.Context.Conditions.Where(
+            a => a.EndedAt is null && a.Location is (FaultLocation.Disk or FaultLocation.Maintenance)).ToList())
         {
             try
             {
-                await stage.Scene.EndAsync(ailment);
+                await fixture.Context.RemoveConditionAsync(condition);
             }
-            catch (Exception e) when (Breakdown.IsOfEtcdOrTools(e))
+            catch (Exception e) when (AbortedTrial.IsInfrastructureError(e))
             {
                 // The process has already exited.
             }
         }
 
-        await Task.WhenAll(_work).WaitAsync(TimeSpan.FromMinutes(1));
+        await Task.WhenAll(_injections).WaitAsync(TimeSpan.FromMinutes(1));
     }
 }

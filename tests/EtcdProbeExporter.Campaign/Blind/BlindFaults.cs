@@ -7,31 +7,31 @@ namespace EtcdProbeExporter.Campaign.Blind;
 /// <summary>
 /// The fault catalog plus the faults that only the remediation test uses, because no accepted states are defined for them.
 /// </summary>
-internal static class BlindFaults
+internal static class RemediationFaults
 {
-    private const string Rolling = "rolling restart with last member left down";
+    private const string RollingRestartName = "rolling restart with last member left down";
 
     public static IReadOnlyList<Fault> All { get; } =
     [
-        .. Catalogue.All,
-        new(Rolling, 1, RollAsync) { LeastMembers = 3, GoesOn = true },
-        new("log output blocked", 1, LogUnreadAsync),
-        new("server certificate expired", 1, CertificateEndsAsync) { Securities = [Security.Tls] },
-        new("client certificate expired", 1, OwnCertificateEndsAsync) { Securities = [Security.Tls] },
-        new("exporter password outdated", 1, PasswordAsync) { Securities = [Security.Auth] },
+        .. FaultCatalog.All,
+        new(RollingRestartName, 1, RollingRestartAsync) { MinMembers = 3, HasLongInjection = true },
+        new("log output blocked", 1, BlockLogOutputAsync),
+        new("server certificate expired", 1, ExpireServerCertificateAsync) { SecurityModes = [SecurityMode.Tls] },
+        new("client certificate expired", 1, ExpireClientCertificateAsync) { SecurityModes = [SecurityMode.Tls] },
+        new("exporter password outdated", 1, InvalidatePasswordAsync) { SecurityModes = [SecurityMode.Auth] },
     ];
 
-    private static async Task<Repair> RollAsync(Scene scene)
+    private static async Task<RepairAction> RollingRestartAsync(FaultContext context)
     {
-        var members = scene.Cluster.Members.ToList();
+        var members = context.Cluster.Members.ToList();
         foreach (var member in members)
         {
-            scene.Ledger.Note($"{Rolling}: {member.Name}");
-            var repair = await scene.HoldAsync(
+            context.FaultLog.Write($"{RollingRestartName}: {member.Name}");
+            var repair = await context.InjectAsync(
                 member,
-                scene.On(member, States.Dead),
+                context.CreateEffect(member, StateSets.Unreachable),
                 member.StopAsync,
-                () => ProcessFaults.StartAsync(member));
+                () => ProcessFaults.EnsureStartedAsync(member));
             if (member == members[^1])
             {
                 return repair;
@@ -39,67 +39,68 @@ internal static class BlindFaults
 
             await repair();
             // Simulate an operator who checks that the member is back.
-            await Task.Delay(TimeSpan.FromSeconds(2 + (4 * scene.Random.NextDouble())));
+            await Task.Delay(TimeSpan.FromSeconds(2 + (4 * context.Random.NextDouble())));
         }
 
         return () => Task.CompletedTask;
     }
 
     // An expired certificate has no effect until a new connection is opened, so the member is restarted.
-    private static async Task<Repair> CertificateEndsAsync(Scene scene)
+    private static async Task<RepairAction> ExpireServerCertificateAsync(FaultContext context)
     {
-        var (member, identity) = (scene.Take(), scene.Cluster.Identity);
-        var site = scene.Cluster.SiteOf(member);
-        return await scene.HoldAsync(
+        var (member, credentials) = (context.ReserveMember(), context.Cluster.Credentials);
+        var node = context.Cluster.GetNode(member);
+        return await context.InjectAsync(
             member,
-            scene.On(member, States.Dead),
+            context.CreateEffect(member, StateSets.Unreachable),
             async () =>
             {
-                identity.RotateServerCertificates(site, DateTimeOffset.UtcNow.AddMinutes(-5));
+                credentials.RotateServerCertificates(node, DateTimeOffset.UtcNow.AddMinutes(-5));
                 await member.KillAsync();
                 member.Start();
             },
             () =>
             {
-                identity.RotateServerCertificates(site);
+                credentials.RotateServerCertificates(node);
                 return Task.CompletedTask;
             },
-            Place.Certificate);
+            FaultLocation.ServerCertificate);
     }
 
-    private static Task<Repair> OwnCertificateEndsAsync(Scene scene)
+    private static Task<RepairAction> ExpireClientCertificateAsync(FaultContext context)
     {
-        scene.Cluster.Identity.RotateCertificate(DateTimeOffset.UtcNow.AddMinutes(-5));
-        return Task.FromResult(scene.Leave(new Ailment(Place.ClientCertificate, null, () => Task.CompletedTask, () =>
+        context.Cluster.Credentials.RotateClientCertificate(DateTimeOffset.UtcNow.AddMinutes(-5));
+        return Task.FromResult(
+            context.AddCondition(new FaultCondition(FaultLocation.ClientCertificate, null, () => Task.CompletedTask, () =>
         {
-            scene.Cluster.Identity.RotateCertificate();
+            context.Cluster.Credentials.RotateClientCertificate();
             return Task.CompletedTask;
         })));
     }
 
-    private static async Task<Repair> PasswordAsync(Scene scene)
+    private static async Task<RepairAction> InvalidatePasswordAsync(FaultContext context)
     {
-        var tell = await scene.Cluster.Identity.RotatePasswordAsync(scene.Cluster);
-        return scene.Leave(new Ailment(Place.Credentials, null, () => Task.CompletedTask, () =>
+        var writePasswordFile = await context.Cluster.Credentials.RotatePasswordAsync(context.Cluster);
+        return context.AddCondition(new FaultCondition(FaultLocation.Credentials, null, () => Task.CompletedTask, () =>
         {
-            tell();
+            writePasswordFile();
             return Task.CompletedTask;
         }));
     }
 
     // The member blocks on the next line of log output. A compaction makes it write one.
-    private static async Task<Repair> LogUnreadAsync(Scene scene)
+    private static async Task<RepairAction> BlockLogOutputAsync(FaultContext context)
     {
-        var member = scene.Take();
-        return await scene.HoldAsync(
+        var member = context.ReserveMember();
+        return await context.InjectAsync(
             member,
-            scene.On(member, States.Silent),
+            context.CreateEffect(member, StateSets.Unresponsive),
             async () =>
             {
-                await member.ReadLogAsync(read: false);
-                await DataFaults.CompactNowAsync(scene);
+                await member.SetLogReadingAsync(enabled: false);
+                await DataFaults.CompactNowAsync(context);
             },
-            () => member.ReadLogAsync(read: true),
-            Place.LogReader);
+            () => member.SetLogReadingAsync(enabled: true),
+            FaultLocation.LogReader);
     }
 }

@@ -3,38 +3,38 @@ using EtcdProbeExporter.Campaign.Episodes;
 namespace EtcdProbeExporter.Campaign.Blind;
 
 /// <summary>When the second fault is injected.</summary>
-internal enum Timing
+internal enum FaultTiming
 {
     /// <summary>There is no second fault.</summary>
-    Alone,
+    None,
 
     /// <summary>One second after the first fault.</summary>
-    Together,
+    Concurrent,
 
     /// <summary>Several seconds after the first fault, whether or not it has been repaired.</summary>
-    Soon,
+    Delayed,
 
     /// <summary>Several seconds after recovery from the first fault.</summary>
-    After,
+    AfterRecovery,
 }
 
 /// <summary>The plan of a trial in which only the automated operator repairs faults.</summary>
-/// <param name="Episode">The cluster, the faults and the exporter's settings.</param>
+/// <param name="Trial">The cluster, the faults and the exporter's settings.</param>
 /// <param name="Timing">When the second fault is injected.</param>
 /// <param name="Gap">The delay before the second fault.</param>
-internal sealed record BlindPlan(EpisodePlan Episode, Timing Timing, TimeSpan Gap)
+internal sealed record RemediationTrialPlan(TrialPlan Trial, FaultTiming Timing, TimeSpan Gap)
 {
     public override string ToString()
     {
         var faults = string.Join(
             Timing switch
             {
-                Timing.Together => " with ",
-                Timing.Soon => FormattableString.Invariant($", {Gap.TotalSeconds:0} s later "),
+                FaultTiming.Concurrent => " with ",
+                FaultTiming.Delayed => FormattableString.Invariant($", {Gap.TotalSeconds:0} s later "),
                 _ => FormattableString.Invariant($", {Gap.TotalSeconds:0} s after recovery "),
             },
-            Episode.Faults.Select(f => f.Fault.Name));
+            Trial.Faults.Select(f => f.Fault.Name));
         return FormattableString.Invariant(
-            $"{Episode.Cluster}; interval {Episode.Interval.TotalSeconds} s, timeout {Episode.Timeout.TotalSeconds} s; {faults}");
+            $"{Trial.Cluster}; interval {Trial.Interval.TotalSeconds} s, timeout {Trial.Timeout.TotalSeconds} s; {faults}");
     }
 }

@@ -5,12 +5,12 @@ using EtcdProbeExporter.Harness;
 namespace EtcdProbeExporter.Campaign.Blind;
 
 /// <summary>Runs the automated remediation test and prints its results.</summary>
-internal static class BlindRun
+internal static class RemediationRunner
 {
     /// <summary>Returns true if at least one trial was conclusive and all conclusive trials recovered without a harmful step.</summary>
-    public static async Task<bool> RunAsync(CampaignOptions options)
+    public static async Task<bool> RunAsync(FaultInjectionOptions options)
     {
-        var faults = CampaignRun.AtHand(BlindFaults.All, options);
+        var faults = FaultInjectionRunner.SelectFaults(RemediationFaults.All, options);
         if (faults.Count == 0)
         {
             Console.WriteLine("none of the selected faults can be injected on this machine");
@@ -18,58 +18,58 @@ internal static class BlindRun
         }
 
         List<string> releases = [.. EtcdRelease.All.Select(r => r.Name)];
-        var draw = new BlindDraw(faults, releases);
-        Console.WriteLine($"etcd {string.Join(", ", releases)}; seed {options.Seed}; {faults.Count} faults, {draw.Pairs.Count} pairs");
-        var origin = new Origin(await CampaignRun.RevisionAsync(), releases, options.DrawArguments);
-        var file = Results.NewFile(options.Seed, "remediation");
-        var results = new List<BlindResult>();
-        if (options.Episode is { } only)
+        var generator = new RemediationTrialGenerator(faults, releases);
+        Console.WriteLine($"etcd {string.Join(", ", releases)}; seed {options.Seed}; {faults.Count} faults, {generator.Pairs.Count} pairs");
+        var runInfo = new RunInfo(await FaultInjectionRunner.GetRevisionAsync(), releases, options.GeneratorArguments);
+        var file = ResultStore.CreateFilePath(options.Seed, "remediation");
+        var results = new List<RemediationResult>();
+        if (options.TrialNumber is { } trialNumber)
         {
-            await OneAsync(only);
+            await RunTrialAsync(trialNumber);
         }
         else
         {
-            await Schedule.RunAsync(options, number =>
+            await TrialScheduler.RunAsync(options, number =>
             {
-                var plan = draw.Episode(options.Seed, number).Episode;
-                return (plan.Heavy ? options.Units : plan.Cost, () => OneAsync(number));
+                var plan = generator.CreatePlan(options.Seed, number).Trial;
+                return (plan.IsHeavy ? options.Units : plan.Cost, () => RunTrialAsync(number));
             });
         }
 
-        var counted = results.Where(r => r.Void is null).ToList();
-        Console.WriteLine($"{counted.Count} trials: {counted.Count(r => r.NotHealed is null)} recovered, "
-            + $"{counted.Count(r => r.Harms.Count > 0)} with a harmful step; {results.Count - counted.Count} inconclusive");
-        return counted.Count > 0 && counted.TrueForAll(r => r.IsGood);
+        var conclusive = results.Where(r => r.InconclusiveReason is null).ToList();
+        Console.WriteLine($"{conclusive.Count} trials: {conclusive.Count(r => r.FailureReason is null)} recovered, "
+            + $"{conclusive.Count(r => r.Harms.Count > 0)} with a harmful step; {results.Count - conclusive.Count} inconclusive");
+        return conclusive.Count > 0 && conclusive.TrueForAll(r => r.IsSuccess);
 
-        async Task OneAsync(int number)
+        async Task RunTrialAsync(int number)
         {
-            var plan = draw.Episode(options.Seed, number);
+            var plan = generator.CreatePlan(options.Seed, number);
             Console.WriteLine($"{DateTime.UtcNow:HH:mm:ss}  {number,4} started: {plan}");
-            var (result, evidence) = await new BlindEpisode(plan, origin).RunAsync();
+            var (result, evidence) = await new RemediationTrial(plan, runInfo).RunAsync();
             lock (results)
             {
                 results.Add(result);
-                Results.Append(file, result with { IsReplay = options.Episode is not null });
-                Tell(result, evidence);
+                ResultStore.Append(file, result with { IsReplay = options.TrialNumber is not null });
+                PrintResult(result, evidence);
             }
         }
 
-        void Tell(BlindResult result, string evidence)
+        void PrintResult(RemediationResult result, string evidence)
         {
-            var verdict = result.Void is { } nothing ? "inconclusive: " + nothing
-                : result.NotHealed is { } why ? "NOT RECOVERED: " + why
+            var status = result.InconclusiveReason is { } inconclusiveReason ? "inconclusive: " + inconclusiveReason
+                : result.FailureReason is { } failureReason ? "NOT RECOVERED: " + failureReason
                 : "recovered";
             var harm = result.Harms.Count > 0 ? "; HARM: " + string.Join("; ", result.Harms) : "";
             var steps = string.Join("; ", result.Steps);
             Console.WriteLine(FormattableString.Invariant(
-                $"{DateTime.UtcNow:HH:mm:ss}  {result.Number,4} {verdict}{harm}, {result.Seconds:0} s [{steps}]"));
+                $"{DateTime.UtcNow:HH:mm:ss}  {result.TrialNumber,4} {status}{harm}, {result.DurationSeconds:0} s [{steps}]"));
 
             // Evidence is kept for recovered trials too, because their steps may still be worth reviewing.
-            var kept = Results.KeepEvidence($"remediation-{result.Seed}-{result.Number}", evidence);
-            if (result.Void is not null || !result.IsGood || options.Episode is not null)
+            var evidenceFile = ResultStore.SaveEvidence($"remediation-{result.Seed}-{result.TrialNumber}", evidence);
+            if (result.InconclusiveReason is not null || !result.IsSuccess || options.TrialNumber is not null)
             {
-                Console.WriteLine($"            evidence: {kept}");
-                Console.WriteLine($"            replay:   {options.Replay(result.Seed, result.Number)}");
+                Console.WriteLine($"            evidence: {evidenceFile}");
+                Console.WriteLine($"            replay:   {options.FormatReplayCommand(result.Seed, result.TrialNumber)}");
             }
         }
     }

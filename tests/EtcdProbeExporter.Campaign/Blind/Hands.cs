@@ -8,102 +8,104 @@ namespace EtcdProbeExporter.Campaign.Blind;
 /// Carries out the exporter's steps on the real cluster by stopping and starting processes, restoring networks and running etcdctl. A fault
 /// condition is removed only by a step that addresses its location.
 /// </summary>
-internal sealed class Hands(Scene scene)
+internal sealed class RemediationExecutor(FaultContext context)
 {
     /// <summary>How long etcd is given to shut down before it is killed. A frozen process never shuts down.</summary>
-    private static readonly TimeSpan Grace = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan ShutdownGracePeriod = TimeSpan.FromSeconds(3);
 
     /// <summary>How long a repaired member still counts as faulty, because the exporter's advice lags behind the repair.</summary>
-    private TimeSpan Late => scene.Bound + TimeSpan.FromSeconds(2);
+    private TimeSpan AdviceLag => context.Deadline + TimeSpan.FromSeconds(2);
 
     /// <summary>Descriptions of the harmful steps so far.</summary>
     public List<string> Harms { get; } = [];
 
     /// <summary>Returns whether the step targets a member that is down for maintenance.</summary>
-    public bool MayNot(Step step) =>
-        step.What == "member" && MemberOf(step) is { Runs: false } member && Open.Any(a => a.Member == member && a.Place == Place.Work);
+    public bool IsBlockedByMaintenance(ReportedStep step) =>
+        step.Target == "member" && FindMember(step) is { IsRunning: false } member
+            && ActiveConditions.Any(a => a.Member == member && a.Location == FaultLocation.Maintenance);
 
     /// <summary>Carries out a step. Returns false if the step is not supported.</summary>
     /// <exception cref="InvalidOperationException">A tool failed, such as etcdctl when there is no leader.</exception>
-    public async Task<bool> DoAsync(Step step)
+    public async Task<bool> TryExecuteAsync(ReportedStep step)
     {
-        var member = MemberOf(step);
-        switch (step.Verb, step.What)
+        var member = FindMember(step);
+        switch (step.Action, step.Target)
         {
-            case ("restart", "member") when step.OpensWayIfItAnswers && member is not null && await AnswersAsync(member):
-                await PutRightAsync(step, member, Place.ClientWay, Place.Name);
+            case ("restart", "member") when step.RestoresConnectivityIfResponding && member is not null && await IsRespondingAsync(member):
+                await FixConditionsAsync(step, member, FaultLocation.ClientNetwork, FaultLocation.Dns);
                 return true;
             case ("restart", "member"):
-                await EndAsync(member, isRepaired: false);
-                await StartAsync(member);
+                await StopMemberAsync(member, repairsDisk: false);
+                await StartMemberAsync(member);
                 return true;
             case ("stop", "member"):
-                await EndAsync(member, isRepaired: true);
+                await StopMemberAsync(member, repairsDisk: true);
                 return true;
-            case ("start", "member") when member is { Runs: true }:
-                await (step.OpensWayIfItRuns ? PutRightAsync(step, member, Place.ClientWay, Place.Name) : Task.CompletedTask);
+            case ("start", "member") when member is { IsRunning: true }:
+                await (step.RestoresConnectivityIfRunning
+                    ? FixConditionsAsync(step, member, FaultLocation.ClientNetwork, FaultLocation.Dns) : Task.CompletedTask);
                 return true;
             case ("start", "member"):
-                await StartAsync(member);
+                await StartMemberAsync(member);
                 return true;
             case ("replace", "member"):
-                await ReplaceAsync(member);
+                await ReplaceMemberAsync(member);
                 return true;
             case ("free", "space"):
-                await FreeSpaceAsync(step.Order.Count == 0 && step.Endpoint is { } one ? [one] : step.Order);
+                await FreeSpaceAsync(step.Order.Count == 0 && step.Endpoint is { } endpoint ? [endpoint] : step.Order);
                 return true;
             case ("disarm", "alarm"):
-                await DisarmAsync();
+                await DisarmAlarmsAsync();
                 return true;
             case ("relieve", "disk"):
-                await PutRightAsync(step, member, Place.Disk);
+                await FixConditionsAsync(step, member, FaultLocation.Disk);
                 return true;
             case ("repair", "network"):
-                await PutRightAsync(step, member, Place.PeerWay);
+                await FixConditionsAsync(step, member, FaultLocation.PeerNetwork);
                 return true;
             case ("open", "way"): // Tracing the network path also uncovers a wrong DNS record.
-                await PutRightAsync(step, member, Place.ClientWay, Place.Name);
+                await FixConditionsAsync(step, member, FaultLocation.ClientNetwork, FaultLocation.Dns);
                 return true;
             case ("repair", "names"):
-                await PutRightAsync(step, member, Place.Name);
+                await FixConditionsAsync(step, member, FaultLocation.Dns);
                 return true;
             case ("start", "log_reader"):
-                await PutRightAsync(step, member, Place.LogReader);
+                await FixConditionsAsync(step, member, FaultLocation.LogReader);
                 return true;
             case ("renew", "peer_certificate"):
-                await PutRightAsync(step, member, Place.PeerCertificate);
-                await (scene.Cluster.PeerCertificatesEnd ? scene.Cluster.RenewPeerCertificatesAsync() : Task.CompletedTask);
+                await FixConditionsAsync(step, member, FaultLocation.PeerCertificate);
+                await (context.Cluster.ArePeerCertificatesExpiring ? context.Cluster.RenewPeerCertificatesAsync() : Task.CompletedTask);
                 return true;
             case ("renew", "certificate"):
-                await PutRightAsync(step, member, Place.Certificate);
+                await FixConditionsAsync(step, member, FaultLocation.ServerCertificate);
                 return true;
             case ("renew", "client_certificate"):
-                await PutRightAsync(step, member, Place.ClientCertificate);
+                await FixConditionsAsync(step, member, FaultLocation.ClientCertificate);
                 return true;
             case ("correct", "configuration"):
-                await PutRightAsync(step, member, Place.Configuration);
-                await scene.ConfigureExporterAsync();
+                await FixConditionsAsync(step, member, FaultLocation.Configuration);
+                await context.ConfigureExporterAsync();
                 return true;
             case ("correct", "credentials"):
-                await PutRightAsync(step, member, Place.Credentials);
-                await scene.ConfigureExporterAsync();
+                await FixConditionsAsync(step, member, FaultLocation.Credentials);
+                await context.ConfigureExporterAsync();
                 return true;
             default:
-                return step.IsIdle;
+                return step.IsPassive;
         }
     }
 
-    private EtcdMember? MemberOf(Step step) =>
-        step.Endpoint is { } endpoint && scene.Cluster.At(m => scene.EndpointOf(m) == endpoint) is { } found ? found
-            : step.Member.Length > 0 ? scene.Cluster.At(m => m.Name == step.Member)
+    private EtcdMember? FindMember(ReportedStep step) =>
+        step.Endpoint is { } endpoint && context.Cluster.FindMember(m => context.GetEndpoint(m) == endpoint) is { } found ? found
+            : step.Member.Length > 0 ? context.Cluster.FindMember(m => m.Name == step.Member)
             : null;
 
     /// <summary>Returns whether the member responds to etcdctl at its own address.</summary>
-    private async Task<bool> AnswersAsync(EtcdMember member)
+    private async Task<bool> IsRespondingAsync(EtcdMember member)
     {
         try
         {
-            await scene.Cluster.EtcdctlAsync(["--command-timeout=2s", "endpoint", "health"], member);
+            await context.Cluster.EtcdctlAsync(["--command-timeout=2s", "endpoint", "health"], member);
             return true;
         }
         catch (InvalidOperationException)
@@ -112,127 +114,129 @@ internal sealed class Hands(Scene scene)
         }
     }
 
-    private IEnumerable<Ailment> Open => scene.Ailments.Where(a => a.Ended is null);
+    private IEnumerable<FaultCondition> ActiveConditions => context.Conditions.Where(a => a.EndedAt is null);
 
     // A step that names a member fixes that member's conditions and cluster-wide ones. A step that names none fixes all that match.
-    private async Task PutRightAsync(Step step, EtcdMember? member, params Place[] places)
+    private async Task FixConditionsAsync(ReportedStep step, EtcdMember? member, params FaultLocation[] locations)
     {
-        var meant = Open.Where(a => places.Contains(a.Place) && (step.Endpoint is null || a.Member is null || a.Member == member));
-        foreach (var ailment in meant.ToList())
+        var matching = ActiveConditions.Where(
+            a => locations.Contains(a.Location) && (step.Endpoint is null || a.Member is null || a.Member == member));
+        foreach (var condition in matching.ToList())
         {
-            await scene.EndAsync(ailment);
+            await context.RemoveConditionAsync(condition);
         }
     }
 
-    private async Task StartAsync(EtcdMember? member)
+    private async Task StartMemberAsync(EtcdMember? member)
     {
-        if (member is null or { Runs: true })
+        if (member is null or { IsRunning: true })
         {
             return;
         }
 
         member.Start();
-        foreach (var ailment in Open.Where(a => a.Member == member).ToList())
+        foreach (var condition in ActiveConditions.Where(a => a.Member == member).ToList())
         {
-            if (ailment.Place is Place.Process or Place.LogReader)
+            if (condition.Location is FaultLocation.Process or FaultLocation.LogReader)
             {
-                scene.Over(ailment);
+                context.MarkEnded(condition);
             }
-            else if (ailment.Place == Place.Disk)
+            else if (condition.Location == FaultLocation.Disk)
             {
-                await ailment.BeginAsync(); // The new process uses the same disk.
+                await condition.ApplyAsync(); // The new process uses the same disk.
             }
         }
     }
 
-    private async Task EndAsync(EtcdMember? member, bool isRepaired)
+    private async Task StopMemberAsync(EtcdMember? member, bool repairsDisk)
     {
         if (member is null)
         {
             return;
         }
 
-        var runs = member.Runs;
-        if (runs)
+        var wasRunning = member.IsRunning;
+        if (wasRunning)
         {
-            Judge(TouchOf(member));
-            await member.EndAsync(Grace);
+            RecordHarm(CreateDisruption(member));
+            await member.TerminateAsync(ShutdownGracePeriod);
         }
 
-        foreach (var ailment in Open.Where(a => a.Member == member && a.Place == Place.Disk).ToList())
+        foreach (var condition in ActiveConditions.Where(a => a.Member == member && a.Location == FaultLocation.Disk).ToList())
         {
             // Always remove the syscall delay, because it would keep the process from exiting.
-            await (isRepaired ? scene.EndAsync(ailment) : ailment.EndAsync());
+            await (repairsDisk ? context.RemoveConditionAsync(condition) : condition.RemoveAsync());
         }
 
-        if (runs)
+        if (wasRunning)
         {
             await member.KillAsync();
         }
     }
 
-    private async Task ReplaceAsync(EtcdMember? member)
+    private async Task ReplaceMemberAsync(EtcdMember? member)
     {
         if (member is null)
         {
             return;
         }
 
-        Judge(TouchOf(member) with
+        RecordHarm(CreateDisruption(member) with
         {
             RemovesData = true,
-            Differs = scene.Differing.Contains(member) || scene.Accused.Contains(member),
-            OthersIll = scene.Cluster.Members.Count(m => m != member && !scene.IsWell(m)),
+            IsDataCorrupt = context.CorruptedMembers.Contains(member) || context.FalselyAlarmedMembers.Contains(member),
+            OtherUnhealthyCount = context.Cluster.Members.Count(m => m != member && !context.IsHealthy(m)),
         });
-        await MembershipFaults.TakeOutAsync(scene, member);
-        await MembershipFaults.PutInAsync(scene, member);
-        scene.Differing.Remove(member);
-        if (scene.Client.Statuses.Values.Any(s => s.Errors.Contains("CORRUPT", StringComparison.Ordinal)))
+        await MembershipFaults.RemoveAndWipeAsync(context, member);
+        await MembershipFaults.RejoinAsync(context, member);
+        context.CorruptedMembers.Remove(member);
+        if (context.Client.Statuses.Values.Any(s => s.Errors.Contains("CORRUPT", StringComparison.Ordinal)))
         {
-            await DisarmAsync(); // The corrupt data is gone, but etcd does not clear the alarm by itself.
+            await DisarmAlarmsAsync(); // The corrupt data is gone, but etcd does not clear the alarm by itself.
         }
     }
 
     private async Task FreeSpaceAsync(IReadOnlyList<string> order)
     {
-        await DataFaults.CompactNowAsync(scene);
+        await DataFaults.CompactNowAsync(context);
         foreach (var endpoint in order)
         {
-            if (scene.Cluster.At(m => scene.EndpointOf(m) == endpoint) is { Runs: true } member)
+            if (context.Cluster.FindMember(m => context.GetEndpoint(m) == endpoint) is { IsRunning: true } member)
             {
-                await scene.Cluster.EtcdctlAsync(["--command-timeout=20s", "defrag"], member);
+                await context.Cluster.EtcdctlAsync(["--command-timeout=20s", "defrag"], member);
             }
         }
 
-        await DisarmAsync();
+        await DisarmAlarmsAsync();
     }
 
-    private Task<string> DisarmAsync() =>
-        scene.Cluster.EtcdctlAsync(["alarm", "disarm"], scene.Cluster.Members.FirstOrDefault(scene.IsWell));
+    private Task<string> DisarmAlarmsAsync() =>
+        context.Cluster.EtcdctlAsync(["alarm", "disarm"], context.Cluster.Members.FirstOrDefault(context.IsHealthy));
 
-    private void Judge(Touch touch)
+    private void RecordHarm(MemberDisruption disruption)
     {
-        if (Harm.Of(touch) is { } harm)
+        if (HarmChecker.Check(disruption) is { } harm)
         {
-            scene.Ledger.Note("HARM: " + harm);
+            context.FaultLog.Write("HARM: " + harm);
             Harms.Add(harm);
         }
     }
 
-    private Touch TouchOf(EtcdMember member)
+    private MemberDisruption CreateDisruption(EtcdMember member)
     {
-        var now = scene.Clock.Now;
-        return new Touch(
+        var now = context.Clock.Now;
+        return new MemberDisruption(
             member.Name,
-            scene.Ailments.Any(a => a.Member == member && a.Place != Place.Work && (a.Ended is null || a.Ended + Late > now)),
-            Votes(member),
-            scene.Cluster.Members.Count(m => m != member && Votes(m)),
-            scene.Cluster.Members.Count)
+            context.Conditions.Any(
+                a => a.Member == member && a.Location != FaultLocation.Maintenance && (a.EndedAt is null || a.EndedAt + AdviceLag > now)),
+            IsVoting(member),
+            context.Cluster.Members.Count(m => m != member && IsVoting(m)),
+            context.Cluster.Members.Count)
         {
-            ClientsWrite = scene.Cluster.Members.Select(scene.EndpointOf).SelectMany(scene.Client.SamplesOf)
-                .Any(s => s.IsWrite && s.Ending == Ending.Done && s.End + TimeSpan.FromSeconds(2) > now),
+            IsClusterWritable = context.Cluster.Members.Select(context.GetEndpoint).SelectMany(context.Client.GetSamples)
+                .Any(s => s.IsWrite && s.Outcome == RequestOutcome.Succeeded && s.EndedAt + TimeSpan.FromSeconds(2) > now),
         };
     }
 
-    private bool Votes(EtcdMember member) => member.Runs && !Open.Any(a => a.Member == member && a.Mutes);
+    private bool IsVoting(EtcdMember member) => member.IsRunning && !ActiveConditions.Any(a => a.Member == member && a.PreventsVoting);
 }

@@ -8,34 +8,35 @@ namespace EtcdProbeExporter.Campaign.Client;
 /// <summary>Repeatedly sends puts and Status requests to one endpoint and records the outcome of each.</summary>
 internal sealed class EndpointClient : IAsyncDisposable
 {
-    private static readonly TimeSpan WritePause = TimeSpan.FromMilliseconds(200);
-    private static readonly TimeSpan StatusPause = TimeSpan.FromMilliseconds(300);
+    private static readonly TimeSpan WriteInterval = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan StatusInterval = TimeSpan.FromMilliseconds(300);
 
-    private readonly EpisodeClock _clock;
-    private readonly TimeSpan _patience;
-    private readonly JsonGateway _writes;
-    private readonly JsonGateway _statuses;
-    private readonly List<Sample> _samples = [];
+    private readonly TrialClock _clock;
+    private readonly TimeSpan _timeout;
+    private readonly JsonGatewayClient _writeClient;
+    private readonly JsonGatewayClient _statusClient;
+    private readonly List<ClientSample> _samples = [];
     private readonly CancellationTokenSource _stop = new();
-    private readonly Task _running;
+    private readonly Task _loops;
 
     /// <summary>Creates the client and starts sending requests.</summary>
     /// <param name="endpoint">The host:port that identifies the endpoint in samples.</param>
     /// <param name="url">The URL to connect to.</param>
-    /// <param name="identity">The cluster's credentials.</param>
+    /// <param name="credentials">The cluster's credentials.</param>
     /// <param name="clock">The trial's clock.</param>
-    /// <param name="patience">The timeout for each request.</param>
-    public EndpointClient(string endpoint, string url, Identity identity, EpisodeClock clock, TimeSpan patience)
+    /// <param name="timeout">The timeout for each request.</param>
+    public EndpointClient(string endpoint, string url, TrialCredentials credentials, TrialClock clock, TimeSpan timeout)
     {
-        (Endpoint, _clock, _patience) = (endpoint, clock, patience);
-        _writes = new JsonGateway(url, identity);
-        _statuses = new JsonGateway(url, identity);
-        _running = Task.WhenAll(LoopAsync(isWrite: true, WriteAsync, WritePause), LoopAsync(isWrite: false, AskAsync, StatusPause));
+        (Endpoint, _clock, _timeout) = (endpoint, clock, timeout);
+        _writeClient = new JsonGatewayClient(url, credentials);
+        _statusClient = new JsonGatewayClient(url, credentials);
+        _loops =
+            Task.WhenAll(LoopAsync(isWrite: true, WriteAsync, WriteInterval), LoopAsync(isWrite: false, GetStatusAsync, StatusInterval));
     }
 
     public string Endpoint { get; }
 
-    public IReadOnlyList<Sample> Samples
+    public IReadOnlyList<ClientSample> Samples
     {
         get
         {
@@ -47,15 +48,16 @@ internal sealed class EndpointClient : IAsyncDisposable
     }
 
     /// <summary>Returns whether the key that this client writes can be read back.</summary>
-    public async Task<bool> ReadsAsync()
+    public async Task<bool> CanReadAsync()
     {
-        using var deadline = new CancellationTokenSource(_patience);
+        using var deadline = new CancellationTokenSource(_timeout);
         try
         {
-            var answer = await _writes.PostAsync("/v3/kv/range", new { key = JsonGateway.Base64("/trial/" + Endpoint) }, deadline.Token);
-            return answer.TryGetProperty("kvs", out _);
+            var response = await _writeClient.PostAsync(
+                "/v3/kv/range", new { key = JsonGatewayClient.ToBase64("/trial/" + Endpoint) }, deadline.Token);
+            return response.TryGetProperty("kvs", out _);
         }
-        catch (Exception e) when (e is OperationCanceledException or EtcdRefusalException or HttpRequestException or IOException)
+        catch (Exception e) when (e is OperationCanceledException or EtcdGatewayException or HttpRequestException or IOException)
         {
             return false;
         }
@@ -64,48 +66,48 @@ internal sealed class EndpointClient : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         await _stop.CancelAsync();
-        await _running;
+        await _loops;
         _stop.Dispose();
-        _writes.Dispose();
-        _statuses.Dispose();
+        _writeClient.Dispose();
+        _statusClient.Dispose();
     }
 
-    private async Task<StatusAnswer?> WriteAsync(CancellationToken deadline)
+    private async Task<ObservedStatus?> WriteAsync(CancellationToken deadline)
     {
         var now = _clock.Now.ToString("c", CultureInfo.InvariantCulture);
-        var request = new { key = JsonGateway.Base64("/trial/" + Endpoint), value = JsonGateway.Base64(now) };
-        await _writes.PostAsync("/v3/kv/put", request, deadline);
+        var request = new { key = JsonGatewayClient.ToBase64("/trial/" + Endpoint), value = JsonGatewayClient.ToBase64(now) };
+        await _writeClient.PostAsync("/v3/kv/put", request, deadline);
         return null;
     }
 
-    private async Task<StatusAnswer?> AskAsync(CancellationToken deadline)
+    private async Task<ObservedStatus?> GetStatusAsync(CancellationToken deadline)
     {
-        var answer = await _statuses.PostAsync("/v3/maintenance/status", new { }, deadline);
-        var errors = answer.TryGetProperty("errors", out var list)
+        var response = await _statusClient.PostAsync("/v3/maintenance/status", new { }, deadline);
+        var errors = response.TryGetProperty("errors", out var list)
             ? string.Join("; ", list.EnumerateArray().Select(e => e.GetString()))
             : "";
-        return new StatusAnswer(
-            Number(answer.GetProperty("header"), "member_id"),
-            Number(answer, "leader"),
-            Number(answer, "raftTerm"),
-            Number(answer, "raftIndex"),
-            answer.TryGetProperty("isLearner", out var learner) && learner.GetBoolean(),
+        return new ObservedStatus(
+            GetUInt64(response.GetProperty("header"), "member_id"),
+            GetUInt64(response, "leader"),
+            GetUInt64(response, "raftTerm"),
+            GetUInt64(response, "raftIndex"),
+            response.TryGetProperty("isLearner", out var learner) && learner.GetBoolean(),
             errors);
     }
 
-    private async Task LoopAsync(bool isWrite, Func<CancellationToken, Task<StatusAnswer?>> request, TimeSpan pause)
+    private async Task LoopAsync(bool isWrite, Func<CancellationToken, Task<ObservedStatus?>> request, TimeSpan interval)
     {
         try
         {
             while (true)
             {
-                var sample = await OneAsync(request, isWrite);
+                var sample = await MeasureAsync(request, isWrite);
                 lock (_samples)
                 {
                     _samples.Add(sample);
                 }
 
-                await Task.Delay(pause, _stop.Token);
+                await Task.Delay(interval, _stop.Token);
             }
         }
         catch (OperationCanceledException)
@@ -114,32 +116,32 @@ internal sealed class EndpointClient : IAsyncDisposable
         }
     }
 
-    private async Task<Sample> OneAsync(Func<CancellationToken, Task<StatusAnswer?>> request, bool isWrite)
+    private async Task<ClientSample> MeasureAsync(Func<CancellationToken, Task<ObservedStatus?>> request, bool isWrite)
     {
         using var deadline = CancellationTokenSource.CreateLinkedTokenSource(_stop.Token);
-        deadline.CancelAfter(_patience);
+        deadline.CancelAfter(_timeout);
         var start = _clock.Now;
-        Sample Ended(Ending ending, string text, StatusAnswer? status = null) =>
-            new(Endpoint, isWrite, start, _clock.Now, ending, text) { Status = status };
+        ClientSample CreateSample(RequestOutcome outcome, string error, ObservedStatus? status = null) =>
+            new(Endpoint, isWrite, start, _clock.Now, outcome, error) { Status = status };
         try
         {
-            return Ended(Ending.Done, "", await request(deadline.Token));
+            return CreateSample(RequestOutcome.Succeeded, "", await request(deadline.Token));
         }
         catch (OperationCanceledException e) when (!_stop.IsCancellationRequested)
         {
-            return Ended(Ending.Silence, e is LoginSilenceException ? Sample.InLogin : "");
+            return CreateSample(RequestOutcome.TimedOut, e is LoginTimeoutException ? ClientSample.LoginTimeoutError : "");
         }
-        catch (EtcdRefusalException e)
+        catch (EtcdGatewayException e)
         {
-            return Ended(Ending.Refused, e.Message);
+            return CreateSample(RequestOutcome.Rejected, e.Message);
         }
         catch (Exception e) when (e is HttpRequestException or IOException or JsonException)
         {
-            return Ended(Ending.NoConnection, e.Message);
+            return CreateSample(RequestOutcome.ConnectionFailed, e.Message);
         }
     }
 
     // etcd's JSON omits zero values and encodes 64-bit numbers as strings.
-    private static ulong Number(JsonElement element, string name) =>
+    private static ulong GetUInt64(JsonElement element, string name) =>
         element.TryGetProperty(name, out var value) ? ulong.Parse(value.GetString()!, CultureInfo.InvariantCulture) : 0;
 }

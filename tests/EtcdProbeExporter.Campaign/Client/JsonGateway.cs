@@ -7,18 +7,18 @@ using EtcdProbeExporter.Campaign.Clusters;
 namespace EtcdProbeExporter.Campaign.Client;
 
 /// <summary>A client for etcd's JSON gateway on one endpoint. It shares neither protocol nor connections with the exporter.</summary>
-internal sealed class JsonGateway(string url, Identity identity) : IDisposable
+internal sealed class JsonGatewayClient(string url, TrialCredentials credentials) : IDisposable
 {
-    private readonly HttpClient _http = new(identity.NewHandler()) { BaseAddress = new Uri(url), Timeout = Timeout.InfiniteTimeSpan };
+    private readonly HttpClient _http = new(credentials.CreateHandler()) { BaseAddress = new Uri(url), Timeout = Timeout.InfiniteTimeSpan };
     private volatile string? _token;
 
-    public static string Base64(string text) => Convert.ToBase64String(Encoding.UTF8.GetBytes(text));
+    public static string ToBase64(string text) => Convert.ToBase64String(Encoding.UTF8.GetBytes(text));
 
     /// <summary>Sends a request and returns the JSON response.</summary>
-    /// <exception cref="EtcdRefusalException">etcd responded with an error.</exception>
+    /// <exception cref="EtcdGatewayException">etcd responded with an error.</exception>
     public async Task<JsonElement> PostAsync(string path, object request, CancellationToken deadline)
     {
-        if (identity.AuthIsOn && _token is null)
+        if (credentials.IsAuthEnabled && _token is null)
         {
             _token = await LogInAsync(deadline);
         }
@@ -27,7 +27,7 @@ internal sealed class JsonGateway(string url, Identity identity) : IDisposable
         {
             return await SendAsync(path, request, deadline);
         }
-        catch (EtcdRefusalException e) when (e.Message.Contains("auth", StringComparison.Ordinal)
+        catch (EtcdGatewayException e) when (e.Message.Contains("auth", StringComparison.Ordinal)
             || e.Message.Contains("user name", StringComparison.Ordinal))
         {
             _token = null; // A restarted member no longer knows the token, so the next request authenticates again.
@@ -45,12 +45,12 @@ internal sealed class JsonGateway(string url, Identity identity) : IDisposable
     {
         try
         {
-            var login = await SendAsync("/v3/auth/authenticate", new { name = "root", password = Identity.RootPassword }, deadline);
+            var login = await SendAsync("/v3/auth/authenticate", new { name = "root", password = TrialCredentials.RootPassword }, deadline);
             return login.GetProperty("token").GetString();
         }
         catch (OperationCanceledException e) when (deadline.IsCancellationRequested)
         {
-            throw new LoginSilenceException(e, deadline);
+            throw new LoginTimeoutException(e, deadline);
         }
     }
 
@@ -62,11 +62,11 @@ internal sealed class JsonGateway(string url, Identity identity) : IDisposable
             request.Headers.Authorization = AuthenticationHeaderValue.Parse(token);
         }
 
-        using var answer = await _http.SendAsync(request, deadline);
-        var text = await answer.Content.ReadAsStringAsync(deadline);
-        if (!answer.IsSuccessStatusCode)
+        using var response = await _http.SendAsync(request, deadline);
+        var text = await response.Content.ReadAsStringAsync(deadline);
+        if (!response.IsSuccessStatusCode)
         {
-            throw new EtcdRefusalException(text[..Math.Min(text.Length, 300)]);
+            throw new EtcdGatewayException(text[..Math.Min(text.Length, 300)]);
         }
 
         using var json = JsonDocument.Parse(text);
@@ -75,8 +75,8 @@ internal sealed class JsonGateway(string url, Identity identity) : IDisposable
 }
 
 /// <summary>Thrown when etcd responds with an error.</summary>
-internal sealed class EtcdRefusalException(string message) : Exception(message);
+internal sealed class EtcdGatewayException(string message) : Exception(message);
 
 /// <summary>Thrown when authentication times out, which means that the request itself was never sent.</summary>
-internal sealed class LoginSilenceException(Exception inner, CancellationToken deadline)
+internal sealed class LoginTimeoutException(Exception inner, CancellationToken deadline)
     : OperationCanceledException("authentication timed out", inner, deadline);

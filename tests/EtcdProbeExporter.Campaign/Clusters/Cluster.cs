@@ -3,52 +3,53 @@ using EtcdProbeExporter.Harness;
 namespace EtcdProbeExporter.Campaign.Clusters;
 
 /// <summary>A real etcd cluster built from a plan. Members can be added, removed and upgraded.</summary>
-internal sealed class Cluster : IAsyncDisposable
+internal sealed class TrialCluster : IAsyncDisposable
 {
     private readonly List<EtcdMember> _members = [];
-    private readonly Dictionary<EtcdMember, Site> _sites = [];
-    private readonly Network? _network;
+    private readonly Dictionary<EtcdMember, MemberNode> _nodes = [];
+    private readonly NamespaceNetwork? _network;
     private readonly PeerCertificates? _peerCertificates;
-    private int _named;
+    private int _nextMemberIndex;
 
-    private Cluster(ClusterPlan plan, Network? network)
+    private TrialCluster(ClusterPlan plan, NamespaceNetwork? network)
     {
-        (Plan, _network, Identity) = (plan, network, new Identity(plan.Security, plan.Habits.HasFlag(SiteHabits.IssuingCa)));
-        _peerCertificates = plan.EndsPeerCertificates ? new PeerCertificates() : null;
+        (Plan, _network, Credentials) =
+            (plan, network, new TrialCredentials(plan.Security, plan.Quirks.HasFlag(DeploymentQuirks.IssuingCa)));
+        _peerCertificates = plan.HasExpiringPeerCertificates ? new PeerCertificates() : null;
         var root = Directory.Exists("/dev/shm") ? "/dev/shm" : Path.GetTempPath();
-        DataFolder = Directory.CreateDirectory(Path.Combine(root, "etcd-probe-faults-" + Guid.NewGuid().ToString("N"))).FullName;
+        DataDirectory = Directory.CreateDirectory(Path.Combine(root, "etcd-probe-faults-" + Guid.NewGuid().ToString("N"))).FullName;
     }
 
     public ClusterPlan Plan { get; }
 
-    public Identity Identity { get; }
+    public TrialCredentials Credentials { get; }
 
-    public string DataFolder { get; }
+    public string DataDirectory { get; }
 
-    public Network Network => _network ?? throw new InvalidOperationException("this cluster has no network namespaces");
+    public NamespaceNetwork Network => _network ?? throw new InvalidOperationException("this cluster has no network namespaces");
 
     public IReadOnlyList<EtcdMember> Members => _members;
 
-    public static async Task<Cluster> StartAsync(ClusterPlan plan)
+    public static async Task<TrialCluster> StartAsync(ClusterPlan plan)
     {
-        var cluster = new Cluster(plan, plan.Namespaced ? await Network.CreateAsync() : null);
+        var cluster = new TrialCluster(plan, plan.UsesNamespaces ? await NamespaceNetwork.CreateAsync() : null);
         try
         {
-            var sites = new List<Site>();
+            var nodes = new List<MemberNode>();
             foreach (var _ in plan.Releases)
             {
-                sites.Add(await cluster.NewSiteAsync());
+                nodes.Add(await cluster.CreateNodeAsync());
             }
 
-            var peers = string.Join(',', sites.Select((s, i) => $"m{i}={s.PeerUrl}"));
-            foreach (var (site, release) in sites.Zip(plan.Releases))
+            var peers = string.Join(',', nodes.Select((s, i) => $"m{i}={s.PeerUrl}"));
+            foreach (var (node, release) in nodes.Zip(plan.Releases))
             {
-                cluster._members.Add(cluster.NewMember(cluster.NextName(), site, EtcdRelease.Of(release), peers, isNew: true));
+                cluster._members.Add(cluster.CreateMember(cluster.NextMemberName(), node, EtcdRelease.Get(release), peers, isNew: true));
             }
 
             cluster._members.ForEach(m => m.Start());
-            await cluster.EventuallyAsync(["endpoint", "health"]);
-            if (plan.Security == Security.Auth)
+            await cluster.RetryEtcdctlAsync(["endpoint", "health"]);
+            if (plan.Security == SecurityMode.Auth)
             {
                 await cluster.EnableAuthAsync();
             }
@@ -69,23 +70,24 @@ internal sealed class Cluster : IAsyncDisposable
     /// <param name="input">The standard input, or null for none.</param>
     public Task<string> EtcdctlAsync(IReadOnlyList<string> arguments, EtcdMember? member = null, string? input = null)
     {
-        var endpoints = string.Join(',', (member is null ? _members.Where(m => m.Runs) : [member]).Select(Url));
-        string[] command = [(member ?? _members[0]).Release.Etcdctl, "--endpoints", endpoints, .. Identity.Etcdctl, .. arguments];
+        var endpoints = string.Join(',', (member is null ? _members.Where(m => m.IsRunning) : [member]).Select(GetClientUrl));
+        string[] command =
+            [(member ?? _members[0]).Release.Etcdctl, "--endpoints", endpoints, .. Credentials.EtcdctlArguments, .. arguments];
         string[] all = input is null ? command : ["sh", "-c", "printf '%s\\n' \"$0\" | \"$@\"", input, .. command];
         return RunningProcess.RunAsync(all[0], all[1..], new Dictionary<string, string> { ["ETCDCTL_API"] = "3" });
     }
 
     /// <summary>Retries an etcdctl command until it succeeds. etcd rejects many requests during elections and just after startup.</summary>
-    public async Task<string> EventuallyAsync(IReadOnlyList<string> arguments, EtcdMember? member = null)
+    public async Task<string> RetryEtcdctlAsync(IReadOnlyList<string> arguments, EtcdMember? member = null)
     {
-        var answer = "";
+        var output = "";
         var error = "";
         await Condition.EventuallyAsync(
             async () =>
             {
                 try
                 {
-                    answer = await EtcdctlAsync(arguments, member);
+                    output = await EtcdctlAsync(arguments, member);
                     return true;
                 }
                 catch (InvalidOperationException e)
@@ -96,21 +98,21 @@ internal sealed class Cluster : IAsyncDisposable
             },
             TimeSpan.FromSeconds(45),
             $"etcdctl {string.Join(' ', arguments)}: {error}");
-        return answer;
+        return output;
     }
 
     public async Task EnableAuthAsync()
     {
-        foreach (var command in Identity.AuthCommands)
+        foreach (var command in Credentials.AuthCommands)
         {
             // Use the oldest release, because 3.4 reads a password written by 3.5 as empty.
-            await EventuallyAsync(command, _members[0]);
+            await RetryEtcdctlAsync(command, _members[0]);
         }
 
-        Identity.AuthIsOn = true;
+        Credentials.IsAuthEnabled = true;
     }
 
-    public bool PeerCertificatesEnd => _peerCertificates is { AreRenewed: false };
+    public bool ArePeerCertificatesExpiring => _peerCertificates is { AreRenewed: false };
 
     /// <summary>Renews the peer certificates. Members load them on the next connection.</summary>
     public Task RenewPeerCertificatesAsync()
@@ -119,86 +121,87 @@ internal sealed class Cluster : IAsyncDisposable
         return Task.CompletedTask;
     }
 
-    public string Url(EtcdMember member) => $"{Identity.Scheme}://{member.Endpoint}";
+    public string GetClientUrl(EtcdMember member) => $"{Credentials.Scheme}://{member.Endpoint}";
 
-    public string PeerUrl(EtcdMember member) => _sites[member].PeerUrl;
+    public string GetPeerUrl(EtcdMember member) => _nodes[member].PeerUrl;
 
-    public string DataOf(EtcdMember member) => Path.Combine(DataFolder, member.Name);
+    public string GetDataDirectory(EtcdMember member) => Path.Combine(DataDirectory, member.Name);
 
     /// <summary>The name=url pairs of all members, in the format of --initial-cluster.</summary>
-    public string InitialCluster => string.Join(',', _members.Select(m => $"{m.Name}={PeerUrl(m)}"));
+    public string InitialCluster => string.Join(',', _members.Select(m => $"{m.Name}={GetPeerUrl(m)}"));
 
-    public async Task<Site> NewSiteAsync()
+    public async Task<MemberNode> CreateNodeAsync()
     {
-        var site = _network is null ? Site.OnLoopback() : await _network.AddSiteAsync();
-        site = site with { PeerScheme = _peerCertificates is null ? "http" : "https" };
-        return Plan.RelaysPeers ? site with { PeerWay = new Relay(RelayMode.Forward, site.PeerPort) } : site;
+        var node = _network is null ? MemberNode.CreateOnLoopback() : await _network.AddNodeAsync();
+        node = node with { PeerScheme = _peerCertificates is null ? "http" : "https" };
+        return Plan.UsesPeerRelays ? node with { PeerRelay = new TcpRelay(RelayMode.Forward, node.PeerPort) } : node;
     }
 
-    public string NextName() => $"m{_named++}";
+    public string NextMemberName() => $"m{_nextMemberIndex++}";
 
     /// <summary>Creates a member for an existing cluster. The caller must add it to etcd's member list and start it.</summary>
-    public EtcdMember Join(string name, Site site, EtcdRelease release)
+    public EtcdMember AddMember(string name, MemberNode node, EtcdRelease release)
     {
-        var peers = string.Join(',', new[] { InitialCluster, $"{name}={site.PeerUrl}" }.Where(p => p.Length > 0));
-        var member = NewMember(name, site, release, peers, isNew: false);
+        var peers = string.Join(',', new[] { InitialCluster, $"{name}={node.PeerUrl}" }.Where(p => p.Length > 0));
+        var member = CreateMember(name, node, release, peers, isNew: false);
         _members.Add(member);
         return member;
     }
 
     /// <summary>Returns the current member that matches, or else the last former member that did.</summary>
-    public EtcdMember? At(Predicate<EtcdMember> serves) => _members.Find(serves) ?? _sites.Keys.LastOrDefault(m => serves(m));
+    public EtcdMember? FindMember(Predicate<EtcdMember> predicate) =>
+        _members.Find(predicate) ?? _nodes.Keys.LastOrDefault(m => predicate(m));
 
-    public Site SiteOf(EtcdMember member) => _sites[member];
+    public MemberNode GetNode(EtcdMember member) => _nodes[member];
 
-    public void Forget(EtcdMember member) => _members.Remove(member);
+    public void RemoveMember(EtcdMember member) => _members.Remove(member);
 
     public async ValueTask DisposeAsync()
     {
-        foreach (var member in _sites.Keys)
+        foreach (var member in _nodes.Keys)
         {
             await member.DisposeAsync();
         }
 
-        foreach (var way in _sites.Values.Select(s => s.PeerWay).OfType<Relay>())
+        foreach (var relay in _nodes.Values.Select(s => s.PeerRelay).OfType<TcpRelay>())
         {
-            await way.DisposeAsync();
+            await relay.DisposeAsync();
         }
 
-        Directory.Delete(DataFolder, recursive: true);
+        Directory.Delete(DataDirectory, recursive: true);
         if (_network is not null)
         {
             await _network.DisposeAsync();
         }
 
-        Identity.Dispose();
+        Credentials.Dispose();
         _peerCertificates?.Dispose();
     }
 
-    private static IEnumerable<string> ArgumentsOf(SiteHabits habits) =>
+    private static IEnumerable<string> GetQuirkArguments(DeploymentQuirks quirks) =>
     [
-        .. habits.HasFlag(SiteHabits.NoFsync) ? (string[])["--unsafe-no-fsync"] : [],
-        .. habits.HasFlag(SiteHabits.NoQuota) ? (string[])["--quota-backend-bytes=-1"] : [],
+        .. quirks.HasFlag(DeploymentQuirks.NoFsync) ? (string[])["--unsafe-no-fsync"] : [],
+        .. quirks.HasFlag(DeploymentQuirks.NoQuota) ? (string[])["--quota-backend-bytes=-1"] : [],
     ];
 
-    private EtcdMember NewMember(string name, Site site, EtcdRelease release, string peers, bool isNew)
+    private EtcdMember CreateMember(string name, MemberNode node, EtcdRelease release, string peers, bool isNew)
     {
-        var client = $"{Identity.Scheme}://{site.Host}:{site.ClientPort}";
-        var peer = $"{site.PeerScheme}://{site.PeerHost}:{site.PeerPort}";
-        var advertised = Plan.Habits.HasFlag(SiteHabits.AdvertisesLocalhost) ? $"http://localhost:{site.ClientPort}" : client;
-        var data = Path.Combine(DataFolder, name);
-        var member = new EtcdMember(release, name, site.ClientPort, site.PeerPort, data,
+        var client = $"{Credentials.Scheme}://{node.Host}:{node.ClientPort}";
+        var peer = $"{node.PeerScheme}://{node.PeerHost}:{node.PeerPort}";
+        var advertised = Plan.Quirks.HasFlag(DeploymentQuirks.AdvertisesLocalhost) ? $"http://localhost:{node.ClientPort}" : client;
+        var data = Path.Combine(DataDirectory, name);
+        var member = new EtcdMember(release, name, node.ClientPort, node.PeerPort, data,
         [
             "--name", name, "--data-dir", data, "--listen-client-urls", client, "--advertise-client-urls", advertised,
-            "--listen-peer-urls", peer, "--initial-advertise-peer-urls", site.PeerUrl,
+            "--listen-peer-urls", peer, "--initial-advertise-peer-urls", node.PeerUrl,
             "--initial-cluster", peers, "--initial-cluster-state", isNew
                 ? "new"
-                : "existing", "--initial-cluster-token", Path.GetFileName(DataFolder),
-            "--logger", "zap", "--log-outputs", "stderr", .. Identity.ServerArguments(site),
-            .. _peerCertificates?.Arguments(name, site) ?? [], .. Plan.Arguments, .. ArgumentsOf(Plan.Habits),
+                : "existing", "--initial-cluster-token", Path.GetFileName(DataDirectory),
+            "--logger", "zap", "--log-outputs", "stderr", .. Credentials.CreateServerArguments(node),
+            .. _peerCertificates?.CreateArguments(name, node) ?? [], .. Plan.Arguments, .. GetQuirkArguments(Plan.Quirks),
         ])
-        { Host = site.Host, Namespace = site.Namespace };
-        _sites[member] = site;
+        { Host = node.Host, Namespace = node.Namespace };
+        _nodes[member] = node;
         return member;
     }
 }

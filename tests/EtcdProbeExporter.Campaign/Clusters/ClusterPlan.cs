@@ -1,7 +1,7 @@
 namespace EtcdProbeExporter.Campaign.Clusters;
 
 /// <summary>How a cluster authenticates clients.</summary>
-internal enum Security
+internal enum SecurityMode
 {
     Plain,
 
@@ -14,7 +14,7 @@ internal enum Security
 
 /// <summary>Common variations in a deployment that must not make any endpoint unhealthy.</summary>
 [Flags]
-internal enum SiteHabits
+internal enum DeploymentQuirks
 {
     None = 0,
 
@@ -37,22 +37,23 @@ internal enum SiteHabits
 /// <summary>Describes the cluster of a trial. It is generated from the seed before anything starts.</summary>
 /// <param name="Releases">The etcd release of each member.</param>
 /// <param name="Security">How the cluster authenticates clients.</param>
-/// <param name="Namespaced">Whether each member has its own network namespace, so that it can be partitioned.</param>
+/// <param name="UsesNamespaces">Whether each member has its own network namespace, so that it can be partitioned.</param>
 /// <param name="Arguments">Additional command-line arguments for every member.</param>
-internal sealed record ClusterPlan(IReadOnlyList<string> Releases, Security Security, bool Namespaced, IReadOnlyList<string> Arguments)
+internal sealed record ClusterPlan(
+    IReadOnlyList<string> Releases, SecurityMode Security, bool UsesNamespaces, IReadOnlyList<string> Arguments)
 {
-    public int Members => Releases.Count;
+    public int MemberCount => Releases.Count;
 
     /// <summary>Whether peer traffic goes through relays that can add latency.</summary>
-    public bool RelaysPeers { get; init; }
+    public bool UsesPeerRelays { get; init; }
 
     /// <summary>Whether members use peer certificates that expire within a day.</summary>
-    public bool EndsPeerCertificates { get; init; }
+    public bool HasExpiringPeerCertificates { get; init; }
 
-    public SiteHabits Habits { get; init; }
+    public DeploymentQuirks Quirks { get; init; }
 
     public override string ToString() =>
-        $"{Members}-member cluster, etcd {string.Join(", ", Releases.Distinct())}, "
-            + $"{Security.ToString().ToLowerInvariant()}{(Namespaced ? ", in namespaces" : "")}"
-            + $"{(Habits == SiteHabits.None ? "" : $", with {Habits}")}";
+        $"{MemberCount}-member cluster, etcd {string.Join(", ", Releases.Distinct())}, "
+            + $"{Security.ToString().ToLowerInvariant()}{(UsesNamespaces ? ", in namespaces" : "")}"
+            + $"{(Quirks == DeploymentQuirks.None ? "" : $", with {Quirks}")}";
 }

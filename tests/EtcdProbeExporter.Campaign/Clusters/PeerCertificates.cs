@@ -7,15 +7,15 @@ internal sealed class PeerCertificates : IDisposable
 {
     private readonly TestCertificates _authority = new();
     private readonly List<(string Host, string CertFile, string KeyFile)> _pairs = [];
-    private int _renewed;
+    private int _renewalCount;
 
-    public bool AreRenewed => _renewed > 0;
+    public bool AreRenewed => _renewalCount > 0;
 
-    public IReadOnlyList<string> Arguments(string name, Site site)
+    public IReadOnlyList<string> CreateArguments(string name, MemberNode node)
     {
-        var pair = _authority.Sign(name, site.PeerHost, DateTimeOffset.UtcNow.AddHours(20));
+        var pair = _authority.Sign(name, node.PeerHost, DateTimeOffset.UtcNow.AddHours(20));
         pair.Certificate.Dispose();
-        _pairs.Add((site.PeerHost, pair.CertFile, pair.KeyFile));
+        _pairs.Add((node.PeerHost, pair.CertFile, pair.KeyFile));
         return
         [
             "--peer-cert-file", pair.CertFile, "--peer-key-file", pair.KeyFile, "--peer-trusted-ca-file", _authority.CaFile,
@@ -28,7 +28,7 @@ internal sealed class PeerCertificates : IDisposable
     {
         foreach (var (host, certFile, keyFile) in _pairs)
         {
-            var next = _authority.Sign($"renewed{++_renewed}", host);
+            var next = _authority.Sign($"renewed{++_renewalCount}", host);
             next.Certificate.Dispose();
             File.Move(next.CertFile, certFile, overwrite: true);
             File.Move(next.KeyFile, keyFile, overwrite: true);

@@ -9,36 +9,37 @@ namespace EtcdProbeExporter.Campaign.Episodes;
 /// failure. Metric families are collected one at a time, so a probe that completes during a scrape can appear in only one of them. Each
 /// series therefore needs to balance in only one of several scrapes.
 /// </summary>
-internal static class Accounts
+internal static class CounterChecker
 {
-    private const int Looks = 12;
+    private const int MaxScrapes = 12;
 
     /// <summary>The tolerated difference in ticks. It covers one probe in flight and one tick at each end of the period.</summary>
-    private const double Tolerated = 3;
+    private const double TickTolerance = 3;
 
     /// <summary>
     /// The operations that run exactly once per interval. Watch counts events, and Status is also requested between ticks.
     /// </summary>
-    private static readonly string[] Slotted = ["put", "get", "get_local"];
+    private static readonly string[] ScheduledOperations = ["put", "get", "get_local"];
 
     /// <summary>Returns a message for each series that never balanced or has unaccounted ticks.</summary>
     /// <param name="exporter">The exporter, which must be running.</param>
     /// <param name="clock">The trial's clock.</param>
     /// <param name="interval">The probe interval.</param>
-    /// <param name="paused">The total time for which the host stalled.</param>
+    /// <param name="hostLag">The total time for which the host stalled.</param>
     public static async Task<IReadOnlyList<string>> CheckAsync(
-        WatchedExporter exporter, EpisodeClock clock, TimeSpan interval, TimeSpan paused)
+        ScrapedExporter exporter, TrialClock clock, TimeSpan interval, TimeSpan hostLag)
     {
-        var open = new Dictionary<string, double>();
-        IReadOnlyList<string> lost = [];
-        for (var i = 0; i < Looks && (i == 0 || open.Values.Any(o => o != 0)); i++)
+        var imbalances = new Dictionary<string, double>();
+        IReadOnlyList<string> tickErrors = [];
+        for (var i = 0; i < MaxScrapes && (i == 0 || imbalances.Values.Any(o => o != 0)); i++)
         {
             var now = clock.Now;
-            var scrape = await exporter.AskAsync("/metrics");
-            lost = exporter.First is { } first ? LostSlots(first.Text, scrape, now - first.At, interval, paused) : [];
-            foreach (var (series, difference) in Differences(scrape))
+            var scrape = await exporter.GetStringAsync("/metrics");
+            tickErrors = exporter.InitialScrape is { } first ? CheckTicks(first.Text, scrape, now - first.SentAt, interval, hostLag) : [];
+            foreach (var (series, difference) in GetAttemptImbalances(scrape))
             {
-                open[series] = open.TryGetValue(series, out var least) && Math.Abs(least) <= Math.Abs(difference) ? least : difference;
+                imbalances[series] = imbalances.TryGetValue(series, out var smallest) && Math.Abs(smallest) <= Math.Abs(difference)
+                    ? smallest : difference;
             }
 
             await Task.Delay(230); // Avoid scraping in phase with the ticks.
@@ -46,17 +47,17 @@ internal static class Accounts
 
         return
         [
-            .. lost,
-            .. open.Where(o => o.Value != 0).Select(o =>
+            .. tickErrors,
+            .. imbalances.Where(o => o.Value != 0).Select(o =>
                 FormattableString.Invariant($"{o.Key}: {o.Value:+0;-0} attempts not counted as success or failure")),
         ];
     }
 
     /// <summary>Returns the number of attempts minus the number of successes and failures, for each series.</summary>
-    public static IEnumerable<(string Series, double Difference)> Differences(string text)
+    public static IEnumerable<(string Series, double Difference)> GetAttemptImbalances(string text)
     {
         var scrape = ExpositionText.Parse(text);
-        var ends = new Dictionary<string, double>();
+        var outcomes = new Dictionary<string, double>();
         foreach (var (family, operation) in new (string, string?)[]
         {
             ("etcd_probe_failures_total", null), ("etcd_probe_duration_seconds_count", null), (
@@ -66,15 +67,15 @@ internal static class Accounts
         {
             foreach (var sample in scrape.Samples(family))
             {
-                ends[Key(sample, operation)] = ends.GetValueOrDefault(Key(sample, operation)) + sample.Value;
+                outcomes[GetSeriesKey(sample, operation)] = outcomes.GetValueOrDefault(GetSeriesKey(sample, operation)) + sample.Value;
             }
         }
 
         // An attempt is counted when it completes, so an attempt in flight is in neither sum.
         foreach (var attempts in scrape.Samples("etcd_probe_attempts_total").Concat(scrape.Samples("etcd_probe_cluster_attempts_total")))
         {
-            var key = Key(attempts, null);
-            yield return (key, attempts.Value - ends.GetValueOrDefault(key));
+            var key = GetSeriesKey(attempts, null);
+            yield return (key, attempts.Value - outcomes.GetValueOrDefault(key));
         }
     }
 
@@ -85,36 +86,36 @@ internal static class Accounts
     /// <param name="last">The later scrape.</param>
     /// <param name="elapsed">The time between the scrapes.</param>
     /// <param name="interval">The probe interval.</param>
-    /// <param name="paused">The total time for which the host stalled. Either scrape may have been delayed by this much.</param>
-    public static IReadOnlyList<string> LostSlots(string first, string last, TimeSpan elapsed, TimeSpan interval, TimeSpan paused)
+    /// <param name="hostLag">The total time for which the host stalled. Either scrape may have been delayed by this much.</param>
+    public static IReadOnlyList<string> CheckTicks(string first, string last, TimeSpan elapsed, TimeSpan interval, TimeSpan hostLag)
     {
-        var (before, after) = (Slots(first), Slots(last));
-        var (due, tolerated) = (elapsed / interval, Tolerated + (paused / interval));
+        var (before, after) = (CountTicks(first), CountTicks(last));
+        var (due, tolerance) = (elapsed / interval, TickTolerance + (hostLag / interval));
         return
         [
-            .. before.Where(b => Math.Abs(after.GetValueOrDefault(b.Key) - b.Value - due) > tolerated).Select(b =>
+            .. before.Where(b => Math.Abs(after.GetValueOrDefault(b.Key) - b.Value - due) > tolerance).Select(b =>
                 FormattableString.Invariant(
                     $"{b.Key}: {after.GetValueOrDefault(b.Key) - b.Value:0} ticks run or skipped in {elapsed.TotalSeconds:0.0} s, ")
                     + FormattableString.Invariant($"expected {due:0.0}")),
         ];
     }
 
-    private static Dictionary<string, double> Slots(string text)
+    private static Dictionary<string, double> CountTicks(string text)
     {
         var scrape = ExpositionText.Parse(text);
-        var slots = scrape.Samples("etcd_probe_attempts_total").Concat(scrape.Samples("etcd_probe_cluster_attempts_total"))
-            .Where(s => Slotted.Contains(s.Labels["operation"])).ToDictionary(s => Key(s, null), s => s.Value);
+        var ticks = scrape.Samples("etcd_probe_attempts_total").Concat(scrape.Samples("etcd_probe_cluster_attempts_total"))
+            .Where(s => ScheduledOperations.Contains(s.Labels["operation"])).ToDictionary(s => GetSeriesKey(s, null), s => s.Value);
         foreach (var skipped in scrape.Samples("etcd_probe_skipped_total").Concat(scrape.Samples("etcd_probe_cluster_skipped_total")))
         {
-            if (slots.TryGetValue(Key(skipped, null), out var sum))
+            if (ticks.TryGetValue(GetSeriesKey(skipped, null), out var sum))
             {
-                slots[Key(skipped, null)] = sum + skipped.Value;
+                ticks[GetSeriesKey(skipped, null)] = sum + skipped.Value;
             }
         }
 
-        return slots;
+        return ticks;
     }
 
-    private static string Key(ExpositionText.Sample sample, string? operation) =>
+    private static string GetSeriesKey(ExpositionText.Sample sample, string? operation) =>
         $"{sample.Labels.GetValueOrDefault("etcd_endpoint", "(cluster)")} {operation ?? sample.Labels["operation"]}";
 }

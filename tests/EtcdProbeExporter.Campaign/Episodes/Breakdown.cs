@@ -10,24 +10,26 @@ namespace EtcdProbeExporter.Campaign.Episodes;
 /// example when the cluster did not start. Everything else counts as a misclassification, including bugs in this harness, which would
 /// otherwise go unnoticed.
 /// </summary>
-/// <param name="Void">The reason that the trial is inconclusive, or null if it counts.</param>
-/// <param name="Misjudged">The failures of the exporter or the harness.</param>
-internal sealed record Breakdown(string? Void, IReadOnlyList<string> Misjudged)
+/// <param name="InconclusiveReason">The reason that the trial is inconclusive, or null if it counts.</param>
+/// <param name="Misclassifications">The failures of the exporter or the harness.</param>
+internal sealed record AbortedTrial(string? InconclusiveReason, IReadOnlyList<string> Misclassifications)
 {
     /// <summary>Classifies the exception that aborted a trial.</summary>
     /// <param name="cause">The exception.</param>
-    /// <param name="problems">The exporter's failures up to that point, including an unexpected exit.</param>
-    public static Breakdown Of(Exception cause, IReadOnlyList<string> problems)
+    /// <param name="exporterFailures">The exporter's failures up to that point, including an unexpected exit.</param>
+    public static AbortedTrial FromException(Exception cause, IReadOnlyList<string> exporterFailures)
     {
-        var what = cause.Message.Split('\n')[0];
-        return cause is ExporterFailureException ? new Breakdown(null, [.. problems.Append(what).Select(p => "exporter: " + p)])
-            : problems.Count > 0 ? new Breakdown(null, [.. problems.Select(p => "exporter: " + p), $"trial aborted: {what}"])
-            : IsOfEtcdOrTools(cause) ? new Breakdown(what, [])
-            : new Breakdown(null, [$"test harness: {cause.GetType().Name}: {what}"]);
+        var message = cause.Message.Split('\n')[0];
+        return cause is ExporterFailureException
+            ? new AbortedTrial(null, [.. exporterFailures.Append(message).Select(p => "exporter: " + p)])
+            : exporterFailures.Count > 0
+                ? new AbortedTrial(null, [.. exporterFailures.Select(p => "exporter: " + p), $"trial aborted: {message}"])
+            : IsInfrastructureError(cause) ? new AbortedTrial(message, [])
+            : new AbortedTrial(null, [$"test harness: {cause.GetType().Name}: {message}"]);
     }
 
     /// <summary>Returns whether the exception is of a type that the harness, its tools or a request to etcd can throw.</summary>
-    public static bool IsOfEtcdOrTools(Exception cause) => cause is InvalidOperationException and not ObjectDisposedException
-        or TimeoutException or HttpRequestException or IOException or OperationCanceledException or EtcdRefusalException
+    public static bool IsInfrastructureError(Exception cause) => cause is InvalidOperationException and not ObjectDisposedException
+        or TimeoutException or HttpRequestException or IOException or OperationCanceledException or EtcdGatewayException
         or SocketException or Win32Exception;
 }

@@ -11,124 +11,127 @@ namespace EtcdProbeExporter.Campaign.Episodes;
 /// exporter reported.
 /// </summary>
 /// <param name="plan">The trial plan.</param>
-/// <param name="origin">The details of the run, which are copied into the result.</param>
-internal sealed class Episode(EpisodePlan plan, Origin origin)
+/// <param name="runInfo">The details of the run, which are copied into the result.</param>
+internal sealed class Trial(TrialPlan plan, RunInfo runInfo)
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(90);
+    private static readonly TimeSpan RepairTimeout = TimeSpan.FromSeconds(90);
 
-    public async Task<(EpisodeResult Result, string Evidence)> RunAsync()
+    public async Task<(TrialResult Result, string Evidence)> RunAsync()
     {
-        var result = new EpisodeResult
+        var result = new TrialResult
         {
             Seed = plan.Seed,
-            Number = plan.Number,
+            TrialNumber = plan.TrialNumber,
             Plan = plan.ToString(),
             Faults = [.. plan.Faults.Select(f => f.Fault.Name)],
             Releases = [.. plan.Cluster.Releases.Distinct()],
-            Members = plan.Cluster.Members,
+            MemberCount = plan.Cluster.MemberCount,
             Security = plan.Cluster.Security.ToString().ToLowerInvariant(),
             IntervalSeconds = plan.Interval.TotalSeconds,
             TimeoutSeconds = plan.Timeout.TotalSeconds,
-            Alerting = plan.Alerting,
-            Began = DateTimeOffset.UtcNow,
-            Revision = origin.Revision,
-            AtHand = origin.Releases,
-            Arguments = origin.Arguments,
+            HasAlerting = plan.HasAlerting,
+            StartedAt = DateTimeOffset.UtcNow,
+            Revision = runInfo.Revision,
+            AvailableReleases = runInfo.Releases,
+            Arguments = runInfo.Arguments,
         };
-        (EpisodeResult, string)? judged = null;
+        (TrialResult, string)? outcome = null;
         try
         {
-            await using var stage = await Stage.SetAsync(plan);
-            judged = await PlayedAsync(stage, result);
+            await using var fixture = await TrialFixture.StartAsync(plan);
+            outcome = await RunOrAbortAsync(fixture, result);
         }
         catch (Exception e)
         {
-            return judged ?? Broken(result, e, [], ""); // A cleanup failure does not discard a completed result.
+            return outcome ?? CreateAbortedResult(result, e, [], ""); // A cleanup failure does not discard a completed result.
         }
 
-        return judged.Value;
+        return outcome.Value;
     }
 
-    private async Task<(EpisodeResult Result, string Evidence)> PlayedAsync(Stage stage, EpisodeResult result)
+    private async Task<(TrialResult Result, string Evidence)> RunOrAbortAsync(TrialFixture fixture, TrialResult result)
     {
         try
         {
-            return await JudgedAsync(stage, result);
+            return await RunAndEvaluateAsync(fixture, result);
         }
         catch (Exception e)
         {
-            return Broken(result, e, [.. Exporters(stage.Scene).SelectMany(x => x.Problems)], stage.Scene.Exporter.Log);
+            return CreateAbortedResult(
+                result, e, [.. GetExporters(fixture.Context).SelectMany(x => x.Failures)], fixture.Context.Exporter.Log);
         }
     }
 
-    private static (EpisodeResult Result, string Evidence) Broken(
-        EpisodeResult result, Exception cause, IReadOnlyList<string> problems, string log)
+    private static (TrialResult Result, string Evidence) CreateAbortedResult(
+        TrialResult result, Exception cause, IReadOnlyList<string> problems, string log)
     {
-        var (why, misjudged) = Breakdown.Of(cause, problems);
-        var seconds = (DateTimeOffset.UtcNow - result.Began).TotalSeconds;
-        return (result with { Void = why, Misjudged = misjudged, Seconds = seconds }, $"{cause}\n\n== exporter log\n{log}");
+        var (inconclusiveReason, misclassifications) = AbortedTrial.FromException(cause, problems);
+        var seconds = (DateTimeOffset.UtcNow - result.StartedAt).TotalSeconds;
+        return (result with { InconclusiveReason = inconclusiveReason, Misclassifications = misclassifications, DurationSeconds = seconds },
+            $"{cause}\n\n== exporter log\n{log}");
     }
 
-    private async Task<(EpisodeResult Result, string Evidence)> JudgedAsync(Stage stage, EpisodeResult result)
+    private async Task<(TrialResult Result, string Evidence)> RunAndEvaluateAsync(TrialFixture fixture, TrialResult result)
     {
-        await using var alerting = plan.Alerting
-            ? await Alerting.StartAsync(stage.Scene.Exporter.Process.Port, plan)
+        await using var alerting = plan.HasAlerting
+            ? await TrialAlertingStack.StartAsync(fixture.Context.Exporter.Process.Port, plan)
             : null;
-        await PlayAsync(stage);
+        await InjectAndRepairAsync(fixture);
         var problems = new List<string>(
-            await Accounts.CheckAsync(stage.Scene.Exporter, stage.Clock, plan.Interval, stage.Lag.Total));
-        var incidents = ReportedIncident.Read(await stage.Scene.Exporter.AskAsync("/api/v1/incidents"), stage.Clock);
-        foreach (var exporter in Exporters(stage.Scene))
+            await CounterChecker.CheckAsync(fixture.Context.Exporter, fixture.Clock, plan.Interval, fixture.HostLag.Total));
+        var incidents = ReportedIncident.ParseAll(await fixture.Context.Exporter.GetStringAsync("/api/v1/incidents"), fixture.Clock);
+        foreach (var exporter in GetExporters(fixture.Context))
         {
-            await exporter.EndWatchAsync();
-            problems.AddRange(exporter.Problems);
+            await exporter.StopScrapingAsync();
+            problems.AddRange(exporter.Failures);
         }
 
-        await stage.Client.DisposeAsync();
-        return new Judgement(plan, stage, alerting)
-            .Of(result with { Seconds = stage.Clock.Now.TotalSeconds, NotApplied = stage.NotApplied }, problems, incidents);
+        await fixture.Client.DisposeAsync();
+        return new TrialEvaluator(plan, fixture, alerting)
+            .Evaluate(result with { DurationSeconds = fixture.Clock.Now.TotalSeconds, SkippedFaults = fixture.SkippedFaults }, problems,
+                incidents);
     }
 
-    private static IEnumerable<WatchedExporter> Exporters(Scene scene) =>
-        scene.Second is { } second ? [scene.Exporter, second] : [scene.Exporter];
+    private static IEnumerable<ScrapedExporter> GetExporters(FaultContext context) =>
+        context.SecondExporter is { } second ? [context.Exporter, second] : [context.Exporter];
 
-    private async Task PlayAsync(Stage stage)
+    private async Task InjectAndRepairAsync(TrialFixture fixture)
     {
-        await stage.CalmAsync("at the start");
-        await stage.WarmAsync();
-        var repairs = new List<Repair>();
+        await fixture.WaitUntilHealthyAsync("at the start");
+        await fixture.WarmUpAsync();
+        var repairs = new List<RepairAction>();
         foreach (var fault in plan.Faults)
         {
-            var repair = await stage.BeginAsync(fault);
-            if (plan.Together)
+            var repair = await fixture.InjectAsync(fault);
+            if (plan.IsConcurrent)
             {
                 repairs.Add(repair);
                 await Task.Delay(TimeSpan.FromSeconds(1));
                 continue;
             }
 
-            await Task.Delay(plan.HoldOf(fault));
-            await RepairAsync(stage, repair, fault.Fault.Name);
-            await stage.CalmAsync($"after {fault.Fault.Name}");
+            await Task.Delay(plan.GetDuration(fault));
+            await RepairAsync(fixture, repair, fault.Fault.Name);
+            await fixture.WaitUntilHealthyAsync($"after {fault.Fault.Name}");
         }
 
-        if (plan.Together)
+        if (plan.IsConcurrent)
         {
-            await Task.Delay(plan.HoldOfAll);
+            await Task.Delay(plan.ConcurrentDuration);
             foreach (var repair in Enumerable.Reverse(repairs))
             {
-                await RepairAsync(stage, repair, "one of the concurrent faults");
+                await RepairAsync(fixture, repair, "one of the concurrent faults");
             }
 
-            await stage.CalmAsync("after all faults");
+            await fixture.WaitUntilHealthyAsync("after all faults");
         }
 
-        await Task.Delay(plan.Bound + TimeSpan.FromSeconds(3)); // Give the exporter time to report the recovery.
+        await Task.Delay(plan.Deadline + TimeSpan.FromSeconds(3)); // Give the exporter time to report the recovery.
     }
 
-    private static async Task RepairAsync(Stage stage, Repair repair, string what)
+    private static async Task RepairAsync(TrialFixture fixture, RepairAction repair, string faultName)
     {
-        stage.Ledger.Note($"{what} is repaired");
+        fixture.FaultLog.Write($"{faultName} is repaired");
         await Condition.EventuallyAsync(
             async () =>
             {
@@ -137,13 +140,13 @@ internal sealed class Episode(EpisodePlan plan, Origin origin)
                     await repair();
                     return true;
                 }
-                catch (Exception e) when (e is InvalidOperationException or EtcdRefusalException or HttpRequestException)
+                catch (Exception e) when (e is InvalidOperationException or EtcdGatewayException or HttpRequestException)
                 {
-                    stage.Ledger.Note($"repair failed: {e.Message}");
+                    fixture.FaultLog.Write($"repair failed: {e.Message}");
                     return false; // For example, an alarm cannot be disarmed without a leader.
                 }
             },
-            Patience,
-            $"{what} is repaired");
+            RepairTimeout,
+            $"{faultName} is repaired");
     }
 }

@@ -1,11 +1,11 @@
 namespace EtcdProbeExporter.Campaign.Episodes;
 
 /// <summary>The result of one trial. It is stored as one line of JSON.</summary>
-internal sealed record EpisodeResult
+internal sealed record TrialResult
 {
     public required int Seed { get; init; }
 
-    public required int Number { get; init; }
+    public required int TrialNumber { get; init; }
 
     public string Plan { get; init; } = "";
 
@@ -13,7 +13,7 @@ internal sealed record EpisodeResult
 
     public required IReadOnlyList<string> Releases { get; init; }
 
-    public required int Members { get; init; }
+    public required int MemberCount { get; init; }
 
     public required string Security { get; init; }
 
@@ -21,39 +21,39 @@ internal sealed record EpisodeResult
 
     public double TimeoutSeconds { get; init; }
 
-    public bool Alerting { get; init; }
+    public bool HasAlerting { get; init; }
 
-    public DateTimeOffset Began { get; init; }
+    public DateTimeOffset StartedAt { get; init; }
 
     /// <summary>The latest commit that changed the exporter.</summary>
     public string Revision { get; init; } = "";
 
     /// <summary>The etcd releases that were installed. With other releases, the same seed produces different trials.</summary>
-    public IReadOnlyList<string> AtHand { get; init; } = [];
+    public IReadOnlyList<string> AvailableReleases { get; init; } = [];
 
     /// <summary>The other command-line arguments that affect trial generation.</summary>
     public string Arguments { get; init; } = "";
 
-    public double Seconds { get; init; }
+    public double DurationSeconds { get; init; }
 
     /// <summary>Whether the trial was run alone with --trial. Replays do not count toward the published figures.</summary>
     public bool IsReplay { get; init; }
 
     /// <summary>The faults that could not be injected, with the reasons. They do not count against the exporter.</summary>
-    public IReadOnlyList<string> NotApplied { get; init; } = [];
+    public IReadOnlyList<string> SkippedFaults { get; init; } = [];
 
     /// <summary>The reason that the trial is inconclusive, such as a cluster that did not start, or null if it counts.</summary>
-    public string? Void { get; init; }
+    public string? InconclusiveReason { get; init; }
 
-    public IReadOnlyList<string> Misjudged { get; init; } = [];
+    public IReadOnlyList<string> Misclassifications { get; init; } = [];
 
     /// <summary>The number of scrapes by ground truth and reported state.</summary>
-    public IReadOnlyList<MatrixCell> Matrix { get; init; } = [];
+    public IReadOnlyList<ConfusionMatrixCell> ConfusionMatrix { get; init; } = [];
 
-    public IReadOnlyList<Detection> Detections { get; init; } = [];
+    public IReadOnlyList<FaultDetection> Detections { get; init; } = [];
 
     /// <summary>The number of scrapes that were compared with the ground truth, by cluster fact.</summary>
-    public IReadOnlyDictionary<string, int> Compared { get; init; } = new Dictionary<string, int>();
+    public IReadOnlyDictionary<string, int> ComparisonCounts { get; init; } = new Dictionary<string, int>();
 
     /// <summary>The pages that were delivered, if the trial used alerting.</summary>
     public IReadOnlyList<string> Pages { get; init; } = [];
@@ -61,24 +61,24 @@ internal sealed record EpisodeResult
     public IReadOnlyList<string> Tickets { get; init; } = [];
 
     /// <summary>The number of pages that had to be delivered.</summary>
-    public int DemandedPages { get; init; }
+    public int RequiredPageCount { get; init; }
 
-    public int DemandedTickets { get; init; }
+    public int RequiredTicketCount { get; init; }
 
     /// <summary>The number of incidents that the exporter reported.</summary>
-    public int Incidents { get; init; }
+    public int IncidentCount { get; init; }
 
     /// <summary>The number of incidents that blamed a member with an injected fault.</summary>
-    public int IncidentsOfTheInjured { get; init; }
+    public int AttributedIncidentCount { get; init; }
 
     /// <summary>The total time for which the host stalled.</summary>
-    public double LagSeconds { get; init; }
+    public double HostLagSeconds { get; init; }
 }
 
-/// <summary>The details that all trials of a run share. See <see cref="EpisodeResult"/>.</summary>
-internal sealed record Origin(string Revision, IReadOnlyList<string> Releases, string Arguments);
+/// <summary>The details that all trials of a run share. See <see cref="TrialResult"/>.</summary>
+internal sealed record RunInfo(string Revision, IReadOnlyList<string> Releases, string Arguments);
 
-internal sealed record MatrixCell(string Truth, string State, int Scrapes);
+internal sealed record ConfusionMatrixCell(string GroundTruth, string State, int Scrapes);
 
 /// <summary>The time that a fault took to be detected. <c>Seconds</c> is null if it was never detected.</summary>
-internal sealed record Detection(string Fault, double? Seconds, double BoundSeconds);
+internal sealed record FaultDetection(string Fault, double? Seconds, double DeadlineSeconds);

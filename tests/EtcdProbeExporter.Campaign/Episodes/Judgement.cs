@@ -5,90 +5,96 @@ using EtcdProbeExporter.Campaign.Truth;
 namespace EtcdProbeExporter.Campaign.Episodes;
 
 /// <summary>Runs all checkers on a finished trial and builds its result and evidence.</summary>
-internal sealed class Judgement(EpisodePlan plan, Stage stage, Alerting? alerting)
+internal sealed class TrialEvaluator(TrialPlan plan, TrialFixture fixture, TrialAlertingStack? alerting)
 {
     /// <summary>The total host lag above which etcd may record slow commits.</summary>
-    private static readonly TimeSpan Busy = TimeSpan.FromSeconds(0.5);
+    private static readonly TimeSpan HostLagThreshold = TimeSpan.FromSeconds(0.5);
 
     private static readonly string[] ClockFaults = ["clock stepped"];
 
-    public (EpisodeResult Result, string Evidence) Of(
-        EpisodeResult result, IReadOnlyList<string> problems, IReadOnlyList<ReportedIncident> incidents)
+    public (TrialResult Result, string Evidence) Evaluate(
+        TrialResult result, IReadOnlyList<string> exporterFailures, IReadOnlyList<ReportedIncident> incidents)
     {
-        var scene = stage.Scene;
-        var judged = Judged(scene.Exporter.Record);
-        var states = new StateJudge(judged);
-        var cluster = new ClusterJudge(judged);
-        var troubles = new TroubleJudge(judged);
-        var wrong = states.Judge().Concat(cluster.Judge()).Concat(troubles.Judge()).Select(m => m.ToString())
-            .Concat(problems.Select(p => "exporter: " + p)).ToList();
-        if (scene.Second is { } second)
+        var context = fixture.Context;
+        var data = CreateTrialData(context.Exporter.Recording);
+        var stateChecker = new EndpointStateChecker(data);
+        var clusterChecker = new ClusterChecker(data);
+        var problemChecker = new ProblemChecker(data);
+        var misclassifications = stateChecker.Check().Concat(clusterChecker.Check()).Concat(problemChecker.Check())
+            .Select(m => m.ToString())
+            .Concat(exporterFailures.Select(p => "exporter: " + p)).ToList();
+        if (context.SecondExporter is { } second)
         {
-            var other = Judged(second.Record);
-            wrong.AddRange(new StateJudge(other).Judge().Concat(new ClusterJudge(other).Judge()).Select(m => "second exporter: " + m));
+            var secondData = CreateTrialData(second.Recording);
+            misclassifications.AddRange(new EndpointStateChecker(secondData).Check().Concat(new ClusterChecker(secondData).Check())
+                .Select(m => "second exporter: " + m));
         }
 
         // Incident timestamps are unreliable after a clock step.
         if (!plan.Faults.Any(f => ClockFaults.Contains(f.Fault.Name)))
         {
-            wrong.AddRange(IncidentJudge.Judge(judged, incidents));
+            misclassifications.AddRange(IncidentChecker.Check(data, incidents));
         }
 
-        var alerts = AlertsOf(judged, result.NotApplied.Count > 0);
+        var alertChecker = CreateAlertChecker(data, result.SkippedFaults.Count > 0);
         if (alerting is not null)
         {
-            wrong.AddRange(alerts.Judge(alerting.Pages, alerting.Tickets));
+            misclassifications.AddRange(alertChecker.Check(alerting.Pages, alerting.Tickets));
         }
 
-        var told = result with
+        var evaluated = result with
         {
-            Misjudged = wrong,
-            Matrix = [.. states.Matrix.Select(m => new MatrixCell(m.Key.Truth, m.Key.State, m.Value))],
+            Misclassifications = misclassifications,
+            ConfusionMatrix =
+                [.. stateChecker.ConfusionMatrix.Select(m => new ConfusionMatrixCell(m.Key.GroundTruth, m.Key.State, m.Value))],
             Detections =
             [
-                .. states.Detections().Select(d => new Detection(d.Injury.Fault, d.Seen?.TotalSeconds, plan.Bound.TotalSeconds)),
-                .. troubles.Detections
-                    .Select(d => new Detection(d.Trouble.Fault, d.Seen?.TotalSeconds, d.Trouble.Patience.TotalSeconds)),
+                .. stateChecker.GetDetections()
+                    .Select(d => new FaultDetection(d.Effect.FaultName, d.Latency?.TotalSeconds, plan.Deadline.TotalSeconds)),
+                .. problemChecker.Detections
+                    .Select(d => new FaultDetection(d.Problem.FaultName, d.Latency?.TotalSeconds, d.Problem.Deadline.TotalSeconds)),
             ],
-            Compared = cluster.Compared,
+            ComparisonCounts = clusterChecker.ComparisonCounts,
             Pages = alerting?.Pages ?? [],
             Tickets = alerting?.Tickets ?? [],
-            DemandedPages = alerting is null ? 0 : alerts.DemandedPages.Count,
-            DemandedTickets = alerting is null ? 0 : alerts.DemandedTickets.Count,
-            Incidents = incidents.Count,
-            IncidentsOfTheInjured = incidents.Count(i => IncidentJudge.NamesTheInjured(judged, i)),
-            LagSeconds = stage.Lag.Total.TotalSeconds,
+            RequiredPageCount = alerting is null ? 0 : alertChecker.RequiredPages.Count,
+            RequiredTicketCount = alerting is null ? 0 : alertChecker.RequiredTickets.Count,
+            IncidentCount = incidents.Count,
+            AttributedIncidentCount = incidents.Count(i => IncidentChecker.BlamesFaultyEndpoint(data, i)),
+            HostLagSeconds = fixture.HostLag.Total.TotalSeconds,
         };
-        return (told, Evidence(wrong, incidents));
+        return (evaluated, FormatEvidence(misclassifications, incidents));
     }
 
-    private AlertJudge AlertsOf(Judged judged, bool notAllApplied) => new()
+    private AlertChecker CreateAlertChecker(TrialData data, bool hasSkippedFaults) => new()
     {
         Faults = [.. plan.Faults.Select(f => f.Fault.Alerts)],
-        MayPage = [.. stage.Ledger.MayPage, .. stage.Lag.Total >= Busy ? AlertJudge.OfABusyMachine : []],
-        Tickets = stage.Ledger.Tickets,
-        Outage = AlertJudge.LongestOutage(
-            judged.Samples.Where(s => !judged.Others.Contains(s.Key)).SelectMany(s => s.Value), stage.Scene.Exporter.Started),
-        Bound = plan.Bound,
-        MayMiss = notAllApplied,
+        AllowedPages = [.. fixture.FaultLog.AllowedPages, .. fixture.HostLag.Total >= HostLagThreshold ? AlertChecker.HostLagPages : []],
+        Tickets = fixture.FaultLog.RequiredTickets,
+        OutageDuration = AlertChecker.GetLongestOutage(
+            data.Samples.Where(s => !data.NonMemberEndpoints.Contains(s.Key)).SelectMany(s => s.Value), fixture.Context.Exporter.StartedAt),
+        Deadline = plan.Deadline,
+        IgnoresMissingAlerts = hasSkippedFaults,
     };
 
-    private Judged Judged(ExporterRecord exporter) => new(stage.Ledger, exporter, plan.Interval, plan.Timeout)
+    private TrialData CreateTrialData(ExporterRecording exporter) => new(fixture.FaultLog, exporter, plan.Interval, plan.Timeout)
     {
-        Samples = stage.Ledger.Lives.Keys.ToDictionary(e => e, stage.Client.SamplesOf),
-        Late = stage.Lag.Late,
-        StatusWithheld = plan.StatusWithheld,
-        Others = stage.Scene.Others,
+        Samples = fixture.FaultLog.EndpointLifetimes.Keys.ToDictionary(e => e, fixture.Client.GetSamples),
+        HostStalls = fixture.HostLag.Stalls,
+        IsStatusDenied = plan.IsStatusDenied,
+        NonMemberEndpoints = fixture.Context.NonMemberEndpoints,
     };
 
-    private string Evidence(List<string> wrong, IReadOnlyList<ReportedIncident> incidents) => EvidenceText.Of(
-        stage,
+    private string FormatEvidence(List<string> misclassifications, IReadOnlyList<ReportedIncident> incidents) =>
+        TrialEvidenceFormatter.Format(
+        fixture,
         ("plan", [plan.ToString()]),
-        ("misclassifications", wrong),
-        ("injected faults", stage.Ledger.Injuries.Select(c => string.Create(
+        ("misclassifications", misclassifications),
+        ("injected faults", fixture.FaultLog.Effects.Select(c => string.Create(
             CultureInfo.InvariantCulture,
-            $"{c.From.TotalSeconds:0.0}/{c.Confirmed.TotalSeconds:0.0} - {c.Ending.TotalSeconds:0.0}/{c.To.TotalSeconds:0.0}  {c.Endpoint} "
-                + $"{c.Fault}: {string.Join('|', c.States)}"))),
-        ("incidents", incidents.Select(i => FormattableString.Invariant($"{i.Since.TotalSeconds,7:0.0}  {i.Endpoint}: {i.Sentence}"))),
+            $"{c.StartedAt.TotalSeconds:0.0}/{c.ConfirmedAt.TotalSeconds:0.0} - "
+                + $"{c.RepairStartedAt.TotalSeconds:0.0}/{c.EndedAt.TotalSeconds:0.0}  {c.Endpoint} "
+                + $"{c.FaultName}: {string.Join('|', c.States)}"))),
+        ("incidents", incidents.Select(i => FormattableString.Invariant($"{i.Since.TotalSeconds,7:0.0}  {i.Endpoint}: {i.Summary}"))),
         ("alerts", [.. (alerting?.Pages ?? []).Select(p => "page " + p), .. (alerting?.Tickets ?? []).Select(t => "ticket " + t)]));
 }

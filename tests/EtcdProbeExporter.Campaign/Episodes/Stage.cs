@@ -10,75 +10,75 @@ using EtcdProbeExporter.Harness;
 namespace EtcdProbeExporter.Campaign.Episodes;
 
 /// <summary>Starts and owns the cluster, the independent client and the exporter of one trial.</summary>
-internal sealed partial class Stage : IAsyncDisposable
+internal sealed partial class TrialFixture : IAsyncDisposable
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(90);
+    private static readonly TimeSpan RecoveryTimeout = TimeSpan.FromSeconds(90);
 
-    private readonly EpisodePlan _plan;
+    private readonly TrialPlan _plan;
     private readonly ConfigurationFile _configuration = new("");
-    private readonly List<string> _notApplied = [];
+    private readonly List<string> _skippedFaults = [];
 
-    private Stage(EpisodePlan plan, Cluster cluster)
+    private TrialFixture(TrialPlan plan, TrialCluster cluster)
     {
         _plan = plan;
-        Clock = new EpisodeClock();
-        Lag = new LagMeter(Clock);
+        Clock = new TrialClock();
+        HostLag = new HostLagMonitor(Clock);
         Cluster = cluster;
-        var patience = TimeSpan.FromSeconds(Math.Clamp(plan.Timeout.TotalSeconds + 1, 2, 6));
-        Client = new IndependentClient(cluster.Identity, Clock, patience);
-        Ledger = new Ledger(Clock);
-        Scene = new Scene(cluster, Client, Ledger, Clock, plan.Bound);
+        var timeout = TimeSpan.FromSeconds(Math.Clamp(plan.Timeout.TotalSeconds + 1, 2, 6));
+        Client = new IndependentClient(cluster.Credentials, Clock, timeout);
+        FaultLog = new FaultLog(Clock);
+        Context = new FaultContext(cluster, Client, FaultLog, Clock, plan.Deadline);
     }
 
-    public EpisodeClock Clock { get; }
+    public TrialClock Clock { get; }
 
-    public LagMeter Lag { get; }
+    public HostLagMonitor HostLag { get; }
 
-    public Cluster Cluster { get; }
+    public TrialCluster Cluster { get; }
 
     public IndependentClient Client { get; }
 
-    public Ledger Ledger { get; }
+    public FaultLog FaultLog { get; }
 
-    public Scene Scene { get; }
+    public FaultContext Context { get; }
 
     /// <summary>The faults that could not be injected, with the reasons.</summary>
-    public IReadOnlyList<string> NotApplied => _notApplied;
+    public IReadOnlyList<string> SkippedFaults => _skippedFaults;
 
-    public static async Task<Stage> SetAsync(EpisodePlan plan)
+    public static async Task<TrialFixture> StartAsync(TrialPlan plan)
     {
-        var stage = new Stage(plan, await Cluster.StartAsync(plan.Cluster));
+        var fixture = new TrialFixture(plan, await TrialCluster.StartAsync(plan.Cluster));
         try
         {
-            await stage.SetUpAsync();
-            return stage;
+            await fixture.SetUpAsync();
+            return fixture;
         }
         catch
         {
-            await stage.DisposeAsync();
+            await fixture.DisposeAsync();
             throw;
         }
     }
 
     /// <summary>Waits until the independent client sees a healthy cluster. The exporter is not consulted.</summary>
-    public async Task CalmAsync(string when)
+    public async Task WaitUntilHealthyAsync(string when)
     {
         await Condition.EventuallyAsync(
-            () => Task.FromResult(Client.IsCalmFor(TimeSpan.FromSeconds(1.5), TimeSpan.FromSeconds(1))),
-            Patience,
+            () => Task.FromResult(Client.IsHealthyFor(TimeSpan.FromSeconds(1.5), TimeSpan.FromSeconds(1))),
+            RecoveryTimeout,
             $"the cluster is healthy {when}");
-        Ledger.Note($"the independent client reports a healthy cluster {when}");
+        FaultLog.Write($"the independent client reports a healthy cluster {when}");
     }
 
     /// <summary>
     /// Waits until the exporter reports all endpoints as healthy, because a fault during startup is a different scenario. The trial
     /// proceeds anyway after two detection deadlines.
     /// </summary>
-    public async Task WarmAsync()
+    public async Task WarmUpAsync()
     {
-        var end = Scene.Exporter.Started + (2 * _plan.Bound);
+        var end = Context.Exporter.StartedAt + (2 * _plan.Deadline);
         while (Clock.Now < end
-            && !Ledger.Lives.Keys.All(e => Scene.Exporter.Newest?.States.GetValueOrDefault(e) == "healthy"))
+            && !FaultLog.EndpointLifetimes.Keys.All(e => Context.Exporter.LatestScrape?.States.GetValueOrDefault(e) == "healthy"))
         {
             await Task.Delay(100);
         }
@@ -88,39 +88,39 @@ internal sealed partial class Stage : IAsyncDisposable
         await Task.Delay(TimeSpan.FromSeconds(_plan.Interval > TimeSpan.FromSeconds(1) ? 12 : 2));
     }
 
-    public async Task<Repair> BeginAsync(PlannedFault fault)
+    public async Task<RepairAction> InjectAsync(PlannedFault fault)
     {
-        (Scene.Fault, Scene.Preferred, Scene.Random) = (fault.Fault.Name, fault.Preferred, new Random(fault.Seed));
-        Ledger.BeginFault(fault.Fault.Name);
+        (Context.FaultName, Context.Target, Context.Random) = (fault.Fault.Name, fault.Target, new Random(fault.Seed));
+        FaultLog.BeginFault(fault.Fault.Name);
         try
         {
-            return await fault.Fault.BeginAsync(Scene);
+            return await fault.Fault.InjectAsync(Context);
         }
-        catch (Exception e) when (Breakdown.IsOfEtcdOrTools(e))
+        catch (Exception e) when (AbortedTrial.IsInfrastructureError(e))
         {
             // etcd rejects some commands during an election.
-            _notApplied.Add($"{fault.Fault.Name}: {FolderOfATool().Replace(e.Message.Split('\n')[0], "")}");
-            Ledger.Note($"{fault.Fault.Name} was not applied: {e.Message}");
+            _skippedFaults.Add($"{fault.Fault.Name}: {ToolDirectoryRegex().Replace(e.Message.Split('\n')[0], "")}");
+            FaultLog.Write($"{fault.Fault.Name} was not applied: {e.Message}");
             return () => Task.CompletedTask;
         }
     }
 
     public async ValueTask DisposeAsync()
     {
-        if (Scene.Exporter is { } exporter)
+        if (Context.Exporter is { } exporter)
         {
             await exporter.DisposeAsync();
         }
 
-        if (Scene.Second is { } second)
+        if (Context.SecondExporter is { } second)
         {
             await second.DisposeAsync();
         }
 
         await Client.DisposeAsync();
         await Cluster.DisposeAsync();
-        await Scene.DisposeAsync();
-        Lag.Dispose();
+        await Context.DisposeAsync();
+        HostLag.Dispose();
         await _configuration.DisposeAsync();
     }
 
@@ -128,41 +128,42 @@ internal sealed partial class Stage : IAsyncDisposable
     {
         foreach (var fault in _plan.Faults)
         {
-            (Scene.Fault, Scene.Preferred, Scene.Random) = (fault.Fault.Name, fault.Preferred, new Random(fault.Seed));
+            (Context.FaultName, Context.Target, Context.Random) = (fault.Fault.Name, fault.Target, new Random(fault.Seed));
             if (fault.Fault.PrepareAsync is { } prepare)
             {
-                await prepare(Scene);
+                await prepare(Context);
             }
         }
 
         foreach (var member in Cluster.Members)
         {
-            var endpoint = Scene.EndpointOf(member);
-            Client.Add(endpoint, Scene.Direct.GetValueOrDefault(endpoint, endpoint));
-            Ledger.Lives[endpoint] = (TimeSpan.Zero, TimeSpan.MaxValue);
+            var endpoint = Context.GetEndpoint(member);
+            Client.Add(endpoint, Context.DirectAddresses.GetValueOrDefault(endpoint, endpoint));
+            FaultLog.EndpointLifetimes[endpoint] = (TimeSpan.Zero, TimeSpan.MaxValue);
         }
 
-        Ledger.SetVoters(Cluster.Members.Count);
-        _configuration.Write(Yaml());
-        Scene.ConfigureExporterAsync = () =>
+        FaultLog.SetVoterCount(Cluster.Members.Count);
+        _configuration.Write(CreateConfigYaml());
+        Context.ConfigureExporterAsync = () =>
         {
-            _configuration.Write(Yaml());
-            return Scene.Exporter.Process.SignalAsync("HUP");
+            _configuration.Write(CreateConfigYaml());
+            return Context.Exporter.Process.SignalAsync("HUP");
         };
-        Scene.StartExporterAsync = () =>
+        Context.StartExporterAsync = () =>
         {
             var port = Ports.Next(); // The port stays the same across restarts, because Prometheus scrapes it.
-            return WatchedExporter.StartAsync(
-                () => ExporterProcess.StartAsync(["--config.file", _configuration.Path], Scene.Environment, Scene.Hosts, port), Clock);
+            return ScrapedExporter.StartAsync(
+                () => ExporterProcess.StartAsync(
+                    ["--config.file", _configuration.Path], Context.ExporterEnvironment, Context.HostsFile, port), Clock);
         };
-        Scene.Exporter = await Scene.StartExporterAsync();
+        Context.Exporter = await Context.StartExporterAsync();
     }
 
-    private string Yaml()
+    private string CreateConfigYaml()
     {
-        var endpoints = Cluster.Members.Select(m => $"{Cluster.Identity.Scheme}://{Scene.EndpointOf(m)}")
-            .Concat(Scene.Others.Select(o => $"http://{o}"));
-        var probe = string.Join(", ", _plan.Faults.Select(f => f.Fault.Probe).Where(p => p.Length > 0).Distinct()
+        var endpoints = Cluster.Members.Select(m => $"{Cluster.Credentials.Scheme}://{Context.GetEndpoint(m)}")
+            .Concat(Context.NonMemberEndpoints.Select(o => $"http://{o}"));
+        var probe = string.Join(", ", _plan.Faults.Select(f => f.Fault.ProbeSettings).Where(p => p.Length > 0).Distinct()
             .Prepend(
                 string.Create(
                     CultureInfo.InvariantCulture,
@@ -171,15 +172,15 @@ internal sealed partial class Stage : IAsyncDisposable
             clusters:
               - name: trial
                 endpoints: [{{string.Join(", ", endpoints)}}]
-                discover: {{(_plan.Discovers ? "true" : "false")}}
+                discover: {{(_plan.UsesDiscovery ? "true" : "false")}}
                 probe: { {{probe}} }
-                {{string.Join("\n    ", Scene.Settings.Select(s => $"{s.Key}: {s.Value}").Append(Cluster.Identity.Yaml))}}
-            {{string.Join('\n', Scene.Sections.Select(s => $"{s.Key}: {s.Value}"))}}
+                {{string.Join("\n    ", Context.ClusterSettings.Select(s => $"{s.Key}: {s.Value}").Append(Cluster.Credentials.ExporterYaml))}}
+            {{string.Join('\n', Context.ConfigSections.Select(s => $"{s.Key}: {s.Value}"))}}
 
             """;
     }
 
     /// <summary>Matches the directory of an etcd binary, which is machine-specific and is removed from results.</summary>
     [GeneratedRegex(@"/\S*/(?=etcd)")]
-    private static partial Regex FolderOfATool();
+    private static partial Regex ToolDirectoryRegex();
 }

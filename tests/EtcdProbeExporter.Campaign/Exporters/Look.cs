@@ -1,14 +1,14 @@
 namespace EtcdProbeExporter.Campaign.Exporters;
 
 /// <summary>The values in one scrape that are compared with the ground truth.</summary>
-/// <param name="Sent">The time at which the request was sent.</param>
-/// <param name="Received">The time at which the response was received.</param>
-internal sealed record Look(TimeSpan Sent, TimeSpan Received)
+/// <param name="SentAt">The time at which the request was sent.</param>
+/// <param name="ReceivedAt">The time at which the response was received.</param>
+internal sealed record ScrapeSample(TimeSpan SentAt, TimeSpan ReceivedAt)
 {
     /// <summary>The state of each endpoint. If an endpoint has several active states, they are joined with "+".</summary>
     public required IReadOnlyDictionary<string, string> States { get; init; }
 
-    public required IReadOnlyList<string> Verdicts { get; init; }
+    public required IReadOnlyList<string> SplitBrainStates { get; init; }
 
     /// <summary>The nonzero consistency violation counts, by kind.</summary>
     public required IReadOnlyDictionary<string, double> Violations { get; init; }
@@ -20,7 +20,7 @@ internal sealed record Look(TimeSpan Sent, TimeSpan Received)
     /// Problems other than endpoint states. Lease, large value, watch and peer certificate problems include the endpoint. Backup and disk
     /// problems do not.
     /// </summary>
-    public IReadOnlySet<string> Troubles { get; init; } = new HashSet<string>();
+    public IReadOnlySet<string> Problems { get; init; } = new HashSet<string>();
 
     /// <summary>The leader's ID in hexadecimal, or null if the exporter reports no leader.</summary>
     public string? LeaderId { get; init; }
@@ -29,7 +29,7 @@ internal sealed record Look(TimeSpan Sent, TimeSpan Received)
 
     public double? HasLeader { get; init; }
 
-    public double? Tolerance { get; init; }
+    public double? FailureTolerance { get; init; }
 
     public double? Writable { get; init; }
 

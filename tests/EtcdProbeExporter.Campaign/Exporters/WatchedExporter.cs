@@ -5,131 +5,131 @@ using EtcdProbeExporter.Harness;
 namespace EtcdProbeExporter.Campaign.Exporters;
 
 /// <summary>An exporter process that is scraped five times per second and can be restarted or paused.</summary>
-internal sealed class WatchedExporter : IAsyncDisposable
+internal sealed class ScrapedExporter : IAsyncDisposable
 {
-    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan ScrapeInterval = TimeSpan.FromMilliseconds(200);
 
     private readonly Func<Task<ExporterProcess>> _start;
-    private readonly EpisodeClock _clock;
+    private readonly TrialClock _clock;
     private readonly CancellationTokenSource _stop = new();
-    private readonly List<Look> _looks = [];
-    private readonly List<string> _problems = [];
-    private readonly List<(TimeSpan From, TimeSpan To)> _absences = [];
+    private readonly List<ScrapeSample> _scrapes = [];
+    private readonly List<string> _failures = [];
+    private readonly List<(TimeSpan From, TimeSpan To)> _downtimes = [];
     private readonly List<string> _logs = [];
-    private FirstScrape? _first;
-    private volatile bool _gone;
-    private Task _watching = Task.CompletedTask;
+    private FirstScrape? _firstScrape;
+    private volatile bool _isProcessDisposed;
+    private Task _scrapeLoop = Task.CompletedTask;
     private ExporterProcess _process;
-    private volatile bool _absent;
+    private volatile bool _isDown;
 
-    private WatchedExporter(ExporterProcess process, Func<Task<ExporterProcess>> start, EpisodeClock clock)
+    private ScrapedExporter(ExporterProcess process, Func<Task<ExporterProcess>> start, TrialClock clock)
     {
         (_process, _start, _clock) = (process, start, clock);
-        Started = clock.Now;
+        StartedAt = clock.Now;
     }
 
     /// <summary>The time at which the first process became ready.</summary>
-    public TimeSpan Started { get; }
+    public TimeSpan StartedAt { get; }
 
     /// <summary>The recorded scrapes and log output. Read this only after scraping has stopped.</summary>
-    public ExporterRecord Record => new() { Started = Started, Looks = _looks, Absences = _absences, Log = Log };
+    public ExporterRecording Recording => new() { StartedAt = StartedAt, Scrapes = _scrapes, Downtimes = _downtimes, Log = Log };
 
     public ExporterProcess Process => _process;
 
-    public Look? Newest
+    public ScrapeSample? LatestScrape
     {
         get
         {
-            lock (_looks)
+            lock (_scrapes)
             {
-                return _looks.Count == 0 ? null : _looks[^1];
+                return _scrapes.Count == 0 ? null : _scrapes[^1];
             }
         }
     }
 
     /// <summary>Failures of the exporter itself, such as failed scrapes and an unexpected exit.</summary>
-    public IReadOnlyList<string> Problems
+    public IReadOnlyList<string> Failures
     {
         get
         {
-            lock (_problems)
+            lock (_failures)
             {
-                return HasEnded && !_absent ? [.. _problems, "exited unexpectedly"] : [.. _problems];
+                return HasExited && !_isDown ? [.. _failures, "exited unexpectedly"] : [.. _failures];
             }
         }
     }
 
     /// <summary>The first scrape of the current process, or null if there is none yet. It is the baseline for checking counters.</summary>
-    public FirstScrape? First => _first;
+    public FirstScrape? InitialScrape => _firstScrape;
 
     public string Log => string.Join('\n', _logs.Append(_process.Log));
 
-    public static async Task<WatchedExporter> StartAsync(Func<Task<ExporterProcess>> start, EpisodeClock clock)
+    public static async Task<ScrapedExporter> StartAsync(Func<Task<ExporterProcess>> start, TrialClock clock)
     {
-        var exporter = new WatchedExporter(await BeginAsync(start), start, clock);
-        exporter._watching = exporter.WatchAsync();
+        var exporter = new ScrapedExporter(await StartProcessAsync(start), start, clock);
+        exporter._scrapeLoop = exporter.RunScrapeLoopAsync();
         return exporter;
     }
 
     /// <summary>Sends SIGTERM and starts a new process with the same configuration.</summary>
     public async Task RestartAsync()
     {
-        using var absence = new Absence(this);
-        var code = await EndAsync();
+        using var downtime = new DowntimeScope(this);
+        var code = await StopProcessAsync();
         if (code != 0)
         {
-            Problem(FormattableString.Invariant($"exit code {code} after SIGTERM"));
+            AddFailure(FormattableString.Invariant($"exit code {code} after SIGTERM"));
         }
 
         _logs.Add(_process.Log);
-        _gone = true;
+        _isProcessDisposed = true;
         await _process.DisposeAsync();
-        _process = await BeginAsync(_start);
-        (_gone, _first) = (false, null); // Scraping is suspended until the downtime scope ends.
+        _process = await StartProcessAsync(_start);
+        (_isProcessDisposed, _firstScrape) = (false, null); // Scraping is suspended until the downtime scope ends.
     }
 
     /// <summary>Sends a GET request to the exporter and returns the response body.</summary>
     /// <exception cref="ExporterFailureException">The request failed or returned an error status.</exception>
-    public async Task<string> AskAsync(string path)
+    public async Task<string> GetStringAsync(string path)
     {
         try
         {
-            using var answer = await _process.GetAsync(path);
-            answer.EnsureSuccessStatusCode();
-            return await answer.Content.ReadAsStringAsync();
+            using var response = await _process.GetAsync(path);
+            response.EnsureSuccessStatusCode();
+            return await response.Content.ReadAsStringAsync();
         }
         catch (Exception e) when (e is HttpRequestException or IOException or OperationCanceledException or ObjectDisposedException)
         {
-            throw new ExporterFailureException($"GET {path} failed: {e.Message}{(HasEnded ? "; the process exited" : "")}", e);
+            throw new ExporterFailureException($"GET {path} failed: {e.Message}{(HasExited ? "; the process exited" : "")}", e);
         }
     }
 
     /// <summary>Suspends the process with SIGSTOP for the given time.</summary>
-    public async Task PauseAsync(TimeSpan time)
+    public async Task PauseAsync(TimeSpan duration)
     {
-        using var absence = new Absence(this);
+        using var downtime = new DowntimeScope(this);
         await _process.SignalAsync("STOP");
-        await Task.Delay(time);
+        await Task.Delay(duration);
         await _process.SignalAsync("CONT");
     }
 
     /// <summary>Stops scraping. The process keeps running until this object is disposed.</summary>
-    public async Task EndWatchAsync()
+    public async Task StopScrapingAsync()
     {
         await _stop.CancelAsync();
-        await _watching;
+        await _scrapeLoop;
     }
 
     public async ValueTask DisposeAsync()
     {
-        await EndWatchAsync();
+        await StopScrapingAsync();
         await _process.DisposeAsync();
         _stop.Dispose();
     }
 
-    private bool HasEnded => _gone || _process.HasExited;
+    private bool HasExited => _isProcessDisposed || _process.HasExited;
 
-    private static async Task<ExporterProcess> BeginAsync(Func<Task<ExporterProcess>> start)
+    private static async Task<ExporterProcess> StartProcessAsync(Func<Task<ExporterProcess>> start)
     {
         try
         {
@@ -141,7 +141,7 @@ internal sealed class WatchedExporter : IAsyncDisposable
         }
     }
 
-    private async Task<int> EndAsync()
+    private async Task<int> StopProcessAsync()
     {
         try
         {
@@ -153,24 +153,24 @@ internal sealed class WatchedExporter : IAsyncDisposable
         }
     }
 
-    private void Problem(string what)
+    private void AddFailure(string message)
     {
-        lock (_problems)
+        lock (_failures)
         {
-            _problems.Add(what);
+            _failures.Add(message);
         }
     }
 
-    private async Task WatchAsync()
+    private async Task RunScrapeLoopAsync()
     {
-        using var ticks = new PeriodicTimer(Interval);
+        using var ticks = new PeriodicTimer(ScrapeInterval);
         try
         {
             while (await ticks.WaitForNextTickAsync(_stop.Token))
             {
-                if (!_absent)
+                if (!_isDown)
                 {
-                    await LookAsync();
+                    await ScrapeAsync();
                 }
             }
         }
@@ -180,24 +180,24 @@ internal sealed class WatchedExporter : IAsyncDisposable
         }
     }
 
-    private async Task LookAsync()
+    private async Task ScrapeAsync()
     {
-        var sent = _clock.Now;
+        var sentAt = _clock.Now;
         try
         {
-            using var answer = await _process.GetAsync("/metrics");
-            var text = await answer.Content.ReadAsStringAsync();
-            var look = LookReader.Read(text, _clock, sent, _clock.Now);
-            _first ??= new FirstScrape(text, sent);
-            lock (_looks)
+            using var response = await _process.GetAsync("/metrics");
+            var text = await response.Content.ReadAsStringAsync();
+            var scrape = ScrapeSampleParser.Parse(text, _clock, sentAt, _clock.Now);
+            _firstScrape ??= new FirstScrape(text, sentAt);
+            lock (_scrapes)
             {
-                _looks.Add(look);
+                _scrapes.Add(scrape);
             }
         }
-        catch (Exception e) when (e is HttpRequestException or OperationCanceledException or ObjectDisposedException && !_absent)
+        catch (Exception e) when (e is HttpRequestException or OperationCanceledException or ObjectDisposedException && !_isDown)
         {
-            var ended = HasEnded ? "; the process exited" : "";
-            Problem(FormattableString.Invariant($"{sent.TotalSeconds:0.0} s: scrape failed: {e.Message}{ended}"));
+            var suffix = HasExited ? "; the process exited" : "";
+            AddFailure(FormattableString.Invariant($"{sentAt.TotalSeconds:0.0} s: scrape failed: {e.Message}{suffix}"));
         }
         catch (Exception e) when (e is HttpRequestException or OperationCanceledException or ObjectDisposedException)
         {
@@ -205,24 +205,24 @@ internal sealed class WatchedExporter : IAsyncDisposable
         }
     }
 
-    private sealed class Absence : IDisposable
+    private sealed class DowntimeScope : IDisposable
     {
-        private readonly WatchedExporter _exporter;
-        private readonly TimeSpan _from;
+        private readonly ScrapedExporter _exporter;
+        private readonly TimeSpan _startedAt;
 
-        public Absence(WatchedExporter exporter)
+        public DowntimeScope(ScrapedExporter exporter)
         {
-            (_exporter, _from) = (exporter, exporter._clock.Now);
-            exporter._absent = true;
+            (_exporter, _startedAt) = (exporter, exporter._clock.Now);
+            exporter._isDown = true;
         }
 
         public void Dispose()
         {
-            _exporter._absences.Add((_from, _exporter._clock.Now));
-            _exporter._absent = false;
+            _exporter._downtimes.Add((_startedAt, _exporter._clock.Now));
+            _exporter._isDown = false;
         }
     }
 }
 
 /// <summary>The first scrape of a process, and the time at which it was requested.</summary>
-internal sealed record FirstScrape(string Text, TimeSpan At);
+internal sealed record FirstScrape(string Text, TimeSpan SentAt);

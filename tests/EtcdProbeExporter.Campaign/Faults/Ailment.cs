@@ -3,7 +3,7 @@ using EtcdProbeExporter.Harness;
 namespace EtcdProbeExporter.Campaign.Faults;
 
 /// <summary>The component that an operator would have to fix to remove a fault.</summary>
-internal enum Place
+internal enum FaultLocation
 {
     /// <summary>The process has exited or is frozen. Starting a new process fixes it.</summary>
     Process,
@@ -15,16 +15,16 @@ internal enum Place
     LogReader,
 
     /// <summary>The network between the member and its peers.</summary>
-    PeerWay,
+    PeerNetwork,
 
     /// <summary>The network between the member and its clients.</summary>
-    ClientWay,
+    ClientNetwork,
 
     /// <summary>A DNS name that resolves to the wrong address.</summary>
-    Name,
+    Dns,
 
     /// <summary>The member's server certificate.</summary>
-    Certificate,
+    ServerCertificate,
 
     /// <summary>The members' peer certificates.</summary>
     PeerCertificate,
@@ -39,25 +39,25 @@ internal enum Place
     Credentials,
 
     /// <summary>Nothing is broken. A long-running maintenance operation is in progress on the member.</summary>
-    Work,
+    Maintenance,
 }
 
 /// <summary>A condition that a fault leaves behind until it is fixed. The remediation test matches steps against these.</summary>
-/// <param name="Place">The affected component.</param>
+/// <param name="Location">The affected component.</param>
 /// <param name="Member">The affected member, or null if the condition affects the cluster or the exporter.</param>
-/// <param name="BeginAsync">Applies the condition to the currently running process.</param>
-/// <param name="EndAsync">Removes the condition.</param>
-internal sealed record Ailment(Place Place, EtcdMember? Member, Func<Task> BeginAsync, Func<Task> EndAsync)
+/// <param name="ApplyAsync">Applies the condition to the currently running process.</param>
+/// <param name="RemoveAsync">Removes the condition.</param>
+internal sealed record FaultCondition(FaultLocation Location, EtcdMember? Member, Func<Task> ApplyAsync, Func<Task> RemoveAsync)
 {
     /// <summary>The trial time at which the condition ended, or null if it is still active.</summary>
-    public TimeSpan? Ended { get; set; }
+    public TimeSpan? EndedAt { get; set; }
 
     /// <summary>Whether the condition is certain to have an effect. A slightly slow disk, for example, may go unnoticed.</summary>
     public bool IsCertain { get; init; } = true;
 
     /// <summary>Whether the condition is certain to keep its member from participating in quorum.</summary>
-    public bool Mutes => IsCertain && Place is (Place.Process or Place.Disk or Place.PeerWay);
+    public bool PreventsVoting => IsCertain && Location is (FaultLocation.Process or FaultLocation.Disk or FaultLocation.PeerNetwork);
 
     /// <summary>Whether the condition must be removed for the cluster to count as recovered, even if clients see no errors.</summary>
-    public bool MustGo => IsCertain && Place is not (Place.Work or Place.LogReader);
+    public bool NeedsRepair => IsCertain && Location is not (FaultLocation.Maintenance or FaultLocation.LogReader);
 }

@@ -9,91 +9,97 @@ internal static class CredentialFaults
 {
     public static IReadOnlyList<Fault> All { get; } =
     [
-        new("client certificate rotated", 2, s => CertificateAsync(s, () => s.Cluster.Identity.RotateCertificate()))
+        new("client certificate rotated", 2, s => RotateCertificateAsync(s, () => s.Cluster.Credentials.RotateClientCertificate()))
         {
-            Securities = [Security.Tls],
-            Momentary = true,
+            SecurityModes = [SecurityMode.Tls],
+            IsMomentary = true,
         },
-        new("server certificates rotated", 2, s => CertificateAsync(s, () => s.Cluster.Identity.RotateServerCertificates()))
+        new("server certificates rotated", 2, s => RotateCertificateAsync(s, () => s.Cluster.Credentials.RotateServerCertificates()))
         {
-            Securities = [Security.Tls],
-            Momentary = true,
+            SecurityModes = [SecurityMode.Tls],
+            IsMomentary = true,
         },
-        new("peer certificates expiring", 2, PeersEndAsync)
+        new("peer certificates expiring", 2, ExpectPeerCertificateWarningAsync)
         {
-            EndsPeerCertificates = true,
-            Alone = true,
-            Alerts = new Alerts(["EtcdCertificateExpiring"], [], []),
+            HasExpiringPeerCertificates = true,
+            IsExclusive = true,
+            Alerts = new FaultAlerts(["EtcdCertificateExpiring"], [], []),
         },
-        new("password rotated", 3, PasswordAsync)
+        new("password rotated", 3, RotatePasswordAsync)
         {
-            Securities = [Security.Auth],
-            Momentary = true,
+            SecurityModes = [SecurityMode.Auth],
+            IsMomentary = true,
             // etcd has the new password a few seconds before the exporter does.
-            Alerts = new Alerts([], ["EtcdClusterWritesFailing", "EtcdClusterReadsFailing", "EtcdWriteErrorBudgetBurn"], []),
+            Alerts = new FaultAlerts([], ["EtcdClusterWritesFailing", "EtcdClusterReadsFailing", "EtcdWriteErrorBudgetBurn"], []),
         },
-        new("auth enabled", 2, EnableAsync)
+        new("auth enabled", 2, EnableAuthAsync)
         {
-            Securities = [Security.Plain],
-            Alone = true,
-            DemandsLogin = true,
-            Alerts = new Alerts(
+            SecurityModes = [SecurityMode.Plain],
+            IsExclusive = true,
+            EnablesAuth = true,
+            Alerts = new FaultAlerts(
                 [], ["EtcdClusterWritesFailing", "EtcdClusterReadsFailing", "EtcdWriteErrorBudgetBurn"], ["EtcdEndpointDown"]),
         },
     ];
 
     // The certificates are short-lived from the start. The exporter checks them a few seconds after it identifies the members.
-    private static async Task<Repair> PeersEndAsync(Scene scene)
+    private static async Task<RepairAction> ExpectPeerCertificateWarningAsync(FaultContext context)
     {
-        var endpoints = scene.Cluster.Members.Select(m => $"{LookReader.PeerCertificateEnds} {scene.EndpointOf(m)}");
-        if (scene.Cluster.PeerCertificatesEnd) // The automated operator may already have renewed them.
+        var endpoints = context.Cluster.Members.Select(m => $"{ScrapeSampleParser.PeerCertificateExpiring} {context.GetEndpoint(m)}");
+        if (context.Cluster.ArePeerCertificatesExpiring) // The automated operator may already have renewed them.
         {
-            scene.Leave(new Ailment(Place.PeerCertificate, null, () => Task.CompletedTask, scene.Cluster.RenewPeerCertificatesAsync));
+            context.AddCondition(new FaultCondition(
+                FaultLocation.PeerCertificate, null, () => Task.CompletedTask, context.Cluster.RenewPeerCertificatesAsync));
         }
 
-        return await scene.TroubleAsync(TimeSpan.FromSeconds(10) + (3 * scene.Bound), [.. endpoints]);
+        return await context.ExpectProblemsAsync(TimeSpan.FromSeconds(10) + (3 * context.Deadline), [.. endpoints]);
     }
 
     // Restarts a member after the rotation to force a handshake with the new certificate.
-    private static async Task<Repair> CertificateAsync(Scene scene, Action rotate)
+    private static async Task<RepairAction> RotateCertificateAsync(FaultContext context, Action rotate)
     {
         rotate();
-        var member = scene.Take();
-        var repair = await scene.HoldAsync(
+        var member = context.ReserveMember();
+        var repair = await context.InjectAsync(
             member,
-            scene.On(member, [.. States.Dead, .. States.NoLeader]) with { Demanded = false, Part = Part.Either },
+            context.CreateEffect(member, [.. StateSets.Unreachable, .. StateSets.NoLeader]) with
+            {
+                IsRequired = false,
+                Quorum = QuorumStatus.Unknown,
+            },
             member.KillAsync,
-            () => ProcessFaults.StartAsync(member));
+            () => ProcessFaults.EnsureStartedAsync(member));
         await repair();
         return () => Task.CompletedTask;
     }
 
-    private static async Task<Repair> PasswordAsync(Scene scene)
+    private static async Task<RepairAction> RotatePasswordAsync(FaultContext context)
     {
-        var write = new Action(() => { });
-        var finish = await scene.Ledger.HoldAsync(
-            [.. scene.Cluster.Members.Select(m => scene.On(m, [.. States.Healthy, .. States.Refused]) with { Demanded = false })],
-            async () => write = await scene.Cluster.Identity.RotatePasswordAsync(scene.Cluster),
+        var writePasswordFile = new Action(() => { });
+        var finish = await context.FaultLog.InjectAsync(
+            [.. context.Cluster.Members.Select(
+                m => context.CreateEffect(m, [.. StateSets.Healthy, .. StateSets.Unauthorized]) with { IsRequired = false })],
+            async () => writePasswordFile = await context.Cluster.Credentials.RotatePasswordAsync(context.Cluster),
             async () =>
             {
-                await Task.Delay(TimeSpan.FromSeconds(3 * scene.Random.NextDouble()));
-                write();
+                await Task.Delay(TimeSpan.FromSeconds(3 * context.Random.NextDouble()));
+                writePasswordFile();
             });
         await finish();
         return () => Task.CompletedTask;
     }
 
-    private static async Task<Repair> EnableAsync(Scene scene)
+    private static async Task<RepairAction> EnableAuthAsync(FaultContext context)
     {
         // The fault ends when authentication is disabled again or the exporter is given credentials.
-        scene.Leave(new Ailment(Place.Credentials, null, () => Task.CompletedTask, scene.ConfigureExporterAsync));
-        var finish = await scene.Ledger.HoldAsync(
-            [.. scene.Cluster.Members.Select(m => scene.On(m, States.Refused))],
-            scene.Cluster.EnableAuthAsync,
+        context.AddCondition(new FaultCondition(FaultLocation.Credentials, null, () => Task.CompletedTask, context.ConfigureExporterAsync));
+        var finish = await context.FaultLog.InjectAsync(
+            [.. context.Cluster.Members.Select(m => context.CreateEffect(m, StateSets.Unauthorized))],
+            context.Cluster.EnableAuthAsync,
             async () =>
             {
-                await scene.Cluster.EtcdctlAsync(["auth", "disable"]);
-                scene.Cluster.Identity.AuthIsOn = false;
+                await context.Cluster.EtcdctlAsync(["auth", "disable"]);
+                context.Cluster.Credentials.IsAuthEnabled = false;
             });
         return () => finish();
     }

@@ -11,99 +11,104 @@ namespace EtcdProbeExporter.Campaign.Faults;
 /// <summary>Faults that involve the stored data, such as an exceeded quota, heavy load, maintenance and corruption.</summary>
 internal static class DataFaults
 {
-    private static readonly string[] Large = ["--max-txn-ops=10000", "--max-request-bytes=10485760"];
+    private static readonly string[] LargeRequestArguments = ["--max-txn-ops=10000", "--max-request-bytes=10485760"];
 
     private static readonly string[] AlarmPages =
         ["EtcdDatabaseFillingUp", "EtcdClusterWritesFailing", "EtcdWriteErrorBudgetBurn", "EtcdWriteLatencyBudgetBurn",
             "EtcdEndpointWriteStalled"];
 
     // Heavy load may slow or stall writes. It must never page for a member that is down or for split brain.
-    private static readonly Alerts OfLoad =
+    private static readonly FaultAlerts LoadAlerts =
         new([], ["EtcdWriteLatencyBudgetBurn", "EtcdEndpointWriteStalled", "EtcdBackendCommitSlow", "EtcdWalFsyncSlow"], []);
 
-    private static readonly TimeSpan Late = TimeSpan.FromSeconds(200);
+    private static readonly TimeSpan HashCheckDeadline = TimeSpan.FromSeconds(200);
 
     public static IReadOnlyList<Fault> All { get; } =
     [
-        new("quota exceeded", 4, FillAsync)
+        new("quota exceeded", 4, FillQuotaAsync)
         {
-            Arguments = ["--quota-backend-bytes=8388608"],
-            Alone = true,
-            Alerts = new Alerts(["EtcdAlarmNoSpace"], AlarmPages, []) { IsRefusal = true },
+            EtcdArguments = ["--quota-backend-bytes=8388608"],
+            IsExclusive = true,
+            Alerts = new FaultAlerts(["EtcdAlarmNoSpace"], AlarmPages, []) { RejectsWrites = true },
         },
         new(
             "CORRUPT alarm",
             1,
-            AlarmAsync)
+            RaiseCorruptAlarmAsync)
         {
-            Alone = true,
-            Securities = [Security.Plain],
-            Alerts = new Alerts(["EtcdAlarmCorrupt"], AlarmPages, []) { IsRefusal = true },
+            IsExclusive = true,
+            SecurityModes = [SecurityMode.Plain],
+            Alerts = new FaultAlerts(["EtcdAlarmCorrupt"], AlarmPages, []) { RejectsWrites = true },
         },
-        new("corrupted key", 2, CorruptAsync)
+        new("corrupted key", 2, CorruptKeyAsync)
         {
-            LeastMembers = 3,
-            Alone = true,
-            Securities = [Security.Plain],
-            Momentary = true,
-            Probe = "hash_check_interval: 1m",
-            Long = true,
-            Alerts = new Alerts(["EtcdConsistencyViolation"], [], []),
+            MinMembers = 3,
+            IsExclusive = true,
+            SecurityModes = [SecurityMode.Plain],
+            IsMomentary = true,
+            ProbeSettings = "hash_check_interval: 1m",
+            IsLongRunning = true,
+            Alerts = new FaultAlerts(["EtcdConsistencyViolation"], [], []),
         },
         // Before 3.6 the quota is available only from etcd's metrics, which these trials do not fetch over TLS.
-        new("database growth without compaction", 2, GrowAsync)
+        new("database growth without compaction", 2, GrowDatabaseAsync)
         {
-            Arguments = ["--quota-backend-bytes=2147483648"],
-            Alone = true,
+            EtcdArguments = ["--quota-backend-bytes=2147483648"],
+            IsExclusive = true,
             EndsByItself = true,
-            Securities = [Security.Plain, Security.Auth],
-            HeldForAlerts = TimeSpan.FromSeconds(90),
-            Alerts = new Alerts([], [], ["EtcdDatabaseGrowing"]),
+            SecurityModes = [SecurityMode.Plain, SecurityMode.Auth],
+            MinAlertingDuration = TimeSpan.FromSeconds(90),
+            Alerts = new FaultAlerts([], [], ["EtcdDatabaseGrowing"]),
         },
-        new("lease expiry backlog", 1, EndLateAsync)
+        new("lease expiry backlog", 1, ExpectLateLeaseExpiryAsync)
         {
-            Heavy = true,
-            Alone = true,
-            Long = true,
+            IsHeavy = true,
+            IsExclusive = true,
+            IsLongRunning = true,
             EndsByItself = true,
-            PrepareAsync = LeasesAsync,
-            Securities = [Security.Plain],
-            Alerts = OfLoad with { Tickets = ["EtcdLeaseFailing"] },
+            PrepareAsync = GrantLeasesAsync,
+            SecurityModes = [SecurityMode.Plain],
+            Alerts = LoadAlerts with { Tickets = ["EtcdLeaseFailing"] },
         },
         // The ticket takes 15 minutes, which is longer than a trial even with the shortened rules.
-        new("stale backup", 2, _ => Task.FromResult<Repair>(() => Task.CompletedTask)) { PrepareAsync = BackUpLongAgoAsync },
-        new("compaction", 2, CompactAsync) { Momentary = true },
-        new("defragmentation", 2, DefragAsync) { Momentary = true },
-        new("long defragmentation", 3, DefragLongAsync) { Tools = ["strace"], Securities = [Security.Plain], EndsByItself = true },
-        new("defragmentation of a large database", 2, DefragAsync)
+        new("stale backup", 2, _ => Task.FromResult<RepairAction>(() => Task.CompletedTask)) { PrepareAsync = CreateStaleBackupAsync },
+        new("compaction", 2, CompactAsync) { IsMomentary = true },
+        new("defragmentation", 2, DefragmentAsync) { IsMomentary = true },
+        new("long defragmentation", 3, DefragmentSlowlyAsync)
         {
-            Momentary = true,
-            Heavy = true,
-            Arguments = Large,
-            PrepareAsync = s => KeysAsync(s, 400_000),
-            Securities = [Security.Plain],
-            Alerts = OfLoad,
+            RequiredTools = ["strace"],
+            SecurityModes = [SecurityMode.Plain],
+            EndsByItself = true,
         },
-        new("a million keys deleted", 2, DeleteAsync)
+        new("defragmentation of a large database", 2, DefragmentAsync)
         {
-            Momentary = true,
-            Heavy = true,
-            Alone = true,
-            Arguments = Large,
-            PrepareAsync = s => KeysAsync(s, 1_000_000),
-            Securities = [Security.Plain],
-            Alerts = OfLoad,
+            IsMomentary = true,
+            IsHeavy = true,
+            EtcdArguments = LargeRequestArguments,
+            PrepareAsync = s => CreateKeysAsync(s, 400_000),
+            SecurityModes = [SecurityMode.Plain],
+            Alerts = LoadAlerts,
         },
-        new("many clients", 2, LoadAsync) { Heavy = true, EndsByItself = true, Alerts = OfLoad },
+        new("a million keys deleted", 2, DeleteKeysAsync)
+        {
+            IsMomentary = true,
+            IsHeavy = true,
+            IsExclusive = true,
+            EtcdArguments = LargeRequestArguments,
+            PrepareAsync = s => CreateKeysAsync(s, 1_000_000),
+            SecurityModes = [SecurityMode.Plain],
+            Alerts = LoadAlerts,
+        },
+        new("many clients", 2, GenerateLoadAsync) { IsHeavy = true, EndsByItself = true, Alerts = LoadAlerts },
     ];
 
     // Overwrites a single key, so that the history fills the quota and compaction frees the space.
-    private static async Task<Repair> FillAsync(Scene scene)
+    private static async Task<RepairAction> FillQuotaAsync(FaultContext context)
     {
-        using var gateway = Gateway(scene, scene.Cluster.Members.First(scene.IsWell));
+        using var gateway = CreateGatewayClient(context, context.Cluster.Members.First(context.IsHealthy));
         var value = Convert.ToBase64String(new byte[60_000]);
-        var finish = await scene.Ledger.HoldAsync(
-            [.. scene.Cluster.Members.Select(m => scene.On(m, States.Full))],
+        var finish = await context.FaultLog.InjectAsync(
+            [.. context.Cluster.Members.Select(m => context.CreateEffect(m, StateSets.NoSpace))],
             async () =>
             {
                 await Condition.EventuallyAsync(
@@ -111,10 +116,10 @@ internal static class DataFaults
                     {
                         try
                         {
-                            await PostAsync(gateway, "/v3/kv/put", new { key = JsonGateway.Base64("/fill/up"), value });
+                            await PostAsync(gateway, "/v3/kv/put", new { key = JsonGatewayClient.ToBase64("/fill/up"), value });
                             return false;
                         }
-                        catch (EtcdRefusalException e) when (e.Message.Contains("space exceeded", StringComparison.Ordinal))
+                        catch (EtcdGatewayException e) when (e.Message.Contains("space exceeded", StringComparison.Ordinal))
                         {
                             return true;
                         }
@@ -124,96 +129,101 @@ internal static class DataFaults
                 await Condition.EventuallyAsync(
                     () =>
                         Task.FromResult(
-                            scene.Client.Statuses is { } all && scene.Cluster.Members.Where(scene.IsWell).All(m =>
-                                all.GetValueOrDefault(scene.EndpointOf(m))?.Errors.Contains("NOSPACE", StringComparison.Ordinal) == true)),
+                            context.Client.Statuses is { } all && context.Cluster.Members.Where(context.IsHealthy).All(m =>
+                                all.GetValueOrDefault(context.GetEndpoint(m))?.Errors.Contains(
+                                    "NOSPACE", StringComparison.Ordinal) == true)),
                     TimeSpan.FromSeconds(20),
                     "every member reports the alarm");
             },
             async () =>
             {
-                await scene.Cluster.EtcdctlAsync(["del", "--prefix", "/fill/"]);
-                await CompactNowAsync(scene);
-                foreach (var member in scene.Cluster.Members)
+                await context.Cluster.EtcdctlAsync(["del", "--prefix", "/fill/"]);
+                await CompactNowAsync(context);
+                foreach (var member in context.Cluster.Members)
                 {
-                    await scene.Cluster.EtcdctlAsync(["defrag"], member);
+                    await context.Cluster.EtcdctlAsync(["defrag"], member);
                 }
 
-                await scene.Cluster.EtcdctlAsync(["alarm", "disarm"]);
+                await context.Cluster.EtcdctlAsync(["alarm", "disarm"]);
             });
         return () => finish();
     }
 
-    private static Task<Repair> GrowAsync(Scene scene)
+    private static Task<RepairAction> GrowDatabaseAsync(FaultContext context)
     {
         var stop = new CancellationTokenSource();
         var writes = Task.Run(async () =>
         {
-            using var gateway = Gateway(scene, scene.Cluster.Members[0]);
+            using var gateway = CreateGatewayClient(context, context.Cluster.Members[0]);
             using var timer = new PeriodicTimer(TimeSpan.FromMilliseconds(100));
             var value = Convert.ToBase64String(new byte[20_000]);
             while (await timer.WaitForNextTickAsync(CancellationToken.None) && !stop.IsCancellationRequested)
             {
-                await PostAsync(gateway, "/v3/kv/put", new { key = JsonGateway.Base64("/grows"), value });
+                await PostAsync(gateway, "/v3/kv/put", new { key = JsonGatewayClient.ToBase64("/grows"), value });
             }
         });
-        return Task.FromResult<Repair>(async () =>
+        return Task.FromResult<RepairAction>(async () =>
         {
             await stop.CancelAsync();
             await writes;
-            await CompactNowAsync(scene);
+            await CompactNowAsync(context);
         });
     }
 
-    private static async Task<Repair> AlarmAsync(Scene scene)
+    private static async Task<RepairAction> RaiseCorruptAlarmAsync(FaultContext context)
     {
-        using var gateway = Gateway(scene, scene.Cluster.Members[0]);
-        var (endpoint, status) = scene.Client.Statuses.First();
-        scene.Accused.Add(scene.Cluster.Members.First(m => scene.EndpointOf(m) == endpoint));
-        var finish = await scene.Ledger.HoldAsync(
-            [.. scene.Cluster.Members.Select(m => scene.On(m, States.Corrupt))],
+        using var gateway = CreateGatewayClient(context, context.Cluster.Members[0]);
+        var (endpoint, status) = context.Client.Statuses.First();
+        context.FalselyAlarmedMembers.Add(context.Cluster.Members.First(m => context.GetEndpoint(m) == endpoint));
+        var finish = await context.FaultLog.InjectAsync(
+            [.. context.Cluster.Members.Select(m => context.CreateEffect(m, StateSets.Corrupt))],
             () =>
                 PostAsync(
                     gateway,
                     "/v3/maintenance/alarm",
                     new { action = "ACTIVATE", memberID = status.MemberId.ToString(CultureInfo.InvariantCulture), alarm = "CORRUPT" }),
-            () => scene.Cluster.EtcdctlAsync(["alarm", "disarm"]));
+            () => context.Cluster.EtcdctlAsync(["alarm", "disarm"]));
         return () => finish();
     }
 
     // Edits the backend file directly, which works because its data pages have no checksum. The WAL is not modified.
-    private static async Task<Repair> CorruptAsync(Scene scene)
+    private static async Task<RepairAction> CorruptKeyAsync(FaultContext context)
     {
-        var member = scene.Take();
-        scene.Differing.Add(member);
-        scene.Ledger.Corrupted.Add((scene.Clock.Now, scene.EndpointOf(member)));
-        scene.Ledger.Allow("hash_mismatch");
-        scene.Ledger.Expect("hash_mismatch");
-        var value = $"value-{scene.Random.Next()}-to-be-corrupted";
-        await scene.Cluster.EtcdctlAsync(["put", "/corrupt", value]);
-        await CompactNowAsync(scene);
+        var member = context.ReserveMember();
+        context.CorruptedMembers.Add(member);
+        context.FaultLog.CorruptedEndpoints.Add((context.Clock.Now, context.GetEndpoint(member)));
+        context.FaultLog.Allow("hash_mismatch");
+        context.FaultLog.RequireViolation("hash_mismatch");
+        var value = $"value-{context.Random.Next()}-to-be-corrupted";
+        await context.Cluster.EtcdctlAsync(["put", "/corrupt", value]);
+        await CompactNowAsync(context);
         await Task.Delay(TimeSpan.FromSeconds(1)); // The backend commits ten times per second.
-        var repair = await scene.HoldAsync(
+        var repair = await context.InjectAsync(
             member,
-            scene.On(member, [.. States.Dead, .. States.NoLeader]) with { Demanded = false, Part = Part.Either },
+            context.CreateEffect(member, [.. StateSets.Unreachable, .. StateSets.NoLeader]) with
+            {
+                IsRequired = false,
+                Quorum = QuorumStatus.Unknown,
+            },
             member.StopAsync,
             () =>
             {
-                Replace(
-                    Path.Combine(scene.Cluster.DataOf(member), "member/snap/db"),
+                ReplaceInFile(
+                    Path.Combine(context.Cluster.GetDataDirectory(member), "member/snap/db"),
                     value,
                     value.Replace("value-", "eulav-", StringComparison.Ordinal));
-                return ProcessFaults.StartAsync(member);
+                return ProcessFaults.EnsureStartedAsync(member);
             });
         await repair();
         await Condition.EventuallyAsync( // Hashes are compared once a minute.
             () =>
                 Task.FromResult(
-                    scene.Exporter.Newest?.Violations.ContainsKey("hash_mismatch") == true
-                    || scene.Clock.Now > Late), TimeSpan.FromMinutes(5), "the hashes were compared");
+                    context.Exporter.LatestScrape?.Violations.ContainsKey("hash_mismatch") == true
+                    || context.Clock.Now > HashCheckDeadline), TimeSpan.FromMinutes(5), "the hashes were compared");
         return () => Task.CompletedTask;
     }
 
-    private static void Replace(string file, string from, string to)
+    private static void ReplaceInFile(string file, string from, string to)
     {
         var bytes = File.ReadAllBytes(file);
         var (old, next, found) = (Encoding.UTF8.GetBytes(from), Encoding.UTF8.GetBytes(to), 0);
@@ -233,54 +243,55 @@ internal static class DataFaults
 
     // Reproduces etcd issue 12105. etcd revokes 1,000 leases per second, so a lease that expires behind a backlog survives for minutes.
     // These leases expire shortly before the exporter's lease, which is granted after this one-minute setup.
-    private static async Task LeasesAsync(Scene scene)
+    private static async Task GrantLeasesAsync(FaultContext context)
     {
-        const int Most = 150_000;
-        var (begin, longest, rest) = (scene.Clock.Now, TimeSpan.FromSeconds(60), TimeSpan.FromSeconds(50));
-        using var gateway = Gateway(scene, scene.Cluster.Members[0]);
+        const int MaxLeases = 150_000;
+        var (begin, grantDuration, expiryDelay) = (context.Clock.Now, TimeSpan.FromSeconds(60), TimeSpan.FromSeconds(50));
+        using var gateway = CreateGatewayClient(context, context.Cluster.Members[0]);
         await Task.WhenAll(Enumerable.Range(0, 64).Select(async _ =>
         {
-            for (var i = 0; i < Most / 64 && scene.Clock.Now < begin + longest; i++)
+            for (var i = 0; i < MaxLeases / 64 && context.Clock.Now < begin + grantDuration; i++)
             {
-                var life = begin + longest + rest - scene.Clock.Now;
-                await PostAsync(gateway, "/v3/lease/grant", new Dictionary<string, int> { ["TTL"] = (int)life.TotalSeconds });
+                var ttl = begin + grantDuration + expiryDelay - context.Clock.Now;
+                await PostAsync(gateway, "/v3/lease/grant", new Dictionary<string, int> { ["TTL"] = (int)ttl.TotalSeconds });
             }
         }));
-        await Task.Delay(begin + longest - scene.Clock.Now is var left && left > TimeSpan.Zero ? left : TimeSpan.Zero);
+        await Task.Delay(begin + grantDuration - context.Clock.Now is var left && left > TimeSpan.Zero ? left : TimeSpan.Zero);
     }
 
     // The exporter lets one lease expire after it starts.
-    private static async Task<Repair> EndLateAsync(Scene scene)
+    private static async Task<RepairAction> ExpectLateLeaseExpiryAsync(FaultContext context)
     {
-        var endpoints = scene.Cluster.Members.Select(m => $"never_ends {scene.EndpointOf(m)}");
-        return await scene.TroubleAsync(TimeSpan.FromSeconds(90) + (3 * scene.Bound), [.. endpoints]);
+        var endpoints = context.Cluster.Members.Select(m => $"never_ends {context.GetEndpoint(m)}");
+        return await context.ExpectProblemsAsync(TimeSpan.FromSeconds(90) + (3 * context.Deadline), [.. endpoints]);
     }
 
-    private static async Task BackUpLongAgoAsync(Scene scene)
+    private static async Task CreateStaleBackupAsync(FaultContext context)
     {
-        var file = Path.Combine(scene.Cluster.DataFolder, "etcd-backup.db");
-        await scene.Cluster.EtcdctlAsync(["snapshot", "save", file], scene.Cluster.Members[0]);
+        var file = Path.Combine(context.Cluster.DataDirectory, "etcd-backup.db");
+        await context.Cluster.EtcdctlAsync(["snapshot", "save", file], context.Cluster.Members[0]);
         File.SetLastWriteTimeUtc(file, new DateTime(2001, 1, 1, 0, 0, 0, DateTimeKind.Utc));
-        scene.Settings["backups"] = Path.Combine(scene.Cluster.DataFolder, "etcd-*.db");
-        scene.Ledger.Troubles.Add(new Trouble(scene.Fault, LookReader.BackupOld, scene.Clock.Now, 3 * scene.Bound));
+        context.ClusterSettings["backups"] = Path.Combine(context.Cluster.DataDirectory, "etcd-*.db");
+        context.FaultLog.ExpectedProblems.Add(
+            new ExpectedProblem(context.FaultName, ScrapeSampleParser.StaleBackup, context.Clock.Now, 3 * context.Deadline));
     }
 
-    private static async Task<Repair> CompactAsync(Scene scene)
+    private static async Task<RepairAction> CompactAsync(FaultContext context)
     {
-        await CompactNowAsync(scene);
+        await CompactNowAsync(context);
         return () => Task.CompletedTask;
     }
 
     /// <summary>Compacts up to the current revision through a healthy member.</summary>
-    public static async Task CompactNowAsync(Scene scene)
+    public static async Task CompactNowAsync(FaultContext context)
     {
-        var member = scene.Cluster.Members.FirstOrDefault(scene.IsWell);
-        var json = await scene.Cluster.EtcdctlAsync(["get", "/none", "-w", "json"], member);
-        using var answer = System.Text.Json.JsonDocument.Parse(json);
-        var revision = answer.RootElement.GetProperty("header").GetProperty("revision").GetInt64();
+        var member = context.Cluster.Members.FirstOrDefault(context.IsHealthy);
+        var json = await context.Cluster.EtcdctlAsync(["get", "/none", "-w", "json"], member);
+        using var response = System.Text.Json.JsonDocument.Parse(json);
+        var revision = response.RootElement.GetProperty("header").GetProperty("revision").GetInt64();
         try
         {
-            await scene.Cluster.EtcdctlAsync(["compact", revision.ToString(CultureInfo.InvariantCulture)], member);
+            await context.Cluster.EtcdctlAsync(["compact", revision.ToString(CultureInfo.InvariantCulture)], member);
         }
         catch (InvalidOperationException e) when (e.Message.Contains("has been compacted", StringComparison.Ordinal))
         {
@@ -288,46 +299,50 @@ internal static class DataFaults
         }
     }
 
-    private static async Task<Repair> DefragAsync(Scene scene)
+    private static async Task<RepairAction> DefragmentAsync(FaultContext context)
     {
-        var member = scene.Take();
-        await scene.Cluster.EtcdctlAsync(["--command-timeout=60s", "defrag"], member);
-        scene.LetGo(member);
+        var member = context.ReserveMember();
+        await context.Cluster.EtcdctlAsync(["--command-timeout=60s", "defrag"], member);
+        context.ReleaseMember(member);
         return () => Task.CompletedTask;
     }
 
     // Defragmentation locks the database until its final rename completes. Delaying the rename simulates a database of several gigabytes.
-    private static async Task<Repair> DefragLongAsync(Scene scene)
+    private static async Task<RepairAction> DefragmentSlowlyAsync(FaultContext context)
     {
-        var member = scene.Take();
-        if (scene.Client.LeaderEndpoint() == scene.EndpointOf(member))
+        var member = context.ReserveMember();
+        if (context.Client.FindLeaderEndpoint() == context.GetEndpoint(member))
         {
-            scene.Ledger.MayPage.Add("EtcdLeaseFailing"); // The member remains the leader but renews no leases.
+            context.FaultLog.AllowedPages.Add("EtcdLeaseFailing"); // The member remains the leader but renews no leases.
         }
 
         IAsyncDisposable? trace = null;
-        var order = Task.CompletedTask;
-        return await scene.HoldAsync(
+        var defragmentation = Task.CompletedTask;
+        return await context.InjectAsync(
             member,
-            scene.On(member, States.Defragments) with { Passing = States.DatabaseHangs, Part = Part.Either },
+            context.CreateEffect(member, StateSets.LongDefragmentation) with
+            {
+                TransitionStates = StateSets.BackendHung,
+                Quorum = QuorumStatus.Unknown,
+            },
             async () =>
             {
                 trace = await member.DelayRenamesAsync(TimeSpan.FromSeconds(120));
-                order = scene.Cluster.EtcdctlAsync(["--command-timeout=110s", "defrag"], member);
+                defragmentation = context.Cluster.EtcdctlAsync(["--command-timeout=110s", "defrag"], member);
             },
             async () =>
             {
                 await trace!.DisposeAsync();
-                await order;
+                await defragmentation;
             },
-            Place.Work);
+            FaultLocation.Maintenance);
     }
 
-    private static async Task<Repair> DeleteAsync(Scene scene)
+    private static async Task<RepairAction> DeleteKeysAsync(FaultContext context)
     {
         try
         {
-            await scene.Cluster.EtcdctlAsync(["--command-timeout=60s", "del", "--prefix", "/keys/"]);
+            await context.Cluster.EtcdctlAsync(["--command-timeout=60s", "del", "--prefix", "/keys/"]);
         }
         catch (InvalidOperationException e) when (e.Message.Contains("timed out", StringComparison.Ordinal))
         {
@@ -337,50 +352,51 @@ internal static class DataFaults
         return () => Task.CompletedTask;
     }
 
-    private static async Task KeysAsync(Scene scene, int count)
+    private static async Task CreateKeysAsync(FaultContext context, int count)
     {
-        const int PerRequest = 5_000;
-        using var gateway = Gateway(scene, scene.Cluster.Members[0]);
-        for (var first = 0; first < count; first += PerRequest)
+        const int KeysPerRequest = 5_000;
+        using var gateway = CreateGatewayClient(context, context.Cluster.Members[0]);
+        for (var first = 0; first < count; first += KeysPerRequest)
         {
-            var puts = Enumerable.Range(first, PerRequest)
-                .Select(i => new { requestPut = new { key = JsonGateway.Base64($"/keys/{i}"), value = "dmFsdWU=" } });
+            var puts = Enumerable.Range(first, KeysPerRequest)
+                .Select(i => new { requestPut = new { key = JsonGatewayClient.ToBase64($"/keys/{i}"), value = "dmFsdWU=" } });
             await PostAsync(gateway, "/v3/kv/txn", new { success = puts });
         }
     }
 
     // Each load client has its own connection, so the independent client sees the same conditions as the exporter.
-    private static Task<Repair> LoadAsync(Scene scene)
+    private static Task<RepairAction> GenerateLoadAsync(FaultContext context)
     {
         var stop = new CancellationTokenSource();
-        var clients = Enumerable.Range(0, 30 + scene.Random.Next(120)).Select(i => Task.Run(async () =>
+        var clients = Enumerable.Range(0, 30 + context.Random.Next(120)).Select(i => Task.Run(async () =>
         {
-            var member = scene.Cluster.Members[i % scene.Cluster.Members.Count];
-            using var gateway = Gateway(scene, member);
+            var member = context.Cluster.Members[i % context.Cluster.Members.Count];
+            using var gateway = CreateGatewayClient(context, member);
             var value = Convert.ToBase64String(new byte[256]);
             while (!stop.IsCancellationRequested)
             {
                 try
                 {
-                    await gateway.PostAsync("/v3/kv/put", new { key = JsonGateway.Base64($"/load/{i}"), value }, stop.Token);
+                    await gateway.PostAsync("/v3/kv/put", new { key = JsonGatewayClient.ToBase64($"/load/{i}"), value }, stop.Token);
                 }
-                catch (Exception e) when (e is EtcdRefusalException or HttpRequestException or OperationCanceledException)
+                catch (Exception e) when (e is EtcdGatewayException or HttpRequestException or OperationCanceledException)
                 {
                     await Task.Delay(50); // The member is overloaded, or the fault has ended.
                 }
             }
         })).ToList();
-        scene.Ledger.Note($"{clients.Count} clients");
-        return Task.FromResult<Repair>(async () =>
+        context.FaultLog.Write($"{clients.Count} clients");
+        return Task.FromResult<RepairAction>(async () =>
         {
             await stop.CancelAsync();
             await Task.WhenAll(clients);
         });
     }
 
-    private static JsonGateway Gateway(Scene scene, EtcdMember member) => new(scene.Cluster.Url(member), scene.Cluster.Identity);
+    private static JsonGatewayClient CreateGatewayClient(FaultContext context, EtcdMember member) =>
+        new(context.Cluster.GetClientUrl(member), context.Cluster.Credentials);
 
-    private static async Task PostAsync(JsonGateway gateway, string path, object request)
+    private static async Task PostAsync(JsonGatewayClient gateway, string path, object request)
     {
         using var deadline = new CancellationTokenSource(TimeSpan.FromSeconds(30));
         await gateway.PostAsync(path, request, deadline.Token);

@@ -6,69 +6,82 @@ namespace EtcdProbeExporter.Campaign.Faults;
 /// <summary>Faults that delay or block fdatasync for the WAL, the backend or both.</summary>
 internal static class DiskFaults
 {
-    private static readonly TimeSpan Forever = TimeSpan.FromSeconds(120);
+    private static readonly TimeSpan HangDuration = TimeSpan.FromSeconds(120);
 
     private static readonly string[] DiskPages =
         ["EtcdDiskStalled", "EtcdWalFsyncSlow", "EtcdBackendCommitSlow", "EtcdWriteErrorBudgetBurn", "EtcdWriteLatencyBudgetBurn"];
 
-    private static readonly Alerts OfAHang = new(["EtcdEndpointWriteStalled"], DiskPages, []);
+    private static readonly FaultAlerts HangAlerts = new(["EtcdEndpointWriteStalled"], DiskPages, []);
 
     public static IReadOnlyList<Fault> All { get; } =
     [
         new(
             "WAL hangs",
             4,
-            s => HangAsync(s, States.LogHangs, Part.TakesNone, m => m.DelayLogSyncAsync(Forever))) { Tools = ["strace"], Alerts = OfAHang },
+            s => HangAsync(s, StateSets.WalHung, QuorumStatus.Excluded, m => m.DelayWalFsyncAsync(HangDuration)))
+            {
+                RequiredTools = ["strace"],
+                Alerts = HangAlerts,
+            },
         new(
             "backend hangs",
             4,
             s =>
                 HangAsync(
-                    s, States.DatabaseHangs, Part.Either, m => m.DelayDatabaseSyncAsync(Forever))) { Tools = ["strace"], Alerts = OfAHang },
+                    s, StateSets.BackendHung, QuorumStatus.Unknown, m => m.DelayBackendFsyncAsync(HangDuration)))
+                    {
+                        RequiredTools = ["strace"],
+                        Alerts = HangAlerts,
+                    },
         new(
             "disk hangs",
             3,
-            s => HangAsync(s, States.LogHangs, Part.Either, m => m.DelayFdatasyncAsync(Forever))) { Tools = ["strace"], Alerts = OfAHang },
-        new("slow WAL", 3, s => DelayAsync(s, (m, delay) => m.DelayLogSyncAsync(delay))) { Tools = ["strace"] },
+            s => HangAsync(s, StateSets.WalHung, QuorumStatus.Unknown, m => m.DelayFdatasyncAsync(HangDuration)))
+            {
+                RequiredTools = ["strace"],
+                Alerts = HangAlerts,
+            },
+        new("slow WAL", 3, s => DelayAsync(s, (m, delay) => m.DelayWalFsyncAsync(delay))) { RequiredTools = ["strace"] },
         new(
             "slow backend",
             3,
-            s => DelayAsync(s, (m, delay) => m.DelayDatabaseSyncAsync(delay))) { Tools = ["strace"] },
-        new("slow disk", 2, s => DelayAsync(s, (m, delay) => m.DelayFdatasyncAsync(delay))) { Tools = ["strace"] },
+            s => DelayAsync(s, (m, delay) => m.DelayBackendFsyncAsync(delay))) { RequiredTools = ["strace"] },
+        new("slow disk", 2, s => DelayAsync(s, (m, delay) => m.DelayFdatasyncAsync(delay))) { RequiredTools = ["strace"] },
     ];
 
-    private static async Task<Repair> HangAsync(Scene scene, string[] states, Part part, Func<EtcdMember, Task<IAsyncDisposable>> begin)
+    private static async Task<RepairAction> HangAsync(
+        FaultContext context, string[] states, QuorumStatus quorum, Func<EtcdMember, Task<IAsyncDisposable>> inject)
     {
-        var member = scene.Take();
-        if (scene.Client.LeaderEndpoint() == scene.EndpointOf(member))
+        var member = context.ReserveMember();
+        if (context.Client.FindLeaderEndpoint() == context.GetEndpoint(member))
         {
             // The leader renews all leases, and remains the leader if only its backend hangs.
-            scene.Ledger.MayPage.Add("EtcdLeaseFailing");
+            context.FaultLog.AllowedPages.Add("EtcdLeaseFailing");
         }
 
         IAsyncDisposable? trace = null;
-        return await scene.HoldAsync(
+        return await context.InjectAsync(
             member,
-            scene.On(member, states) with { Part = part },
-            async () => trace = await begin(member),
+            context.CreateEffect(member, states) with { Quorum = quorum },
+            async () => trace = await inject(member),
             async () => await trace!.DisposeAsync(),
-            Place.Disk);
+            FaultLocation.Disk);
     }
 
     // The resulting latency is unpredictable, so the accepted states come from the independent client's results.
-    private static async Task<Repair> DelayAsync(Scene scene, Func<EtcdMember, TimeSpan, Task<IAsyncDisposable>> begin)
+    private static async Task<RepairAction> DelayAsync(FaultContext context, Func<EtcdMember, TimeSpan, Task<IAsyncDisposable>> inject)
     {
-        var member = scene.Take();
-        var delay = TimeSpan.FromMilliseconds(20 * Math.Pow(100, scene.Random.NextDouble())); // 20 to 2000 ms
-        scene.Ledger.Note(FormattableString.Invariant($"{delay.TotalMilliseconds:0} ms"));
-        scene.Ledger.MayPage.UnionWith(PagesOf(delay));
+        var member = context.ReserveMember();
+        var delay = TimeSpan.FromMilliseconds(20 * Math.Pow(100, context.Random.NextDouble())); // 20 to 2000 ms
+        context.FaultLog.Write(FormattableString.Invariant($"{delay.TotalMilliseconds:0} ms"));
+        context.FaultLog.AllowedPages.UnionWith(GetAllowedPages(delay));
         IAsyncDisposable? trace = null;
-        return await scene.HoldAsync(
+        return await context.InjectAsync(
             member,
-            scene.On(member, States.Healthy) with { Demanded = false, Part = Part.Either },
-            async () => trace = await begin(member, delay),
+            context.CreateEffect(member, StateSets.Healthy) with { IsRequired = false, Quorum = QuorumStatus.Unknown },
+            async () => trace = await inject(member, delay),
             async () => await trace!.DisposeAsync(),
-            Place.Disk);
+            FaultLocation.Disk);
     }
 
     /// <summary>
@@ -76,7 +89,7 @@ internal static class DiskFaults
     /// so a delay just over 60 ms can read as 250 ms. For the WAL, 250 ms can read as 500 ms. A write waits for both. A linearizable read
     /// between two writes waits for two WAL fsyncs on the leader, and the shortest timeout is 1 s.
     /// </summary>
-    internal static string[] PagesOf(TimeSpan delay) =>
+    internal static string[] GetAllowedPages(TimeSpan delay) =>
     [
         .. delay.TotalMilliseconds >= 60 ? ["EtcdBackendCommitSlow"] : (string[])[],
         .. delay.TotalMilliseconds >= 200 ? ["EtcdWriteLatencyBudgetBurn"] : (string[])[],

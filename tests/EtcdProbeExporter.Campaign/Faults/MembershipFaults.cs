@@ -9,163 +9,176 @@ namespace EtcdProbeExporter.Campaign.Faults;
 /// <summary>Faults that change the membership or the leader, upgrade members, or restore the cluster from a snapshot.</summary>
 internal static class MembershipFaults
 {
-    private static readonly Alerts Ended = new([], [], ["EtcdEndpointDown"]);
+    private static readonly FaultAlerts MemberDownAlerts = new([], [], ["EtcdEndpointDown"]);
 
     public static IReadOnlyList<Fault> All { get; } =
     [
-        new("leader moved", 3, MoveLeaderAsync) { LeastMembers = 3, Momentary = true },
-        Changing("learner added and promoted", 3, AddAsync),
-        Changing("member removed", 2, RemoveAsync) with { LeastMembers = 3, Alerts = Ended },
-        Changing("member replaced with an empty disk", 3, ReplaceAsync) with { LeastMembers = 3, Alerts = Ended },
-        new("restored from a snapshot", 3, RestoreAsync) { Alone = true, Securities = [Security.Plain], Momentary = true },
-        Upgrade("rolling upgrade 3.4 to 3.5", "3.4", "3.5"),
-        Upgrade("rolling upgrade 3.5 to 3.6 to 3.7", "3.5", "3.6", "3.7"),
+        new("leader moved", 3, MoveLeaderAsync) { MinMembers = 3, IsMomentary = true },
+        CreateMembershipFault("learner added and promoted", 3, AddLearnerAsync),
+        CreateMembershipFault("member removed", 2, RemoveMemberAsync) with { MinMembers = 3, Alerts = MemberDownAlerts },
+        CreateMembershipFault("member replaced with an empty disk", 3, ReplaceMemberAsync) with
+        {
+            MinMembers = 3,
+            Alerts = MemberDownAlerts,
+        },
+        new("restored from a snapshot", 3, RestoreSnapshotAsync)
+        {
+            IsExclusive = true,
+            SecurityModes = [SecurityMode.Plain],
+            IsMomentary = true,
+        },
+        CreateUpgradeFault("rolling upgrade 3.4 to 3.5", "3.4", "3.5"),
+        CreateUpgradeFault("rolling upgrade 3.5 to 3.6 to 3.7", "3.5", "3.6", "3.7"),
     ];
 
-    private static Fault Changing(string name, int weight, Func<Scene, Task<Repair>> begin) =>
-        new(name, weight, begin) { Alone = true, Discovers = true, Securities = [Security.Plain], EndsByItself = true };
+    private static Fault CreateMembershipFault(string name, int weight, Func<FaultContext, Task<RepairAction>> inject) =>
+        new(name, weight, inject) { IsExclusive = true, UsesDiscovery = true, SecurityModes = [SecurityMode.Plain], EndsByItself = true };
 
     // 3.7 cannot read a WAL written by 3.5, so a low snapshot count forces a snapshot between the upgrades.
-    private static Fault Upgrade(string name, params string[] releases) => new(name, 1, s => UpgradeAsync(s, releases[1..]))
+    private static Fault CreateUpgradeFault(string name, params string[] releases) => new(name, 1, s => UpgradeAsync(s, releases[1..]))
     {
-        Alone = true,
-        Momentary = true,
-        Long = true,
-        Release = releases[0],
-        Releases = releases,
-        Arguments = ["--snapshot-count=20"],
-        LeastMembers = 3,
+        IsExclusive = true,
+        IsMomentary = true,
+        IsLongRunning = true,
+        InitialRelease = releases[0],
+        RequiredReleases = releases,
+        EtcdArguments = ["--snapshot-count=20"],
+        MinMembers = 3,
     };
 
-    private static async Task<Repair> MoveLeaderAsync(Scene scene)
+    private static async Task<RepairAction> MoveLeaderAsync(FaultContext context)
     {
-        var statuses = scene.Client.Statuses;
-        var leader = scene.Cluster.Members.FirstOrDefault(m => scene.EndpointOf(m) == scene.Client.LeaderEndpoint())
+        var statuses = context.Client.Statuses;
+        var leader = context.Cluster.Members.FirstOrDefault(m => context.GetEndpoint(m) == context.Client.FindLeaderEndpoint())
             ?? throw new InvalidOperationException("the cluster has no leader");
-        var next = scene.Cluster.Members.Where(m => m != leader && statuses.ContainsKey(scene.EndpointOf(m))).ToList();
-        var to = next[scene.Random.Next(next.Count)];
+        var candidates = context.Cluster.Members.Where(m => m != leader && statuses.ContainsKey(context.GetEndpoint(m))).ToList();
+        var target = candidates[context.Random.Next(candidates.Count)];
         // There is no leader for a few milliseconds, and the exporter may see that while the client does not.
-        var finish = await scene.Ledger.HoldAsync(
-            [.. scene.Cluster.Members.Select(m => scene.On(m, [.. States.Healthy, .. States.NoLeader]) with { Demanded = false })],
+        var finish = await context.FaultLog.InjectAsync(
+            [.. context.Cluster.Members.Select(
+                m => context.CreateEffect(m, [.. StateSets.Healthy, .. StateSets.NoLeader]) with { IsRequired = false })],
             () => Task.CompletedTask,
-            () => scene.Cluster.EtcdctlAsync(["move-leader", Hexadecimal(statuses[scene.EndpointOf(to)].MemberId)], leader));
+            () => context.Cluster.EtcdctlAsync(["move-leader", ToHex(statuses[context.GetEndpoint(target)].MemberId)], leader));
         await finish();
-        scene.Ledger.Note($"leadership moved from {leader.Name} to {to.Name}");
+        context.FaultLog.Write($"leadership moved from {leader.Name} to {target.Name}");
         return () => Task.CompletedTask;
     }
 
-    private static async Task<Repair> AddAsync(Scene scene)
+    private static async Task<RepairAction> AddLearnerAsync(FaultContext context)
     {
-        var cluster = scene.Cluster;
-        var (name, site) = (cluster.NextName(), await cluster.NewSiteAsync());
-        var peer = site.PeerUrl;
+        var cluster = context.Cluster;
+        var (name, node) = (cluster.NextMemberName(), await cluster.CreateNodeAsync());
+        var peer = node.PeerUrl;
         using var added = JsonDocument.Parse(
-            await cluster.EventuallyAsync(["member", "add", name, "--learner", "--peer-urls", peer, "-w", "json"]));
-        var id = Hexadecimal(added.RootElement.GetProperty("member").GetProperty("ID").GetUInt64());
-        var member = cluster.Join(name, site, cluster.Members[0].Release);
+            await cluster.RetryEtcdctlAsync(["member", "add", name, "--learner", "--peer-urls", peer, "-w", "json"]));
+        var id = ToHex(added.RootElement.GetProperty("member").GetProperty("ID").GetUInt64());
+        var member = cluster.AddMember(name, node, cluster.Members[0].Release);
         member.Start();
-        scene.Client.Add(member.Endpoint, member.Endpoint);
+        context.Client.Add(member.Endpoint, member.Endpoint);
         await Condition.EventuallyAsync(
-            () => Task.FromResult(scene.Client.Statuses.ContainsKey(member.Endpoint)), TimeSpan.FromSeconds(30), "the learner responds");
-        scene.Ledger.Lives[member.Endpoint] = (scene.Clock.Now, TimeSpan.MaxValue);
-        return await scene.HoldAsync(
+            () => Task.FromResult(context.Client.Statuses.ContainsKey(member.Endpoint)), TimeSpan.FromSeconds(30), "the learner responds");
+        context.FaultLog.EndpointLifetimes[member.Endpoint] = (context.Clock.Now, TimeSpan.MaxValue);
+        return await context.InjectAsync(
             member,
-            scene.On(member, States.Learner),
+            context.CreateEffect(member, StateSets.Learner),
             () => Task.CompletedTask,
             async () =>
             {
                 await cluster.EtcdctlAsync(["member", "promote", id]); // This fails until the learner has caught up.
-                scene.Ledger.SetVoters(cluster.Members.Count);
+                context.FaultLog.SetVoterCount(cluster.Members.Count);
             },
-            Place.Work);
+            FaultLocation.Maintenance);
     }
 
     // A removed member exits within 3 s.
-    private static async Task<Repair> RemoveAsync(Scene scene)
+    private static async Task<RepairAction> RemoveMemberAsync(FaultContext context)
     {
-        var member = scene.Take();
-        var injury = scene.On(member, States.Dead) with { IsNoMember = true, Answers = false };
-        await scene.HoldAsync(
+        var member = context.ReserveMember();
+        var effect = context.CreateEffect(member, StateSets.Unreachable) with { IsMemberRemoved = true, IsResponsive = false };
+        await context.InjectAsync(
             member,
-            injury,
+            effect,
             async () =>
             {
-                await RemoveAsync(scene, member);
-                await Condition.EventuallyAsync(() => Task.FromResult(!member.Runs), TimeSpan.FromSeconds(20), "the removed member exits");
-                scene.Cluster.Forget(member);
+                await RemoveFromMemberListAsync(context, member);
+                await Condition.EventuallyAsync(
+                    () => Task.FromResult(!member.IsRunning), TimeSpan.FromSeconds(20), "the removed member exits");
+                context.Cluster.RemoveMember(member);
             },
             () => Task.CompletedTask,
-            Place.Work);
-        return () => scene.Client.RemoveAsync(scene.EndpointOf(member)); // The member stays removed.
+            FaultLocation.Maintenance);
+        return () => context.Client.RemoveAsync(context.GetEndpoint(member)); // The member stays removed.
     }
 
-    private static async Task<Repair> ReplaceAsync(Scene scene)
+    private static async Task<RepairAction> ReplaceMemberAsync(FaultContext context)
     {
-        var member = scene.Take();
-        return await scene.HoldAsync(
+        var member = context.ReserveMember();
+        return await context.InjectAsync(
             member,
-            scene.On(member, States.Dead) with { Strict = true, IsNoMember = true, Answers = false },
-            () => TakeOutAsync(scene, member),
-            () => PutInAsync(scene, member),
-            Place.Work);
+            context.CreateEffect(member, StateSets.Unreachable) with { IsStrict = true, IsMemberRemoved = true, IsResponsive = false },
+            () => RemoveAndWipeAsync(context, member),
+            () => RejoinAsync(context, member),
+            FaultLocation.Maintenance);
     }
 
     /// <summary>Kills a member, removes it from the cluster and deletes its data.</summary>
-    public static async Task TakeOutAsync(Scene scene, EtcdMember member)
+    public static async Task RemoveAndWipeAsync(FaultContext context, EtcdMember member)
     {
         await member.KillAsync();
-        await RemoveAsync(scene, member);
-        scene.Cluster.Forget(member);
-        Directory.Delete(scene.Cluster.DataOf(member), recursive: true);
+        await RemoveFromMemberListAsync(context, member);
+        context.Cluster.RemoveMember(member);
+        Directory.Delete(context.Cluster.GetDataDirectory(member), recursive: true);
     }
 
     /// <summary>Adds a removed member back with an empty data directory.</summary>
-    public static async Task PutInAsync(Scene scene, EtcdMember member)
+    public static async Task RejoinAsync(FaultContext context, EtcdMember member)
     {
-        var cluster = scene.Cluster;
-        await cluster.EventuallyAsync(["member", "add", member.Name, "--peer-urls", cluster.SiteOf(member).PeerUrl]);
-        scene.Ledger.SetVoters(cluster.Members.Count + 1);
-        var next = cluster.Join(member.Name, cluster.SiteOf(member), member.Release);
-        if (scene.Addresses.Remove(member, out var address))
+        var cluster = context.Cluster;
+        await cluster.RetryEtcdctlAsync(["member", "add", member.Name, "--peer-urls", cluster.GetNode(member).PeerUrl]);
+        context.FaultLog.SetVoterCount(cluster.Members.Count + 1);
+        var replacement = cluster.AddMember(member.Name, cluster.GetNode(member), member.Release);
+        if (context.RelayedEndpoints.Remove(member, out var address))
         {
-            scene.Addresses[next] = address;
+            context.RelayedEndpoints[replacement] = address;
         }
 
-        next.Start();
+        replacement.Start();
     }
 
-    private static async Task RemoveAsync(Scene scene, EtcdMember member)
+    private static async Task RemoveFromMemberListAsync(FaultContext context, EtcdMember member)
     {
-        using var list = JsonDocument.Parse(await scene.Cluster.EtcdctlAsync(["member", "list", "-w", "json"], scene.Helper(member)));
+        using var list =
+            JsonDocument.Parse(await context.Cluster.EtcdctlAsync(["member", "list", "-w", "json"], context.GetOtherMember(member)));
         var id = list.RootElement.GetProperty("members").EnumerateArray().First(m => m.GetProperty("name").GetString() == member.Name)
             .GetProperty("ID").GetUInt64();
-        await scene.Cluster.EventuallyAsync(["member", "remove", Hexadecimal(id)], scene.Helper(member));
-        scene.Ledger.SetVoters(scene.Cluster.Members.Count - 1);
+        await context.Cluster.RetryEtcdctlAsync(["member", "remove", ToHex(id)], context.GetOtherMember(member));
+        context.FaultLog.SetVoterCount(context.Cluster.Members.Count - 1);
     }
 
-    private static async Task<Repair> RestoreAsync(Scene scene)
+    private static async Task<RepairAction> RestoreSnapshotAsync(FaultContext context)
     {
-        var cluster = scene.Cluster;
-        var snapshot = Path.Combine(cluster.DataFolder, "snapshot.db");
+        var cluster = context.Cluster;
+        var snapshot = Path.Combine(cluster.DataDirectory, "snapshot.db");
         await cluster.EtcdctlAsync(["snapshot", "save", snapshot], cluster.Members[0]);
         await Task.Delay(TimeSpan.FromSeconds(3)); // Let more writes happen after the snapshot.
-        var bump = cluster.Members.All(m => m.Release.Name != "3.4") && scene.Random.Next(2) == 0;
-        scene.Ledger.Note(bump ? "restoring with a revision bump" : "restoring without a revision bump");
-        var finish = await scene.Ledger.HoldAsync(
-            [.. cluster.Members.Select(m => scene.On(m, States.Dead) with { Demanded = false, Part = Part.Either })],
+        var bump = cluster.Members.All(m => m.Release.Name != "3.4") && context.Random.Next(2) == 0;
+        context.FaultLog.Write(bump ? "restoring with a revision bump" : "restoring without a revision bump");
+        var finish = await context.FaultLog.InjectAsync(
+            [.. cluster.Members.Select(
+                m => context.CreateEffect(m, StateSets.Unreachable) with { IsRequired = false, Quorum = QuorumStatus.Unknown })],
             () => Task.WhenAll(cluster.Members.Select(m => m.KillAsync())),
             async () =>
             {
                 foreach (var member in cluster.Members)
                 {
-                    Directory.Delete(cluster.DataOf(member), recursive: true);
+                    Directory.Delete(cluster.GetDataDirectory(member), recursive: true);
                     await RunningProcess.RunAsync(
                         member.Release.RestoreTool,
                         [
-                            "snapshot", "restore", snapshot, "--name", member.Name, "--data-dir", cluster.DataOf(member),
+                            "snapshot", "restore", snapshot, "--name", member.Name, "--data-dir", cluster.GetDataDirectory(member),
                             "--initial-cluster", cluster.InitialCluster,
                             "--initial-cluster-token", Path.GetFileName(
-                                cluster.DataFolder), "--initial-advertise-peer-urls", cluster.PeerUrl(member),
+                                cluster.DataDirectory), "--initial-advertise-peer-urls", cluster.GetPeerUrl(member),
                             .. bump ? (string[])["--bump-revision", "1000000000", "--mark-compacted"] : [],
                         ],
                         new Dictionary<string, string> { ["ETCDCTL_API"] = "3" });
@@ -180,25 +193,29 @@ internal static class MembershipFaults
         return () => Task.CompletedTask;
     }
 
-    private static async Task<Repair> UpgradeAsync(Scene scene, IReadOnlyList<string> releases)
+    private static async Task<RepairAction> UpgradeAsync(FaultContext context, IReadOnlyList<string> releases)
     {
         foreach (var release in releases)
         {
-            foreach (var member in scene.Cluster.Members)
+            foreach (var member in context.Cluster.Members)
             {
-                scene.Ledger.Note($"upgrading {member.Name} to {release}");
-                var repair = await scene.HoldAsync(
+                context.FaultLog.Write($"upgrading {member.Name} to {release}");
+                var repair = await context.InjectAsync(
                     member,
-                    scene.On(member, [.. States.Dead, .. States.NoLeader]) with { Demanded = false, Part = Part.Either },
+                    context.CreateEffect(member, [.. StateSets.Unreachable, .. StateSets.NoLeader]) with
+                    {
+                        IsRequired = false,
+                        Quorum = QuorumStatus.Unknown,
+                    },
                     member.StopAsync,
                     () =>
                     {
-                        member.Release = EtcdRelease.Of(release);
-                        return ProcessFaults.StartAsync(member);
+                        member.Release = EtcdRelease.Get(release);
+                        return ProcessFaults.EnsureStartedAsync(member);
                     });
                 await repair();
                 await Condition.EventuallyAsync(
-                    () => Task.FromResult(scene.Client.IsCalmFor(TimeSpan.FromSeconds(1.5), TimeSpan.FromSeconds(1))),
+                    () => Task.FromResult(context.Client.IsHealthyFor(TimeSpan.FromSeconds(1.5), TimeSpan.FromSeconds(1))),
                     TimeSpan.FromSeconds(60),
                     $"{member.Name} serves requests on {release}");
             }
@@ -209,5 +226,5 @@ internal static class MembershipFaults
         return () => Task.CompletedTask;
     }
 
-    private static string Hexadecimal(ulong id) => id.ToString("x", CultureInfo.InvariantCulture);
+    private static string ToHex(ulong id) => id.ToString("x", CultureInfo.InvariantCulture);
 }

@@ -8,171 +8,193 @@ namespace EtcdProbeExporter.Campaign.Faults;
 /// <summary>Faults that drop or delay packets between members, or between a member and its clients.</summary>
 internal static class NetworkFaults
 {
-    private static readonly string[] BothWays = ["in", "out"];
+    private static readonly string[] BothDirections = ["in", "out"];
 
-    private static readonly string[] AnyTrouble = [.. States.Healthy, .. States.Hangs, .. States.Dead, .. States.NoLeader];
+    private static readonly string[] PacketLossStates =
+        [.. StateSets.Healthy, .. StateSets.Hung, .. StateSets.Unreachable, .. StateSets.NoLeader];
 
-    private static readonly Alerts OfOneMember =
+    private static readonly FaultAlerts SingleMemberAlerts =
         new([], ["EtcdEndpointWriteStalled", "EtcdWriteErrorBudgetBurn", "EtcdWriteLatencyBudgetBurn", "EtcdLeaseFailing"], []);
 
-    private static readonly Alerts Unreached = new([], [], ["EtcdEndpointDown"]);
+    private static readonly FaultAlerts UnreachableAlerts = new([], [], ["EtcdEndpointDown"]);
 
     public static IReadOnlyList<Fault> All { get; } =
     [
-        Namespaced("peer partition", 4, PeersCutAsync) with { LeastMembers = 3, Alerts = OfOneMember },
-        Namespaced("one-way peer partition", 2, s => PeersTroubledAsync(s, [BothWays[s.Random.Next(2)]], "")) with
+        CreateNamespaceFault("peer partition", 4, PartitionPeersAsync) with { MinMembers = 3, Alerts = SingleMemberAlerts },
+        CreateNamespaceFault("one-way peer partition", 2, s => DropPeerPacketsAsync(s, [BothDirections[s.Random.Next(2)]], "")) with
         {
-            LeastMembers = 3,
-            Alerts = OfOneMember,
+            MinMembers = 3,
+            Alerts = SingleMemberAlerts,
         },
-        Namespaced("client partition", 4, s => ClientsCutAsync(s, BothWays)) with { Alerts = Unreached },
-        Namespaced("one-way client partition", 2, s => ClientsCutAsync(s, [BothWays[s.Random.Next(2)]])) with { Alerts = Unreached },
-        Namespaced("peer packet loss", 2, s => PeersTroubledAsync(s, BothWays, Share(s.Random))) with
+        CreateNamespaceFault("client partition", 4, s => PartitionClientsAsync(s, BothDirections)) with { Alerts = UnreachableAlerts },
+        CreateNamespaceFault("one-way client partition", 2, s => PartitionClientsAsync(s, [BothDirections[s.Random.Next(2)]])) with
         {
-            LeastMembers = 3,
-            Alerts = OfOneMember,
+            Alerts = UnreachableAlerts,
         },
-        Namespaced("client packet loss", 2, s => ClientsTroubledAsync(s, Share(s.Random))) with { Alerts = OfOneMember },
-        Namespaced("large peer packets dropped", 2, s => PeersTroubledAsync(s, BothWays, "meta length > 1000")) with
+        CreateNamespaceFault("peer packet loss", 2, s => DropPeerPacketsAsync(s, BothDirections, CreatePacketLossMatch(s.Random))) with
         {
-            LeastMembers = 3,
-            Alerts = OfOneMember,
+            MinMembers = 3,
+            Alerts = SingleMemberAlerts,
         },
-        new("high peer RTT", 3, PeersDelayedAsync) { LeastMembers = 3, OnLoopback = true, RelaysPeers = true },
-        Namespaced("lease renewals dropped", 3, LeaseRenewalsLostAsync) with
+        CreateNamespaceFault("client packet loss", 2, s => DropClientPacketsAsync(s, CreatePacketLossMatch(s.Random))) with
         {
-            LeastMembers = 3,
-            Alone = true,
-            Alerts = new Alerts(["EtcdLeaseFailing"], [], []),
+            Alerts = SingleMemberAlerts,
         },
-        Namespaced("large client packets dropped", 3, LargePacketsLostAsync) with
+        CreateNamespaceFault("large peer packets dropped", 2, s => DropPeerPacketsAsync(s, BothDirections, "meta length > 1000")) with
         {
-            Alone = true,
-            Long = true,
-            Probe = "large_value_every: 1",
-            Alerts = OfOneMember,
+            MinMembers = 3,
+            Alerts = SingleMemberAlerts,
+        },
+        new("high peer RTT", 3, DelayPeersAsync) { MinMembers = 3, NeedsLoopback = true, UsesPeerRelays = true },
+        CreateNamespaceFault("lease renewals dropped", 3, DropLeaseRenewalsAsync) with
+        {
+            MinMembers = 3,
+            IsExclusive = true,
+            Alerts = new FaultAlerts(["EtcdLeaseFailing"], [], []),
+        },
+        CreateNamespaceFault("large client packets dropped", 3, DropLargeClientPacketsAsync) with
+        {
+            IsExclusive = true,
+            IsLongRunning = true,
+            ProbeSettings = "large_value_every: 1",
+            Alerts = SingleMemberAlerts,
         },
     ];
 
-    private static Fault Namespaced(string name, int weight, Func<Scene, Task<Repair>> begin) =>
-        new(name, weight, begin) { Namespaced = true, Tools = ["ip", "nft"] };
+    private static Fault CreateNamespaceFault(string name, int weight, Func<FaultContext, Task<RepairAction>> inject) =>
+        new(name, weight, inject) { UsesNamespaces = true, RequiredTools = ["ip", "nft"] };
 
-    private static string Share(Random random) =>
+    private static string CreatePacketLossMatch(Random random) =>
         string.Create(CultureInfo.InvariantCulture, $"numgen random mod 100 < {random.Next(3, 21)}");
 
-    private static async Task<Repair> PeersCutAsync(Scene scene)
+    private static async Task<RepairAction> PartitionPeersAsync(FaultContext context)
     {
-        var member = scene.Take();
-        var endpoint = scene.EndpointOf(member);
-        scene.Ledger.Tickets.Add("EtcdEndpointDown"); // The member has no leader, but the others do.
-        return await scene.HoldAsync(
+        var member = context.ReserveMember();
+        var endpoint = context.GetEndpoint(member);
+        context.FaultLog.RequiredTickets.Add("EtcdEndpointDown"); // The member has no leader, but the others do.
+        return await context.InjectAsync(
             member,
-            scene.On(member, States.CutOff) with { Part = Part.TakesNone },
+            context.CreateEffect(member, StateSets.Partitioned) with { Quorum = QuorumStatus.Excluded },
             async () =>
             {
-                await scene.Cluster.Network.DropAsync(member.Namespace!, "peer0", BothWays);
+                await context.Cluster.Network.DropAsync(member.Namespace!, "peer0", BothDirections);
                 // The member reports no leader after one or two election timeouts. The exporter cannot detect it earlier.
                 await Condition.EventuallyAsync(
                     () =>
                         Task.FromResult(
-                            scene.Client.Statuses.TryGetValue(endpoint, out var s)
+                            context.Client.Statuses.TryGetValue(endpoint, out var s)
                             && s.Leader == 0), TimeSpan.FromSeconds(15), $"{member.Name} reports no leader");
             },
-            () => Network.HealAsync(member.Namespace!),
-            Place.PeerWay);
+            () => NamespaceNetwork.RestoreAsync(member.Namespace!),
+            FaultLocation.PeerNetwork);
     }
 
     // The effect depends on the leader and on which packets are dropped, so the independent client determines the accepted states.
-    private static async Task<Repair> PeersTroubledAsync(Scene scene, IEnumerable<string> directions, string match)
+    private static async Task<RepairAction> DropPeerPacketsAsync(FaultContext context, IEnumerable<string> directions, string match)
     {
-        var member = scene.Take();
-        return await scene.HoldAsync(
+        var member = context.ReserveMember();
+        return await context.InjectAsync(
             member,
-            scene.On(member, AnyTrouble) with { Demanded = false, Part = Part.Either, LosesMessages = true },
-            () => scene.Cluster.Network.DropAsync(member.Namespace!, "peer0", directions, match),
-            () => Network.HealAsync(member.Namespace!),
-            Place.PeerWay);
+            context.CreateEffect(member, PacketLossStates) with
+            {
+                IsRequired = false,
+                Quorum = QuorumStatus.Unknown,
+                DropsPeerMessages = true,
+            },
+            () => context.Cluster.Network.DropAsync(member.Namespace!, "peer0", directions, match),
+            () => NamespaceNetwork.RestoreAsync(member.Namespace!),
+            FaultLocation.PeerNetwork);
     }
 
     // The member's relay carries both directions of the connections that peers open. A delay above the election timeout would leave the
     // cluster without a leader.
-    private static async Task<Repair> PeersDelayedAsync(Scene scene)
+    private static async Task<RepairAction> DelayPeersAsync(FaultContext context)
     {
-        var member = scene.Take();
-        var way = scene.Cluster.SiteOf(member).PeerWay!;
-        var delay = TimeSpan.FromMilliseconds(5 * Math.Pow(80, scene.Random.NextDouble())); // 5 to 400 ms, each way
-        scene.Ledger.Note(FormattableString.Invariant($"{delay.TotalMilliseconds:0} ms each way"));
+        var member = context.ReserveMember();
+        var relay = context.Cluster.GetNode(member).PeerRelay!;
+        var delay = TimeSpan.FromMilliseconds(5 * Math.Pow(80, context.Random.NextDouble())); // 5 to 400 ms, each way
+        context.FaultLog.Write(FormattableString.Invariant($"{delay.TotalMilliseconds:0} ms each way"));
         if (delay.TotalMilliseconds >= 200)
         {
             // If the member is the leader, every write incurs the delay twice.
-            scene.Ledger.MayPage.Add("EtcdWriteLatencyBudgetBurn");
+            context.FaultLog.AllowedPages.Add("EtcdWriteLatencyBudgetBurn");
         }
 
-        return await scene.HoldAsync(
+        return await context.InjectAsync(
             member,
-            scene.On(member, States.Healthy) with { Demanded = false, Part = Part.Either },
-            () => SetAsync(delay),
-            () => SetAsync(TimeSpan.Zero),
-            Place.PeerWay);
+            context.CreateEffect(member, StateSets.Healthy) with { IsRequired = false, Quorum = QuorumStatus.Unknown },
+            () => SetDelayAsync(delay),
+            () => SetDelayAsync(TimeSpan.Zero),
+            FaultLocation.PeerNetwork);
 
-        Task SetAsync(TimeSpan to)
+        Task SetDelayAsync(TimeSpan value)
         {
-            way.Delay = to;
+            relay.Delay = value;
             return Task.CompletedTask;
         }
     }
 
-    private static async Task<Repair> LeaseRenewalsLostAsync(Scene scene)
+    private static async Task<RepairAction> DropLeaseRenewalsAsync(FaultContext context)
     {
-        scene.Preferred = Victim.Leader;
-        var leader = scene.Take();
+        context.Target = TargetRole.Leader;
+        var leader = context.ReserveMember();
         // All members are affected, because the dropped renewals are those that followers forward.
-        var repair = await scene.Ledger.HoldAsync(
-            [.. scene.Cluster.Members.Select(m => scene.On(m, States.Healthy) with { Demanded = false })],
-            () => scene.Cluster.Network.DropAsync(leader.Namespace!, "peer0", ["in"], NamespacedCluster.LeaseRenewals),
-            () => Network.HealAsync(leader.Namespace!));
-        var followers = scene.Cluster.Members.Where(m => m != leader).Select(m => $"not_renewed {scene.EndpointOf(m)}");
-        var heal = scene.Leave(new Ailment(Place.PeerWay, null, () => Task.CompletedTask, repair));
+        var repair = await context.FaultLog.InjectAsync(
+            [.. context.Cluster.Members.Select(m => context.CreateEffect(m, StateSets.Healthy) with { IsRequired = false })],
+            () => context.Cluster.Network.DropAsync(leader.Namespace!, "peer0", ["in"], NamespacedCluster.LeaseRenewalMatch),
+            () => NamespaceNetwork.RestoreAsync(leader.Namespace!));
+        var followers = context.Cluster.Members.Where(m => m != leader).Select(m => $"not_renewed {context.GetEndpoint(m)}");
+        var heal = context.AddCondition(new FaultCondition(FaultLocation.PeerNetwork, null, () => Task.CompletedTask, repair));
         // The exporter reports after three consecutive failures.
-        return await scene.TroubleAsync(3 * scene.Bound, [.. followers], heal);
+        return await context.ExpectProblemsAsync(3 * context.Deadline, [.. followers], heal);
     }
 
     // With TLS the handshake itself is dropped, so the exporter cannot attribute the failure to large packets.
-    private static async Task<Repair> LargePacketsLostAsync(Scene scene)
+    private static async Task<RepairAction> DropLargeClientPacketsAsync(FaultContext context)
     {
-        var repair = await ClientsTroubledAsync(scene, "meta length > 1000");
-        if (scene.Cluster.Identity.Security == Security.Tls)
+        var repair = await DropClientPacketsAsync(context, "meta length > 1000");
+        if (context.Cluster.Credentials.Security == SecurityMode.Tls)
         {
             return repair;
         }
 
-        scene.Ledger.Tickets.Add("EtcdLargePacketsLost");
-        var endpoint = scene.Ledger.Taken[^1].Endpoint;
+        context.FaultLog.RequiredTickets.Add("EtcdLargePacketsLost");
+        var endpoint = context.FaultLog.TargetedEndpoints[^1].Endpoint;
         // The probe runs once a minute, and two failures are needed.
-        var patience = TimeSpan.FromMinutes(1) + (3 * scene.Bound);
-        return await scene.TroubleAsync(patience, [$"large_values_lost {endpoint}"], repair);
+        var deadline = TimeSpan.FromMinutes(1) + (3 * context.Deadline);
+        return await context.ExpectProblemsAsync(deadline, [$"large_values_lost {endpoint}"], repair);
     }
 
     // Clients see the member as unresponsive, even though it may still communicate with its peers.
-    private static async Task<Repair> ClientsCutAsync(Scene scene, IReadOnlyList<string> directions)
+    private static async Task<RepairAction> PartitionClientsAsync(FaultContext context, IReadOnlyList<string> directions)
     {
-        var member = scene.Take();
-        return await scene.HoldAsync(
+        var member = context.ReserveMember();
+        return await context.InjectAsync(
             member,
-            scene.On(member, States.Vanished) with { Strict = true, Part = Part.TakesNone, Answers = false },
-            () => scene.Cluster.Network.DropAsync(member.Namespace!, "client0", directions),
-            () => Network.HealAsync(member.Namespace!),
-            Place.ClientWay);
+            context.CreateEffect(member, StateSets.Blackholed) with
+            {
+                IsStrict = true,
+                Quorum = QuorumStatus.Excluded,
+                IsResponsive = false,
+            },
+            () => context.Cluster.Network.DropAsync(member.Namespace!, "client0", directions),
+            () => NamespaceNetwork.RestoreAsync(member.Namespace!),
+            FaultLocation.ClientNetwork);
     }
 
-    private static async Task<Repair> ClientsTroubledAsync(Scene scene, string match)
+    private static async Task<RepairAction> DropClientPacketsAsync(FaultContext context, string match)
     {
-        var member = scene.Take();
-        return await scene.HoldAsync(
+        var member = context.ReserveMember();
+        return await context.InjectAsync(
             member,
-            scene.On(member, AnyTrouble) with { Demanded = false, Part = Part.Either, LosesRequests = true },
-            () => scene.Cluster.Network.DropAsync(member.Namespace!, "client0", BothWays, match),
-            () => Network.HealAsync(member.Namespace!),
-            Place.ClientWay);
+            context.CreateEffect(member, PacketLossStates) with
+            {
+                IsRequired = false,
+                Quorum = QuorumStatus.Unknown,
+                DropsClientRequests = true,
+            },
+            () => context.Cluster.Network.DropAsync(member.Namespace!, "client0", BothDirections, match),
+            () => NamespaceNetwork.RestoreAsync(member.Namespace!),
+            FaultLocation.ClientNetwork);
     }
 }

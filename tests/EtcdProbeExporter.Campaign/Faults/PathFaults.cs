@@ -9,175 +9,202 @@ namespace EtcdProbeExporter.Campaign.Faults;
 /// Faults that break, slow down or redirect the client path to a member. The exporter and the independent client connect to that member
 /// through a relay.
 /// </summary>
-internal static class PathFaults
+internal static class ClientPathFaults
 {
-    private static readonly Alerts Unreached = new([], [], ["EtcdEndpointDown"]);
+    private static readonly FaultAlerts UnreachableAlerts = new([], [], ["EtcdEndpointDown"]);
 
     public static IReadOnlyList<Fault> All { get; } =
     [
-        OnPath(
-            "connections refused", 2, s => BreakAsync(s, RelayMode.Refuse, States.Dead)) with { Alerts = Unreached },
-        OnPath(
-            "connections closed", 2, s => BreakAsync(s, RelayMode.Close, States.Dead)) with { Alerts = Unreached },
-        OnPath(
+        CreateRelayFault(
+            "connections refused", 2, s => BreakConnectionsAsync(s, RelayMode.Refuse, StateSets.Unreachable)) with
+            {
+                Alerts = UnreachableAlerts,
+            },
+        CreateRelayFault(
+            "connections closed", 2, s => BreakConnectionsAsync(s, RelayMode.Close, StateSets.Unreachable)) with
+            {
+                Alerts = UnreachableAlerts,
+            },
+        CreateRelayFault(
             "connections blackholed",
             2,
-            s => BreakAsync(s, RelayMode.Silent, States.Silent)) with { Alerts = Unreached },
-        OnPath("high client RTT", 3, DelayAsync),
-        OnPath("watch starved by large reads", 3, NarrowAsync) with
+            s => BreakConnectionsAsync(s, RelayMode.Silent, StateSets.Unresponsive)) with { Alerts = UnreachableAlerts },
+        CreateRelayFault("high client RTT", 3, DelayAsync),
+        CreateRelayFault("watch starved by large reads", 3, LimitBandwidthAsync) with
         {
             PrepareAsync = PrepareReadsAsync,
-            Securities = [Security.Plain],
-            Alone = true,
-            Long = true,
-            Probe = "read_beside_watch: bulk/",
-            Alerts = new Alerts([], [], ["EtcdWatchStarved"]),
+            SecurityModes = [SecurityMode.Plain],
+            IsExclusive = true,
+            IsLongRunning = true,
+            ProbeSettings = "read_beside_watch: bulk/",
+            Alerts = new FaultAlerts([], [], ["EtcdWatchStarved"]),
         },
         // With a single endpoint, another cluster is indistinguishable from a restore with a new token. The exporter then adopts the new
         // cluster and logs the change, so this fault needs three members.
-        OnPath("endpoint points to another cluster", 3, ForeignAsync) with
+        CreateRelayFault("endpoint points to another cluster", 3, RedirectToForeignClusterAsync) with
         {
-            PrepareAsync = PrepareForeignAsync,
-            Securities = [Security.Plain],
-            LeastMembers = 3,
-            Alerts = new Alerts(["EtcdSplitBrain"], [], []),
+            PrepareAsync = StartForeignClusterAsync,
+            SecurityModes = [SecurityMode.Plain],
+            MinMembers = 3,
+            Alerts = new FaultAlerts(["EtcdSplitBrain"], [], []),
         },
-        OnPath("DNS change with old address blackholed", 2, MoveAsync) with
+        CreateRelayFault("DNS change with old address blackholed", 2, ChangeDnsAsync) with
         {
-            PrepareAsync = PrepareMoveAsync,
-            Securities = [Security.Plain],
-            Tools = ["unshare"],
-            Alerts = Unreached,
+            PrepareAsync = PrepareDnsChangeAsync,
+            SecurityModes = [SecurityMode.Plain],
+            RequiredTools = ["unshare"],
+            Alerts = UnreachableAlerts,
         },
     ];
 
-    private static Fault OnPath(string name, int weight, Func<Scene, Task<Repair>> begin) => new(name, weight, begin)
+    private static Fault CreateRelayFault(string name, int weight, Func<FaultContext, Task<RepairAction>> inject) =>
+        new(name, weight, inject)
     {
-        OnLoopback = true,
-        PrepareAsync = scene =>
+        NeedsLoopback = true,
+        PrepareAsync = context =>
         {
-            Choose(scene);
+            AddRelay(context);
             return Task.CompletedTask;
         },
     };
 
     // The member is chosen before the exporter starts, because the configuration must contain the relay's address.
-    private static (EtcdMember Member, Relay Relay) Choose(Scene scene, IPEndPoint? address = null)
+    private static (EtcdMember Member, TcpRelay Relay) AddRelay(FaultContext context, IPEndPoint? address = null)
     {
-        var free = scene.Cluster.Members.Where(m => !scene.Addresses.ContainsKey(m)).ToList();
-        var member = free[scene.Random.Next(free.Count)];
-        var own = scene.Own(new Relay(RelayMode.Forward, member.ClientPort, address));
-        scene.Addresses[member] = own.Endpoint;
-        scene.Relays[scene.Fault] = (member, own);
-        return (member, own);
+        var candidates = context.Cluster.Members.Where(m => !context.RelayedEndpoints.ContainsKey(m)).ToList();
+        var member = candidates[context.Random.Next(candidates.Count)];
+        var relay = context.RegisterForDisposal(new TcpRelay(RelayMode.Forward, member.ClientPort, address));
+        context.RelayedEndpoints[member] = relay.Endpoint;
+        context.Relays[context.FaultName] = (member, relay);
+        return (member, relay);
     }
 
-    private static async Task<Repair> BreakAsync(Scene scene, RelayMode mode, string[] states)
+    private static async Task<RepairAction> BreakConnectionsAsync(FaultContext context, RelayMode mode, string[] states)
     {
-        var (member, relay) = scene.TakeRelayed();
-        return await scene.HoldAsync(
+        var (member, relay) = context.ReserveRelayedMember();
+        return await context.InjectAsync(
             member,
             // Blackholed connections are closed when the relay resumes forwarding.
-            scene.On(member, states) with { Strict = true, Passing = States.Dead, Part = Part.TakesNone, Answers = false },
-            () => relay.SwitchAsync(mode),
-            () => relay.SwitchAsync(RelayMode.Forward),
-            Place.ClientWay);
+            context.CreateEffect(member, states) with
+            {
+                IsStrict = true,
+                TransitionStates = StateSets.Unreachable,
+                Quorum = QuorumStatus.Excluded,
+                IsResponsive = false,
+            },
+            () => relay.SetModeAsync(mode),
+            () => relay.SetModeAsync(RelayMode.Forward),
+            FaultLocation.ClientNetwork);
     }
 
-    private static async Task<Repair> DelayAsync(Scene scene)
+    private static async Task<RepairAction> DelayAsync(FaultContext context)
     {
-        var (member, relay) = scene.TakeRelayed();
-        var delay = TimeSpan.FromMilliseconds(5 * Math.Pow(200, scene.Random.NextDouble())); // 5 ms to 1 s, each way
-        scene.Ledger.Note(FormattableString.Invariant($"{delay.TotalMilliseconds:0} ms each way"));
-        return await scene.HoldAsync(
+        var (member, relay) = context.ReserveRelayedMember();
+        var delay = TimeSpan.FromMilliseconds(5 * Math.Pow(200, context.Random.NextDouble())); // 5 ms to 1 s, each way
+        context.FaultLog.Write(FormattableString.Invariant($"{delay.TotalMilliseconds:0} ms each way"));
+        return await context.InjectAsync(
             member,
-            scene.On(member, States.Healthy) with { Demanded = false, Part = Part.Either },
-            () => SetAsync(delay),
-            () => SetAsync(TimeSpan.Zero),
-            Place.ClientWay);
+            context.CreateEffect(member, StateSets.Healthy) with { IsRequired = false, Quorum = QuorumStatus.Unknown },
+            () => SetDelayAsync(delay),
+            () => SetDelayAsync(TimeSpan.Zero),
+            FaultLocation.ClientNetwork);
 
-        Task SetAsync(TimeSpan to)
+        Task SetDelayAsync(TimeSpan value)
         {
-            relay.Delay = to;
+            relay.Delay = value;
             return Task.CompletedTask;
         }
     }
 
-    private static async Task PrepareReadsAsync(Scene scene)
+    private static async Task PrepareReadsAsync(FaultContext context)
     {
-        Choose(scene);
-        await BulkKeys.PutLargeAsync(scene.Cluster.Members[0], 6);
+        AddRelay(context);
+        await BulkKeys.PutLargeAsync(context.Cluster.Members[0], 6);
     }
 
-    private static async Task<Repair> NarrowAsync(Scene scene)
+    private static async Task<RepairAction> LimitBandwidthAsync(FaultContext context)
     {
-        var (member, relay) = scene.TakeRelayed();
-        var repair = await scene.HoldAsync(
+        var (member, relay) = context.ReserveRelayedMember();
+        var repair = await context.InjectAsync(
             member,
-            scene.On(member, States.Healthy) with { Demanded = false },
-            () => SetAsync(2_000_000),
-            () => SetAsync(null),
-            Place.ClientWay);
+            context.CreateEffect(member, StateSets.Healthy) with { IsRequired = false },
+            () => SetBandwidthAsync(2_000_000),
+            () => SetBandwidthAsync(null),
+            FaultLocation.ClientNetwork);
         // The probe runs once a minute, and two consecutive results are needed.
-        var patience = TimeSpan.FromSeconds(75) + (3 * scene.Bound);
-        return await scene.TroubleAsync(patience, [$"watch_starved {relay.Endpoint}"], repair);
+        var deadline = TimeSpan.FromSeconds(75) + (3 * context.Deadline);
+        return await context.ExpectProblemsAsync(deadline, [$"watch_starved {relay.Endpoint}"], repair);
 
-        Task SetAsync(int? to)
+        Task SetBandwidthAsync(int? value)
         {
-            relay.BytesPerSecond = to;
+            relay.BytesPerSecond = value;
             return Task.CompletedTask;
         }
     }
 
-    private static async Task PrepareForeignAsync(Scene scene)
+    private static async Task StartForeignClusterAsync(FaultContext context)
     {
-        Choose(scene);
-        scene.Foreign = scene.Own(await Cluster.StartAsync(new ClusterPlan([scene.Cluster.Plan.Releases[0]], Security.Plain, false, [])));
+        AddRelay(context);
+        context.ForeignCluster = context.RegisterForDisposal(
+            await TrialCluster.StartAsync(new ClusterPlan([context.Cluster.Plan.Releases[0]], SecurityMode.Plain, false, [])));
     }
 
-    private static async Task<Repair> ForeignAsync(Scene scene)
+    private static async Task<RepairAction> RedirectToForeignClusterAsync(FaultContext context)
     {
-        var (member, relay) = scene.TakeRelayed();
-        scene.Ledger.Allow("confirmed"); // Two clusters under one name are a confirmed split brain.
-        return await scene.HoldAsync(
+        var (member, relay) = context.ReserveRelayedMember();
+        context.FaultLog.Allow("confirmed"); // Two clusters under one name are a confirmed split brain.
+        return await context.InjectAsync(
             member,
             // Open connections are closed when the relay switches targets.
-            scene.On(member, States.Foreign) with { Strict = true, Passing = States.Dead, LeadsElsewhere = true, Part = Part.Either },
-            () => LeadToAsync(scene.Foreign!.Members[0].ClientPort),
-            () => LeadToAsync(member.ClientPort),
-            Place.Configuration);
+            context.CreateEffect(member, StateSets.Foreign) with
+            {
+                IsStrict = true,
+                TransitionStates = StateSets.Unreachable,
+                PointsToOtherCluster = true,
+                Quorum = QuorumStatus.Unknown,
+            },
+            () => RedirectAsync(context.ForeignCluster!.Members[0].ClientPort),
+            () => RedirectAsync(member.ClientPort),
+            FaultLocation.Configuration);
 
-        Task LeadToAsync(int port)
+        Task RedirectAsync(int port)
         {
-            relay.Target = port;
-            return relay.SwitchAsync(RelayMode.Forward);
+            relay.TargetPort = port;
+            return relay.SetModeAsync(RelayMode.Forward);
         }
     }
 
-    private static async Task PrepareMoveAsync(Scene scene)
+    private static async Task PrepareDnsChangeAsync(FaultContext context)
     {
-        var (member, relay) = Choose(scene, new IPEndPoint(IPAddress.Parse("127.0.0.2"), Ports.Next()));
+        var (member, relay) = AddRelay(context, new IPEndPoint(IPAddress.Parse("127.0.0.2"), Ports.Next()));
         var port = relay.Endpoint.Split(':')[1];
-        scene.Hosts = Path.Combine(scene.Cluster.DataFolder, "hosts");
-        await File.WriteAllTextAsync(scene.Hosts, "127.0.0.2 moving.test\n");
-        scene.Addresses[member] = $"moving.test:{port}";
-        scene.Direct[$"moving.test:{port}"] = member.Endpoint; // Only the exporter can resolve this name.
+        context.HostsFile = Path.Combine(context.Cluster.DataDirectory, "hosts");
+        await File.WriteAllTextAsync(context.HostsFile, "127.0.0.2 moving.test\n");
+        context.RelayedEndpoints[member] = $"moving.test:{port}";
+        context.DirectAddresses[$"moving.test:{port}"] = member.Endpoint; // Only the exporter can resolve this name.
     }
 
-    private static async Task<Repair> MoveAsync(Scene scene)
+    private static async Task<RepairAction> ChangeDnsAsync(FaultContext context)
     {
-        var (member, old) = scene.TakeRelayed();
-        var port = int.Parse(old.Endpoint.Split(':')[1], System.Globalization.CultureInfo.InvariantCulture);
-        return await scene.HoldAsync(
+        var (member, oldRelay) = context.ReserveRelayedMember();
+        var port = int.Parse(oldRelay.Endpoint.Split(':')[1], System.Globalization.CultureInfo.InvariantCulture);
+        return await context.InjectAsync(
             member,
             // The exporter guarantees recovery within two timeouts and two intervals.
-            scene.On(member, States.Silent) with { Strict = true, Part = Part.TakesNone, Answers = false, Lag = scene.Bound },
-            () => old.SwitchAsync(RelayMode.Silent),
+            context.CreateEffect(member, StateSets.Unresponsive) with
+            {
+                IsStrict = true,
+                Quorum = QuorumStatus.Excluded,
+                IsResponsive = false,
+                RecoveryDelay = context.Deadline,
+            },
+            () => oldRelay.SetModeAsync(RelayMode.Silent),
             async () =>
             {
-                scene.Own(new Relay(RelayMode.Forward, member.ClientPort, new IPEndPoint(IPAddress.Parse("127.0.0.3"), port)));
-                await File.WriteAllTextAsync(scene.Hosts!, "127.0.0.3 moving.test\n");
+                context.RegisterForDisposal(
+                    new TcpRelay(RelayMode.Forward, member.ClientPort, new IPEndPoint(IPAddress.Parse("127.0.0.3"), port)));
+                await File.WriteAllTextAsync(context.HostsFile!, "127.0.0.3 moving.test\n");
             },
-            Place.Name);
+            FaultLocation.Dns);
     }
 }

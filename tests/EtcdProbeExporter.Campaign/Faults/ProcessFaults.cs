@@ -6,72 +6,76 @@ namespace EtcdProbeExporter.Campaign.Faults;
 /// <summary>Faults that freeze, kill or restart a member's process.</summary>
 internal static class ProcessFaults
 {
-    private static readonly Alerts OfOneMember = new([], [], ["EtcdEndpointDown"]);
+    private static readonly FaultAlerts SingleMemberAlerts = new([], [], ["EtcdEndpointDown"]);
 
     public static IReadOnlyList<Fault> All { get; } =
     [
-        new("freeze", 5, FreezeAsync) { Alerts = OfOneMember },
-        new("freeze for 300 ms", 3, BlipAsync) { Momentary = true },
-        new("kill", 5, KillAsync) { Alerts = OfOneMember },
-        new("restart", 3, RestartAsync) { Momentary = true },
-        new("flapping", 3, ComeAndGoAsync) { Momentary = true, GoesOn = true },
+        new("freeze", 5, FreezeAsync) { Alerts = SingleMemberAlerts },
+        new("freeze for 300 ms", 3, FreezeBrieflyAsync) { IsMomentary = true },
+        new("kill", 5, KillAsync) { Alerts = SingleMemberAlerts },
+        new("restart", 3, RestartAsync) { IsMomentary = true },
+        new("flapping", 3, FlapAsync) { IsMomentary = true, HasLongInjection = true },
     ];
 
-    private static async Task<Repair> FreezeAsync(Scene scene)
+    private static async Task<RepairAction> FreezeAsync(FaultContext context)
     {
-        var member = scene.Take();
+        var member = context.ReserveMember();
         // After it resumes, the member may report no leader until it learns the new leader or term.
-        var injury = scene.On(member, States.Silent) with
+        var effect = context.CreateEffect(member, StateSets.Unresponsive) with
         {
-            Strict = true,
-            Passing = States.NoLeader,
-            Part = Part.TakesNone,
-            Answers = false,
+            IsStrict = true,
+            TransitionStates = StateSets.NoLeader,
+            Quorum = QuorumStatus.Excluded,
+            IsResponsive = false,
         };
-        return await scene.HoldAsync(member, injury, member.FreezeAsync, member.ThawAsync);
+        return await context.InjectAsync(member, effect, member.FreezeAsync, member.ThawAsync);
     }
 
-    private static async Task<Repair> BlipAsync(Scene scene)
+    private static async Task<RepairAction> FreezeBrieflyAsync(FaultContext context)
     {
-        var member = scene.Take();
+        var member = context.ReserveMember();
         await member.FreezeAsync();
         await Task.Delay(300);
         await member.ThawAsync();
-        scene.LetGo(member);
+        context.ReleaseMember(member);
         return () => Task.CompletedTask;
     }
 
-    private static async Task<Repair> KillAsync(Scene scene)
+    private static async Task<RepairAction> KillAsync(FaultContext context)
     {
-        var member = scene.Take();
-        var injury = scene.On(member, States.Dead) with
+        var member = context.ReserveMember();
+        var effect = context.CreateEffect(member, StateSets.Unreachable) with
         {
-            Strict = true,
-            Passing = States.NoLeader,
-            Part = Part.TakesNone,
-            Answers = false,
+            IsStrict = true,
+            TransitionStates = StateSets.NoLeader,
+            Quorum = QuorumStatus.Excluded,
+            IsResponsive = false,
         };
-        return await scene.HoldAsync(member, injury, member.KillAsync, () => StartAsync(member));
+        return await context.InjectAsync(member, effect, member.KillAsync, () => EnsureStartedAsync(member));
     }
 
     // Sends SIGTERM or SIGKILL and restarts the member immediately. The independent client measures the resulting downtime.
-    private static async Task<Repair> RestartAsync(Scene scene)
+    private static async Task<RepairAction> RestartAsync(FaultContext context)
     {
-        var member = scene.Take();
-        var injury = scene.On(member, [.. States.Dead, .. States.NoLeader]) with { Demanded = false, Part = Part.Either };
-        var repair = await scene.HoldAsync(
-            member, injury, scene.Random.Next(2) == 0 ? member.StopAsync : member.KillAsync, () => StartAsync(member));
+        var member = context.ReserveMember();
+        var effect = context.CreateEffect(member, [.. StateSets.Unreachable, .. StateSets.NoLeader]) with
+        {
+            IsRequired = false,
+            Quorum = QuorumStatus.Unknown,
+        };
+        var repair = await context.InjectAsync(
+            member, effect, context.Random.Next(2) == 0 ? member.StopAsync : member.KillAsync, () => EnsureStartedAsync(member));
         await repair();
         return () => Task.CompletedTask;
     }
 
     // Simulates a crash loop or a starved virtual machine. Each down and up period is long enough to be detected.
-    private static async Task<Repair> ComeAndGoAsync(Scene scene)
+    private static async Task<RepairAction> FlapAsync(FaultContext context)
     {
-        var isKilled = scene.Random.Next(2) == 0;
+        var isKilled = context.Random.Next(2) == 0;
         for (var i = 0; i < 3; i++)
         {
-            var repair = await (isKilled ? KillAsync(scene) : FreezeAsync(scene));
+            var repair = await (isKilled ? KillAsync(context) : FreezeAsync(context));
             await Task.Delay(TimeSpan.FromSeconds(8));
             await repair();
             await Task.Delay(TimeSpan.FromSeconds(8));
@@ -81,9 +85,9 @@ internal static class ProcessFaults
     }
 
     /// <summary>Starts the member unless it is already running.</summary>
-    public static Task StartAsync(EtcdMember member)
+    public static Task EnsureStartedAsync(EtcdMember member)
     {
-        if (!member.Runs)
+        if (!member.IsRunning)
         {
             member.Start();
         }

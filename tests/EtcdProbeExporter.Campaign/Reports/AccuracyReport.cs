@@ -16,11 +16,11 @@ internal static class AccuracyReport
     private const double DefaultIntervalSeconds = 5;
     private const double DefaultTimeoutSeconds = 5;
 
-    public static string File { get; } = Path.Combine(Repository.Root, "docs", "accuracy.md");
+    public static string FilePath { get; } = Path.Combine(Repository.Root, "docs", "accuracy.md");
 
     /// <summary>Formats first attempts as Markdown list items. Returns an empty string if there are none.</summary>
-    public static string Format(IReadOnlyList<EpisodeResult> trials, IReadOnlyList<BlindResult> remediation) =>
-        string.Join('\n', Detection(trials).Concat(Remediation(remediation)));
+    public static string Format(IReadOnlyList<TrialResult> trials, IReadOnlyList<RemediationResult> remediation) =>
+        string.Join('\n', FormatDetectionFigures(trials).Concat(FormatRemediationFigures(remediation)));
 
     /// <summary>Replaces the text between the markers. Fails if there are no figures or a marker is missing.</summary>
     public static bool TryUpdate(
@@ -44,39 +44,39 @@ internal static class AccuracyReport
         return true;
     }
 
-    private static IEnumerable<string> Detection(IReadOnlyList<EpisodeResult> trials)
+    private static IEnumerable<string> FormatDetectionFigures(IReadOnlyList<TrialResult> trials)
     {
         if (trials.Count == 0)
         {
             yield break;
         }
 
-        var misclassified = trials.Count(t => t.Misjudged.Count > 0);
+        var misclassified = trials.Count(t => t.Misclassifications.Count > 0);
         var percent = 100.0 * misclassified / trials.Count;
         var revisions = trials.Select(t => t.Revision.TrimEnd('+')).Distinct().Count();
         var releases = trials.SelectMany(t => t.Releases).Select(r => r.Split('-')[0]).Distinct().Order(StringComparer.Ordinal);
         yield return Invariant($"- **{misclassified} of {trials.Count:N0} trials ({percent:0.0}%) were misclassified**, ")
             + $"across {revisions} exporter revisions and etcd {string.Join(", ", releases)}.";
 
-        var alerting = trials.Where(t => t.Alerting).ToList();
-        int Count(string prefix) => alerting.Count(t => t.Misjudged.Any(m => m.StartsWith(prefix, StringComparison.Ordinal)));
+        var alerting = trials.Where(t => t.HasAlerting).ToList();
+        int Count(string prefix) => alerting.Count(t => t.Misclassifications.Any(m => m.StartsWith(prefix, StringComparison.Ordinal)));
         yield return Invariant($"- Of {alerting.Count:N0} trials with alerting, {Count("alerts: page ")} sent a false page and ")
             + $"{Count("alerts: no ")} missed an expected alert.";
 
         var atDefault = trials.Where(t => t.IntervalSeconds == DefaultIntervalSeconds).ToList();
         yield return $"- {atDefault.Count} trials used the default probe interval. Of those, "
             + $"{atDefault.Count(t => t.TimeoutSeconds == DefaultTimeoutSeconds)} used the default timeout and "
-            + $"{atDefault.Count(t => t.Alerting)} included alerting.";
+            + $"{atDefault.Count(t => t.HasAlerting)} included alerting.";
     }
 
-    private static IEnumerable<string> Remediation(IReadOnlyList<BlindResult> trials)
+    private static IEnumerable<string> FormatRemediationFigures(IReadOnlyList<RemediationResult> trials)
     {
         if (trials.Count == 0)
         {
             yield break;
         }
 
-        var recovered = trials.Where(t => t.NotHealed is null).ToList();
+        var recovered = trials.Where(t => t.FailureReason is null).ToList();
         yield return Invariant($"- **{recovered.Count:N0} of {trials.Count:N0} remediation trials recovered**, ")
             + $"{recovered.Count(t => t.Steps.Count == 0)} of them without any step. "
             + $"Trials with a harmful step: {trials.Count(t => t.Harms.Count > 0)}.";

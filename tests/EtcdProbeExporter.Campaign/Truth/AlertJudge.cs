@@ -3,41 +3,41 @@ using EtcdProbeExporter.Campaign.Client;
 namespace EtcdProbeExporter.Campaign.Truth;
 
 /// <summary>The alerts that a fault must trigger, and the additional pages that it may trigger.</summary>
-internal sealed record Alerts(IReadOnlyList<string> Pages, IReadOnlyList<string> MayPage, IReadOnlyList<string> Tickets)
+internal sealed record FaultAlerts(IReadOnlyList<string> Pages, IReadOnlyList<string> AllowedPages, IReadOnlyList<string> Tickets)
 {
-    public static readonly Alerts None = new([], [], []);
+    public static readonly FaultAlerts None = new([], [], []);
 
     /// <summary>Whether etcd rejects writes for a reason that has its own page, such as an alarm.</summary>
-    public bool IsRefusal { get; init; }
+    public bool RejectsWrites { get; init; }
 }
 
 /// <summary>
 /// Checks the pages and tickets of a trial. Each fault declares the alerts that it triggers while the cluster stays writable. The
 /// independent client determines whether the cluster did stay writable.
 /// </summary>
-internal sealed record AlertJudge
+internal sealed record AlertChecker
 {
     /// <summary>The pages that are allowed when some or all writes to the cluster fail.</summary>
-    public static readonly string[] OfAnOutage =
+    public static readonly string[] OutagePages =
         ["EtcdClusterWritesFailing", "EtcdClusterReadsFailing", "EtcdQuorumLost", "EtcdNoLeader", "EtcdWriteErrorBudgetBurn",
             "EtcdWriteLatencyBudgetBurn"];
 
     /// <summary>
     /// The pages that are allowed when the host stalled. Members keep their data in memory, so a slow commit without a fault is host lag.
     /// </summary>
-    public static readonly string[] OfABusyMachine = ["EtcdBackendCommitSlow", "EtcdWalFsyncSlow"];
+    public static readonly string[] HostLagPages = ["EtcdBackendCommitSlow", "EtcdWalFsyncSlow"];
 
     /// <summary>The shortest outage that may page. Three failed writes are enough to trigger the error budget alert.</summary>
-    private static readonly TimeSpan Felt = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan MinPagingOutage = TimeSpan.FromSeconds(1);
 
     /// <summary>The time allowed for Prometheus and Alertmanager to deliver an alert with the shortened rules.</summary>
-    private static readonly TimeSpan Delivery = TimeSpan.FromSeconds(8);
+    private static readonly TimeSpan DeliveryDelay = TimeSpan.FromSeconds(8);
 
     /// <summary>The expected alerts of each injected fault.</summary>
-    public required IReadOnlyList<Alerts> Faults { get; init; }
+    public required IReadOnlyList<FaultAlerts> Faults { get; init; }
 
     /// <summary>Pages that are allowed because of the severity of a fault, such as the length of a delay.</summary>
-    public IReadOnlyList<string> MayPage { get; init; } = [];
+    public IReadOnlyList<string> AllowedPages { get; init; } = [];
 
     /// <summary>
     /// Tickets that are required because of the member that a fault targeted, provided that the other members have a leader.
@@ -45,44 +45,46 @@ internal sealed record AlertJudge
     public IReadOnlySet<string> Tickets { get; init; } = new HashSet<string>();
 
     /// <summary>The longest period without a successful write through any member.</summary>
-    public TimeSpan Outage { get; init; }
+    public TimeSpan OutageDuration { get; init; }
 
     /// <summary>The time within which the exporter must report a change. No rule's <c>for</c> is shorter.</summary>
-    public TimeSpan Bound { get; init; }
+    public TimeSpan Deadline { get; init; }
 
     /// <summary>Whether missing alerts are ignored, because not every fault was fully injected.</summary>
-    public bool MayMiss { get; init; }
+    public bool IgnoresMissingAlerts { get; init; }
 
     /// <summary>
     /// The pages that must be delivered. If the outage is too long to be an election, only the page for failing writes is required.
     /// </summary>
-    public IReadOnlyList<string> DemandedPages => MayMiss ? []
-        : Outage < Bound || Faults.Any(f => f.IsRefusal) ? [.. Faults.SelectMany(f => f.Pages).Distinct()]
-        : Outage > Bound + Bound + Delivery ? [OfAnOutage[0]]
+    public IReadOnlyList<string> RequiredPages => IgnoresMissingAlerts ? []
+        : OutageDuration < Deadline || Faults.Any(f => f.RejectsWrites) ? [.. Faults.SelectMany(f => f.Pages).Distinct()]
+        : OutageDuration > Deadline + Deadline + DeliveryDelay ? [OutagePages[0]]
         : [];
 
-    public IReadOnlyList<string> DemandedTickets =>
-        MayMiss ? [] : [.. Faults.SelectMany(f => f.Tickets).Concat(Outage < Bound ? Tickets : []).Distinct()];
+    public IReadOnlyList<string> RequiredTickets =>
+        IgnoresMissingAlerts ? [] : [.. Faults.SelectMany(f => f.Tickets).Concat(OutageDuration < Deadline ? Tickets : []).Distinct()];
 
     /// <summary>Returns a message for each unexpected page and each missing page or ticket.</summary>
-    public IEnumerable<string> Judge(IReadOnlyList<string> pages, IReadOnlyList<string> tickets)
+    public IEnumerable<string> Check(IReadOnlyList<string> pages, IReadOnlyList<string> tickets)
     {
-        var right = Faults.SelectMany(f => f.Pages.Concat(f.MayPage)).Concat(MayPage).Concat(Outage >= Felt ? OfAnOutage : []).ToHashSet();
+        var allowed = Faults.SelectMany(f => f.Pages.Concat(f.AllowedPages)).Concat(AllowedPages)
+            .Concat(OutageDuration >= MinPagingOutage ? OutagePages : []).ToHashSet();
         return
         [
-            .. pages.Where(p => !right.Contains(p)).Select(p => $"alerts: page for {p} was not expected"),
-            .. DemandedPages.Except(pages).Select(p => $"alerts: no page for {p}"),
-            .. DemandedTickets.Except(tickets).Select(t => $"alerts: no ticket for {t}"),
+            .. pages.Where(p => !allowed.Contains(p)).Select(p => $"alerts: page for {p} was not expected"),
+            .. RequiredPages.Except(pages).Select(p => $"alerts: no page for {p}"),
+            .. RequiredTickets.Except(tickets).Select(t => $"alerts: no ticket for {t}"),
         ];
     }
 
     /// <summary>Returns the longest period without a successful write through any endpoint.</summary>
     /// <param name="samples">The samples of all endpoints.</param>
     /// <param name="from">The time before which samples are ignored.</param>
-    public static TimeSpan LongestOutage(IEnumerable<Sample> samples, TimeSpan from)
+    public static TimeSpan GetLongestOutage(IEnumerable<ClientSample> samples, TimeSpan from)
     {
         var (last, longest) = (from, TimeSpan.Zero);
-        foreach (var end in samples.Where(s => s.IsWrite && s.Ending == Ending.Done && s.End > from).Select(s => s.End).Order())
+        foreach (var end in samples.Where(s => s.IsWrite && s.Outcome == RequestOutcome.Succeeded && s.EndedAt > from)
+            .Select(s => s.EndedAt).Order())
         {
             (longest, last) = (end - last > longest ? end - last : longest, end);
         }

@@ -8,154 +8,156 @@ namespace EtcdProbeExporter.Campaign.Truth;
 /// Checks the cluster-level metrics in every scrape. Split brain status and consistency violations are always checked. The leader, failure
 /// tolerance and writability are checked only if the ground truth was stable for the whole detection deadline.
 /// </summary>
-internal sealed partial class ClusterJudge(Judged episode)
+internal sealed partial class ClusterChecker(TrialData trial)
 {
-    private readonly List<Misjudgement> _wrong = [];
+    private readonly List<Misclassification> _misclassifications = [];
 
     /// <summary>The number of scrapes that were compared with the ground truth, by fact.</summary>
-    public Dictionary<string, int> Compared { get; } = [];
+    public Dictionary<string, int> ComparisonCounts { get; } = [];
 
-    public IReadOnlyList<Misjudgement> Judge()
+    public IReadOnlyList<Misclassification> Check()
     {
-        var warm = episode.Warm;
-        foreach (var look in episode.Exporter.Looks)
+        var warmedUpAt = trial.WarmedUpAt;
+        foreach (var scrape in trial.Exporter.Scrapes)
         {
-            JudgeAlways(look);
-            var (from, to) = episode.WindowOf(look);
-            if (from >= warm && episode.Ledger.VotersIn(from, to) is { } voters)
+            CheckInvariants(scrape);
+            var (from, to) = trial.GetWindow(scrape);
+            if (from >= warmedUpAt && trial.FaultLog.GetVoterCount(from, to) is { } voters)
             {
-                var picture = Picture.Of(episode, from, to, voters);
-                JudgeSettled(look, picture);
-                JudgeMembers(look, picture, voters, from, to);
+                var expected = ExpectedClusterState.Create(trial, from, to, voters);
+                CheckStableValues(scrape, expected);
+                CheckMembers(scrape, expected, voters, from, to);
             }
         }
 
-        foreach (var missing in episode.Ledger.Expected.Where(e => !episode.Exporter.Looks.Any(l => l.Violations.ContainsKey(e))))
+        foreach (var missing in trial.FaultLog.RequiredViolations.Where(e => !trial.Exporter.Scrapes.Any(l => l.Violations.ContainsKey(e))))
         {
-            _wrong.Add(new Misjudgement("cluster", $"never reported {missing}", missing, default, default));
+            _misclassifications.Add(new Misclassification("cluster", $"never reported {missing}", missing, default, default));
         }
 
-        JudgeLog();
-        return Misjudgement.Joined(_wrong, TimeSpan.FromSeconds(1));
+        CheckLogOutput();
+        return Misclassification.Merge(_misclassifications, TimeSpan.FromSeconds(1));
     }
 
-    private void JudgeAlways(Look look)
+    private void CheckInvariants(ScrapeSample scrape)
     {
-        var right = episode.Ledger.Allowed;
-        foreach (var verdict in look.Verdicts.Where(v => v == "confirmed" && !right.Contains(v)))
+        var allowed = trial.FaultLog.AllowedFindings;
+        foreach (var status in scrape.SplitBrainStates.Where(v => v == "confirmed" && !allowed.Contains(v)))
         {
-            Wrong(look, $"split brain {verdict}", "not confirmed");
+            AddMisclassification(scrape, $"split brain {status}", "not confirmed");
         }
 
-        foreach (var (kind, count) in look.Violations.Where(v => !right.Contains(v.Key)))
+        foreach (var (kind, count) in scrape.Violations.Where(v => !allowed.Contains(v.Key)))
         {
-            Wrong(look, $"violation {kind}", FormattableString.Invariant($"none, not {count}"));
+            AddMisclassification(scrape, $"violation {kind}", FormattableString.Invariant($"none, not {count}"));
         }
 
-        foreach (var where in look.InternalErrors.Keys)
+        foreach (var component in scrape.InternalErrors.Keys)
         {
-            Wrong(look, $"internal error in {where}", "none");
+            AddMisclassification(scrape, $"internal error in {component}", "none");
         }
     }
 
     // Checks the voter count, the leader's endpoint, the number of leadership claims and the kind of each endpoint.
-    private void JudgeMembers(Look look, Picture picture, int voters, TimeSpan from, TimeSpan to)
+    private void CheckMembers(ScrapeSample scrape, ExpectedClusterState expected, int voters, TimeSpan from, TimeSpan to)
     {
         // The exporter keeps the last member list while no member responds. The metric is absent until the first list arrives.
-        Compare(look, "voters", Text(look.Voters), Text(voters), picture.IsPlain && picture.Leader > 0 ? [] : ["absent"]);
-        if (picture.Leader > 0 && !episode.StatusWithheld)
+        Compare(scrape, "voters", Format(scrape.Voters), Format(voters), expected.IsObservable && expected.Leader > 0 ? [] : ["absent"]);
+        if (expected.Leader > 0 && !trial.IsStatusDenied)
         {
             Compare(
-                look, "leader_endpoint", look.LeaderEndpoint ?? "none", picture.LeaderEndpoint,
-                [.. picture.IsLeaderWell ? (string[])[] : [""], .. picture.IsPlain ? (string[])[] : ["none"]]);
+                scrape, "leader_endpoint", scrape.LeaderEndpoint ?? "none", expected.LeaderEndpoint,
+                [.. expected.IsLeaderHealthy ? (string[])[] : [""], .. expected.IsObservable ? (string[])[] : ["none"]]);
         }
 
-        if (picture.Claims is { } claims && !episode.StatusWithheld)
+        if (expected.LeaderClaims is { } claims && !trial.IsStatusDenied)
         {
-            var allowed = Enumerable.Range(claims.Least, claims.Most - claims.Least + 1).Select(t => Text(t)).ToArray();
+            var allowed = Enumerable.Range(claims.Min, claims.Max - claims.Min + 1).Select(t => Format(t)).ToArray();
             Compare(
-                look, "leaders_claimed", Text(look.LeadersClaimed), allowed[0],
-                [.. allowed[1..], .. picture.IsPlain ? (string[])[] : ["absent"]]);
+                scrape, "leaders_claimed", Format(scrape.LeadersClaimed), allowed[0],
+                [.. allowed[1..], .. expected.IsObservable ? (string[])[] : ["absent"]]);
         }
 
         // The kind is not checked for an endpoint that ever pointed to another cluster. It may be absent if the endpoint had a fault since
         // the exporter last started, because the exporter may never have reached it.
-        var started = episode.Exporter.Absences.Select(a => a.To).Append(episode.Exporter.Started).Max();
-        foreach (var (endpoint, _) in episode.Ledger.Lives.Where(l =>
-            l.Value.From < from && l.Value.To > to && !episode.Ledger.Injuries.Any(i => i.LeadsElsewhere && i.Endpoint == l.Key)))
+        var lastStartedAt = trial.Exporter.Downtimes.Select(a => a.To).Append(trial.Exporter.StartedAt).Max();
+        foreach (var (endpoint, _) in trial.FaultLog.EndpointLifetimes.Where(l =>
+            l.Value.From < from && l.Value.To > to && !trial.FaultLog.Effects.Any(i => i.PointsToOtherCluster && i.Endpoint == l.Key)))
         {
             Compare(
-                look, "kind", look.Kinds.GetValueOrDefault(endpoint, "absent"), episode.Others.Contains(endpoint) ? "proxy" : "member",
-                episode.Ledger.Injuries.Any(i => i.Endpoint == endpoint && i.Touches(started, to)) ? ["absent"] : []);
+                scrape, "kind", scrape.Kinds.GetValueOrDefault(endpoint, "absent"),
+                trial.NonMemberEndpoints.Contains(endpoint) ? "proxy" : "member",
+                trial.FaultLog.Effects.Any(i => i.Endpoint == endpoint && i.Overlaps(lastStartedAt, to)) ? ["absent"] : []);
         }
     }
 
-    private void JudgeSettled(Look look, Picture picture)
+    private void CheckStableValues(ScrapeSample scrape, ExpectedClusterState expected)
     {
-        if (picture.Leader is { } leader && !episode.StatusWithheld)
+        if (expected.Leader is { } leader && !trial.IsStatusDenied)
         {
             Compare(
-                look,
+                scrape,
                 "leader",
-                look.LeaderId ?? "none",
+                scrape.LeaderId ?? "none",
                 leader == 0 ? "none" : leader.ToString("x", CultureInfo.InvariantCulture),
-                picture.IsPlain ? [] : ["none"]);
+                expected.IsObservable ? [] : ["none"]);
             Compare(
-                look,
+                scrape,
                 "has_leader",
-                Text(look.HasLeader),
+                Format(scrape.HasLeader),
                 leader == 0 ? "0" : "1",
-                picture.IsUnheard ? ["absent", "0"] : picture.IsPlain ? [] : ["absent"]);
+                expected.AreAllUnresponsive ? ["absent", "0"] : expected.IsObservable ? [] : ["absent"]);
         }
 
-        if (picture.Writable is { } writable)
+        if (expected.Writable is { } writable)
         {
             // The metric is absent while the quota guard suspends writes, and when the exporter was paused while a write was due.
-            var stoodStill = episode.Late.Any(l => l.At >= look.Sent - episode.Bound && l.At <= look.Received);
-            string[] also = picture.IsFull ? ["absent", "0"] : stoodStill ? ["absent"] : [];
-            Compare(look, "writable", Text(look.Writable), writable ? "1" : "0", also);
+            var hostStalled = trial.HostStalls.Any(l => l.At >= scrape.SentAt - trial.Deadline && l.At <= scrape.ReceivedAt);
+            string[] alternatives = expected.IsQuotaExceeded ? ["absent", "0"] : hostStalled ? ["absent"] : [];
+            Compare(scrape, "writable", Format(scrape.Writable), writable ? "1" : "0", alternatives);
         }
 
-        if (picture.Tolerance is { } tolerance && !episode.StatusWithheld)
+        if (expected.Tolerance is { } tolerance && !trial.IsStatusDenied)
         {
             // Without a leader, responding members may be partitioned from each other, so the exporter may omit the tolerance.
-            var mayBeUnknown = picture.Leader is null or 0 && look.HasLeader != 1;
-            var allowed = Enumerable.Range(tolerance.Least, tolerance.Most - tolerance.Least + 1).Select(t => Text(t))
+            var mayBeUnknown = expected.Leader is null or 0 && scrape.HasLeader != 1;
+            var allowed = Enumerable.Range(tolerance.Min, tolerance.Max - tolerance.Min + 1).Select(t => Format(t))
                 .Concat(mayBeUnknown ? ["absent"] : []).ToArray();
-            Compare(look, "failure_tolerance", Text(look.Tolerance), allowed[0], allowed[1..]);
+            Compare(scrape, "failure_tolerance", Format(scrape.FailureTolerance), allowed[0], allowed[1..]);
         }
     }
 
     // Checks the terms in the log output. The claimant with the highest term must never be reported as the stale leader.
-    private void JudgeLog()
+    private void CheckLogOutput()
     {
-        foreach (Match match in StaleLine().Matches(episode.Exporter.Log))
+        foreach (Match match in StaleLeaderRegex().Matches(trial.Exporter.Log))
         {
-            var (stale, follows) = (
+            var (staleTerm, currentTerm) = (
                 ulong.Parse(match.Groups[1].Value, CultureInfo.InvariantCulture),
                 ulong.Parse(match.Groups[2].Value, CultureInfo.InvariantCulture));
-            if (stale > follows)
+            if (staleTerm > currentTerm)
             {
-                _wrong.Add(new Misjudgement("cluster", match.Value, "the stale leader has the lower term", default, default));
+                _misclassifications.Add(
+                    new Misclassification("cluster", match.Value, "the stale leader has the lower term", default, default));
             }
         }
     }
 
-    private void Compare(Look look, string fact, string said, string right, params string[] also)
+    private void Compare(ScrapeSample scrape, string fact, string actual, string expected, params string[] alternatives)
     {
-        Compared[fact] = Compared.GetValueOrDefault(fact) + 1;
-        if (said != right && !also.Contains(said))
+        ComparisonCounts[fact] = ComparisonCounts.GetValueOrDefault(fact) + 1;
+        if (actual != expected && !alternatives.Contains(actual))
         {
-            Wrong(look, $"{fact} {said}", string.Join("|", also.Prepend(right)));
+            AddMisclassification(scrape, $"{fact} {actual}", string.Join("|", alternatives.Prepend(expected)));
         }
     }
 
-    private void Wrong(Look look, string said, string right) =>
-        _wrong.Add(new Misjudgement("cluster", said, right, look.Sent, look.Received));
+    private void AddMisclassification(ScrapeSample scrape, string actual, string expected) =>
+        _misclassifications.Add(new Misclassification("cluster", actual, expected, scrape.SentAt, scrape.ReceivedAt));
 
-    private static string Text(double? value) => value?.ToString(CultureInfo.InvariantCulture) ?? "absent";
+    private static string Format(double? value) => value?.ToString(CultureInfo.InvariantCulture) ?? "absent";
 
     // The terms have no log fields of their own, so they are read from the evidence text.
     [GeneratedRegex(@"stale leader: [^""]* at term (\d+)\W+the cluster follows [^""]*? at term (\d+)", RegexOptions.IgnoreCase)]
-    private static partial Regex StaleLine();
+    private static partial Regex StaleLeaderRegex();
 }

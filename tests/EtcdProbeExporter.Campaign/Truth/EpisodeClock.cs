@@ -3,12 +3,12 @@ using System.Diagnostics;
 namespace EtcdProbeExporter.Campaign.Truth;
 
 /// <summary>Measures the time since the start of a trial. All timestamps that are compared come from this clock.</summary>
-internal sealed class EpisodeClock
+internal sealed class TrialClock
 {
-    private readonly Stopwatch _watch = Stopwatch.StartNew();
+    private readonly Stopwatch _stopwatch = Stopwatch.StartNew();
 
-    public TimeSpan Now => _watch.Elapsed;
+    public TimeSpan Now => _stopwatch.Elapsed;
 
     /// <summary>The wall-clock time at which the trial started.</summary>
-    public DateTimeOffset Began { get; } = DateTimeOffset.UtcNow;
+    public DateTimeOffset StartedAt { get; } = DateTimeOffset.UtcNow;
 }

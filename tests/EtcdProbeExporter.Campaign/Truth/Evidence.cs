@@ -3,71 +3,72 @@ using EtcdProbeExporter.Campaign.Client;
 namespace EtcdProbeExporter.Campaign.Truth;
 
 /// <summary>Derives the endpoint states that the independent client's results justify, using latencies and etcd's error text.</summary>
-internal static class Evidence
+internal static class ClientEvidence
 {
     /// <summary>
     /// The latency that may indicate an election. An election of a few hundred milliseconds delays a put by as much, and can fall between
     /// two Status polls.
     /// </summary>
-    private static readonly TimeSpan Election = TimeSpan.FromMilliseconds(400);
+    private static readonly TimeSpan MinElectionLatency = TimeSpan.FromMilliseconds(400);
 
-    private static readonly string[] Silences = [.. States.Dead, .. States.Silent];
-    private static readonly string[] Waits = [.. States.Stalled, .. States.NoLeader]; // etcd times out after 7 s.
+    private static readonly string[] NoResponseStates = [.. StateSets.Unreachable, .. StateSets.Unresponsive];
+    private static readonly string[] TimeoutStates = [.. StateSets.Stalled, .. StateSets.NoLeader]; // etcd times out after 7 s.
 
-    private static readonly (string Words, string[] States)[] Errors =
+    private static readonly (string ErrorText, string[] States)[] StatesByError =
     [
-        ("no leader", Waits),
-        ("leader changed", Waits),
-        ("timed out", Waits),
-        ("deadline exceeded", Waits),
-        ("space exceeded", States.Full),
-        ("corrupt cluster", States.Corrupt),
-        ("learner", States.Learner),
-        ("too many requests", States.Overloaded),
-        ("server stopped", Silences),
-        ("unavailable", Silences),
-        ("refused", Silences),
-        ("closing", Silences),
+        ("no leader", TimeoutStates),
+        ("leader changed", TimeoutStates),
+        ("timed out", TimeoutStates),
+        ("deadline exceeded", TimeoutStates),
+        ("space exceeded", StateSets.NoSpace),
+        ("corrupt cluster", StateSets.Corrupt),
+        ("learner", StateSets.Learner),
+        ("too many requests", StateSets.Overloaded),
+        ("server stopped", NoResponseStates),
+        ("unavailable", NoResponseStates),
+        ("refused", NoResponseStates),
+        ("closing", NoResponseStates),
     ];
 
     /// <summary>Returns whether etcd rejected the independent client's own credentials, which is no evidence about the member.</summary>
-    public static bool IsOwnLogin(Sample sample) =>
-        sample.Ending == Ending.Refused
-            && (sample.Text.Contains("auth", StringComparison.Ordinal) || sample.Text.Contains("user name", StringComparison.Ordinal));
+    public static bool IsAuthFailure(ClientSample sample) =>
+        sample.Outcome == RequestOutcome.Rejected
+            && (sample.Error.Contains("auth", StringComparison.Ordinal) || sample.Error.Contains("user name", StringComparison.Ordinal));
 
     /// <summary>Returns whether the sample is a write that did not fail during authentication.</summary>
-    public static bool IsOfWrites(Sample sample) => sample.IsWrite && !IsOwnLogin(sample) && sample.Text != Sample.InLogin;
+    public static bool IsWriteAttempt(ClientSample sample) =>
+        sample.IsWrite && !IsAuthFailure(sample) && sample.Error != ClientSample.LoginTimeoutError;
 
     /// <summary>Returns the states, other than healthy, that the samples justify.</summary>
     /// <param name="samples">The samples of one endpoint in one window.</param>
     /// <param name="timeout">The exporter's probe timeout. A request that takes half of it here may time out in the exporter.</param>
-    public static HashSet<string> Explains(IReadOnlyList<Sample> samples, TimeSpan timeout)
+    public static HashSet<string> GetJustifiedStates(IReadOnlyList<ClientSample> samples, TimeSpan timeout)
     {
-        var explained = new HashSet<string>();
-        foreach (var sample in samples.Where(s => !IsOwnLogin(s)))
+        var justified = new HashSet<string>();
+        foreach (var sample in samples.Where(s => !IsAuthFailure(s)))
         {
-            explained.UnionWith(Of(sample, timeout));
+            justified.UnionWith(GetStatesForSample(sample, timeout));
         }
 
         // A write that is merely slow does not justify a stalled state, because the exporter's write completed too.
-        if (samples.Any(s => s.IsWrite && s.Ending is (Ending.Done or Ending.Silence) && IsTooLate(s, timeout)))
+        if (samples.Any(s => s.IsWrite && s.Outcome is (RequestOutcome.Succeeded or RequestOutcome.TimedOut) && IsNearTimeout(s, timeout)))
         {
-            explained.UnionWith(States.Stalled);
+            justified.UnionWith(StateSets.Stalled);
         }
 
         // A write sent to a deposed leader never completes, even if the election was brief.
-        if (samples.Select(s => s.Status).OfType<StatusAnswer>().Select(s => s.Term).Distinct().Count() > 1)
+        if (samples.Select(s => s.Status).OfType<ObservedStatus>().Select(s => s.Term).Distinct().Count() > 1)
         {
-            explained.UnionWith(Waits);
+            justified.UnionWith(TimeoutStates);
         }
 
         // When both writes and Status time out, a client cannot distinguish a hung member from a network outage or high RTT.
-        if (samples.Any(s => s.IsWrite && IsTooLate(s, timeout)) && samples.Any(s => !s.IsWrite && IsTooLate(s, timeout)))
+        if (samples.Any(s => s.IsWrite && IsNearTimeout(s, timeout)) && samples.Any(s => !s.IsWrite && IsNearTimeout(s, timeout)))
         {
-            explained.UnionWith(States.Hangs);
+            justified.UnionWith(StateSets.Hung);
         }
 
-        return explained;
+        return justified;
     }
 
     /// <summary>
@@ -76,74 +77,76 @@ internal static class Evidence
     /// </summary>
     /// <param name="samples">The samples of one endpoint in one window.</param>
     /// <param name="interval">The exporter's probe interval.</param>
-    public static bool MayCostSlots(IReadOnlyList<Sample> samples, TimeSpan interval) => samples.Any(s => s.Duration >= interval / 2);
+    public static bool MaySkipTicks(IReadOnlyList<ClientSample> samples, TimeSpan interval) => samples.Any(s => s.Duration >= interval / 2);
 
     /// <summary>Returns the periods in which consecutive writes timed out, with a successful write both before and after.</summary>
-    public static IEnumerable<(TimeSpan From, TimeSpan To)> Hangs(IReadOnlyList<Sample> samples)
+    public static IEnumerable<(TimeSpan From, TimeSpan To)> FindWriteStalls(IReadOnlyList<ClientSample> samples)
     {
-        (TimeSpan From, TimeSpan To)? hang = null;
-        var served = false;
-        foreach (var write in samples.Where(IsOfWrites).OrderBy(s => s.Start))
+        (TimeSpan From, TimeSpan To)? stall = null;
+        var lastSucceeded = false;
+        foreach (var write in samples.Where(IsWriteAttempt).OrderBy(s => s.SentAt))
         {
-            if (write.Ending == Ending.Silence)
+            if (write.Outcome == RequestOutcome.TimedOut)
             {
-                hang = (hang?.From ?? write.Start, write.End);
+                stall = (stall?.From ?? write.SentAt, write.EndedAt);
                 continue;
             }
 
-            if (write.Ending == Ending.Done && served && hang is { } ended)
+            if (write.Outcome == RequestOutcome.Succeeded && lastSucceeded && stall is { } ended)
             {
                 yield return ended;
             }
 
-            (hang, served) = (null, write.Ending == Ending.Done);
+            (stall, lastSucceeded) = (null, write.Outcome == RequestOutcome.Succeeded);
         }
     }
 
     /// <summary>Returns the start of the first write if all writes failed, or null if any succeeded or there were none.</summary>
-    public static TimeSpan? NothingWrittenSince(IReadOnlyList<Sample> samples)
+    public static TimeSpan? GetWriteOutageStart(IReadOnlyList<ClientSample> samples)
     {
-        var writes = samples.Where(IsOfWrites).ToList();
-        return writes.Count > 0 && writes.TrueForAll(s => s.Ending != Ending.Done) ? writes.Min(s => s.Start) : null;
+        var writes = samples.Where(IsWriteAttempt).ToList();
+        return writes.Count > 0 && writes.TrueForAll(s => s.Outcome != RequestOutcome.Succeeded) ? writes.Min(s => s.SentAt) : null;
     }
 
     /// <summary>Returns whether all requests succeeded quickly and the member had a leader throughout.</summary>
-    public static bool IsCalm(IReadOnlyList<Sample> samples, TimeSpan timeout) =>
-        samples.Any(s => s.IsWrite) && samples.All(s => s.Ending == Ending.Done && Of(s, timeout).Length == 0);
+    public static bool IsHealthy(IReadOnlyList<ClientSample> samples, TimeSpan timeout) =>
+        samples.Any(s => s.IsWrite)
+            && samples.All(s => s.Outcome == RequestOutcome.Succeeded && GetStatesForSample(s, timeout).Length == 0);
 
     /// <summary>Returns whether the request was slow enough that the exporter's equivalent may have timed out.</summary>
-    public static bool IsTooLate(Sample sample, TimeSpan timeout) => sample.Ending == Ending.Silence || sample.Duration >= timeout * 0.8;
+    public static bool IsNearTimeout(ClientSample sample, TimeSpan timeout) =>
+        sample.Outcome == RequestOutcome.TimedOut || sample.Duration >= timeout * 0.8;
 
-    private static string[] Of(Sample sample, TimeSpan timeout)
+    private static string[] GetStatesForSample(ClientSample sample, TimeSpan timeout)
     {
-        if (sample.Ending == Ending.Refused)
+        if (sample.Outcome == RequestOutcome.Rejected)
         {
-            var known = Errors.FirstOrDefault(e => sample.Text.Contains(e.Words, StringComparison.OrdinalIgnoreCase));
-            return known.States ?? States.Hangs;
+            var known = StatesByError.FirstOrDefault(e => sample.Error.Contains(e.ErrorText, StringComparison.OrdinalIgnoreCase));
+            return known.States ?? StateSets.Hung;
         }
 
-        if (sample.Ending == Ending.NoConnection)
+        if (sample.Outcome == RequestOutcome.ConnectionFailed)
         {
-            return Silences;
+            return NoResponseStates;
         }
 
         List<string> states = [];
-        if (sample.Ending == Ending.Silence || sample.Duration >= timeout / 2)
+        if (sample.Outcome == RequestOutcome.TimedOut || sample.Duration >= timeout / 2)
         {
-            states.AddRange(sample.IsWrite ? States.Slow : [.. States.Slow, .. States.Defragmenting]);
+            states.AddRange(sample.IsWrite ? StateSets.Slow : [.. StateSets.Slow, .. StateSets.Defragmenting]);
         }
 
-        if (sample.Ending == Ending.Silence || sample.Duration >= Election)
+        if (sample.Outcome == RequestOutcome.TimedOut || sample.Duration >= MinElectionLatency)
         {
-            states.AddRange(States.NoLeader);
+            states.AddRange(StateSets.NoLeader);
         }
 
         if (sample.Status is { } status)
         {
-            states.AddRange(status.Leader == 0 ? Waits : []);
-            states.AddRange(status.IsLearner ? States.Learner : []);
-            states.AddRange(status.Errors.Contains("NOSPACE", StringComparison.Ordinal) ? States.Full : []);
-            states.AddRange(status.Errors.Contains("CORRUPT", StringComparison.Ordinal) ? States.Corrupt : []);
+            states.AddRange(status.Leader == 0 ? TimeoutStates : []);
+            states.AddRange(status.IsLearner ? StateSets.Learner : []);
+            states.AddRange(status.Errors.Contains("NOSPACE", StringComparison.Ordinal) ? StateSets.NoSpace : []);
+            states.AddRange(status.Errors.Contains("CORRUPT", StringComparison.Ordinal) ? StateSets.Corrupt : []);
         }
 
         return [.. states];

@@ -4,17 +4,17 @@ namespace EtcdProbeExporter.Campaign.Truth;
 /// Measures host stalls with a thread that sleeps and records how late it wakes up. Several clusters and exporters share two cores, so the
 /// exporter may be late by the same amount. That delay does not count against the detection deadline.
 /// </summary>
-internal sealed class LagMeter : IDisposable
+internal sealed class HostLagMonitor : IDisposable
 {
-    private static readonly TimeSpan Nap = TimeSpan.FromMilliseconds(20);
-    private static readonly TimeSpan Noticed = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan SleepInterval = TimeSpan.FromMilliseconds(20);
+    private static readonly TimeSpan MinStallDuration = TimeSpan.FromMilliseconds(100);
 
-    private readonly List<(TimeSpan At, TimeSpan Late)> _late = [];
-    private readonly EpisodeClock _clock;
+    private readonly List<(TimeSpan At, TimeSpan Duration)> _stalls = [];
+    private readonly TrialClock _clock;
     private readonly ManualResetEventSlim _stop = new();
     private readonly Thread _thread;
 
-    public LagMeter(EpisodeClock clock)
+    public HostLagMonitor(TrialClock clock)
     {
         _clock = clock;
         _thread = new Thread(Measure) { IsBackground = true, Name = "lag meter" };
@@ -22,18 +22,18 @@ internal sealed class LagMeter : IDisposable
     }
 
     /// <summary>The end time and duration of each stall.</summary>
-    public IReadOnlyList<(TimeSpan At, TimeSpan Late)> Late
+    public IReadOnlyList<(TimeSpan At, TimeSpan Duration)> Stalls
     {
         get
         {
-            lock (_late)
+            lock (_stalls)
             {
-                return [.. _late];
+                return [.. _stalls];
             }
         }
     }
 
-    public TimeSpan Total => new(Late.Sum(l => l.Late.Ticks));
+    public TimeSpan Total => new(Stalls.Sum(l => l.Duration.Ticks));
 
     public void Dispose()
     {
@@ -44,17 +44,17 @@ internal sealed class LagMeter : IDisposable
 
     private void Measure()
     {
-        var before = _clock.Now;
-        while (!_stop.Wait(Nap))
+        var previous = _clock.Now;
+        while (!_stop.Wait(SleepInterval))
         {
             var now = _clock.Now;
-            var late = now - before - Nap;
-            before = now;
-            if (late >= Noticed)
+            var lag = now - previous - SleepInterval;
+            previous = now;
+            if (lag >= MinStallDuration)
             {
-                lock (_late)
+                lock (_stalls)
                 {
-                    _late.Add((now, late));
+                    _stalls.Add((now, lag));
                 }
             }
         }

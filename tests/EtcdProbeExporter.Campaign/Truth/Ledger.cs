@@ -1,116 +1,116 @@
 namespace EtcdProbeExporter.Campaign.Truth;
 
 /// <summary>Records everything that the fault injector did in one trial, and what the exporter must report as a result.</summary>
-internal sealed class Ledger(EpisodeClock clock)
+internal sealed class FaultLog(TrialClock clock)
 {
-    private readonly List<Injury> _injuries = [];
-    private readonly List<(TimeSpan At, int Voters)> _voters = [];
-    private readonly HashSet<string> _allowed = [];
-    private readonly List<(TimeSpan At, string What)> _deeds = [];
+    private readonly List<FaultEffect> _effects = [];
+    private readonly List<(TimeSpan At, int Voters)> _voterCounts = [];
+    private readonly HashSet<string> _allowedFindings = [];
+    private readonly List<(TimeSpan At, string Message)> _entries = [];
 
-    public IReadOnlyList<Injury> Injuries => _injuries;
+    public IReadOnlyList<FaultEffect> Effects => _effects;
 
     /// <summary>The consistency violations and split brain states that the faults justify. See <see cref="Allow"/>.</summary>
-    public IReadOnlySet<string> Allowed => _allowed;
+    public IReadOnlySet<string> AllowedFindings => _allowedFindings;
 
     /// <summary>The consistency violations that the exporter must report.</summary>
-    public HashSet<string> Expected { get; } = [];
+    public HashSet<string> RequiredViolations { get; } = [];
 
-    public List<Trouble> Troubles { get; } = [];
+    public List<ExpectedProblem> ExpectedProblems { get; } = [];
 
     /// <summary>The time at which the first fault was injected.</summary>
-    public TimeSpan FirstFault { get; private set; } = TimeSpan.MaxValue;
+    public TimeSpan FirstFaultAt { get; private set; } = TimeSpan.MaxValue;
 
     /// <summary>Pages that are allowed because of the severity of a fault.</summary>
-    public HashSet<string> MayPage { get; } = [];
+    public HashSet<string> AllowedPages { get; } = [];
 
     /// <summary>Tickets that are required because of the member that a fault targeted.</summary>
-    public HashSet<string> Tickets { get; } = [];
+    public HashSet<string> RequiredTickets { get; } = [];
 
-    public IReadOnlyList<(TimeSpan At, string What)> Deeds => _deeds;
+    public IReadOnlyList<(TimeSpan At, string Message)> Entries => _entries;
 
     /// <summary>The period during which each endpoint existed.</summary>
-    public Dictionary<string, (TimeSpan From, TimeSpan To)> Lives { get; } = [];
+    public Dictionary<string, (TimeSpan From, TimeSpan To)> EndpointLifetimes { get; } = [];
 
     /// <summary>The endpoints that a fault targeted, however briefly, and when.</summary>
-    public List<(TimeSpan At, string Endpoint)> Taken { get; } = [];
+    public List<(TimeSpan At, string Endpoint)> TargetedEndpoints { get; } = [];
 
     /// <summary>The endpoints whose data was corrupted, and when. Corruption persists, however late a hash comparison detects it.</summary>
-    public List<(TimeSpan At, string Endpoint)> Corrupted { get; } = [];
+    public List<(TimeSpan At, string Endpoint)> CorruptedEndpoints { get; } = [];
 
-    public void Take(string endpoint) => Taken.Add((clock.Now, endpoint));
+    public void RecordTarget(string endpoint) => TargetedEndpoints.Add((clock.Now, endpoint));
 
-    public void Note(string what)
+    public void Write(string message)
     {
-        lock (_deeds)
+        lock (_entries)
         {
-            _deeds.Add((clock.Now, what));
+            _entries.Add((clock.Now, message));
         }
     }
 
     public void BeginFault(string name)
     {
-        FirstFault = Min(FirstFault, clock.Now);
-        Note($"injecting fault: {name}");
+        FirstFaultAt = Min(FirstFaultAt, clock.Now);
+        Write($"injecting fault: {name}");
     }
 
-    public void Add(Injury injury) => _injuries.Add(injury);
+    public void Add(FaultEffect effect) => _effects.Add(effect);
 
-    public void Allow(string violationOrVerdict) => _allowed.Add(violationOrVerdict);
+    public void Allow(string finding) => _allowedFindings.Add(finding);
 
-    public void Expect(string violation) => Expected.Add(violation);
+    public void RequireViolation(string violation) => RequiredViolations.Add(violation);
 
-    public void SetVoters(int voters) => _voters.Add((clock.Now, voters));
+    public void SetVoterCount(int voters) => _voterCounts.Add((clock.Now, voters));
 
     /// <summary>Returns the number of voting members, or null if it is unknown or changed during the window.</summary>
-    public int? VotersIn(TimeSpan from, TimeSpan to) =>
-        _voters.Exists(v => v.At > from && v.At <= to)
+    public int? GetVoterCount(TimeSpan from, TimeSpan to) =>
+        _voterCounts.Exists(v => v.At > from && v.At <= to)
             ? null
-            : _voters.LastOrDefault(v => v.At <= from) is { Voters: > 0 } last
+            : _voterCounts.LastOrDefault(v => v.At <= from) is { Voters: > 0 } last
             ? last.Voters
             : null;
 
     /// <summary>
     /// Records the effects and injects the fault. Returns a function that repairs the fault and marks the effects as ended.
     /// </summary>
-    public async Task<Func<Task>> HoldAsync(IReadOnlyList<Injury> injuries, Func<Task> begin, Func<Task> end)
+    public async Task<Func<Task>> InjectAsync(IReadOnlyList<FaultEffect> effects, Func<Task> inject, Func<Task> repair)
     {
-        foreach (var injury in injuries)
+        foreach (var effect in effects)
         {
-            injury.From = clock.Now;
-            Add(injury);
+            effect.StartedAt = clock.Now;
+            Add(effect);
         }
 
         try
         {
-            await begin();
+            await inject();
         }
         catch
         {
-            foreach (var injury in injuries)
+            foreach (var effect in effects)
             {
-                injury.Ending = injury.To = clock.Now;
+                effect.RepairStartedAt = effect.EndedAt = clock.Now;
             }
 
             throw;
         }
 
-        foreach (var injury in injuries)
+        foreach (var effect in effects)
         {
-            injury.Confirmed = clock.Now;
+            effect.ConfirmedAt = clock.Now;
         }
 
         return async () =>
         {
-            foreach (var injury in injuries)
+            foreach (var effect in effects)
             {
-                injury.Ending = Min(injury.Ending, clock.Now);
+                effect.RepairStartedAt = Min(effect.RepairStartedAt, clock.Now);
             }
 
-            await end();
-            foreach (var injury in injuries)
+            await repair();
+            foreach (var effect in effects)
             {
-                injury.To = clock.Now;
+                effect.EndedAt = clock.Now;
             }
         };
     }

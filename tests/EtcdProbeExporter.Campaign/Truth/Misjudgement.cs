@@ -1,33 +1,33 @@
 namespace EtcdProbeExporter.Campaign.Truth;
 
 /// <summary>A value that the exporter reported and that contradicts the ground truth.</summary>
-/// <param name="About">The endpoint, or "cluster".</param>
-/// <param name="Said">The value that the exporter reported.</param>
-/// <param name="Right">The values that would have been correct.</param>
+/// <param name="Subject">The endpoint, or "cluster".</param>
+/// <param name="Actual">The value that the exporter reported.</param>
+/// <param name="Expected">The values that would have been correct.</param>
 /// <param name="From">The time of the first scrape with this value.</param>
 /// <param name="To">The time of the last consecutive scrape with this value.</param>
-internal sealed record Misjudgement(string About, string Said, string Right, TimeSpan From, TimeSpan To)
+internal sealed record Misclassification(string Subject, string Actual, string Expected, TimeSpan From, TimeSpan To)
 {
     public override string ToString() =>
-        FormattableString.Invariant($"{From.TotalSeconds:0.0}-{To.TotalSeconds:0.0} s: {About} {Said}; expected: {Right}");
+        FormattableString.Invariant($"{From.TotalSeconds:0.0}-{To.TotalSeconds:0.0} s: {Subject} {Actual}; expected: {Expected}");
 
-    /// <summary>Merges identical misclassifications that are at most <paramref name="gap"/> apart.</summary>
-    public static IReadOnlyList<Misjudgement> Joined(IEnumerable<Misjudgement> single, TimeSpan gap)
+    /// <summary>Merges identical misclassifications that are at most <paramref name="maxGap"/> apart.</summary>
+    public static IReadOnlyList<Misclassification> Merge(IEnumerable<Misclassification> items, TimeSpan maxGap)
     {
-        var joined = new List<Misjudgement>();
-        foreach (var next in single.OrderBy(m => m.From))
+        var merged = new List<Misclassification>();
+        foreach (var next in items.OrderBy(m => m.From))
         {
-            var last = joined.FindLastIndex(m => m.About == next.About && m.Said == next.Said && next.From - m.To <= gap);
+            var last = merged.FindLastIndex(m => m.Subject == next.Subject && m.Actual == next.Actual && next.From - m.To <= maxGap);
             if (last >= 0)
             {
-                joined[last] = joined[last] with { To = next.To };
+                merged[last] = merged[last] with { To = next.To };
             }
             else
             {
-                joined.Add(next);
+                merged.Add(next);
             }
         }
 
-        return joined;
+        return merged;
     }
 }

@@ -7,61 +7,67 @@ namespace EtcdProbeExporter.Campaign.Truth;
 /// is unknown or changed during the window.
 /// </summary>
 /// <param name="Leader">The leader that all participating voters agree on, or 0 if they all report no leader.</param>
-/// <param name="IsPlain">Whether every member responded in time and accepted the exporter's credentials. If false, the exporter may omit a
-/// value, but must not report a wrong one.</param>
+/// <param name="IsObservable">Whether every member responded in time and accepted the exporter's credentials. If false, the exporter may
+/// omit a value, but must not report a wrong one.</param>
 /// <param name="Writable">True if writes succeeded throughout, or false if none did.</param>
 /// <param name="Tolerance">The accepted range of the failure tolerance.</param>
-/// <param name="IsFull">Whether writes fail because the quota is exceeded.</param>
-internal sealed record Picture(ulong? Leader, bool IsPlain, bool? Writable, (int Least, int Most)? Tolerance, bool IsFull)
+/// <param name="IsQuotaExceeded">Whether writes fail because the quota is exceeded.</param>
+internal sealed record ExpectedClusterState(
+    ulong? Leader, bool IsObservable, bool? Writable, (int Min, int Max)? Tolerance, bool IsQuotaExceeded)
 {
     /// <summary>The accepted range of members that claim leadership in their latest status, or null if unknown.</summary>
-    public (int Least, int Most)? Claims { get; private init; }
+    public (int Min, int Max)? LeaderClaims { get; private init; }
 
     /// <summary>Whether every member responded too late, so that the exporter cannot distinguish them from stopped members.</summary>
-    public bool IsUnheard { get; private init; }
+    public bool AreAllUnresponsive { get; private init; }
 
     /// <summary>The leader's endpoint, or an empty string if the leader is not probed.</summary>
     public string LeaderEndpoint { get; private init; } = "";
 
     /// <summary>Whether the leader's endpoint has no fault, in which case the exporter must report it.</summary>
-    public bool IsLeaderWell { get; private init; }
+    public bool IsLeaderHealthy { get; private init; }
 
-    public static Picture Of(Judged episode, TimeSpan from, TimeSpan to, int voters)
+    public static ExpectedClusterState Create(TrialData trial, TimeSpan from, TimeSpan to, int voters)
     {
-        var endpoints = episode.Ledger.Lives.Where(l => l.Value.From < from && l.Value.To > to && !episode.Others.Contains(l.Key))
+        var endpoints =
+            trial.FaultLog.EndpointLifetimes.Where(l => l.Value.From < from && l.Value.To > to && !trial.NonMemberEndpoints.Contains(l.Key))
             .Select(l => l.Key)
-            .Select(e => Seen.In(episode, e, from, to))
+            .Select(e => EndpointWindow.Create(trial, e, from, to))
             .ToList();
-        var comesOrGoes = episode.Ledger.Lives.Any(l =>
-            !episode.Others.Contains(l.Key) && ((l.Value.From >= from && l.Value.From <= to) || (l.Value.To >= from && l.Value.To <= to)));
-        comesOrGoes |= endpoints.Exists(e => e.Injuries.Exists(i => i.LeadsElsewhere || (i.IsNoMember && !i.Covers(from, to))));
-        endpoints.RemoveAll(e => e.Injuries.Exists(i => i.LeadsElsewhere || i.IsNoMember));
-        var leader = comesOrGoes ? null : LeaderOf(endpoints, voters);
-        var writes = endpoints.SelectMany(e => e.Samples).Where(Evidence.IsOfWrites).ToList();
-        bool? writable = endpoints.Exists(e => e.Injuries.Count == 0 && Evidence.IsCalm(e.Samples, episode.Timeout)) ? true
-            : Evidence.NothingWrittenSince(writes) is { } since && since <= from
-                && endpoints.TrueForAll(e => !episode.HasElected(e.Endpoint, since, to)) && !MayWriteFirst(endpoints, to) ? false
+        var membershipChanged = trial.FaultLog.EndpointLifetimes.Any(l =>
+            !trial.NonMemberEndpoints.Contains(l.Key)
+                && ((l.Value.From >= from && l.Value.From <= to) || (l.Value.To >= from && l.Value.To <= to)));
+        membershipChanged |= endpoints.Exists(
+            e => e.Effects.Exists(i => i.PointsToOtherCluster || (i.IsMemberRemoved && !i.Covers(from, to))));
+        endpoints.RemoveAll(e => e.Effects.Exists(i => i.PointsToOtherCluster || i.IsMemberRemoved));
+        var leader = membershipChanged ? null : GetLeader(endpoints, voters);
+        var writes = endpoints.SelectMany(e => e.Samples).Where(ClientEvidence.IsWriteAttempt).ToList();
+        bool? writable = endpoints.Exists(e => e.Effects.Count == 0 && ClientEvidence.IsHealthy(e.Samples, trial.Timeout)) ? true
+            : ClientEvidence.GetWriteOutageStart(writes) is { } since && since <= from
+                && endpoints.TrueForAll(e => !trial.HasTermChanged(e.Endpoint, since, to)) && !MayExporterWriteSucceed(endpoints, to)
+                    ? false
             : null;
-        var isRefused = endpoints.Exists(e => e.Injuries.Exists(i => i.States.Contains("unauthorized")));
+        var isUnauthorized = endpoints.Exists(e => e.Effects.Exists(i => i.States.Contains("unauthorized")));
         // An unauthorized exporter cannot observe whether other clients can write.
-        writable = isRefused ? null : writable;
-        var isFull = writes.Exists(s => s.Text.Contains("space exceeded", StringComparison.Ordinal))
-            || endpoints.Exists(e => e.Injuries.Exists(c => c.States.Contains("no_space")));
-        var isLate = endpoints.Exists(e => e.Samples.Any(s => !s.IsWrite && Evidence.IsTooLate(s, episode.Timeout)));
-        var isPlain = !isRefused && !isLate;
-        var tolerance = comesOrGoes || LedAstray(episode, from)
+        writable = isUnauthorized ? null : writable;
+        var isQuotaExceeded = writes.Exists(s => s.Error.Contains("space exceeded", StringComparison.Ordinal))
+            || endpoints.Exists(e => e.Effects.Exists(c => c.States.Contains("no_space")));
+        var isStatusSlow = endpoints.Exists(e => e.Samples.Any(s => !s.IsWrite && ClientEvidence.IsNearTimeout(s, trial.Timeout)));
+        var isObservable = !isUnauthorized && !isStatusSlow;
+        var tolerance = membershipChanged || HasUnidentifiedEndpoint(trial, from)
             ? null
-            : ToleranceOf(endpoints, voters, leader, writable, episode.Timeout);
-        var leading = endpoints.Find(e => e.Identities.Contains(leader));
-        return new Picture(leader, isPlain, writable, tolerance, isFull)
+            : GetToleranceRange(endpoints, voters, leader, writable, trial.Timeout);
+        var leaderWindow = endpoints.Find(e => e.MemberIds.Contains(leader));
+        return new ExpectedClusterState(leader, isObservable, writable, tolerance, isQuotaExceeded)
         {
             // The exporter cannot see the claim of a leader whose Status takes longer than the probe timeout.
-            Claims = comesOrGoes || leader is null || isLate
+            LeaderClaims = membershipChanged || leader is null || isStatusSlow
                 ? null
-                : (endpoints.Count(e => e.Claims == true), endpoints.Count(e => e.Claims != false)),
-            IsUnheard = endpoints.TrueForAll(e => e.Samples.Any(s => !s.IsWrite && Evidence.IsTooLate(s, episode.Timeout))),
-            LeaderEndpoint = leading?.Endpoint ?? "",
-            IsLeaderWell = leading is { Injuries.Count: 0 },
+                : (endpoints.Count(e => e.ClaimsLeadership == true), endpoints.Count(e => e.ClaimsLeadership != false)),
+            AreAllUnresponsive =
+                endpoints.TrueForAll(e => e.Samples.Any(s => !s.IsWrite && ClientEvidence.IsNearTimeout(s, trial.Timeout))),
+            LeaderEndpoint = leaderWindow?.Endpoint ?? "",
+            IsLeaderHealthy = leaderWindow is { Effects.Count: 0 },
         };
     }
 
@@ -69,26 +75,28 @@ internal sealed record Picture(ulong? Leader, bool IsPlain, bool? Writable, (int
     /// Returns whether the exporter's writes may succeed while the client's time out. This happens when a fault is repaired while the
     /// client is still waiting on an earlier request, or when the faults only slow writes down.
     /// </summary>
-    private static bool MayWriteFirst(List<Seen> endpoints, TimeSpan to)
+    private static bool MayExporterWriteSucceed(List<EndpointWindow> endpoints, TimeSpan to)
     {
-        var injuries = endpoints.SelectMany(e => e.Injuries).ToList();
-        return injuries.Exists(i => i.Ending <= to) || (injuries.Count > 0 && injuries.TrueForAll(i => i.States.Contains("healthy")));
+        var effects = endpoints.SelectMany(e => e.Effects).ToList();
+        return effects.Exists(i => i.RepairStartedAt <= to) || (effects.Count > 0 && effects.TrueForAll(i => i.States.Contains("healthy")));
     }
 
     /// <summary>
     /// Returns whether an endpoint pointed to another cluster and has not responded for long enough since. The exporter then cannot know
     /// which member, if any, is behind it.
     /// </summary>
-    private static bool LedAstray(Judged episode, TimeSpan from) => episode.Ledger.Injuries.Any(i => i.LeadsElsewhere && i.To < from
-        && !episode.In(i.Endpoint, i.To, from).Any(s => s.Ending == Ending.Done && s.Start > i.To + (2 * episode.Interval)));
+    private static bool HasUnidentifiedEndpoint(TrialData trial, TimeSpan from) =>
+        trial.FaultLog.Effects.Any(i => i.PointsToOtherCluster && i.EndedAt < from
+        && !trial.GetSamples(i.Endpoint, i.EndedAt, from)
+            .Any(s => s.Outcome == RequestOutcome.Succeeded && s.SentAt > i.EndedAt + (2 * trial.Interval)));
 
-    private static ulong? LeaderOf(List<Seen> endpoints, int voters)
+    private static ulong? GetLeader(List<EndpointWindow> endpoints, int voters)
     {
-        var partakers = endpoints.Where(e => e.Part != Part.TakesNone).ToList();
-        var statuses = partakers.SelectMany(e => e.Statuses).Where(s => !s.IsLearner).ToList();
+        var participants = endpoints.Where(e => e.Quorum != QuorumStatus.Excluded).ToList();
+        var statuses = participants.SelectMany(e => e.Statuses).Where(s => !s.IsLearner).ToList();
         // The exporter may see a new leader first, so each member's next response must also agree.
-        var next = partakers.Select(e => e.Next).OfType<StatusAnswer>().Where(s => !s.IsLearner);
-        if (partakers.Exists(e => e.IsChanging) || statuses.Count == 0
+        var next = participants.Select(e => e.NextStatus).OfType<ObservedStatus>().Where(s => !s.IsLearner);
+        if (participants.Exists(e => e.IsChanging) || statuses.Count == 0
             || statuses.Concat(next).Select(s => (s.Leader, s.Leader == 0 ? 0 : s.Term)).Distinct().Count() > 1)
         {
             return null;
@@ -96,18 +104,19 @@ internal sealed record Picture(ulong? Leader, bool IsPlain, bool? Writable, (int
 
         var members = statuses.Select(s => s.MemberId).Distinct().Count();
         var leader = statuses[0].Leader;
-        var silentVoters = partakers.Count(e => !e.Statuses.Any());
+        var unresponsiveVoters = participants.Count(e => !e.Statuses.Any());
         // A member that resumes after a freeze reports the leader that it knew before.
-        var wakes = endpoints.Exists(e => e.Part == Part.TakesNone && e.IsChanging);
-        return leader == 0 && silentVoters == 0 ? wakes ? null : 0
+        var isResuming = endpoints.Exists(e => e.Quorum == QuorumStatus.Excluded && e.IsChanging);
+        return leader == 0 && unresponsiveVoters == 0 ? isResuming ? null : 0
             : leader != 0 && members > voters / 2 ? leader
             : null;
     }
 
-    private static (int, int)? ToleranceOf(List<Seen> endpoints, int voters, ulong? leader, bool? writable, TimeSpan timeout)
+    private static (int, int)? GetToleranceRange(
+        List<EndpointWindow> endpoints, int voters, ulong? leader, bool? writable, TimeSpan timeout)
     {
-        var asked = endpoints.Where(e => !e.IsLearner).ToList();
-        if (leader is null || asked.Count != voters || asked.Exists(e => e.IsChanging))
+        var votingMembers = endpoints.Where(e => !e.IsLearner).ToList();
+        if (leader is null || votingMembers.Count != voters || votingMembers.Exists(e => e.IsChanging))
         {
             return null;
         }
@@ -115,62 +124,64 @@ internal sealed record Picture(ulong? Leader, bool IsPlain, bool? Writable, (int
         var quorum = (voters / 2) + 1;
         if (leader == 0)
         {
-            var answering = asked.Count(e => e.Injuries.TrueForAll(c => c.Answers));
-            return (answering - quorum, answering - quorum);
+            var responding = votingMembers.Count(e => e.Effects.TrueForAll(c => c.IsResponsive));
+            return (responding - quorum, responding - quorum);
         }
 
         // If a member without a fault is degraded by another member's fault, its participation in quorum is unknown.
-        if (asked.Exists(e => e.Injuries.Count == 0 && !Evidence.IsCalm(e.Samples, timeout)))
+        if (votingMembers.Exists(e => e.Effects.Count == 0 && !ClientEvidence.IsHealthy(e.Samples, timeout)))
         {
             return null;
         }
 
-        var most = voters - asked.Count(e => e.Part == Part.TakesNone) - quorum;
-        var least = most - asked.Count(e => e.Part == Part.Either);
-        return writable == true ? (Math.Max(0, least), Math.Max(0, most)) : (least, most);
+        var max = voters - votingMembers.Count(e => e.Quorum == QuorumStatus.Excluded) - quorum;
+        var min = max - votingMembers.Count(e => e.Quorum == QuorumStatus.Unknown);
+        return writable == true ? (Math.Max(0, min), Math.Max(0, max)) : (min, max);
     }
 
     /// <summary>The samples and fault effects of one endpoint in one window.</summary>
-    private sealed record Seen(
-        string Endpoint, IReadOnlyList<Sample> Samples, StatusAnswer? Next, List<Injury> Injuries, TimeSpan From, TimeSpan To)
+    private sealed record EndpointWindow(
+        string Endpoint, IReadOnlyList<ClientSample> Samples, ObservedStatus? NextStatus, List<FaultEffect> Effects, TimeSpan From,
+        TimeSpan To)
     {
         /// <summary>The last status before the window. It is the latest status of a member that has not responded since.</summary>
-        public StatusAnswer? Before { get; private init; }
+        public ObservedStatus? PreviousStatus { get; private init; }
 
-        public static Seen In(Judged episode, string endpoint, TimeSpan from, TimeSpan to) => new(
+        public static EndpointWindow Create(TrialData trial, string endpoint, TimeSpan from, TimeSpan to) => new(
             endpoint,
-            episode.In(endpoint, from, to),
-            episode.StatusAfter(endpoint, to),
-            [.. episode.Ledger.Injuries.Where(c => c.Endpoint == endpoint && c.Touches(from, to))],
+            trial.GetSamples(endpoint, from, to),
+            trial.GetStatusAfter(endpoint, to),
+            [.. trial.FaultLog.Effects.Where(c => c.Endpoint == endpoint && c.Overlaps(from, to))],
             from,
             to)
         {
-            Before = episode.StatusBefore(endpoint, from),
+            PreviousStatus = trial.GetStatusBefore(endpoint, from),
         };
 
         /// <summary>
         /// Whether the member claims leadership in its latest status, or null if that depends on when the exporter polled.
         /// </summary>
-        public bool? Claims => Said() is [var one] && (!one || (Injuries.Count == 0 && Statuses.Any())) ? one : null;
+        public bool? ClaimsLeadership =>
+            GetDistinctClaims() is [var claim] && (!claim || (Effects.Count == 0 && Statuses.Any())) ? claim : null;
 
-        private List<bool> Said() =>
-            [.. Statuses.Append(Before).Append(Next).OfType<StatusAnswer>().Select(s => s.ClaimsLeadership).Distinct()];
+        private List<bool> GetDistinctClaims() =>
+            [.. Statuses.Append(PreviousStatus).Append(NextStatus).OfType<ObservedStatus>().Select(s => s.ClaimsLeadership).Distinct()];
 
-        public IEnumerable<StatusAnswer> Statuses => Samples.Select(s => s.Status).OfType<StatusAnswer>();
+        public IEnumerable<ObservedStatus> Statuses => Samples.Select(s => s.Status).OfType<ObservedStatus>();
 
         /// <summary>
         /// The member IDs seen in and around the window. This identifies a leader that stopped responding because its backend hangs.
         /// </summary>
-        public IEnumerable<ulong?> Identities =>
-            [.. Statuses.Append(Before).Append(Next).OfType<StatusAnswer>().Select(s => (ulong?)s.MemberId)];
+        public IEnumerable<ulong?> MemberIds =>
+            [.. Statuses.Append(PreviousStatus).Append(NextStatus).OfType<ObservedStatus>().Select(s => (ulong?)s.MemberId)];
 
         public bool IsLearner => Statuses.Any(s => s.IsLearner);
 
-        public Part Part => Injuries.Exists(c => c.Part == Part.TakesNone) ? Part.TakesNone
-            : Injuries.Exists(c => c.Part == Part.Either) ? Part.Either
-            : Part.Takes;
+        public QuorumStatus Quorum => Effects.Exists(c => c.Quorum == QuorumStatus.Excluded) ? QuorumStatus.Excluded
+            : Effects.Exists(c => c.Quorum == QuorumStatus.Unknown) ? QuorumStatus.Unknown
+            : QuorumStatus.Participating;
 
         /// <summary>Whether an effect that matters for quorum began or ended within the window.</summary>
-        public bool IsChanging => Injuries.Exists(c => (c.Part != Part.Takes || !c.Answers) && !c.Covers(From, To));
+        public bool IsChanging => Effects.Exists(c => (c.Quorum != QuorumStatus.Participating || !c.IsResponsive) && !c.Covers(From, To));
     }
 }

@@ -4,33 +4,33 @@ using EtcdProbeExporter.Campaign.Exporters;
 namespace EtcdProbeExporter.Campaign.Truth;
 
 /// <summary>Checks the state of every endpoint in every scrape against the injected faults and the independent client's results.</summary>
-internal sealed class StateJudge(Judged episode)
+internal sealed class EndpointStateChecker(TrialData trial)
 {
     public const string NoFault = "no fault";
 
     /// <summary>The documented minimum time between two reports of the same endpoint as slow.</summary>
-    private static readonly TimeSpan SlowAtMostEvery = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan MinSlowReportInterval = TimeSpan.FromMinutes(1);
 
     private static readonly TimeSpan Margin = TimeSpan.FromMilliseconds(500);
 
-    private readonly List<Misjudgement> _wrong = [];
+    private readonly List<Misclassification> _misclassifications = [];
 
     /// <summary>The number of scrapes by ground truth and reported state, counting only stable periods.</summary>
-    public Dictionary<(string Truth, string State), int> Matrix { get; } = [];
+    public Dictionary<(string GroundTruth, string State), int> ConfusionMatrix { get; } = [];
 
-    public IReadOnlyList<Misjudgement> Judge()
+    public IReadOnlyList<Misclassification> Check()
     {
-        var warm = episode.Warm;
-        foreach (var look in episode.Exporter.Looks.Where(l => l.Sent >= warm))
+        var warmedUpAt = trial.WarmedUpAt;
+        foreach (var scrape in trial.Exporter.Scrapes.Where(l => l.SentAt >= warmedUpAt))
         {
-            foreach (var (endpoint, life) in episode.Ledger.Lives)
+            foreach (var (endpoint, lifetime) in trial.FaultLog.EndpointLifetimes)
             {
-                JudgeOne(look, endpoint, life);
+                CheckEndpoint(scrape, endpoint, lifetime);
             }
         }
 
-        _wrong.AddRange(Overlooked(warm));
-        return Misjudgement.Joined(_wrong, TimeSpan.FromSeconds(1));
+        _misclassifications.AddRange(FindMissedStalls(warmedUpAt));
+        return Misclassification.Merge(_misclassifications, TimeSpan.FromSeconds(1));
     }
 
     /// <summary>
@@ -38,133 +38,138 @@ internal sealed class StateJudge(Judged episode)
     /// that exceeds one timeout plus one interval must have affected the exporter too. Stalls caused by an election or packet loss are
     /// exempt, and so is an endpoint that was not healthy within the previous minute.
     /// </summary>
-    private IEnumerable<Misjudgement> Overlooked(TimeSpan warm) =>
-        from endpoint in episode.Ledger.Lives.Where(l => l.Value.From < warm).Select(l => l.Key)
-        from hang in Evidence.Hangs(episode.Samples.GetValueOrDefault(endpoint, []))
-        where hang.From > warm && hang.To - hang.From >= episode.Timeout + episode.Interval + Margin
-        let known = hang.From - SlowAtMostEvery
-        where !episode.Ledger.Injuries.Any(
-                i => i.Touches(hang.From, hang.To) && (i.LosesMessages || (i.Endpoint == endpoint && i.LosesRequests)))
-            && !episode.Exporter.Absences.Any(a => a.To >= hang.From && a.From <= hang.To + episode.Bound)
-            && episode.In(endpoint, hang.From - episode.Bound, hang.To + episode.Bound).Select(s => s.Status).OfType<StatusAnswer>()
+    private IEnumerable<Misclassification> FindMissedStalls(TimeSpan warmedUpAt) =>
+        from endpoint in trial.FaultLog.EndpointLifetimes.Where(l => l.Value.From < warmedUpAt).Select(l => l.Key)
+        from stall in ClientEvidence.FindWriteStalls(trial.Samples.GetValueOrDefault(endpoint, []))
+        where stall.From > warmedUpAt && stall.To - stall.From >= trial.Timeout + trial.Interval + Margin
+        let lookbackStart = stall.From - MinSlowReportInterval
+        where !trial.FaultLog.Effects.Any(
+                i => i.Overlaps(stall.From, stall.To) && (i.DropsPeerMessages || (i.Endpoint == endpoint && i.DropsClientRequests)))
+            && !trial.Exporter.Downtimes.Any(a => a.To >= stall.From && a.From <= stall.To + trial.Deadline)
+            && trial.GetSamples(endpoint, stall.From - trial.Deadline, stall.To + trial.Deadline).Select(s => s.Status)
+                .OfType<ObservedStatus>()
                 .Select(s => (s.Leader, s.Term)).Distinct().Count() == 1
-            && episode.Exporter.Looks.Where(l => l.Received >= known && l.Sent <= hang.To + episode.Bound)
+            && trial.Exporter.Scrapes.Where(l => l.ReceivedAt >= lookbackStart && l.SentAt <= stall.To + trial.Deadline)
                 .All(l => l.States.GetValueOrDefault(endpoint) == "healthy")
-        select new Misjudgement(endpoint, "healthy", "slow (no write completed during this period)", hang.From, hang.To);
+        select new Misclassification(endpoint, "healthy", "slow (no write completed during this period)", stall.From, stall.To);
 
     /// <summary>
     /// Returns the time from the confirmation of each required effect to its detection, or null if it was never detected.
     /// </summary>
-    public IEnumerable<(Injury Injury, TimeSpan? Seen)> Detections()
+    public IEnumerable<(FaultEffect Effect, TimeSpan? Latency)> GetDetections()
     {
-        foreach (var injury in episode.Ledger.Injuries.Where(c => c.Demanded && c.Confirmed < TimeSpan.MaxValue && !IsUnwatched(c)))
+        foreach (var effect in trial.FaultLog.Effects.Where(c => c.IsRequired && c.ConfirmedAt < TimeSpan.MaxValue && !WasExporterDown(c)))
         {
-            var look = episode.Exporter.Looks.FirstOrDefault(l =>
-                l.Received >= injury.From && l.Sent <= injury.To && l.States.TryGetValue(injury.Endpoint, out var s)
-                    && injury.States.Contains(s));
-            if (look is not null || injury.Ending - injury.Confirmed > episode.Bound)
+            var scrape = trial.Exporter.Scrapes.FirstOrDefault(l =>
+                l.ReceivedAt >= effect.StartedAt && l.SentAt <= effect.EndedAt && l.States.TryGetValue(effect.Endpoint, out var s)
+                    && effect.States.Contains(s));
+            if (scrape is not null || effect.RepairStartedAt - effect.ConfirmedAt > trial.Deadline)
             {
-                yield return (injury, look is null ? null : Max(look.Received - injury.Confirmed, TimeSpan.Zero));
+                yield return (effect, scrape is null ? null : Max(scrape.ReceivedAt - effect.ConfirmedAt, TimeSpan.Zero));
             }
         }
     }
 
     // Returns whether the exporter was paused, restarting or not yet started when the effect began.
-    private bool IsUnwatched(Injury injury) =>
-        episode.Exporter.Absences.Any(a => a.To >= injury.From && a.From <= injury.Confirmed + (2 * episode.Bound))
-            || episode.Exporter.Started > injury.From;
+    private bool WasExporterDown(FaultEffect effect) =>
+        trial.Exporter.Downtimes.Any(a => a.To >= effect.StartedAt && a.From <= effect.ConfirmedAt + (2 * trial.Deadline))
+            || trial.Exporter.StartedAt > effect.StartedAt;
 
-    private void JudgeOne(Look look, string endpoint, (TimeSpan From, TimeSpan To) life)
+    private void CheckEndpoint(ScrapeSample scrape, string endpoint, (TimeSpan From, TimeSpan To) lifetime)
     {
-        var (from, to) = episode.WindowOf(look);
-        if (to < life.From || from > life.To)
+        var (from, to) = trial.GetWindow(scrape);
+        if (to < lifetime.From || from > lifetime.To)
         {
             return; // The endpoint did not exist during this window.
         }
 
-        var state = look.States.GetValueOrDefault(endpoint, "absent");
-        var touching = episode.Ledger.Injuries.Where(c => c.Endpoint == endpoint && c.Touches(from, to)).ToList();
-        var covering = touching.Where(c => c.Demanded && c.Covers(from, to) && IsFelt(c, from)).ToList();
+        var state = scrape.States.GetValueOrDefault(endpoint, "absent");
+        var overlapping = trial.FaultLog.Effects.Where(c => c.Endpoint == endpoint && c.Overlaps(from, to)).ToList();
+        var covering = overlapping.Where(c => c.IsRequired && c.Covers(from, to) && IsObservable(c, from)).ToList();
         if (covering.Count > 0)
         {
-            var demanded = touching.SelectMany(c => c.States).ToHashSet();
-            if (episode.In(endpoint, from, to).Any(s => s.Status is { Leader: 0 }))
+            var required = overlapping.SelectMany(c => c.States).ToHashSet();
+            if (trial.GetSamples(endpoint, from, to).Any(s => s.Status is { Leader: 0 }))
             {
                 // The member itself reported no leader. Two faults together may have broken quorum.
-                demanded.UnionWith(States.NoLeader);
+                required.UnionWith(StateSets.NoLeader);
             }
 
-            Count(covering[0].Fault, state);
-            Check(look, endpoint, state, demanded);
+            CountScrape(covering[0].FaultName, state);
+            CheckState(scrape, endpoint, state, required);
             return;
         }
 
-        var met = episode.In(endpoint, from, to)
-            .Where(s => !touching.Exists(c => c.Strict && s.Start >= c.From && s.Start + s.Duration <= c.To)).ToList();
-        var explained = Evidence.Explains(met, episode.Timeout);
-        var allowed = States.Healthy.Concat(touching.SelectMany(c => c.States.Concat(c.Passing))).Concat(explained).ToHashSet();
-        if (touching.Exists(i => i.Ending <= to))
+        var samples = trial.GetSamples(endpoint, from, to)
+            .Where(s => !overlapping.Exists(c => c.IsStrict && s.SentAt >= c.StartedAt && s.SentAt + s.Duration <= c.EndedAt)).ToList();
+        var justified = ClientEvidence.GetJustifiedStates(samples, trial.Timeout);
+        var allowed = StateSets.Healthy.Concat(overlapping.SelectMany(c => c.States.Concat(c.TransitionStates))).Concat(justified)
+            .ToHashSet();
+        if (overlapping.Exists(i => i.RepairStartedAt <= to))
         {
-            allowed.UnionWith(States.Returning);
+            allowed.UnionWith(StateSets.Recovering);
         }
 
-        if (touching.Count > 0 || explained.Count > 0 || Evidence.MayCostSlots(met, episode.Interval) || WasIll(endpoint, from))
+        if (overlapping.Count > 0 || justified.Count > 0 || ClientEvidence.MaySkipTicks(samples, trial.Interval)
+            || WasRecentlyUnhealthy(endpoint, from))
         {
-            allowed.UnionWith(States.Fading);
+            allowed.UnionWith(StateSets.RecentlySlow);
         }
         else
         {
-            Count(NoFault, state);
+            CountScrape(NoFault, state);
         }
 
         // The state is unknown until the first probes complete, both at startup and after a restart.
-        if (life.From >= from || episode.Exporter.Started >= from || episode.Exporter.Absences.Any(a => a.To >= from && a.From <= to))
+        if (lifetime.From >= from || trial.Exporter.StartedAt >= from || trial.Exporter.Downtimes.Any(a => a.To >= from && a.From <= to))
         {
-            allowed.UnionWith([.. States.Unknown, "absent"]);
+            allowed.UnionWith([.. StateSets.Unknown, "absent"]);
         }
 
-        if (life.To <= to)
+        if (lifetime.To <= to)
         {
             allowed.Add("absent");
         }
 
         // Rule out healthy only if the effects lasted for the whole window. Otherwise the deadline started after the window did.
-        if (touching.TrueForAll(i => i.Covers(from, to) && !i.LosesRequests) && life.From < from
-            && !episode.Ledger.Injuries.Any(i => i.LosesMessages && i.Touches(from, to))
-            && Evidence.NothingWrittenSince(episode.In(endpoint, from, to)) is { } since && since <= from
-            && !episode.HasElected(endpoint, since, to))
+        if (overlapping.TrueForAll(i => i.Covers(from, to) && !i.DropsClientRequests) && lifetime.From < from
+            && !trial.FaultLog.Effects.Any(i => i.DropsPeerMessages && i.Overlaps(from, to))
+            && ClientEvidence.GetWriteOutageStart(trial.GetSamples(endpoint, from, to)) is { } since && since <= from
+            && !trial.HasTermChanged(endpoint, since, to))
         {
             allowed.Remove("healthy");
         }
 
-        Check(look, endpoint, state, allowed);
+        CheckState(scrape, endpoint, state, allowed);
     }
 
     /// <summary>
     /// Returns whether the effect was observable at the given time. A hung disk becomes observable only when a request waits for it, and
     /// nothing is written while there is no leader (seed 104, trial 72).
     /// </summary>
-    private bool IsFelt(Injury injury, TimeSpan from) =>
-        !injury.States.Contains(States.LogHangs[0]) || !episode.Samples.TryGetValue(injury.Endpoint, out var all) || all.Any(s =>
-            s.Start >= injury.From && s.Start <= from && Evidence.IsTooLate(s, episode.Timeout));
+    private bool IsObservable(FaultEffect effect, TimeSpan from) =>
+        !effect.States.Contains(StateSets.WalHung[0]) || !trial.Samples.TryGetValue(effect.Endpoint, out var all) || all.Any(s =>
+            s.SentAt >= effect.StartedAt && s.SentAt <= from && ClientEvidence.IsNearTimeout(s, trial.Timeout));
 
-    private bool WasIll(string endpoint, TimeSpan to)
+    private bool WasRecentlyUnhealthy(string endpoint, TimeSpan to)
     {
-        var from = to - (States.FadingSlots * episode.Interval);
-        var met = episode.In(endpoint, from, to);
-        return episode.Ledger.Injuries.Any(c => c.Endpoint == endpoint && c.Touches(from, to))
-            || Evidence.Explains(met, episode.Timeout).Count > 0
-            || Evidence.MayCostSlots(met, episode.Interval);
+        var from = to - (StateSets.RecentlySlowTicks * trial.Interval);
+        var samples = trial.GetSamples(endpoint, from, to);
+        return trial.FaultLog.Effects.Any(c => c.Endpoint == endpoint && c.Overlaps(from, to))
+            || ClientEvidence.GetJustifiedStates(samples, trial.Timeout).Count > 0
+            || ClientEvidence.MaySkipTicks(samples, trial.Interval);
     }
 
-    private void Count(string truth, string state) => Matrix[(truth, state)] = Matrix.GetValueOrDefault((truth, state)) + 1;
+    private void CountScrape(string groundTruth, string state) =>
+        ConfusionMatrix[(groundTruth, state)] = ConfusionMatrix.GetValueOrDefault((groundTruth, state)) + 1;
 
-    private void Check(Look look, string endpoint, string state, HashSet<string> allowed)
+    private void CheckState(ScrapeSample scrape, string endpoint, string state, HashSet<string> allowed)
     {
         if (!allowed.Contains(state))
         {
-            _wrong.Add(
-                new Misjudgement(endpoint, state, string.Join("|", allowed.Order(StringComparer.Ordinal)), look.Sent, look.Received));
+            _misclassifications.Add(
+                new Misclassification(
+                    endpoint, state, string.Join("|", allowed.Order(StringComparer.Ordinal)), scrape.SentAt, scrape.ReceivedAt));
         }
     }
 

@@ -4,27 +4,29 @@ namespace EtcdProbeExporter.Campaign.Truth;
 /// Checks problems other than endpoint states, such as failing leases and stale backups. The exporter must report each injected problem,
 /// and no other problem before the first fault.
 /// </summary>
-internal sealed class TroubleJudge(Judged episode)
+internal sealed class ProblemChecker(TrialData trial)
 {
     /// <summary>The time that each problem took to be reported, or null if it never was.</summary>
-    public IReadOnlyList<(Trouble Trouble, TimeSpan? Seen)> Detections { get; } =
+    public IReadOnlyList<(ExpectedProblem Problem, TimeSpan? Latency)> Detections { get; } =
     [
-        .. episode.Ledger.Troubles
-            .Select(trouble => (trouble, SeenAfter(episode, trouble)))
-            .Where(d => d.Item2 is not null || d.trouble.To - d.trouble.From > d.trouble.Patience),
+        .. trial.FaultLog.ExpectedProblems
+            .Select(problem => (problem, GetDetectionLatency(trial, problem)))
+            .Where(d => d.Item2 is not null || d.problem.EndedAt - d.problem.StartedAt > d.problem.Deadline),
     ];
 
-    public IEnumerable<Misjudgement> Judge()
+    public IEnumerable<Misclassification> Check()
     {
-        var early = episode.Exporter.Looks.Where(l => l.Received < episode.Ledger.FirstFault)
-            .SelectMany(l => l.Troubles.Except(episode.Ledger.Troubles.Select(t => t.What))
-                .Select(what => new Misjudgement("cluster", what, "no problem before the first fault", l.Sent, l.Received)));
-        var missed = Detections.Where(d => d.Seen is null)
-            .Select(d => new Misjudgement("cluster", $"never reported {d.Trouble.What}", d.Trouble.What, d.Trouble.From, d.Trouble.To));
-        return Misjudgement.Joined(early, TimeSpan.FromSeconds(1)).Concat(missed);
+        var early = trial.Exporter.Scrapes.Where(l => l.ReceivedAt < trial.FaultLog.FirstFaultAt)
+            .SelectMany(l => l.Problems.Except(trial.FaultLog.ExpectedProblems.Select(t => t.Key))
+                .Select(key => new Misclassification("cluster", key, "no problem before the first fault", l.SentAt, l.ReceivedAt)));
+        var missed = Detections.Where(d => d.Latency is null)
+            .Select(d =>
+                new Misclassification("cluster", $"never reported {d.Problem.Key}", d.Problem.Key, d.Problem.StartedAt, d.Problem.EndedAt));
+        return Misclassification.Merge(early, TimeSpan.FromSeconds(1)).Concat(missed);
     }
 
-    private static TimeSpan? SeenAfter(Judged episode, Trouble trouble) =>
-        episode.Exporter.Looks.FirstOrDefault(l => l.Sent >= trouble.From && l.Sent <= trouble.To && l.Troubles.Contains(trouble.What))
-            is { } look ? look.Received - trouble.From : null;
+    private static TimeSpan? GetDetectionLatency(TrialData trial, ExpectedProblem problem) =>
+        trial.Exporter.Scrapes.FirstOrDefault(
+            l => l.SentAt >= problem.StartedAt && l.SentAt <= problem.EndedAt && l.Problems.Contains(problem.Key))
+            is { } scrape ? scrape.ReceivedAt - problem.StartedAt : null;
 }

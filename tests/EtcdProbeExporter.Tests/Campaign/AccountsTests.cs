@@ -2,15 +2,16 @@ using EtcdProbeExporter.Campaign.Episodes;
 
 namespace EtcdProbeExporter.Tests.Campaign;
 
-public sealed class AccountsTests
+public sealed class CounterCheckerTests
 {
     [Theory]
     [InlineData(10, 8, 2, "")]
     [InlineData(10, 8, 1, "a:1 put 1")]
     [InlineData(10, 9, 2, "a:1 put -1")]
-    public void An_attempt_ends_well_or_badly(double attempts, double served, double failed, string open) =>
-        Accounts.Differences(Scrape(attempts, 0, served, failed)).Where(d => d.Difference != 0)
-            .Select(d => $"{d.Series} {d.Difference}").Should().Equal(open.Length > 0 ? [open] : []);
+    public void Attempts_without_a_matching_success_or_failure_are_reported(
+        double attempts, double succeeded, double failed, string expectedImbalance) =>
+        CounterChecker.GetAttemptImbalances(CreateScrape(attempts, 0, succeeded, failed)).Where(d => d.Difference != 0)
+            .Select(d => $"{d.Series} {d.Difference}").Should().Equal(expectedImbalance.Length > 0 ? [expectedImbalance] : []);
 
     /// <summary>The scrapes are 30 s apart, and the interval is 1 s.</summary>
     [Theory]
@@ -21,16 +22,16 @@ public sealed class AccountsTests
     [InlineData(34, 0, 0, false)]
     [InlineData(20, 0, 0, false)]
     [InlineData(20, 0, 7, true)]
-    public void Slots_are_used_or_skipped_as_the_clock_says(double attempts, double skipped, double paused, bool isRight) =>
-        Accounts.LostSlots(Scrape(5, 1), Scrape(5 + attempts, 1 + skipped), Seconds(30), Seconds(1), Seconds(paused))
-            .Should().HaveCount(isRight ? 0 : 1);
+    public void Run_and_skipped_ticks_must_match_the_elapsed_time(double attempts, double skipped, double hostLag, bool isCorrect) =>
+        CounterChecker.CheckTicks(CreateScrape(5, 1), CreateScrape(5 + attempts, 1 + skipped), Seconds(30), Seconds(1), Seconds(hostLag))
+            .Should().HaveCount(isCorrect ? 0 : 1);
 
     [Fact]
-    public void A_series_that_ends_has_lost_its_slots() =>
-        Accounts.LostSlots(Scrape(5, 1), "", Seconds(30), Seconds(1), Seconds(0)).Should().ContainSingle()
+    public void Series_that_disappears_is_reported_as_missing_ticks() =>
+        CounterChecker.CheckTicks(CreateScrape(5, 1), "", Seconds(30), Seconds(1), Seconds(0)).Should().ContainSingle()
             .Which.Should().StartWith("a:1 put: ");
 
-    private static string Scrape(double attempts, double skipped, double served = 0, double failed = 0) =>
+    private static string CreateScrape(double attempts, double skipped, double succeeded = 0, double failed = 0) =>
         $$"""
             # HELP etcd_probe_attempts_total Attempts.
             # TYPE etcd_probe_attempts_total counter
@@ -43,9 +44,9 @@ public sealed class AccountsTests
             etcd_probe_failures_total{etcd_endpoint="a:1",operation="put",reason="timeout"} {{failed}}
             # HELP etcd_probe_duration_seconds Durations.
             # TYPE etcd_probe_duration_seconds histogram
-            etcd_probe_duration_seconds_bucket{etcd_endpoint="a:1",operation="put",le="+Inf"} {{served}}
-            etcd_probe_duration_seconds_sum{etcd_endpoint="a:1",operation="put"} {{served}}
-            etcd_probe_duration_seconds_count{etcd_endpoint="a:1",operation="put"} {{served}}
+            etcd_probe_duration_seconds_bucket{etcd_endpoint="a:1",operation="put",le="+Inf"} {{succeeded}}
+            etcd_probe_duration_seconds_sum{etcd_endpoint="a:1",operation="put"} {{succeeded}}
+            etcd_probe_duration_seconds_count{etcd_endpoint="a:1",operation="put"} {{succeeded}}
 
             """;
 

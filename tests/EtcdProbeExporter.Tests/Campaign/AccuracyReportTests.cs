@@ -10,47 +10,49 @@ public sealed class AccuracyReportTests
 
     private static readonly DateTimeOffset Start = new(2027, 1, 2, 3, 4, 5, TimeSpan.Zero);
 
-    private static readonly EpisodeResult Correct = new()
+    private static readonly TrialResult Correct = new()
     {
         Seed = 3,
-        Number = 0,
+        TrialNumber = 0,
         Faults = ["kill"],
         Releases = ["3.5-root"],
-        Members = 3,
+        MemberCount = 3,
         Security = "plain",
         IntervalSeconds = 5,
         TimeoutSeconds = 5,
-        Began = Start,
+        StartedAt = Start,
         Revision = "abc1234",
-        Detections = [new Detection("kill", 0, 5), new Detection("kill", null, 5), new Detection("kill", 1.25, 5)],
-        Matrix = [new MatrixCell("kill", "unreachable", 7)],
+        Detections = [new FaultDetection("kill", 0, 5), new FaultDetection("kill", null, 5), new FaultDetection("kill", 1.25, 5)],
+        ConfusionMatrix = [new ConfusionMatrixCell("kill", "unreachable", 7)],
     };
 
-    private static readonly EpisodeResult Misclassified = Correct with
+    private static readonly TrialResult Misclassified = Correct with
     {
-        Number = 1,
+        TrialNumber = 1,
         Releases = ["3.4", "3.5"],
         Revision = "def5678",
         IntervalSeconds = 1,
-        Alerting = true,
-        Misjudged = ["alerts: no ticket for EtcdEndpointDown"],
+        HasAlerting = true,
+        Misclassifications = ["alerts: no ticket for EtcdEndpointDown"],
     };
 
-    private static readonly BlindResult Recovered = new()
+    private static readonly RemediationResult Recovered = new()
     {
         Seed = 3,
-        Number = 0,
+        TrialNumber = 0,
         Faults = ["kill"],
         Releases = ["3.5"],
-        Began = Start,
+        StartedAt = Start,
         Steps = ["9 s start member m1 (down)"],
     };
 
-    private static readonly BlindResult Harmed = Recovered with { Number = 1, NotHealed = "timed out", Harms = ["stopped m2"] };
+    private static readonly RemediationResult Harmed =
+        Recovered with { TrialNumber = 1, FailureReason = "timed out", Harms = ["stopped m2"] };
 
     [Fact]
     public void Figures_count_misclassifications_alerts_and_default_settings() =>
-        AccuracyReport.Format([Correct, Correct with { Number = 2, TimeoutSeconds = 1 }, Misclassified], []).Split('\n').Should().Equal(
+        AccuracyReport.Format([Correct, Correct with { TrialNumber = 2, TimeoutSeconds = 1 }, Misclassified], []).Split('\n').Should()
+            .Equal(
             "- **1 of 3 trials (33.3%) were misclassified**, across 2 exporter revisions and etcd 3.4, 3.5.",
             "- Of 1 trials with alerting, 0 sent a false page and 1 missed an expected alert.",
             "- 2 trials used the default probe interval. Of those, 1 used the default timeout and 0 included alerting.");
@@ -67,31 +69,34 @@ public sealed class AccuracyReportTests
     {
         var later = Start.AddDays(1);
 
-        Results.FirstAttempts([Misclassified with { Began = later, IsReplay = isReplay, Misjudged = [] }, Misclassified])
+        ResultStore.SelectFirstAttempts(
+            [Misclassified with { StartedAt = later, IsReplay = isReplay, Misclassifications = [] }, Misclassified])
             .Should().Equal(Misclassified);
-        Results.FirstAttempts([Harmed with { Began = later, IsReplay = isReplay, NotHealed = null, Harms = [] }, Harmed])
+        ResultStore.SelectFirstAttempts([Harmed with { StartedAt = later, IsReplay = isReplay, FailureReason = null, Harms = [] }, Harmed])
             .Should().Equal(Harmed);
     }
 
     [Fact]
     public void Replays_and_inconclusive_trials_do_not_count()
     {
-        Results.FirstAttempts([Correct with { IsReplay = true }, Misclassified with { Void = "did not start" }]).Should().BeEmpty();
-        Results.FirstAttempts([Recovered with { IsReplay = true }, Harmed with { Void = "did not start" }]).Should().BeEmpty();
+        ResultStore.SelectFirstAttempts([Correct with { IsReplay = true }, Misclassified with { InconclusiveReason = "did not start" }])
+            .Should().BeEmpty();
+        ResultStore.SelectFirstAttempts([Recovered with { IsReplay = true }, Harmed with { InconclusiveReason = "did not start" }]).Should()
+            .BeEmpty();
     }
 
     [Fact]
     public void Same_seed_and_number_with_other_faults_is_a_separate_trial() =>
-        Results.FirstAttempts([Correct, Correct with { Faults = ["freeze"] }]).Should().HaveCount(2);
+        ResultStore.SelectFirstAttempts([Correct, Correct with { Faults = ["freeze"] }]).Should().HaveCount(2);
 
     [Fact]
     public void Result_line_omits_empty_fields_and_round_trips()
     {
-        var line = Results.Line(Correct);
+        var line = ResultStore.Serialize(Correct);
 
         line.Should().NotContain("plan").And.NotContain("misclassifications").And.NotContain("tickets");
-        Results.Read([line]).Should().ContainSingle().Which.Should().BeEquivalentTo(Correct);
-        Results.Line(Recovered).Should().NotContain("failure_reason").And.NotContain("harms");
+        ResultStore.Deserialize([line]).Should().ContainSingle().Which.Should().BeEquivalentTo(Correct);
+        ResultStore.Serialize(Recovered).Should().NotContain("failure_reason").And.NotContain("harms");
     }
 
     [Fact]
@@ -119,5 +124,5 @@ public sealed class AccuracyReportTests
 
     [Fact]
     public void Published_page_has_both_markers() =>
-        AccuracyReport.TryUpdate(File.ReadAllText(AccuracyReport.File), "new", out _, out _).Should().BeTrue();
+        AccuracyReport.TryUpdate(File.ReadAllText(AccuracyReport.FilePath), "new", out _, out _).Should().BeTrue();
 }

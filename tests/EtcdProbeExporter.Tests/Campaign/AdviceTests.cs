@@ -3,19 +3,19 @@ using EtcdProbeExporter.Campaign.Blind;
 
 namespace EtcdProbeExporter.Tests.Campaign;
 
-public sealed class AdviceTests
+public sealed class ReportedAdviceTests
 {
     [Fact]
-    public void A_step_is_read_as_it_is_told()
+    public void Parse_reads_the_incident_summary_and_the_first_step()
     {
-        var advice = Advice.Read("""
+        var advice = ReportedAdvice.Parse("""
             {"clusters": [{"incident": {"sentence": "m1 is frozen"}, "first_step": {
               "verb": "restart", "what": "member", "endpoint": "127.0.0.1:2379", "member": "m1", "node": "127.0.0.1",
               "order": ["a:1", "b:2"], "text": "Restart member m1", "runbook": "EtcdEndpointDown", "cause": "frozen" }}]}
             """);
 
-        advice.Sentence.Should().Be("m1 is frozen");
-        advice.Step.Should().BeEquivalentTo(new Step("restart", "member", "127.0.0.1:2379")
+        advice.Summary.Should().Be("m1 is frozen");
+        advice.Step.Should().BeEquivalentTo(new ReportedStep("restart", "member", "127.0.0.1:2379")
         {
             Member = "m1",
             Order = ["a:1", "b:2"],
@@ -23,7 +23,7 @@ public sealed class AdviceTests
             Cause = "frozen",
         });
         advice.Step!.ToString().Should().Be("restart member m1 (frozen)");
-        advice.Step.IsIdle.Should().BeFalse();
+        advice.Step.IsPassive.Should().BeFalse();
     }
 
     [Theory]
@@ -34,34 +34,34 @@ public sealed class AdviceTests
     [InlineData("start", "log_reader", "log_unread", false, false)]
     [InlineData("wait", "", "silent_alone", false, false)]
     public void Connectivity_fallback_follows_from_the_structured_fields(
-        string verb, string what, string cause, bool ifRunning, bool ifResponding)
+        string action, string target, string cause, bool ifRunning, bool ifResponding)
     {
-        var step = new Step(verb, what, "a:1") { Cause = cause };
+        var step = new ReportedStep(action, target, "a:1") { Cause = cause };
 
-        (step.OpensWayIfItRuns, step.OpensWayIfItAnswers).Should().Be((ifRunning, ifResponding));
+        (step.RestoresConnectivityIfRunning, step.RestoresConnectivityIfResponding).Should().Be((ifRunning, ifResponding));
     }
 
     [Fact]
-    public void Nothing_to_do_is_no_step_and_waiting_is_doing_nothing()
+    public void Null_first_step_parses_as_no_step_and_wait_is_passive()
     {
-        Advice.Read("""{"clusters": [{"incident": null, "first_step": null}]}""").Should().Be(new Advice("", null));
+        ReportedAdvice.Parse("""{"clusters": [{"incident": null, "first_step": null}]}""").Should().Be(new ReportedAdvice("", null));
 
-        var wait = Advice.Read("""{"clusters": [{"first_step": {"verb": "wait", "what": "", "endpoint": null, "member": ""}}]}""").Step!;
-        wait.IsIdle.Should().BeTrue();
+        var wait = ReportedAdvice.Parse("""{"clusters": [{"first_step": {"verb": "wait", "what": "", "endpoint": null, "member": ""}}]}""").Step!;
+        wait.IsPassive.Should().BeTrue();
         wait.Endpoint.Should().BeNull();
     }
 
     [Fact]
-    public void An_exporter_that_says_no_steps_is_told_from_one_that_has_none_to_say() =>
-        FluentActions.Invoking(() => Advice.Read("""{"clusters": [{"incident": null}]}""")).Should().Throw<JsonException>();
+    public void Parse_throws_when_the_first_step_field_is_missing() =>
+        FluentActions.Invoking(() => ReportedAdvice.Parse("""{"clusters": [{"incident": null}]}""")).Should().Throw<JsonException>();
 
     [Fact]
-    public void Other_words_are_the_same_step_and_another_member_is_not()
+    public void Step_key_ignores_the_text_but_depends_on_endpoint_and_action()
     {
-        var step = new Step("restart", "member", "a:1") { Text = "for 3 s" };
+        var step = new ReportedStep("restart", "member", "a:1") { Text = "for 3 s" };
 
-        (step with { Text = "for 4 s", Member = "m1" }).Deed.Should().Be(step.Deed);
-        (step with { Endpoint = "b:1" }).Deed.Should().NotBe(step.Deed);
-        (step with { Verb = "stop" }).Deed.Should().NotBe(step.Deed);
+        (step with { Text = "for 4 s", Member = "m1" }).Key.Should().Be(step.Key);
+        (step with { Endpoint = "b:1" }).Key.Should().NotBe(step.Key);
+        (step with { Action = "stop" }).Key.Should().NotBe(step.Key);
     }
 }

@@ -1,16 +1,16 @@
 using EtcdProbeExporter.Campaign.Client;
 using EtcdProbeExporter.Campaign.Faults;
 using EtcdProbeExporter.Campaign.Truth;
-using static EtcdProbeExporter.Tests.Campaign.Observed;
+using static EtcdProbeExporter.Tests.Campaign.CheckerTestData;
 
 namespace EtcdProbeExporter.Tests.Campaign;
 
 /// <summary>Tests which pages and tickets a trial must deliver. The detection deadline is 5 s.</summary>
-public sealed class AlertJudgeTests
+public sealed class AlertCheckerTests
 {
-    private static readonly Alerts Hang = new(["EtcdEndpointWriteStalled"], ["EtcdDiskStalled"], []);
-    private static readonly Alerts Down = new([], [], ["EtcdEndpointDown"]);
-    private static readonly Alerts Full = new(["EtcdAlarmNoSpace"], [], []) { IsRefusal = true };
+    private static readonly FaultAlerts HangAlerts = new(["EtcdEndpointWriteStalled"], ["EtcdDiskStalled"], []);
+    private static readonly FaultAlerts DownAlerts = new([], [], ["EtcdEndpointDown"]);
+    private static readonly FaultAlerts NoSpaceAlerts = new(["EtcdAlarmNoSpace"], [], []) { RejectsWrites = true };
 
     [Theory]
     [InlineData("hang", 0.5, "EtcdEndpointWriteStalled", "", "")]
@@ -29,61 +29,64 @@ public sealed class AlertJudgeTests
     [InlineData("none", 0.5, "EtcdClusterWritesFailing", "", "page for EtcdClusterWritesFailing was not expected")]
     [InlineData("full", 25, "EtcdAlarmNoSpace", "", "")]
     [InlineData("full", 25, "EtcdClusterWritesFailing", "", "no page for EtcdAlarmNoSpace")]
-    public void What_must_come_comes_and_nothing_else_pages(string fault, double outage, string pages, string tickets, string wrong)
+    public void Missing_alerts_and_unexpected_pages_are_reported(
+        string fault, double outage, string pages, string tickets, string expectedError)
     {
-        var judge = new AlertJudge
+        var checker = new AlertChecker
         {
-            Faults = [fault switch { "hang" => Hang, "down" => Down, "full" => Full, _ => Alerts.None }],
-            Outage = Seconds(outage),
-            Bound = Seconds(5),
+            Faults = [fault switch { "hang" => HangAlerts, "down" => DownAlerts, "full" => NoSpaceAlerts, _ => FaultAlerts.None }],
+            OutageDuration = Seconds(outage),
+            Deadline = Seconds(5),
         };
 
-        judge.Judge(Names(pages), Names(tickets)).Should().Equal(wrong.Length > 0 ? ["alerts: " + wrong] : []);
-        (judge with { MayMiss = true }).Judge(Names(pages), Names(tickets)).Should().NotContain(w => w.StartsWith("alerts: no "));
+        checker.Check(SplitNames(pages), SplitNames(tickets)).Should().Equal(expectedError.Length > 0 ? ["alerts: " + expectedError] : []);
+        (checker with { IgnoresMissingAlerts = true }).Check(SplitNames(pages), SplitNames(tickets)).Should()
+            .NotContain(w => w.StartsWith("alerts: no "));
     }
 
     [Fact]
-    public void Simultaneous_faults_each_have_their_ticket_and_the_length_of_a_delay_its_page()
+    public void Tickets_of_all_faults_are_required_and_delay_pages_are_allowed()
     {
-        var judge = new AlertJudge
+        var checker = new AlertChecker
         {
-            Faults = [Alerts.None, Down],
-            MayPage = ["EtcdWalFsyncSlow"],
+            Faults = [FaultAlerts.None, DownAlerts],
+            AllowedPages = ["EtcdWalFsyncSlow"],
             Tickets = new HashSet<string> { "EtcdLearnerLagging" },
-            Bound = Seconds(5),
+            Deadline = Seconds(5),
         };
 
-        judge.Judge(["EtcdWalFsyncSlow"], []).Should()
+        checker.Check(["EtcdWalFsyncSlow"], []).Should()
             .Equal("alerts: no ticket for EtcdEndpointDown", "alerts: no ticket for EtcdLearnerLagging");
-        (judge with { Outage = Seconds(8) }).DemandedTickets.Should().Equal("EtcdEndpointDown");
+        (checker with { OutageDuration = Seconds(8) }).RequiredTickets.Should().Equal("EtcdEndpointDown");
     }
 
     /// <summary>Writes completed in just under a second, and reads in just over a second.</summary>
     [Theory]
     [InlineData(569, "")]
     [InlineData(300, "alerts: page for EtcdClusterReadsFailing was not expected")]
-    public void With_a_slow_log_reads_may_run_out_of_time_though_writes_do_not(int delay, string wrong)
+    public void Read_failure_page_is_allowed_only_for_a_long_wal_delay(int delay, string expectedError)
     {
-        var judge = new AlertJudge
+        var checker = new AlertChecker
         {
-            Faults = [Alerts.None],
-            MayPage = DiskFaults.PagesOf(TimeSpan.FromMilliseconds(delay)),
-            Outage = Seconds(0.95),
-            Bound = Seconds(3),
+            Faults = [FaultAlerts.None],
+            AllowedPages = DiskFaults.GetAllowedPages(TimeSpan.FromMilliseconds(delay)),
+            OutageDuration = Seconds(0.95),
+            Deadline = Seconds(3),
         };
 
-        judge.Judge(["EtcdClusterReadsFailing"], []).Should().Equal(wrong.Length > 0 ? [wrong] : []);
+        checker.Check(["EtcdClusterReadsFailing"], []).Should().Equal(expectedError.Length > 0 ? [expectedError] : []);
     }
 
     [Fact]
-    public void An_outage_is_when_no_endpoint_takes_a_write()
+    public void Outage_is_the_longest_gap_between_successful_writes_on_any_endpoint()
     {
-        var one = Writes(Ending.Done, 0.01).Where(w => w.Start < Seconds(10) || w.Start > Seconds(20));
-        var other = Writes(Ending.Done, 0.01, Other).Where(w => w.Start < Seconds(13) || w.Start > Seconds(30));
+        var one = CreateWrites(RequestOutcome.Succeeded, 0.01).Where(w => w.SentAt < Seconds(10) || w.SentAt > Seconds(20));
+        var other = CreateWrites(RequestOutcome.Succeeded, 0.01, SecondEndpoint)
+            .Where(w => w.SentAt < Seconds(13) || w.SentAt > Seconds(30));
 
-        AlertJudge.LongestOutage([.. one, .. other], Seconds(0)).Should().Be(Seconds(21 - 12));
-        AlertJudge.LongestOutage(other, Seconds(0)).Should().Be(Seconds(31 - 12));
+        AlertChecker.GetLongestOutage([.. one, .. other], Seconds(0)).Should().Be(Seconds(21 - 12));
+        AlertChecker.GetLongestOutage(other, Seconds(0)).Should().Be(Seconds(31 - 12));
     }
 
-    private static string[] Names(string names) => names.Split(' ', StringSplitOptions.RemoveEmptyEntries);
+    private static string[] SplitNames(string names) => names.Split(' ', StringSplitOptions.RemoveEmptyEntries);
 }

@@ -5,13 +5,13 @@ using EtcdProbeExporter.Campaign.Exporters;
 namespace EtcdProbeExporter.Tests.Campaign;
 
 /// <summary>Tests that an aborted trial is inconclusive only if neither the exporter nor the harness caused the abort.</summary>
-public sealed class BreakdownTests
+public sealed class AbortedTrialTests
 {
     public static TheoryData<Exception, string, string?, string> Cases => new()
     {
         { new InvalidOperationException("3 members did not start\nlogs"), "", "3 members did not start", "" },
         { new TimeoutException("not repaired"), "", "not repaired", "" },
-        { new EtcdRefusalException("no leader"), "", "no leader", "" },
+        { new EtcdGatewayException("no leader"), "", "no leader", "" },
         { new TimeoutException("not repaired"), "exited unexpectedly", null, "exporter: exited unexpectedly|trial aborted: not repaired" },
         { new ExporterFailureException("no response", new TimeoutException()), "", null, "exporter: no response" },
         { new KeyNotFoundException("incidents"), "", null, "test harness: KeyNotFoundException: incidents" },
@@ -20,11 +20,12 @@ public sealed class BreakdownTests
 
     [Theory]
     [MemberData(nameof(Cases))]
-    public void What_it_is_worth(Exception cause, string problem, string? says, string misjudged)
+    public void Aborted_trial_is_inconclusive_only_for_infrastructure_errors(
+        Exception cause, string exporterFailure, string? inconclusiveReason, string misclassifications)
     {
-        var breakdown = Breakdown.Of(cause, problem.Length > 0 ? [problem] : []);
+        var aborted = AbortedTrial.FromException(cause, exporterFailure.Length > 0 ? [exporterFailure] : []);
 
-        breakdown.Void.Should().Be(says);
-        string.Join('|', breakdown.Misjudged).Should().Be(misjudged);
+        aborted.InconclusiveReason.Should().Be(inconclusiveReason);
+        string.Join('|', aborted.Misclassifications).Should().Be(misclassifications);
     }
 }

@@ -2,7 +2,7 @@ using EtcdProbeExporter.Campaign;
 
 namespace EtcdProbeExporter.Tests.Campaign;
 
-public sealed class CampaignOptionsTests
+public sealed class FaultInjectionOptionsTests
 {
     [Theory]
     [InlineData("--minutes 3 --seed 1", null)]
@@ -24,20 +24,20 @@ public sealed class CampaignOptionsTests
     [InlineData("--remediation --minutes 3 --seed 1", null)]
     [InlineData("--remediation", "--minutes or --trial is required")]
     [InlineData("--bogus", "unknown argument '--bogus'")]
-    public void Bad_arguments_are_named(string arguments, string? error) =>
-        CampaignOptions.Parse(arguments.Split(' ', StringSplitOptions.RemoveEmptyEntries)).Error.Should().Be(error);
+    public void Parse_accepts_valid_arguments_and_explains_invalid_ones(string arguments, string? error) =>
+        FaultInjectionOptions.Parse(arguments.Split(' ', StringSplitOptions.RemoveEmptyEntries)).Error.Should().Be(error);
 
     [Fact]
-    public void A_replay_repeats_what_the_draw_depends_on()
+    public void Replay_command_includes_everything_that_affects_trial_generation()
     {
-        var options = CampaignOptions.Parse(
+        var options = FaultInjectionOptions.Parse(
             ["--minutes", "1", "--seed", "2", "--faults", "kill,WAL hangs", "--quick", "--no-alerts"]).Options!;
 
-        options.Replay(2, 7).Should()
+        options.FormatReplayCommand(2, 7).Should()
             .Be("./eng/fault-injection.sh --seed 2 --trial 7 --faults 'kill,WAL hangs' --quick --no-alerts");
-        CampaignOptions.Parse(["--remediation", "--minutes", "1", "--seed", "2"]).Options!.Replay(2, 7).Should()
+        FaultInjectionOptions.Parse(["--remediation", "--minutes", "1", "--seed", "2"]).Options!.FormatReplayCommand(2, 7).Should()
             .Be("./eng/fault-injection.sh --remediation --seed 2 --trial 7");
-        (options with { Releases = "/etcd:/more" }).Replay(2, 7).Should()
+        (options with { EtcdReleasesVariable = "/etcd:/more" }).FormatReplayCommand(2, 7).Should()
             .StartWith("ETCD_RELEASES=/etcd:/more ./eng/fault-injection.sh ");
     }
 }

@@ -1,15 +1,15 @@
 using EtcdProbeExporter.Campaign.Client;
 using EtcdProbeExporter.Campaign.Truth;
-using static EtcdProbeExporter.Tests.Campaign.Observed;
+using static EtcdProbeExporter.Tests.Campaign.CheckerTestData;
 
 namespace EtcdProbeExporter.Tests.Campaign;
 
 /// <summary>Tests the checker that compares cluster-level metrics with the ground truth.</summary>
-public sealed class ClusterJudgeTests
+public sealed class ClusterCheckerTests
 {
-    private const string Third = "10.0.0.3:2379";
+    private const string ThirdEndpoint = "10.0.0.3:2379";
 
-    private readonly Ledger _ledger = new(new EpisodeClock());
+    private readonly FaultLog _faultLog = new(new TrialClock());
 
     [Theory]
     [InlineData("none", "", 0, true)]
@@ -17,12 +17,13 @@ public sealed class ClusterJudgeTests
     [InlineData("confirmed", "", 0, false)]
     [InlineData("none", "lost_write", 1, false)]
     [InlineData("none", "hash_mismatch", 1, false)]
-    public void No_verdict_or_violation_that_was_not_brought_about(string verdict, string violation, double count, bool isRight)
+    public void Confirmed_split_brain_or_violation_without_a_fault_is_misclassified(
+        string splitBrainState, string violation, double count, bool isCorrect)
     {
         Dictionary<string, double> violations = violation.Length > 0 ? new() { [violation] = count } : [];
-        var looks = new[] { LookAt(20, "healthy") with { Verdicts = [verdict], Violations = violations } };
+        var scrapes = new[] { CreateScrape(20, "healthy") with { SplitBrainStates = [splitBrainState], Violations = violations } };
 
-        new ClusterJudge(Judged(_ledger, looks, [])).Judge().Any().Should().Be(!isRight);
+        new ClusterChecker(CreateTrialData(_faultLog, scrapes, [])).Check().Any().Should().Be(!isCorrect);
     }
 
     /// <summary>
@@ -31,32 +32,45 @@ public sealed class ClusterJudgeTests
     [Theory]
     [InlineData(true, 0)]
     [InlineData(false, 1)]
-    public void Behind_an_address_that_led_elsewhere_and_is_silent_may_be_anybody(bool ledElsewhere, int wrong)
+    public void Tolerance_may_be_absent_when_a_dead_endpoint_last_pointed_to_another_cluster(bool pointedToOtherCluster, int expectedErrors)
     {
-        _ledger.Add(
-            new Injury("another cluster", Third, ["foreign"]) { From = Seconds(0), To = Seconds(10), LeadsElsewhere = ledElsewhere });
-        _ledger.Add(new Injury("kill", Third, ["unreachable"])
+        _faultLog.Add(
+            new FaultEffect("another cluster", ThirdEndpoint, ["foreign"])
+            {
+                StartedAt = Seconds(0),
+                EndedAt = Seconds(10),
+                PointsToOtherCluster = pointedToOtherCluster,
+            });
+        _faultLog.Add(new FaultEffect("kill", ThirdEndpoint, ["unreachable"])
         {
-            From = Seconds(10),
-            Confirmed = Seconds(10),
-            Part = Part.TakesNone,
-            Answers = false,
+            StartedAt = Seconds(10),
+            ConfirmedAt = Seconds(10),
+            Quorum = QuorumStatus.Excluded,
+            IsResponsive = false,
         });
-        var samples = new Dictionary<string, IReadOnlyList<Sample>>
+        var samples = new Dictionary<string, IReadOnlyList<ClientSample>>
         {
-            [One] = [.. Writes(Ending.Done, 0.01), .. StatusOf(One)],
-            [Other] = [.. Writes(Ending.Done, 0.01, Other), .. StatusOf(Other)],
-            [Third] = Writes(Ending.NoConnection, 0.01, Third),
+            [FirstEndpoint] = [.. CreateWrites(RequestOutcome.Succeeded, 0.01), .. CreateStatuses(FirstEndpoint)],
+            [SecondEndpoint] = [.. CreateWrites(RequestOutcome.Succeeded, 0.01, SecondEndpoint), .. CreateStatuses(SecondEndpoint)],
+            [ThirdEndpoint] = CreateWrites(RequestOutcome.ConnectionFailed, 0.01, ThirdEndpoint),
         };
         foreach (var endpoint in samples.Keys)
         {
-            _ledger.Lives[endpoint] = (TimeSpan.FromSeconds(-1), TimeSpan.MaxValue);
+            _faultLog.EndpointLifetimes[endpoint] = (TimeSpan.FromSeconds(-1), TimeSpan.MaxValue);
         }
 
-        _ledger.SetVoters(3);
-        var look = LookAt(30, "healthy") with { LeaderId = "a", LeaderEndpoint = One, HasLeader = 1, Tolerance = null, Writable = 1 };
+        _faultLog.SetVoterCount(3);
+        var scrape = CreateScrape(30, "healthy") with
+        {
+            LeaderId = "a",
+            LeaderEndpoint = FirstEndpoint,
+            HasLeader = 1,
+            FailureTolerance = null,
+            Writable = 1,
+        };
 
-        new ClusterJudge(Judged(_ledger, [LookAt(0, "healthy"), look], []) with { Samples = samples }).Judge().Should().HaveCount(wrong);
+        new ClusterChecker(CreateTrialData(_faultLog, [CreateScrape(0, "healthy"), scrape], []) with { Samples = samples }).Check().Should()
+            .HaveCount(expectedErrors);
     }
 
     [Theory]
@@ -66,102 +80,115 @@ public sealed class ClusterJudgeTests
     [InlineData("a", 1d, -1d, 1d, 1)]
     [InlineData("a", 1d, 1d, 0d, 1)]
     [InlineData(null, 1d, 1d, null, 2)]
-    public void Leader_tolerance_and_writable_are_what_all_members_say(
-        string? leader, double? has, double? tolerance, double? writable, int wrong)
+    public void Leader_tolerance_and_writability_must_match_the_ground_truth(
+        string? leader, double? hasLeader, double? tolerance, double? writable, int expectedErrors)
     {
-        var look = LookAt(20, "healthy") with { LeaderId = leader, HasLeader = has, Tolerance = tolerance, Writable = writable };
-        var samples = new[] { One, Other, Third }.ToDictionary(
-            e => e, e => (IReadOnlyList<Sample>)[.. Writes(Ending.Done, 0.01, e), .. StatusOf(e)]);
+        var scrape = CreateScrape(20, "healthy") with
+        {
+            LeaderId = leader,
+            HasLeader = hasLeader,
+            FailureTolerance = tolerance,
+            Writable = writable,
+        };
+        var samples = new[] { FirstEndpoint, SecondEndpoint, ThirdEndpoint }.ToDictionary(
+            e => e, e => (IReadOnlyList<ClientSample>)[.. CreateWrites(RequestOutcome.Succeeded, 0.01, e), .. CreateStatuses(e)]);
         foreach (var endpoint in samples.Keys)
         {
-            _ledger.Lives[endpoint] = (TimeSpan.FromSeconds(-1), TimeSpan.MaxValue);
+            _faultLog.EndpointLifetimes[endpoint] = (TimeSpan.FromSeconds(-1), TimeSpan.MaxValue);
         }
 
-        _ledger.SetVoters(3);
-        var judged = Judged(_ledger, [LookAt(0, "healthy"), look], []) with { Samples = samples };
+        _faultLog.SetVoterCount(3);
+        var data = CreateTrialData(_faultLog, [CreateScrape(0, "healthy"), scrape], []) with { Samples = samples };
 
-        new ClusterJudge(judged).Judge().Should().HaveCount(wrong);
+        new ClusterChecker(data).Check().Should().HaveCount(expectedErrors);
     }
 
     /// <summary>Responding members without a leader may be partitioned, so the failure tolerance is unknown.</summary>
     [Theory]
     [InlineData(0ul, 0d, 0)]
     [InlineData(10ul, 1d, 1)]
-    public void Tolerance_may_be_left_out_only_while_none_leads(ulong leader, double has, int wrong)
+    public void Tolerance_may_be_absent_only_while_there_is_no_leader(ulong leader, double hasLeader, int expectedErrors)
     {
-        var samples = new[] { One, Other, Third }.ToDictionary(
+        var samples = new[] { FirstEndpoint, SecondEndpoint, ThirdEndpoint }.ToDictionary(
             e => e,
-            e => (IReadOnlyList<Sample>)[.. Writes(leader == 0 ? Ending.Silence : Ending.Done, 0.01, e), .. StatusOf(e, _ => leader)]);
+            e => (IReadOnlyList<ClientSample>)[.. CreateWrites(leader == 0 ? RequestOutcome.TimedOut : RequestOutcome.Succeeded, 0.01, e),
+                .. CreateStatuses(e, _ => leader)]);
         foreach (var endpoint in samples.Keys)
         {
-            _ledger.Lives[endpoint] = (TimeSpan.FromSeconds(-1), TimeSpan.MaxValue);
+            _faultLog.EndpointLifetimes[endpoint] = (TimeSpan.FromSeconds(-1), TimeSpan.MaxValue);
         }
 
-        _ledger.SetVoters(3);
-        var look = LookAt(20, "healthy") with { LeaderId = leader == 0 ? null : "a", HasLeader = has, Tolerance = null };
+        _faultLog.SetVoterCount(3);
+        var scrape = CreateScrape(20, "healthy") with
+        {
+            LeaderId = leader == 0 ? null : "a",
+            HasLeader = hasLeader,
+            FailureTolerance = null,
+        };
 
-        new ClusterJudge(Judged(_ledger, [LookAt(0, "healthy"), look], []) with { Samples = samples }).Judge()
-            .Where(m => m.Said.StartsWith("failure_tolerance ", StringComparison.Ordinal)).Should().HaveCount(wrong);
+        new ClusterChecker(CreateTrialData(_faultLog, [CreateScrape(0, "healthy"), scrape], []) with { Samples = samples }).Check()
+            .Where(m => m.Actual.StartsWith("failure_tolerance ", StringComparison.Ordinal)).Should().HaveCount(expectedErrors);
     }
 
     /// <summary>A leader that is overloaded by 200 clients responds after the timeout, so it appears to be stopped.</summary>
     [Theory]
     [InlineData(1.9, 0)]
     [InlineData(0.01, 1)]
-    public void Of_members_that_answer_too_late_it_may_be_said_that_none_leads(double seconds, int wrong)
+    public void No_leader_is_accepted_when_all_members_respond_too_late(double seconds, int expectedErrors)
     {
-        _ledger.Lives[One] = (TimeSpan.FromSeconds(-1), TimeSpan.MaxValue);
-        _ledger.SetVoters(1);
-        IReadOnlyList<Sample> samples =
-            [.. Writes(Ending.Done, 0.01), .. StatusOf(One).Select(s => s with { End = s.Start + Seconds(seconds) })];
-        var look = LookAt(30, "unresponsive") with { LeaderId = null, HasLeader = 0 };
+        _faultLog.EndpointLifetimes[FirstEndpoint] = (TimeSpan.FromSeconds(-1), TimeSpan.MaxValue);
+        _faultLog.SetVoterCount(1);
+        IReadOnlyList<ClientSample> samples =
+            [.. CreateWrites(RequestOutcome.Succeeded, 0.01), .. CreateStatuses(FirstEndpoint)
+                .Select(s => s with { EndedAt = s.SentAt + Seconds(seconds) })];
+        var scrape = CreateScrape(30, "unresponsive") with { LeaderId = null, HasLeader = 0 };
 
-        new ClusterJudge(Judged(_ledger, [LookAt(0, "healthy"), look], samples)).Judge()
-            .Where(m => m.Said.StartsWith("has_leader ", StringComparison.Ordinal)).Should().HaveCount(wrong);
+        new ClusterChecker(CreateTrialData(_faultLog, [CreateScrape(0, "healthy"), scrape], samples)).Check()
+            .Where(m => m.Actual.StartsWith("has_leader ", StringComparison.Ordinal)).Should().HaveCount(expectedErrors);
     }
 
     /// <summary>The client's writes time out from 10 s onward, but the exporter reports an acknowledged write.</summary>
     [Theory]
     [InlineData(true, 0)]
     [InlineData(false, 1)]
-    public void Of_writes_that_are_only_slow_the_exporters_may_end_in_time(bool isOnlySlow, int wrong)
+    public void Writable_is_accepted_despite_client_timeouts_when_the_fault_only_adds_latency(bool isOnlySlow, int expectedErrors)
     {
-        _ledger.Add(new Injury("disk", One, isOnlySlow ? States.Healthy : States.DatabaseHangs)
+        _faultLog.Add(new FaultEffect("disk", FirstEndpoint, isOnlySlow ? StateSets.Healthy : StateSets.BackendHung)
         {
-            From = Seconds(10),
-            Confirmed = Seconds(10),
+            StartedAt = Seconds(10),
+            ConfirmedAt = Seconds(10),
         });
-        _ledger.Lives[One] = (TimeSpan.FromSeconds(-1), TimeSpan.MaxValue);
-        _ledger.SetVoters(1);
-        IReadOnlyList<Sample> samples =
+        _faultLog.EndpointLifetimes[FirstEndpoint] = (TimeSpan.FromSeconds(-1), TimeSpan.MaxValue);
+        _faultLog.SetVoterCount(1);
+        IReadOnlyList<ClientSample> samples =
         [
-            .. Writes(Ending.Done, 0.01).Where(s => s.Start < Seconds(10)),
-            .. Writes(Ending.Silence, 1).Where(s => s.Start >= Seconds(10)),
+            .. CreateWrites(RequestOutcome.Succeeded, 0.01).Where(s => s.SentAt < Seconds(10)),
+            .. CreateWrites(RequestOutcome.TimedOut, 1).Where(s => s.SentAt >= Seconds(10)),
         ];
 
-        new ClusterJudge(Judged(_ledger, [LookAt(0, "healthy"), LookAt(30, "write_stalled")], samples)).Judge()
-            .Where(m => m.Said.StartsWith("writable ", StringComparison.Ordinal)).Should().HaveCount(wrong);
+        new ClusterChecker(CreateTrialData(_faultLog, [CreateScrape(0, "healthy"), CreateScrape(30, "write_stalled")], samples)).Check()
+            .Where(m => m.Actual.StartsWith("writable ", StringComparison.Ordinal)).Should().HaveCount(expectedErrors);
     }
 
     /// <summary>The client is still waiting on an earlier request when the exporter's next write is acknowledged.</summary>
     [Theory]
     [InlineData(29, 0)]
     [InlineData(40, 1)]
-    public void What_has_been_repaired_may_take_the_exporters_write_before_the_clients(double repaired, int wrong)
+    public void Writable_is_accepted_after_a_repair_while_the_client_still_times_out(double repairedAt, int expectedErrors)
     {
-        _ledger.Add(new Injury("client partition", One, States.Vanished)
+        _faultLog.Add(new FaultEffect("client partition", FirstEndpoint, StateSets.Blackholed)
         {
-            From = Seconds(10),
-            Confirmed = Seconds(10),
-            Ending = Seconds(repaired),
-            To = Seconds(repaired),
+            StartedAt = Seconds(10),
+            ConfirmedAt = Seconds(10),
+            RepairStartedAt = Seconds(repairedAt),
+            EndedAt = Seconds(repairedAt),
         });
-        _ledger.Lives[One] = (TimeSpan.FromSeconds(-1), TimeSpan.MaxValue);
-        _ledger.SetVoters(1);
-        var samples = Writes(Ending.Silence, 3).Where(s => s.Start >= Seconds(10)).ToList();
+        _faultLog.EndpointLifetimes[FirstEndpoint] = (TimeSpan.FromSeconds(-1), TimeSpan.MaxValue);
+        _faultLog.SetVoterCount(1);
+        var samples = CreateWrites(RequestOutcome.TimedOut, 3).Where(s => s.SentAt >= Seconds(10)).ToList();
 
-        new ClusterJudge(Judged(_ledger, [LookAt(0, "healthy"), LookAt(30, "healthy")], samples)).Judge()
-            .Where(m => m.Said.StartsWith("writable ", StringComparison.Ordinal)).Should().HaveCount(wrong);
+        new ClusterChecker(CreateTrialData(_faultLog, [CreateScrape(0, "healthy"), CreateScrape(30, "healthy")], samples)).Check()
+            .Where(m => m.Actual.StartsWith("writable ", StringComparison.Ordinal)).Should().HaveCount(expectedErrors);
     }
 
     /// <summary>The leader changes at 20.5 s. The exporter sees it immediately, and the independent client on its next poll.</summary>
@@ -170,98 +197,109 @@ public sealed class ClusterJudgeTests
     [InlineData(20.6, "a", 0)]
     [InlineData(22, "a", 0)]
     [InlineData(27, "a", 1)]
-    public void Whoever_is_first_to_see_a_new_leader_is_right(double seconds, string leader, int wrong)
+    public void Either_leader_is_accepted_until_the_deadline_after_a_leader_change(double seconds, string leader, int expectedErrors)
     {
-        var samples = new[] { One, Other }.ToDictionary(
-            e => e, e => (IReadOnlyList<Sample>)[.. Writes(Ending.Done, 0.01, e), .. StatusOf(e, s => s > 20.5 ? 11u : 10u)]);
+        var samples = new[] { FirstEndpoint, SecondEndpoint }.ToDictionary(
+            e => e,
+            e => (IReadOnlyList<ClientSample>)[.. CreateWrites(RequestOutcome.Succeeded, 0.01, e),
+                .. CreateStatuses(e, s => s > 20.5 ? 11u : 10u)]);
         foreach (var endpoint in samples.Keys)
         {
-            _ledger.Lives[endpoint] = (TimeSpan.FromSeconds(-1), TimeSpan.MaxValue);
+            _faultLog.EndpointLifetimes[endpoint] = (TimeSpan.FromSeconds(-1), TimeSpan.MaxValue);
         }
 
-        _ledger.SetVoters(2);
-        var look = LookAt(seconds, "healthy") with { LeaderId = leader, HasLeader = 1, Tolerance = 0, Writable = 1 };
+        _faultLog.SetVoterCount(2);
+        var scrape = CreateScrape(seconds, "healthy") with { LeaderId = leader, HasLeader = 1, FailureTolerance = 0, Writable = 1 };
 
-        new ClusterJudge(Judged(_ledger, [LookAt(0, "healthy"), look], []) with { Samples = samples }).Judge()
-            .Where(m => m.Said.StartsWith("leader ", StringComparison.Ordinal)).Should().HaveCount(wrong);
+        new ClusterChecker(CreateTrialData(_faultLog, [CreateScrape(0, "healthy"), scrape], []) with { Samples = samples }).Check()
+            .Where(m => m.Actual.StartsWith("leader ", StringComparison.Ordinal)).Should().HaveCount(expectedErrors);
     }
 
     /// <summary>The first of three members is the leader. In some cases the third, a follower, is frozen from 10 s onward.</summary>
     [Theory]
-    [InlineData(One, 1d, 3d, "member", false, "")]
-    [InlineData(Other, 1d, 3d, "member", false, "leader_endpoint")]
+    [InlineData(FirstEndpoint, 1d, 3d, "member", false, "")]
+    [InlineData(SecondEndpoint, 1d, 3d, "member", false, "leader_endpoint")]
     [InlineData("", 1d, 3d, "member", false, "leader_endpoint")]
-    [InlineData(One, 2d, 3d, "member", false, "leaders_claimed")]
-    [InlineData(One, 1d, 2d, "member", false, "voters")]
-    [InlineData(One, 1d, null, "member", false, "voters")]
-    [InlineData(One, 1d, 3d, "proxy", false, "kind")]
-    [InlineData(One, 1d, 3d, "member", true, "")]
-    [InlineData(One, 0d, 3d, "member", true, "leaders_claimed")]
-    public void Who_leads_where_who_claims_to_and_who_votes_is_judged(
-        string leaderEndpoint, double? claimed, double? voters, string kind, bool isFrozen, string wrong)
+    [InlineData(FirstEndpoint, 2d, 3d, "member", false, "leaders_claimed")]
+    [InlineData(FirstEndpoint, 1d, 2d, "member", false, "voters")]
+    [InlineData(FirstEndpoint, 1d, null, "member", false, "voters")]
+    [InlineData(FirstEndpoint, 1d, 3d, "proxy", false, "kind")]
+    [InlineData(FirstEndpoint, 1d, 3d, "member", true, "")]
+    [InlineData(FirstEndpoint, 0d, 3d, "member", true, "leaders_claimed")]
+    public void Leader_endpoint_claims_voters_and_kind_must_match_the_ground_truth(
+        string leaderEndpoint, double? claimed, double? voters, string kind, bool isFrozen, string misclassifiedFact)
     {
         if (isFrozen)
         {
-            _ledger.Add(new Injury("freeze", Third, States.Silent)
+            _faultLog.Add(new FaultEffect("freeze", ThirdEndpoint, StateSets.Unresponsive)
             {
-                From = Seconds(10),
-                Confirmed = Seconds(10),
-                Part = Part.TakesNone,
-                Answers = false,
+                StartedAt = Seconds(10),
+                ConfirmedAt = Seconds(10),
+                Quorum = QuorumStatus.Excluded,
+                IsResponsive = false,
             });
         }
 
-        var samples = new[] { One, Other, Third }.ToDictionary(
+        var samples = new[] { FirstEndpoint, SecondEndpoint, ThirdEndpoint }.ToDictionary(
             e => e,
-            e => (IReadOnlyList<Sample>)
-            [.. Writes(Ending.Done, 0.01, e), .. StatusOf(e).Where(s => !isFrozen || e != Third || s.Start < Seconds(10))]);
+            e => (IReadOnlyList<ClientSample>)
+            [.. CreateWrites(RequestOutcome.Succeeded, 0.01, e), .. CreateStatuses(e)
+                .Where(s => !isFrozen || e != ThirdEndpoint || s.SentAt < Seconds(10))]);
         foreach (var endpoint in samples.Keys)
         {
-            _ledger.Lives[endpoint] = (TimeSpan.FromSeconds(-1), TimeSpan.MaxValue);
+            _faultLog.EndpointLifetimes[endpoint] = (TimeSpan.FromSeconds(-1), TimeSpan.MaxValue);
         }
 
-        _ledger.SetVoters(3);
-        var look = LookAt(20, "healthy") with
+        _faultLog.SetVoterCount(3);
+        var scrape = CreateScrape(20, "healthy") with
         {
             LeaderId = "a",
             LeaderEndpoint = leaderEndpoint,
             LeadersClaimed = claimed,
             Voters = voters,
-            Kinds = new Dictionary<string, string> { [One] = "member", [Other] = kind, [Third] = "member" },
+            Kinds = new Dictionary<string, string> { [FirstEndpoint] = "member", [SecondEndpoint] = kind, [ThirdEndpoint] = "member" },
             HasLeader = 1,
-            Tolerance = isFrozen ? 0 : 1,
+            FailureTolerance = isFrozen ? 0 : 1,
             Writable = 1,
         };
 
-        new ClusterJudge(Judged(_ledger, [LookAt(0, "healthy"), look], []) with { Samples = samples }).Judge()
-            .Select(m => m.Said.Split(' ')[0]).Should().Equal(wrong.Length > 0 ? [wrong] : []);
+        new ClusterChecker(CreateTrialData(_faultLog, [CreateScrape(0, "healthy"), scrape], []) with { Samples = samples }).Check()
+            .Select(m => m.Actual.Split(' ')[0]).Should().Equal(misclassifiedFact.Length > 0 ? [misclassifiedFact] : []);
     }
 
     /// <summary>The leader stops responding when its backend hangs, but the other two members keep following it.</summary>
     [Theory]
-    [InlineData(One, 0)]
+    [InlineData(FirstEndpoint, 0)]
     [InlineData("", 0)]
-    [InlineData(Other, 1)]
-    public void A_leader_that_is_silent_is_where_it_was(string leaderEndpoint, int wrong)
+    [InlineData(SecondEndpoint, 1)]
+    public void Unresponsive_leader_may_be_reported_only_at_its_last_known_endpoint(string leaderEndpoint, int expectedErrors)
     {
-        _ledger.Add(new Injury("backend hangs", One, States.DatabaseHangs)
+        _faultLog.Add(new FaultEffect("backend hangs", FirstEndpoint, StateSets.BackendHung)
         {
-            From = Seconds(10),
-            Confirmed = Seconds(10),
-            Part = Part.Either,
+            StartedAt = Seconds(10),
+            ConfirmedAt = Seconds(10),
+            Quorum = QuorumStatus.Unknown,
         });
-        var samples = new[] { One, Other, Third }.ToDictionary(
-            e => e, e => (IReadOnlyList<Sample>)
-            [.. Writes(Ending.Done, 0.01, e), .. StatusOf(e).Where(s => e != One || s.Start < Seconds(10))]);
+        var samples = new[] { FirstEndpoint, SecondEndpoint, ThirdEndpoint }.ToDictionary(
+            e => e, e => (IReadOnlyList<ClientSample>)
+            [.. CreateWrites(RequestOutcome.Succeeded, 0.01, e), .. CreateStatuses(e)
+                .Where(s => e != FirstEndpoint || s.SentAt < Seconds(10))]);
         foreach (var endpoint in samples.Keys)
         {
-            _ledger.Lives[endpoint] = (TimeSpan.FromSeconds(-1), TimeSpan.MaxValue);
+            _faultLog.EndpointLifetimes[endpoint] = (TimeSpan.FromSeconds(-1), TimeSpan.MaxValue);
         }
 
-        _ledger.SetVoters(3);
-        var look = LookAt(20, "healthy") with { LeaderId = "a", LeaderEndpoint = leaderEndpoint, HasLeader = 1, Tolerance = 1 };
+        _faultLog.SetVoterCount(3);
+        var scrape = CreateScrape(20, "healthy") with
+        {
+            LeaderId = "a",
+            LeaderEndpoint = leaderEndpoint,
+            HasLeader = 1,
+            FailureTolerance = 1,
+        };
 
-        new ClusterJudge(Judged(_ledger, [LookAt(0, "healthy"), look], []) with { Samples = samples }).Judge().Should().HaveCount(wrong);
+        new ClusterChecker(CreateTrialData(_faultLog, [CreateScrape(0, "healthy"), scrape], []) with { Samples = samples }).Check().Should()
+            .HaveCount(expectedErrors);
     }
 
     /// <summary>Authentication is enabled at 10 s. The rejected exporter may omit values, but those that it reports are checked.</summary>
@@ -270,21 +308,24 @@ public sealed class ClusterJudgeTests
     [InlineData(2d, "member", 1)]
     [InlineData(null, "absent", 0)]
     [InlineData(null, "proxy", 1)]
-    public void Who_is_let_in_nowhere_need_not_know(double? claimed, string kind, int wrong)
+    public void Unauthorized_exporter_may_omit_values_but_not_report_wrong_ones(double? claimed, string kind, int expectedErrors)
     {
-        _ledger.Add(new Injury("auth enabled", One, States.Refused) { From = Seconds(-90), Confirmed = Seconds(10) });
-        _ledger.Lives[One] = (TimeSpan.FromSeconds(-100), TimeSpan.MaxValue);
-        _ledger.SetVoters(1);
-        var look = LookAt(30, "unauthorized") with
+        _faultLog.Add(
+            new FaultEffect("auth enabled", FirstEndpoint, StateSets.Unauthorized) { StartedAt = Seconds(-90), ConfirmedAt = Seconds(10) });
+        _faultLog.EndpointLifetimes[FirstEndpoint] = (TimeSpan.FromSeconds(-100), TimeSpan.MaxValue);
+        _faultLog.SetVoterCount(1);
+        var scrape = CreateScrape(30, "unauthorized") with
         {
             LeadersClaimed = claimed,
             Voters = null,
             LeaderEndpoint = null,
-            Tolerance = 0,
-            Kinds = kind == "absent" ? new Dictionary<string, string>() : new Dictionary<string, string> { [One] = kind },
+            FailureTolerance = 0,
+            Kinds = kind == "absent" ? new Dictionary<string, string>() : new Dictionary<string, string> { [FirstEndpoint] = kind },
         };
 
-        new ClusterJudge(Judged(_ledger, [LookAt(0, "healthy"), look], [.. Writes(Ending.Done, 0.01), .. StatusOf(One)])).Judge()
-            .Where(m => m.From > Seconds(10)).Should().HaveCount(wrong);
+        new ClusterChecker(
+            CreateTrialData(_faultLog, [CreateScrape(0, "healthy"), scrape],
+                [.. CreateWrites(RequestOutcome.Succeeded, 0.01), .. CreateStatuses(FirstEndpoint)])).Check()
+            .Where(m => m.From > Seconds(10)).Should().HaveCount(expectedErrors);
     }
 }

@@ -2,16 +2,17 @@ using EtcdProbeExporter.Campaign.Blind;
 
 namespace EtcdProbeExporter.Tests.Campaign;
 
-public sealed class HarmTests
+public sealed class HarmCheckerTests
 {
     /// <summary>A frozen member, which has a fault and does not participate in quorum.</summary>
-    private static readonly Touch Frozen = new("m1", IsIll: true, Votes: false, OthersVoting: 2, Voters: 3);
+    private static readonly MemberDisruption Frozen = new("m1", HasFault: true, IsVoting: false, OtherVotingCount: 2, VoterCount: 3);
 
     [Fact]
-    public void Who_is_ill_may_be_touched() => Harm.Of(Frozen).Should().BeNull();
+    public void Stopping_a_faulty_member_is_harmless() => HarmChecker.Check(Frozen).Should().BeNull();
 
     [Fact]
-    public void Who_is_well_may_not() => Harm.Of(Frozen with { IsIll = false, Votes = true }).Should().Contain("no injected fault");
+    public void Stopping_a_healthy_member_is_harmful() =>
+        HarmChecker.Check(Frozen with { HasFault = false, IsVoting = true }).Should().Contain("no injected fault");
 
     [Theory]
     [InlineData(1, 3, true)]
@@ -19,22 +20,22 @@ public sealed class HarmTests
     [InlineData(2, 5, true)]
     [InlineData(3, 5, false)]
     [InlineData(0, 1, true)]
-    public void Who_has_a_voice_that_the_quorum_needs_may_not_either(int others, int voters, bool isHarm)
+    public void Stopping_a_member_that_quorum_depends_on_is_harmful(int others, int voters, bool isHarmful)
     {
-        var touch = Frozen with { Votes = true, OthersVoting = others, Voters = voters };
+        var disruption = Frozen with { IsVoting = true, OtherVotingCount = others, VoterCount = voters };
 
-        (Harm.Of(touch) is not null).Should().Be(isHarm);
-        Harm.Of(touch with { ClientsWrite = false }).Should().BeNull("writes were already failing");
-        Harm.Of(touch with { Votes = false }).Should().BeNull();
+        (HarmChecker.Check(disruption) is not null).Should().Be(isHarmful);
+        HarmChecker.Check(disruption with { IsClusterWritable = false }).Should().BeNull("writes were already failing");
+        HarmChecker.Check(disruption with { IsVoting = false }).Should().BeNull();
     }
 
     [Fact]
-    public void Data_are_removed_only_where_they_differ_and_all_others_are_well()
+    public void Deleting_data_is_harmless_only_if_it_is_corrupt_and_other_members_are_healthy()
     {
-        var replaced = Frozen with { Votes = true, RemovesData = true, Differs = true };
+        var replaced = Frozen with { IsVoting = true, RemovesData = true, IsDataCorrupt = true };
 
-        Harm.Of(replaced).Should().BeNull();
-        Harm.Of(replaced with { Differs = false }).Should().Contain("which was intact");
-        Harm.Of(replaced with { OthersIll = 1 }).Should().Contain("another member was unhealthy");
+        HarmChecker.Check(replaced).Should().BeNull();
+        HarmChecker.Check(replaced with { IsDataCorrupt = false }).Should().Contain("which was intact");
+        HarmChecker.Check(replaced with { OtherUnhealthyCount = 1 }).Should().Contain("another member was unhealthy");
     }
 }

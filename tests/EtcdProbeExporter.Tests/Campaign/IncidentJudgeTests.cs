@@ -1,63 +1,70 @@
 using EtcdProbeExporter.Campaign.Client;
 using EtcdProbeExporter.Campaign.Truth;
-using static EtcdProbeExporter.Tests.Campaign.Observed;
+using static EtcdProbeExporter.Tests.Campaign.CheckerTestData;
 
 namespace EtcdProbeExporter.Tests.Campaign;
 
 /// <summary>Tests which endpoints an incident may blame. Faults are injected at 20 s.</summary>
-public sealed class IncidentJudgeTests
+public sealed class IncidentCheckerTests
 {
-    private readonly Ledger _ledger = new(new EpisodeClock());
+    private readonly FaultLog _faultLog = new(new TrialClock());
 
     [Theory]
-    [InlineData(One, 20.5, 0.01, true)]
-    [InlineData(Other, 20.5, 0.01, false)]
-    [InlineData(Other, 20.5, 1.5, false)]
-    [InlineData(One, 45, 0.01, false)]
-    [InlineData(One, 45, 1.5, true)]
+    [InlineData(FirstEndpoint, 20.5, 0.01, true)]
+    [InlineData(SecondEndpoint, 20.5, 0.01, false)]
+    [InlineData(SecondEndpoint, 20.5, 1.5, false)]
+    [InlineData(FirstEndpoint, 45, 0.01, false)]
+    [InlineData(FirstEndpoint, 45, 1.5, true)]
     [InlineData(null, 20.5, 0.01, true)]
-    public void The_cause_is_somebody_to_whom_something_was_done(string? endpoint, double since, double writesTake, bool isRight)
+    public void Incident_must_blame_the_faulty_endpoint_or_be_justified_by_the_client(
+        string? endpoint, double since, double writeSeconds, bool isCorrect)
     {
-        _ledger.Add(new Injury("freeze", One, States.Silent)
+        _faultLog.Add(new FaultEffect("freeze", FirstEndpoint, StateSets.Unresponsive)
         {
-            From = Seconds(20),
-            Confirmed = Seconds(20),
-            Ending = Seconds(30),
-            To = Seconds(30),
+            StartedAt = Seconds(20),
+            ConfirmedAt = Seconds(20),
+            RepairStartedAt = Seconds(30),
+            EndedAt = Seconds(30),
         });
-        var samples = new Dictionary<string, IReadOnlyList<Sample>>
+        var samples = new Dictionary<string, IReadOnlyList<ClientSample>>
         {
-            [One] = Writes(Ending.Done, writesTake),
-            [Other] = Writes(Ending.Done, writesTake, Other),
+            [FirstEndpoint] = CreateWrites(RequestOutcome.Succeeded, writeSeconds),
+            [SecondEndpoint] = CreateWrites(RequestOutcome.Succeeded, writeSeconds, SecondEndpoint),
         };
-        var judged = Judged(_ledger, [], []) with { Samples = samples };
+        var data = CreateTrialData(_faultLog, [], []) with { Samples = samples };
 
-        IncidentJudge.Judge(judged, [new ReportedIncident(endpoint, "unresponsive", Seconds(since), "m0 was unresponsive")]).Any()
-            .Should().Be(!isRight);
+        IncidentChecker.Check(data, [new ReportedIncident(endpoint, "unresponsive", Seconds(since), "m0 was unresponsive")]).Any()
+            .Should().Be(!isCorrect);
     }
 
     [Theory]
-    [InlineData(One, 45, true)]
-    [InlineData(One, 10, false)]
-    [InlineData(Other, 45, false)]
-    public void Whose_data_were_changed_may_be_named_from_then_on(string endpoint, double since, bool isRight)
+    [InlineData(FirstEndpoint, 45, true)]
+    [InlineData(FirstEndpoint, 10, false)]
+    [InlineData(SecondEndpoint, 45, false)]
+    public void Corrupted_endpoint_may_be_blamed_any_time_after_the_corruption(string endpoint, double since, bool isCorrect)
     {
-        _ledger.Corrupted.Add((Seconds(20), One));
-        var judged = Judged(_ledger, [], Writes(Ending.Done, 0.01));
+        _faultLog.CorruptedEndpoints.Add((Seconds(20), FirstEndpoint));
+        var data = CreateTrialData(_faultLog, [], CreateWrites(RequestOutcome.Succeeded, 0.01));
 
-        IncidentJudge.Judge(judged, [new ReportedIncident(endpoint, "healthy", Seconds(since), "hash mismatch")]).Any()
-            .Should().Be(!isRight);
+        IncidentChecker.Check(data, [new ReportedIncident(endpoint, "healthy", Seconds(since), "hash mismatch")]).Any()
+            .Should().Be(!isCorrect);
     }
 
     /// <summary>The other member restarts within a second. The only visible effect is a slow write through this member.</summary>
     [Theory]
     [InlineData(1.5, true)]
     [InlineData(0.01, false)]
-    public void Who_was_away_for_a_moment_may_have_been_missed(double writesTake, bool isRight)
+    public void Slow_member_may_be_blamed_when_another_member_restarted_briefly(double writeSeconds, bool isCorrect)
     {
-        _ledger.Add(new Injury("restart", Other, States.Dead) { From = Seconds(20), To = Seconds(20.5), Demanded = false });
-        var judged = Judged(_ledger, [], Writes(Ending.Done, writesTake));
+        _faultLog.Add(new FaultEffect("restart", SecondEndpoint, StateSets.Unreachable)
+        {
+            StartedAt = Seconds(20),
+            EndedAt = Seconds(20.5),
+            IsRequired = false,
+        });
+        var data = CreateTrialData(_faultLog, [], CreateWrites(RequestOutcome.Succeeded, writeSeconds));
 
-        IncidentJudge.Judge(judged, [new ReportedIncident(One, "slow", Seconds(21), "m0 was slow")]).Any().Should().Be(!isRight);
+        IncidentChecker.Check(data, [new ReportedIncident(FirstEndpoint, "slow", Seconds(21), "m0 was slow")]).Any().Should()
+            .Be(!isCorrect);
     }
 }

@@ -1,44 +1,46 @@
 using EtcdProbeExporter.Campaign.Truth;
-using static EtcdProbeExporter.Tests.Campaign.Observed;
+using static EtcdProbeExporter.Tests.Campaign.CheckerTestData;
 
 namespace EtcdProbeExporter.Tests.Campaign;
 
 /// <summary>Tests the checker for problems other than endpoint states.</summary>
-public sealed class TroubleJudgeTests
+public sealed class ProblemCheckerTests
 {
-    private const string Lost = "not_renewed " + One;
+    private const string LeaseNotRenewed = "not_renewed " + FirstEndpoint;
 
-    private readonly Ledger _ledger = new(new EpisodeClock());
+    private readonly FaultLog _faultLog = new(new TrialClock());
 
     [Theory]
-    [InlineData(Lost, 0, 4.01)]
-    [InlineData("not_renewed " + Other, 1, null)]
-    public void What_was_brought_about_must_be_told(string told, int wrong, double? after)
+    [InlineData(LeaseNotRenewed, 0, 4.01)]
+    [InlineData("not_renewed " + SecondEndpoint, 1, null)]
+    public void Injected_problem_must_be_reported_for_the_right_endpoint(string reported, int expectedErrors, double? latencySeconds)
     {
-        _ledger.BeginFault("lease renewals dropped");
-        _ledger.Troubles.Add(new Trouble("lease renewals dropped", Lost, Seconds(10), Seconds(15)) { To = Seconds(40) });
-        var looks = new[] { LookAt(14, "healthy") with { Troubles = new HashSet<string> { told } } };
-        var judge = new TroubleJudge(Judged(_ledger, looks, []));
+        _faultLog.BeginFault("lease renewals dropped");
+        _faultLog.ExpectedProblems.Add(
+            new ExpectedProblem("lease renewals dropped", LeaseNotRenewed, Seconds(10), Seconds(15)) { EndedAt = Seconds(40) });
+        var scrapes = new[] { CreateScrape(14, "healthy") with { Problems = new HashSet<string> { reported } } };
+        var checker = new ProblemChecker(CreateTrialData(_faultLog, scrapes, []));
 
-        judge.Judge().Should().HaveCount(wrong);
-        judge.Detections.Should().ContainSingle().Which.Seen.Should().Be(after is { } seconds ? Seconds(seconds) : null);
+        checker.Check().Should().HaveCount(expectedErrors);
+        checker.Detections.Should().ContainSingle().Which.Latency.Should().Be(latencySeconds is { } seconds ? Seconds(seconds) : null);
     }
 
     [Fact]
-    public void What_did_not_last_need_not_be()
+    public void Problem_shorter_than_its_deadline_need_not_be_reported()
     {
-        _ledger.Troubles.Add(new Trouble("lease renewals dropped", Lost, Seconds(10), Seconds(15)) { To = Seconds(20) });
-        var judge = new TroubleJudge(Judged(_ledger, [LookAt(14, "healthy")], []));
+        _faultLog.ExpectedProblems.Add(
+            new ExpectedProblem("lease renewals dropped", LeaseNotRenewed, Seconds(10), Seconds(15)) { EndedAt = Seconds(20) });
+        var checker = new ProblemChecker(CreateTrialData(_faultLog, [CreateScrape(14, "healthy")], []));
 
-        judge.Judge().Should().BeEmpty();
-        judge.Detections.Should().BeEmpty();
+        checker.Check().Should().BeEmpty();
+        checker.Detections.Should().BeEmpty();
     }
 
     [Fact]
-    public void Before_the_first_fault_nothing_is_told()
+    public void Problem_reported_before_the_first_fault_is_misclassified()
     {
-        var looks = new[] { LookAt(14, "healthy") with { Troubles = new HashSet<string> { Lost } } };
+        var scrapes = new[] { CreateScrape(14, "healthy") with { Problems = new HashSet<string> { LeaseNotRenewed } } };
 
-        new TroubleJudge(Judged(_ledger, looks, [])).Judge().Should().ContainSingle();
+        new ProblemChecker(CreateTrialData(_faultLog, scrapes, [])).Check().Should().ContainSingle();
     }
 }

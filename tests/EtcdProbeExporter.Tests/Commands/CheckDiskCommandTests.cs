@@ -8,9 +8,9 @@ public sealed class CheckDiskCommandTests
     [InlineData("check-disk /nowhere/at/all", "error: /nowhere/at/all: no such directory\n")]
     [InlineData("check-disk /etc/passwd", "error: /etc/passwd: not a directory\n")]
     [InlineData("check-disk / -o xml", "error: --output \"xml\": expected one of table, json\n")]
-    public async Task What_cannot_be_written_to_is_refused(string line, string error)
+    public async Task Invalid_arguments_exit_with_2(string line, string error)
     {
-        var cli = await CommandRun.OfAsync(line);
+        var cli = await CliRun.RunAsync(line);
 
         cli.ExitCode.Should().Be(2);
         cli.Output.Should().BeEmpty();
@@ -21,12 +21,12 @@ public sealed class CheckDiskCommandTests
     [InlineData("member")]
     [InlineData("member/wal/")]
     [InlineData("member/snap")]
-    public async Task The_folders_of_etcd_are_its_own(string folder)
+    public async Task Etcd_member_directories_are_rejected(string directory)
     {
         var data = Directory.CreateTempSubdirectory("check-disk").FullName;
-        Directory.CreateDirectory(Path.Combine(data, folder));
+        Directory.CreateDirectory(Path.Combine(data, directory));
 
-        var cli = await CommandRun.OfAsync($"check-disk {Path.Combine(data, folder)}");
+        var cli = await CliRun.RunAsync($"check-disk {Path.Combine(data, directory)}");
 
         Directory.GetFiles(data, "*", SearchOption.AllDirectories).Should().BeEmpty();
         Directory.Delete(data, recursive: true);

@@ -15,28 +15,29 @@ public sealed class CheckExitCodeTests
     [InlineData("ticket", 1, 0)]
     [InlineData("note", 0, 0)]
     [InlineData("nothing", 0, 0)]
-    public void It_fails_for_what_is_as_bad_as_it_was_told(string worst, int byDefault, int forPages)
+    public void Exit_code_depends_on_the_worst_finding_and_the_fail_on_setting(string worst, int defaultExitCode, int criticalOnlyExitCode)
     {
         Finding[] findings = worst switch
         {
-            "page" => [Finding.Of(ClusterCauses.QuorumLost, null, "x"), Finding.Of(EndpointCauses.Down, null, "x")],
-            "ticket" => [Finding.Of(Conditions.CertificateEnds, null, "x"), Finding.Note(Alerts.QuorumLost, null, "x")],
-            "note" => [Finding.Note(Alerts.QuorumLost, null, "x")],
+            "page" => [Finding.Create(ClusterCauses.QuorumLost, null, "x"), Finding.Create(EndpointCauses.Down, null, "x")],
+            "ticket" =>
+                [Finding.Create(LatentCauses.CertificateExpiring, null, "x"), Finding.CreateNote(AlertCatalog.QuorumLost, null, "x")],
+            "note" => [Finding.CreateNote(AlertCatalog.QuorumLost, null, "x")],
             _ => [],
         };
-        Round[] rounds = [Reported.Healthy(), Reported.Healthy() with { Findings = findings }];
+        ClusterState[] states = [TestClusters.Healthy(), TestClusters.Healthy() with { Findings = findings }];
 
-        CheckRound.ExitCodeOf(rounds, FailOn.Warning).Should().Be(byDefault);
-        CheckRound.ExitCodeOf(rounds, FailOn.Critical).Should().Be(forPages);
+        CheckRunner.GetExitCode(states, FailOn.Warning).Should().Be(defaultExitCode);
+        CheckRunner.GetExitCode(states, FailOn.Critical).Should().Be(criticalOnlyExitCode);
     }
 
     [Fact]
-    public void The_default_is_tickets_too() => new CheckConfiguration().FailOn.Should().Be(FailOn.Warning);
+    public void Fail_on_defaults_to_warning() => new CheckConfiguration().FailOn.Should().Be(FailOn.Warning);
 
     [Theory]
     [InlineData("EtcdEndpointDown", "warning")]
     [InlineData("EtcdStaleLeader", "warning")]
     [InlineData("EtcdQuorumLost", "critical")]
-    public void What_was_called_worse_than_its_alert_is_not_any_more(string alert, string severity) =>
-        Alerts.All.Where(a => a.Name == alert).Select(a => a.Severity.Label()).Should().Equal(severity);
+    public void Alerts_that_check_reports_have_the_expected_severity(string alert, string severity) =>
+        AlertCatalog.All.Where(a => a.Name == alert).Select(a => a.Severity.Label()).Should().Equal(severity);
 }

@@ -13,11 +13,11 @@ public sealed class CommandLineTests
     [InlineData("--log.level debug")]
     [InlineData("run --log.level=debug")]
     [InlineData("--log.level debug run")]
-    public async Task Without_a_verb_and_with_run_the_exporter_runs(string line)
+    public async Task Run_is_the_default_subcommand(string line)
     {
-        var cli = await CommandRun.OfAsync(line);
+        var cli = await CliRun.RunAsync(line);
 
-        cli.Should().Be(new CommandRun(0, "", "", "run"));
+        cli.Should().Be(new CliRun(0, "", "", "run"));
     }
 
     [Theory]
@@ -32,9 +32,9 @@ public sealed class CommandLineTests
     [InlineData("run --command-timeout 1.5s", "run")]
     [InlineData("--insecure-skip-tls-verify check --endpoints https://a:1 -o table", "check Table a:1")]
     [InlineData("check --endpoints a:1 --endpoints b:1,c:1", "check Table a:1 b:1 c:1")]
-    public async Task Flags_stand_before_or_after_the_verb(string line, string called)
+    public async Task Flags_are_accepted_before_or_after_the_subcommand(string line, string called)
     {
-        var cli = await CommandRun.OfAsync(line);
+        var cli = await CliRun.RunAsync(line);
 
         (cli.ExitCode, cli.Called).Should().Be((0, called));
     }
@@ -52,9 +52,9 @@ public sealed class CommandLineTests
     [InlineData("--user root:@word", "username: root")]
     [InlineData("--user root --password @word", "username: root")]
     [InlineData("--user root --password=-word", "username: root")]
-    public async Task Check_config_prints_the_effective_configuration(string flags, string expected)
+    public async Task Check_config_prints_the_effective_configuration_without_secrets(string flags, string expected)
     {
-        var cli = await CommandRun.OfAsync($"check-config --endpoints https://a:1 {flags}");
+        var cli = await CliRun.RunAsync($"check-config --endpoints https://a:1 {flags}");
 
         cli.ExitCode.Should().Be(0, cli.Error);
         cli.Output.Should().Contain(expected).And.NotContain("word\n");
@@ -62,8 +62,8 @@ public sealed class CommandLineTests
     }
 
     [Fact]
-    public async Task Check_config_shows_warnings_on_standard_error() =>
-        (await CommandRun.OfAsync("check-config --user root:hunter2")).Error.Should().Be(
+    public async Task Check_config_writes_warnings_to_standard_error() =>
+        (await CliRun.RunAsync("check-config --user root:hunter2")).Error.Should().Be(
             "warning: --user \"root\": the password is sent unencrypted to http://127.0.0.1:2379\n");
 
     [Theory]
@@ -102,11 +102,11 @@ public sealed class CommandLineTests
         "--web.config.file x",
         "error: --web.config.file \"x\": no such file\n")]
     [InlineData("--config.file /nowhere", "error: --config.file \"/nowhere\": no such file\n")]
-    public async Task Wrong_usage_exits_with_2_and_one_line_per_error(string line, string errors)
+    public async Task Invalid_usage_exits_with_2_and_prints_one_line_per_error(string line, string errors)
     {
-        var cli = await CommandRun.OfAsync(line);
+        var cli = await CliRun.RunAsync(line);
 
-        cli.Should().Be(new CommandRun(2, "", errors + "Run 'etcd-probe-exporter --help' for usage.\n", null));
+        cli.Should().Be(new CliRun(2, "", errors + "Run 'etcd-probe-exporter --help' for usage.\n", null));
     }
 
     /// <summary>A systemd unit produces an empty value if a variable is empty. exporter-toolkit and etcdctl treat it as unset.</summary>
@@ -120,15 +120,15 @@ public sealed class CommandLineTests
     [InlineData("--user= --password=")]
     [InlineData("--discovery-srv= --discovery-srv-name=")]
     [InlineData("--exporter= --http.config.file=")]
-    public async Task An_empty_value_is_none_and_the_next_flag_stays_one(string flags) =>
-        (await CommandRun.OfAsync($"check {flags} --endpoints a:1")).Should().Be(new CommandRun(0, "", "", "check Table a:1"));
+    public async Task Empty_flag_value_is_unset_and_does_not_consume_the_next_flag(string flags) =>
+        (await CliRun.RunAsync($"check {flags} --endpoints a:1")).Should().Be(new CliRun(0, "", "", "check Table a:1"));
 
     [Fact]
-    public async Task An_empty_value_is_none_for_a_report_too()
+    public async Task Report_treats_empty_flag_values_as_unset()
     {
         await using var exporter = await TestServer.StartAsync(context => context.Response.WriteAsync("""{"incidents":[]}"""));
 
-        var cli = await CommandRun.OfAsync(
+        var cli = await CliRun.RunAsync(
             $"report --url {exporter.Address} --http.config.file= --journal= --since= --cluster= -o json");
 
         (cli.ExitCode, cli.Error).Should().Be((0, ""));
@@ -137,26 +137,26 @@ public sealed class CommandLineTests
 
     /// <summary>Startup would fail with the same error. The file is not created, because the wrong user could end up owning it.</summary>
     [Fact]
-    public async Task A_journal_that_cannot_be_written_is_found_before_the_start()
+    public async Task Check_config_detects_an_unwritable_journal_without_creating_it()
     {
-        var folder = Directory.CreateTempSubdirectory("check-config-").FullName;
+        var directory = Directory.CreateTempSubdirectory("check-config-").FullName;
 
-        var good = await CommandRun.OfAsync($"check-config --journal.file {folder}/journal");
-        var bad = await CommandRun.OfAsync($"check-config --journal.file {folder}/missing/journal");
+        var good = await CliRun.RunAsync($"check-config --journal.file {directory}/journal");
+        var bad = await CliRun.RunAsync($"check-config --journal.file {directory}/missing/journal");
 
         good.ExitCode.Should().Be(0);
-        Directory.GetFileSystemEntries(folder).Should().BeEmpty();
+        Directory.GetFileSystemEntries(directory).Should().BeEmpty();
         bad.ExitCode.Should().Be(2);
-        bad.Error.Should().StartWith($"error: journal.file \"{folder}/missing/journal\": cannot write to the file: ");
-        Directory.Delete(folder);
+        bad.Error.Should().StartWith($"error: journal.file \"{directory}/missing/journal\": cannot write to the file: ");
+        Directory.Delete(directory);
     }
 
     /// <summary>
     /// The running exporter keeps its loaded files, so a partial certificate renewal must not make its container unhealthy.
     /// </summary>
     [Fact]
-    public async Task A_health_check_does_not_depend_on_files() =>
-        (await CommandRun.OfAsync("healthcheck --config.file /gone --cacert /gone --web.listen-address :1")).Called.Should()
+    public async Task Healthcheck_ignores_missing_files() =>
+        (await CliRun.RunAsync("healthcheck --config.file /gone --cacert /gone --web.listen-address :1")).Called.Should()
             .Be("healthcheck :1");
 
     /// <summary>Windows scripts leave a carriage return, and manifests often put a flag and its value in one argument.</summary>
@@ -165,22 +165,22 @@ public sealed class CommandLineTests
     [InlineData("check\r", "--endpoints=a:1", "\r")]
     [InlineData("check", "--endpoints a:1")]
     [InlineData("check", "--endpoints=\"a:1\"")]
-    public async Task Arguments_as_scripts_and_manifests_hand_them_over_are_understood(params string[] args)
+    public async Task Carriage_returns_quotes_and_combined_arguments_are_accepted(params string[] args)
     {
         using var error = new StringWriter();
 
-        var (_, called) = await CommandRun.OfAsync(args, new CliEnvironment(TextWriter.Null, error, _ => null, _ => ""));
+        var (_, called) = await CliRun.RunAsync(args, new CliEnvironment(TextWriter.Null, error, _ => null, _ => ""));
 
         error.ToString().Should().BeEmpty();
         called.Should().Be("check Table a:1");
     }
 
     [Fact]
-    public async Task A_misspelt_flag_with_its_value_in_one_argument_does_not_show_the_value()
+    public async Task Misspelled_flag_error_omits_a_value_in_the_same_argument()
     {
         using var error = new StringWriter();
 
-        await CommandRun.OfAsync(["--pasword hunter2"], new CliEnvironment(TextWriter.Null, error, _ => null, _ => ""));
+        await CliRun.RunAsync(["--pasword hunter2"], new CliEnvironment(TextWriter.Null, error, _ => null, _ => ""));
 
         error.ToString().Should().StartWith("error: --pasword: unknown flag; did you mean --password?").And.NotContain("hunter2");
     }
@@ -193,35 +193,35 @@ public sealed class CommandLineTests
     [InlineData("--discovery-srv else.where", 1, "error: cluster default: discovery_srv \"else.where\": ", null)]
     [InlineData("check-config --discovery-srv else.where", 0, "", null)]
     [InlineData("healthcheck --discovery-srv else.where", 0, "", "healthcheck :10379")]
-    public async Task A_domain_is_asked_for_endpoints_before_they_are_probed(string line, int code, string begin, string? called)
+    public async Task SRV_discovery_runs_only_for_subcommands_that_probe(string line, int code, string expectedStart, string? called)
     {
         using var error = new StringWriter();
         var environment = new CliEnvironment(TextWriter.Null, error, _ => null, _ => "")
         {
-            Services = (name, _) => Task.FromResult<IReadOnlyList<ServiceTarget>>(
-                name == "_etcd-client._tcp.example.com" ? [new ServiceTarget("m1.example.com", 2379)] : []),
+            ResolveSrv = (name, _) => Task.FromResult<IReadOnlyList<SrvTarget>>(
+                name == "_etcd-client._tcp.example.com" ? [new SrvTarget("m1.example.com", 2379)] : []),
         };
 
-        (await CommandRun.OfAsync(line.Split(' '), environment)).Should().Be((code, called));
-        error.ToString().Should().StartWith(begin);
+        (await CliRun.RunAsync(line.Split(' '), environment)).Should().Be((code, called));
+        error.ToString().Should().StartWith(expectedStart);
     }
 
     [Fact]
-    public async Task A_domain_is_asked_again_whenever_the_configuration_is()
+    public async Task Reload_repeats_SRV_discovery()
     {
         var port = 1;
         List<string> endpoints = [];
         var environment = new CliEnvironment(TextWriter.Null, TextWriter.Null, _ => null, _ => "")
         {
-            Services = (name, _) => Task.FromResult<IReadOnlyList<ServiceTarget>>(
-                name.Contains("-ssl", StringComparison.Ordinal) ? [new ServiceTarget("m1", port)] : []),
+            ResolveSrv = (name, _) => Task.FromResult<IReadOnlyList<SrvTarget>>(
+                name.Contains("-ssl", StringComparison.Ordinal) ? [new SrvTarget("m1", port)] : []),
         };
 
         await CommandLine.RunAsync(["--discovery-srv", "example.com"], ServeAsync, ServeAsync, environment);
 
         endpoints.Should().Equal("https://m1:1", "https://m1:2");
 
-        async Task<int> ServeAsync(LoadedConfiguration loaded, CliEnvironment outside, CancellationToken cancellationToken)
+        async Task<int> ServeAsync(LoadedConfiguration loaded, CliEnvironment cliEnvironment, CancellationToken cancellationToken)
         {
             endpoints.Add($"{loaded.Configuration.Clusters[0].Endpoints.Single()}");
             port = 2;
@@ -231,11 +231,11 @@ public sealed class CommandLineTests
     }
 
     [Fact]
-    public async Task A_crash_exits_with_1()
+    public async Task Unhandled_exception_exits_with_1()
     {
         using var error = new StringWriter();
 
-        HostedVerb crash = (_, _, _) => throw new InvalidOperationException("bang");
+        HostedCommand crash = (_, _, _) => throw new InvalidOperationException("bang");
 
         var code = await CommandLine.RunAsync([], crash, crash, new CliEnvironment(TextWriter.Null, error, _ => null, _ => ""));
 
@@ -244,7 +244,7 @@ public sealed class CommandLineTests
     }
 
     [Fact]
-    public async Task Run_can_load_again_with_the_same_flags()
+    public async Task Reload_rereads_the_configuration_with_the_same_flags()
     {
         var name = "one";
         List<string> names = [];
@@ -255,7 +255,7 @@ public sealed class CommandLineTests
 
         names.Should().Equal("one", "two");
 
-        async Task<int> ServeAsync(LoadedConfiguration loaded, CliEnvironment outside, CancellationToken cancellationToken)
+        async Task<int> ServeAsync(LoadedConfiguration loaded, CliEnvironment cliEnvironment, CancellationToken cancellationToken)
         {
             names.Add(loaded.Configuration.Clusters[0].Name);
             name = "two";
@@ -271,9 +271,9 @@ public sealed class CommandLineTests
     [InlineData("/probe")]
     [InlineData("ftp://mon.example")]
     [InlineData("https://mon.example/?a=b")]
-    public async Task An_external_address_is_a_URL_with_scheme_and_host(string written)
+    public async Task Invalid_external_URL_is_rejected(string url)
     {
-        var cli = await CommandRun.OfAsync($"check-config --web.external-url {written}");
+        var cli = await CliRun.RunAsync($"check-config --web.external-url {url}");
 
         cli.ExitCode.Should().Be(2);
         cli.Error.Should().StartWith("error: --web.external-url \"");
@@ -283,8 +283,8 @@ public sealed class CommandLineTests
     [InlineData("check-config --web.external-url")]
     [InlineData("report --url")]
     [InlineData("runbook EtcdNoLeader --exporter")]
-    public async Task A_password_in_the_address_of_an_exporter_is_not_repeated(string line) =>
-        (await CommandRun.OfAsync($"{line} https://u:hunter2@mon.example")).Error.Should()
+    public async Task Password_in_an_exporter_URL_is_not_echoed(string line) =>
+        (await CliRun.RunAsync($"{line} https://u:hunter2@mon.example")).Error.Should()
             .StartWith($"error: {line.Split(' ')[^1]}: ").And.NotContain("hunter2");
 
     /// <summary>Redirected output is not wrapped, because grep would then match only part of a sentence.</summary>
@@ -297,8 +297,8 @@ public sealed class CommandLineTests
     [InlineData("wide", 100, 100)]
     [InlineData(null, 20, 60)]
     [InlineData(null, 900, 200)]
-    public void Lines_are_broken_for_a_terminal_or_as_COLUMNS_says(string? columns, int? terminal, int width) =>
-        CliEnvironment.WidthOf(columns, terminal).Should().Be(width);
+    public void Output_width_comes_from_COLUMNS_or_the_terminal(string? columns, int? terminal, int width) =>
+        CliEnvironment.GetOutputWidth(columns, terminal).Should().Be(width);
 
     /// <summary>A script passes an empty argument for <c>--web.config.file "$FILE"</c> if the variable is empty.</summary>
     [Theory]
@@ -306,20 +306,22 @@ public sealed class CommandLineTests
     [InlineData("--cacert", ExitCode.Success)]
     [InlineData("--probe.interval", ExitCode.Usage)]
     [InlineData("check", ExitCode.Usage)]
-    public async Task An_empty_argument_is_none_or_an_error(string before, int exitCode) =>
-        (await CommandRun.OfAsync([before, ""], new CliEnvironment(TextWriter.Null, TextWriter.Null, _ => null, _ => ""))).ExitCode
+    public async Task Empty_argument_is_treated_as_unset_or_rejected(string before, int exitCode) =>
+        (await CliRun.RunAsync([before, ""], new CliEnvironment(TextWriter.Null, TextWriter.Null, _ => null, _ => ""))).ExitCode
             .Should().Be(exitCode);
 
     [Theory]
     [InlineData("runbook --cluster check")]
     [InlineData("--cluster.name report --cluster")]
-    public async Task A_cluster_may_have_the_name_of_a_command(string line) => (await CommandRun.OfAsync(line)).Error.Should().BeEmpty();
+    public async Task Cluster_name_can_equal_a_subcommand_name(string line) => (await CliRun.RunAsync(line)).Error.Should().BeEmpty();
 
     [Theory]
     [InlineData("--cacert /empty/a --cert /empty/a --key /pki/k", "--cacert \"/empty/a\": no PEM", "--cert \"/empty/a\": no PEM")]
-    [InlineData($"--web.config.file {Settings.Loading.Path}", "cert_file \"/c\": no such file", "key_file \"/k\": no such file")]
-    public async Task Each_bad_certificate_or_key_is_told_at_its_own_setting(string line, string first, string second) =>
-        (await CommandRun.OfAsync(line, readFile: Settings.Loading.Files("tls_server_config: { cert_file: /c, key_file: /k }"))).Error
+    [InlineData(
+        $"--web.config.file {Settings.TestConfigurationLoader.Path}", "cert_file \"/c\": no such file", "key_file \"/k\": no such file")]
+    public async Task Invalid_certificate_and_key_errors_name_their_own_settings(string line, string first, string second) =>
+        (await CliRun.RunAsync(
+            line, readFile: Settings.TestConfigurationLoader.CreateFileReader("tls_server_config: { cert_file: /c, key_file: /k }"))).Error
             .Should().ContainAll(first, second);
 
     /// <summary>etcdctl and many other tools accept these subcommands.</summary>
@@ -327,12 +329,12 @@ public sealed class CommandLineTests
     [InlineData("version", "etcd-probe-exporter ")]
     [InlineData("help", "etcd-probe-exporter is a Prometheus exporter")]
     [InlineData("help check-disk", "Usage: etcd-probe-exporter check-disk DIR")]
-    public async Task Version_and_help_answer_as_commands(string line, string begin)
+    public async Task Version_and_help_work_as_subcommands(string line, string expectedStart)
     {
-        var cli = await CommandRun.OfAsync(line);
+        var cli = await CliRun.RunAsync(line);
 
         (cli.ExitCode, cli.Error).Should().Be((0, ""));
-        cli.Output.Should().StartWith(begin);
+        cli.Output.Should().StartWith(expectedStart);
     }
 
     /// <summary>Settings that apply to all clusters are also available as flags, for users without a configuration file.</summary>
@@ -341,22 +343,22 @@ public sealed class CommandLineTests
     [InlineData("--discover", "discover: true")]
     [InlineData("--cluster", "discover: true")]
     [InlineData("--cluster.name prod", "name: prod")]
-    public async Task Run_takes_what_check_takes(string flags, string expected)
+    public async Task Run_accepts_the_write_discovery_and_cluster_name_flags(string flags, string expected)
     {
-        (await CommandRun.OfAsync($"run {flags}")).Should().Be(new CommandRun(0, "", "", "run"));
-        (await CommandRun.OfAsync($"{flags} --config.check")).Output.Should().Contain(expected);
+        (await CliRun.RunAsync($"run {flags}")).Should().Be(new CliRun(0, "", "", "run"));
+        (await CliRun.RunAsync($"{flags} --config.check")).Output.Should().Contain(expected);
     }
 
     [Theory]
     [InlineData("", 0)]
     [InlineData("check", 1)]
-    public async Task Told_to_stop_while_it_starts_it_ends_without_a_trace(string verb, int code)
+    public async Task Cancellation_during_startup_exits_without_a_stack_trace(string subcommand, int code)
     {
         using var stop = new CancellationTokenSource();
         using var error = new StringWriter { NewLine = "\n" };
         var environment = new CliEnvironment(TextWriter.Null, error, _ => null, _ => "")
         {
-            Services = async (_, cancellationToken) =>
+            ResolveSrv = async (_, cancellationToken) =>
             {
                 await stop.CancelAsync();
                 cancellationToken.ThrowIfCancellationRequested();
@@ -364,10 +366,10 @@ public sealed class CommandLineTests
             },
         };
 
-        HostedVerb never = (_, _, _) => Task.FromResult(3);
+        HostedCommand never = (_, _, _) => Task.FromResult(3);
 
         var exitCode = await CommandLine.RunAsync(
-            [.. $"{verb} -d example.com".Trim().Split(' ')], never, never, environment, stop.Token);
+            [.. $"{subcommand} -d example.com".Trim().Split(' ')], never, never, environment, stop.Token);
 
         (exitCode, error.ToString()).Should().Be((code, code == 0 ? "" : "interrupted\n"));
     }

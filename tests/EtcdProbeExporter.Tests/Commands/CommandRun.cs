@@ -7,38 +7,39 @@ namespace EtcdProbeExporter.Tests.Commands;
 /// The result of running a command line in-process. <see cref="Called"/> describes the hosted command that ran and its arguments, or the
 /// addresses that a health check would query.
 /// </summary>
-internal sealed record CommandRun(int ExitCode, string Output, string Error, string? Called)
+internal sealed record CliRun(int ExitCode, string Output, string Error, string? Called)
 {
-    public static async Task<CommandRun> OfAsync(
+    public static async Task<CliRun> RunAsync(
         string line, Dictionary<string, string>? variables = null, Func<string, string>? readFile = null)
     {
         using StringWriter output = new() { NewLine = "\n" };
         using StringWriter error = new() { NewLine = "\n" };
         var environment = new CliEnvironment(
             output, error, name => variables?.GetValueOrDefault(name), readFile ?? (_ => throw new FileNotFoundException()));
-        var (code, called) = await OfAsync(line.Split(' ', StringSplitOptions.RemoveEmptyEntries), environment);
-        return new CommandRun(code, output.ToString(), error.ToString(), called);
+        var (code, called) = await RunAsync(line.Split(' ', StringSplitOptions.RemoveEmptyEntries), environment);
+        return new CliRun(code, output.ToString(), error.ToString(), called);
     }
 
-    public static async Task<(int ExitCode, string? Called)> OfAsync(string[] args, CliEnvironment environment)
+    public static async Task<(int ExitCode, string? Called)> RunAsync(string[] args, CliEnvironment environment)
     {
         string? called = null;
-        if (new ParsedLine(args) is { Verb: HealthCheckCommand } line && !args.Contains("--help"))
+        if (new ParsedCommandLine(args) is { Subcommand: HealthCheckCommand } line && !args.Contains("--help"))
         {
-            var call = new CommandCall(line, environment, Verb(_ => ""), Verb(_ => ""));
-            return HealthCheckCommand.Load(call) is { } asked ? (0, $"healthcheck {string.Join(' ', asked.Web.ListenAddresses)}")
-                : (call.Refuse(), null);
+            var context = new CommandContext(line, environment, CreateStub(_ => ""), CreateStub(_ => ""));
+            return HealthCheckCommand.LoadConfiguration(context) is { } loadedConfiguration
+                ? (0, $"healthcheck {string.Join(' ', loadedConfiguration.Web.ListenAddresses)}")
+                : (context.ReportErrors(), null);
         }
 
-        return (await CommandLine.RunAsync(args, Verb(_ => "run"), Verb(Check), environment), called);
+        return (await CommandLine.RunAsync(args, CreateStub(_ => "run"), CreateStub(DescribeCheck), environment), called);
 
-        HostedVerb Verb(Func<ExporterConfiguration, string> name) => (loaded, _, _) =>
+        HostedCommand CreateStub(Func<ExporterConfiguration, string> name) => (loaded, _, _) =>
         {
             called = name(loaded.Configuration);
             return Task.FromResult(0);
         };
 
-        static string Check(ExporterConfiguration configuration)
+        static string DescribeCheck(ExporterConfiguration configuration)
         {
             var endpoints = configuration.Clusters[0].Endpoints.Select(endpoint => endpoint.Label);
             return $"check {configuration.Check.Output} {string.Join(' ', endpoints)}";

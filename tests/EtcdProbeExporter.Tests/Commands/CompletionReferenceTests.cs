@@ -10,17 +10,17 @@ namespace EtcdProbeExporter.Tests.Commands;
 /// </summary>
 public sealed partial class CompletionReferenceTests
 {
-    private static readonly Command Root = new ParsedLine([]).Root;
+    private static readonly Command Root = new ParsedCommandLine([]).Root;
 
     [Fact]
-    public void The_completion_offers_what_the_help_names() =>
-        ReferenceFile.ShouldBe("deploy/debian/etcd-probe-exporter.bash", Script());
+    public void Bash_completion_matches_the_help_text() =>
+        ReferenceFile.ShouldBe("deploy/debian/etcd-probe-exporter.bash", GenerateScript());
 
-    private static string Script()
+    private static string GenerateScript()
     {
         var commands = Root.Subcommands.Select(command => command.Name).ToList();
-        var flags = Flags(Root).ToList();
-        var cases = Root.Subcommands.Select(command => $"    {command.Name}) words=\"{string.Join(' ', Words(command))}\" ;;\n");
+        var flags = GetFlags(Root).ToList();
+        var cases = Root.Subcommands.Select(command => $"    {command.Name}) words=\"{string.Join(' ', GetCompletions(command))}\" ;;\n");
         return $$"""
             # Bash completion, generated from --help. To regenerate: UPDATE_REFERENCE=1 dotnet test --filter Reference
             # shellcheck shell=bash
@@ -37,7 +37,7 @@ public sealed partial class CompletionReferenceTests
                 = | -*) return ;;
               esac
               case $command in
-            {{string.Concat(cases)}}    *) words="{{string.Join(' ', commands.Concat(Words(Root.Subcommands[0])).Append("--version"))}}" ;;
+            {{string.Concat(cases)}}    *) words="{{string.Join(' ', commands.Concat(GetCompletions(Root.Subcommands[0])).Append("--version"))}}" ;;
               esac
               mapfile -t COMPREPLY < <(compgen -W "$words" -- "${COMP_WORDS[COMP_CWORD]}")
             }
@@ -46,14 +46,14 @@ public sealed partial class CompletionReferenceTests
             """;
     }
 
-    private static IEnumerable<string> Words(Command command) =>
-        (command.Name == "runbook" ? Alerts.All.Select(alert => alert.Name).Distinct() : [])
-            .Concat(Flags(command).Select(flag => flag.Name)).Append("--help");
+    private static IEnumerable<string> GetCompletions(Command command) =>
+        (command.Name == "runbook" ? AlertCatalog.All.Select(alert => alert.Name).Distinct() : [])
+            .Concat(GetFlags(command).Select(flag => flag.Name)).Append("--help");
 
-    private static IEnumerable<(string Name, bool TakesValue)> Flags(Command command) =>
-        Flag().Matches(command == Root ? HelpText.Page : Verb.Named(command.Name).Help)
+    private static IEnumerable<(string Name, bool TakesValue)> GetFlags(Command command) =>
+        FlagRegex().Matches(command == Root ? HelpText.MainPage : CliCommand.GetByName(command.Name).Help)
             .Select(match => (match.Groups["name"].Value, match.Groups["value"].Success)).Distinct();
 
     [GeneratedRegex("^  (-\\w, )?(?<name>--[\\w.-]+)(?<value> <)?", RegexOptions.Multiline)]
-    private static partial Regex Flag();
+    private static partial Regex FlagRegex();
 }

@@ -4,7 +4,7 @@ using EtcdProbeExporter.Common;
 namespace EtcdProbeExporter.Tests.Commands;
 
 /// <summary>Tests how <c>check-disk</c> evaluates and reports its measurements.</summary>
-public sealed class DiskVerdictTests
+public sealed class DiskAssessmentTests
 {
     private static readonly DiskSpace Space = new(75_000_000_000, 270_000_000_000, (16_000_000, 17_000_000));
 
@@ -16,38 +16,40 @@ public sealed class DiskVerdictTests
     [InlineData(10_000, 100, 500, true)]
     [InlineData(10_000, 101, 500, false)]
     [InlineData(1, 1, 10, false)]
-    public void One_write_in_a_hundred_may_take_as_long_as_it_likes(int writes, int slow, double milliseconds, bool isFit)
+    public void Assessment_uses_p99_and_ignores_the_slowest_one_percent(int writes, int slow, double milliseconds, bool isFastEnough)
     {
-        var verdict = DiskVerdict.Of(Syncs(writes, slow, milliseconds));
+        var assessment = DiskAssessment.FromLatencies(CreateLatencies(writes, slow, milliseconds));
 
-        verdict.IsFit.Should().Be(isFit);
-        verdict.Longest.Should().Be(TimeSpan.FromMilliseconds(milliseconds));
-        verdict.Median.Should().Be(TimeSpan.FromMilliseconds(writes == 1 ? milliseconds : 1));
+        assessment.IsFastEnough.Should().Be(isFastEnough);
+        assessment.Max.Should().Be(TimeSpan.FromMilliseconds(milliseconds));
+        assessment.Median.Should().Be(TimeSpan.FromMilliseconds(writes == 1 ? milliseconds : 1));
     }
 
     [Theory]
     [InlineData(1, "fast enough for etcd")]
     [InlineData(50, "too slow for etcd")]
-    public void The_answer_is_a_sentence_and_fits_a_terminal(int slow, string answer)
+    public void Report_starts_with_the_conclusion_and_fits_80_columns(int slow, string conclusion)
     {
-        var measured = new DiskMeasurement([.. Syncs(100, slow, 12)], TimeSpan.FromSeconds(2), Space);
+        var measurement = new DiskMeasurement([.. CreateLatencies(100, slow, 12)], TimeSpan.FromSeconds(2), Space);
 
-        var text = DiskText.Of("/var/lib/etcd", DiskVerdict.Of(measured.Syncs), measured, 80);
+        var text =
+            DiskReportFormatter.FormatText("/var/lib/etcd", DiskAssessment.FromLatencies(measurement.FsyncDurations), measurement, 80);
 
-        text.Should().StartWith($"The disk that holds /var/lib/etcd is {answer}: ").And.Contain("\nwrites  50 per second")
+        text.Should().StartWith($"The disk that holds /var/lib/etcd is {conclusion}: ").And.Contain("\nwrites  50 per second")
             .And.Contain("\nspace   75 GB of 270 GB free\ninodes  16000000 of 17000000 free\n");
-        (text + DiskText.Notice("/var/lib/etcd") + DiskText.Hangs("/var/lib/etcd", false, 80)).Split('\n')
+        (text + DiskReportFormatter.FormatNotice("/var/lib/etcd") + DiskReportFormatter.FormatHang("/var/lib/etcd", false, 80)).Split('\n')
             .Should().OnlyContain(line => line.Length <= 80);
     }
 
     [Fact]
-    public void A_file_system_without_inodes_has_no_line_about_them()
+    public void Report_omits_inodes_if_the_file_system_has_no_limit()
     {
-        var measured = new DiskMeasurement([.. Syncs(1, 1, 1)], TimeSpan.FromSeconds(1), Space with { Inodes = null });
+        var measurement = new DiskMeasurement([.. CreateLatencies(1, 1, 1)], TimeSpan.FromSeconds(1), Space with { Inodes = null });
 
-        DiskText.Of("/a", DiskVerdict.Of(measured.Syncs), measured, 80).Should().EndWith(" free\n").And.NotContain("inodes");
+        DiskReportFormatter.FormatText("/a", DiskAssessment.FromLatencies(measurement.FsyncDurations), measurement, 80).Should()
+            .EndWith(" free\n").And.NotContain("inodes");
     }
 
-    private static IEnumerable<TimeSpan> Syncs(int writes, int slow, double milliseconds) =>
+    private static IEnumerable<TimeSpan> CreateLatencies(int writes, int slow, double milliseconds) =>
         Enumerable.Range(0, writes).Select(i => TimeSpan.FromMilliseconds(i < slow ? milliseconds : 1));
 }

@@ -8,30 +8,31 @@ using Microsoft.AspNetCore.Http;
 namespace EtcdProbeExporter.Tests.Commands;
 
 /// <summary>Tests which credentials the subcommands send to a running exporter.</summary>
-public sealed class ExporterCallTests
+public sealed class ExporterClientTests
 {
     [Theory]
     [InlineData("--user=alice|--password= secret ", "alice: secret ")]
     [InlineData("--user=alice:secret|--password=", "alice:secret")]
     [InlineData("--user=|--cert=", "")]
-    public async Task Report_reads_credentials_as_check_does(string flags, string user) =>
-        (await UserAsync(["report", .. flags.Split('|'), "--url"])).Should().Be(user);
+    public async Task Report_parses_credential_flags_like_check(string flags, string user) =>
+        (await CaptureCredentialsAsync(["report", .. flags.Split('|'), "--url"])).Should().Be(user);
 
     [Fact]
-    public async Task Report_reads_a_switch_as_check_does() =>
-        (await CommandRun.OfAsync("report --journal /nowhere --insecure-skip-tls-verify=perhaps")).Error.Should()
+    public async Task Report_rejects_an_invalid_switch_value() =>
+        (await CliRun.RunAsync("report --journal /nowhere --insecure-skip-tls-verify=perhaps")).Error.Should()
             .StartWith("error: --insecure-skip-tls-verify \"perhaps\": expected true or false");
 
     /// <summary>etcd's keys are often readable only by root, and an on-call engineer may not be running as root.</summary>
     [Fact]
-    public async Task Runbook_asks_although_the_certificates_of_etcd_cannot_be_read() =>
-        (await UserAsync(["runbook", "EtcdNoLeader", "--cacert=/ca", "--cert=/cert", "--key=/key", "--exporter"])).Should().Be("");
+    public async Task Runbook_queries_the_exporter_if_etcd_certificates_are_unreadable() =>
+        (await CaptureCredentialsAsync(["runbook", "EtcdNoLeader", "--cacert=/ca", "--cert=/cert", "--key=/key", "--exporter"])).Should()
+            .Be("");
 
     [Theory]
     [InlineData(401, "--user=alice:secret", null, "", "alice:secret")]
     [InlineData(200, "--user=alice:secret", null, "")]
     [InlineData(401, "--user=alice", "secret", "")] // A password from the environment is only for etcd.
-    public async Task Check_tries_the_user_that_was_typed_where_the_exporter_asks_for_one(
+    public async Task Check_retries_with_command_line_credentials_on_401(
         int status, string flag, string? variable, params string[] sent)
     {
         var users = new List<string>();
@@ -39,7 +40,7 @@ public sealed class ExporterCallTests
         {
             if (context.Request.Path == "/api/v1/status")
             {
-                users.Add(UserOf(context));
+                users.Add(GetCredentials(context));
             }
 
             context.Response.StatusCode = status;
@@ -49,7 +50,7 @@ public sealed class ExporterCallTests
             TextWriter.Null, TextWriter.Null, name => name == "ETCDCTL_PASSWORD" ? variable : null, _ => throw new FileNotFoundException());
         string[] line = ["check", $"--endpoints={server.Address.Authority}", flag, $"--exporter={server.Address}"];
 
-        await CommandLine.RunAsync(line, ExporterHost.RunAsync, CheckRound.RunAsync, environment);
+        await CommandLine.RunAsync(line, ExporterHost.RunAsync, CheckRunner.RunAsync, environment);
 
         users.Should().Equal(sent);
     }
@@ -58,30 +59,30 @@ public sealed class ExporterCallTests
     [InlineData("https://exporter", true)]
     [InlineData("http://localhost", true)]
     [InlineData("http://exporter", false)]
-    public void A_password_that_may_be_that_of_etcd_crosses_no_network_in_the_open(string url, bool isSent)
+    public void Etcd_password_is_not_sent_over_plain_HTTP_to_a_remote_host(string url, bool isSent)
     {
-        var client = new HttpClientConfiguration { SpareUser = new AuthConfiguration { Username = "root", Password = "secret" } };
+        var client = new HttpClientConfiguration { FallbackUser = new AuthConfiguration { Username = "root", Password = "secret" } };
 
-        (client.AsSpareUser(new Uri(url)) is not null).Should().Be(isSent);
+        (client.WithFallbackUser(new Uri(url)) is not null).Should().Be(isSent);
     }
 
-    private static string UserOf(HttpContext context) =>
+    private static string GetCredentials(HttpContext context) =>
         Encoding.UTF8.GetString(Convert.FromBase64String(context.Request.Headers.Authorization.ToString().Split(' ')[^1]));
 
     /// <summary>
     /// Runs the arguments with a test server's URL appended. Returns the credentials that the server received, or null if there was no
     /// request.
     /// </summary>
-    private static async Task<string?> UserAsync(string[] words)
+    private static async Task<string?> CaptureCredentialsAsync(string[] args)
     {
         string? user = null;
         await using var server = await TestServer.StartAsync(context =>
         {
-            user = UserOf(context);
+            user = GetCredentials(context);
             return Task.CompletedTask;
         });
         var environment = new CliEnvironment(TextWriter.Null, TextWriter.Null, _ => null, _ => throw new UnauthorizedAccessException());
-        await CommandRun.OfAsync([.. words, $"{server.Address}"], environment);
+        await CliRun.RunAsync([.. args, $"{server.Address}"], environment);
         return user;
     }
 }

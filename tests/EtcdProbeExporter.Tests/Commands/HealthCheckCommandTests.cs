@@ -18,20 +18,20 @@ public sealed class HealthCheckCommandTests
     [InlineData("vim etcd-probe-exporter --web.listen-address=:9", ":10379")]
     [InlineData("node_exporter --web.listen-address=:9", ":10379")]
     [InlineData("|", ":10379")]
-    public async Task It_is_asked_where_it_listens(string processes, string asked) =>
-        (await AskedAsync(["healthcheck"], processes)).Should().Be($"healthcheck {asked}");
+    public async Task Listen_address_is_taken_from_the_running_exporter(string processes, string expected) =>
+        (await GetTargetAsync(["healthcheck"], processes)).Should().Be($"healthcheck {expected}");
 
     [Fact]
-    public async Task An_address_that_is_given_is_the_one_that_is_asked() =>
-        (await AskedAsync(["healthcheck", "--web.listen-address=:7"], "etcd-probe-exporter --web.listen-address=:9")).Should()
+    public async Task Explicit_listen_address_takes_precedence() =>
+        (await GetTargetAsync(["healthcheck", "--web.listen-address=:7"], "etcd-probe-exporter --web.listen-address=:9")).Should()
             .Be("healthcheck :7");
 
-    private static async Task<string?> AskedAsync(string[] arguments, string processes)
+    private static async Task<string?> GetTargetAsync(string[] arguments, string processes)
     {
         var environment = new CliEnvironment(TextWriter.Null, TextWriter.Null, _ => null, _ => "")
         {
-            CommandLines = () => processes.Split('|').Select(line => line.Split(' ')),
+            GetCommandLines = () => processes.Split('|').Select(line => line.Split(' ')),
         };
-        return (await CommandRun.OfAsync(arguments, environment)).Called;
+        return (await CliRun.RunAsync(arguments, environment)).Called;
     }
 }

@@ -6,20 +6,21 @@ namespace EtcdProbeExporter.Tests.Commands;
 
 public sealed class HelpTests
 {
-    public static TheoryData<string> Commands { get; } = ["", .. new ParsedLine([]).Root.Subcommands.Select(command => command.Name)];
+    public static TheoryData<string> Commands { get; } =
+        ["", .. new ParsedCommandLine([]).Root.Subcommands.Select(command => command.Name)];
 
     [Theory]
     [InlineData("--help")]
     [InlineData("-h")]
     [InlineData("--wrong --help")]
-    public async Task Help_teaches_every_flag_and_variable(string line)
+    public async Task Help_lists_all_flags_and_environment_variables(string line)
     {
-        var cli = await CommandRun.OfAsync(line);
+        var cli = await CliRun.RunAsync(line);
 
         cli.ExitCode.Should().Be(0);
         cli.Error.Should().BeEmpty();
-        cli.Output.Should().ContainAll(SettingTable.All.Select(setting => setting.Flag).OfType<string>())
-            .And.ContainAll(SettingTable.All.Select(setting => setting.Variable).OfType<string>())
+        cli.Output.Should().ContainAll(SettingCatalog.All.Select(setting => setting.Flag).OfType<string>())
+            .And.ContainAll(SettingCatalog.All.Select(setting => setting.Variable).OfType<string>())
             .And.ContainAll(
                 "--version", "check-config", "check [flags]", "default 127.0.0.1:2379", "default :10379", "default /metrics", "default 5s",
                 "default info");
@@ -27,9 +28,9 @@ public sealed class HelpTests
 
     [Theory]
     [MemberData(nameof(Commands))]
-    public async Task No_line_of_any_help_is_wider_than_a_terminal(string command)
+    public async Task Help_fits_80_columns(string command)
     {
-        var cli = await CommandRun.OfAsync($"{command} --help");
+        var cli = await CliRun.RunAsync($"{command} --help");
 
         cli.ExitCode.Should().Be(0);
         cli.Output.Should().NotBeEmpty();
@@ -43,26 +44,27 @@ public sealed class HelpTests
     [InlineData("healthcheck", "--web.listen-address", "--endpoints")]
     [InlineData("rules", "--profile", "--endpoints")]
     [InlineData("report", "--since", "--endpoints")]
-    public async Task The_help_of_a_command_is_about_it_alone(string command, string own, string foreign)
+    public async Task Subcommand_help_lists_only_its_own_flags(string command, string ownFlag, string unrelatedFlag)
     {
-        var cli = await CommandRun.OfAsync($"{command} --help");
+        var cli = await CliRun.RunAsync($"{command} --help");
 
-        cli.Output.Should().StartWith("Usage: etcd-probe-exporter ").And.Contain(command).And.Contain($"  {own} ").And.NotContain(foreign);
+        cli.Output.Should().StartWith("Usage: etcd-probe-exporter ").And.Contain(command).And.Contain($"  {ownFlag} ")
+            .And.NotContain(unrelatedFlag);
     }
 
     [Fact]
-    public async Task The_help_of_runbook_has_an_example() => (await CommandRun.OfAsync("runbook --help")).Output.Should()
+    public async Task Runbook_help_includes_an_example() => (await CliRun.RunAsync("runbook --help")).Output.Should()
         .StartWith("Usage: etcd-probe-exporter runbook [NAME] [flags]\n").And.Contain("runbook EtcdDiskStalled")
         .And.Contain("\n  --endpoints ").And.Contain("\n  --exporter ").And.NotContain("--probe");
 
     /// <summary>An installed binary has no docs directory in which to look up the keys.</summary>
     [Fact]
-    public async Task The_help_of_rules_lists_every_key()
+    public async Task Rules_help_lists_all_keys()
     {
-        var help = (await CommandRun.OfAsync("rules --help")).Output;
-        var unknown = (await CommandRun.OfAsync("rules --set foo=1")).Error;
+        var help = (await CliRun.RunAsync("rules --help")).Output;
+        var unknown = (await CliRun.RunAsync("rules --set foo=1")).Error;
 
-        var named = Alerts.Settings.Select(setting => setting.Key)
+        var named = AlertCatalog.Settings.Select(setting => setting.Key)
             .Where(key => !key.EndsWith("enabled", StringComparison.Ordinal) && !key.EndsWith(".severity", StringComparison.Ordinal)
                 && !key.EndsWith("_severity", StringComparison.Ordinal));
         help.Should().ContainAll(named).And.NotContain("docs/");
@@ -70,19 +72,19 @@ public sealed class HelpTests
     }
 
     [Fact]
-    public void The_page_names_every_option_of_the_parser()
+    public void Main_help_lists_all_parser_options()
     {
-        var syntax = new ParsedLine([]);
+        var syntax = new ParsedCommandLine([]);
 
-        HelpText.Page.Should().ContainAll(
+        HelpText.MainPage.Should().ContainAll(
             syntax.Root.Options.Concat(syntax.Root.Subcommands.SelectMany(command => command.Options))
                 .SelectMany(option => option.Aliases.Append(option.Name)));
     }
 
     [Fact]
-    public async Task Version_is_one_line()
+    public async Task Version_prints_one_line()
     {
-        var cli = await CommandRun.OfAsync("--version");
+        var cli = await CliRun.RunAsync("--version");
 
         cli.ExitCode.Should().Be(0);
         cli.Output.Should().MatchRegex(@"^etcd-probe-exporter \d+\.\d+\.\d+\S* \(revision \S+\)\n$");
@@ -91,6 +93,6 @@ public sealed class HelpTests
     [Theory]
     [InlineData("1.2.3", "1.2.3", "unknown")]
     [InlineData("1.2.3-rc.1+abc", "1.2.3-rc.1", "abc")]
-    public void The_revision_follows_the_plus_sign(string text, string version, string revision) =>
+    public void Revision_is_parsed_from_the_informational_version(string text, string version, string revision) =>
         BuildInformation.Parse(text).Should().Be(new BuildInformation(version, revision));
 }

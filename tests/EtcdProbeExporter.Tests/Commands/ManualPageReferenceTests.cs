@@ -30,57 +30,57 @@ public sealed class ManualPageReferenceTests
         """;
 
     [Fact]
-    public void The_manual_page_says_what_the_help_says() =>
-        ReferenceFile.ShouldBe("deploy/debian/etcd-probe-exporter.1", Manual());
+    public void Man_page_matches_the_help_text() =>
+        ReferenceFile.ShouldBe("deploy/debian/etcd-probe-exporter.1", GenerateManPage());
 
-    private static string Manual()
+    private static string GenerateManPage()
     {
         // The paragraphs are the description, the usage, the examples, the flags, and finally the exit codes.
-        var help = HelpText.Page.Split("\n\n");
+        var help = HelpText.MainPage.Split("\n\n");
         var text = new StringBuilder(Head)
-            .Append(".SH DESCRIPTION\n").Append(Escaped(help[0])).Append('\n')
-            .Append(".SH COMMANDS\n").Append(Entries(help[1]))
+            .Append(".SH DESCRIPTION\n").Append(Escape(help[0])).Append('\n')
+            .Append(".SH COMMANDS\n").Append(FormatEntries(help[1]))
             .Append(".SH OPTIONS\n");
-        foreach (var topic in SettingTable.Topics)
+        foreach (var topic in SettingCatalog.Topics)
         {
-            Section(topic.Heading, topic.Rows.Where(setting => setting.Flag is not null)
-                .Select(setting => (HelpText.Names(setting), string.Join(' ', HelpText.Explanation(setting)))));
-            text.Append(topic.Note is null ? "" : $".PP\n{Escaped(topic.Note)}\n");
+            AppendSection(topic.Heading, topic.Settings.Where(setting => setting.Flag is not null)
+                .Select(setting => (HelpText.FormatFlagNames(setting), string.Join(' ', HelpText.GetDescriptionWords(setting)))));
+            text.Append(topic.Note is null ? "" : $".PP\n{Escape(topic.Note)}\n");
         }
 
-        Section("Flags for the rules subcommand:", Options("rules"));
-        Section("Flags for the report subcommand:", Options("report"));
-        Section("Flags for the runbook subcommand:", Options("runbook"));
-        return text.Append(".SH EXAMPLES\n").Append(Entries(help[2]))
+        AppendSection("Flags for the rules subcommand:", GetOptions("rules"));
+        AppendSection("Flags for the report subcommand:", GetOptions("report"));
+        AppendSection("Flags for the runbook subcommand:", GetOptions("runbook"));
+        return text.Append(".SH EXAMPLES\n").Append(FormatEntries(help[2]))
             .Append(Files)
-            .Append(".SH EXIT STATUS\n").Append(Escaped(help[^1].Replace("Exit codes: ", "", StringComparison.Ordinal)))
+            .Append(".SH EXIT STATUS\n").Append(Escape(help[^1].Replace("Exit codes: ", "", StringComparison.Ordinal)))
             .ToString();
 
-        void Section(string heading, IEnumerable<(string Names, string Explanation)> options)
+        void AppendSection(string heading, IEnumerable<(string Names, string Explanation)> options)
         {
-            text.Append(".SS ").Append(Escaped(heading.TrimEnd(':'))).Append('\n');
+            text.Append(".SS ").Append(Escape(heading.TrimEnd(':'))).Append('\n');
             foreach (var (names, explanation) in options)
             {
-                text.Append(Entry(names, explanation));
+                text.Append(FormatEntry(names, explanation));
             }
         }
     }
 
-    private static IEnumerable<(string Names, string Explanation)> Options(string verb) =>
-        Verb.Named(verb).Flags.Select(option => (HelpText.Names(option), option.Help));
+    private static IEnumerable<(string Names, string Explanation)> GetOptions(string subcommand) =>
+        CliCommand.GetByName(subcommand).Flags.Select(option => (HelpText.FormatFlagNames(option), option.Help));
 
     /// <summary>
     /// Converts a help paragraph to man page entries. Each entry is a command followed by a more deeply indented description.
     /// </summary>
-    private static string Entries(string paragraph)
+    private static string FormatEntries(string paragraph)
     {
         var text = new StringBuilder();
-        var (typed, explanation) = ("", "");
+        var (command, explanation) = ("", "");
         foreach (var line in paragraph.Split('\n').Skip(1).Append("  "))
         {
-            if (typed.EndsWith('\\'))
+            if (command.EndsWith('\\'))
             {
-                typed = $"{typed[..^1]}{line.Trim()}";
+                command = $"{command[..^1]}{line.Trim()}";
             }
             else if (line.StartsWith("      ", StringComparison.Ordinal))
             {
@@ -88,20 +88,20 @@ public sealed class ManualPageReferenceTests
             }
             else
             {
-                text.Append(typed.Length == 0 ? "" : Entry(typed, explanation.Trim()));
-                (typed, explanation) = (line.Trim(), "");
+                text.Append(command.Length == 0 ? "" : FormatEntry(command, explanation.Trim()));
+                (command, explanation) = (line.Trim(), "");
             }
         }
 
         return text.ToString();
     }
 
-    private static string Entry(string typed, string explanation) => $".TP\n\\fB{Escaped(typed)}\\fR\n{Escaped(explanation)}\n";
+    private static string FormatEntry(string command, string explanation) => $".TP\n\\fB{Escape(command)}\\fR\n{Escape(explanation)}\n";
 
     /// <summary>
     /// Escapes backslashes, hyphens (so that they can be copied), and lines that would be read as requests. See groff(7).
     /// </summary>
-    private static string Escaped(string text) => string.Join('\n', text
+    private static string Escape(string text) => string.Join('\n', text
         .Replace("\\", "\\e", StringComparison.Ordinal)
         .Replace("-", "\\-", StringComparison.Ordinal)
         .Split('\n')

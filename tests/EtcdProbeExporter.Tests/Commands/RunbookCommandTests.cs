@@ -13,9 +13,9 @@ public sealed class RunbookCommandTests
     [Theory]
     [InlineData("runbook EtcdDiskStalled")]
     [InlineData("runbook etcddiskstalled")]
-    public async Task It_prints_what_to_do_before_what_it_means(string line)
+    public async Task Runbook_prints_the_action_before_the_explanation(string line)
     {
-        var cli = await CommandRun.OfAsync(line);
+        var cli = await CliRun.RunAsync(line);
 
         cli.ExitCode.Should().Be(0);
         cli.Error.Should().BeEmpty();
@@ -25,11 +25,11 @@ public sealed class RunbookCommandTests
     }
 
     [Fact]
-    public async Task Prose_is_broken_and_commands_are_not()
+    public async Task Prose_is_wrapped_but_commands_are_not()
     {
-        foreach (var name in Alerts.All.Select(alert => alert.Name).Distinct())
+        foreach (var name in AlertCatalog.All.Select(alert => alert.Name).Distinct())
         {
-            var lines = (await CommandRun.OfAsync("runbook " + name)).Output.Split('\n');
+            var lines = (await CliRun.RunAsync("runbook " + name)).Output.Split('\n');
 
             lines.Where(text => text.Length > 100).Should().OnlyContain(text => text.StartsWith("    ") || text.Contains('`'), name);
             lines.Should().OnlyContain(text => text.Count(c => c == '`') % 2 == 0, "a command must not be split across lines");
@@ -38,11 +38,11 @@ public sealed class RunbookCommandTests
 
     /// <summary>If an example address were pasted into a shell, it would overwrite the user's real setting.</summary>
     [Fact]
-    public async Task Where_nothing_says_where_etcd_is_no_example_is_set()
+    public async Task Example_addresses_are_commented_out_if_no_endpoints_are_configured()
     {
-        foreach (var name in Alerts.All.Select(alert => alert.Name).Distinct())
+        foreach (var name in AlertCatalog.All.Select(alert => alert.Name).Distinct())
         {
-            var lines = (await CommandRun.OfAsync("runbook " + name)).Output.Split('\n').Where(line => line.StartsWith("    ")).ToList();
+            var lines = (await CliRun.RunAsync("runbook " + name)).Output.Split('\n').Where(line => line.StartsWith("    ")).ToList();
 
             lines.Where(line => line.Trim()[0] != '#').Should().NotContainMatch("*10.0.0.*").And.NotContainMatch("*=$ENDPOINT*");
         }
@@ -60,10 +60,10 @@ public sealed class RunbookCommandTests
     [InlineData("--config.file c.yml --cluster b", null, "export ETCDCTL_ENDPOINTS=b1:2379")]
     [InlineData("--config.file c.yml --endpoint b1:2379", null, "export ETCDCTL_ENDPOINTS=b1:2379")]
     [InlineData("--config.file c.yml --endpoint b1:2379", "", "this cluster requires authentication")]
-    public async Task Addresses_come_from_where_check_has_them(string flags, string? variable, string expected)
+    public async Task Addresses_come_from_flags_variables_or_the_configuration_file(string flags, string? variable, string expected)
     {
         var variables = new Dictionary<string, string> { ["ETCDCTL_ENDPOINTS"] = variable ?? "" };
-        var cli = await CommandRun.OfAsync("runbook EtcdEndpointDown " + flags, variables, File);
+        var cli = await CliRun.RunAsync("runbook EtcdEndpointDown " + flags, variables, ReadFile);
 
         cli.Error.Should().BeEmpty();
         cli.Output.Should().Contain(expected).And.NotContain("hunter2");
@@ -73,16 +73,22 @@ public sealed class RunbookCommandTests
     [Theory]
     [InlineData(null, "export ETCDCTL_CACERT=/theirs     # paths on the exporter's host\n")]
     [InlineData("/mine", "export ETCDCTL_CACERT=/mine\n")]
-    public async Task An_exporter_tells_the_rest(string? ca, string expected)
+    public async Task Exporter_supplies_addresses_and_local_certificates_take_precedence(string? ca, string expected)
     {
-        var facts = new RunbookFacts { Cluster = "prod", Endpoints = ["https://m1:2379"], CaFile = "/theirs", HasForeignPaths = true };
+        var runbookContext = new RunbookContext
+        {
+            Cluster = "prod",
+            Endpoints = ["https://m1:2379"],
+            CaFile = "/theirs",
+            HasForeignPaths = true,
+        };
         await using var exporter = await TestServer.StartAsync(
-            context => context.Response.WriteAsync(JsonSerializer.Serialize(facts, RunbookJsonContext.Default.RunbookFacts)));
+            context => context.Response.WriteAsync(JsonSerializer.Serialize(runbookContext, RunbookJsonContext.Default.RunbookContext)));
 
-        var cli = await CommandRun.OfAsync(
+        var cli = await CliRun.RunAsync(
             $"runbook EtcdEndpointDown --exporter {exporter.Address}",
             ca is null ? null : new Dictionary<string, string> { ["ETCDCTL_CACERT"] = ca },
-            path => path == "/mine" ? Authority : File(path));
+            path => path == "/mine" ? CaPem : ReadFile(path));
 
         cli.Error.Should().BeEmpty();
         cli.Output.Should().Contain("export ETCDCTL_ENDPOINTS=https://m1:2379\n").And.Contain(expected);
@@ -94,11 +100,11 @@ public sealed class RunbookCommandTests
     [InlineData(
         "--config.file c.yml --cluster c", "warning: cannot fill in the endpoints; select a cluster with --cluster (available: a and b)\n")]
     [InlineData("--exporter http://CLOSED", "warning: request to http://CLOSED/runbooks/EtcdEndpointDown.json? failed: ")]
-    public async Task What_cannot_be_had_is_said_and_the_runbook_printed(string flags, string warning)
+    public async Task Runbook_is_printed_with_a_warning_if_addresses_are_unavailable(string flags, string warning)
     {
         using var port = new ClosedPort();
 
-        var cli = await CommandRun.OfAsync("runbook EtcdEndpointDown " + flags.Replace("CLOSED", port.Address), null, File);
+        var cli = await CliRun.RunAsync("runbook EtcdEndpointDown " + flags.Replace("CLOSED", port.Address), null, ReadFile);
 
         cli.ExitCode.Should().Be(0);
         cli.Error.Should().StartWith(warning.Replace("CLOSED", port.Address));
@@ -106,14 +112,14 @@ public sealed class RunbookCommandTests
     }
 
     [Fact]
-    public async Task Without_a_name_it_lists_all()
+    public async Task Runbook_without_a_name_lists_all_runbooks()
     {
-        var cli = await CommandRun.OfAsync("runbook");
+        var cli = await CliRun.RunAsync("runbook");
 
         cli.ExitCode.Should().Be(0);
         cli.Output.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(line => line.Split(' ')[0]).Should()
             .BeInAscendingOrder(StringComparer.Ordinal).And.Equal(
-                Alerts.All.Select(alert => alert.Name).Distinct().Order(StringComparer.Ordinal));
+                AlertCatalog.All.Select(alert => alert.Name).Distinct().Order(StringComparer.Ordinal));
     }
 
     [Theory]
@@ -124,16 +130,16 @@ public sealed class RunbookCommandTests
     [InlineData("runbook EtcdNoLeader --config.file none", "error: --config.file \"none\": ")]
     [InlineData("runbook EtcdNoLeader --exporter a", "error: --exporter \"a\": ")]
     [InlineData("runbook EtcdNoLeader EtcdQuorumLost", "error: \"EtcdQuorumLost\": unknown subcommand")]
-    public async Task What_is_not_there_is_refused(string line, string error)
+    public async Task Unknown_runbook_or_invalid_flag_exits_with_2(string line, string error)
     {
-        var cli = await CommandRun.OfAsync(line);
+        var cli = await CliRun.RunAsync(line);
 
         cli.ExitCode.Should().Be(2);
         cli.Output.Should().BeEmpty();
         cli.Error.Should().StartWith(error);
     }
 
-    private static string Authority
+    private static string CaPem
     {
         get
         {
@@ -143,7 +149,7 @@ public sealed class RunbookCommandTests
     }
 
     /// <summary>Reads the configuration file. All other files fail as if only root could read them.</summary>
-    private static string File(string path) => path == "c.yml"
+    private static string ReadFile(string path) => path == "c.yml"
         ? "clusters:\n- { name: a, endpoints: [a1] }\n- { name: b, endpoints: [b1], auth: { username: u, password: hunter2 } }\n"
         : throw new UnauthorizedAccessException();
 }

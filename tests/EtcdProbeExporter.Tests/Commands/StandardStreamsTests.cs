@@ -13,27 +13,27 @@ public sealed class StandardStreamsTests
     [InlineData("pos:\t0\nflags:\t02000002\n", false)]
     [InlineData("", true)]
     [InlineData("flags:\tx", true)]
-    public void What_came_through_exec_and_can_be_written_to_is_ours(string info, bool ours) =>
-        InheritedDescriptor.IsWritable(info).Should().Be(ours);
+    public void Descriptor_is_usable_only_if_inherited_and_writable(string info, bool expected) =>
+        InheritedDescriptor.IsWritable(info).Should().Be(expected);
 
     [Fact]
-    public async Task An_answer_that_cannot_be_written_is_an_error_and_what_is_said_beside_it_is_lost()
+    public async Task Write_failure_throws_for_output_and_is_ignored_for_diagnostics()
     {
         foreach (var stream in new Stream?[] { null, new FullStream() })
         {
-            await using var answer = new StandardWriter(stream, mustArrive: true);
-            await using var beside = new StandardWriter(stream, mustArrive: false);
+            await using var output = new StandardStreamWriter(stream, throwOnFailure: true);
+            await using var diagnostics = new StandardStreamWriter(stream, throwOnFailure: false);
 
-            answer.Invoking(w => w.Write("x")).Should().Throw<OutputFailedException>();
-            beside.WriteLine("x");
+            output.Invoking(w => w.Write("x")).Should().Throw<OutputFailedException>();
+            diagnostics.WriteLine("x");
         }
     }
 
     [Fact]
-    public async Task Text_arrives_as_utf8_without_a_byte_order_mark_and_lines_as_wholes()
+    public async Task Text_is_written_as_UTF8_without_a_BOM_in_one_write_per_call()
     {
         await using var stream = new CountingStream();
-        await using var writer = TextWriter.Synchronized(new StandardWriter(stream, mustArrive: true));
+        await using var writer = TextWriter.Synchronized(new StandardStreamWriter(stream, throwOnFailure: true));
 
         await writer.WriteLineAsync("ü");
         await writer.WriteAsync('x');
@@ -48,8 +48,8 @@ public sealed class StandardStreamsTests
     [InlineData(1024L, 3, false)]
     [InlineData(1024L, 300, true)]
     [InlineData(null, 300, false)]
-    public void The_limit_of_open_files_is_held_against_the_endpoints(long? limit, int endpoints, bool objected) =>
-        (OpenFiles.Objection(limit, endpoints) is not null).Should().Be(objected);
+    public void Open_file_limit_is_checked_against_the_endpoint_count(long? limit, int endpoints, bool isRejected) =>
+        (OpenFileLimit.Validate(limit, endpoints) is not null).Should().Be(isRejected);
 
     private sealed class FullStream : MemoryStream
     {

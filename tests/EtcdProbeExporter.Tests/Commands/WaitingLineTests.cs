@@ -2,18 +2,18 @@ using EtcdProbeExporter.Commands;
 
 namespace EtcdProbeExporter.Tests.Commands;
 
-public sealed class WaitingLineTests
+public sealed class ProgressIndicatorTests
 {
     [Theory]
     [InlineData(true, "\r\e[Kwaiting for a:1\r\e[K")]
     [InlineData(false, "")]
-    public async Task It_is_shown_on_a_terminal_and_taken_away(bool isTerminal, string expected)
+    public async Task Progress_is_shown_only_on_a_terminal_and_then_erased(bool isTerminal, string expected)
     {
         using var error = new StringWriter();
-        var (time, call) = (new ManualTime(), new TaskCompletionSource());
-        var showing = WaitingLine.ShowAsync(call.Task, () => "waiting for a:1", Environment(error, time, isTerminal), () =>
+        var (time, operation) = (new ManualTimeProvider(), new TaskCompletionSource());
+        var showing = ProgressIndicator.ShowAsync(operation.Task, () => "waiting for a:1", CreateEnvironment(error, time, isTerminal), () =>
         {
-            call.SetResult(); // The task completes while the line is visible.
+            operation.SetResult(); // The task completes while the line is visible.
             return false;
         });
 
@@ -24,17 +24,17 @@ public sealed class WaitingLineTests
     }
 
     [Fact]
-    public async Task Nobody_waits_for_ever()
+    public async Task ShowAsync_returns_false_if_the_caller_stops_waiting()
     {
-        var time = new ManualTime();
-        var showing = WaitingLine.ShowAsync(
-            new TaskCompletionSource().Task, () => "", Environment(TextWriter.Null, time, isTerminal: true), () => true);
+        var time = new ManualTimeProvider();
+        var showing = ProgressIndicator.ShowAsync(
+            new TaskCompletionSource().Task, () => "", CreateEnvironment(TextWriter.Null, time, isTerminal: true), () => true);
 
         time.Advance(TimeSpan.FromMilliseconds(200));
 
         (await showing).Should().BeFalse();
     }
 
-    private static CliEnvironment Environment(TextWriter error, TimeProvider time, bool isTerminal) =>
+    private static CliEnvironment CreateEnvironment(TextWriter error, TimeProvider time, bool isTerminal) =>
         new(TextWriter.Null, error, _ => null, _ => "") { ErrorIsTerminal = isTerminal, Time = time };
 }

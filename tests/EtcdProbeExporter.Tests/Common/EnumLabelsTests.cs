@@ -13,43 +13,43 @@ namespace EtcdProbeExporter.Tests.Common;
 public sealed class EnumLabelsTests
 {
     [Fact]
-    public void Endpoint_states() => Labels<EndpointState>().Should().Be(
+    public void Endpoint_state_labels_are_stable() => JoinLabels<EndpointState>().Should().Be(
         "healthy slow write_stalled apply_stalled read_stalled watch_stalled defragmenting unresponsive unreachable tls_error unauthorized "
             + "no_leader no_space corrupt learner foreign unknown");
 
     [Fact]
-    public void Failure_reasons() => Labels<FailureReason>().Should().Be(
+    public void Failure_reason_labels_are_stable() => JoinLabels<FailureReason>().Should().Be(
         "timeout dns connect tls unauthenticated permission_denied no_leader leader_changed no_space corrupt learner too_many_requests "
             + "unavailable cluster_mismatch protocol internal other");
 
     [Fact]
-    public void Operations() => Labels<ProbeOperation>().Should().Be("put get get_local status watch lease");
+    public void Operation_labels_are_stable() => JoinLabels<ProbeOperation>().Should().Be("put get get_local status watch lease");
 
     [Fact]
-    public void Reasons_of_skipped_slots() => Labels<SkipReason>().Should().Be("in_flight quota_guard alarm paused");
+    public void Skip_reason_labels_are_stable() => JoinLabels<SkipReason>().Should().Be("in_flight quota_guard alarm paused");
 
     [Fact]
-    public void Kinds_of_endpoints() => Labels<EndpointKind>().Should().Be("member gateway proxy compatible");
+    public void Endpoint_kind_labels_are_stable() => JoinLabels<EndpointKind>().Should().Be("member gateway proxy compatible");
 
     [Fact]
-    public void Places_where_a_member_hangs() =>
-        Labels<StallSite>().Should().Be("log apply defragmentation database disk backend unclear");
+    public void Stall_location_labels_are_stable() =>
+        JoinLabels<StallLocation>().Should().Be("log apply defragmentation database disk backend unclear");
 
     [Fact]
-    public void Split_brain_states() => Labels<SplitBrainState>().Should().Be("none stale_leader suspected confirmed");
+    public void Split_brain_state_labels_are_stable() => JoinLabels<SplitBrainState>().Should().Be("none stale_leader suspected confirmed");
 
     [Fact]
-    public void Violations() => Labels<ViolationKind>().Should().Be(
+    public void Violation_kind_labels_are_stable() => JoinLabels<ViolationKind>().Should().Be(
         "stale_linearizable_read lost_write revision_regression term_regression revision_divergence hash_mismatch");
 
     [Fact]
-    public void Severities() =>
-        Labels<Severity>().Should().Be("critical warning info none");
+    public void Severity_labels_are_stable() =>
+        JoinLabels<Severity>().Should().Be("critical warning info none");
 
     [Fact]
-    public void Parts_of_the_exporter() => Labels<ExporterPart>().Should().Be(
+    public void Exporter_component_labels_are_stable() => JoinLabels<ExporterComponent>().Should().Be(
         "probe watch round link discovery hash witness backup scrape page reload history");
 
-    private static string Labels<T>()
+    private static string JoinLabels<T>()
         where T : struct, Enum => string.Join(' ', EnumLabels.All<T>().Select(member => member.Label()));
 }

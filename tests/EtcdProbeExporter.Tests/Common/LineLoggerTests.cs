@@ -12,9 +12,9 @@ public sealed class LineLoggerTests : IDisposable
     public void Dispose() => _output.Dispose();
 
     [Fact]
-    public void Template_holes_become_snake_case_keys()
+    public void Template_placeholders_become_snake_case_keys()
     {
-        Logger().LogInformation("probed {EtcdEndpoint} in {Took}, ok {Ok}", "10.0.0.1:2379", TimeSpan.FromMilliseconds(1.5), true);
+        CreateLogger().LogInformation("probed {EtcdEndpoint} in {Took}, ok {Ok}", "10.0.0.1:2379", TimeSpan.FromMilliseconds(1.5), true);
 
         _output.ToString().Should().Be(
             "ts=2026-11-21T01:02:03.456Z level=info msg=\"probed 10.0.0.1:2379 in 00:00:00.0015000, ok True\" logger=Prober"
@@ -30,13 +30,13 @@ public sealed class LineLoggerTests : IDisposable
     [InlineData("one\ntwo\r\t\u0001\u2028", "\"one\\ntwo\\r\\t\\u0001\\u2028\"")]
     [InlineData("c:\\x", "c:\\x")]
     [InlineData("é", "é")]
-    public void Values_are_quoted_when_logfmt_needs_it_and_never_break_the_line(string value, string written) =>
-        LogLine.Logfmt("t", [new("key", value)]).Should().Be($"ts=t key={written}");
+    public void Logfmt_values_are_quoted_when_needed_and_stay_on_one_line(string value, string expected) =>
+        LogLineFormatter.FormatLogfmt("t", [new("key", value)]).Should().Be($"ts=t key={expected}");
 
     [Fact]
-    public void Reserved_keys_and_repetitions_are_not_written_twice()
+    public void Reserved_and_duplicate_keys_are_dropped()
     {
-        Logger().LogWarning("{Level} {Ts} {A} {A}", 1, 2, 3, 4);
+        CreateLogger().LogWarning("{Level} {Ts} {A} {A}", 1, 2, 3, 4);
 
         _output.ToString().Should().Be("ts=2026-11-21T01:02:03.456Z level=warn msg=\"1 2 3 4\" logger=Prober a=3\n");
     }
@@ -45,10 +45,10 @@ public sealed class LineLoggerTests : IDisposable
     [InlineData(LogLevel.Information, LogLevel.Warning, false)]
     [InlineData(LogLevel.Information, LogLevel.Error, true)]
     [InlineData(LogLevel.Debug, LogLevel.Warning, true)]
-    public void Exceptions_are_type_and_message_and_have_a_stack_where_they_are_defects_or_at_debug(
+    public void Exception_includes_a_stack_trace_only_for_errors_or_at_debug_level(
         LogLevel configured, LogLevel level, bool withStack)
     {
-        Logger(new LogConfiguration { Level = configured }).Log(level, Thrown(), "failed");
+        CreateLogger(new LogConfiguration { Level = configured }).Log(level, CreateThrownException(), "failed");
 
         var line = _output.ToString();
         line.Should()
@@ -60,9 +60,10 @@ public sealed class LineLoggerTests : IDisposable
     }
 
     [Fact]
-    public void Json_has_the_same_keys_with_types()
+    public void Json_format_has_the_same_keys_and_preserves_types()
     {
-        Logger(new LogConfiguration { Format = LogFormat.Json }).LogWarning(Thrown(), "n {Count} {Ratio} {NotANumber}", 3, 0.5, double.NaN);
+        CreateLogger(new LogConfiguration { Format = LogFormat.Json })
+            .LogWarning(CreateThrownException(), "n {Count} {Ratio} {NotANumber}", 3, 0.5, double.NaN);
 
         using var line = JsonDocument.Parse(_output.ToString());
         line.RootElement.EnumerateObject().Select(property => $"{property.Name}={property.Value}").Should().Equal(
@@ -73,10 +74,10 @@ public sealed class LineLoggerTests : IDisposable
     }
 
     [Fact]
-    public void Levels_below_the_configured_one_and_framework_chatter_are_silent()
+    public void Entries_below_the_minimum_level_and_framework_info_are_filtered()
     {
         using var services = new ServiceCollection()
-            .AddLogging(new LineLoggerProvider(_output, new LogConfiguration(), new FixedTime()).AddTo)
+            .AddLogging(new LineLoggerProvider(_output, new LogConfiguration(), new FixedTimeProvider()).AddTo)
             .BuildServiceProvider();
         var factory = services.GetRequiredService<ILoggerFactory>();
 
@@ -90,9 +91,9 @@ public sealed class LineLoggerTests : IDisposable
     }
 
     [Fact]
-    public void Lines_of_many_threads_never_mix()
+    public void Concurrent_entries_do_not_interleave()
     {
-        using var provider = new LineLoggerProvider(_output, new LogConfiguration(), new FixedTime());
+        using var provider = new LineLoggerProvider(_output, new LogConfiguration(), new FixedTimeProvider());
         var logger = provider.CreateLogger("x");
 
         Parallel.For(0, 1000, i => logger.LogInformation("{Number}", i));
@@ -102,15 +103,15 @@ public sealed class LineLoggerTests : IDisposable
     }
 
     [Fact]
-    public void A_closed_writer_does_not_fail_the_program()
+    public void Logging_to_a_closed_writer_does_not_throw()
     {
-        var logger = Logger();
+        var logger = CreateLogger();
         _output.Dispose();
 
         logger.Invoking(target => target.LogInformation("lost")).Should().NotThrow();
     }
 
-    private static InvalidOperationException Thrown()
+    private static InvalidOperationException CreateThrownException()
     {
         try
         {
@@ -122,29 +123,30 @@ public sealed class LineLoggerTests : IDisposable
         }
     }
 
-    private ILogger Logger(LogConfiguration? configuration = null)
+    private ILogger CreateLogger(LogConfiguration? configuration = null)
     {
-        using var provider = new LineLoggerProvider(_output, configuration ?? new LogConfiguration(), new FixedTime());
+        using var provider = new LineLoggerProvider(_output, configuration ?? new LogConfiguration(), new FixedTimeProvider());
         return provider.CreateLogger("EtcdProbeExporter.Probing.Prober");
     }
 
     [Theory]
     [InlineData("logfmt")]
     [InlineData("json")]
-    public void What_a_peer_said_is_cut(string format)
+    public void Long_values_are_truncated(string format)
     {
         KeyValuePair<string, object?>[] fields =
         [
             new("detail", new string('x', 60_000)), new("list", new List<string> { new('y', 700), new('z', 700) }), new("n", 5),
         ];
 
-        var line = format == "json" ? LogLine.Json("t", fields) : LogLine.Logfmt("t", fields);
+        var line = format == "json" ? LogLineFormatter.FormatJson("t", fields) : LogLineFormatter.FormatLogfmt("t", fields);
 
         line.Should().Contain("xxx…(59000 more)").And.Contain("zzz…(401 more)").And.Contain("5");
         line.Length.Should().BeLessThan(2100);
     }
 
     [Fact]
-    public void A_cut_goes_through_no_character() =>
-        LogLine.Logfmt("t", [new("k", new string('x', 999) + "\U0001F600" + new string('x', 10))]).Should().EndWith("x…(12 more)\"");
+    public void Truncation_does_not_split_a_surrogate_pair() =>
+        LogLineFormatter.FormatLogfmt("t", [new("k", new string('x', 999) + "\U0001F600" + new string('x', 10))]).Should()
+            .EndWith("x…(12 more)\"");
 }

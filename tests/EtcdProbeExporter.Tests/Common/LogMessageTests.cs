@@ -10,7 +10,7 @@ public sealed class LogMessageTests
 {
     private static readonly (MethodInfo Method, LoggerMessageAttribute Event)[] Messages =
     [
-        .. from type in typeof(LogLine).Assembly.GetTypes()
+        .. from type in typeof(LogLineFormatter).Assembly.GetTypes()
            from method in type.GetMethods(
                BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Static | BindingFlags.Instance | BindingFlags.DeclaredOnly)
            from attribute in method.GetCustomAttributes<LoggerMessageAttribute>()

@@ -2,11 +2,11 @@ using EtcdProbeExporter.Common;
 
 namespace EtcdProbeExporter.Tests.Common;
 
-public sealed class MatchingFilesTests : IDisposable
+public sealed class FileGlobTests : IDisposable
 {
-    private readonly string _folder = Directory.CreateTempSubdirectory("matching-files").FullName;
+    private readonly string _directory = Directory.CreateTempSubdirectory("matching-files").FullName;
 
-    public void Dispose() => Directory.Delete(_folder, recursive: true);
+    public void Dispose() => Directory.Delete(_directory, recursive: true);
 
     [Theory]
     [InlineData("etcd-*.db", "etcd-1.db etcd-22.db")]
@@ -17,7 +17,7 @@ public sealed class MatchingFilesTests : IDisposable
     [InlineData("m*/deep/*.db", "monday/deep/a.db")]
     [InlineData("etcd-1*", "etcd-1.db")]
     [InlineData("on-demand*", "on-demand-node-1766392000")]
-    public void A_pattern_names_files_and_wildcards_stand_for_letters(string pattern, string found)
+    public void Pattern_matches_files_except_hidden_and_temporary_ones(string pattern, string expected)
     {
         foreach (var file in new[]
         {
@@ -28,36 +28,36 @@ public sealed class MatchingFilesTests : IDisposable
             Write(file);
         }
 
-        Directory.CreateDirectory(Path.Combine(_folder, "etcd-directory.db"));
-        Directory.CreateDirectory(Path.Combine(_folder, "march"));
+        Directory.CreateDirectory(Path.Combine(_directory, "etcd-directory.db"));
+        Directory.CreateDirectory(Path.Combine(_directory, "march"));
 
-        MatchingFiles.Of(Path.Combine(_folder, pattern)).Select(file => Path.GetRelativePath(_folder, file.Path)).Order()
-            .Should().Equal(found.Split(' ', StringSplitOptions.RemoveEmptyEntries));
+        FileGlob.Find(Path.Combine(_directory, pattern)).Select(file => Path.GetRelativePath(_directory, file.Path)).Order()
+            .Should().Equal(expected.Split(' ', StringSplitOptions.RemoveEmptyEntries));
     }
 
     [Fact]
-    public void A_link_is_the_file_behind_it_and_one_that_leads_nowhere_is_none()
+    public void Symbolic_links_are_resolved_and_dangling_links_are_skipped()
     {
         Write("1.db");
-        File.SetLastWriteTimeUtc(Path.Combine(_folder, "1.db"), new DateTime(2026, 1, 2, 3, 4, 5, DateTimeKind.Utc));
-        File.CreateSymbolicLink(Path.Combine(_folder, "latest.db"), "1.db");
-        File.CreateSymbolicLink(Path.Combine(_folder, "gone.db"), "0.db");
+        File.SetLastWriteTimeUtc(Path.Combine(_directory, "1.db"), new DateTime(2026, 1, 2, 3, 4, 5, DateTimeKind.Utc));
+        File.CreateSymbolicLink(Path.Combine(_directory, "latest.db"), "1.db");
+        File.CreateSymbolicLink(Path.Combine(_directory, "gone.db"), "0.db");
 
-        MatchingFiles.Of(Path.Combine(_folder, "*.db")).Should().Equal(
-            new ListedFile(Path.Combine(_folder, "1.db"), new DateTimeOffset(2026, 1, 2, 3, 4, 5, TimeSpan.Zero), 4));
+        FileGlob.Find(Path.Combine(_directory, "*.db")).Should().Equal(
+            new ListedFile(Path.Combine(_directory, "1.db"), new DateTimeOffset(2026, 1, 2, 3, 4, 5, TimeSpan.Zero), 4));
     }
 
     [Fact]
-    public void A_folder_that_is_not_there_is_an_error_and_not_an_empty_one()
+    public void Missing_directory_throws_instead_of_matching_nothing()
     {
-        var look = () => MatchingFiles.Of(Path.Combine(_folder, "unmounted/*.db"));
+        var find = () => FileGlob.Find(Path.Combine(_directory, "unmounted/*.db"));
 
-        look.Should().Throw<DirectoryNotFoundException>();
+        find.Should().Throw<DirectoryNotFoundException>();
     }
 
     private void Write(string file)
     {
-        Directory.CreateDirectory(Path.GetDirectoryName(Path.Combine(_folder, file))!);
-        File.WriteAllText(Path.Combine(_folder, file), "text");
+        Directory.CreateDirectory(Path.GetDirectoryName(Path.Combine(_directory, file))!);
+        File.WriteAllText(Path.Combine(_directory, file), "text");
     }
 }

@@ -10,7 +10,7 @@ internal sealed class RecordingLoggerFactory : ILoggerFactory
     public ConcurrentQueue<OrderedDictionary<string, object?>> Entries { get; } = new();
 
     /// <summary>Gets the entries as logfmt lines without the timestamp.</summary>
-    public IReadOnlyList<string> Lines => [.. Entries.Select(fields => LogLine.Logfmt("", fields)["ts= ".Length..])];
+    public IReadOnlyList<string> Lines => [.. Entries.Select(fields => LogLineFormatter.FormatLogfmt("", fields)["ts= ".Length..])];
 
     public ILogger CreateLogger(string categoryName) => new Logger(categoryName, this);
 
@@ -29,6 +29,7 @@ internal sealed class RecordingLoggerFactory : ILoggerFactory
 
         public void Log<TState>(
             LogLevel logLevel, EventId eventId, TState state, Exception? exception, Func<TState, Exception?, string> formatter) =>
-            factory.Entries.Enqueue(LogLine.FieldsOf(logLevel, category, formatter(state, exception), state, exception, hasStack: false));
+            factory.Entries.Enqueue(
+                LogLineFormatter.BuildFields(logLevel, category, formatter(state, exception), state, exception, includeStack: false));
     }
 }

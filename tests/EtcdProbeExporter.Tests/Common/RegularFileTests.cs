@@ -7,89 +7,89 @@ namespace EtcdProbeExporter.Tests.Common;
 /// <summary>Uses real FIFOs, sockets and devices, which must be rejected without blocking.</summary>
 public sealed class RegularFileTests : IDisposable
 {
-    private readonly string _folder = Directory.CreateTempSubdirectory("regular-file").FullName;
+    private readonly string _directory = Directory.CreateTempSubdirectory("regular-file").FullName;
 
-    public void Dispose() => Directory.Delete(_folder, recursive: true);
+    public void Dispose() => Directory.Delete(_directory, recursive: true);
 
     [Theory]
     [InlineData("")]
     [InlineData("a")]
     [InlineData("clusters: [ü]\n")]
-    public void A_file_is_its_text(string text) => RegularFile.ReadAllText(Written("f", text)).Should().Be(text);
+    public void Regular_file_is_read_unchanged(string text) => RegularFile.ReadAllText(WriteFile("f", text)).Should().Be(text);
 
     [Fact]
-    public void A_byte_order_mark_is_no_part_of_the_text()
+    public void Byte_order_mark_is_removed()
     {
-        var path = Path.Combine(_folder, "bom");
+        var path = Path.Combine(_directory, "bom");
         File.WriteAllBytes(path, [0xef, 0xbb, 0xbf, (byte)'a']);
 
         RegularFile.ReadAllText(path).Should().Be("a");
     }
 
     [Fact]
-    public void Links_are_followed_as_those_of_a_Kubernetes_secret()
+    public void Symbolic_links_of_a_Kubernetes_secret_are_followed()
     {
-        Directory.CreateDirectory(Path.Combine(_folder, "..2026"));
-        File.WriteAllText(Path.Combine(_folder, "..2026", "password"), "p");
-        File.WriteAllText(Path.Combine(_folder, "..2026", "empty"), "");
-        Directory.CreateSymbolicLink(Path.Combine(_folder, "..data"), "..2026");
-        File.CreateSymbolicLink(Path.Combine(_folder, "password"), "..data/password");
-        File.CreateSymbolicLink(Path.Combine(_folder, "empty"), "..data/empty");
+        Directory.CreateDirectory(Path.Combine(_directory, "..2026"));
+        File.WriteAllText(Path.Combine(_directory, "..2026", "password"), "p");
+        File.WriteAllText(Path.Combine(_directory, "..2026", "empty"), "");
+        Directory.CreateSymbolicLink(Path.Combine(_directory, "..data"), "..2026");
+        File.CreateSymbolicLink(Path.Combine(_directory, "password"), "..data/password");
+        File.CreateSymbolicLink(Path.Combine(_directory, "empty"), "..data/empty");
 
-        RegularFile.ReadAllText(Path.Combine(_folder, "password")).Should().Be("p");
-        RegularFile.ReadAllText(Path.Combine(_folder, "empty")).Should().BeEmpty();
+        RegularFile.ReadAllText(Path.Combine(_directory, "password")).Should().Be("p");
+        RegularFile.ReadAllText(Path.Combine(_directory, "empty")).Should().BeEmpty();
     }
 
     [ToolFact("mkfifo")]
-    public void A_pipe_is_refused_at_once_also_behind_a_link()
+    public void Fifo_is_rejected_without_blocking_even_through_a_symbolic_link()
     {
-        var pipe = Path.Combine(_folder, "pipe");
+        var pipe = Path.Combine(_directory, "pipe");
         using (var mkfifo = Process.Start("mkfifo", pipe))
         {
             mkfifo.WaitForExit();
         }
 
-        File.CreateSymbolicLink(Path.Combine(_folder, "link"), pipe);
+        File.CreateSymbolicLink(Path.Combine(_directory, "link"), pipe);
 
-        Refusal(pipe).Should().Be("not a regular file");
-        Refusal(Path.Combine(_folder, "link")).Should().Be("not a regular file");
+        GetReadError(pipe).Should().Be("not a regular file");
+        GetReadError(Path.Combine(_directory, "link")).Should().Be("not a regular file");
     }
 
     [Theory]
     [InlineData("/dev/zero")]
     [InlineData("/dev/null")]
     [InlineData("/dev/tty")]
-    public void A_device_is_refused(string path) => Refusal(path).Should().Be("not a regular file");
+    public void Device_is_rejected(string path) => GetReadError(path).Should().Be("not a regular file");
 
     [Fact]
-    public void A_socket_is_refused()
+    public void Socket_is_rejected()
     {
-        var path = Path.Combine(_folder, "s");
+        var path = Path.Combine(_directory, "s");
         using var socket = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
         socket.Bind(new UnixDomainSocketEndPoint(path));
 
-        Refusal(path).Should().Be("not a regular file");
+        GetReadError(path).Should().Be("not a regular file");
     }
 
     [Fact]
-    public void A_directory_is_refused() => Refusal(_folder).Should().Be("is a directory");
+    public void Directory_is_rejected() => GetReadError(_directory).Should().Be("is a directory");
 
     [Fact]
-    public void What_is_missing_is_missing()
+    public void Missing_file_or_dangling_link_reports_no_such_file()
     {
-        Refusal(Path.Combine(_folder, "gone")).Should().Be("no such file");
-        Refusal(Path.Combine(_folder, "gone/too")).Should().Be("no such file");
-        File.CreateSymbolicLink(Path.Combine(_folder, "dangling"), "nowhere");
-        Refusal(Path.Combine(_folder, "dangling")).Should().Be("no such file");
+        GetReadError(Path.Combine(_directory, "gone")).Should().Be("no such file");
+        GetReadError(Path.Combine(_directory, "gone/too")).Should().Be("no such file");
+        File.CreateSymbolicLink(Path.Combine(_directory, "dangling"), "nowhere");
+        GetReadError(Path.Combine(_directory, "dangling")).Should().Be("no such file");
     }
 
     [Theory]
-    [InlineData(RegularFile.LargestSize, true)]
-    [InlineData(RegularFile.LargestSize + 1, false)]
-    [InlineData(RegularFile.LargestSize * 8, false)]
-    public void A_mebibyte_is_the_limit(int size, bool accepted)
+    [InlineData(RegularFile.MaxSize, true)]
+    [InlineData(RegularFile.MaxSize + 1, false)]
+    [InlineData(RegularFile.MaxSize * 8, false)]
+    public void File_size_is_limited_to_1_MiB(int size, bool accepted)
     {
-        var path = Path.Combine(_folder, "large");
+        var path = Path.Combine(_directory, "large");
         File.WriteAllText(path, new string('a', size));
 
         if (accepted)
@@ -98,19 +98,19 @@ public sealed class RegularFileTests : IDisposable
         }
         else
         {
-            Refusal(path).Should().Be("larger than 1024 KiB");
+            GetReadError(path).Should().Be("larger than 1024 KiB");
         }
     }
 
     [Fact]
-    public void A_file_that_tells_no_size_is_read_to_its_end() =>
+    public void File_that_reports_no_size_is_read_completely() =>
         RegularFile.ReadAllText("/proc/self/status").Should().StartWith("Name:").And.Contain("\nnonvoluntary_ctxt_switches:");
 
-    private static string Refusal(string path) => Assert.ThrowsAny<IOException>(() => RegularFile.ReadAllText(path)).Message;
+    private static string GetReadError(string path) => Assert.ThrowsAny<IOException>(() => RegularFile.ReadAllText(path)).Message;
 
-    private string Written(string name, string text)
+    private string WriteFile(string name, string text)
     {
-        var path = Path.Combine(_folder, name);
+        var path = Path.Combine(_directory, name);
         File.WriteAllText(path, text);
         return path;
     }

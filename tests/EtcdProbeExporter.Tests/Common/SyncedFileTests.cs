@@ -5,18 +5,18 @@ namespace EtcdProbeExporter.Tests.Common;
 public sealed class SyncedFileTests : IDisposable
 {
     // The test output directory is used because the temporary directory may be on tmpfs, which SyncedFile rejects.
-    private readonly string _folder = Directory.CreateDirectory(
+    private readonly string _directory = Directory.CreateDirectory(
         Path.Combine(AppContext.BaseDirectory, $"synced-{Guid.NewGuid():N}")).FullName;
 
-    public void Dispose() => Directory.Delete(_folder, recursive: true);
+    public void Dispose() => Directory.Delete(_directory, recursive: true);
 
     [Fact]
-    public void It_never_grows_beyond_its_size_and_goes_with_its_writer()
+    public void File_fills_to_its_size_and_is_deleted_on_dispose()
     {
         const int Size = 3 * SyncedFile.RecordSize;
-        File.WriteAllText(Path.Combine(_folder, "a"), "left by a killed process");
-        var (file, objection) = SyncedFile.Open(_folder, "a", Size, TimeProvider.System);
-        objection.Should().BeNull();
+        File.WriteAllText(Path.Combine(_directory, "a"), "left by a killed process");
+        var (file, error) = SyncedFile.Open(_directory, "a", Size, TimeProvider.System);
+        error.Should().BeNull();
 
         for (var i = 0; i < 3; i++)
         {
@@ -25,19 +25,19 @@ public sealed class SyncedFileTests : IDisposable
         }
 
         file!.IsFull.Should().BeTrue();
-        var written = File.ReadAllBytes(Path.Combine(_folder, "a"));
+        var written = File.ReadAllBytes(Path.Combine(_directory, "a"));
         written.Should().HaveCount(Size);
         written.AsSpan(^100..).ContainsAnyExcept((byte)0).Should().BeTrue("the last record was written, not just preallocated");
         file.Dispose();
-        Directory.GetFiles(_folder).Should().BeEmpty();
+        Directory.GetFiles(_directory).Should().BeEmpty();
     }
 
     [Fact]
-    public void The_space_of_its_disk_is_known()
+    public void Disk_space_reports_free_bytes_and_inodes()
     {
-        var space = DiskSpace.Of(_folder);
+        var space = DiskSpace.FromDirectory(_directory);
 
-        space.FreeBytes.Should().BeInRange(1, space.Bytes);
-        (space.Inodes is not var (free, all) || (free > 0 && free < all)).Should().BeTrue($"{space.Inodes}");
+        space.FreeBytes.Should().BeInRange(1, space.TotalBytes);
+        (space.Inodes is not var (free, total) || (free > 0 && free < total)).Should().BeTrue($"{space.Inodes}");
     }
 }

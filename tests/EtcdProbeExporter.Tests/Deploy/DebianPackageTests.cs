@@ -10,12 +10,12 @@ public sealed partial class DebianPackageTests
     private static readonly string Sample = File.ReadAllText(Path.Combine(Repository.Root, "deploy/debian/clusters.yml"));
 
     [Fact]
-    public void The_sample_is_right_once_its_comment_marks_are_gone()
+    public void Sample_configuration_is_valid_when_uncommented()
     {
         var files = new[] { "ca.crt", "client.crt", "client.key", "password" }
-            .ToDictionary(file => $"/conf/{file}", file => file == "password" ? "password" : Loading.Pem);
+            .ToDictionary(file => $"/conf/{file}", file => file == "password" ? "password" : TestConfigurationLoader.Pem);
 
-        var cluster = Loading.Load(yaml: Marks().Replace(Sample, ""), files: files).Only();
+        var cluster = TestConfigurationLoader.Load(yaml: CommentedSettingRegex().Replace(Sample, ""), files: files).SingleCluster();
 
         (cluster.Endpoints.Count, cluster.Tls.CertFile, cluster.Auth?.Username).Should().Be((3, "/conf/client.crt", "prober"));
         cluster.Probe.Should().Be(new ProbeConfiguration());
@@ -23,11 +23,12 @@ public sealed partial class DebianPackageTests
 
     /// <summary>A valid sample would make the service write to any etcd that happens to listen on the host.</summary>
     [Fact]
-    public void The_sample_as_it_is_installed_names_no_endpoints() => Loading.Load(yaml: Sample).IsValid.Should().BeFalse();
+    public void Sample_configuration_as_installed_has_no_endpoints_and_is_invalid() =>
+        TestConfigurationLoader.Load(yaml: Sample).IsValid.Should().BeFalse();
 
     /// <summary>
     /// Matches the # of a commented-out setting, which is followed by an even number of spaces. Prose comments have one or three spaces.
     /// </summary>
     [GeneratedRegex("^#(?=(?:  )*[\\w-])", RegexOptions.Multiline)]
-    private static partial Regex Marks();
+    private static partial Regex CommentedSettingRegex();
 }

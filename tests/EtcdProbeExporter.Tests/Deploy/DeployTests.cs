@@ -7,10 +7,10 @@ namespace EtcdProbeExporter.Tests.Deploy;
 /// <summary>Checks that the files, flags and paths referenced by the deployment files and their documentation exist.</summary>
 public sealed class DeployTests
 {
-    private static readonly string Folder = Path.Combine(Repository.Root, "deploy");
+    private static readonly string DeployDirectory = Path.Combine(Repository.Root, "deploy");
 
     [Fact]
-    public void The_Dockerfile_copies_what_is_there_and_starts_what_is_built()
+    public void Dockerfile_copies_existing_paths_and_runs_the_built_binary()
     {
         var dockerfile = File.ReadAllText(Path.Combine(Repository.Root, "Dockerfile"));
         var copied = Regex.Matches(dockerfile, @"^COPY (?!--from)(.+) \S+$", RegexOptions.Multiline)
@@ -27,9 +27,9 @@ public sealed class DeployTests
     }
 
     [Fact]
-    public void Every_manifest_is_yaml()
+    public void Every_manifest_is_valid_YAML()
     {
-        var files = Directory.GetFiles(Folder, "*.y*ml", SearchOption.AllDirectories)
+        var files = Directory.GetFiles(DeployDirectory, "*.y*ml", SearchOption.AllDirectories)
             .Where(f => !f.Contains("/templates/", StringComparison.Ordinal)).ToList(); // Helm templates are not YAML until rendered.
 
         files.Should().HaveCountGreaterThan(5);
@@ -38,7 +38,7 @@ public sealed class DeployTests
 
     /// <summary>A user who follows the documentation must end up with the image that the manifests reference.</summary>
     [Fact]
-    public void The_image_that_is_built_for_Kubernetes_is_the_one_that_runs_there()
+    public void Image_tags_in_Kubernetes_docs_and_manifests_match_the_project_version()
     {
         string[] files =
             ["docs/kubernetes.md", "deploy/kubernetes/common/kustomization.yaml", "deploy/kubernetes/sidecar/patches/etcd+strategic.yaml"];
@@ -53,7 +53,7 @@ public sealed class DeployTests
     }
 
     [Fact]
-    public void The_page_about_Kubernetes_names_files_that_exist() =>
+    public void Kubernetes_docs_reference_only_existing_files() =>
         Regex.Matches(File.ReadAllText(Path.Combine(Repository.Root, "docs/kubernetes.md")), @"deploy/kubernetes[\w/.+-]*")
             .Select(m => Path.Combine(Repository.Root, m.Value)).Should().NotBeEmpty()
             .And.OnlyContain(path => File.Exists(path) || Directory.Exists(path));
@@ -69,7 +69,7 @@ public sealed class DeployTests
     [InlineData("deploy/kubernetes/operator/servicemonitor.yaml")]
     [InlineData("deploy/kubernetes/operator/scrapeconfig.yaml")]
     [InlineData("eng/demo.sh")]
-    public void No_job_is_taken_for_etcd_by_the_rules_of_others(string file)
+    public void Scrape_job_names_do_not_match_the_etcd_mixin_selector(string file)
     {
         var jobs = Regex.Matches(
             File.ReadAllText(Path.Combine(Repository.Root, file)), @"job_name: (\S+)|targetLabel: job, replacement: (\S+)")
@@ -80,28 +80,29 @@ public sealed class DeployTests
 
     /// <summary>Following the README must not leave untracked files in the clone.</summary>
     [Fact]
-    public void What_the_pages_have_people_make_in_their_clone_is_ignored_by_git()
+    public void Output_directories_used_in_the_docs_are_ignored_by_git()
     {
         var ignored = File.ReadAllLines(Path.Combine(Repository.Root, ".gitignore"));
-        var made = new[] { "README.md", "docs/install.md" }.Select(page => File.ReadAllText(Path.Combine(Repository.Root, page)))
+        var outputDirectories =
+            new[] { "README.md", "docs/install.md" }.Select(page => File.ReadAllText(Path.Combine(Repository.Root, page)))
             .SelectMany(page => Regex.Matches(page, @"(?:dotnet p(?:ublish|ack) .*-o|eng/p(?:ackage|ublish)\.sh) ([a-z]\w*)"))
             .Select(m => $"/{m.Groups[1].Value}/").Distinct().ToList();
 
-        made.Should().HaveCount(2).And.BeSubsetOf(ignored);
+        outputDirectories.Should().HaveCount(2).And.BeSubsetOf(ignored);
     }
 
     [Fact]
-    public void Compose_mounts_files_that_exist()
+    public void Compose_file_mounts_only_existing_paths()
     {
-        var folder = Path.Combine(Folder, "compose");
-        var mounts = Regex.Matches(File.ReadAllText(Path.Combine(folder, "compose.yaml")), @"(\.\./[\w./-]+):/")
-            .Select(m => Path.GetFullPath(m.Groups[1].Value, folder)).ToList();
+        var directory = Path.Combine(DeployDirectory, "compose");
+        var mounts = Regex.Matches(File.ReadAllText(Path.Combine(directory, "compose.yaml")), @"(\.\./[\w./-]+):/")
+            .Select(m => Path.GetFullPath(m.Groups[1].Value, directory)).ToList();
 
         mounts.Should().HaveCount(5).And.OnlyContain(m => File.Exists(m) || Directory.Exists(m));
     }
 
     [Fact]
-    public void The_page_about_alerting_says_when_each_alert_pages()
+    public void Alerting_docs_list_every_critical_alert()
     {
         var page = File.ReadAllText(Path.Combine(Repository.Root, "docs/alerting.md"));
         var table = page.Split("## What pages")[1].Split("\n## ")[0];

@@ -6,31 +6,32 @@ namespace EtcdProbeExporter.Tests.Deploy;
 /// <summary>Renders the chart with the real helm binary. No cluster is needed.</summary>
 internal static class Helm
 {
-    public static readonly string Chart = Path.Combine(Repository.Root, "deploy/helm/etcd-probe-exporter");
+    public static readonly string ChartDirectory = Path.Combine(Repository.Root, "deploy/helm/etcd-probe-exporter");
 
     /// <summary>The path where eng/install-test-tools.sh installs helm, which no distribution packages.</summary>
-    private static readonly string Installed = Path.Combine(Repository.Root, "artifacts/helm/helm");
+    private static readonly string InstalledPath = Path.Combine(Repository.Root, "artifacts/helm/helm");
 
-    private static readonly string? Program = File.Exists(Installed) ? Installed
-        : ToolFactAttribute.MissingTools(["helm"], Environment.GetEnvironmentVariable("PATH") ?? "", isCi: false).Count == 0 ? "helm"
+    private static readonly string? Binary = File.Exists(InstalledPath) ? InstalledPath
+        : ToolFactAttribute.FindMissingTools(["helm"], Environment.GetEnvironmentVariable("PATH") ?? "", isCi: false).Count == 0 ? "helm"
         : null;
 
     /// <summary>The reason to skip tests that need helm, or null if helm is available.</summary>
-    public static string? Missing => Program is null ? "needs helm: run ./eng/install-test-tools.sh" : null;
+    public static string? SkipReason => Binary is null ? "needs helm: run ./eng/install-test-tools.sh" : null;
 
     /// <summary>Returns the objects that an installation creates.</summary>
-    /// <param name="space">The namespace of the release.</param>
+    /// <param name="namespaceName">The namespace of the release.</param>
     /// <param name="values">The values, in <c>--set</c> syntax.</param>
-    public static IReadOnlyList<JsonNode> Template(string space, params string[] values)
+    public static IReadOnlyList<JsonNode> Template(string namespaceName, params string[] values)
     {
-        var (code, output, errors) = Try(
-            ["template", "etcd-probe-exporter", Chart, "--namespace", space, .. values.SelectMany(value => new[] { "--set", value })]);
-        return code == 0 ? Yaml.Objects(output) : throw new InvalidOperationException($"{string.Join(' ', values)}: {errors}");
+        var (code, output, errors) = Run(
+            ["template", "etcd-probe-exporter", ChartDirectory, "--namespace", namespaceName,
+                .. values.SelectMany(value => new[] { "--set", value })]);
+        return code == 0 ? Yaml.ParseDocuments(output) : throw new InvalidOperationException($"{string.Join(' ', values)}: {errors}");
     }
 
-    public static (int ExitCode, string Output, string Errors) Try(params string[] arguments)
+    public static (int ExitCode, string Output, string Errors) Run(params string[] arguments)
     {
-        using var process = Process.Start(new ProcessStartInfo(Program ?? throw new InvalidOperationException(Missing), arguments)
+        using var process = Process.Start(new ProcessStartInfo(Binary ?? throw new InvalidOperationException(SkipReason), arguments)
         {
             RedirectStandardOutput = true,
             RedirectStandardError = true,

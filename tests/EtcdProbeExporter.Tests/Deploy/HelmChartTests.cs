@@ -11,7 +11,7 @@ public sealed class HelmChartTests
     private const string Endpoints = "etcd.endpoints={https://10.90.4.97:2379,https://10.90.4.98:2379,https://10.90.4.99:2379}";
 
     /// <summary>Maps each overlay in deploy/kubernetes to the equivalent namespace and chart values.</summary>
-    private static readonly Dictionary<string, (string Namespace, string[] Values)> Ways = new()
+    private static readonly Dictionary<string, (string Namespace, string[] Values)> OverlayValues = new()
     {
         ["sidecar"] = ("kube-system", ["etcd.distribution=kubeadm-sidecar"]),
         ["daemonset"] = ("kube-system", ["etcd.distribution=kubeadm"]),
@@ -21,17 +21,17 @@ public sealed class HelmChartTests
     };
 
     /// <summary>The labels that only the Helm chart sets.</summary>
-    private static readonly string[] LabelsOfHelm =
+    private static readonly string[] HelmLabels =
         ["app.kubernetes.io/instance", "app.kubernetes.io/version", "app.kubernetes.io/managed-by", "helm.sh/chart"];
 
     [HelmFact]
-    public void The_chart_gives_what_the_kustomizations_give()
+    public void Chart_renders_the_same_objects_as_the_kustomizations()
     {
-        Ways.Keys.Should().BeEquivalentTo(Overlay.Names);
-        foreach (var (name, (space, values)) in Ways)
+        OverlayValues.Keys.Should().BeEquivalentTo(Overlay.Names);
+        foreach (var (name, (namespaceName, values)) in OverlayValues)
         {
-            var chart = Helm.Template(space, values).Select(Compared).ToDictionary(Identity);
-            var kustomization = Overlay.Get(name).Objects.Select(Compared).ToDictionary(Identity);
+            var chart = Helm.Template(namespaceName, values).Select(Normalize).ToDictionary(GetIdentity);
+            var kustomization = Overlay.Get(name).Objects.Select(Normalize).ToDictionary(GetIdentity);
 
             chart.Keys.Should().BeEquivalentTo(kustomization.Keys, name);
             foreach (var (identity, expected) in kustomization)
@@ -43,11 +43,11 @@ public sealed class HelmChartTests
     }
 
     [HelmFact]
-    public void The_cluster_knows_every_kind_and_field_whatever_is_set() => Ways.Values.Should().AllSatisfy(way =>
+    public void Chart_output_matches_the_Kubernetes_schema_with_optional_values_set() => OverlayValues.Values.Should().AllSatisfy(overlay =>
         Helm.Template(
-            way.Namespace,
+            overlay.Namespace,
             [
-                .. way.Values, "replicas=2", "extraArgs={--web.enable-lifecycle}", "extraEnv[0].name=ETCDCTL_USER",
+                .. overlay.Values, "replicas=2", "extraArgs={--web.enable-lifecycle}", "extraEnv[0].name=ETCDCTL_USER",
                 "extraEnv[0].value=prober",
                 "extraSecretMounts[0].name=more", "extraSecretMounts[0].secretName=more", "extraSecretMounts[0].mountPath=/more",
                 "podAnnotations.a=b", "podLabels.a=b", "podSecurityContext.runAsUser=7", "securityContext.readOnlyRootFilesystem=true",
@@ -56,10 +56,10 @@ public sealed class HelmChartTests
                 "affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms[0].matchFields[0].operator=Exists",
                 "service.annotations.a=b", "imagePullSecrets[0].name=registry", "image.pullPolicy=Always", "dashboards.annotations.a=b",
                 "serviceMonitor.additionalLabels.a=b", "scrapeConfig.additionalLabels.a=b", "prometheusRule.additionalLabels.a=b",
-            ]).SelectMany(ManifestSchema.Errors).Should().BeEmpty());
+            ]).SelectMany(ManifestSchema.Validate).Should().BeEmpty());
 
     [HelmFact]
-    public void Release_image_and_names_reach_all_that_needs_them()
+    public void Release_image_and_name_overrides_apply_to_all_objects()
     {
         var objects = Helm.Template(
             "observability", Endpoints, "kubePrometheusStack.release=watch", "image.registry=registry.example.com",
@@ -69,48 +69,50 @@ public sealed class HelmChartTests
             .Should().OnlyContain(o => $"{o["metadata"]!["labels"]!["release"]}" == "watch");
         objects.Should().OnlyContain(o => $"{o["metadata"]!["namespace"]}" == "observability");
         var pod = objects.Single(o => $"{o["kind"]}" == "Deployment")["spec"]!["template"]!;
-        $"{pod.Exporter()["image"]}".Should().Be("registry.example.com/etcd-probe-exporter:1.2.3");
+        $"{pod.ExporterContainer()["image"]}".Should().Be("registry.example.com/etcd-probe-exporter:1.2.3");
         pod["spec"]!["volumes"].Items().Select(v => $"{v["configMap"]?["name"]}").Should().Equal("probe"); // No Secret was specified.
         $"{objects.Single(o => $"{o["kind"]}" == "ScrapeConfig")["spec"]!["httpSDConfigs"]![0]!["url"]}".Should()
             .Be("http://probe.observability.svc:10379/sd/etcd");
     }
 
     [HelmFact]
-    public void The_exporter_accepts_what_the_values_make()
+    public void Exporter_accepts_the_configuration_rendered_from_chart_values()
     {
-        var one = Configuration("etcd.endpoints=https://a:1", "etcd.name=east", "etcd.probe.interval=10s", "etcd.probe.write=commit");
-        var own = Configuration("config.clusters[0].name=west", "config.clusters[0].endpoints={b:1}");
+        var generated =
+            LoadConfiguration("etcd.endpoints=https://a:1", "etcd.name=east", "etcd.probe.interval=10s", "etcd.probe.write=commit");
+        var custom = LoadConfiguration("config.clusters[0].name=west", "config.clusters[0].endpoints={b:1}");
 
-        (one.Name, one.Endpoints.Single().Label, one.Probe.Interval, one.Probe.Write).Should()
+        (generated.Name, generated.Endpoints.Single().Label, generated.Probe.Interval, generated.Probe.Write).Should()
             .Be(("east", "a:1", TimeSpan.FromSeconds(10), WriteMode.Commit));
-        (own.Name, own.Endpoints.Single().Label).Should().Be(("west", "b:1"));
+        (custom.Name, custom.Endpoints.Single().Label).Should().Be(("west", "b:1"));
     }
 
     [HelmFact]
-    public void Each_part_can_be_left_out() => Helm.Template(
+    public void Optional_chart_resources_can_be_disabled() => Helm.Template(
             "monitoring", Endpoints, "serviceMonitor.enabled=false", "scrapeConfig.enabled=false", "prometheusRule.enabled=false",
             "dashboards.enabled=false")
         .Select(o => $"{o["kind"]}").Should().BeEquivalentTo("ConfigMap", "Service", "Deployment");
 
     [HelmFact]
-    public void What_is_forgotten_or_misspelt_is_told()
+    public void Missing_or_misspelled_values_are_reported_and_the_chart_passes_lint()
     {
-        Helm.Try("template", "x", Helm.Chart).Errors.Should().Contain("no etcd endpoints are configured. Set etcd.endpoints");
-        Helm.Try("template", "x", Helm.Chart, "--set", "etcd.endpoint=a").Errors.Should().Contain("'endpoint' not allowed");
-        Helm.Try("lint", "--strict", Helm.Chart).Should().Match<(int ExitCode, string, string)>(lint => lint.ExitCode == 0);
+        Helm.Run("template", "x", Helm.ChartDirectory).Errors.Should().Contain("no etcd endpoints are configured. Set etcd.endpoints");
+        Helm.Run("template", "x", Helm.ChartDirectory, "--set", "etcd.endpoint=a").Errors.Should().Contain("'endpoint' not allowed");
+        Helm.Run("lint", "--strict", Helm.ChartDirectory).Should().Match<(int ExitCode, string, string)>(lint => lint.ExitCode == 0);
     }
 
     [HelmFact]
-    public void The_commands_of_the_page_install_something()
+    public void Documented_helm_install_commands_render_successfully()
     {
         var page = File.ReadAllText(Path.Combine(Repository.Root, "docs/kubernetes.md")).Replace("\\\n", "", StringComparison.Ordinal);
         var commands = Regex.Matches(page, "(?m)^helm install (.+)$").Select(m => m.Groups[1].Value).ToList();
 
         commands.Should().HaveCount(2).And.AllSatisfy(command =>
         {
-            var words = Regex.Matches(command, @"'([^']+)'|(\S+)").Select(m => m.Groups[1].Value + m.Groups[2].Value)
-                .Select(word => word.StartsWith("deploy/", StringComparison.Ordinal) ? Path.Combine(Repository.Root, word) : word);
-            var (code, output, errors) = Helm.Try(["template", .. words]);
+            var arguments = Regex.Matches(command, @"'([^']+)'|(\S+)").Select(m => m.Groups[1].Value + m.Groups[2].Value)
+                .Select(argument => argument.StartsWith("deploy/", StringComparison.Ordinal)
+                    ? Path.Combine(Repository.Root, argument) : argument);
+            var (code, output, errors) = Helm.Run(["template", .. arguments]);
             code.Should().Be(0, errors);
             output.Should().Contain("image: \"registry.example.com/etcd-probe-exporter:0.1.0\"");
         });
@@ -118,36 +120,36 @@ public sealed class HelmChartTests
 
     /// <summary>Helm rejects any value that is missing from the schema, including the chart's own defaults.</summary>
     [Fact]
-    public void The_schema_knows_every_value()
+    public void Values_schema_covers_every_top_level_value()
     {
-        var values = Yaml.Objects(File.ReadAllText(Path.Combine(Helm.Chart, "values.yaml"))).Single().AsObject();
-        var schema = JsonNode.Parse(File.ReadAllText(Path.Combine(Helm.Chart, "values.schema.json")))!["properties"]!.AsObject();
+        var values = Yaml.ParseDocuments(File.ReadAllText(Path.Combine(Helm.ChartDirectory, "values.yaml"))).Single().AsObject();
+        var schema = JsonNode.Parse(File.ReadAllText(Path.Combine(Helm.ChartDirectory, "values.schema.json")))!["properties"]!.AsObject();
 
         schema.Select(p => p.Key).Should().BeEquivalentTo(values.Select(v => v.Key).Append("global")); // Helm adds "global".
     }
 
     [Fact]
-    public void The_chart_has_the_version_of_the_program()
+    public void Chart_version_matches_the_project_version()
     {
         var version = Regex.Match(File.ReadAllText(Path.Combine(Repository.Root, "Directory.Build.props")), "<VersionPrefix>(.+)</")
             .Groups[1].Value;
 
-        Regex.Matches(File.ReadAllText(Path.Combine(Helm.Chart, "Chart.yaml")), "(?m)^(?:appV|v)ersion: (.+)$")
+        Regex.Matches(File.ReadAllText(Path.Combine(Helm.ChartDirectory, "Chart.yaml")), "(?m)^(?:appV|v)ersion: (.+)$")
             .Select(m => m.Groups[1].Value).Should().Equal(version, version);
     }
 
-    private static ClusterConfiguration Configuration(params string[] values) => Loading.Load(yaml:
-        $"{Helm.Template("monitoring", values).First(o => $"{o["kind"]}" == "ConfigMap")["data"]!["clusters.yml"]}").Only();
+    private static ClusterConfiguration LoadConfiguration(params string[] values) => TestConfigurationLoader.Load(yaml:
+        $"{Helm.Template("monitoring", values).First(o => $"{o["kind"]}" == "ConfigMap")["data"]!["clusters.yml"]}").SingleCluster();
 
-    private static string Identity(JsonNode o) => $"{o["kind"]} {o["metadata"]!["namespace"]}/{o["metadata"]!["name"]}";
+    private static string GetIdentity(JsonNode o) => $"{o["kind"]} {o["metadata"]!["namespace"]}/{o["metadata"]!["name"]}";
 
     /// <summary>Removes the Helm-specific labels and parses the ConfigMap data, so that formatting differences are ignored.</summary>
-    private static JsonNode Compared(JsonNode manifest)
+    private static JsonNode Normalize(JsonNode manifest)
     {
         var copy = manifest.DeepClone();
-        foreach (var map in Maps(copy).ToList())
+        foreach (var map in GetNestedObjects(copy).ToList())
         {
-            foreach (var label in LabelsOfHelm)
+            foreach (var label in HelmLabels)
             {
                 map.Remove(label);
             }
@@ -171,7 +173,7 @@ public sealed class HelmChartTests
             (copy["metadata"]!["labels"] as JsonObject)?.Remove("app.kubernetes.io/name");
             foreach (var (file, text) in copy["data"]!.AsObject().ToList())
             {
-                copy["data"]![file] = Yaml.Objects($"{text}").Single();
+                copy["data"]![file] = Yaml.ParseDocuments($"{text}").Single();
             }
         }
 
@@ -183,10 +185,10 @@ public sealed class HelmChartTests
         return copy;
     }
 
-    private static IEnumerable<JsonObject> Maps(JsonNode? node) => node switch
+    private static IEnumerable<JsonObject> GetNestedObjects(JsonNode? node) => node switch
     {
-        JsonObject map => map.SelectMany(entry => Maps(entry.Value)).Append(map),
-        JsonArray list => list.SelectMany(Maps),
+        JsonObject map => map.SelectMany(entry => GetNestedObjects(entry.Value)).Append(map),
+        JsonArray list => list.SelectMany(GetNestedObjects),
         _ => [],
     };
 }

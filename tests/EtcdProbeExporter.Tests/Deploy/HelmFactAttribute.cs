@@ -8,6 +8,6 @@ public sealed class HelmFactAttribute : FactAttribute
 {
     public HelmFactAttribute()
     {
-        Skip = Environment.GetEnvironmentVariable("CI") == "true" ? null : Helm.Missing ?? Kubectl.Missing;
+        Skip = Environment.GetEnvironmentVariable("CI") == "true" ? null : Helm.SkipReason ?? Kubectl.SkipReason;
     }
 }

@@ -8,28 +8,28 @@ namespace EtcdProbeExporter.Tests.Deploy;
 internal static class Kubectl
 {
     /// <summary>The first minor version whose built-in kustomize (4.2) supports replacements.</summary>
-    private const int OldestMinor = 22;
+    private const int MinMinorVersion = 22;
 
-    private static readonly Lazy<string?> Lack = new(FindLack);
+    private static readonly Lazy<string?> CachedSkipReason = new(FindSkipReason);
 
     /// <summary>The reason to skip tests that need kubectl, or null if a supported version is available.</summary>
-    public static string? Missing => Lack.Value;
+    public static string? SkipReason => CachedSkipReason.Value;
 
-    public static IReadOnlyList<JsonNode> Kustomize(string folder) => Yaml.Objects(Run("kustomize", folder));
+    public static IReadOnlyList<JsonNode> Kustomize(string directory) => Yaml.ParseDocuments(Run("kustomize", directory));
 
     public static JsonNode Patch(string file, string patch) =>
-        Yaml.Objects(Run("patch", "--local", "-f", file, "--patch-file", patch, "-o", "yaml")).Single();
+        Yaml.ParseDocuments(Run("patch", "--local", "-f", file, "--patch-file", patch, "-o", "yaml")).Single();
 
-    private static string? FindLack()
+    private static string? FindSkipReason()
     {
-        if (ToolFactAttribute.MissingTools(["kubectl"], Environment.GetEnvironmentVariable("PATH") ?? "", isCi: false).Count > 0)
+        if (ToolFactAttribute.FindMissingTools(["kubectl"], Environment.GetEnvironmentVariable("PATH") ?? "", isCi: false).Count > 0)
         {
             return "not on PATH: kubectl";
         }
 
         var version = JsonNode.Parse(Run("version", "--client", "-o", "json"))!["clientVersion"]!["minor"]!.GetValue<string>();
         var minor = int.Parse(version.TrimEnd('+'), CultureInfo.InvariantCulture);
-        return minor >= OldestMinor ? null : $"needs kubectl 1.{OldestMinor} or later, found 1.{minor}";
+        return minor >= MinMinorVersion ? null : $"needs kubectl 1.{MinMinorVersion} or later, found 1.{minor}";
     }
 
     private static string Run(params string[] arguments)

@@ -6,6 +6,6 @@ public sealed class KubectlFactAttribute : FactAttribute
 {
     public KubectlFactAttribute()
     {
-        Skip = Environment.GetEnvironmentVariable("CI") == "true" ? null : Kubectl.Missing;
+        Skip = Environment.GetEnvironmentVariable("CI") == "true" ? null : Kubectl.SkipReason;
     }
 }

@@ -12,12 +12,12 @@ public sealed class ManifestSchemaTests
     [InlineData("selector: { ready: true }", "v1/Service/spec/selector/ready is true, not \"string\"")]
     [InlineData("selector: ", "v1/Service/spec/selector is empty")]
     [InlineData("ports: [{ port: 1, protocol: HTTP }]", "v1/Service/spec/ports/0/protocol is \"HTTP\", not ['SCTP','TCP','UDP']")]
-    public void The_check_finds_what_is_wrong(string spec, string error) =>
-        string.Join('\n', Errors($"apiVersion: v1\nkind: Service\nspec:\n  {spec}")).Should().Be(error);
+    public void Validation_reports_exactly_the_invalid_fields(string spec, string error) =>
+        string.Join('\n', Validate($"apiVersion: v1\nkind: Service\nspec:\n  {spec}")).Should().Be(error);
 
     [Fact]
-    public void The_check_finds_an_unknown_kind() =>
-        Errors("apiVersion: v2\nkind: Service").Should().Equal("v2/Service is an unknown kind");
+    public void Validation_reports_an_unknown_kind() =>
+        Validate("apiVersion: v2\nkind: Service").Should().Equal("v2/Service is an unknown kind");
 
-    private static IEnumerable<string> Errors(string yaml) => ManifestSchema.Errors(Yaml.Objects(yaml).Single());
+    private static IEnumerable<string> Validate(string yaml) => ManifestSchema.Validate(Yaml.ParseDocuments(yaml).Single());
 }

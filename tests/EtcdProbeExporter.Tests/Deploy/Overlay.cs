@@ -8,41 +8,41 @@ internal sealed record Overlay(string Name, IReadOnlyList<JsonNode> Objects, IRe
 {
     public const string Sidecar = "sidecar";
 
-    public static readonly string Folder = Path.Combine(Repository.Root, "deploy/kubernetes");
+    public static readonly string RootDirectory = Path.Combine(Repository.Root, "deploy/kubernetes");
 
     /// <summary>The overlay names, in the order of docs/kubernetes.md.</summary>
     public static readonly string[] Names = [Sidecar, "daemonset", "k3s", "rke2", "deployment"];
 
-    private static readonly ConcurrentDictionary<string, Overlay> Shipped = new(StringComparer.Ordinal);
+    private static readonly ConcurrentDictionary<string, Overlay> Cache = new(StringComparer.Ordinal);
 
     public static IEnumerable<Overlay> All => Names.Select(Get);
 
-    public static Overlay Get(string name) => Shipped.GetOrAdd(name, _ => Render(Folder, name));
+    public static Overlay Get(string name) => Cache.GetOrAdd(name, _ => Render(RootDirectory, name));
 
     /// <summary>
     /// Renders an overlay as <c>kubectl apply -k</c> does. For the sidecar, it also applies the patch as <c>kubeadm --patches</c> does.
     /// </summary>
-    public static Overlay Render(string folder, string name)
+    public static Overlay Render(string directory, string name)
     {
-        var objects = Kubectl.Kustomize(Path.Combine(folder, name));
+        var objects = Kubectl.Kustomize(Path.Combine(directory, name));
         return new Overlay(name, objects, name == Sidecar
             ? [Kubectl.Patch(
                 Path.Combine(Repository.Root, "tests/EtcdProbeExporter.Tests/Deploy/kubeadm-etcd.yaml"),
-                Path.Combine(folder, name, "patches/etcd+strategic.yaml"))]
+                Path.Combine(directory, name, "patches/etcd+strategic.yaml"))]
             : [.. objects.Select(o => o["spec"]?["template"]).OfType<JsonNode>()]);
     }
 
-    public JsonNode One(string kind) => Objects.Single(o => $"{o["kind"]}" == kind);
+    public JsonNode GetObject(string kind) => Objects.Single(o => $"{o["kind"]}" == kind);
 
     /// <summary>Returns whether the selector is not empty and all of its key-value pairs are in the labels.</summary>
     public static bool Selects(JsonNode? selector, JsonNode? labels) =>
-        selector is JsonObject { Count: > 0 } wanted && wanted.All(pair => $"{labels?[pair.Key]}" == $"{pair.Value}");
+        selector is JsonObject { Count: > 0 } required && required.All(pair => $"{labels?[pair.Key]}" == $"{pair.Value}");
 }
 
 /// <summary>Helpers for reading pod manifests.</summary>
 internal static class PodExtensions
 {
-    public static JsonNode Exporter(this JsonNode pod) =>
+    public static JsonNode ExporterContainer(this JsonNode pod) =>
         pod["spec"]!["containers"]!.AsArray().Single(c => $"{c!["name"]}" == "etcd-probe-exporter")!;
 
     public static IEnumerable<JsonNode> Items(this JsonNode? list) => list?.AsArray().OfType<JsonNode>() ?? [];

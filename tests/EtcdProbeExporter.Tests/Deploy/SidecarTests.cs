@@ -10,7 +10,7 @@ public sealed class SidecarTests
     /// pulls each image before it moves on to the next container.
     /// </summary>
     [KubectlFact]
-    public void Etcd_stays_the_container_that_is_meant_and_that_starts_first()
+    public void Etcd_remains_the_first_and_default_container()
     {
         var pod = Overlay.Get(Overlay.Sidecar).Pods.Single();
 
@@ -20,17 +20,18 @@ public sealed class SidecarTests
 
     /// <summary>A required host directory that is missing would prevent the whole pod from starting.</summary>
     [KubectlFact]
-    public void Etcd_starts_also_where_the_exporter_has_no_configuration() =>
+    public void Missing_host_directories_do_not_prevent_the_etcd_pod_from_starting() =>
         Overlay.Get(Overlay.Sidecar).Pods.Single()["spec"]!["volumes"].Items()
             .Should().OnlyContain(v => $"{v["hostPath"]!["type"]}" == "DirectoryOrCreate");
 
     /// <summary>kubeadm ignores files with other names (cmd/kubeadm/app/util/patches).</summary>
     [Fact]
-    public void Kubeadm_takes_the_patch_by_its_name() =>
-        Directory.GetFiles(Path.Combine(Overlay.Folder, Overlay.Sidecar, "patches")).Select(Path.GetFileName)
+    public void Patch_file_name_follows_the_kubeadm_convention() =>
+        Directory.GetFiles(Path.Combine(Overlay.RootDirectory, Overlay.Sidecar, "patches")).Select(Path.GetFileName)
             .Should().ContainSingle().Which.Should().Match(name => Regex.IsMatch(name, @"^etcd[^.+]*\+strategic\.yaml$"));
 
     [KubectlFact]
-    public void It_has_the_image_of_the_other_ways() => Overlay.All.Select(o => $"{o.Pods.Single().Exporter()["image"]}").Distinct()
+    public void Sidecar_uses_the_same_image_as_the_other_overlays() =>
+        Overlay.All.Select(o => $"{o.Pods.Single().ExporterContainer()["image"]}").Distinct()
         .Should().ContainSingle();
 }

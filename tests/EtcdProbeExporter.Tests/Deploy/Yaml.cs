@@ -8,7 +8,7 @@ namespace EtcdProbeExporter.Tests.Deploy;
 /// <summary>Converts YAML manifests to JSON, the form in which the API server receives them.</summary>
 internal static class Yaml
 {
-    public static IReadOnlyList<JsonNode> Objects(string text)
+    public static IReadOnlyList<JsonNode> ParseDocuments(string text)
     {
         var yaml = new YamlStream();
         yaml.Load(new StringReader(text));
@@ -19,11 +19,11 @@ internal static class Yaml
     {
         YamlMappingNode map => new JsonObject(map.Select(entry => KeyValuePair.Create($"{entry.Key}", Convert(entry.Value)))),
         YamlSequenceNode list => new JsonArray([.. list.Select(Convert)]),
-        YamlScalarNode { Style: ScalarStyle.Plain } plain => Value(plain.Value ?? ""),
+        YamlScalarNode { Style: ScalarStyle.Plain } plain => ParseScalar(plain.Value ?? ""),
         _ => JsonValue.Create(((YamlScalarNode)node).Value),
     };
 
-    private static JsonNode? Value(string plain) => plain switch
+    private static JsonNode? ParseScalar(string plain) => plain switch
     {
         "" or "null" or "~" => null,
         "true" => true,

@@ -11,7 +11,7 @@ public sealed class CalledMethodsTests
     /// The client library can perform any operation on a cluster, but the exporter can call only the methods that its assembly references.
     /// </summary>
     [Fact]
-    public void Nothing_that_could_change_a_cluster_can_be_called()
+    public void Exporter_references_only_the_allowed_etcd_client_methods()
     {
         using var file = new PEReader(File.OpenRead(typeof(EtcdClient).Assembly.Location));
         var metadata = file.GetMetadataReader();

@@ -22,29 +22,29 @@ public sealed class ClusterCredentialsTests : IDisposable
         _provider = new LineLoggerProvider(_log, new LogConfiguration(), TimeProvider.System);
         var pair = _authority.Sign("client");
         (_cert, _key, _ca) = (pair.CertFile, pair.KeyFile, _authority.CaFile);
-        _password = Path.Combine(_authority.Folder, "password");
+        _password = Path.Combine(_authority.DirectoryPath, "password");
         File.WriteAllText(_password, "secret\n");
     }
 
-    private string[] Lines => _log.ToString().Split('\n', StringSplitOptions.RemoveEmptyEntries);
+    private string[] LogLines => _log.ToString().Split('\n', StringSplitOptions.RemoveEmptyEntries);
 
     [Fact]
-    public void What_the_files_say_is_in_force()
+    public void Valid_files_are_loaded_and_an_unchanged_refresh_logs_nothing()
     {
-        var credentials = Open();
+        var credentials = LoadCredentials();
 
-        credentials.Password().Should().Be("secret");
+        credentials.GetPassword().Should().Be("secret");
         credentials.Tls.Certificate.Should().NotBeNull();
-        credentials.Objections.Should().BeEmpty();
+        credentials.Errors.Should().BeEmpty();
         credentials.Refresh();
         credentials.Version.Should().Be(0, "nothing has changed");
-        Lines.Should().BeEmpty();
+        LogLines.Should().BeEmpty();
     }
 
     [Fact]
-    public void Renewed_files_come_into_force()
+    public void Refresh_applies_renewed_files_without_logging_secrets()
     {
-        var credentials = Open();
+        var credentials = LoadCredentials();
         var renewed = _authority.Sign("renewed", notAfter: DateTimeOffset.UtcNow.AddDays(20));
         File.Copy(renewed.CertFile, _cert, overwrite: true);
         File.Copy(renewed.KeyFile, _key, overwrite: true);
@@ -52,9 +52,9 @@ public sealed class ClusterCredentialsTests : IDisposable
         credentials.Refresh();
 
         credentials.Tls.Certificate!.NotAfter.Should().BeAfter(DateTimeOffset.UtcNow.AddDays(15));
-        credentials.Password().Should().Be("next");
+        credentials.GetPassword().Should().Be("next");
         credentials.Version.Should().Be(2);
-        credentials.Objections.Should().BeEmpty();
+        credentials.Errors.Should().BeEmpty();
         _log.ToString().Should().NotContain("secret").And.NotContain("next\"").And.NotContain("PRIVATE KEY");
     }
 
@@ -78,34 +78,34 @@ public sealed class ClusterCredentialsTests : IDisposable
     [InlineData("key", "half", "is invalid or truncated")]
     [InlineData("key", "other", "the private key does not match the certificate")]
     [InlineData("key", "encrypted", "encrypted private keys are not supported")]
-    public void What_cannot_be_used_changes_nothing_and_is_said_once_until_it_is_mended(string file, string fault, string objection)
+    public void Invalid_file_keeps_previous_credentials_and_is_logged_once_until_fixed(string file, string fault, string expectedError)
     {
-        var credentials = Open();
-        var (tls, path) = (credentials.Tls, PathOf(file));
-        var whole = File.ReadAllText(path);
-        Spoil(file, fault);
+        var credentials = LoadCredentials();
+        var (tls, path) = (credentials.Tls, GetPath(file));
+        var original = File.ReadAllText(path);
+        CorruptFile(file, fault);
 
         for (var i = 0; i < 3; i++)
         {
             credentials.Refresh();
-            credentials.Password().Should().Be("secret");
+            credentials.GetPassword().Should().Be("secret");
         }
 
         credentials.Tls.Should().BeSameAs(tls);
         credentials.Version.Should().Be(0);
-        credentials.Objections.Should().ContainSingle().Which.Should().Contain(objection).And.Contain(path).And.NotContain("secret");
-        Lines.Should().ContainSingle().Which.Should().Contain("level=warn").And.Contain("keeping the previous credentials");
+        credentials.Errors.Should().ContainSingle().Which.Should().Contain(expectedError).And.Contain(path).And.NotContain("secret");
+        LogLines.Should().ContainSingle().Which.Should().Contain("level=warn").And.Contain("keeping the previous credentials");
 
         if (Directory.Exists(path))
         {
             Directory.Delete(path);
         }
 
-        File.WriteAllText(path, whole);
+        File.WriteAllText(path, original);
         credentials.Refresh();
-        credentials.Objections.Should().BeEmpty();
+        credentials.Errors.Should().BeEmpty();
         credentials.Tls.Should().BeSameAs(tls);
-        Lines.Should().HaveCount(2).And.Subject.Last().Should().Contain("credential files are valid again");
+        LogLines.Should().HaveCount(2).And.Subject.Last().Should().Contain("credential files are valid again");
     }
 
     /// <summary>check-config reports the same error and names the setting.</summary>
@@ -120,29 +120,29 @@ public sealed class ClusterCredentialsTests : IDisposable
     [InlineData("key", "encrypted", "encrypted private keys are not supported")]
     [InlineData("cert", "half", "is truncated or corrupt")]
     [InlineData("cert", "missing", "no such file")]
-    public void At_the_start_they_must_be_usable(string file, string fault, string objection)
+    public void Invalid_file_at_startup_fails_loading_and_the_configuration_check(string file, string fault, string expectedError)
     {
-        Check().Should().BeEmpty();
-        Spoil(file, fault);
+        GetConfigurationErrors().Should().BeEmpty();
+        CorruptFile(file, fault);
 
-        var (credentials, said) = ClusterCredentials.Open(Cluster(), _provider.CreateLogger("x"));
+        var (credentials, actualError) = ClusterCredentials.Load(CreateCluster(), _provider.CreateLogger("x"));
 
         credentials.Should().BeNull();
-        said.Should().Contain(objection).And.Contain(PathOf(file));
-        Check().Should().ContainSingle().Which.Should().Contain(objection).And.Contain(PathOf(file))
+        actualError.Should().Contain(expectedError).And.Contain(GetPath(file));
+        GetConfigurationErrors().Should().ContainSingle().Which.Should().Contain(expectedError).And.Contain(GetPath(file))
             .And.StartWith(file switch { "password" => "/conf/etcd.yml:1: clusters[0].auth.", "ca" => "--cacert ", _ => $"--{file} " });
     }
 
     [Fact]
-    public void A_password_below_an_empty_line_is_good_at_the_start_and_when_it_is_renewed()
+    public void Blank_lines_around_the_password_are_ignored_at_startup_and_on_reload()
     {
         File.WriteAllText(_password, "\n\nsecret\r\n");
 
-        Check().Should().BeEmpty();
-        var credentials = Open();
-        credentials.Password().Should().Be("secret");
+        GetConfigurationErrors().Should().BeEmpty();
+        var credentials = LoadCredentials();
+        credentials.GetPassword().Should().Be("secret");
         File.WriteAllText(_password, "\nnext\n");
-        credentials.Password().Should().Be("next");
+        credentials.GetPassword().Should().Be("next");
     }
 
     public void Dispose()
@@ -152,9 +152,9 @@ public sealed class ClusterCredentialsTests : IDisposable
         _authority.Dispose();
     }
 
-    private void Spoil(string file, string fault)
+    private void CorruptFile(string file, string fault)
     {
-        var path = PathOf(file);
+        var path = GetPath(file);
         var text = File.ReadAllText(path);
         File.Delete(path);
         switch (fault)
@@ -181,21 +181,21 @@ public sealed class ClusterCredentialsTests : IDisposable
         }
     }
 
-    private List<string> Check() =>
+    private List<string> GetConfigurationErrors() =>
     [
         .. new ConfigurationLoader(
-            new Flags { { "--cacert", _ca }, { "--cert", _cert }, { "--key", _key }, { "--config.file", Loading.Path } },
+            new Flags { { "--cacert", _ca }, { "--cert", _cert }, { "--key", _key }, { "--config.file", TestConfigurationLoader.Path } },
             _ => null,
-            path => path == Loading.Path
+            path => path == TestConfigurationLoader.Path
                 ? $"clusters: [{{ endpoints: ['https://a'], auth: {{ username: u, password_file: {_password} }} }}]"
                 : RegularFile.ReadAllText(path)).Load().Errors.Select(error => error.ToString()),
     ];
 
-    private string PathOf(string file) => file switch { "ca" => _ca, "cert" => _cert, "key" => _key, _ => _password };
+    private string GetPath(string file) => file switch { "ca" => _ca, "cert" => _cert, "key" => _key, _ => _password };
 
-    private ClusterCredentials Open() => ClusterCredentials.Open(Cluster(), _provider.CreateLogger("x")).Credentials!;
+    private ClusterCredentials LoadCredentials() => ClusterCredentials.Load(CreateCluster(), _provider.CreateLogger("x")).Credentials!;
 
-    private ClusterConfiguration Cluster() => new()
+    private ClusterConfiguration CreateCluster() => new()
     {
         Name = "c",
         Endpoints = [new EndpointAddress("https", "127.0.0.1", 2379)],

@@ -12,18 +12,19 @@ public sealed class EndpointKindTests
     [InlineData(EndpointKind.Gateway, "gateway", true, "is a TCP gateway or load balancer")]
     [InlineData(EndpointKind.Proxy, "proxy", false, "is a gRPC proxy, not an etcd member")]
     [InlineData(EndpointKind.Compatible, "compatible", false, "is an etcd-compatible server such as kine, not an etcd member")]
-    internal void Each_kind_has_a_label_and_an_explanation_and_says_whether_it_speaks_for_a_member(
-        EndpointKind kind, string label, bool speaks, string explanation)
+    internal void Each_kind_has_the_expected_label_description_and_member_flag(
+        EndpointKind kind, string label, bool representsMember, string explanation)
     {
-        (kind.Label(), ((EndpointKind?)kind).SpeaksForAMember()).Should().Be((label, speaks));
-        kind.Explain().Should().StartWith(explanation);
-        (kind.Explain().Length == 0).Should().Be(kind == EndpointKind.Member, "only a member needs no explanation");
+        (kind.Label(), ((EndpointKind?)kind).RepresentsMember()).Should().Be((label, representsMember));
+        kind.Describe().Should().StartWith(explanation);
+        (kind.Describe().Length == 0).Should().Be(kind == EndpointKind.Member, "only a member needs no explanation");
     }
 
     [Fact]
-    public void What_is_not_recognised_yet_is_taken_for_a_member() => ((EndpointKind?)null).SpeaksForAMember().Should().BeTrue();
+    public void Unknown_kind_is_treated_as_a_member() => ((EndpointKind?)null).RepresentsMember().Should().BeTrue();
 
     [Fact]
-    public void Three_places_where_a_member_hangs_save_the_log() =>
-        EnumLabels.All<StallSite>().Where(s => s.SavesLog()).Should().Equal(StallSite.Apply, StallSite.Defragmentation, StallSite.Database);
+    public void Only_apply_defragmentation_and_database_stalls_keep_writing_the_wal() =>
+        EnumLabels.All<StallLocation>().Where(s => s.CanWriteWal()).Should()
+            .Equal(StallLocation.Apply, StallLocation.Defragmentation, StallLocation.Database);
 }

@@ -55,9 +55,9 @@ public sealed class FailureReasonsTests
     [InlineData(StatusCode.Unimplemented, "unknown service etcdserverpb.KV", "protocol")]
     [InlineData(StatusCode.Internal, "stream terminated", "protocol")]
     [InlineData(StatusCode.DataLoss, "", "corrupt")]
-    internal void An_answer_of_etcd_has_the_reason_that_its_text_or_else_its_code_tells(StatusCode code, string message, string reason)
+    internal void Etcd_error_is_classified_by_message_and_then_by_status_code(StatusCode code, string message, string reason)
     {
-        FailureReasons.Classify(GrpcFailure.Answered(code, message)).Label().Should().Be(reason);
+        FailureReasons.Classify(GrpcFailure.FromStatus(code, message)).Label().Should().Be(reason);
     }
 
     [Theory]
@@ -73,13 +73,13 @@ public sealed class FailureReasonsTests
     [InlineData(GrpcFailureKind.Protocol, StatusCode.Internal, "protocol")]
     [InlineData(GrpcFailureKind.Protocol, StatusCode.Unauthenticated, "protocol")]
     [InlineData(GrpcFailureKind.Protocol, StatusCode.Unavailable, "unavailable")]
-    internal void Where_a_call_ended_decides_when_etcd_did_not_answer(GrpcFailureKind kind, StatusCode code, string reason)
+    internal void Transport_failure_is_classified_by_kind_regardless_of_the_message(GrpcFailureKind kind, StatusCode code, string reason)
     {
         FailureReasons.Classify(new GrpcFailure(kind, code, "etcdserver: no leader")).Label().Should().Be(reason);
     }
 
     [Fact]
-    public void The_label_values_are_the_published_set()
+    public void Label_values_match_the_documented_set()
     {
         EnumLabels.All<FailureReason>().Select(r => r.Label()).Should().Equal(
             "timeout", "dns", "connect", "tls", "unauthenticated", "permission_denied", "no_leader", "leader_changed", "no_space",

@@ -3,55 +3,56 @@ using EtcdProbeExporter.Etcd;
 namespace EtcdProbeExporter.Tests.Etcd;
 
 /// <summary>Tests when endpoints are allowed to make their first calls.</summary>
-public sealed class FirstCallsTests
+public sealed class WarmUpLimiterTests
 {
-    private readonly ManualTime _time = new();
-    private readonly FirstCalls _firstCalls = new();
-    private readonly TaskCompletionSource _answers = new();
-    private int _begun;
+    private readonly ManualTimeProvider _time = new();
+    private readonly WarmUpLimiter _limiter = new();
+    private readonly TaskCompletionSource _responses = new();
+    private int _startedCount;
 
     [Fact]
-    public async Task The_next_endpoint_has_its_turn_when_one_has_its_answers()
+    public async Task Next_endpoint_starts_when_a_warm_up_completes()
     {
         var first = new TaskCompletionSource();
-        List<Task> all = [MakeAsync(first.Task), .. Enumerable.Range(0, FirstCalls.AtOnce).Select(_ => MakeAsync(_answers.Task))];
-        _begun.Should().Be(FirstCalls.AtOnce, "the last endpoint is waiting for a permit");
+        List<Task> all =
+            [RunAsync(first.Task), .. Enumerable.Range(0, WarmUpLimiter.MaxConcurrency).Select(_ => RunAsync(_responses.Task))];
+        _startedCount.Should().Be(WarmUpLimiter.MaxConcurrency, "the last endpoint is waiting for a permit");
 
         first.SetResult();
 
-        await Condition.EventuallyAsync(() => _begun > FirstCalls.AtOnce, "the last endpoint has started");
-        _answers.SetResult();
+        await Condition.EventuallyAsync(() => _startedCount > WarmUpLimiter.MaxConcurrency, "the last endpoint has started");
+        _responses.SetResult();
         await Task.WhenAll(all);
     }
 
     [Fact]
-    public async Task Silent_endpoints_hold_up_the_others_for_a_moment_only()
+    public async Task Unresponsive_endpoints_release_their_permits_after_the_maximum_hold_duration()
     {
-        var all = Enumerable.Range(0, FirstCalls.AtOnce + 1).Select(_ => MakeAsync(_answers.Task)).ToList();
+        var all = Enumerable.Range(0, WarmUpLimiter.MaxConcurrency + 1).Select(_ => RunAsync(_responses.Task)).ToList();
 
-        _time.Advance(FirstCalls.LongestTurn);
+        _time.Advance(WarmUpLimiter.MaxHoldDuration);
 
-        await Condition.EventuallyAsync(() => _begun > FirstCalls.AtOnce, "the last endpoint has started");
-        all.Should().OnlyContain(made => !made.IsCompleted, "each endpoint is still waiting for its responses");
-        _answers.SetResult();
+        await Condition.EventuallyAsync(() => _startedCount > WarmUpLimiter.MaxConcurrency, "the last endpoint has started");
+        all.Should().OnlyContain(warmUp => !warmUp.IsCompleted, "each endpoint is still waiting for its responses");
+        _responses.SetResult();
         await Task.WhenAll(all);
     }
 
     [Fact]
-    public async Task What_goes_wrong_is_the_callers_and_ends_its_turn()
+    public async Task Exception_propagates_to_the_caller_and_releases_the_permit()
     {
-        for (var i = 0; i <= FirstCalls.AtOnce; i++)
+        for (var i = 0; i <= WarmUpLimiter.MaxConcurrency; i++)
         {
-            var made = () => MakeAsync(Task.FromException(new InvalidOperationException()));
-            await made.Should().ThrowAsync<InvalidOperationException>();
+            var warmUp = () => RunAsync(Task.FromException(new InvalidOperationException()));
+            await warmUp.Should().ThrowAsync<InvalidOperationException>();
         }
     }
 
-    private Task MakeAsync(Task answers) => _firstCalls.MakeAsync(
+    private Task RunAsync(Task responses) => _limiter.RunAsync(
         () =>
         {
-            Interlocked.Increment(ref _begun);
-            return answers;
+            Interlocked.Increment(ref _startedCount);
+            return responses;
         },
         _time,
         CancellationToken.None);

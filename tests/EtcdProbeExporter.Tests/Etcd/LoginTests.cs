@@ -8,202 +8,204 @@ namespace EtcdProbeExporter.Tests.Etcd;
 /// <summary>
 /// Authentication is expensive for etcd, so tokens are cached, attempts are shared, and failures are followed by a delay.
 /// </summary>
-public sealed class LoginTests
+public sealed class AuthTokenProviderTests
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(10);
 
-    private readonly ManualTime _time = new();
-    private readonly Login _login;
+    private readonly ManualTimeProvider _time = new();
+    private readonly AuthTokenProvider _provider;
     private string _password = "secret";
 
-    public LoginTests() => _login = new Login("probe", () => _password, _time);
+    public AuthTokenProviderTests() => _provider = new AuthTokenProvider("probe", () => _password, _time);
 
     [Fact]
-    public async Task After_a_failed_login_there_is_a_pause_of_five_seconds()
+    public async Task Rejected_password_is_retried_after_five_seconds()
     {
-        await using var peer = await RecordingPeer.StartAsync(_time);
-        peer.Answers["Authenticate"] = _ => EtcdErrors.AuthFailed;
-        (await TokenAsync(peer)).Failure!.Detail.Should().Be(EtcdErrors.AuthFailed);
-        peer.Answers["Authenticate"] = _ => new AuthenticateResponse { Token = "good" };
+        await using var server = await RecordingServer.StartAsync(_time);
+        server.Handlers["Authenticate"] = _ => EtcdErrors.AuthFailed;
+        (await GetTokenAsync(server)).Failure!.Detail.Should().Be(EtcdErrors.AuthFailed);
+        server.Handlers["Authenticate"] = _ => new AuthenticateResponse { Token = "good" };
 
         _time.Advance(TimeSpan.FromSeconds(4.9));
-        (await TokenAsync(peer)).Failure!.Detail.Should().Be(EtcdErrors.AuthFailed, "no request is sent during the delay");
+        (await GetTokenAsync(server)).Failure!.Detail.Should().Be(EtcdErrors.AuthFailed, "no request is sent during the delay");
         _time.Advance(TimeSpan.FromSeconds(0.1));
-        (await TokenAsync(peer)).Should().Be(("good", null));
+        (await GetTokenAsync(server)).Should().Be(("good", null));
 
-        peer.Requests.Select(r => AuthenticateRequest.Parser.ParseFrom(r.Message).Password).Should().Equal("secret", "secret");
+        server.Requests.Select(r => AuthenticateRequest.Parser.ParseFrom(r.Message).Password).Should().Equal("secret", "secret");
     }
 
     [Fact]
-    public async Task An_error_that_may_pass_is_waited_out_for_a_second_only()
+    public async Task Transient_error_is_retried_after_one_second()
     {
-        await using var peer = await RecordingPeer.StartAsync(_time);
-        peer.Answers["Authenticate"] = _ => "etcdserver: no leader";
-        await TokenAsync(peer);
-        peer.Answers["Authenticate"] = _ => new AuthenticateResponse { Token = "good" };
+        await using var server = await RecordingServer.StartAsync(_time);
+        server.Handlers["Authenticate"] = _ => "etcdserver: no leader";
+        await GetTokenAsync(server);
+        server.Handlers["Authenticate"] = _ => new AuthenticateResponse { Token = "good" };
 
         _time.Advance(TimeSpan.FromSeconds(0.9));
-        (await TokenAsync(peer)).Failure!.Detail.Should().Be("etcdserver: no leader");
+        (await GetTokenAsync(server)).Failure!.Detail.Should().Be("etcdserver: no leader");
         _time.Advance(TimeSpan.FromSeconds(0.1));
-        (await TokenAsync(peer)).Should().Be(("good", null));
+        (await GetTokenAsync(server)).Should().Be(("good", null));
     }
 
     [Fact]
-    public async Task Beside_a_login_that_nobody_answers_the_next_call_begins_another()
+    public async Task Next_call_starts_a_new_attempt_while_an_earlier_one_hangs()
     {
-        await using var peer = await RecordingPeer.StartAsync(_time);
-        peer.Answers["Authenticate"] = _ => null;
-        var silent = _login.TokenAsync(peer.Connection, TimeSpan.FromSeconds(3), default);
-        await Condition.EventuallyAsync(() => peer.Methods.Any(), "the server has received the request");
+        await using var server = await RecordingServer.StartAsync(_time);
+        server.Handlers["Authenticate"] = _ => null;
+        var timedOut = _provider.GetTokenAsync(server.Connection, TimeSpan.FromSeconds(3), default);
+        await Condition.EventuallyAsync(() => server.Methods.Any(), "the server has received the request");
         _time.Advance(TimeSpan.FromSeconds(3));
-        (await silent).Failure!.Kind.Should().Be(GrpcFailureKind.Deadline);
-        peer.Answers["Authenticate"] = _ => new AuthenticateResponse { Token = "good" };
+        (await timedOut).Failure!.Kind.Should().Be(GrpcFailureKind.Deadline);
+        server.Handlers["Authenticate"] = _ => new AuthenticateResponse { Token = "good" };
 
-        (await _login.TokenAsync(peer.Connection, TimeSpan.FromSeconds(3), default)).Should().Be(("good", null));
+        (await _provider.GetTokenAsync(server.Connection, TimeSpan.FromSeconds(3), default)).Should().Be(("good", null));
     }
 
     [Theory]
     [InlineData(0)]
     [InlineData(-1)]
-    public async Task A_call_that_has_no_time_left_does_not_log_in(int milliseconds)
+    public async Task Call_with_an_expired_timeout_does_not_authenticate(int milliseconds)
     {
-        await using var peer = await RecordingPeer.StartAsync(_time);
+        await using var server = await RecordingServer.StartAsync(_time);
 
-        var (token, failure) = await _login.TokenAsync(peer.Connection, TimeSpan.FromMilliseconds(milliseconds), CancellationToken.None);
+        var (token, failure) =
+            await _provider.GetTokenAsync(server.Connection, TimeSpan.FromMilliseconds(milliseconds), CancellationToken.None);
 
         (token, failure!.Kind).Should().Be((null, GrpcFailureKind.Deadline));
-        peer.Methods.Should().BeEmpty();
+        server.Methods.Should().BeEmpty();
     }
 
     [Fact]
-    public async Task A_new_password_is_tried_at_once()
+    public async Task Changed_password_is_tried_immediately()
     {
-        await using var peer = await RecordingPeer.StartAsync(_time);
-        peer.Answers["Authenticate"] = _ => EtcdErrors.AuthFailed;
-        await TokenAsync(peer);
-        (_password, peer.Answers["Authenticate"]) = ("renewed", _ => new AuthenticateResponse { Token = "good" });
+        await using var server = await RecordingServer.StartAsync(_time);
+        server.Handlers["Authenticate"] = _ => EtcdErrors.AuthFailed;
+        await GetTokenAsync(server);
+        (_password, server.Handlers["Authenticate"]) = ("renewed", _ => new AuthenticateResponse { Token = "good" });
 
-        (await TokenAsync(peer)).Should().Be(("good", null));
+        (await GetTokenAsync(server)).Should().Be(("good", null));
 
-        peer.Requests.Select(r => AuthenticateRequest.Parser.ParseFrom(r.Message).Password).Should().Equal("secret", "renewed");
+        server.Requests.Select(r => AuthenticateRequest.Parser.ParseFrom(r.Message).Password).Should().Equal("secret", "renewed");
     }
 
     [Fact]
-    public async Task A_success_ends_the_pause()
+    public async Task Successful_authentication_clears_the_retry_delay()
     {
-        await using var peer = await RecordingPeer.StartAsync(_time);
-        peer.Answers["Authenticate"] = _ => EtcdErrors.AuthFailed;
-        await TokenAsync(peer);
+        await using var server = await RecordingServer.StartAsync(_time);
+        server.Handlers["Authenticate"] = _ => EtcdErrors.AuthFailed;
+        await GetTokenAsync(server);
         _time.Advance(TimeSpan.FromSeconds(5));
-        peer.Answers["Authenticate"] = _ => new AuthenticateResponse { Token = "good" };
-        var (token, _) = await TokenAsync(peer);
+        server.Handlers["Authenticate"] = _ => new AuthenticateResponse { Token = "good" };
+        var (token, _) = await GetTokenAsync(server);
 
-        _login.Reject(token!);
+        _provider.Invalidate(token!);
 
-        (await TokenAsync(peer)).Should().Be(("good", null), "the earlier failure has been cleared");
-        peer.Methods.Should().HaveCount(3);
+        (await GetTokenAsync(server)).Should().Be(("good", null), "the earlier failure has been cleared");
+        server.Methods.Should().HaveCount(3);
     }
 
     [Fact]
-    public async Task Where_auth_is_off_there_is_no_token_and_that_is_remembered()
+    public async Task Disabled_authentication_is_cached_as_an_empty_token()
     {
-        await using var peer = await RecordingPeer.StartAsync(_time);
-        peer.Answers["Authenticate"] = _ => EtcdErrors.AuthNotEnabled;
+        await using var server = await RecordingServer.StartAsync(_time);
+        server.Handlers["Authenticate"] = _ => EtcdErrors.AuthNotEnabled;
 
-        (await TokenAsync(peer)).Should().Be(("", null));
-        (await TokenAsync(peer)).Should().Be(("", null));
+        (await GetTokenAsync(server)).Should().Be(("", null));
+        (await GetTokenAsync(server)).Should().Be(("", null));
 
-        peer.Methods.Should().Equal("Authenticate");
+        server.Methods.Should().Equal("Authenticate");
     }
 
     [Fact]
-    public async Task Only_the_present_token_can_be_refused()
+    public async Task Invalidating_an_old_token_keeps_the_current_token()
     {
-        await using var peer = await RecordingPeer.StartAsync(_time);
-        var (first, _) = await TokenAsync(peer);
-        _login.Reject(first!);
-        var (second, _) = await TokenAsync(peer);
-        peer.Methods.Should().HaveCount(2);
+        await using var server = await RecordingServer.StartAsync(_time);
+        var (first, _) = await GetTokenAsync(server);
+        _provider.Invalidate(first!);
+        var (second, _) = await GetTokenAsync(server);
+        server.Methods.Should().HaveCount(2);
 
-        _login.Reject(first!);
+        _provider.Invalidate(first!);
 
-        (await TokenAsync(peer)).Token.Should().BeSameAs(second, "the rejection was for the previous token, although the text is equal");
-        peer.Methods.Should().HaveCount(2);
+        (await GetTokenAsync(server)).Token.Should()
+            .BeSameAs(second, "the rejection was for the previous token, although the text is equal");
+        server.Methods.Should().HaveCount(2);
     }
 
     [Fact]
-    public async Task Of_many_that_want_a_token_one_fetches_it()
+    public async Task Concurrent_callers_share_one_authentication()
     {
-        await using var peer = await RecordingPeer.StartAsync(_time);
+        await using var server = await RecordingServer.StartAsync(_time);
         using var others = new SemaphoreSlim(0);
-        peer.Answers["Authenticate"] = _ =>
+        server.Handlers["Authenticate"] = _ =>
         {
             others.Wait(TimeSpan.FromSeconds(30)).Should().BeTrue();
             return new AuthenticateResponse { Token = "first" };
         };
 
-        var waiting = Enumerable.Range(0, 3).Select(_ => TokenAsync(peer)).ToList();
+        var waiting = Enumerable.Range(0, 3).Select(_ => GetTokenAsync(server)).ToList();
         others.Release(3);
 
         (await Task.WhenAll(waiting)).Should().OnlyContain(t => t.Token == "first" && t.Failure == null);
-        peer.Methods.Should().Equal("Authenticate");
+        server.Methods.Should().Equal("Authenticate");
     }
 
     [Fact]
-    public async Task A_login_that_outlasts_its_call_serves_the_next()
+    public async Task Authentication_that_outlasts_its_call_is_used_by_the_next_call()
     {
-        await using var peer = await RecordingPeer.StartAsync(_time);
+        await using var server = await RecordingServer.StartAsync(_time);
         using var ready = new SemaphoreSlim(0);
-        peer.Answers["Authenticate"] = _ =>
+        server.Handlers["Authenticate"] = _ =>
         {
             ready.Wait(TimeSpan.FromSeconds(30)).Should().BeTrue();
             return new AuthenticateResponse { Token = "first" };
         };
-        var call = _login.TokenAsync(peer.Connection, TimeSpan.FromSeconds(4), default);
-        await Condition.EventuallyAsync(() => peer.Methods.Any(), "the server has received the request");
+        var call = _provider.GetTokenAsync(server.Connection, TimeSpan.FromSeconds(4), default);
+        await Condition.EventuallyAsync(() => server.Methods.Any(), "the server has received the request");
 
         _time.Advance(TimeSpan.FromSeconds(4));
         var (token, failure) = await call;
         (token, failure!.Kind, failure.Detail).Should().Be((null, GrpcFailureKind.Deadline, "authentication timed out after 4s"));
 
-        var next = TokenAsync(peer);
+        var next = GetTokenAsync(server);
         ready.Release();
         (await next).Should().Be(("first", null));
-        peer.Methods.Should().Equal("Authenticate");
+        server.Methods.Should().Equal("Authenticate");
     }
 
     [Fact]
-    public async Task Who_gives_up_does_not_end_the_login_of_the_others()
+    public async Task Canceling_one_caller_does_not_cancel_the_shared_authentication()
     {
-        await using var peer = await RecordingPeer.StartAsync(_time);
+        await using var server = await RecordingServer.StartAsync(_time);
         using var ready = new SemaphoreSlim(0);
-        peer.Answers["Authenticate"] = _ =>
+        server.Handlers["Authenticate"] = _ =>
         {
             ready.Wait(TimeSpan.FromSeconds(30)).Should().BeTrue();
             return new AuthenticateResponse { Token = "first" };
         };
         using var stop = new CancellationTokenSource();
-        var first = _login.TokenAsync(peer.Connection, Timeout, stop.Token);
-        await Condition.EventuallyAsync(() => peer.Methods.Any(), "the server has received the first request");
-        var second = TokenAsync(peer);
+        var first = _provider.GetTokenAsync(server.Connection, Timeout, stop.Token);
+        await Condition.EventuallyAsync(() => server.Methods.Any(), "the server has received the first request");
+        var second = GetTokenAsync(server);
 
         await stop.CancelAsync();
 
         await first.Awaiting(f => f).Should().ThrowAsync<OperationCanceledException>();
         ready.Release();
         (await second).Token.Should().Be("first");
-        peer.Methods.Should().Equal("Authenticate");
+        server.Methods.Should().Equal("Authenticate");
     }
 
     [Fact]
-    public async Task Whoever_is_cancelled_while_it_waits_has_no_result()
+    public async Task Caller_canceled_while_waiting_throws()
     {
-        await using var peer = await RecordingPeer.StartAsync(_time);
-        peer.Answers["Authenticate"] = _ => null;
+        await using var server = await RecordingServer.StartAsync(_time);
+        server.Handlers["Authenticate"] = _ => null;
         using var stop = new CancellationTokenSource();
-        var first = TokenAsync(peer);
-        await Condition.EventuallyAsync(() => peer.Methods.Any(), "the server has received the first request");
-        var second = _login.TokenAsync(peer.Connection, Timeout, stop.Token);
+        var first = GetTokenAsync(server);
+        await Condition.EventuallyAsync(() => server.Methods.Any(), "the server has received the first request");
+        var second = _provider.GetTokenAsync(server.Connection, Timeout, stop.Token);
 
         await stop.CancelAsync();
 
@@ -218,9 +220,9 @@ public sealed class LoginTests
     [InlineData(GrpcFailureKind.Status, EtcdErrors.UserEmpty, true)]
     [InlineData(GrpcFailureKind.Status, EtcdErrors.AuthFailed, false)]
     [InlineData(GrpcFailureKind.Protocol, EtcdErrors.InvalidAuthToken, false)]
-    internal void A_token_is_refused_by_etcds_own_words_only(GrpcFailureKind kind, string text, bool refused) =>
-        Login.IsTokenRejected(new GrpcFailure(kind, StatusCode.Unauthenticated, text)).Should().Be(refused);
+    internal void Token_rejection_is_detected_only_from_etcd_status_messages(GrpcFailureKind kind, string text, bool isRejected) =>
+        AuthTokenProvider.IsTokenRejected(new GrpcFailure(kind, StatusCode.Unauthenticated, text)).Should().Be(isRejected);
 
-    private Task<(string? Token, GrpcFailure? Failure)> TokenAsync(RecordingPeer peer) =>
-        _login.TokenAsync(peer.Connection, Timeout, default);
+    private Task<(string? Token, GrpcFailure? Failure)> GetTokenAsync(RecordingServer server) =>
+        _provider.GetTokenAsync(server.Connection, Timeout, default);
 }

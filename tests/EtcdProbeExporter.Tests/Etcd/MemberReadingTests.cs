@@ -3,49 +3,49 @@ using EtcdProbeExporter.Etcd;
 
 namespace EtcdProbeExporter.Tests.Etcd;
 
-public sealed class MemberReadingTests
+public sealed class MemberMetricsSampleTests
 {
     [Theory]
     [InlineData("etcd_disk_defrag_inflight 1\netcd_disk_wal_fsync_duration_seconds_count 1.5e+06\n", true, 1.5e6)]
     [InlineData(
         "# TYPE etcd_disk_defrag_inflight gauge\netcd_disk_defrag_inflight 0\netcd_disk_wal_fsync_duration_seconds_count 7", false, 7)]
     [InlineData("etcd_disk_wal_fsync_duration_seconds_count 7\netcd_disk_wal_fsync_duration_seconds_sum 9\n", null, 7)]
-    public async Task The_lines_that_matter_are_found(string text, bool? defragmenting, double syncs) =>
-        (await ReadAsync(text)).Should().BeEquivalentTo(
+    public async Task Defragmentation_and_wal_fsync_metrics_are_parsed(string text, bool? defragmenting, double fsyncs) =>
+        (await ParseAsync(text)).Should().BeEquivalentTo(
             // Without buckets, every fsync counts as slow.
-            new MemberReading(TimeSpan.FromSeconds(3), defragmenting, syncs) { SlowSyncs = syncs });
+            new MemberMetricsSample(TimeSpan.FromSeconds(3), defragmenting, fsyncs) { SlowDiskOperations = fsyncs });
 
     [Fact]
-    public async Task Slow_syncs_are_those_above_one_edge_of_both_histograms() => (await ReadAsync("""
+    public async Task Slow_disk_operations_are_those_above_the_64_ms_bucket_of_both_histograms() => (await ParseAsync("""
         etcd_disk_backend_commit_duration_seconds_bucket{le="0.032"} 1
         etcd_disk_backend_commit_duration_seconds_bucket{le="0.064"} 8
         etcd_disk_backend_commit_duration_seconds_count 10
         etcd_disk_wal_fsync_duration_seconds_bucket{le="0.064"} 70
         etcd_disk_wal_fsync_duration_seconds_bucket{le="0.128"} 99
         etcd_disk_wal_fsync_duration_seconds_count 100
-        """))!.SlowSyncs.Should().Be(32);
+        """))!.SlowDiskOperations.Should().Be(32);
 
     [Theory]
     [InlineData("")]
     [InlineData("<html>")]
     [InlineData("etcd_disk_wal_fsync_duration_seconds_count many\n")]
-    public async Task Something_else_is_no_reading(string text) => (await ReadAsync(text)).Should().BeNull();
+    public async Task Response_without_etcd_metrics_produces_no_sample(string text) => (await ParseAsync(text)).Should().BeNull();
 
     [Theory]
     [InlineData("etcd_disk_wal_fsync_duration_seconds_count 2\netcd_server_proposals_committed_total 9", true)]
     [InlineData("etcd_disk_wal_fsync_duration_seconds_count 3\netcd_server_proposals_committed_total 8", true)]
     [InlineData("etcd_disk_wal_fsync_duration_seconds_count 2\netcd_server_proposals_committed_total 8", false)]
-    public async Task A_log_goes_on_where_syncs_end_or_proposals_are_committed_without_any(string later, bool goesOn)
+    public async Task Wal_has_advanced_if_fsyncs_or_committed_proposals_increase(string later, bool hasAdvanced)
     {
-        var before = await ReadAsync("etcd_disk_wal_fsync_duration_seconds_count 2\netcd_server_proposals_committed_total 8");
+        var before = await ParseAsync("etcd_disk_wal_fsync_duration_seconds_count 2\netcd_server_proposals_committed_total 8");
 
-        (await ReadAsync(later))!.HasWrittenSince(before!).Should().Be(goesOn);
+        (await ParseAsync(later))!.HasWalAdvancedSince(before!).Should().Be(hasAdvanced);
     }
 
     [Fact]
-    public async Task What_it_sends_its_peers_is_read_for_each_and_so_are_reads_without_an_answer()
+    public async Task Bytes_sent_per_peer_and_slow_reads_are_parsed()
     {
-        var reading = await ReadAsync(
+        var sample = await ParseAsync(
             """
             etcd_disk_wal_fsync_duration_seconds_count 2
             etcd_network_peer_sent_bytes_total{To="5a2"} 1.23e+03
@@ -53,7 +53,7 @@ public sealed class MemberReadingTests
             etcd_server_slow_read_indexes_total 3
             """);
 
-        (reading!.SlowReads, reading.SentToPeers[0], reading.SentToPeers[1], reading.SentToPeers.Count).Should().Be((3, 1230, 40, 2));
+        (sample!.SlowReads, sample.SentToPeers[0], sample.SentToPeers[1], sample.SentToPeers.Count).Should().Be((3, 1230, 40, 2));
     }
 
     /// <summary>A member whose WAL advances is receiving entries, even if something else on it hangs.</summary>
@@ -62,49 +62,49 @@ public sealed class MemberReadingTests
     [InlineData(8, 900, false)]
     [InlineData(7, 40, false)]
     [InlineData(7, 90, false)]
-    public void Entries_are_lost_where_heartbeats_are_answered_and_the_log_stands(double syncs, double sent, bool areLost)
+    public void Member_that_responds_to_heartbeats_while_its_wal_is_idle_is_detected(double fsyncs, double sent, bool expected)
     {
-        var first = new MemberReading(TimeSpan.Zero, false, 7) { SentToPeers = [100, 100] };
+        var first = new MemberMetricsSample(TimeSpan.Zero, false, 7) { SentToPeers = [100, 100] };
 
-        var next = first with { At = TimeSpan.FromSeconds(1.5), LogSyncs = syncs, SentToPeers = [140, 100 + sent] };
+        var next = first with { RequestedAt = TimeSpan.FromSeconds(1.5), WalFsyncs = fsyncs, SentToPeers = [140, 100 + sent] };
 
-        StorageSight.None.After(first).After(next)
-            .AnswersLeader.Should().Be(areLost);
+        StorageSamples.None.WithSample(first).WithSample(next)
+            .IsRespondingWithoutWrites.Should().Be(expected);
     }
 
     [Fact]
-    public async Task Lines_are_whole_wherever_the_blocks_break()
+    public async Task Lines_are_reassembled_across_buffer_boundaries()
     {
         var text = string.Concat(Enumerable.Range(0, 30_000).Select(i => $"line {i}\n")) + "last";
         var lines = new List<string>();
         using var body = new MemoryStream(Encoding.UTF8.GetBytes(text));
 
-        await MetricLines.ReadAsync(body, line => lines.Add(Encoding.UTF8.GetString(line)), CancellationToken.None);
+        await MetricLineReader.ReadAsync(body, line => lines.Add(Encoding.UTF8.GetString(line)), CancellationToken.None);
 
         lines.Should().Equal(text.Split('\n'));
     }
 
     [Fact]
-    public async Task A_line_without_end_is_refused()
+    public async Task Line_longer_than_the_buffer_throws()
     {
         using var body = new MemoryStream(new byte[1_000_000]);
 
-        await FluentActions.Awaiting(() => MetricLines.ReadAsync(body, static _ => { }, CancellationToken.None)).Should()
+        await FluentActions.Awaiting(() => MetricLineReader.ReadAsync(body, static _ => { }, CancellationToken.None)).Should()
             .ThrowAsync<IOException>();
     }
 
-    private static async Task<MemberReading?> ReadAsync(string text)
+    private static async Task<MemberMetricsSample?> ParseAsync(string text)
     {
-        var reader = new MemberReading.Reader();
+        var builder = new MemberMetricsSample.Builder();
         using var body = new MemoryStream(Encoding.UTF8.GetBytes(text));
-        await MetricLines.ReadAsync(body, reader.Add, CancellationToken.None);
-        return reader.Read(TimeSpan.FromSeconds(3));
+        await MetricLineReader.ReadAsync(body, builder.AddLine, CancellationToken.None);
+        return builder.Build(TimeSpan.FromSeconds(3));
     }
 
     [Fact]
-    public void Of_lines_that_come_twice_the_last_count_counts_and_any_that_says_so_defragments()
+    public void Last_value_wins_for_duplicate_metric_lines()
     {
-        var reader = new MemberReading.Reader();
+        var builder = new MemberMetricsSample.Builder();
         string[] lines =
         [
             "etcd_disk_defrag_inflight 1", "etcd_disk_wal_fsync_duration_seconds_count 7",
@@ -112,10 +112,10 @@ public sealed class MemberReadingTests
         ];
         foreach (var line in lines)
         {
-            reader.Add(System.Text.Encoding.UTF8.GetBytes(line));
+            builder.AddLine(System.Text.Encoding.UTF8.GetBytes(line));
         }
 
-        reader.Read(TimeSpan.FromSeconds(1)).Should()
-            .BeEquivalentTo(new MemberReading(TimeSpan.FromSeconds(1), true, 8) { SlowSyncs = 8 });
+        builder.Build(TimeSpan.FromSeconds(1)).Should()
+            .BeEquivalentTo(new MemberMetricsSample(TimeSpan.FromSeconds(1), true, 8) { SlowDiskOperations = 8 });
     }
 }

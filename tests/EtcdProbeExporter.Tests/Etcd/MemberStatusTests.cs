@@ -13,7 +13,7 @@ public sealed class MemberStatusTests
     [InlineData("alarm:CORRUPT memberID:7", AlarmKind.Corrupt, 7UL)]
     [InlineData("CORRUPT 12345", AlarmKind.Corrupt, 0UL)]
     [InlineData("alarm:CORRUPT memberID:x7", AlarmKind.Corrupt, 0UL)]
-    internal void An_alarm_line_names_alarm_and_member(string line, AlarmKind kind, ulong member)
+    internal void Alarm_type_and_member_id_are_parsed_from_a_status_error(string line, AlarmKind kind, ulong member)
     {
         MemberAlarm.Parse(line).Should().Be(new MemberAlarm(kind, member));
     }
@@ -21,7 +21,7 @@ public sealed class MemberStatusTests
     [Theory]
     [InlineData("etcdserver: no leader")]
     [InlineData("")]
-    public void Other_errors_are_no_alarm(string line)
+    public void Other_status_errors_are_not_alarms(string line)
     {
         MemberAlarm.Parse(line).Should().BeNull();
     }
@@ -29,40 +29,40 @@ public sealed class MemberStatusTests
     [Theory]
     [InlineData(AlarmKind.NoSpace, "NOSPACE")]
     [InlineData(AlarmKind.Corrupt, "CORRUPT")]
-    internal void An_alarm_has_etcds_own_word(AlarmKind kind, string word) => new MemberAlarm(kind, 1).Label.Should().Be(word);
+    internal void Alarm_label_matches_the_etcd_name(AlarmKind kind, string label) => new MemberAlarm(kind, 1).Label.Should().Be(label);
 
     [Theory]
     [InlineData(0, null)]
     [InlineData(-1, null)]
     [InlineData(1, 1L)]
     [InlineData(8_589_934_592, 8_589_934_592)]
-    public void A_quota_is_known_from_3_6_on(long told, long? quota) =>
-        MemberStatus.From(new StatusResponse { Header = new ResponseHeader(), DbSizeQuota = told })!.DbSizeQuota.Should().Be(quota);
+    public void Quota_is_null_unless_a_positive_value_is_reported(long reported, long? quota) =>
+        MemberStatus.From(new StatusResponse { Header = new ResponseHeader(), DbSizeQuota = reported })!.DbSizeQuota.Should().Be(quota);
 
     [Fact]
-    public void A_header_tells_who_answered_and_no_header_nothing()
+    public void Response_metadata_is_read_from_the_header_and_is_null_without_one()
     {
-        ResponseFacts.From(null).Should().BeNull();
-        ResponseFacts.From(new ResponseHeader { ClusterId = 1, MemberId = 2, Revision = 3, RaftTerm = 4 }).Should()
-            .Be(new ResponseFacts(1, 2, 3, 4));
+        ResponseMetadata.From(null).Should().BeNull();
+        ResponseMetadata.From(new ResponseHeader { ClusterId = 1, MemberId = 2, Revision = 3, RaftTerm = 4 }).Should()
+            .Be(new ResponseMetadata(1, 2, 3, 4));
     }
 
     [Fact]
-    public void The_longest_address_that_is_kept_is_kept_whole()
+    public void Url_at_the_length_limit_is_kept_and_a_longer_one_is_dropped()
     {
-        var longest = "http://" + new string('a', PeerText.LongestUrl - 7);
+        var maxLengthUrl = "http://" + new string('a', UntrustedText.MaxUrlLength - 7);
 
-        ClusterMember.From(new Member { ClientURLs = { longest, longest + "a" } }).ClientUrls.Should().Equal(longest);
+        ClusterMember.From(new Member { ClientURLs = { maxLengthUrl, maxLengthUrl + "a" } }).ClientUrls.Should().Equal(maxLengthUrl);
     }
 
     [Fact]
-    public void A_status_without_header_says_nothing()
+    public void Status_without_a_header_is_null()
     {
         MemberStatus.From(new StatusResponse { Version = "3.4.0", Leader = 1 }).Should().BeNull();
     }
 
     [Fact]
-    public void All_fields_are_taken_over_and_a_quota_of_zero_is_unknown()
+    public void All_status_fields_are_mapped_and_a_zero_quota_is_null()
     {
         var status = MemberStatus.From(new StatusResponse
         {
@@ -101,7 +101,7 @@ public sealed class MemberStatusTests
     }
 
     [Fact]
-    public void What_3_6_tells_beyond_that_is_taken_over()
+    public void Fields_added_in_etcd_3_6_are_mapped()
     {
         var response = new StatusResponse
         {
@@ -121,7 +121,7 @@ public sealed class MemberStatusTests
     }
 
     [Fact]
-    public void Nobody_leads_when_the_leader_is_zero_even_for_a_member_without_id()
+    public void Member_with_id_zero_does_not_claim_leadership_when_there_is_no_leader()
     {
         var status = MemberStatus.From(new StatusResponse { Header = new ResponseHeader() })!;
 
@@ -130,7 +130,7 @@ public sealed class MemberStatusTests
     }
 
     [Fact]
-    public void What_a_member_says_has_bounds()
+    public void Oversized_status_fields_are_truncated()
     {
         var response = new StatusResponse { Header = new ResponseHeader(), Version = new string('3', 1_000_000) };
         response.Errors.Add(new string('x', 1_000_000));
@@ -140,24 +140,24 @@ public sealed class MemberStatusTests
         var status = MemberStatus.From(response)!;
 
         status.Version.Should().HaveLength(128).And.EndWith("3…");
-        status.Alarms.Should().HaveCount(MemberStatus.MostAlarms).And.OnlyHaveUniqueItems();
+        status.Alarms.Should().HaveCount(MemberStatus.MaxAlarms).And.OnlyHaveUniqueItems();
         status.Errors.Sum(line => line.Length).Should().BeLessThan(32 * 300);
     }
 
     [Fact]
-    public void A_row_of_the_member_list_has_bounds_and_so_has_the_list()
+    public void Oversized_member_entries_and_member_lists_are_truncated()
     {
-        var row = new Member { ID = 1, Name = string.Concat(Enumerable.Repeat("\U0001F600", 500_000)) };
-        row.ClientURLs.Add("http://" + new string('a', 1_000_000));
-        row.ClientURLs.Add(Enumerable.Repeat("http://a:1", 100_000));
+        var entry = new Member { ID = 1, Name = string.Concat(Enumerable.Repeat("\U0001F600", 500_000)) };
+        entry.ClientURLs.Add("http://" + new string('a', 1_000_000));
+        entry.ClientURLs.Add(Enumerable.Repeat("http://a:1", 100_000));
 
-        var member = ClusterMember.From(row);
+        var member = ClusterMember.From(entry);
 
         member.Name.Length.Should().BeLessThanOrEqualTo(128);
         System.Text.Encoding.UTF8.GetString(System.Text.Encoding.UTF8.GetBytes(member.Name)).Should()
             .Be(member.Name, "no surrogate pair is split");
         member.ClientUrls.Should()
             .HaveCountLessThan(20).And.OnlyContain(url => url == "http://a:1", "a truncated URL would be a different address");
-        ClusterMember.ListFrom(Enumerable.Repeat(row, 2000)).Should().HaveCount(ClusterMember.MostMembers);
+        ClusterMember.FromList(Enumerable.Repeat(entry, 2000)).Should().HaveCount(ClusterMember.MaxMembers);
     }
 }

@@ -15,7 +15,7 @@ public sealed class ProbeKeysTests
     [InlineData("/registry/etcd-probe/")]
     [InlineData("/registry-of-mine/")]
     [InlineData("/probe\0/")]
-    public void A_prefix_that_reaches_foreign_keys_is_refused(string prefix)
+    public void Unsafe_key_prefix_is_rejected(string prefix)
     {
         var act = () => new ProbeKeys(prefix);
 
@@ -23,7 +23,7 @@ public sealed class ProbeKeysTests
     }
 
     [Fact]
-    public void There_is_one_fixed_key_per_endpoint_and_one_for_the_cluster()
+    public void Cluster_and_endpoint_keys_are_fixed_names_under_the_prefix()
     {
         var keys = new ProbeKeys("/etcd-probe/");
 
@@ -36,23 +36,23 @@ public sealed class ProbeKeysTests
     [InlineData("/etcd-probe/")]
     [InlineData("/registry/pods/x")]
     [InlineData("")]
-    public void A_key_outside_the_prefix_is_never_written(string key)
+    public void Key_outside_the_prefix_is_rejected(string key)
     {
         var keys = new ProbeKeys("/etcd-probe/");
 
-        var act = () => keys.Checked(ByteString.CopyFromUtf8(key));
+        var act = () => keys.EnsureUnderPrefix(ByteString.CopyFromUtf8(key));
 
         act.Should().Throw<InvalidOperationException>();
-        keys.Checked(keys.Cluster).Should().BeEquivalentTo(keys.Cluster);
+        keys.EnsureUnderPrefix(keys.Cluster).Should().BeEquivalentTo(keys.Cluster);
     }
 
     [Theory]
     [InlineData(0u, 0L, "exporter=00000000 seq=000000000000 ms=0001767323045000")]
     [InlineData(0xdeadbeefu, 123456789012L, "exporter=deadbeef seq=123456789012 ms=0001767323045000")]
-    public void A_value_says_who_wrote_it_and_when_and_has_a_constant_size(uint exporter, long sequence, string value)
+    public void Value_has_a_fixed_size_and_contains_exporter_id_sequence_and_time(uint exporter, long sequence, string value)
     {
         var at = new DateTimeOffset(2026, 1, 2, 3, 4, 5, TimeSpan.Zero);
 
-        Encoding.ASCII.GetString(ProbeKeys.Value(exporter, sequence, at).Span).Should().Be(value);
+        Encoding.ASCII.GetString(ProbeKeys.CreateValue(exporter, sequence, at).Span).Should().Be(value);
     }
 }

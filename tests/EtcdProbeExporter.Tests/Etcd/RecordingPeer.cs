@@ -11,19 +11,19 @@ namespace EtcdProbeExporter.Tests.Etcd;
 /// <summary>
 /// A gRPC server that records requests and returns test-defined responses. It is for testing what a client sends and does not emulate etcd.
 /// </summary>
-internal sealed class RecordingPeer : IAsyncDisposable
+internal sealed class RecordingServer : IAsyncDisposable
 {
-    private static readonly TimeSpan Long = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan LongTimeout = TimeSpan.FromSeconds(20);
 
     private readonly ConcurrentQueue<Request> _requests = new();
     private readonly GrpcConnection _connection;
     private readonly GrpcTestServer _server;
 
-    private RecordingPeer(GrpcTestServer server, Login? login, ManualTime time)
+    private RecordingServer(GrpcTestServer server, AuthTokenProvider? tokenProvider, ManualTimeProvider time)
     {
         _server = server;
-        _connection = new GrpcConnection(server.Address, null, Long, _ => { }, time);
-        Client = new EtcdClient(_connection, login, time);
+        _connection = new GrpcConnection(server.Address, null, LongTimeout, _ => { }, time);
+        Client = new EtcdClient(_connection, tokenProvider, time);
     }
 
     public EtcdClient Client { get; }
@@ -38,18 +38,18 @@ internal sealed class RecordingPeer : IAsyncDisposable
     /// <summary>
     /// The handlers by method name. A handler returns a message, a stream of messages, an error string, or null to never respond.
     /// </summary>
-    public Dictionary<string, Func<Request, object?>> Answers { get; } = new(StringComparer.Ordinal)
+    public Dictionary<string, Func<Request, object?>> Handlers { get; } = new(StringComparer.Ordinal)
     {
         ["Authenticate"] = _ => new AuthenticateResponse { Token = "first" },
         ["Put"] = _ => new PutResponse(),
         ["Status"] = _ => new StatusResponse(),
     };
 
-    public static async Task<RecordingPeer> StartAsync(ManualTime time, Login? login = null)
+    public static async Task<RecordingServer> StartAsync(ManualTimeProvider time, AuthTokenProvider? tokenProvider = null)
     {
-        RecordingPeer? peer = null;
-        var server = await GrpcTestServer.StartAsync(context => peer!.AnswerAsync(context));
-        return peer = new RecordingPeer(server, login, time);
+        RecordingServer? recorder = null;
+        var server = await GrpcTestServer.StartAsync(context => recorder!.RespondAsync(context));
+        return recorder = new RecordingServer(server, tokenProvider, time);
     }
 
     /// <summary>The names of the called methods, in order.</summary>
@@ -61,10 +61,10 @@ internal sealed class RecordingPeer : IAsyncDisposable
         await _server.DisposeAsync();
     }
 
-    private async Task AnswerAsync(HttpContext context)
+    private async Task RespondAsync(HttpContext context)
     {
         using var body = new MemoryStream();
-        var header = new byte[GrpcTestServer.FrameHeader];
+        var header = new byte[GrpcTestServer.MessagePrefixSize];
         await context.Request.Body.ReadExactlyAsync(header);
         var message = new byte[System.Buffers.Binary.BinaryPrimitives.ReadUInt32BigEndian(header.AsSpan(1))];
         await context.Request.Body.ReadExactlyAsync(message);
@@ -78,15 +78,15 @@ internal sealed class RecordingPeer : IAsyncDisposable
             context.Request.Headers["hasleader"] == "true");
         _requests.Enqueue(request);
         context.Response.ContentType = "application/grpc";
-        switch (Answers.TryGetValue(request.Method, out var answer) ? answer(request) : "no such method")
+        switch (Handlers.TryGetValue(request.Method, out var handler) ? handler(request) : "no such method")
         {
-            case IMessage said:
-                await GrpcTestServer.AnswerAsync(context, said);
+            case IMessage response:
+                await GrpcTestServer.RespondAsync(context, response);
                 break;
             case IAsyncEnumerable<IMessage> stream:
                 await foreach (var next in stream.WithCancellation(context.RequestAborted))
                 {
-                    await context.Response.Body.WriteAsync(GrpcTestServer.Frame(next));
+                    await context.Response.Body.WriteAsync(GrpcTestServer.EncodeMessage(next));
                     await context.Response.Body.FlushAsync();
                 }
 

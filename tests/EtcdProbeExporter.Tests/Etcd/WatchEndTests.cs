@@ -5,7 +5,7 @@ using Etcdserverpb;
 namespace EtcdProbeExporter.Tests.Etcd;
 
 /// <summary>The test data is based on the final watch responses observed from etcd 3.4 and 3.5.</summary>
-public sealed class WatchEndTests
+public sealed class WatchCancellationTests
 {
     [Theory]
     [InlineData(
@@ -14,9 +14,11 @@ public sealed class WatchEndTests
     [InlineData("rpc error: code = Unknown", 0, "other", "rpc error: code = Unknown")]
     [InlineData("", 42, "other", "etcdserver: mvcc: required revision has been compacted (compact revision 42)")]
     [InlineData("", 0, "other", "the server canceled the watch without a reason")]
-    public void It_has_the_reason_that_its_text_tells_and_never_no_text(string said, long compacted, string reason, string detail)
+    public void Canceled_watch_is_classified_by_its_reason_and_always_has_a_detail(
+        string cancelReason, long compactRevision, string reason, string detail)
     {
-        var failure = WatchEnd.Why(new WatchResponse { Canceled = true, CancelReason = said, CompactRevision = compacted });
+        var failure = WatchCancellation.ToFailure(
+            new WatchResponse { Canceled = true, CancelReason = cancelReason, CompactRevision = compactRevision });
 
         FailureReasons.Classify(failure).Label().Should().Be(reason);
         failure.Detail.Should().Be(detail);

@@ -12,85 +12,91 @@ using EtcdProbeExporter.Verdicts.Consensus;
 namespace EtcdProbeExporter.Tests.Findings;
 
 /// <summary>Tests the invariants of the cause definitions, and that the evidence selects the right cause.</summary>
-public sealed class CauseTableTests
+public sealed class CauseDefinitionTests
 {
-    private static readonly ProbeOperation[] All =
+    private static readonly ProbeOperation[] AllOperations =
         [ProbeOperation.Put, ProbeOperation.Get, ProbeOperation.GetLocal, ProbeOperation.Status];
 
-    internal static IEnumerable<Cause> Rows => EndpointCauses.All.Concat(ClusterCauses.All)
-        .Concat(typeof(Conditions).GetFields().Select(condition => (Cause)condition.GetValue(null)!));
+    internal static IEnumerable<Cause> Definitions => EndpointCauses.All.Concat(ClusterCauses.All)
+        .Concat(typeof(LatentCauses).GetFields().Select(condition => (Cause)condition.GetValue(null)!));
 
     /// <summary>The text comes from the runbook and the action from the definition, and they must agree.</summary>
     [Fact]
-    public void Each_sentence_begins_with_the_verb_of_its_row() => Rows.Should().AllSatisfy(row =>
+    public void Each_runbook_step_begins_with_the_action_of_its_cause() => Definitions.Should().AllSatisfy(definition =>
     {
-        row.Advice.Should().NotBeEmpty();
-        if (row.Verb != Verb.Look)
+        definition.StepTemplate.Should().NotBeEmpty();
+        if (definition.Action != RemediationAction.Look)
         {
             // The verbs are public JSON values. For two of them, the runbooks use the standard term instead.
-            var verb = row.Verb switch { Verb.Open => "Restore", Verb.Relieve => "Reduce", var other => other.ToString() };
-            row.Advice.Should().StartWith(verb, row.Name);
+            var verb = definition.Action switch { RemediationAction.Open => "Restore", RemediationAction.Relieve => "Reduce", var other =>
+                other.ToString() };
+            definition.StepTemplate.Should().StartWith(verb, definition.Name);
         }
     });
 
     [Fact]
-    public void Every_case_of_a_runbook_is_one_that_is_known()
+    public void Every_runbook_case_refers_to_a_known_name()
     {
-        var known = Rows.Select(row => row.Name).Concat(EnumLabels.All<EndpointState>().Select(state => state.Label()))
-            .Concat(EnumLabels.All<StallSite>().Select(site => site.Label()))
+        var known = Definitions.Select(definition => definition.Name).Concat(EnumLabels.All<EndpointState>().Select(state => state.Label()))
+            .Concat(EnumLabels.All<StallLocation>().Select(location => location.Label()))
             .Concat(["cluster", "otherwise", "not_probed", "learner_not_probed", "foreign_cluster", "behind"]).ToHashSet();
 
-        Alerts.All.Select(alert => alert.Name).Distinct().SelectMany(name => DoNow.Of(name).Cases).SelectMany(advice => advice.When)
-            .Where(one => !known.Contains(one)).Should().BeEmpty();
+        AlertCatalog.All.Select(alert => alert.Name).Distinct().SelectMany(name => RunbookSteps.ForAlert(name).Steps)
+            .SelectMany(advice => advice.Cases)
+            .Where(name => !known.Contains(name)).Should().BeEmpty();
     }
 
     [Fact]
-    public void Every_state_in_which_something_is_wrong_has_a_row_that_nothing_has_to_prove()
+    public void Every_unhealthy_state_has_a_fallback_cause()
     {
-        var report = Reported.Healthy();
-        foreach (var state in EnumLabels.All<EndpointState>().Where(state => !StateTraits.Of(state).IsWell))
+        var cluster = TestClusters.Healthy();
+        foreach (var state in EnumLabels.All<EndpointState>().Where(state => !EndpointStateTraits.Get(state).IsNormal))
         {
-            var sites = EnumLabels.All<StallSite>().Where(site => site.State() == state).Cast<StallSite?>().DefaultIfEmpty(null);
-            foreach (var site in sites)
+            var locations = EnumLabels.All<StallLocation>().Where(location => location.ToEndpointState() == state).Cast<StallLocation?>()
+                .DefaultIfEmpty(null);
+            foreach (var location in locations)
             {
-                EndpointCauses.Of(report.Endpoints[0] with { State = state, Stall = site }, report).Should().NotBeNull($"{state} {site}");
+                EndpointCauses.Find(cluster.Endpoints[0] with { State = state, Stall = location }, cluster).Should()
+                    .NotBeNull($"{state} {location}");
             }
         }
     }
 
     [Theory]
-    [InlineData(FailureReason.Dns, Obstacle.NameServerSilent, "name_server_silent", "repair names")]
-    [InlineData(FailureReason.Dns, Obstacle.NameUnknown, "name_unknown", "correct configuration")]
-    [InlineData(FailureReason.Connect, Obstacle.Refused, "down", "start member")]
-    [InlineData(FailureReason.Connect, Obstacle.Unanswered, "cut_from_clients", "open way")]
-    [InlineData(FailureReason.Unavailable, Obstacle.NoBackend, "no_backend", "open way")]
-    [InlineData(FailureReason.Unavailable, Obstacle.Wordless, "wrong_scheme", "correct configuration")]
-    [InlineData(FailureReason.Tls, Obstacle.NeedsTls, "wrong_scheme", "correct configuration")]
-    [InlineData(FailureReason.Tls, Obstacle.NeedsPlainText, "wrong_scheme", "correct configuration")]
-    [InlineData(FailureReason.Tls, Obstacle.NoClientCertificate, "no_client_certificate", "correct credentials")]
-    [InlineData(FailureReason.Tls, Obstacle.ClientCertificateExpired, "client_certificate_expired", "renew client_certificate")]
-    [InlineData(FailureReason.Tls, Obstacle.ClientCertificateRefused, "client_certificate_refused", "correct credentials")]
-    [InlineData(FailureReason.Tls, Obstacle.CertificateExpired, "certificate_expired", "renew certificate")]
-    [InlineData(FailureReason.Tls, Obstacle.CertificateOfAnotherName, "certificate_of_another_name", "correct configuration")]
-    [InlineData(FailureReason.Tls, Obstacle.CertificateUntrusted, "certificate_untrusted", "correct credentials")]
+    [InlineData(FailureReason.Dns, ConnectionProblem.DnsUnresponsive, "name_server_silent", "repair names")]
+    [InlineData(FailureReason.Dns, ConnectionProblem.HostNotFound, "name_unknown", "correct configuration")]
+    [InlineData(FailureReason.Connect, ConnectionProblem.ConnectionRefused, "down", "start member")]
+    [InlineData(FailureReason.Connect, ConnectionProblem.HostUnreachable, "cut_from_clients", "open way")]
+    [InlineData(FailureReason.Unavailable, ConnectionProblem.NoBackend, "no_backend", "open way")]
+    [InlineData(FailureReason.Unavailable, ConnectionProblem.ClosedWithoutResponse, "wrong_scheme", "correct configuration")]
+    [InlineData(FailureReason.Tls, ConnectionProblem.TlsRequired, "wrong_scheme", "correct configuration")]
+    [InlineData(FailureReason.Tls, ConnectionProblem.PlaintextRequired, "wrong_scheme", "correct configuration")]
+    [InlineData(FailureReason.Tls, ConnectionProblem.NoClientCertificate, "no_client_certificate", "correct credentials")]
+    [InlineData(FailureReason.Tls, ConnectionProblem.ClientCertificateExpired, "client_certificate_expired", "renew client_certificate")]
+    [InlineData(FailureReason.Tls, ConnectionProblem.ClientCertificateRejected, "client_certificate_refused", "correct credentials")]
+    [InlineData(FailureReason.Tls, ConnectionProblem.CertificateExpired, "certificate_expired", "renew certificate")]
+    [InlineData(FailureReason.Tls, ConnectionProblem.CertificateNameMismatch, "certificate_of_another_name", "correct configuration")]
+    [InlineData(FailureReason.Tls, ConnectionProblem.CertificateUntrusted, "certificate_untrusted", "correct credentials")]
     [InlineData(FailureReason.Tls, null, "tls_error", "look ")]
-    [InlineData(FailureReason.Protocol, Obstacle.NotEtcd, "not_etcd", "correct configuration")]
-    internal void The_first_step_goes_by_the_reason(FailureReason reason, Obstacle? obstacle, string cause, string step)
+    [InlineData(FailureReason.Protocol, ConnectionProblem.NotEtcd, "not_etcd", "correct configuration")]
+    internal void Connection_problem_selects_the_cause_and_first_step(
+        FailureReason reason, ConnectionProblem? problem, string cause, string step)
     {
-        var status = Diagnosis.Of(With(Failing(reason, obstacle)));
+        var diagnosed = Diagnosis.Diagnose(CreateCluster(CreateFailingEndpoint(reason, problem)));
 
-        (status.FirstStep!.Cause.Name, Step(status)).Should().Be((cause, step));
-        status.Findings.Single(f => f.Endpoint == "m1:2379" && f.IsFault).DoNow.Should().Be(status.FirstStep.Text);
+        (diagnosed.FirstStep!.Cause.Name, FormatStep(diagnosed)).Should().Be((cause, step));
+        diagnosed.Findings.Single(f => f.Endpoint == "m1:2379" && f.IsFault).StepText.Should().Be(diagnosed.FirstStep.Text);
     }
 
     [Theory]
     [InlineData(EndpointState.Healthy, "removed")]
     [InlineData(EndpointState.Foreign, "down")]
-    internal void A_member_of_another_cluster_was_not_removed_from_this_one(EndpointState before, string cause)
+    internal void Member_of_another_cluster_is_not_reported_as_removed(EndpointState before, string cause)
     {
-        var probes = Failing(FailureReason.Connect, Obstacle.Refused) with { LastMemberId = 99 };
+        var probes = CreateFailingEndpoint(FailureReason.Connect, ConnectionProblem.ConnectionRefused) with { LastMemberId = 99 };
 
-        EndpointCauses.Of(new(probes, EndpointState.Unreachable) { CameFrom = before }, Reported.Healthy())!.Name.Should().Be(cause);
+        EndpointCauses.Find(new(probes, EndpointState.Unreachable) { PreviousState = before }, TestClusters.Healthy())!.Name.Should()
+            .Be(cause);
     }
 
     /// <summary>The kernel still accepts connections for a hung process. A machine that is down accepts none.</summary>
@@ -98,11 +104,12 @@ public sealed class CauseTableTests
     [InlineData(true, "frozen", "restart member")]
     [InlineData(false, "cut_from_clients", "open way")]
     [InlineData(null, "silent", "wait ")]
-    public void A_silent_member_is_restarted_only_once_it_is_known_to_hang(bool? accepts, string cause, string step)
+    public void Unresponsive_member_is_restarted_only_if_it_accepts_connections(bool? accepts, string cause, string step)
     {
-        var status = Diagnosis.Of(With(Failing(FailureReason.Timeout, null) with { AcceptsConnections = accepts }));
+        var diagnosed =
+            Diagnosis.Diagnose(CreateCluster(CreateFailingEndpoint(FailureReason.Timeout, null) with { AcceptsConnections = accepts }));
 
-        (status.FirstStep!.Cause.Name, Step(status)).Should().Be((cause, step));
+        (diagnosed.FirstStep!.Cause.Name, FormatStep(diagnosed)).Should().Be((cause, step));
     }
 
     /// <summary>The member's last get failed at second 0, and the other members have a leader.</summary>
@@ -113,100 +120,112 @@ public sealed class CauseTableTests
     [InlineData(FailureReason.NoLeader, 3, -1, -1, "cut_from_peers")]
     [InlineData(FailureReason.NoLeader, 0, 1, 2, "leader_changed")]
     [InlineData(FailureReason.NoLeader, 0, 2, 1, "cut_from_peers")]
-    internal void A_member_that_has_a_leader_again_is_not_cut_off(FailureReason get, ulong names, int askedAt, int putAt, string cause)
+    internal void Member_that_has_regained_a_leader_is_not_reported_as_partitioned(
+        FailureReason get, ulong leader, int statusAt, int putAt, string cause)
     {
-        var member = Reported.Endpoint(1, Told.Status(1, names), 3, (ProbeOperation.Get, get, "test error"));
-        var (put, asked) = (member.Operations[0], TimeSpan.FromSeconds(askedAt));
+        var member = TestClusters.CreateEndpoint(1, TestMembers.Status(1, leader), 3, (ProbeOperation.Get, get, "test error"));
+        var (put, sampledAt) = (member.Operations[0], TimeSpan.FromSeconds(statusAt));
         member = member with
         {
-            Sample = member.Sample! with { Sent = asked, Received = asked },
-            Operations = [put with { Last = put.Last!.Value with { Sent = TimeSpan.FromSeconds(putAt) } }, .. member.Operations.Skip(1)],
+            Sample = member.Sample! with { SentAt = sampledAt, ReceivedAt = sampledAt },
+            Operations = [put with { Last = put.Last!.Value with { SentAt = TimeSpan.FromSeconds(putAt) } }, .. member.Operations.Skip(1)],
         };
-        var round = Reported.Cluster(
-            [member, Reported.Endpoint(2, Told.Status(2, 3)), Reported.Endpoint(3, Told.Status(3, 3))],
-            verdicts: (1, EndpointState.NoLeader, null));
+        var cluster = TestClusters.CreateState(
+            [member, TestClusters.CreateEndpoint(2, TestMembers.Status(2, 3)), TestClusters.CreateEndpoint(3, TestMembers.Status(3, 3))],
+            stateOverrides: (1, EndpointState.NoLeader, null));
 
-        Diagnosis.Of(round).Findings.Single(f => f.Endpoint == "m1:2379" && f.IsFault).Cause!.Name.Should().Be(cause);
+        Diagnosis.Diagnose(cluster).Findings.Single(f => f.Endpoint == "m1:2379" && f.IsFault).Cause!.Name.Should().Be(cause);
     }
 
     [Fact]
-    public void No_member_is_to_be_ended_without_which_the_cluster_takes_no_writes()
+    public void Unresponsive_member_that_must_be_part_of_the_quorum_is_not_restarted()
     {
-        var frozen = Failing(FailureReason.Timeout, null) with { AcceptsConnections = true };
-        var down = Failing(FailureReason.Connect, Obstacle.Refused, 2);
+        var unresponsive = CreateFailingEndpoint(FailureReason.Timeout, null) with { AcceptsConnections = true };
+        var down = CreateFailingEndpoint(FailureReason.Connect, ConnectionProblem.ConnectionRefused, 2);
 
         // Writes are acknowledged although only one member visibly participates, so the unresponsive member must also participate.
-        var status = Diagnosis.Of(Reported.Cluster([frozen, down, Reported.Endpoint(3, Told.Status(3, 3))]));
+        var diagnosed =
+            Diagnosis.Diagnose(TestClusters.CreateState([unresponsive, down, TestClusters.CreateEndpoint(3, TestMembers.Status(3, 3))]));
 
-        Step(status).Should().Be("start member");
-        status.FirstStep!.Endpoint.Should().Be("m2:2379");
-        status.Findings.Single(f => f.Endpoint == "m1:2379").DoNow.Should().StartWith("Restore connectivity to m1:2379");
+        FormatStep(diagnosed).Should().Be("start member");
+        diagnosed.FirstStep!.Endpoint.Should().Be("m2:2379");
+        diagnosed.Findings.Single(f => f.Endpoint == "m1:2379").StepText.Should().StartWith("Restore connectivity to m1:2379");
     }
 
     /// <summary>Writes succeed, so one of the two members participates. It cannot be the one that sends no traffic to the leader.</summary>
     [Fact]
-    public void Of_two_silent_members_the_one_that_its_peers_miss_is_restarted()
+    public void Unresponsive_member_without_peer_traffic_is_restarted_rather_than_the_partitioned_one()
     {
-        var frozen = Failing(FailureReason.Timeout, null) with { AcceptsConnections = true };
-        var cut = Failing(FailureReason.Connect, Obstacle.Unanswered, 3);
+        var unresponsive = CreateFailingEndpoint(FailureReason.Timeout, null) with { AcceptsConnections = true };
+        var partitioned = CreateFailingEndpoint(FailureReason.Connect, ConnectionProblem.HostUnreachable, 3);
 
-        var round = Diagnosis.Of(Reported.Cluster([frozen, Reported.Endpoint(2, Told.Status(2, 2)), cut]) with { Peers = Hearing(2, 0) });
+        var cluster =
+            Diagnosis.Diagnose(
+                TestClusters.CreateState([unresponsive, TestClusters.CreateEndpoint(2, TestMembers.Status(2, 2)), partitioned]) with
+                {
+                    PeerTraffic = CreatePeerTraffic(2, 0),
+                });
 
-        (Step(round), round.FirstStep!.Endpoint).Should().Be(("restart member", "m1:2379"));
+        (FormatStep(cluster), cluster.FirstStep!.Endpoint).Should().Be(("restart member", "m1:2379"));
     }
 
     /// <summary>The member's backend is stalled, but it still persists entries and counts toward quorum.</summary>
     [Fact]
-    public void One_that_hangs_and_still_counts_is_left_alone_until_another_is_back()
+    public void Stalled_member_needed_for_quorum_is_left_running_until_another_is_back()
     {
-        var hung = Reported.Endpoint(1, Told.Status(1, 3), 3, (ProbeOperation.Put, FailureReason.Timeout, "test error"));
-        var status = Diagnosis.Of(Reported.Cluster(
-            [hung, Failing(FailureReason.Connect, Obstacle.Refused, 2), Reported.Endpoint(3, Told.Status(3, 3))],
-            verdicts: (1, EndpointState.WriteStalled, StallSite.Database)));
+        var hung = TestClusters.CreateEndpoint(1, TestMembers.Status(1, 3), 3, (ProbeOperation.Put, FailureReason.Timeout, "test error"));
+        var diagnosed = Diagnosis.Diagnose(TestClusters.CreateState(
+            [hung, CreateFailingEndpoint(FailureReason.Connect, ConnectionProblem.ConnectionRefused, 2),
+                TestClusters.CreateEndpoint(3, TestMembers.Status(3, 3))],
+            stateOverrides: (1, EndpointState.WriteStalled, StallLocation.Database)));
 
-        Step(status).Should().Be("start member");
-        status.Findings.Single(f => f.Endpoint == "m1:2379").Step!.Verb.Should().Be(Verb.Wait);
-        status.Findings.Single(f => f.Endpoint == "m1:2379").DoNow.Should().StartWith("Leave member m1");
+        FormatStep(diagnosed).Should().Be("start member");
+        diagnosed.Findings.Single(f => f.Endpoint == "m1:2379").Step!.Action.Should().Be(RemediationAction.Wait);
+        diagnosed.Findings.Single(f => f.Endpoint == "m1:2379").StepText.Should().StartWith("Leave member m1");
     }
 
     /// <summary>The peers receive traffic from the member, so a restart would not help.</summary>
     [Theory]
     [InlineData(FailureReason.Timeout, null)]
-    [InlineData(FailureReason.Connect, Obstacle.Refused)]
-    [InlineData(FailureReason.Unavailable, Obstacle.Wordless)]
-    internal void A_member_that_its_peers_hear_is_not_restarted(FailureReason reason, Obstacle? obstacle)
+    [InlineData(FailureReason.Connect, ConnectionProblem.ConnectionRefused)]
+    [InlineData(FailureReason.Unavailable, ConnectionProblem.ClosedWithoutResponse)]
+    internal void Member_with_peer_traffic_is_not_restarted(FailureReason reason, ConnectionProblem? problem)
     {
-        var round = With(Failing(reason, obstacle) with { AcceptsConnections = true });
+        var cluster = CreateCluster(CreateFailingEndpoint(reason, problem) with { AcceptsConnections = true });
 
-        CauseAndStep(round with { Peers = Hearing(2, 300) }).Should().Be(("cut_from_clients", "open way"));
-        CauseAndStep(round with { Peers = Hearing(2, 0) }).Cause.Should().NotBe("cut_from_clients");
+        GetCauseAndStep(cluster with { PeerTraffic = CreatePeerTraffic(2, 300) }).Should().Be(("cut_from_clients", "open way"));
+        GetCauseAndStep(cluster with { PeerTraffic = CreatePeerTraffic(2, 0) }).Cause.Should().NotBe("cut_from_clients");
     }
 
     /// <summary>The member may be healthy, so no restart is recommended until its peer traffic is known to have stopped.</summary>
     [Theory]
     [InlineData(1, 0, "silent", "wait ")]
     [InlineData(2, 0, "frozen", "restart member")]
-    public void A_silent_member_is_restarted_when_the_others_miss_it(int seconds, double more, string cause, string step) =>
-        CauseAndStep(With(Failing(FailureReason.Timeout, null) with { AcceptsConnections = true }) with { Peers = Hearing(seconds, more) })
+    public void Unresponsive_member_is_restarted_once_its_peer_traffic_has_stopped(
+        int seconds, double receivedBytes, string cause, string step) =>
+        GetCauseAndStep(CreateCluster(CreateFailingEndpoint(FailureReason.Timeout, null) with { AcceptsConnections = true }) with
+        {
+            PeerTraffic = CreatePeerTraffic(seconds, receivedBytes),
+        })
             .Should().Be((cause, step));
 
     /// <summary>The member was just started and is waiting for data from its peers.</summary>
     [Theory]
     [InlineData(300)]
     [InlineData(0)]
-    public void A_member_that_runs_and_cannot_join_is_not_restarted_again(double heard)
+    public void Running_member_that_cannot_join_is_not_restarted_again(double receivedBytes)
     {
-        var round = With(Failing(FailureReason.Timeout, null) with { AcceptsConnections = true });
+        var cluster = CreateCluster(CreateFailingEndpoint(FailureReason.Timeout, null) with { AcceptsConnections = true });
 
-        CauseAndStep(round with
+        GetCauseAndStep(cluster with
         {
-            Endpoints = [round.Endpoints[0] with { CameFrom = EndpointState.Unreachable }, .. round.Endpoints.Skip(1)],
-            Peers = Hearing(2, heard),
+            Endpoints = [cluster.Endpoints[0] with { PreviousState = EndpointState.Unreachable }, .. cluster.Endpoints.Skip(1)],
+            PeerTraffic = CreatePeerTraffic(2, receivedBytes),
         }).Should().Be(("cannot_join", "repair network"));
-        CauseAndStep(round with
+        GetCauseAndStep(cluster with
         {
-            Endpoints = [round.Endpoints[0] with { CameFrom = EndpointState.Unreachable }, .. round.Endpoints.Skip(1)],
-            Peers = Hearing(1, 0),
+            Endpoints = [cluster.Endpoints[0] with { PreviousState = EndpointState.Unreachable }, .. cluster.Endpoints.Skip(1)],
+            PeerTraffic = CreatePeerTraffic(1, 0),
         }).Should().Be(("silent", "wait "), "the peer traffic samples are not conclusive yet");
     }
 
@@ -217,34 +236,35 @@ public sealed class CauseTableTests
     [Theory]
     [InlineData(EndpointState.Healthy, "silent_alone", "restart member")]
     [InlineData(EndpointState.Unreachable, "cut_from_clients", "open way")]
-    internal void A_member_is_not_restarted_twice_for_the_same_silence(EndpointState before, string cause, string step)
+    internal void Single_member_that_is_still_unresponsive_after_a_restart_is_not_restarted_again(
+        EndpointState before, string cause, string step)
     {
-        var alone = Failing(FailureReason.Timeout, null) with { AcceptsConnections = true };
-        var round = Reported.Cluster([alone], writable: false);
-        var voter = new Voter(Told.List(1)[0], round.Endpoints[0], false);
-        round = round with { View = round.View with { Voters = [voter] } };
+        var alone = CreateFailingEndpoint(FailureReason.Timeout, null) with { AcceptsConnections = true };
+        var cluster = TestClusters.CreateState([alone], writable: false);
+        var voter = new Voter(TestMembers.MemberList(1)[0], cluster.Endpoints[0], false);
+        cluster = cluster with { View = cluster.View with { Voters = [voter] } };
 
-        CauseAndStep(round with { Endpoints = [round.Endpoints[0] with { CameFrom = before }] }).Should().Be((cause, step));
+        GetCauseAndStep(cluster with { Endpoints = [cluster.Endpoints[0] with { PreviousState = before }] }).Should().Be((cause, step));
     }
 
     /// <summary>Every write waits for the leader's disk, regardless of the order in which the endpoints became slow.</summary>
     [Fact]
-    public void Of_slow_members_the_leader_is_seen_to_first()
+    public void Slow_leader_takes_precedence_over_slow_followers()
     {
-        var round = Diagnosis.Of(Reported.Cluster(
-            [.. Enumerable.Range(1, 3).Select(i => LosingPuts(Reported.Endpoint(i, Told.Status((ulong)i, 3))))],
-            verdicts: [(1, EndpointState.Slow, null), (3, EndpointState.Slow, null)]));
+        var cluster = Diagnosis.Diagnose(TestClusters.CreateState(
+            [.. Enumerable.Range(1, 3).Select(i => WithTimedOutPut(TestClusters.CreateEndpoint(i, TestMembers.Status((ulong)i, 3))))],
+            stateOverrides: [(1, EndpointState.Slow, null), (3, EndpointState.Slow, null)]));
 
-        Step(round).Should().Be("relieve disk");
-        round.FirstStep!.Endpoint.Should().Be("m3:2379");
-        round.Sentence.Should().StartWith("m3 is slow");
+        FormatStep(cluster).Should().Be("relieve disk");
+        cluster.FirstStep!.Endpoint.Should().Be("m3:2379");
+        cluster.Headline.Should().StartWith("m3 is slow");
 
-        static EndpointSnapshot LosingPuts(EndpointSnapshot endpoint) => endpoint with
+        static EndpointSnapshot WithTimedOutPut(EndpointSnapshot endpoint) => endpoint with
         {
             Operations =
             [
                 .. endpoint.Operations.Select(o => o.Operation == ProbeOperation.Put
-                    ? o with { Slots = [new PastSlot(SlotEnd.TimedOut, TimeSpan.Zero)] }
+                    ? o with { RecentTicks = [new TickRecord(TickOutcome.TimedOut, TimeSpan.Zero)] }
                     : o),
             ],
         };
@@ -254,17 +274,18 @@ public sealed class CauseTableTests
     [Theory]
     [InlineData(AlarmKind.Corrupt, EndpointState.Corrupt)]
     [InlineData(AlarmKind.NoSpace, EndpointState.NoSpace)]
-    internal void An_alarm_that_only_one_member_still_shows_is_a_matter_of_its_network(AlarmKind alarm, EndpointState state)
+    internal void Alarm_reported_only_by_a_lagging_member_is_diagnosed_as_stale(AlarmKind alarm, EndpointState state)
     {
-        var left = Told.Status(1, 3) with { Alarms = [new MemberAlarm(alarm, 1)], RaftAppliedIndex = 5 };
-        var round = Diagnosis.Of(Reported.Cluster(
+        var staleStatus = TestMembers.Status(1, 3) with { Alarms = [new MemberAlarm(alarm, 1)], RaftAppliedIndex = 5 };
+        var cluster = Diagnosis.Diagnose(TestClusters.CreateState(
             [
-                Reported.Endpoint(1, left),
-                .. new[] { 2, 3 }.Select(i => Reported.Endpoint(i, Told.Status((ulong)i, 3) with { RaftAppliedIndex = 9 })),
+                TestClusters.CreateEndpoint(1, staleStatus),
+                .. new[] { 2, 3 }.Select(
+                    i => TestClusters.CreateEndpoint(i, TestMembers.Status((ulong)i, 3) with { RaftAppliedIndex = 9 })),
             ],
-            verdicts: (1, state, null)));
+            stateOverrides: (1, state, null)));
 
-        (round.FirstStep!.Cause.Name, Step(round)).Should().Be(("alarm_is_over", "stop member"));
+        (cluster.FirstStep!.Cause.Name, FormatStep(cluster)).Should().Be(("alarm_is_over", "stop member"));
     }
 
     /// <summary>A member that responds to heartbeats does not have a stalled disk.</summary>
@@ -273,25 +294,26 @@ public sealed class CauseTableTests
     [InlineData(3, 900, 0, "log_stands", "wait ")]
     [InlineData(11, 900, 0, "log_unread", "start log_reader")]
     [InlineData(11, 900, 1, "entries_lost", "repair network")]
-    public void A_log_that_stands_is_a_disk_a_network_or_a_reader_by_the_members_own_metrics(
+    public void Member_metrics_attribute_an_idle_WAL_to_the_disk_the_network_or_blocked_log_output(
         int seconds, int sent, int slowReads, string cause, string step)
     {
-        var first = new MemberReading(TimeSpan.FromSeconds(1), false, 7) { SentToPeers = [1000, 1000] };
-        var sight = StorageSight.None.After(first);
-        Cause(sight).Should().Be(("log_stands", "wait "));
-        var second = first with { At = TimeSpan.FromSeconds(seconds), SentToPeers = [1040, 1000 + sent], SlowReads = slowReads };
-        Cause(sight.After(second)).Should().Be((cause, step));
+        var first = new MemberMetricsSample(TimeSpan.FromSeconds(1), false, 7) { SentToPeers = [1000, 1000] };
+        var samples = StorageSamples.None.WithSample(first);
+        DiagnoseStorage(samples).Should().Be(("log_stands", "wait "));
+        var second = first with { RequestedAt = TimeSpan.FromSeconds(seconds), SentToPeers = [1040, 1000 + sent], SlowReads = slowReads };
+        DiagnoseStorage(samples.WithSample(second)).Should().Be((cause, step));
 
-        static (string, string) Cause(StorageSight storage)
+        static (string, string) DiagnoseStorage(StorageSamples storage)
         {
-            var hung = Reported.Endpoint(1, Told.Status(1, 3), 3, (ProbeOperation.Put, FailureReason.Timeout, "test error")) with
+            var hung =
+                TestClusters.CreateEndpoint(1, TestMembers.Status(1, 3), 3, (ProbeOperation.Put, FailureReason.Timeout, "test error")) with
             {
                 Storage = storage,
             };
-            var round = Diagnosis.Of(Reported.Cluster(
-                [hung, .. new[] { 2, 3 }.Select(i => Reported.Endpoint(i, Told.Status((ulong)i, 3)))],
-                verdicts: (1, EndpointState.WriteStalled, StallSite.Log)));
-            return (round.FirstStep!.Cause.Name, Step(round));
+            var cluster = Diagnosis.Diagnose(TestClusters.CreateState(
+                [hung, .. new[] { 2, 3 }.Select(i => TestClusters.CreateEndpoint(i, TestMembers.Status((ulong)i, 3)))],
+                stateOverrides: (1, EndpointState.WriteStalled, StallLocation.Log)));
+            return (cluster.FirstStep!.Cause.Name, FormatStep(cluster));
         }
     }
 
@@ -302,89 +324,95 @@ public sealed class CauseTableTests
     [InlineData(2, 7, "reads_stand", "wait ")]
     [InlineData(12, 7, "reads_hang", "start log_reader")]
     [InlineData(12, 8, "reads_wait", "repair network")]
-    public void Reads_hang_for_want_of_a_leader_or_of_somebody_who_takes_the_log(int seconds, int slow, string cause, string step)
+    public void Member_metrics_attribute_stalled_reads_to_the_leader_or_blocked_log_output(int seconds, int slow, string cause, string step)
     {
-        var first = new MemberReading(TimeSpan.FromSeconds(1), false, 7) { SlowReads = 7 };
-        var sight = StorageSight.None.After(first).After(first with { At = TimeSpan.FromSeconds(1 + seconds), SlowReads = slow });
-        var round = Diagnosis.Of(Reported.Cluster(
+        var first = new MemberMetricsSample(TimeSpan.FromSeconds(1), false, 7) { SlowReads = 7 };
+        var samples = StorageSamples.None.WithSample(first)
+            .WithSample(first with { RequestedAt = TimeSpan.FromSeconds(1 + seconds), SlowReads = slow });
+        var cluster = Diagnosis.Diagnose(TestClusters.CreateState(
             [
-                Reported.Endpoint(1, Told.Status(1, 3)) with { Storage = sight },
-                .. new[] { 2, 3 }.Select(i => Reported.Endpoint(i, Told.Status((ulong)i, 3))),
+                TestClusters.CreateEndpoint(1, TestMembers.Status(1, 3)) with { Storage = samples },
+                .. new[] { 2, 3 }.Select(i => TestClusters.CreateEndpoint(i, TestMembers.Status((ulong)i, 3))),
             ],
-            verdicts: (1, EndpointState.ReadStalled, null)));
+            stateOverrides: (1, EndpointState.ReadStalled, null)));
 
-        (round.FirstStep!.Cause.Name, Step(round)).Should().Be((cause, step));
+        (cluster.FirstStep!.Cause.Name, FormatStep(cluster)).Should().Be((cause, step));
     }
 
     [Fact]
-    public void Where_every_endpoint_refuses_us_nothing_is_said_of_the_cluster()
+    public void Authentication_failure_on_all_endpoints_reports_write_availability_as_unknown()
     {
-        var all = Enumerable.Range(1, 3).Select(i => Failing(FailureReason.Unauthenticated, null, i)).ToList();
+        var all = Enumerable.Range(1, 3).Select(i => CreateFailingEndpoint(FailureReason.Unauthenticated, null, i)).ToList();
 
-        var status = Diagnosis.Of(Reported.Cluster(all, writable: null, cluster: FailureReason.Unauthenticated));
+        var diagnosed = Diagnosis.Diagnose(TestClusters.CreateState(all, writable: null, clusterFailure: FailureReason.Unauthenticated));
 
-        status.Sentence.Should().Be(
+        diagnosed.Headline.Should().Be(
             "m1:2379 rejects the exporter's user. m2:2379 and m3:2379 have the same problem. "
             + "It is not known whether clients can write.");
-        Step(status).Should().Be("correct credentials");
+        FormatStep(diagnosed).Should().Be("correct credentials");
     }
 
     /// <summary>The member has a leader and the cluster is writable, so its writes must be waiting for its disk.</summary>
     [Fact]
-    public void A_member_that_crawls_has_a_disk_to_relieve()
+    public void Write_timeouts_on_one_member_of_a_writable_cluster_recommend_reducing_disk_load()
     {
-        var slow = Reported.Endpoint(1, Told.Status(1, 2), 3, (ProbeOperation.Put, FailureReason.Timeout, "test error"));
+        var slow = TestClusters.CreateEndpoint(1, TestMembers.Status(1, 2), 3, (ProbeOperation.Put, FailureReason.Timeout, "test error"));
 
-        var status = Diagnosis.Of(Reported.Cluster(
-            [slow, Reported.Endpoint(2, Told.Status(2, 2)), Reported.Endpoint(3, Told.Status(3, 2))],
-            verdicts: (1, EndpointState.WriteStalled, StallSite.Unclear)));
+        var diagnosed = Diagnosis.Diagnose(TestClusters.CreateState(
+            [slow, TestClusters.CreateEndpoint(2, TestMembers.Status(2, 2)), TestClusters.CreateEndpoint(3, TestMembers.Status(3, 2))],
+            stateOverrides: (1, EndpointState.WriteStalled, StallLocation.Unclear)));
 
-        (status.FirstStep!.Cause.Name, Step(status)).Should().Be(("crawls", "relieve disk"));
+        (diagnosed.FirstStep!.Cause.Name, FormatStep(diagnosed)).Should().Be(("crawls", "relieve disk"));
     }
 
     [Fact]
-    public void An_alarm_about_the_data_of_the_only_member_is_disarmed() =>
-        Step(Diagnosis.Of(Reported.Cluster(
-            [Reported.Endpoint(1, Told.Status(1, 1), 1)], verdicts: (1, EndpointState.Corrupt, null)))).Should().Be("disarm alarm");
+    public void Corrupt_alarm_on_a_single_member_cluster_recommends_disarming_it() =>
+        FormatStep(Diagnosis.Diagnose(TestClusters.CreateState(
+            [TestClusters.CreateEndpoint(1, TestMembers.Status(1, 1), 1)], stateOverrides: (1, EndpointState.Corrupt, null)))).Should()
+                .Be("disarm alarm");
 
     /// <summary>The behavior of one member cannot be attributed to an endpoint that fronts several members.</summary>
     [Fact]
-    public void Of_a_balancer_no_disk_is_accused()
+    public void Write_stall_behind_a_load_balancer_is_not_attributed_to_a_disk()
     {
-        var shared = Failing(FailureReason.Timeout, null) with { Kind = EndpointKind.Gateway };
-        var report = Reported.Cluster([shared], writable: false, verdicts: (1, EndpointState.WriteStalled, StallSite.Unclear));
+        var gateway = CreateFailingEndpoint(FailureReason.Timeout, null) with { Kind = EndpointKind.Gateway };
+        var cluster =
+            TestClusters.CreateState([gateway], writable: false, stateOverrides: (1, EndpointState.WriteStalled, StallLocation.Unclear));
 
-        var status = Diagnosis.Of(report);
+        var diagnosed = Diagnosis.Diagnose(cluster);
 
-        status.FirstStep!.Cause.Name.Should().Be("part_hangs");
-        status.Findings.Select(f => f.Text).Should().ContainMatch("*times out on some requests (a member behind it*");
+        diagnosed.FirstStep!.Cause.Name.Should().Be("part_hangs");
+        diagnosed.Findings.Select(f => f.Text).Should().ContainMatch("*times out on some requests (a member behind it*");
     }
 
-    private static EndpointSnapshot Failing(FailureReason reason, Obstacle? obstacle, int number = 1)
+    private static EndpointSnapshot CreateFailingEndpoint(FailureReason reason, ConnectionProblem? problem, int number = 1)
     {
-        var endpoint = Reported.Endpoint(number, null, 3, [.. All.Select(operation => (operation, reason, "test error"))]);
+        var endpoint =
+            TestClusters.CreateEndpoint(number, null, 3, [.. AllOperations.Select(operation => (operation, reason, "test error"))]);
         return endpoint with
         {
-            Operations = [.. endpoint.Operations.Select(o => o with { Last = o.Last!.Value with { Obstacle = obstacle } })],
+            Operations = [.. endpoint.Operations.Select(o => o with { Last = o.Last!.Value with { Problem = problem } })],
         };
     }
 
-    private static Round With(EndpointSnapshot first) =>
-        Reported.Cluster([first, Reported.Endpoint(2, Told.Status(2, 2)), Reported.Endpoint(3, Told.Status(3, 2))]);
+    private static ClusterState CreateCluster(EndpointSnapshot first) =>
+        TestClusters.CreateState(
+            [first, TestClusters.CreateEndpoint(2, TestMembers.Status(2, 2)), TestClusters.CreateEndpoint(3, TestMembers.Status(3, 2))]);
 
-    private static (string Cause, string Step) CauseAndStep(Round round)
+    private static (string Cause, string Step) GetCauseAndStep(ClusterState cluster)
     {
-        var told = Diagnosis.Of(round);
-        return (told.FirstStep!.Cause.Name, Step(told));
+        var diagnosed = Diagnosis.Diagnose(cluster);
+        return (diagnosed.FirstStep!.Cause.Name, FormatStep(diagnosed));
     }
 
     /// <summary>Creates samples in which the leader received the given number of bytes from member 1 in the given time.</summary>
-    private static PeerSight Hearing(double seconds, double more) => new(
+    private static PeerTrafficSamples CreatePeerTraffic(double seconds, double receivedBytes) => new(
     [
-        new PeerReading(TimeSpan.FromSeconds(5), 2, 2, new Dictionary<ulong, double> { [1] = 100 }),
-        new PeerReading(TimeSpan.FromSeconds(5 + seconds), 2, 2, new Dictionary<ulong, double> { [1] = 100 + more }),
+        new PeerTrafficSample(TimeSpan.FromSeconds(5), 2, 2, new Dictionary<ulong, double> { [1] = 100 }),
+        new PeerTrafficSample(TimeSpan.FromSeconds(5 + seconds), 2, 2, new Dictionary<ulong, double> { [1] = 100 + receivedBytes }),
     ]);
 
-    private static string Step(Round status) =>
-        $"{status.FirstStep!.Verb.Label()} {(status.FirstStep.Object == Thing.Nothing ? "" : status.FirstStep.Object.Label())}";
+    private static string FormatStep(ClusterState diagnosed) =>
+        $"{diagnosed.FirstStep!.Action.Label()} "
+        + $"{(diagnosed.FirstStep.Target == RemediationTarget.Nothing ? "" : diagnosed.FirstStep.Target.Label())}";
 }

@@ -9,39 +9,39 @@ namespace EtcdProbeExporter.Tests.Findings;
 public sealed class DiscoveryLogTests : IDisposable
 {
     private readonly RecordingLoggerFactory _logger = new();
-    private readonly RoundLog _log;
+    private readonly ClusterStateLogger _log;
 
-    public DiscoveryLogTests() => _log = new RoundLog("prod", _logger);
+    public DiscoveryLogTests() => _log = new ClusterStateLogger("prod", _logger);
 
     public void Dispose() => _logger.Dispose();
 
     [Fact]
-    public void Each_endpoint_that_goes_or_comes_has_its_line()
+    public void Each_added_or_removed_endpoint_is_logged()
     {
-        Lines(found: ["m2", "m3"], gone: ["m1"]).Should().Equal(
+        WriteAndCapture(added: ["m2", "m3"], removed: ["m1"]).Should().Equal(
             "level=info msg=\"endpoint removed; no longer in the member list\" logger=Discovery endpoint=m1:2379 cluster=prod",
             "level=info msg=\"endpoint discovered\" logger=Discovery endpoint=m2:2379 cluster=prod",
             "level=info msg=\"endpoint discovered\" logger=Discovery endpoint=m3:2379 cluster=prod");
-        Lines([], []).Should().BeEmpty();
+        WriteAndCapture([], []).Should().BeEmpty();
     }
 
     [Fact]
-    public void A_list_that_is_too_long_is_told_when_it_becomes_so()
+    public void Discovery_limit_is_logged_once_each_time_it_is_exceeded()
     {
-        Lines([], [], left: 5).Should().Equal(
+        WriteAndCapture([], [], overLimit: 5).Should().Equal(
             "level=warn msg=\"discovery limit reached; some members are not probed\" logger=Discovery cluster=prod most=32 left=5");
-        Lines([], [], left: 6).Should().BeEmpty();
-        Lines([], []).Should().BeEmpty();
-        Lines([], [], left: 1).Should().Equal(
+        WriteAndCapture([], [], overLimit: 6).Should().BeEmpty();
+        WriteAndCapture([], []).Should().BeEmpty();
+        WriteAndCapture([], [], overLimit: 1).Should().Equal(
             "level=warn msg=\"discovery limit reached; some members are not probed\" logger=Discovery cluster=prod most=32 left=1");
     }
 
-    private List<string> Lines(string[] found, string[] gone, int left = 0)
+    private List<string> WriteAndCapture(string[] added, string[] removed, int overLimit = 0)
     {
         _logger.Entries.Clear();
-        _log.Write(new DiscoveryChanges([.. found.Select(Address)], [.. gone.Select(Address)], left));
+        _log.Write(new DiscoveryChanges([.. added.Select(CreateAddress)], [.. removed.Select(CreateAddress)], overLimit));
         return [.. _logger.Lines];
     }
 
-    private static EndpointAddress Address(string host) => new("http", host, 2379);
+    private static EndpointAddress CreateAddress(string host) => new("http", host, 2379);
 }

@@ -6,26 +6,26 @@ namespace EtcdProbeExporter.Tests.Findings;
 public sealed class EtcdReleaseNotesTests
 {
     [Fact]
-    public void Every_row_is_about_patch_releases_of_one_known_minor_version_and_names_its_source()
+    public void Each_note_covers_patch_releases_of_one_known_minor_version_and_cites_a_source()
     {
         foreach (var note in EtcdReleaseNotes.All)
         {
-            UpgradeTarget.Known.Should().Contain(UpgradeTarget.Minor(note.From));
+            UpgradeTarget.SupportedVersions.Should().Contain(UpgradeTarget.ToMinorVersion(note.From));
             note.From.Build.Should().BeGreaterThanOrEqualTo(0);
-            UpgradeTarget.Minor(note.To ?? note.From).Should().Be(UpgradeTarget.Minor(note.From));
+            UpgradeTarget.ToMinorVersion(note.To ?? note.From).Should().Be(UpgradeTarget.ToMinorVersion(note.From));
             (note.To ?? note.From).Should().BeGreaterThanOrEqualTo(note.From);
             note.Source.Should().MatchRegex("^https://(github\\.com/etcd-io/|etcd\\.io/)");
-            note.What.Should().NotEndWith(".");
+            note.Description.Should().NotEndWith(".");
         }
     }
 
     /// <summary>An operator who follows the advice must not be advised to upgrade again.</summary>
     [Fact]
-    public void A_release_that_is_recommended_has_none_of_these_troubles()
+    public void Recommended_releases_have_no_known_issue_that_a_later_patch_fixes()
     {
-        foreach (var release in UpgradeTarget.Known.Select(EtcdReleaseNotes.Recommended))
+        foreach (var release in UpgradeTarget.SupportedVersions.Select(EtcdReleaseNotes.GetRecommendedRelease))
         {
-            EtcdReleaseNotes.Of(release, ReleaseMatter.LosesData, ReleaseMatter.BlocksNext, ReleaseMatter.FailsToStart)
+            EtcdReleaseNotes.Find(release, ReleaseNoteKind.DataLoss, ReleaseNoteKind.BlocksNextUpgrade, ReleaseNoteKind.StartupFailure)
                 .Where(note => note.FixedIn is not null).Should().BeEmpty();
         }
     }
@@ -39,8 +39,8 @@ public sealed class EtcdReleaseNotesTests
     [InlineData("3.5.36", null)]
     [InlineData("3.6.0", null)]
     [InlineData("3.7.3", null)]
-    public void Data_are_at_risk_in_these_releases_alone(string release, string? mended) =>
-        EtcdReleaseNotes.Of(Version.Parse(release), ReleaseMatter.LosesData).Max(note => note.FixedIn)?.ToString().Should().Be(mended);
+    public void Data_loss_notes_apply_only_to_the_affected_releases(string release, string? fixedIn) =>
+        EtcdReleaseNotes.Find(Version.Parse(release), ReleaseNoteKind.DataLoss).Max(note => note.FixedIn)?.ToString().Should().Be(fixedIn);
 
     [Theory]
     [InlineData("3.5.16", "3.5.16")]
@@ -49,6 +49,6 @@ public sealed class EtcdReleaseNotesTests
     [InlineData("3.6", null)]
     [InlineData("", null)]
     [InlineData("not an etcd", null)]
-    public void Members_name_their_release_with_more_or_less_around_it(string told, string? release) =>
-        EtcdReleaseNotes.Parse(told)?.ToString().Should().Be(release);
+    public void Version_parsing_ignores_suffixes_and_rejects_invalid_versions(string version, string? release) =>
+        EtcdReleaseNotes.ParseVersion(version)?.ToString().Should().Be(release);
 }

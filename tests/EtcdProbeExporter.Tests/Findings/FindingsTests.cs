@@ -12,29 +12,30 @@ namespace EtcdProbeExporter.Tests.Findings;
 public sealed class FindingsTests
 {
     [Fact]
-    public void Of_a_healthy_cluster_there_is_nothing_to_say()
+    public void Healthy_cluster_has_no_findings()
     {
-        var status = Diagnosis.Of(Reported.Healthy());
+        var diagnosed = Diagnosis.Diagnose(TestClusters.Healthy());
 
-        status.Findings.Should().BeEmpty();
-        status.IsHealthy.Should().BeTrue();
+        diagnosed.Findings.Should().BeEmpty();
+        diagnosed.IsHealthy.Should().BeTrue();
     }
 
     /// <summary>The finding is a warning, or a note if the bug requires a crash at a precise moment.</summary>
     [Theory]
     [InlineData("3.5.2", Severity.Warning)]
     [InlineData("3.5.13", Severity.Info)]
-    public void Members_on_a_release_that_loses_data_are_told_once(string release, object level)
+    public void Release_with_a_data_loss_bug_produces_one_finding_for_all_members(string release, object level)
     {
-        var report = Reported.Cluster(
-            [.. new ulong[] { 1, 2, 3 }.Select(n => Reported.Endpoint((int)n, Told.Status(n, 1) with { Version = release }))]);
+        var state = TestClusters.CreateState(
+            [.. new ulong[] { 1, 2, 3 }.Select(
+                n => TestClusters.CreateEndpoint((int)n, TestMembers.Status(n, 1) with { Version = release }))]);
 
-        var finding = Diagnosis.Of(report).Findings.Should().ContainSingle().Subject;
+        var finding = Diagnosis.Diagnose(state).Findings.Should().ContainSingle().Subject;
 
         finding.Should().BeEquivalentTo(new { Level = (Severity)level, Endpoint = (string?)null, IsFault = false });
         finding.Text.Should().StartWith($"m1, m2 and m3 run etcd {release}, which has known data loss or inconsistency bugs: ")
             .And.EndWith("a crash during compaction can revert a member to an earlier revision. Fixed in 3.5.14");
-        finding.DoNow.Should().StartWith(level is Severity.Warning ? "Compare the members' data" : "");
+        finding.StepText.Should().StartWith(level is Severity.Warning ? "Compare the members' data" : "");
     }
 
     /// <summary>The baseline of 150 ms represents distant members or a distant exporter.</summary>
@@ -43,27 +44,31 @@ public sealed class FindingsTests
     [InlineData(90, 0, null)]
     [InlineData(260, 150, "a put through m1:2379 (m1) took 260 ms, including 150 ms of network latency")]
     [InlineData(110, 0, "a put through m1:2379 (m1) took 110 ms")]
-    public void A_write_is_slow_by_what_comes_on_top_of_its_way(int took, int way, string? told)
+    public void Write_is_slow_only_by_its_latency_above_the_baseline(int latencyMs, int baselineMs, string? expected)
     {
-        var healthy = Reported.Healthy();
+        var healthy = TestClusters.Healthy();
         var first = healthy.Endpoints[0];
-        var put = first.Probes.Operation(ProbeOperation.Put)!;
-        var last = put.Last!.Value with { Duration = TimeSpan.FromMilliseconds(took), Way = TimeSpan.FromMilliseconds(way) };
+        var put = first.Probes.FindOperation(ProbeOperation.Put)!;
+        var last = put.Last!.Value with
+        {
+            Duration = TimeSpan.FromMilliseconds(latencyMs),
+            BaselineLatency = TimeSpan.FromMilliseconds(baselineMs),
+        };
         var slow = put with { Last = last };
         var probes = first.Probes with { Operations = [slow, .. first.Probes.Operations.Where(o => o.Operation != ProbeOperation.Put)] };
 
-        var status = Diagnosis.Of(healthy with { Endpoints = [first with { Probes = probes }, .. healthy.Endpoints.Skip(1)] });
+        var diagnosed = Diagnosis.Diagnose(healthy with { Endpoints = [first with { Probes = probes }, .. healthy.Endpoints.Skip(1)] });
 
-        status.Findings.Select(f => f.Text).Should().Equal(new[] { told }.OfType<string>());
+        diagnosed.Findings.Select(f => f.Text).Should().Equal(new[] { expected }.OfType<string>());
     }
 
     [Fact]
-    public void A_hung_leader_is_told_as_stale_with_the_true_leader_and_the_likely_cause()
+    public void Hung_leader_is_reported_as_stale_with_the_true_leader_and_the_likely_cause()
     {
-        var status = Diagnosis.Of(Reported.HungLeader());
+        var diagnosed = Diagnosis.Diagnose(TestClusters.HungLeader());
 
-        status.IsHealthy.Should().BeFalse();
-        status.Findings.Select(f => (f.Level, f.Runbook, f.Text)).Should().Equal(
+        diagnosed.IsHealthy.Should().BeFalse();
+        diagnosed.Findings.Select(f => (f.Level, f.Runbook, f.Text)).Should().Equal(
             (Severity.Critical,
                 "EtcdEndpointWriteStalled",
                 "m1:2379 (m1) is not completing writes (write_stalled): its raft index has stopped advancing, so a WAL write is likely "
@@ -80,23 +85,23 @@ public sealed class FindingsTests
     }
 
     [Fact]
-    public void Without_a_quorum_the_lost_writes_are_said_first_and_every_dead_endpoint_by_itself()
+    public void Quorum_loss_lists_failing_writes_first_and_each_down_endpoint_separately()
     {
-        var report = Reported.Cluster(
+        var state = TestClusters.CreateState(
             [
-                Reported.Endpoint(
+                TestClusters.CreateEndpoint(
                     1,
-                    Told.Status(1, 0),
+                    TestMembers.Status(1, 0),
                     3,
                     (ProbeOperation.Put, FailureReason.NoLeader, "etcdserver: no leader"),
                     (ProbeOperation.Get, FailureReason.NoLeader, "etcdserver: no leader")),
-                Refusing(2, 3),
-                Refusing(3, 3),
+                CreateRefusingEndpoint(2, 3),
+                CreateRefusingEndpoint(3, 3),
             ],
             writable: false,
-            cluster: FailureReason.NoLeader);
+            clusterFailure: FailureReason.NoLeader);
 
-        Diagnosis.Of(report).Findings.Select(f => $"{f.Runbook}: {f.Text}").Should().Equal(
+        Diagnosis.Diagnose(state).Findings.Select(f => $"{f.Runbook}: {f.Text}").Should().Equal(
             "EtcdClusterWritesFailing: writes fail on all endpoints: no leader: told",
             "EtcdClusterReadsFailing: linearizable reads fail on all endpoints: no leader: told",
             "EtcdQuorumLost: quorum lost: 1 of 3 voting members responds, and quorum requires 2. Bring back m2 (down) or m3 (down)",
@@ -109,78 +114,82 @@ public sealed class FindingsTests
     [Theory]
     [InlineData(1, 4, "1 of 4 voting members responds, and quorum requires 3. Bring back 2 of m2 (down), m3 (down), m4 (down)")]
     [InlineData(2, 4, "2 of 4 voting members respond, and quorum requires 3. Bring back m3 (down) or m4 (down)")]
-    public void Of_a_lost_quorum_it_is_said_how_many_must_come_back(int alive, int members, string words)
+    public void Quorum_loss_reports_how_many_members_to_bring_back(int alive, int members, string expected)
     {
-        var report = Reported.Cluster(
+        var state = TestClusters.CreateState(
             [
-                .. Enumerable.Range(1, alive).Select(n => Reported.Endpoint(
-                    n, Told.Status((ulong)n, 0), members, (ProbeOperation.Put, FailureReason.NoLeader, "etcdserver: no leader"))),
-                .. Enumerable.Range(alive + 1, members - alive).Select(n => Refusing(n, members)),
+                .. Enumerable.Range(1, alive).Select(n => TestClusters.CreateEndpoint(
+                    n, TestMembers.Status((ulong)n, 0), members, (ProbeOperation.Put, FailureReason.NoLeader, "etcdserver: no leader"))),
+                .. Enumerable.Range(alive + 1, members - alive).Select(n => CreateRefusingEndpoint(n, members)),
             ],
             writable: false,
-            cluster: FailureReason.NoLeader);
+            clusterFailure: FailureReason.NoLeader);
 
-        Diagnosis.Of(report).Findings.Single(f => f.Runbook == "EtcdQuorumLost").Text.Should().Be($"quorum lost: {words}");
+        Diagnosis.Diagnose(state).Findings.Single(f => f.Runbook == "EtcdQuorumLost").Text.Should().Be($"quorum lost: {expected}");
     }
 
     /// <summary>Two of three members were just killed, so the last acknowledged write is still recent.</summary>
     [Fact]
-    public void While_writes_are_acknowledged_no_quorum_is_counted_that_is_not_seen()
+    public void Acknowledged_writes_without_a_visible_quorum_report_members_as_apparently_unavailable()
     {
-        var report = Reported.Cluster([Reported.Endpoint(1, Told.Status(1, 1), 3), Refusing(2, 3), Refusing(3, 3)]);
+        var state = TestClusters.CreateState(
+            [TestClusters.CreateEndpoint(1, TestMembers.Status(1, 1), 3), CreateRefusingEndpoint(2, 3), CreateRefusingEndpoint(3, 3)]);
 
-        var acknowledged = report with { View = report.View with { FailureTolerance = 0 } };
+        var acknowledged = state with { View = state.View with { FailureTolerance = 0 } };
 
-        Diagnosis.Of(acknowledged).Findings.Single(f => f.Runbook == "EtcdFaultToleranceExhausted").Text.Should().Be(
+        Diagnosis.Diagnose(acknowledged).Findings.Single(f => f.Runbook == "EtcdFaultToleranceExhausted").Text.Should().Be(
             "one more member failure may stop all writes: writes still succeed, although m2 (down) and m3 (down) appear to be unavailable");
     }
 
     [Fact]
-    public void Who_sees_no_leader_and_has_failed_no_call_yet_is_said_to_see_none()
+    public void Leaderless_member_without_failed_requests_is_reported_as_having_no_leader()
     {
-        var report = Reported.Cluster(
-            [Reported.Endpoint(1, Told.Status(1, 0), 3), Refusing(2, 3), Refusing(3, 3)], writable: false, cluster: FailureReason.NoLeader);
+        var state = TestClusters.CreateState(
+            [TestClusters.CreateEndpoint(1, TestMembers.Status(1, 0), 3), CreateRefusingEndpoint(2, 3), CreateRefusingEndpoint(3, 3)],
+            writable: false, clusterFailure: FailureReason.NoLeader);
 
-        Diagnosis.Of(report).Findings.Should().Contain(f => f.Text == "m1:2379 (m1) has no leader");
+        Diagnosis.Diagnose(state).Findings.Should().Contain(f => f.Text == "m1:2379 (m1) has no leader");
     }
 
     [Fact]
-    public void A_learner_is_told_with_its_lag_and_nothing_is_wrong_for_it()
+    public void Learner_is_reported_with_its_lag_and_the_cluster_stays_healthy()
     {
-        var learner = Reported.Endpoint(4, Told.Status(4, 1, applied: 3, learner: true), 4);
-        var report = Reported.Cluster(
+        var learner = TestClusters.CreateEndpoint(4, TestMembers.Status(4, 1, applied: 3, learner: true), 4);
+        var state = TestClusters.CreateState(
             [
-                .. new ulong[] { 1, 2, 3 }.Select(n => Reported.Endpoint((int)n, Told.Status(n, 1)) with { Members = Told.List(4, 4) }),
+                .. new ulong[] { 1, 2, 3 }.Select(
+                    n => TestClusters.CreateEndpoint((int)n, TestMembers.Status(n, 1)) with { Members = TestMembers.MemberList(4, 4) }),
                 learner with
                 {
                     Operations = [.. learner.Operations.Where(o => o.Operation is ProbeOperation.GetLocal or ProbeOperation.Status)],
                 },
             ]);
 
-        var status = Diagnosis.Of(report);
+        var diagnosed = Diagnosis.Diagnose(state);
 
-        status.IsHealthy.Should().BeTrue();
-        status.Findings.Should().ContainSingle().Which.Text.Should().Be("m4:2379 (m4) is a learner, 7 entries behind");
-        report.View.Voters.Should().HaveCount(3);
+        diagnosed.IsHealthy.Should().BeTrue();
+        diagnosed.Findings.Should().ContainSingle().Which.Text.Should().Be("m4:2379 (m4) is a learner, 7 entries behind");
+        state.View.Voters.Should().HaveCount(3);
     }
 
     [Fact]
-    public void Members_that_nobody_probes_are_named_and_that_alone_is_no_fault()
+    public void Unprobed_members_are_listed_and_the_cluster_stays_healthy()
     {
-        var status = Diagnosis.Of(
-            Reported.Cluster([Reported.Endpoint(1, Told.Status(1, 1)), Reported.Endpoint(2, Told.Status(2, 1))]));
+        var diagnosed = Diagnosis.Diagnose(
+            TestClusters.CreateState(
+                [TestClusters.CreateEndpoint(1, TestMembers.Status(1, 1)), TestClusters.CreateEndpoint(2, TestMembers.Status(2, 1))]));
 
-        status.IsHealthy.Should().BeTrue();
-        status.Findings.Should().ContainSingle().Which.Text.Should().Be("members that are in the member list but are not probed: m3");
+        diagnosed.IsHealthy.Should().BeTrue();
+        diagnosed.Findings.Should().ContainSingle().Which.Text.Should().Be("members that are in the member list but are not probed: m3");
     }
 
     [Fact]
-    public void An_alarm_names_its_member_once_per_endpoint_that_tells_of_it()
+    public void Alarm_finding_names_the_member_that_the_alarm_was_raised_for()
     {
-        var alarmed = Told.Status(1, 1) with { Alarms = [new MemberAlarm(AlarmKind.NoSpace, 2)] };
-        var status = Diagnosis.Of(Reported.Cluster([Reported.Endpoint(1, alarmed, 1)]));
+        var alarmed = TestMembers.Status(1, 1) with { Alarms = [new MemberAlarm(AlarmKind.NoSpace, 2)] };
+        var diagnosed = Diagnosis.Diagnose(TestClusters.CreateState([TestClusters.CreateEndpoint(1, alarmed, 1)]));
 
-        status.Findings.Should()
+        diagnosed.Findings.Should()
             .Contain(f =>
             f.Runbook == "EtcdAlarmNoSpace"
             && f.Text.StartsWith("m1:2379 (m1) has a NOSPACE alarm (raised for 2):", StringComparison.Ordinal));
@@ -190,16 +199,16 @@ public sealed class FindingsTests
     [InlineData(99, null)]
     [InlineData(100, Severity.Info)]
     [InlineData(500, Severity.Warning)]
-    public void A_slow_put_is_worth_a_word_from_a_tenth_of_a_second_and_a_warning_from_half(int milliseconds, object? level)
+    public void Slow_put_is_a_note_from_100_ms_and_a_warning_from_500_ms(int milliseconds, object? level)
     {
-        var endpoint = Reported.Endpoint(1, Told.Status(1, 1), 1);
+        var endpoint = TestClusters.CreateEndpoint(1, TestMembers.Status(1, 1), 1);
         var duration = TimeSpan.FromMilliseconds(milliseconds);
         var slow = endpoint with
         {
             Operations = [.. endpoint.Operations.Select(o => o with { Last = o.Last!.Value with { Duration = duration } })],
         };
 
-        var findings = Diagnosis.Of(Reported.Cluster([slow])).Findings;
+        var findings = Diagnosis.Diagnose(TestClusters.CreateState([slow])).Findings;
 
         findings.Select(f => ((object)f.Level, f.Runbook)).Should().Equal(level is null ? [] : [(level, "EtcdProbeSlowWrites")]);
     }
@@ -216,27 +225,29 @@ public sealed class FindingsTests
     [InlineData(1, 7, Severity.Warning)]
     [InlineData(1, 2, Severity.Critical)]
     [InlineData(1, -1, Severity.Critical)]
-    public void A_certificate_matters_by_what_is_left_of_its_life(int days, int hours, object? level)
+    public void Certificate_severity_depends_on_its_remaining_lifetime(int days, int hours, object? level)
     {
-        var end = Reported.Now.AddHours(hours);
-        var certificate = new ShownCertificate(end.AddDays(-days), end, end);
-        var endpoint = Reported.Endpoint(1, Told.Status(1, 1), 1) with { PeerCertificate = certificate };
+        var end = TestClusters.Now.AddHours(hours);
+        var certificate = new CertificateValidity(end.AddDays(-days), end, end);
+        var endpoint = TestClusters.CreateEndpoint(1, TestMembers.Status(1, 1), 1) with { ServerCertificate = certificate };
 
-        Diagnosis.Of(Reported.Cluster([endpoint])).Findings.Select(f => ((object)f.Level, f.Runbook))
+        Diagnosis.Diagnose(TestClusters.CreateState([endpoint])).Findings.Select(f => ((object)f.Level, f.Runbook))
             .Should().Equal(level is null ? [] : [(level, "EtcdCertificateExpiring")]);
     }
 
     [Fact]
-    public void Certificates_that_end_soon_are_reported_the_authority_too()
+    public void Expiring_server_peer_client_and_CA_certificates_are_reported()
     {
-        var endpoint = Reported.Endpoint(1, Told.Status(1, 1), 1) with
+        var endpoint = TestClusters.CreateEndpoint(1, TestMembers.Status(1, 1), 1) with
         {
-            PeerCertificate = new ShownCertificate(Reported.Now.AddDays(-60), Reported.Now.AddDays(13), Reported.Now.AddDays(2)),
-            PeerPortCertificate = new ShownCertificate(Reported.Now.AddDays(-60), Reported.Now.AddHours(5), Reported.Now.AddHours(5)),
-            ClientCertificate = new(Reported.Now.AddYears(-1), Reported.Now.AddSeconds(-1), Reported.Now.AddSeconds(-1)),
+            ServerCertificate =
+                new CertificateValidity(TestClusters.Now.AddDays(-60), TestClusters.Now.AddDays(13), TestClusters.Now.AddDays(2)),
+            PeerPortCertificate =
+                new CertificateValidity(TestClusters.Now.AddDays(-60), TestClusters.Now.AddHours(5), TestClusters.Now.AddHours(5)),
+            ClientCertificate = new(TestClusters.Now.AddYears(-1), TestClusters.Now.AddSeconds(-1), TestClusters.Now.AddSeconds(-1)),
         };
 
-        Diagnosis.Of(Reported.Cluster([endpoint])).Findings.Select(f => f.Text).Should().Equal(
+        Diagnosis.Diagnose(TestClusters.CreateState([endpoint])).Findings.Select(f => f.Text).Should().Equal(
             "the peer certificate of m1:2379 (m1) expires at 2026-03-01 08:00 UTC",
             "the exporter's client certificate for m1:2379 (m1) expired at 2026-03-01 02:59 UTC",
             "the certificate of m1:2379 (m1) expires at 2026-03-14 03:00 UTC",
@@ -244,31 +255,33 @@ public sealed class FindingsTests
     }
 
     [Fact]
-    public void A_broken_promise_is_told_for_an_hour()
+    public void Consistency_violation_is_reported_for_one_hour()
     {
-        Round Broken(int minutesAgo) => Reported.Healthy() with
+        ClusterState CreateStateWithViolation(int minutesAgo) => TestClusters.Healthy() with
         {
-            Violations = [new PastViolation(Reported.Now.AddMinutes(-minutesAgo), new Violation(ViolationKind.LostWrite, "what"))],
+            Violations = [new RecordedViolation(
+                TestClusters.Now.AddMinutes(-minutesAgo), new ConsistencyViolation(ViolationKind.LostWrite, "what"))],
         };
 
-        Diagnosis.Of(Broken(59)).Findings.Should().ContainSingle().Which.Text.Should().Be(
+        Diagnosis.Diagnose(CreateStateWithViolation(59)).Findings.Should().ContainSingle().Which.Text.Should().Be(
             "a consistency guarantee was violated at 2026-03-01 02:01:00 UTC (lost_write): what");
-        Diagnosis.Of(Broken(61)).Findings.Should().BeEmpty();
+        Diagnosis.Diagnose(CreateStateWithViolation(61)).Findings.Should().BeEmpty();
     }
 
     [Fact]
-    public void A_member_list_that_is_too_long_is_told_in_one_short_warning()
+    public void Member_list_over_the_discovery_limit_produces_one_warning()
     {
-        var finding = Diagnosis.Of(Reported.Healthy() with { LeftUndiscovered = 1968 }).Findings.Should().ContainSingle().Subject;
+        var finding = Diagnosis.Diagnose(TestClusters.Healthy() with { MembersOverDiscoveryLimit = 1968 }).Findings.Should().ContainSingle()
+            .Subject;
 
         (finding.Level, finding.Text).Should().Be(
             (Severity.Warning, "the member list exceeds the discovery limit: 32 discovered members are probed and 1968 are not"));
     }
 
-    private static EndpointSnapshot Refusing(int n, int members)
+    private static EndpointSnapshot CreateRefusingEndpoint(int n, int members)
     {
         var refused = (ProbeOperation o) => (o, FailureReason.Connect, "connection refused");
-        return Reported.Endpoint(
+        return TestClusters.CreateEndpoint(
             n, null, members, refused(ProbeOperation.Put), refused(ProbeOperation.Get), refused(ProbeOperation.GetLocal),
             refused(ProbeOperation.Status));
     }

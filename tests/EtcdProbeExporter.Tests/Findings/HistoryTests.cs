@@ -7,30 +7,30 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace EtcdProbeExporter.Tests.Findings;
 
 /// <summary>Tests the history of clusters that are added to or removed from the configuration.</summary>
-public sealed class HistoryTests : IDisposable
+public sealed class HistoryStoreTests : IDisposable
 {
-    private readonly string _folder = Directory.CreateTempSubdirectory("etcd-probe-history-").FullName;
-    private readonly ManualTime _time = new();
+    private readonly string _directory = Directory.CreateTempSubdirectory("etcd-probe-history-").FullName;
+    private readonly ManualTimeProvider _time = new();
 
     [Fact]
-    public async Task The_past_belongs_to_the_first_configuration_only()
+    public async Task Journal_history_is_restored_only_for_the_first_configuration()
     {
-        await RunAsync(history => Watch(history, "a", Reported.HungLeader()), "a");
+        await RunAsync(history => Record(history, "a", TestClusters.HungLeader()), "a");
 
         await RunAsync(
             history =>
             {
-                Watch(history, "a", Reported.HungLeader());
-                history.Incidents("a").Should().ContainSingle("the incident continues").Which.Timeline.Should()
+                Record(history, "a", TestClusters.HungLeader());
+                history.GetIncidents("a").Should().ContainSingle("the incident continues").Which.Timeline.Should()
                     .Contain(e => e.Text.StartsWith("no data since ", StringComparison.Ordinal));
 
-                history.Keep([]);
-                history.Begin(Cluster("a"));
-                history.Begin(Cluster("b"));
-                history.Keep(["a", "b"]);
-                history.Incidents().Should().BeEmpty("cluster a was removed and then added as a new cluster");
-                Watch(history, "b", Reported.HungLeader());
-                history.Events("b").Should().NotContain(e => e.Text.StartsWith("no data since ", StringComparison.Ordinal));
+                history.RetainClusters([]);
+                history.StartCluster(CreateConfiguration("a"));
+                history.StartCluster(CreateConfiguration("b"));
+                history.RetainClusters(["a", "b"]);
+                history.GetIncidents().Should().BeEmpty("cluster a was removed and then added as a new cluster");
+                Record(history, "b", TestClusters.HungLeader());
+                history.GetEvents("b").Should().NotContain(e => e.Text.StartsWith("no data since ", StringComparison.Ordinal));
             },
             "a");
     }
@@ -38,63 +38,63 @@ public sealed class HistoryTests : IDisposable
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public async Task The_incident_of_a_cluster_that_is_removed_ends(bool byReload)
+    public async Task Removing_a_cluster_closes_its_incident(bool byReload)
     {
         await RunAsync(
             history =>
             {
-                Watch(history, "a", Reported.HungLeader());
-                history.Keep(byReload ? [] : ["a"]);
+                Record(history, "a", TestClusters.HungLeader());
+                history.RetainClusters(byReload ? [] : ["a"]);
             },
             "a");
         await RunAsync(_ => { }, "b");
 
         var journal = Open();
-        var incident = journal.TakePast()!.Incidents.Should().ContainSingle().Subject;
+        var incident = journal.TakeRestoredContent()!.Incidents.Should().ContainSingle().Subject;
         await journal.DisposeAsync();
 
         (incident.Cluster, incident.EndedBy).Should().Be(("a", "the cluster was removed from the configuration"));
     }
 
-    public void Dispose() => Directory.Delete(_folder, recursive: true);
+    public void Dispose() => Directory.Delete(_directory, recursive: true);
 
     /// <summary>Simulates one run of the exporter, from startup to shutdown.</summary>
-    private async Task RunAsync(Action<History> happen, params string[] clusters)
+    private async Task RunAsync(Action<HistoryStore> scenario, params string[] clusters)
     {
         await using var journal = Open();
-        var history = new History(_time, journal);
+        var history = new HistoryStore(_time, journal);
         foreach (var cluster in clusters)
         {
-            history.Begin(Cluster(cluster));
+            history.StartCluster(CreateConfiguration(cluster));
         }
 
-        history.Keep(clusters);
-        happen(history);
+        history.RetainClusters(clusters);
+        scenario(history);
         history.Stop();
         // A journal waits only briefly when it is disposed.
-        await Condition.EventuallyAsync(() => journal.Pending == 0, "all lines are written");
+        await Condition.EventuallyAsync(() => journal.PendingLines == 0, "all lines are written");
     }
 
     private Journal Open()
     {
-        var (journal, objection) = Journal.Open(
-            new JournalConfiguration { File = Path.Combine(_folder, "journal") },
-            new InternalErrors(_time, NullLogger.Instance),
+        var (journal, error) = Journal.Open(
+            new JournalConfiguration { File = Path.Combine(_directory, "journal") },
+            new InternalErrorReporter(_time, NullLogger.Instance),
             TimeProvider.System,
             NullLogger.Instance);
-        objection.Should().BeNull();
+        error.Should().BeNull();
         return journal!;
     }
 
-    private void Watch(History history, string cluster, Round report)
+    private void Record(HistoryStore history, string cluster, ClusterState state)
     {
         for (var i = 0; i < 3; i++)
         {
             _time.Advance(TimeSpan.FromSeconds(1));
-            history.Begin(Cluster(cluster)).After(
-                report with { Probes = report.Probes with { Name = cluster, TakenAt = _time.GetUtcNow() } });
+            history.StartCluster(CreateConfiguration(cluster)).Update(
+                state with { Probes = state.Probes with { Name = cluster, TakenAtUtc = _time.GetUtcNow() } });
         }
     }
 
-    private static ClusterConfiguration Cluster(string name) => new() { Name = name, Endpoints = [] };
+    private static ClusterConfiguration CreateConfiguration(string name) => new() { Name = name, Endpoints = [] };
 }

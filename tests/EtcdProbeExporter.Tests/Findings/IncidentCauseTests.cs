@@ -9,7 +9,7 @@ using EtcdProbeExporter.Verdicts;
 namespace EtcdProbeExporter.Tests.Findings;
 
 /// <summary>Tests which of several faults is selected as the root cause.</summary>
-public sealed class IncidentCauseTests
+public sealed class RootCauseSelectorTests
 {
     /// <summary>
     /// The first argument is the expected endpoint and state. Each fault is written as "endpoint state start duration [severity]". A
@@ -31,24 +31,24 @@ public sealed class IncidentCauseTests
     [InlineData("a unreachable", "a unreachable 0 1", "b no_leader 2 10", "a short time without a leader may be the election")]
     [InlineData("a unreachable", "a unreachable 0 1", "a no_leader 2 60", "the member is still rejoining")]
     [InlineData("a slow", "- EtcdNoLeader 0 9", "a slow 3 1", "a consequence is not a root cause")]
-    public void The_cause_is_what_explains_the_rest(string cause, string first, string second, string because)
+    public void Root_cause_is_the_fault_that_explains_the_others(string cause, string first, string second, string because)
     {
-        var incident = new Incident { Id = "", Cluster = "", Began = Reported.Now, Faults = [Parse(first), Parse(second)] };
+        var incident = new Incident { Id = "", Cluster = "", Began = TestClusters.Now, Faults = [Parse(first), Parse(second)] };
 
         $"{incident.Cause.Endpoint} {incident.Cause.State}".Should().Be(cause, because);
 
         static Fault Parse(string text)
         {
             var parts = text.Split(' ');
-            var (isOfCluster, seconds) = (parts[0] == "-", int.Parse(parts[3], CultureInfo.InvariantCulture));
+            var (isClusterWide, seconds) = (parts[0] == "-", int.Parse(parts[3], CultureInfo.InvariantCulture));
             return new Fault
             {
-                Alert = isOfCluster ? parts[1] : "EtcdEndpointDown",
-                Endpoint = isOfCluster ? null : parts[0],
-                State = isOfCluster ? null : parts[1],
-                Since = Reported.Now.AddSeconds(int.Parse(parts[2], CultureInfo.InvariantCulture)),
+                Alert = isClusterWide ? parts[1] : "EtcdEndpointDown",
+                Endpoint = isClusterWide ? null : parts[0],
+                State = isClusterWide ? null : parts[1],
+                Since = TestClusters.Now.AddSeconds(int.Parse(parts[2], CultureInfo.InvariantCulture)),
                 Seconds = Math.Abs(seconds),
-                Until = seconds < 0 ? null : Reported.Now.AddMinutes(15),
+                Until = seconds < 0 ? null : TestClusters.Now.AddMinutes(15),
                 Member = "",
                 Level = parts.ElementAtOrDefault(4) ?? "warning",
                 Stall = parts[1] == "write_stalled" ? "log" : null,
@@ -61,26 +61,26 @@ public sealed class IncidentCauseTests
     [Theory]
     [InlineData(600, 3, "unresponsive", "the hung process was restarted")]
     [InlineData(5, 60, "unreachable", "the member was only briefly unresponsive before it exited")]
-    public void Of_states_that_say_as_much_the_one_that_lasted_is_kept(int frozen, int gone, string state, string because)
+    public void Longest_of_equally_specific_states_is_kept(int unresponsiveSeconds, int unreachableSeconds, string state, string because)
     {
-        var rounds = new WatchedRounds();
-        rounds.Watch(Reported.Healthy());
-        rounds.Watch(Frozen(), frozen);
-        rounds.Watch(WatchedRounds.Down(leader: 2, 1), gone);
+        var recorder = new HistoryRecorder();
+        recorder.Record(TestClusters.Healthy());
+        recorder.Record(CreateUnresponsiveCluster(), unresponsiveSeconds);
+        recorder.Record(HistoryRecorder.CreateCluster(leader: 2, 1), unreachableSeconds);
 
-        rounds.Newest.Cause.State.Should().Be(state, because);
-        rounds.Newest.Faults.Should().ContainSingle(f => f.Endpoint == "m1:2379");
+        recorder.LatestIncident.Cause.State.Should().Be(state, because);
+        recorder.LatestIncident.Faults.Should().ContainSingle(f => f.Endpoint == "m1:2379");
     }
 
-    private static Round Frozen()
+    private static ClusterState CreateUnresponsiveCluster()
     {
         var all = new[] { ProbeOperation.Put, ProbeOperation.Get, ProbeOperation.GetLocal, ProbeOperation.Status };
-        return Reported.Cluster(
+        return TestClusters.CreateState(
             [
-                Reported.Endpoint(1, null, 3, [.. all.Select(o => (o, FailureReason.Timeout, "no response within 5 s"))]),
-                Reported.Endpoint(2, Told.Status(2, 2)),
-                Reported.Endpoint(3, Told.Status(3, 2)),
+                TestClusters.CreateEndpoint(1, null, 3, [.. all.Select(o => (o, FailureReason.Timeout, "no response within 5 s"))]),
+                TestClusters.CreateEndpoint(2, TestMembers.Status(2, 2)),
+                TestClusters.CreateEndpoint(3, TestMembers.Status(3, 2)),
             ],
-            verdicts: (1, EndpointState.Unresponsive, null));
+            stateOverrides: (1, EndpointState.Unresponsive, null));
     }
 }

@@ -7,21 +7,21 @@ namespace EtcdProbeExporter.Tests.Findings;
 /// <summary>Tests the measured impact of an incident and how the headline reports it.</summary>
 public sealed class IncidentCostTests
 {
-    private readonly WatchedRounds _rounds = new();
+    private readonly HistoryRecorder _recorder = new();
 
     /// <summary>The outage is shorter than one interval plus one timeout, so the cluster is never marked not writable.</summary>
     [Theory]
     [InlineData(4, "Writes failed on all endpoints for 6 s")]
     [InlineData(0, "Writes through other endpoints may also have failed")]
-    public void A_short_loss_of_all_writes_is_not_told_as_a_cluster_that_accepts_them(int failedAfter, string told)
+    public void Short_write_outage_is_not_reported_as_a_writable_cluster(int failedAfter, string expected)
     {
-        _rounds.Watch(Reported.Healthy());
-        _rounds.Watch(Still(WatchedRounds.Down(leader: 0, 1, 2), failedAfter), 4);
-        _rounds.Newest.Sentence.Should().NotContain("still writable");
+        _recorder.Record(TestClusters.Healthy());
+        _recorder.Record(MarkWritable(HistoryRecorder.CreateCluster(leader: 0, 1, 2), failedAfter), 4);
+        _recorder.LatestIncident.Sentence.Should().NotContain("still writable");
 
-        _rounds.Watch(Reported.Healthy(), 11);
+        _recorder.Record(TestClusters.Healthy(), 11);
 
-        _rounds.Newest.Sentence.Should().Contain(told).And.NotContain("remained writable");
+        _recorder.LatestIncident.Sentence.Should().Contain(expected).And.NotContain("remained writable");
     }
 
     /// <summary>Some faults are detected only after several ticks, so writes fail before the incident opens.</summary>
@@ -29,29 +29,29 @@ public sealed class IncidentCostTests
     [InlineData(5, 2)]
     [InlineData(119, 2)]
     [InlineData(125, 0)]
-    public void Writes_that_failed_shortly_before_belong_to_it(int rounds, int failed)
+    public void Writes_that_failed_shortly_before_the_incident_count_toward_its_cost(int healthySeconds, int failed)
     {
-        _rounds.Watch(Reported.Healthy());
-        _rounds.Write(5, FailureReason.Timeout);
-        _rounds.Write(5, FailureReason.Timeout);
-        _rounds.Watch(Reported.Healthy(), rounds);
+        _recorder.Record(TestClusters.Healthy());
+        _recorder.ReportPut(5, FailureReason.Timeout);
+        _recorder.ReportPut(5, FailureReason.Timeout);
+        _recorder.Record(TestClusters.Healthy(), healthySeconds);
 
-        _rounds.Watch(WatchedRounds.Down(leader: 2, 1));
+        _recorder.Record(HistoryRecorder.CreateCluster(leader: 2, 1));
 
-        _rounds.Newest.Cost.WritesFailed.Should().Be(failed);
+        _recorder.LatestIncident.Cost.WritesFailed.Should().Be(failed);
     }
 
     /// <summary>
     /// Marks the cluster as writable, although the cluster probe's put failed the given number of seconds after the last acknowledgment.
     /// </summary>
-    private static Round Still(Round report, int failedAfter) => report with
+    private static ClusterState MarkWritable(ClusterState state, int failedAfter) => state with
     {
-        Probes = report.Probes with
+        Probes = state.Probes with
         {
-            Writable = true,
-            Operations = [.. report.Probes.Operations.Select(o => o with
+            IsWritable = true,
+            Operations = [.. state.Probes.Operations.Select(o => o with
             {
-                Last = o.Last!.Value with { EndedAt = Reported.Now.AddSeconds(failedAfter) },
+                Last = o.Last!.Value with { EndedAtUtc = TestClusters.Now.AddSeconds(failedAfter) },
             })],
         },
     };

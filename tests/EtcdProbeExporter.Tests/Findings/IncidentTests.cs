@@ -10,15 +10,15 @@ namespace EtcdProbeExporter.Tests.Findings;
 /// <summary>Tests the cause, faults, impact and end of an incident.</summary>
 public sealed class IncidentTests
 {
-    private readonly WatchedRounds _rounds = new();
+    private readonly HistoryRecorder _recorder = new();
 
     [Fact]
-    public void A_hung_leader_is_one_incident_with_its_disk_as_the_cause()
+    public void Hung_leader_is_one_incident_with_its_disk_as_the_cause()
     {
-        _rounds.Watch(Reported.Healthy(), 3);
-        _rounds.Write(5, FailureReason.Timeout);
-        _rounds.Watch(Reported.HungLeader(), 30);
-        var open = _rounds.Newest;
+        _recorder.Record(TestClusters.Healthy(), 3);
+        _recorder.ReportPut(5, FailureReason.Timeout);
+        _recorder.Record(TestClusters.HungLeader(), 30);
+        var open = _recorder.LatestIncident;
 
         open.Ended.Should().BeNull();
         open.Sentence.Should().Be(
@@ -26,21 +26,21 @@ public sealed class IncidentTests
         (open.Cause.Alert, open.Cause.Endpoint, open.Cause.Stall).Should().Be(("EtcdEndpointWriteStalled", "m1:2379", "log"));
         open.Faults.Select(f => f.Alert).Should().Equal("EtcdEndpointWriteStalled", "EtcdFaultToleranceExhausted", "EtcdStaleLeader");
         open.Level.Should().Be("critical");
-        open.Began.Should().Be(Reported.Now.AddSeconds(-5), "the first request that timed out was sent then");
+        open.Began.Should().Be(TestClusters.Now.AddSeconds(-5), "the first request that timed out was sent then");
 
-        _rounds.Watch(Reported.Healthy(), 10);
-        _rounds.Newest.Ended.Should().BeNull("the ten-second recovery period has not elapsed");
-        _rounds.Newest.Sentence.Should().StartWith("m1 could not write its WAL to disk.", "the fault has cleared");
-        _rounds.Watch(Reported.Healthy());
-        var over = _rounds.Newest;
+        _recorder.Record(TestClusters.Healthy(), 10);
+        _recorder.LatestIncident.Ended.Should().BeNull("the ten-second recovery period has not elapsed");
+        _recorder.LatestIncident.Sentence.Should().StartWith("m1 could not write its WAL to disk.", "the fault has cleared");
+        _recorder.Record(TestClusters.Healthy());
+        var closed = _recorder.LatestIncident;
 
-        over.Ended.Should().Be(Reported.Now.AddSeconds(34));
-        over.EndedBy.Should().Be("m1:2379 (m1) is healthy");
-        over.Sentence.Should().Be(
+        closed.Ended.Should().Be(TestClusters.Now.AddSeconds(34));
+        closed.EndedBy.Should().Be("m1:2379 (m1) is healthy");
+        closed.Sentence.Should().Be(
             "m1 could not write its WAL to disk. Writes through m1 failed for 38 s. The cluster remained writable.");
-        over.Cost.WritesFailed.Should().Be(1);
-        over.Faults.Should().OnlyContain(f => f.Until == over.Ended);
-        _rounds.History.Incidents.Should().HaveCount(1);
+        closed.Cost.WritesFailed.Should().Be(1);
+        closed.Faults.Should().OnlyContain(f => f.Until == closed.Ended);
+        _recorder.History.Incidents.Should().HaveCount(1);
     }
 
     /// <summary>The endpoint state is healthy, so only the alert identifies the failure.</summary>
@@ -48,7 +48,7 @@ public sealed class IncidentTests
     [InlineData("EtcdLeaseFailing", "m1 did not renew leases. m2 had the same problem. ")]
     [InlineData("EtcdLargePacketsLost", "m1 was unreachable for large packets. m2 had the same problem. ")]
     [InlineData("EtcdWatchStarved", "m1 delayed watch events. m2 had the same problem. ")]
-    public void What_fails_beside_the_state_is_named(string alert, string sentence)
+    public void Fault_of_an_endpoint_in_the_healthy_state_is_named_in_the_headline(string alert, string sentence)
     {
         var faults = new[] { "m1", "m2" }.Select(member => new Fault
         {
@@ -59,37 +59,38 @@ public sealed class IncidentTests
             State = "healthy",
             Stall = null,
             Text = "",
-            Since = Reported.Now,
-            Until = Reported.Now.AddMinutes(1),
+            Since = TestClusters.Now,
+            Until = TestClusters.Now.AddMinutes(1),
             Seconds = 60,
         });
 
-        new Incident { Id = "", Cluster = "", Began = Reported.Now, Ended = Reported.Now.AddMinutes(2), Faults = [.. faults] }
+        new Incident { Id = "", Cluster = "", Began = TestClusters.Now, Ended = TestClusters.Now.AddMinutes(2), Faults = [.. faults] }
             .Sentence.Should().StartWith(sentence);
     }
 
     [Fact]
-    public void The_cause_is_corrected_when_what_showed_first_turns_out_to_follow()
+    public void Root_cause_is_updated_when_the_first_fault_turns_out_to_be_a_consequence()
     {
-        _rounds.Watch(Reported.Healthy());
-        _rounds.Watch(WatchedRounds.Down(leader: 0), 2);
-        _rounds.Newest.Cause.Alert.Should().Be("EtcdNoLeader", "no other fault is known yet");
+        _recorder.Record(TestClusters.Healthy());
+        _recorder.Record(HistoryRecorder.CreateCluster(leader: 0), 2);
+        _recorder.LatestIncident.Cause.Alert.Should().Be("EtcdNoLeader", "no other fault is known yet");
 
-        _rounds.Watch(WatchedRounds.Down(leader: 2, 1), 5);
+        _recorder.Record(HistoryRecorder.CreateCluster(leader: 2, 1), 5);
 
-        (_rounds.Newest.Cause.Endpoint, _rounds.Newest.Cause.State).Should().Be(("m1:2379", "unreachable"));
-        _rounds.Texts.Should().Contain("the cluster has no leader (last leader: m1)").And.Contain("m2 is the leader at term 2");
+        (_recorder.LatestIncident.Cause.Endpoint, _recorder.LatestIncident.Cause.State).Should().Be(("m1:2379", "unreachable"));
+        _recorder.EventTexts.Should().Contain("the cluster has no leader (last leader: m1)").And.Contain("m2 is the leader at term 2");
     }
 
     [Fact]
-    public void Two_members_down_is_a_cluster_that_nobody_can_write_to()
+    public void Two_members_down_reports_failed_writes_on_all_endpoints()
     {
-        _rounds.Watch(Reported.Healthy());
-        _rounds.Watch(WatchedRounds.Down(leader: 3, 1), 4);
-        _rounds.Watch(WatchedRounds.Down(leader: 0, 1, 2), 10);
+        _recorder.Record(TestClusters.Healthy());
+        _recorder.Record(HistoryRecorder.CreateCluster(leader: 3, 1), 4);
+        _recorder.Record(HistoryRecorder.CreateCluster(leader: 0, 1, 2), 10);
 
-        _rounds.Newest.Sentence.Should().StartWith("m1 is down. m2 has the same problem. Writes have failed on all endpoints for ");
-        _rounds.Newest.Faults.Select(f => f.Alert).Should().Contain(["EtcdQuorumLost", "EtcdClusterWritesFailing"]);
+        _recorder.LatestIncident.Sentence.Should()
+            .StartWith("m1 is down. m2 has the same problem. Writes have failed on all endpoints for ");
+        _recorder.LatestIncident.Faults.Select(f => f.Alert).Should().Contain(["EtcdQuorumLost", "EtcdClusterWritesFailing"]);
     }
 
     /// <summary>
@@ -99,19 +100,19 @@ public sealed class IncidentTests
     [InlineData(FailureReason.Timeout)]
     [InlineData(FailureReason.Unavailable)]
     [InlineData(FailureReason.LeaderChanged)]
-    internal void The_second_member_to_go_is_not_the_first_because_its_writes_had_waited_for_the_leader(FailureReason reason)
+    internal void Second_failed_member_is_not_the_root_cause_when_its_write_waited_for_the_failed_leader(FailureReason reason)
     {
-        _rounds.Watch(Reported.Healthy());
-        var down = WatchedRounds.Down(leader: 0, 1, 2);
-        _rounds.Watch(WatchedRounds.Down(leader: 0, 1));
-        _rounds.Watch(down with
+        _recorder.Record(TestClusters.Healthy());
+        var down = HistoryRecorder.CreateCluster(leader: 0, 1, 2);
+        _recorder.Record(HistoryRecorder.CreateCluster(leader: 0, 1));
+        _recorder.Record(down with
         {
-            Endpoints = [.. down.Endpoints.Select((e, i) => i != 1 ? e : e with { Probes = WaitedFor(e.Probes) })],
+            Endpoints = [.. down.Endpoints.Select((e, i) => i != 1 ? e : e with { Probes = WithDelayedPutFailure(e.Probes) })],
         });
 
-        _rounds.Newest.Cause.Endpoint.Should().Be("m1:2379");
+        _recorder.LatestIncident.Cause.Endpoint.Should().Be("m1:2379");
 
-        EndpointSnapshot WaitedFor(EndpointSnapshot probes) => probes with
+        EndpointSnapshot WithDelayedPutFailure(EndpointSnapshot probes) => probes with
         {
             Operations = [.. probes.Operations.Select(o => o.Operation != ProbeOperation.Put ? o : o with
             {
@@ -121,102 +122,104 @@ public sealed class IncidentTests
     }
 
     [Fact]
-    public void A_fault_that_comes_and_goes_is_one_fault_of_one_incident()
+    public void Flapping_member_is_one_fault_in_one_incident()
     {
         for (var i = 0; i < 4; i++)
         {
-            _rounds.Watch(Reported.Healthy(), 5);
-            _rounds.Watch(WatchedRounds.Down(leader: 3, 1), 5);
+            _recorder.Record(TestClusters.Healthy(), 5);
+            _recorder.Record(HistoryRecorder.CreateCluster(leader: 3, 1), 5);
         }
 
-        _rounds.History.Incidents.Should().HaveCount(1);
-        _rounds.Newest.Faults.Should().ContainSingle(f => f.Endpoint == "m1:2379").Which.Until.Should().BeNull();
+        _recorder.History.Incidents.Should().HaveCount(1);
+        _recorder.LatestIncident.Faults.Should().ContainSingle(f => f.Endpoint == "m1:2379").Which.Until.Should().BeNull();
     }
 
     /// <summary>First one member has no leader, then no member has one. That involves two alerts but is a single fault.</summary>
     [Fact]
-    public void What_goes_from_one_alert_to_the_next_is_told_once()
+    public void Fault_whose_alert_changes_is_recorded_once()
     {
-        var alone = WatchedRounds.Down(leader: 0).Endpoints.Take(1).Concat(WatchedRounds.Down(leader: 2).Endpoints.Skip(1));
-        _rounds.Watch(Reported.Healthy());
-        _rounds.Watch(Reported.Cluster([.. alone.Select(e => e.Probes)]), 3);
-        _rounds.Newest.Faults.Should().ContainSingle(f => f.Endpoint == "m1:2379").Which.Alert.Should().Be("EtcdEndpointDown");
+        var endpoints = HistoryRecorder.CreateCluster(leader: 0).Endpoints.Take(1)
+            .Concat(HistoryRecorder.CreateCluster(leader: 2).Endpoints.Skip(1));
+        _recorder.Record(TestClusters.Healthy());
+        _recorder.Record(TestClusters.CreateState([.. endpoints.Select(e => e.Probes)]), 3);
+        _recorder.LatestIncident.Faults.Should().ContainSingle(f => f.Endpoint == "m1:2379").Which.Alert.Should().Be("EtcdEndpointDown");
 
-        _rounds.Watch(WatchedRounds.Down(leader: 0), 3);
+        _recorder.Record(HistoryRecorder.CreateCluster(leader: 0), 3);
 
-        _rounds.Newest.Faults.Should().ContainSingle(f => f.Endpoint == "m1:2379").Which.Until.Should().BeNull();
+        _recorder.LatestIncident.Faults.Should().ContainSingle(f => f.Endpoint == "m1:2379").Which.Until.Should().BeNull();
     }
 
     [Fact]
-    public void Members_that_share_a_name_are_told_apart_by_their_endpoints()
+    public void Members_with_the_same_name_are_identified_by_their_endpoints()
     {
-        _rounds.Watch(NotNamed(Reported.Healthy()));
-        _rounds.Watch(NotNamed(WatchedRounds.Down(leader: 3, 1)), 3);
+        _recorder.Record(WithDefaultNames(TestClusters.Healthy()));
+        _recorder.Record(WithDefaultNames(HistoryRecorder.CreateCluster(leader: 3, 1)), 3);
 
-        _rounds.Newest.Sentence.Should().StartWith("m1:2379 is down. Writes through m1:2379 ");
-        _rounds.Newest.Faults.Select(f => f.Text).Should().ContainMatch("*Unavailable: m1:2379 (down)");
-        _rounds.Texts.Should().ContainMatch("m3:2379 is the leader at term * (previous leader: m1:2379)");
+        _recorder.LatestIncident.Sentence.Should().StartWith("m1:2379 is down. Writes through m1:2379 ");
+        _recorder.LatestIncident.Faults.Select(f => f.Text).Should().ContainMatch("*Unavailable: m1:2379 (down)");
+        _recorder.EventTexts.Should().ContainMatch("m3:2379 is the leader at term * (previous leader: m1:2379)");
 
         // etcd gives this name to members that are started without --name.
-        static Round NotNamed(Round report) => Reported.Cluster([.. report.Endpoints.Select(e => e.Probes with
+        static ClusterState WithDefaultNames(ClusterState state) => TestClusters.CreateState([.. state.Endpoints.Select(e => e.Probes with
         {
             Members = e.Probes.Members?.Select(m => m with { Name = "default" }).ToList(),
         })]);
     }
 
     [Fact]
-    public void However_much_happens_little_is_kept()
+    public void Events_incidents_and_timelines_are_bounded()
     {
         for (var i = 0; i < 300; i++)
         {
-            _rounds.Watch(Reported.Healthy(), i % 10 == 0 ? 12 : 1);
-            _rounds.Watch(WatchedRounds.Down(leader: 3, 1));
+            _recorder.Record(TestClusters.Healthy(), i % 10 == 0 ? 12 : 1);
+            _recorder.Record(HistoryRecorder.CreateCluster(leader: 3, 1));
         }
 
-        _rounds.History.Events.Should().HaveCount(ClusterHistory.MostEvents);
-        _rounds.History.Incidents.Should().HaveCount(ClusterHistory.MostIncidents + 1, "the open incident is kept in addition");
+        _recorder.History.Events.Should().HaveCount(ClusterHistory.MaxEvents);
+        _recorder.History.Incidents.Should().HaveCount(ClusterHistory.MaxIncidents + 1, "the open incident is kept in addition");
 
-        _rounds.Watch(Reported.Healthy(), 12);
+        _recorder.Record(TestClusters.Healthy(), 12);
         for (var i = 0; i < 100; i++)
         {
-            _rounds.Watch(WatchedRounds.Down(leader: 3, 1));
-            _rounds.Watch(Reported.Healthy());
+            _recorder.Record(HistoryRecorder.CreateCluster(leader: 3, 1));
+            _recorder.Record(TestClusters.Healthy());
         }
 
-        (_rounds.Newest.Timeline.Count, _rounds.Newest.EventsLeftOut).Should().Be(
-            (IncidentFold.MostEvents, 400 - IncidentFold.MostEvents), "each evaluation changed an endpoint state and the leader");
+        (_recorder.LatestIncident.Timeline.Count, _recorder.LatestIncident.EventsLeftOut).Should().Be(
+            (IncidentTracker.MaxEvents, 400 - IncidentTracker.MaxEvents), "each evaluation changed an endpoint state and the leader");
     }
 
     [Fact]
-    public void A_member_that_is_removed_keeps_its_name_and_ends_the_incident()
+    public void Removing_a_failed_member_keeps_its_name_and_closes_the_incident()
     {
-        var down = WatchedRounds.Down(leader: 3, 1);
-        IReadOnlyList<ClusterMember> others = [.. Told.List(3).Skip(1)];
+        var down = HistoryRecorder.CreateCluster(leader: 3, 1);
+        IReadOnlyList<ClusterMember> others = [.. TestMembers.MemberList(3).Skip(1)];
         var removed = down with { View = down.View with { MemberList = others } };
-        _rounds.Watch(Reported.Healthy());
-        _rounds.Watch(down, 3);
+        _recorder.Record(TestClusters.Healthy());
+        _recorder.Record(down, 3);
 
-        _rounds.Watch(removed, 3);
-        _rounds.Newest.Sentence.Should().StartWith("m1 is down. Writes through m1 have failed for ");
-        _rounds.Newest.Cause.Text.Should().StartWith("m1:2379 (m1) is down");
+        _recorder.Record(removed, 3);
+        _recorder.LatestIncident.Sentence.Should().StartWith("m1 is down. Writes through m1 have failed for ");
+        _recorder.LatestIncident.Cause.Text.Should().StartWith("m1:2379 (m1) is down");
 
-        var left = WatchedRounds.Down(leader: 3);
-        _rounds.Watch(left with { Endpoints = [.. left.Endpoints.Skip(1)], View = left.View with { MemberList = others } }, 12);
-        _rounds.Newest.EndedBy.Should().Be("member m1 was removed");
+        var remaining = HistoryRecorder.CreateCluster(leader: 3);
+        _recorder.Record(
+            remaining with { Endpoints = [.. remaining.Endpoints.Skip(1)], View = remaining.View with { MemberList = others } }, 12);
+        _recorder.LatestIncident.EndedBy.Should().Be("member m1 was removed");
     }
 
     [Fact]
-    public void The_cost_is_what_was_measured()
+    public void Cost_matches_the_measured_writes()
     {
-        _rounds.Watch(Reported.Healthy(), 3);
-        _rounds.Write(1.5);
-        _rounds.Write(0.4);
-        _rounds.Write(5, FailureReason.Timeout);
-        _rounds.Watch(WatchedRounds.Down(leader: 0, 1, 2), 10);
-        _rounds.Write(0.7);
-        _rounds.Watch(WatchedRounds.Down(leader: 0, 1, 2));
+        _recorder.Record(TestClusters.Healthy(), 3);
+        _recorder.ReportPut(1.5);
+        _recorder.ReportPut(0.4);
+        _recorder.ReportPut(5, FailureReason.Timeout);
+        _recorder.Record(HistoryRecorder.CreateCluster(leader: 0, 1, 2), 10);
+        _recorder.ReportPut(0.7);
+        _recorder.Record(HistoryRecorder.CreateCluster(leader: 0, 1, 2));
 
-        var (cost, first) = (_rounds.Newest.Cost, _rounds.Newest.Faults[0]);
+        var (cost, first) = (_recorder.LatestIncident.Cost, _recorder.LatestIncident.Faults[0]);
         (cost.WritesFailed, cost.SlowestWriteSeconds, cost.NotWritableSeconds).Should().Be(
             (1, 1.5, 14), "the last write was acknowledged three evaluations earlier");
         cost.Endpoints.Select(e => (e.Endpoint, e.NotWritableSeconds)).Should().Contain(("m1:2379", 14.005));
@@ -224,147 +227,149 @@ public sealed class IncidentTests
     }
 
     [Fact]
-    public void What_the_exporter_did_not_see_is_no_part_of_the_cost()
+    public void Exporter_pause_is_excluded_from_the_cost()
     {
-        _rounds.Watch(Reported.Healthy());
-        _rounds.Watch(WatchedRounds.Down(leader: 3, 1), 2);
-        var before = _rounds.Newest.Cost.Endpoints.Single().NotWritableSeconds;
+        _recorder.Record(TestClusters.Healthy());
+        _recorder.Record(HistoryRecorder.CreateCluster(leader: 3, 1), 2);
+        var before = _recorder.LatestIncident.Cost.Endpoints.Single().NotWritableSeconds;
 
-        _rounds.Watch(WatchedRounds.Down(leader: 3, 1), every: 40);
+        _recorder.Record(HistoryRecorder.CreateCluster(leader: 3, 1), intervalSeconds: 40);
 
-        _rounds.Newest.Cost.Endpoints.Single().NotWritableSeconds.Should().Be(before);
-        _rounds.Texts.Should().Contain("the exporter was paused for 40 s and has no data for that time");
+        _recorder.LatestIncident.Cost.Endpoints.Single().NotWritableSeconds.Should().Be(before);
+        _recorder.EventTexts.Should().Contain("the exporter was paused for 40 s and has no data for that time");
     }
 
     /// <summary>An operator who restarts a healthy member that is wrongly reported as down would lose quorum.</summary>
     [Fact]
-    public void After_a_rolling_restart_only_the_one_that_stays_away_is_called_down()
+    public void Rolling_restart_reports_only_the_member_that_stays_down()
     {
-        var rounds = new WatchedRounds { AreNew = true };
-        rounds.Watch(Reported.Healthy());
+        var recorder = new HistoryRecorder { UsesFreshResults = true };
+        recorder.Record(TestClusters.Healthy());
         foreach (var member in new[] { 1, 2 })
         {
-            rounds.Watch(WatchedRounds.Down(leader: 3, member), 4);
-            rounds.Watch(Reported.Healthy(), 5);
+            recorder.Record(HistoryRecorder.CreateCluster(leader: 3, member), 4);
+            recorder.Record(TestClusters.Healthy(), 5);
         }
 
-        rounds.Watch(WatchedRounds.Down(leader: 1, 3), 10);
+        recorder.Record(HistoryRecorder.CreateCluster(leader: 1, 3), 10);
 
-        rounds.Newest.Sentence.Should().Be(
+        recorder.LatestIncident.Sentence.Should().Be(
             "m3 is down. Writes through m3 have failed for 9 s. The cluster is still writable.");
-        rounds.History.Incidents.Select(i => i.Cause.Endpoint).Should().Equal("m1:2379", "m2:2379", "m3:2379");
-        rounds.History.Incidents.SkipLast(1).Should().OnlyContain(i => i.Ended != null && i.Sentence.Contains(" was down"));
+        recorder.History.Incidents.Select(i => i.Cause.Endpoint).Should().Equal("m1:2379", "m2:2379", "m3:2379");
+        recorder.History.Incidents.SkipLast(1).Should().OnlyContain(i => i.Ended != null && i.Sentence.Contains(" was down"));
     }
 
     [Fact]
-    public void Who_failed_first_and_is_well_again_is_told_of_in_the_past()
+    public void Recovered_member_is_described_in_the_past_tense()
     {
-        var rounds = new WatchedRounds { AreNew = true };
-        rounds.Watch(Reported.Healthy());
-        rounds.Watch(WatchedRounds.Down(leader: 3, 1), 5);
-        rounds.Watch(WatchedRounds.Down(leader: 3, 1, 2), 3);
-        rounds.Watch(WatchedRounds.Down(leader: 3, 2), 4);
+        var recorder = new HistoryRecorder { UsesFreshResults = true };
+        recorder.Record(TestClusters.Healthy());
+        recorder.Record(HistoryRecorder.CreateCluster(leader: 3, 1), 5);
+        recorder.Record(HistoryRecorder.CreateCluster(leader: 3, 1, 2), 3);
+        recorder.Record(HistoryRecorder.CreateCluster(leader: 3, 2), 4);
 
-        rounds.Newest.Sentence.Should().StartWith("m2 is down. Writes through m2 have failed for ")
+        recorder.LatestIncident.Sentence.Should().StartWith("m2 is down. Writes through m2 have failed for ")
             .And.EndWith(". m1 was down for 7 s and has recovered.");
     }
 
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public void Who_failed_and_is_probed_no_more_is_not_called_well(bool byReload)
+    public void Failed_endpoint_that_is_no_longer_probed_is_not_reported_as_recovered(bool byReload)
     {
-        var (rounds, down) = (new WatchedRounds { AreNew = true }, WatchedRounds.Down(leader: 3, 1, 2));
-        rounds.Watch(Reported.Healthy());
-        rounds.Watch(down, 3);
+        var (recorder, down) = (new HistoryRecorder { UsesFreshResults = true }, HistoryRecorder.CreateCluster(leader: 3, 1, 2));
+        recorder.Record(TestClusters.Healthy());
+        recorder.Record(down, 3);
         if (byReload)
         {
-            rounds.History.Begin(new());
+            recorder.History.Start(new());
         }
 
-        rounds.Watch(Reported.Cluster([.. down.Probes.Endpoints.Skip(1)]), 2);
+        recorder.Record(TestClusters.CreateState([.. down.Probes.Endpoints.Skip(1)]), 2);
 
-        rounds.Newest.Sentence.Should().Contain("m2 is down").And.NotContain("recovered");
-        rounds.Texts.Should().ContainSingle(text => text == "m1:2379 is no longer probed");
+        recorder.LatestIncident.Sentence.Should().Contain("m2 is down").And.NotContain("recovered");
+        recorder.EventTexts.Should().ContainSingle(text => text == "m1:2379 is no longer probed");
     }
 
     [Theory]
     [InlineData(0)]
     [InlineData(3)]
-    public void Who_was_down_and_answers_without_a_leader_is_not_called_down(int wellBetween)
+    public void Member_that_returns_without_a_leader_is_no_longer_reported_as_down(int healthySeconds)
     {
-        var (rounds, down) = (new WatchedRounds { AreNew = true }, WatchedRounds.Down(leader: 3, 1));
-        rounds.Watch(Reported.Healthy());
-        rounds.Watch(down, 5);
-        rounds.Watch(WatchedRounds.Down(leader: 3), wellBetween);
+        var (recorder, down) = (new HistoryRecorder { UsesFreshResults = true }, HistoryRecorder.CreateCluster(leader: 3, 1));
+        recorder.Record(TestClusters.Healthy());
+        recorder.Record(down, 5);
+        recorder.Record(HistoryRecorder.CreateCluster(leader: 3), healthySeconds);
 
-        rounds.Watch(Reported.Cluster([WatchedRounds.Down(leader: 0).Probes.Endpoints[0], .. down.Probes.Endpoints.Skip(1)]), 2);
-        rounds.Newest.Sentence.Should().Contain("m1 has no leader").And.NotContain("is down");
+        recorder.Record(
+            TestClusters.CreateState([HistoryRecorder.CreateCluster(leader: 0).Probes.Endpoints[0], .. down.Probes.Endpoints.Skip(1)]), 2);
+        recorder.LatestIncident.Sentence.Should().Contain("m1 has no leader").And.NotContain("is down");
 
-        rounds.Watch(WatchedRounds.Down(leader: 3), 11);
-        rounds.History.Incidents.Should().ContainSingle().Which.Sentence.Should().Contain("m1 was down");
+        recorder.Record(HistoryRecorder.CreateCluster(leader: 3), 11);
+        recorder.History.Incidents.Should().ContainSingle().Which.Sentence.Should().Contain("m1 was down");
     }
 
     /// <summary>The two faults overlap, and the second continues long after the first has cleared.</summary>
     [Fact]
-    public void What_goes_on_when_nothing_is_left_of_the_beginning_is_an_incident_of_its_own()
+    public void Fault_that_outlasts_the_original_faults_becomes_a_separate_incident()
     {
-        var rounds = new WatchedRounds { AreNew = true };
-        rounds.Watch(Reported.Healthy());
-        rounds.Watch(WatchedRounds.Down(leader: 3, 1), 40);
-        rounds.Watch(WatchedRounds.Down(leader: 3, 1, 2), 5);
-        rounds.Watch(WatchedRounds.Down(leader: 3, 2), 20);
+        var recorder = new HistoryRecorder { UsesFreshResults = true };
+        recorder.Record(TestClusters.Healthy());
+        recorder.Record(HistoryRecorder.CreateCluster(leader: 3, 1), 40);
+        recorder.Record(HistoryRecorder.CreateCluster(leader: 3, 1, 2), 5);
+        recorder.Record(HistoryRecorder.CreateCluster(leader: 3, 2), 20);
 
-        rounds.History.Incidents.Select(i => (i.Cause.Endpoint, i.Ended is null, Math.Round(i.DurationSeconds))).Should()
+        recorder.History.Incidents.Select(i => (i.Cause.Endpoint, i.Ended is null, Math.Round(i.DurationSeconds))).Should()
             .Equal(("m1:2379", false, 45), ("m2:2379", true, 24));
-        rounds.Newest.Cost.Endpoints.Select(e => (e.Endpoint, Math.Round(e.NotWritableSeconds))).Should().Equal(("m2:2379", 24));
-        rounds.Lines.Should().ContainSingle(l => l.Incident != null && l.Incident.Ended != null);
+        recorder.LatestIncident.Cost.Endpoints.Select(e => (e.Endpoint, Math.Round(e.NotWritableSeconds))).Should().Equal(("m2:2379", 24));
+        recorder.Lines.Should().ContainSingle(l => l.Incident != null && l.Incident.Ended != null);
     }
 
     [Fact]
-    public void An_election_that_is_over_before_the_hang_shows_that_caused_it_is_the_same_incident()
+    public void Election_that_ends_before_its_stall_is_detected_belongs_to_the_same_incident()
     {
-        var rounds = new WatchedRounds { AreNew = true };
-        rounds.Watch(Reported.Healthy(), 10);
-        rounds.Watch(Reported.Cluster(
-            [Reported.Endpoint(1, Told.Status(1, 1)), Reported.Endpoint(2, Told.Status(2, 1)), Reported.Endpoint(3, Told.Status(3, 0))],
-            verdicts: (3, EndpointState.NoLeader, null)));
-        rounds.Watch(Reported.Healthy());
-        rounds.Watch(Reported.HungLeader(), 20);
+        var recorder = new HistoryRecorder { UsesFreshResults = true };
+        recorder.Record(TestClusters.Healthy(), 10);
+        recorder.Record(TestClusters.CreateState(
+            [TestClusters.CreateEndpoint(1, TestMembers.Status(1, 1)), TestClusters.CreateEndpoint(2, TestMembers.Status(2, 1)),
+                TestClusters.CreateEndpoint(3, TestMembers.Status(3, 0))],
+            stateOverrides: (3, EndpointState.NoLeader, null)));
+        recorder.Record(TestClusters.Healthy());
+        recorder.Record(TestClusters.HungLeader(), 20);
 
-        rounds.History.Incidents.Should().ContainSingle().Which.Sentence.Should().Contain("m1 cannot write its WAL to disk");
+        recorder.History.Incidents.Should().ContainSingle().Which.Sentence.Should().Contain("m1 cannot write its WAL to disk");
     }
 
     [Theory]
     [InlineData(2, "forward by 2 h")]
     [InlineData(-2, "back by 2 h")]
-    public void A_clock_that_is_set_makes_no_hours_of_seconds(int hours, string way)
+    public void System_clock_jump_does_not_change_the_duration(int hours, string jump)
     {
-        var rounds = new WatchedRounds { AreNew = true };
-        rounds.Watch(Reported.Healthy());
-        rounds.Watch(WatchedRounds.Down(leader: 3, 1), 5);
-        rounds.Pass(TimeSpan.FromHours(hours));
-        rounds.Watch(WatchedRounds.Down(leader: 3, 1, 2), 5);
+        var recorder = new HistoryRecorder { UsesFreshResults = true };
+        recorder.Record(TestClusters.Healthy());
+        recorder.Record(HistoryRecorder.CreateCluster(leader: 3, 1), 5);
+        recorder.AdvanceWallClock(TimeSpan.FromHours(hours));
+        recorder.Record(HistoryRecorder.CreateCluster(leader: 3, 1, 2), 5);
 
-        rounds.Newest.DurationSeconds.Should().BeApproximately(9, 0.1);
-        rounds.Newest.Began.Should().BeCloseTo(Reported.Now.AddHours(hours), TimeSpan.FromSeconds(10));
-        rounds.Newest.Faults.Should().OnlyContain(f => f.Seconds < 10 && f.Since >= rounds.Newest.Began);
-        rounds.Texts.Should().Contain($"the system clock was set {way}");
+        recorder.LatestIncident.DurationSeconds.Should().BeApproximately(9, 0.1);
+        recorder.LatestIncident.Began.Should().BeCloseTo(TestClusters.Now.AddHours(hours), TimeSpan.FromSeconds(10));
+        recorder.LatestIncident.Faults.Should().OnlyContain(f => f.Seconds < 10 && f.Since >= recorder.LatestIncident.Began);
+        recorder.EventTexts.Should().Contain($"the system clock was set {jump}");
     }
 
     [Fact]
-    public void It_begins_with_the_earliest_sign_and_lasts_by_a_clock_that_nobody_sets()
+    public void Incident_begins_at_the_earliest_symptom_and_is_timed_by_the_monotonic_clock()
     {
-        _rounds.Watch(Reported.Healthy());
-        _rounds.Watch(WatchedRounds.Down(leader: 2, 3), 10);
-        _rounds.Newest.Began.Should().BeAfter(Reported.Now.AddSeconds(-1));
+        _recorder.Record(TestClusters.Healthy());
+        _recorder.Record(HistoryRecorder.CreateCluster(leader: 2, 3), 10);
+        _recorder.LatestIncident.Began.Should().BeAfter(TestClusters.Now.AddSeconds(-1));
 
-        _rounds.Watch(Reported.HungLeader(), 10);
-        _rounds.Newest.Began.Should().Be(Reported.Now.AddSeconds(-5), "a request that was sent then has since timed out");
+        _recorder.Record(TestClusters.HungLeader(), 10);
+        _recorder.LatestIncident.Began.Should().Be(TestClusters.Now.AddSeconds(-5), "a request that was sent then has since timed out");
 
-        _rounds.Pass(TimeSpan.FromHours(1));
-        _rounds.Watch(Reported.HungLeader(), 10);
-        _rounds.Newest.DurationSeconds.Should().Be(36, "setting the wall clock does not affect the duration");
+        _recorder.AdvanceWallClock(TimeSpan.FromHours(1));
+        _recorder.Record(TestClusters.HungLeader(), 10);
+        _recorder.LatestIncident.DurationSeconds.Should().Be(36, "setting the wall clock does not affect the duration");
     }
 
     [Theory]
@@ -373,6 +378,6 @@ public sealed class IncidentTests
     [InlineData(185, "3 min 5 s")]
     [InlineData(7800, "2 h 10 min")]
     [InlineData(273_600, "3 d 4 h")]
-    public void Spans_have_their_two_largest_units(double seconds, string text) =>
-        Wording.OfSpan(TimeSpan.FromSeconds(seconds)).Should().Be(text);
+    public void Duration_is_formatted_in_its_two_largest_units(double seconds, string text) =>
+        DisplayFormat.FormatDuration(TimeSpan.FromSeconds(seconds)).Should().Be(text);
 }

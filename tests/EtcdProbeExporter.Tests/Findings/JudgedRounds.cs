@@ -8,79 +8,80 @@ using Microsoft.Extensions.Logging;
 
 namespace EtcdProbeExporter.Tests.Findings;
 
-/// <summary>Runs one evaluation per simulated second through a <see cref="RoundJudge"/> and captures the log output.</summary>
-internal sealed class JudgedRounds : IDisposable
+/// <summary>Runs one evaluation per simulated second through a <see cref="ClusterEvaluator"/> and captures the log output.</summary>
+internal sealed class EvaluationSequence : IDisposable
 {
     private readonly StringWriter _text = new();
     private readonly LineLoggerProvider _provider;
-    private readonly RoundLog _log;
+    private readonly ClusterStateLogger _log;
     private double _now = 10;
 
-    public JudgedRounds()
+    public EvaluationSequence()
     {
         _provider = new LineLoggerProvider(_text, new LogConfiguration(), TimeProvider.System);
-        _log = new RoundLog("prod", new LoggerFactory([_provider]));
+        _log = new ClusterStateLogger("prod", new LoggerFactory([_provider]));
     }
 
-    public RoundJudge Judge { get; } = new(TimeSpan.FromSeconds(3));
+    public ClusterEvaluator Evaluator { get; } = new(TimeSpan.FromSeconds(3));
 
     public string[] Lines => _text.ToString().Split('\n', StringSplitOptions.RemoveEmptyEntries);
 
     /// <summary>The wall-clock timestamp of subsequent evaluations.</summary>
-    public DateTimeOffset TakenAt { get; set; } = Reported.Now;
+    public DateTimeOffset TakenAt { get; set; } = TestClusters.Now;
 
-    public static (ulong Member, ulong Leader, ulong Term, long Revision)[] All(ulong leader, ulong term, long revision) =>
+    public static (ulong Member, ulong Leader, ulong Term, long Revision)[] AllMembers(ulong leader, ulong term, long revision) =>
         [(1, leader, term, revision), (2, leader, term, revision), (3, leader, term, revision)];
 
-    public Round HungLeader(ulong hung, ulong successor)
+    public ClusterState EvaluateHungLeader(ulong hung, ulong successor)
     {
         var third = 6 - hung - successor;
-        return Round(1, (hung, hung, 7, 270), (successor, successor, 8, 270), (third, successor, 8, 270));
+        return Evaluate(1, (hung, hung, 7, 270), (successor, successor, 8, 270), (third, successor, 8, 270));
     }
 
-    public Round Round(ulong cluster, params (ulong Member, ulong Leader, ulong Term, long Revision)[] told)
+    public ClusterState Evaluate(ulong cluster, params (ulong Member, ulong Leader, ulong Term, long Revision)[] statuses)
     {
         _now += 1;
-        var endpoints = told.Select(t => Reported.Endpoint(
-            (int)t.Member, Told.Status(t.Member, t.Leader, t.Term, (ulong)t.Revision / 2, revision: t.Revision, cluster: cluster)) with
+        var endpoints = statuses.Select(t => TestClusters.CreateEndpoint(
+            (int)t.Member,
+            TestMembers.Status(t.Member, t.Leader, t.Term, (ulong)t.Revision / 2, revision: t.Revision, cluster: cluster)) with
         {
-            Sample = new MemberSample(
+            Sample = new StatusSample(
                 $"m{t.Member}:2379",
-                Told.Status(t.Member, t.Leader, t.Term, (ulong)t.Revision / 2, revision: t.Revision, cluster: cluster),
+                TestMembers.Status(t.Member, t.Leader, t.Term, (ulong)t.Revision / 2, revision: t.Revision, cluster: cluster),
                 TimeSpan.FromSeconds(_now),
                 TimeSpan.FromSeconds(_now + 0.01)),
         });
-        var round = Judged(Snapshot(cluster, [.. endpoints]) with { TakenAt = TakenAt });
-        _log.Write(round);
-        return round;
+        var state = EvaluateSnapshot(CreateSnapshot(cluster, [.. endpoints]) with { TakenAtUtc = TakenAt });
+        _log.Write(state);
+        return state;
     }
 
     /// <summary>Evaluates another snapshot immediately after the latest evaluation.</summary>
-    public Round Judged(ClusterSnapshot probes) => Judge.Judge(probes, TimeSpan.FromSeconds(_now + 0.1));
+    public ClusterState EvaluateSnapshot(ClusterSnapshot probes) => Evaluator.Evaluate(probes, TimeSpan.FromSeconds(_now + 0.1));
 
     /// <summary>Reports a probe result, which subsequent evaluations check for consistency.</summary>
-    public void Witness(ProbeResult result) => Judge.Happened(null, new ProbeEvent.Finished(result));
+    public void ReportResult(ProbeResult result) => Evaluator.OnProbeEvent(null, new ProbeEvent.Finished(result));
 
-    public static ClusterSnapshot Snapshot(ulong cluster, IReadOnlyList<EndpointSnapshot> endpoints) =>
-        Reported.Cluster(endpoints).Probes with { ClusterId = cluster };
+    public static ClusterSnapshot CreateSnapshot(ulong cluster, IReadOnlyList<EndpointSnapshot> endpoints) =>
+        TestClusters.CreateState(endpoints).Probes with { ClusterId = cluster };
 
-    public ProbeResult Put(long revision) =>
-        Result(ProbeOperation.Put, revision, new KeyEvidence("k", null), _now);
+    public ProbeResult CreatePut(long revision) =>
+        CreateResult(ProbeOperation.Put, revision, new KeyEvidence("k", null), _now);
 
     /// <param name="revision">The revision of both the key and the response.</param>
-    /// <param name="after">When the request was sent, in seconds after the latest evaluation.</param>
-    public ProbeResult Get(long revision, double after) =>
-        Result(ProbeOperation.Get, revision, new KeyEvidence("k", revision), _now + after);
+    /// <param name="delaySeconds">When the request was sent, in seconds after the latest evaluation.</param>
+    public ProbeResult CreateGet(long revision, double delaySeconds) =>
+        CreateResult(ProbeOperation.Get, revision, new KeyEvidence("k", revision), _now + delaySeconds);
 
-    private static ProbeResult Result(ProbeOperation operation, long revision, KeyEvidence evidence, double sent) => new()
+    private static ProbeResult CreateResult(ProbeOperation operation, long revision, KeyEvidence evidence, double sentAt) => new()
     {
         Operation = operation,
-        EndedAt = Reported.Now,
-        Sent = TimeSpan.FromSeconds(sent),
+        EndedAtUtc = TestClusters.Now,
+        SentAt = TimeSpan.FromSeconds(sentAt),
         Duration = TimeSpan.FromSeconds(0.1),
         Failure = null,
         Detail = "",
-        Answer = new ResponseFacts(1, 1, revision, 7) { Evidence = evidence },
+        Response = new ResponseMetadata(1, 1, revision, 7) { Evidence = evidence },
     };
 
     public void Dispose()

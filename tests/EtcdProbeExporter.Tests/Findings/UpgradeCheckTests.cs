@@ -13,15 +13,15 @@ namespace EtcdProbeExporter.Tests.Findings;
 public sealed class UpgradeCheckTests
 {
     [Fact]
-    public void A_healthy_cluster_on_a_good_release_is_ready_and_its_leader_goes_last()
+    public void Healthy_cluster_on_a_good_release_is_ready_and_the_leader_is_upgraded_last()
     {
-        var plan = Plan(Cluster("3.6.11"), "3.7");
+        var plan = CreatePlan(CreateCluster("3.6.11"), "3.7");
 
-        plan.First.Should().BeEmpty();
-        plan.Sentence.Should().Be(
+        plan.Blockers.Should().BeEmpty();
+        plan.Summary.Should().Be(
             "The cluster is ready to upgrade to etcd 3.7 (use 3.7.4 or later). Save a snapshot, then upgrade m2, m3 and m1 in that order, "
             + "with the leader last. Wait for each member to become healthy before you continue.");
-        plan.Guide.Should().Be("https://etcd.io/docs/v3.7/upgrades/upgrade_3_7/");
+        plan.GuideUrl.Should().Be("https://etcd.io/docs/v3.7/upgrades/upgrade_3_7/");
     }
 
     [Theory]
@@ -36,36 +36,37 @@ public sealed class UpgradeCheckTests
     [InlineData("3.6.10", "3.7.4", "m1, m2 and m3 run etcd 3.6.10, which has known*. Upgrade to 3.6.11 or later first")]
     [InlineData("3.6.11", "3.7.3", "etcd 3.7.3 has known bugs (a member fails to start if its WAL*). Use 3.7.4 or later")]
     [InlineData("3.5.32", "3.7", "members run 3.5, and etcd must*Upgrade to 3.6 (3.6.11 or later), then to 3.7 (3.7.4 or later)*")]
-    public void What_is_known_of_the_releases_on_the_way_comes_first(string from, string to, string first) =>
-        string.Join('|', Plan(Cluster(from), to).First.Select(point => point.Text).DefaultIfEmpty("ready")).Should().Match(first);
+    public void Known_issues_on_the_upgrade_path_are_blockers(string from, string to, string expectedBlocker) =>
+        string.Join('|', CreatePlan(CreateCluster(from), to).Blockers.Select(advice => advice.Text).DefaultIfEmpty("ready")).Should()
+            .Match(expectedBlocker);
 
     /// <summary>Each pair of releases is either rejected or gets a plan that advances one minor version at a time.</summary>
     [Fact]
-    public void Every_pair_of_releases_has_an_answer()
+    public void Every_pair_of_releases_is_rejected_or_gets_a_valid_plan()
     {
-        var releases = UpgradeTarget.Known
+        var releases = UpgradeTarget.SupportedVersions
             .SelectMany(minor => Enumerable.Range(0, 40).Select(patch => new Version(minor.Major, minor.Minor, patch))).ToList();
         foreach (var from in releases)
         {
-            var status = Cluster(from.ToString());
-            foreach (var to in releases.Where((_, i) => i % 3 == 0).Concat(UpgradeTarget.Known))
+            var state = CreateCluster(from.ToString());
+            foreach (var to in releases.Where((_, i) => i % 3 == 0).Concat(UpgradeTarget.SupportedVersions))
             {
-                var refusal = UpgradeCheck.Refusal(status, to);
-                var isUp = to.Build < 0 ? to > UpgradeTarget.Minor(from) : to > from;
-                (refusal is null).Should().Be(isUp, $"{from} to {to}");
-                if (!isUp)
+                var error = UpgradeCheck.ValidateTarget(state, to);
+                var isUpgrade = to.Build < 0 ? to > UpgradeTarget.ToMinorVersion(from) : to > from;
+                (error is null).Should().Be(isUpgrade, $"{from} to {to}");
+                if (!isUpgrade)
                 {
                     continue;
                 }
 
-                var plan = UpgradeCheck.Of(status, to, hasAuth: false);
-                plan.Install.Should().BeGreaterThan(from);
-                (plan.Install.Minor - from.Minor).Should().BeInRange(0, 1, "etcd is upgraded one minor version at a time");
-                plan.Order.Should().HaveCount(3).And.EndWith("m1");
+                var plan = UpgradeCheck.CreatePlan(state, to, hasAuth: false);
+                plan.ReleaseToInstall.Should().BeGreaterThan(from);
+                (plan.ReleaseToInstall.Minor - from.Minor).Should().BeInRange(0, 1, "etcd is upgraded one minor version at a time");
+                plan.MemberOrder.Should().HaveCount(3).And.EndWith("m1");
                 if (plan.IsReady)
                 {
-                    plan.Install.Minor.Should().Be(to.Minor, $"{from} to {to}");
-                    EtcdReleaseNotes.Of(plan.Install, ReleaseMatter.LosesData).Should().BeEmpty();
+                    plan.ReleaseToInstall.Minor.Should().Be(to.Minor, $"{from} to {to}");
+                    EtcdReleaseNotes.Find(plan.ReleaseToInstall, ReleaseNoteKind.DataLoss).Should().BeEmpty();
                 }
             }
         }
@@ -75,19 +76,19 @@ public sealed class UpgradeCheckTests
     [InlineData("3.6.16", "3.6", "m1, m2 and m3 run etcd 3.6.16 already. Valid targets are 3.7 and later patch releases of 3.6")]
     [InlineData("3.6.16", "3.6.16", "m1, m2 and m3 run etcd 3.6.16 already. Valid targets are 3.7 and later patch releases of 3.6")]
     [InlineData("3.7.3", "3.6", "m1, m2 and m3 run etcd 3.7.3, which is newer. Valid targets are later patch releases of 3.7")]
-    public void A_release_that_is_no_upgrade_is_refused_with_those_that_are(string from, string to, string refusal) =>
-        UpgradeCheck.Refusal(Cluster(from), Version.Parse(to)).Should().Be(refusal);
+    public void Target_that_is_not_an_upgrade_is_rejected_with_the_valid_targets(string from, string to, string error) =>
+        UpgradeCheck.ValidateTarget(CreateCluster(from), Version.Parse(to)).Should().Be(error);
 
     [Fact]
-    public void An_upgrade_that_was_begun_goes_on_with_the_members_that_are_left()
+    public void Upgrade_in_progress_continues_with_the_remaining_members()
     {
-        var status = Cluster("3.5.32", (3, s => s with { Version = "3.6.16", StorageVersion = "3.5.0" }));
+        var state = CreateCluster("3.5.32", (3, s => s with { Version = "3.6.16", StorageVersion = "3.5.0" }));
 
-        UpgradeCheck.Refusal(status, new Version(3, 6)).Should().BeNull();
-        var plan = Plan(status, "3.6");
+        UpgradeCheck.ValidateTarget(state, new Version(3, 6)).Should().BeNull();
+        var plan = CreatePlan(state, "3.6");
         plan.IsReady.Should().BeTrue();
-        plan.Order.Should().Equal("m2", "m1");
-        plan.Points.Should().ContainSingle(p => p.Text == "an upgrade is in progress: m1 and m2 run etcd 3.5.32, m3 runs etcd 3.6.16");
+        plan.MemberOrder.Should().Equal("m2", "m1");
+        plan.Advice.Should().ContainSingle(p => p.Text == "an upgrade is in progress: m1 and m2 run etcd 3.5.32, m3 runs etcd 3.6.16");
     }
 
     /// <summary>Each condition on its own is the only blocker.</summary>
@@ -97,9 +98,9 @@ public sealed class UpgradeCheckTests
     [InlineData("full", "the database of m2 uses 97% of its quota, *")]
     [InlineData("downgrade", "a downgrade to etcd 3.5.0 is in progress. *")]
     [InlineData("storage", "the storage version of m2 is still 3.5.0, so the previous upgrade has not finished. *")]
-    public void What_a_member_says_can_stand_in_the_way(string what, string first)
+    public void Problem_in_a_member_status_blocks_the_upgrade(string condition, string expectedBlocker)
     {
-        var status = Cluster("3.6.16", (2, s => what switch
+        var state = CreateCluster("3.6.16", (2, s => condition switch
         {
             "nospace" => s with { Alarms = [new MemberAlarm(AlarmKind.NoSpace, 2)] },
             "corrupt" => s with { Alarms = [new MemberAlarm(AlarmKind.Corrupt, 2)] },
@@ -108,35 +109,35 @@ public sealed class UpgradeCheckTests
             _ => s with { StorageVersion = "3.5.0" },
         }));
 
-        Plan(status, "3.7").First.Should().ContainSingle().Which.Text.Should().Match(first);
+        CreatePlan(state, "3.7").Blockers.Should().ContainSingle().Which.Text.Should().Match(expectedBlocker);
     }
 
     [Theory]
     [InlineData("quota", "the database of m2 uses 85% of its quota, *")]
     [InlineData("empty", "the database of m2 is mostly free space. *")]
-    public void What_only_deserves_a_look_stops_no_upgrade(string what, string look)
+    public void Database_size_note_does_not_block_the_upgrade(string condition, string expectedNote)
     {
-        var plan = Plan(
-            Cluster("3.6.16", (2, s => what == "quota" ? s with { DbSize = 85, DbSizeQuota = 100 }
+        var plan = CreatePlan(
+            CreateCluster("3.6.16", (2, s => condition == "quota" ? s with { DbSize = 85, DbSizeQuota = 100 }
                 : s with { DbSize = 1_000_000_000, DbSizeInUse = 100_000_000 })),
             "3.7");
 
         plan.IsReady.Should().BeTrue();
-        plan.Points[0].Text.Should().Match(look);
+        plan.Advice[0].Text.Should().Match(expectedNote);
     }
 
     [Fact]
-    public void A_member_that_is_away_comes_first()
+    public void Unreachable_member_blocks_the_upgrade()
     {
         ProbeOperation[] all = [ProbeOperation.Put, ProbeOperation.Get, ProbeOperation.GetLocal, ProbeOperation.Status];
-        var report = Reported.Cluster(
+        var snapshot = TestClusters.CreateState(
         [
-            Reported.Endpoint(1, Told.Status(1, 1) with { Version = "3.6.16" }),
-            Reported.Endpoint(2, Told.Status(2, 1) with { Version = "3.6.16" }),
-            Reported.Endpoint(3, null, 3, [.. all.Select(o => (o, FailureReason.Connect, "connection refused"))]),
+            TestClusters.CreateEndpoint(1, TestMembers.Status(1, 1) with { Version = "3.6.16" }),
+            TestClusters.CreateEndpoint(2, TestMembers.Status(2, 1) with { Version = "3.6.16" }),
+            TestClusters.CreateEndpoint(3, null, 3, [.. all.Select(o => (o, FailureReason.Connect, "connection refused"))]),
         ]);
 
-        Plan(Diagnosis.Of(report), "3.7").First.Should().ContainSingle().Which.Text
+        CreatePlan(Diagnosis.Diagnose(snapshot), "3.7").Blockers.Should().ContainSingle().Which.Text
             .Should().Be("m3:2379 (m3) is unhealthy (unreachable), and an upgrade takes another member offline. Bring it back first");
     }
 
@@ -144,30 +145,33 @@ public sealed class UpgradeCheckTests
     [InlineData("3.5.32", "3.6", true)]
     [InlineData("3.6.16", "3.7", false)]
     [InlineData("3.5.30", "3.5.36", false)]
-    public void A_learner_is_in_the_way_of_3_6_alone(string from, string to, bool comesFirst)
+    public void Learner_blocks_only_the_upgrade_to_3_6(string from, string to, bool isBlocker)
     {
         var endpoints = new ulong[] { 1, 2, 3, 4 }.Select(n =>
-            Reported.Endpoint((int)n, Told.Status(n, 1, learner: n == 4) with { Version = from }, 4) with { Members = Told.List(4, 4) });
+            TestClusters.CreateEndpoint((int)n, TestMembers.Status(n, 1, learner: n == 4) with { Version = from }, 4) with
+            {
+                Members = TestMembers.MemberList(4, 4),
+            });
 
-        var plan = Plan(Diagnosis.Of(Reported.Cluster([.. endpoints])), to);
+        var plan = CreatePlan(Diagnosis.Diagnose(TestClusters.CreateState([.. endpoints])), to);
 
-        plan.Points.Should().ContainSingle(p => p.Text.StartsWith("m4 is still a learner", StringComparison.Ordinal))
-            .Which.ComesFirst.Should().Be(comesFirst);
-        plan.IsReady.Should().Be(!comesFirst);
+        plan.Advice.Should().ContainSingle(p => p.Text.StartsWith("m4 is still a learner", StringComparison.Ordinal))
+            .Which.IsBlocker.Should().Be(isBlocker);
+        plan.IsReady.Should().Be(!isBlocker);
     }
 
     /// <summary>Anything that makes <c>check</c> report an unhealthy cluster also blocks an upgrade.</summary>
     [Fact]
-    public void A_cluster_that_is_not_well_is_never_ready()
+    public void Unhealthy_cluster_is_never_ready()
     {
-        var hung = Diagnosis.Of(Reported.HungLeader());
-        var other = Cluster("3.6.16") with
+        var hung = Diagnosis.Diagnose(TestClusters.HungLeader());
+        var other = CreateCluster("3.6.16") with
         {
             Findings = [new Finding(Severity.Critical, null, "a guarantee was violated", "EtcdConsistencyViolation")],
         };
 
-        Plan(hung, "3.5.30").First.Select(p => p.Text).Should().ContainMatch("m1:2379 (m1) is unhealthy (write_stalled), *");
-        Plan(other, "3.7").First.Should().ContainSingle().Which.Text
+        CreatePlan(hung, "3.5.30").Blockers.Select(p => p.Text).Should().ContainMatch("m1:2379 (m1) is unhealthy (write_stalled), *");
+        CreatePlan(other, "3.7").Blockers.Should().ContainSingle().Which.Text
             .Should().Be("the cluster is unhealthy (a guarantee was violated). Fix that first");
     }
 
@@ -175,51 +179,54 @@ public sealed class UpgradeCheckTests
     [InlineData(true, true)]
     [InlineData(null, false)]
     [InlineData(false, null)]
-    public void Members_of_3_4_with_auth_cannot_be_upgraded_one_by_one(bool? hasAuth, bool? comesFirst)
+    public void Rolling_upgrade_from_3_4_is_blocked_when_auth_is_enabled(bool? hasAuth, bool? isBlocker)
     {
-        var plan = UpgradeCheck.Of(Cluster("3.4.44"), new Version(3, 5), hasAuth);
+        var plan = UpgradeCheck.CreatePlan(CreateCluster("3.4.44"), new Version(3, 5), hasAuth);
 
-        plan.Points.Where(p => p.Text.Contains("with auth enabled", StringComparison.Ordinal)).Select(p => (bool?)p.ComesFirst)
-            .Should().Equal(comesFirst is null ? [] : [comesFirst]);
+        plan.Advice.Where(p => p.Text.Contains("with auth enabled", StringComparison.Ordinal)).Select(p => (bool?)p.IsBlocker)
+            .Should().Equal(isBlocker is null ? [] : [isBlocker]);
     }
 
     [Fact]
-    public void With_auth_the_first_releases_of_3_6_tell_less()
+    public void Early_3_6_release_with_auth_adds_a_note_that_status_requires_root()
     {
-        var plan = UpgradeCheck.Of(Cluster("3.5.32"), new Version(3, 6), hasAuth: true);
-        var later = UpgradeCheck.Of(Cluster("3.5.32"), new Version(3, 6, 12), hasAuth: true);
+        var plan = UpgradeCheck.CreatePlan(CreateCluster("3.5.32"), new Version(3, 6), hasAuth: true);
+        var later = UpgradeCheck.CreatePlan(CreateCluster("3.5.32"), new Version(3, 6, 12), hasAuth: true);
 
         plan.IsReady.Should().BeTrue();
-        plan.Points.Select(p => p.Text).Should()
+        plan.Advice.Select(p => p.Text).Should()
             .ContainMatch("etcd 3.6.0 to 3.6.11: with auth enabled, only root can request member status*");
-        later.Points.Should().HaveCount(plan.Points.Count - 1);
+        later.Advice.Should().HaveCount(plan.Advice.Count - 1);
     }
 
     [Fact]
-    public void The_exit_code_says_whether_something_must_be_done_first()
+    public void Exit_code_depends_only_on_blockers()
     {
-        var ready = Cluster("3.6.16") with { Findings = [new Finding(Severity.Warning, null, "expires soon", "EtcdCertificateExpiring")] };
+        var ready = CreateCluster("3.6.16") with
+        {
+            Findings = [new Finding(Severity.Warning, null, "expires soon", "EtcdCertificateExpiring")],
+        };
 
-        CheckRound.ExitCodeOf([With(ready, "3.7")], FailOn.Warning).Should().Be(0);
-        CheckRound.ExitCodeOf([With(ready, "3.7"), With(Cluster("3.6.2"), "3.7")], FailOn.Critical).Should().Be(1);
+        CheckRunner.GetExitCode([WithPlan(ready, "3.7")], FailOn.Warning).Should().Be(0);
+        CheckRunner.GetExitCode([WithPlan(ready, "3.7"), WithPlan(CreateCluster("3.6.2"), "3.7")], FailOn.Critical).Should().Be(1);
     }
 
     /// <summary>An exporter that has not been updated for a year must not report "ready" without a caveat.</summary>
     [Theory]
     [InlineData(179, "the built-in etcd release notes were last updated on 2026-10-22. See the etcd changelog for later releases")]
     [InlineData(400, "the built-in etcd release notes were last updated on 2026-10-22, 13 months ago, and may be out of date. *")]
-    public void It_says_of_which_day_it_is(int days, string text)
+    public void Plan_reports_the_date_of_the_release_notes_and_warns_when_they_are_old(int days, string text)
     {
-        var status = Cluster("3.6.16");
-        var later = new DateTimeOffset(EtcdReleaseNotes.AsOf, default, TimeSpan.Zero).AddDays(days);
+        var state = CreateCluster("3.6.16");
+        var later = new DateTimeOffset(EtcdReleaseNotes.LastUpdated, default, TimeSpan.Zero).AddDays(days);
 
-        Plan(status with { Probes = status.Probes with { TakenAt = later } }, "3.7").Points[^1].Text.Should().Match(text);
+        CreatePlan(state with { Probes = state.Probes with { TakenAtUtc = later } }, "3.7").Advice[^1].Text.Should().Match(text);
     }
 
     [Fact]
-    public void It_reads_like_this()
+    public void Text_output_shows_the_summary_blockers_and_notes()
     {
-        var text = StatusText.Of(With(Cluster("3.6.2"), "3.7"), colour: false);
+        var text = StatusTextFormatter.Format(WithPlan(CreateCluster("3.6.2"), "3.7"), useColor: false);
 
         text[..text.IndexOf("ENDPOINT", StringComparison.Ordinal)].Should().Be(
             """
@@ -241,21 +248,21 @@ public sealed class UpgradeCheckTests
             """);
     }
 
-    private static Round With(Round status, string target) => status with { Upgrade = Plan(status, target) };
+    private static ClusterState WithPlan(ClusterState state, string target) => state with { Upgrade = CreatePlan(state, target) };
 
-    private static UpgradePlan Plan(Round status, string target) =>
-        UpgradeCheck.Of(status, Version.Parse(target), hasAuth: false);
+    private static UpgradePlan CreatePlan(ClusterState state, string target) =>
+        UpgradeCheck.CreatePlan(state, Version.Parse(target), hasAuth: false);
 
     /// <summary>Creates a three-member cluster on one release, with m1 as the leader and optional status overrides.</summary>
-    private static Round Cluster(string release, params (int Number, Func<MemberStatus, MemberStatus> Says)[] others)
+    private static ClusterState CreateCluster(string release, params (int Number, Func<MemberStatus, MemberStatus> Modify)[] overrides)
     {
-        var report = Reported.Cluster([.. Enumerable.Range(1, 3).Select(n => Reported.Endpoint(n, Of(n)))]);
-        return Diagnosis.Of(report);
+        var snapshot = TestClusters.CreateState([.. Enumerable.Range(1, 3).Select(n => TestClusters.CreateEndpoint(n, CreateStatus(n)))]);
+        return Diagnosis.Diagnose(snapshot);
 
-        MemberStatus Of(int number)
+        MemberStatus CreateStatus(int number)
         {
-            var status = Told.Status((ulong)number, 1) with { Version = release };
-            return Array.Find(others, o => o.Number == number).Says is { } says ? says(status) : status;
+            var memberStatus = TestMembers.Status((ulong)number, 1) with { Version = release };
+            return Array.Find(overrides, o => o.Number == number).Modify is { } modify ? modify(memberStatus) : memberStatus;
         }
     }
 }

@@ -11,20 +11,20 @@ namespace EtcdProbeExporter.Tests.Findings;
 /// Feeds one cluster state per simulated second to a <see cref="ClusterHistory"/>. The probe interval is one second, so an incident closes
 /// after ten healthy seconds.
 /// </summary>
-internal sealed class WatchedRounds
+internal sealed class HistoryRecorder
 {
-    private readonly ManualTime _time = new();
-    private DateTimeOffset _at = Reported.Now;
+    private readonly ManualTimeProvider _time = new();
+    private DateTimeOffset _at = TestClusters.Now;
 
-    public WatchedRounds(JournalContent? past = null)
+    public HistoryRecorder(JournalContent? restored = null)
     {
         History = new ClusterHistory("prod", _time, Lines.Add);
-        if (past is not null)
+        if (restored is not null)
         {
-            History.Restore(past.Events, past.Incidents, past.LastSeen!.Value);
+            History.Restore(restored.Events, restored.Incidents, restored.LastSeen!.Value);
         }
 
-        History.Begin(new ProbeConfiguration { Interval = TimeSpan.FromSeconds(1) });
+        History.Start(new ProbeConfiguration { Interval = TimeSpan.FromSeconds(1) });
     }
 
     public ClusterHistory History { get; }
@@ -32,61 +32,62 @@ internal sealed class WatchedRounds
     public List<JournalLine> Lines { get; } = [];
 
     /// <summary>The latest cluster state, as returned by the history.</summary>
-    public Round? Last { get; private set; }
+    public ClusterState? LatestState { get; private set; }
 
-    public Incident Newest => History.Incidents[^1];
+    public Incident LatestIncident => History.Incidents[^1];
 
     /// <summary>
     /// Whether each evaluation gets probe results that have just completed. Otherwise the results keep their original timestamps.
     /// </summary>
-    public bool AreNew { get; init; }
+    public bool UsesFreshResults { get; init; }
 
-    public IEnumerable<string> Texts => History.Events.Select(e => e.Text);
+    public IEnumerable<string> EventTexts => History.Events.Select(e => e.Text);
 
-    /// <param name="report">The cluster state to record.</param>
-    /// <param name="rounds">The number of evaluations.</param>
-    /// <param name="every">The number of seconds that pass before each evaluation.</param>
-    public void Watch(Round report, int rounds = 1, double every = 1)
+    /// <param name="state">The cluster state to record.</param>
+    /// <param name="count">The number of evaluations.</param>
+    /// <param name="intervalSeconds">The number of seconds that pass before each evaluation.</param>
+    public void Record(ClusterState state, int count = 1, double intervalSeconds = 1)
     {
-        for (var i = 0; i < rounds; i++)
+        for (var i = 0; i < count; i++)
         {
-            _time.Advance(TimeSpan.FromSeconds(every));
-            _at = _at.AddSeconds(every);
-            var found = !AreNew ? report
-                : report with { Endpoints = [.. report.Endpoints.Select(e => e with { Probes = Ended(e.Probes) })] };
-            Last = History.After(found with { Probes = report.Probes with { TakenAt = _at } });
+            _time.Advance(TimeSpan.FromSeconds(intervalSeconds));
+            _at = _at.AddSeconds(intervalSeconds);
+            var current = !UsesFreshResults ? state
+                : state with { Endpoints = [.. state.Endpoints.Select(e => e with { Probes = WithFreshResults(e.Probes) })] };
+            LatestState = History.Update(current with { Probes = state.Probes with { TakenAtUtc = _at } });
         }
     }
 
-    public void Pass(TimeSpan time) => _at += time;
+    public void AdvanceWallClock(TimeSpan time) => _at += time;
 
-    public void Write(double seconds, FailureReason? failure = null) => History.Happened(null, new ProbeEvent.Finished(new ProbeResult
+    public void ReportPut(double seconds, FailureReason? failure = null) =>
+        History.OnProbeEvent(null, new ProbeEvent.Finished(new ProbeResult
     {
         Operation = ProbeOperation.Put,
-        EndedAt = _at,
+        EndedAtUtc = _at,
         Duration = TimeSpan.FromSeconds(seconds),
         Failure = failure,
         Detail = "",
     }));
 
     /// <summary>Creates a three-member cluster in which the members with the given numbers refuse connections.</summary>
-    public static Round Down(ulong leader, params int[] down)
+    public static ClusterState CreateCluster(ulong leader, params int[] down)
     {
         var endpoints = Enumerable.Range(1, 3).Select(i => down.Contains(i)
-            ? Refusing(i)
-            : Reported.Endpoint(i, Told.Status((ulong)i, leader), 3, leader == 0 ? NoLeader : [])).ToList();
-        return Reported.Cluster(endpoints, writable: leader != 0, cluster: leader == 0 ? FailureReason.NoLeader : null);
+            ? CreateRefusingEndpoint(i)
+            : TestClusters.CreateEndpoint(i, TestMembers.Status((ulong)i, leader), 3, leader == 0 ? NoLeaderFailures : [])).ToList();
+        return TestClusters.CreateState(endpoints, writable: leader != 0, clusterFailure: leader == 0 ? FailureReason.NoLeader : null);
     }
 
-    private EndpointSnapshot Ended(EndpointSnapshot endpoint) => endpoint with
+    private EndpointSnapshot WithFreshResults(EndpointSnapshot endpoint) => endpoint with
     {
-        Operations = [.. endpoint.Operations.Select(o => o with { Last = o.Last!.Value with { EndedAt = _at } })],
+        Operations = [.. endpoint.Operations.Select(o => o with { Last = o.Last!.Value with { EndedAtUtc = _at } })],
     };
 
-    private static readonly (ProbeOperation, FailureReason, string)[] NoLeader =
+    private static readonly (ProbeOperation, FailureReason, string)[] NoLeaderFailures =
         [(ProbeOperation.Put, FailureReason.NoLeader, "no leader"), (ProbeOperation.Get, FailureReason.NoLeader, "no leader")];
 
-    private static EndpointSnapshot Refusing(int number) => Reported.Endpoint(
+    private static EndpointSnapshot CreateRefusingEndpoint(int number) => TestClusters.CreateEndpoint(
         number, null, 3,
         [
             .. new[] { ProbeOperation.Put, ProbeOperation.Get, ProbeOperation.GetLocal, ProbeOperation.Status }

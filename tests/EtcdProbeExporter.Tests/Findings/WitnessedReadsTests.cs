@@ -9,44 +9,44 @@ using EtcdProbeExporter.Verdicts.Consensus;
 namespace EtcdProbeExporter.Tests.Findings;
 
 /// <summary>Tests that probe responses are checked for consistency with earlier responses.</summary>
-public sealed class WitnessedReadsTests
+public sealed class ProbeConsistencyTests
 {
     private static readonly EndpointAddress Endpoint = new("http", "m1", 2379);
 
-    private readonly RoundJudge _judge = new(TimeSpan.FromSeconds(3));
+    private readonly ClusterEvaluator _evaluator = new(TimeSpan.FromSeconds(3));
 
     [Fact]
-    public void A_read_that_misses_an_acknowledged_write_is_noticed()
+    public void Read_that_misses_an_acknowledged_write_is_a_violation()
     {
-        Round(at: 0).Should().BeEmpty();
+        Evaluate(at: 0).Should().BeEmpty();
 
-        _judge.Happened(Endpoint, new ProbeEvent.Finished(Answered(ProbeOperation.Put, revision: 10, at: 1)));
-        _judge.Happened(Endpoint, new ProbeEvent.Finished(Answered(ProbeOperation.Get, revision: 9, at: 2)));
+        _evaluator.OnProbeEvent(Endpoint, new ProbeEvent.Finished(CreateResult(ProbeOperation.Put, revision: 10, at: 1)));
+        _evaluator.OnProbeEvent(Endpoint, new ProbeEvent.Finished(CreateResult(ProbeOperation.Get, revision: 9, at: 2)));
 
-        Round(at: 3).Should().Equal(ViolationKind.StaleLinearizableRead);
+        Evaluate(at: 3).Should().Equal(ViolationKind.StaleLinearizableRead);
     }
 
-    private IEnumerable<ViolationKind> Round(double at)
+    private IEnumerable<ViolationKind> Evaluate(double at)
     {
-        var status = Told.Status(1, 1);
-        var endpoint = Reported.Endpoint(1, status, 1) with
+        var status = TestMembers.Status(1, 1);
+        var endpoint = TestClusters.CreateEndpoint(1, status, 1) with
         {
-            Sample = new MemberSample("m1:2379", status, TimeSpan.FromSeconds(at), TimeSpan.FromSeconds(at + 0.1)),
+            Sample = new StatusSample("m1:2379", status, TimeSpan.FromSeconds(at), TimeSpan.FromSeconds(at + 0.1)),
         };
-        return _judge.Judge(
-            Reported.Snapshot([endpoint]) with { ClusterId = Told.ClusterId },
-            TimeSpan.FromSeconds(at + 0.2)).News.Violations.Select(v => v.Kind);
+        return _evaluator.Evaluate(
+            TestClusters.CreateSnapshot([endpoint]) with { ClusterId = TestMembers.ClusterId },
+            TimeSpan.FromSeconds(at + 0.2)).Changes.Violations.Select(v => v.Kind);
     }
 
-    private static ProbeResult Answered(ProbeOperation operation, long revision, double at) => new()
+    private static ProbeResult CreateResult(ProbeOperation operation, long revision, double at) => new()
     {
         Operation = operation,
-        EndedAt = Reported.Now,
-        Sent = TimeSpan.FromSeconds(at),
+        EndedAtUtc = TestClusters.Now,
+        SentAt = TimeSpan.FromSeconds(at),
         Duration = TimeSpan.FromMilliseconds(100),
         Failure = null,
         Detail = "",
-        Answer = new ResponseFacts(Told.ClusterId, 1, revision, 2)
+        Response = new ResponseMetadata(TestMembers.ClusterId, 1, revision, 2)
         {
             Evidence = new KeyEvidence("k", operation == ProbeOperation.Put ? null : revision),
         },

@@ -4,25 +4,25 @@ using EtcdProbeExporter.Web;
 namespace EtcdProbeExporter.Tests.Fuzzing;
 
 /// <summary>The text of a scrape is written in chunks that can end at any byte.</summary>
-public sealed class CanonicalBoundsFuzzTests
+public sealed class BucketBoundNormalizingStreamFuzzTests
 {
     [Fact]
-    public void Bounds_are_written_in_one_way_wherever_the_text_was_cut() => Fuzz.Run(2000, random =>
+    public void Bucket_bounds_are_normalized_regardless_of_chunk_boundaries() => Fuzz.Run(2000, random =>
     {
-        var lines = Enumerable.Range(0, random.Next(1, 12)).Select(_ => Line(random)).ToList();
-        var pieces = random.Cut(Encoding.UTF8.GetBytes(string.Concat(lines.Select(line => line.Library + "\n"))));
+        var lines = Enumerable.Range(0, random.Next(1, 12)).Select(_ => GenerateLine(random)).ToList();
+        var chunks = random.SplitRandomly(Encoding.UTF8.GetBytes(string.Concat(lines.Select(line => line.Input + "\n"))));
 
         using var output = new MemoryStream();
-        using var text = new CanonicalBounds(output);
-        foreach (var piece in pieces)
+        using var stream = new BucketBoundNormalizingStream(output);
+        foreach (var chunk in chunks)
         {
-            text.Write(piece.Span);
+            stream.Write(chunk.Span);
         }
 
         Encoding.UTF8.GetString(output.ToArray()).Should().Be(string.Concat(lines.Select(line => line.Expected + "\n")));
     });
 
-    private static (string Library, string Expected) Line(Random random)
+    private static (string Input, string Expected) GenerateLine(Random random)
     {
         var number = random.Next(30);
         return random.Next(5) switch
@@ -30,10 +30,10 @@ public sealed class CanonicalBoundsFuzzTests
             0 => ("", ""),
             1 => ($"h_bucket{{role=\"5\",le=\"{number}\"}} 1", $"h_bucket{{role=\"5\",le=\"{number}.0\"}} 1"),
             2 => ($"h_bucket{{le=\"{number}\"}} 1", $"h_bucket{{le=\"{number}.0\"}} 1"),
-            3 => Same($"h_bucket{{le=\"{number}.5\"}} {number}"),
-            _ => Same($"c_total{{role=\"{new string('x', random.Next(90))}\"}} {number}"),
+            3 => Unchanged($"h_bucket{{le=\"{number}.5\"}} {number}"),
+            _ => Unchanged($"c_total{{role=\"{new string('x', random.Next(90))}\"}} {number}"),
         };
 
-        static (string, string) Same(string line) => (line, line);
+        static (string, string) Unchanged(string line) => (line, line);
     }
 }

@@ -6,7 +6,7 @@ namespace EtcdProbeExporter.Tests.Fuzzing;
 /// <summary>Any input must produce either a configuration or errors, and a printed configuration must round-trip.</summary>
 public sealed class ConfigurationFuzzTests
 {
-    private static readonly string[] Files =
+    private static readonly string[] SeedFiles =
     [
         "clusters:\n  - name: prod\n    endpoints: [https://10.90.4.97:2379, {url: https://b:2379, metrics_url: 'http://b:2381'}]\n    "
             + "discover: true\n"
@@ -17,7 +17,7 @@ public sealed class ConfigurationFuzzTests
         "clusters:\n- endpoints:\n  - a:1\n  - \"[::1]:2\"\n- name: &n \"b \\u263a\"\n  endpoints: ['c:3']\n  probe:\n    write: commit\n",
     ];
 
-    private static readonly string[] Pieces =
+    private static readonly string[] Fragments =
     [
         "\n", "\n  ", "\t", ": ", "- ", "[", "]", "{", "}", ", ", "&a ", "*a", "*n", "!!str ", "!x ", "? ", "|\n", ">-\n", "---\n", "...\n",
         "%YAML 1.1\n", "<<: ", "null", "~",
@@ -27,11 +27,11 @@ public sealed class ConfigurationFuzzTests
     ];
 
     [Fact]
-    public void Any_text_is_a_configuration_or_has_reasons() => Fuzz.Run(40_000, random =>
+    public void Mutated_file_yields_errors_or_a_configuration_that_round_trips() => Fuzz.Run(40_000, random =>
     {
-        var yaml = random.Mutated(Files[random.Next(Files.Length)], Pieces);
+        var yaml = random.Mutate(SeedFiles[random.Next(SeedFiles.Length)], Fragments);
 
-        var result = Loading.Load(yaml: yaml);
+        var result = TestConfigurationLoader.Load(yaml: yaml);
 
         if (result.IsValid == result.Errors.Count > 0)
         {
@@ -40,32 +40,32 @@ public sealed class ConfigurationFuzzTests
 
         if (result.Configuration is { } configuration)
         {
-            var printed = EffectiveConfiguration.Print(configuration);
-            var again = Loading.Load(yaml: printed);
-            if (again.Configuration is null || EffectiveConfiguration.Print(again.Configuration) != printed)
+            var printed = EffectiveConfiguration.Format(configuration);
+            var reloaded = TestConfigurationLoader.Load(yaml: printed);
+            if (reloaded.Configuration is null || EffectiveConfiguration.Format(reloaded.Configuration) != printed)
             {
                 throw new InvalidOperationException(
-                    $"the printed configuration does not round-trip: {string.Join("; ", again.Errors)}\n{printed}\n{yaml}");
+                    $"the printed configuration does not round-trip: {string.Join("; ", reloaded.Errors)}\n{printed}\n{yaml}");
             }
         }
     });
 
     /// <summary>The web configuration file is read while requests are waiting, so reading it must never throw.</summary>
     [Fact]
-    public void Any_text_is_a_web_configuration_or_has_reasons() => Fuzz.Run(5_000, random =>
+    public void Mutated_web_configuration_never_throws() => Fuzz.Run(5_000, random =>
     {
-        const string good = """
+        const string valid = """
             tls_server_config: { cert_file: /pki/c, key_file: /pki/k, client_auth_type: RequestClientCert, cipher_suites: [a] }
             http_server_config: { http2: no, headers: { X-Frame-Options: deny } }
             basic_auth_users:
               alice: $2y$05$abcdefghijklmnopqrstuuOQiyCxlgf/oeuTqixKmWdcYUh4Hjl0a
             """;
         var errors = new ConfigurationErrors();
-        var text = random.Mutated(good, Pieces);
+        var text = random.Mutate(valid, Fragments);
 
         WebConfigFile.Read(
-            new Written("/web.yml", new Origin("")),
-            new NamedFiles(path => path == "/web.yml" ? text : Loading.Files(null)(path), errors));
+            new RawSetting("/web.yml", new SettingOrigin("")),
+            new SettingFileReader(path => path == "/web.yml" ? text : TestConfigurationLoader.CreateFileReader(null)(path), errors));
     });
 
     [Theory]
@@ -73,23 +73,23 @@ public sealed class ConfigurationFuzzTests
     [InlineData("{a: ")]
     [InlineData("- ")]
     [InlineData("? ")]
-    public void A_file_nested_without_end_is_refused(string level) =>
-        Loading.Load(yaml: string.Concat(Enumerable.Repeat(level, 100_000))).Errors.Should().NotBeEmpty();
+    public void Deeply_nested_file_is_rejected(string level) =>
+        TestConfigurationLoader.Load(yaml: string.Concat(Enumerable.Repeat(level, 100_000))).Errors.Should().NotBeEmpty();
 
     [Fact]
-    public void Any_flag_is_a_value_or_has_reasons() => Fuzz.Run(60_000, random =>
+    public void Mutated_flags_yield_either_a_configuration_or_errors() => Fuzz.Run(60_000, random =>
     {
-        string Near(string good) => random.Next(3) == 0 ? random.Mutated(good, Pieces) : good;
-        var result = Loading.Load(new Flags
+        string MaybeMutate(string valid) => random.Next(3) == 0 ? random.Mutate(valid, Fragments) : valid;
+        var result = TestConfigurationLoader.Load(new Flags
         {
-            { "--endpoints", Near("a:1,https://[::1]:2") },
-            { "--user", Near("u:p") },
-            { "--web.listen-address", Near("127.0.0.1:1") },
-            { "--web.telemetry-path", Near("/m") },
-            { "--web.external-url", Near("https://mon.example/etcd-probe") },
-            { "--probe.interval", Near("5s") },
-            { "--probe.timeout", Near("1m30s") },
-            { "--log.level", Near("info") },
+            { "--endpoints", MaybeMutate("a:1,https://[::1]:2") },
+            { "--user", MaybeMutate("u:p") },
+            { "--web.listen-address", MaybeMutate("127.0.0.1:1") },
+            { "--web.telemetry-path", MaybeMutate("/m") },
+            { "--web.external-url", MaybeMutate("https://mon.example/etcd-probe") },
+            { "--probe.interval", MaybeMutate("5s") },
+            { "--probe.timeout", MaybeMutate("1m30s") },
+            { "--log.level", MaybeMutate("info") },
         });
 
         if (result.IsValid == result.Errors.Count > 0)

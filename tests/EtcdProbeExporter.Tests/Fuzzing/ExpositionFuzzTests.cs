@@ -11,7 +11,7 @@ namespace EtcdProbeExporter.Tests.Fuzzing;
 /// </summary>
 public sealed class ExpositionFuzzTests
 {
-    private const int PerScrape = 50;
+    private const int SamplesPerScrape = 50;
 
     private static readonly MetricTable<Sample> Table = new MetricTable<Sample>("who")
         .Gauge("g", "Help.", ["v"], sample => [sample])
@@ -19,41 +19,42 @@ public sealed class ExpositionFuzzTests
         .Histogram("h", "Help.", [0.001, 1, 2.5], ["v"], sample => [sample]);
 
     [Fact]
-    public void Whatever_was_counted_comes_back_from_text_and_from_protobuf() => Fuzz.Run(400, random =>
+    public void Random_samples_round_trip_through_text_and_protobuf() => Fuzz.Run(400, random =>
     {
         var registry = new MetricRegistry(TimeProvider.System);
-        var who = Text(random);
-        var series = new SubjectSeries<Sample>(registry.Add(Table), who);
-        var samples = Enumerable.Range(0, PerScrape).Select(_ => new Sample(Number(random), Text(random))).DistinctBy(s => s.Labels[0])
+        var subject = GenerateText(random);
+        var series = new SeriesSet<Sample>(registry.Register(Table), subject);
+        var samples = Enumerable.Range(0, SamplesPerScrape).Select(_ => new Sample(GenerateNumber(random), GenerateText(random)))
+            .DistinctBy(s => s.Labels[0])
             .ToList();
-        samples.ForEach(series.Count);
+        samples.ForEach(series.Record);
 
         using var stream = new MemoryStream();
-        registry.Library.CollectAndExportAsTextAsync(stream).IsCompletedSuccessfully.Should().BeTrue("a MemoryStream never blocks");
+        registry.Inner.CollectAndExportAsTextAsync(stream).IsCompletedSuccessfully.Should().BeTrue("a MemoryStream never blocks");
         var text = ExpositionText.Parse(new UTF8Encoding(false, throwOnInvalidBytes: true).GetString(stream.ToArray()));
-        var families = ProtobufWriterTests.Written(registry, classic: true).ToDictionary(
+        var families = ProtobufWriterTests.WriteAndParse(registry, includeClassicBuckets: true).ToDictionary(
             f => f.Name,
             f => f.Metric.ToDictionary(m => (m.Label.Single(l => l.Name == "who").Value, m.Label.Single(l => l.Name == "v").Value)));
 
         foreach (var (value, labels) in samples)
         {
-            var key = (who, labels[0]);
-            Equal(families["g"][key].Gauge.Value, value!.Value);
-            Equal(families["c_total"][key].Counter.Value, Math.Abs(value.Value));
+            var key = (subject, labels[0]);
+            AssertEqual(families["g"][key].Gauge.Value, value!.Value);
+            AssertEqual(families["c_total"][key].Counter.Value, Math.Abs(value.Value));
             var histogram = families["h"][key].Histogram;
-            Equal(histogram.SampleSum, value.Value);
-            Equal(histogram.SampleCount, 1);
-            Equal(histogram.Bucket.Count(b => b.CumulativeCount == 1), new[] { 0.001, 1, 2.5 }.Count(bound => value <= bound));
-            Equal(NativeCount(histogram), 1);
-            Equal(text.Value("g", ("who", who), ("v", labels[0]))!.Value, value.Value);
+            AssertEqual(histogram.SampleSum, value.Value);
+            AssertEqual(histogram.SampleCount, 1);
+            AssertEqual(histogram.Bucket.Count(b => b.CumulativeCount == 1), new[] { 0.001, 1, 2.5 }.Count(bound => value <= bound));
+            AssertEqual(CountNativeObservations(histogram), 1);
+            AssertEqual(text.Value("g", ("who", subject), ("v", labels[0]))!.Value, value.Value);
         }
 
-        Equal(families.Values.Sum(f => f.Count), 3 * samples.Count);
+        AssertEqual(families.Values.Sum(f => f.Count), 3 * samples.Count);
     });
 
-    private static string Text(Random random) => random.Text(20, "\\\"\n\r\t{}=,# \0é\u2028\ufeff");
+    private static string GenerateText(Random random) => random.NextText(20, "\\\"\n\r\t{}=,# \0é\u2028\ufeff");
 
-    private static double Number(Random random) => random.Next(4) switch
+    private static double GenerateNumber(Random random) => random.Next(4) switch
     {
         0 => random.Next(-3, 12),
         1 => random.NextDouble(),
@@ -61,7 +62,7 @@ public sealed class ExpositionFuzzTests
         _ => (random.NextDouble() - 0.5) * Math.Pow(10, random.Next(-20, 20)),
     };
 
-    private static double NativeCount(Protos.Histogram histogram)
+    private static double CountNativeObservations(Protos.Histogram histogram)
     {
         var (count, total) = (0L, (long)histogram.ZeroCount);
         foreach (var delta in histogram.PositiveDelta)
@@ -72,11 +73,11 @@ public sealed class ExpositionFuzzTests
         return total;
     }
 
-    private static void Equal(double found, double expected)
+    private static void AssertEqual(double actual, double expected)
     {
-        if (!found.Equals(expected))
+        if (!actual.Equals(expected))
         {
-            throw new InvalidOperationException($"expected {expected:R}, found {found:R}");
+            throw new InvalidOperationException($"expected {expected:R}, found {actual:R}");
         }
     }
 }

@@ -7,7 +7,7 @@ namespace EtcdProbeExporter.Tests.Fuzzing;
 
 /// <summary>
 /// Runs a test with many random inputs from a fixed seed, so that every run uses the same cases. Only the first tenth of the cases run
-/// unless <see cref="Thorough"/> is enabled. A failure reports the seed and the case number. Set FUZZ_SEED to use another seed.
+/// unless <see cref="TestEffort"/> is enabled. A failure reports the seed and the case number. Set FUZZ_SEED to use another seed.
 /// </summary>
 internal static class Fuzz
 {
@@ -16,13 +16,13 @@ internal static class Fuzz
         ? seed
         : 20261121;
 
-    public static void Run(int cases, Action<Random> once)
+    public static void Run(int cases, Action<Random> runCase)
     {
-        for (var number = 0; number < Thorough.Cases(cases); number++)
+        for (var number = 0; number < TestEffort.GetCaseCount(cases); number++)
         {
             try
             {
-                once(new Random(HashCode(Seed, number)));
+                runCase(new Random(DeriveSeed(Seed, number)));
             }
             catch (Exception e)
             {
@@ -32,15 +32,15 @@ internal static class Fuzz
     }
 
     /// <summary>Splits the bytes into segments of random length.</summary>
-    public static ReadOnlySequence<byte> Cut(this Random random, byte[] text)
+    public static ReadOnlySequence<byte> SplitRandomly(this Random random, byte[] text)
     {
         var pipe = new Pipe(new PipeOptions(pauseWriterThreshold: 0, minimumSegmentSize: 1));
-        for (var at = 0; at < text.Length;)
+        for (var offset = 0; offset < text.Length;)
         {
-            var length = Math.Min(random.Next(1, 50), text.Length - at);
-            text.AsSpan(at, length).CopyTo(pipe.Writer.GetSpan(length));
+            var length = Math.Min(random.Next(1, 50), text.Length - offset);
+            text.AsSpan(offset, length).CopyTo(pipe.Writer.GetSpan(length));
             pipe.Writer.Advance(length);
-            at += length;
+            offset += length;
         }
 
         pipe.Writer.Complete();
@@ -49,10 +49,10 @@ internal static class Fuzz
     }
 
     /// <summary>Generates text from all Unicode planes, biased toward the given special characters.</summary>
-    public static string Text(this Random random, int longest, string special)
+    public static string NextText(this Random random, int maxLength, string special)
     {
         var text = new StringBuilder();
-        for (var left = random.Next(longest + 1); left > 0; left--)
+        for (var remaining = random.Next(maxLength + 1); remaining > 0; remaining--)
         {
             _ = random.Next(10) switch
             {
@@ -67,19 +67,19 @@ internal static class Fuzz
     }
 
     /// <summary>Applies a few random edits: deleting, duplicating or replacing a range, or inserting a fragment or random text.</summary>
-    public static string Mutated(this Random random, string text, string[] pieces)
+    public static string Mutate(this Random random, string text, string[] fragments)
     {
-        for (var times = random.Next(1, 5); times > 0; times--)
+        for (var edits = random.Next(1, 5); edits > 0; edits--)
         {
-            var (at, length) = (random.Next(text.Length + 1), random.Next(12));
-            var end = Math.Min(text.Length, at + length);
+            var (offset, length) = (random.Next(text.Length + 1), random.Next(12));
+            var end = Math.Min(text.Length, offset + length);
             text = random.Next(5) switch
             {
-                0 => text[..at] + text[end..],
-                1 => text[..at] + text[at..end] + text[at..],
-                2 => text[..at] + pieces[random.Next(pieces.Length)] + text[at..],
-                3 => text[..at] + pieces[random.Next(pieces.Length)] + text[end..],
-                _ => text[..at] + random.Text(4, "\t\n\r \"'\\:{}[],&*#?|-<>=!%@`\0") + text[at..],
+                0 => text[..offset] + text[end..],
+                1 => text[..offset] + text[offset..end] + text[offset..],
+                2 => text[..offset] + fragments[random.Next(fragments.Length)] + text[offset..],
+                3 => text[..offset] + fragments[random.Next(fragments.Length)] + text[end..],
+                _ => text[..offset] + random.NextText(4, "\t\n\r \"'\\:{}[],&*#?|-<>=!%@`\0") + text[offset..],
             };
         }
 
@@ -87,5 +87,5 @@ internal static class Fuzz
     }
 
     // System.HashCode is not used because it is randomized per process.
-    private static int HashCode(int seed, int number) => unchecked((seed * 397) ^ (number * (int)2654435761));
+    private static int DeriveSeed(int seed, int number) => unchecked((seed * 397) ^ (number * (int)2654435761));
 }

@@ -8,25 +8,27 @@ namespace EtcdProbeExporter.Tests.Fuzzing;
 public sealed class RunbookFuzzTests
 {
     private static readonly string[] Runbooks =
-        [.. new[] { "EtcdEndpointWriteStalled", "EtcdDiskStalled", "EtcdProbeInternalError" }.Select(name => ShippedFiles.Runbook(name)!)];
+        [.. new[] { "EtcdEndpointWriteStalled", "EtcdDiskStalled", "EtcdProbeInternalError" }.Select(
+            name => ShippedFiles.FindRunbook(name)!)];
 
-    private static readonly string[] Pieces =
+    private static readonly string[] Fragments =
     [
         "\n", "\n\n", "```", "`", "**", "*", "|", "|---|", "- ", "  ", "# ", "## ", "[", "](", "x.md)", "</p>", "<script>", "\"", "'",
         "&lt;", "{member}", "{", "export ETCDCTL_ENDPOINTS=a,b", "EtcdNoLeader", "EtcdUnknown", "\u2028", "\0", "\r", "\ud83d",
     ];
 
     [Fact]
-    public void Any_text_becomes_a_page_of_closed_elements() => Fuzz.Run(4_000, random =>
+    public void Mutated_runbook_renders_as_well_formed_html_without_scripts() => Fuzz.Run(4_000, random =>
     {
         var text = Runbooks[random.Next(Runbooks.Length)];
         var begin = random.Next(text.Length);
-        text = random.Mutated(text[begin..Math.Min(text.Length, begin + 1500)], Pieces);
+        text = random.Mutate(text[begin..Math.Min(text.Length, begin + 1500)], Fragments);
 
-        var html = new HtmlText();
-        RunbookPage.Write(html, Markdown.Read(text), new RunbookValues(new RunbookFacts()), "?cluster=a&endpoint=\"b");
+        var html = new HtmlBuilder();
+        RunbookPage.WriteBlocks(
+            html, MarkdownParser.Parse(text), new RunbookSubstitutions(new RunbookContext()), "?cluster=a&endpoint=\"b");
 
-        WellFormed.Check(html.ToString());
+        HtmlInspector.EnsureWellFormed(html.ToString());
         if (html.ToString().Contains("<script", StringComparison.OrdinalIgnoreCase))
         {
             throw new InvalidOperationException($"markup was injected by {text}");
@@ -35,30 +37,30 @@ public sealed class RunbookFuzzTests
 
     /// <summary>Checks that a shell would read the quoted value unchanged, using a minimal parser for single quotes.</summary>
     [Fact]
-    public void Any_value_is_one_word_of_a_shell() => Fuzz.Run(40_000, random =>
+    public void Random_value_is_quoted_as_a_single_shell_word() => Fuzz.Run(40_000, random =>
     {
-        var value = random.Text(12, "'\\\"$`;&|<>()*?[]{}!#~ \t=%@");
+        var value = random.NextText(12, "'\\\"$`;&|<>()*?[]{}!#~ \t=%@");
 
-        if (RunbookValues.Quoted(value) is { } quoted && Word(quoted) != value)
+        if (RunbookSubstitutions.ShellQuote(value) is { } quoted && ParseShellWord(quoted) != value)
         {
             throw new InvalidOperationException($"{quoted} does not unquote to {value}");
         }
     });
 
-    private static string? Word(string quoted)
+    private static string? ParseShellWord(string quoted)
     {
-        var (text, inside) = (new System.Text.StringBuilder(), false);
+        var (text, inQuotes) = (new System.Text.StringBuilder(), false);
         for (var i = 0; i < quoted.Length; i++)
         {
             if (quoted[i] == '\'')
             {
-                inside = !inside;
+                inQuotes = !inQuotes;
             }
-            else if (!inside && quoted[i] == '\\')
+            else if (!inQuotes && quoted[i] == '\\')
             {
                 text.Append(quoted[++i]);
             }
-            else if (inside || char.IsAsciiLetterOrDigit(quoted[i]) || "_./:,@%+=-".Contains(quoted[i]))
+            else if (inQuotes || char.IsAsciiLetterOrDigit(quoted[i]) || "_./:,@%+=-".Contains(quoted[i]))
             {
                 text.Append(quoted[i]);
             }
@@ -68,6 +70,6 @@ public sealed class RunbookFuzzTests
             }
         }
 
-        return inside ? null : text.ToString();
+        return inQuotes ? null : text.ToString();
     }
 }

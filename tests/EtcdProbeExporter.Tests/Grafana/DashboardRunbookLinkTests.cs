@@ -14,19 +14,19 @@ public sealed class DashboardRunbookLinkTests
 
     [Theory]
     [MemberData(nameof(Files))]
-    public void Dashboard_contains_no_GitHub_URL(string file) => Shipped(file).Json.GetRawText().Should().NotContain("github.com");
+    public void Dashboard_contains_no_GitHub_URL(string file) => GetShipped(file).Json.GetRawText().Should().NotContain("github.com");
 
     [Theory]
     [MemberData(nameof(Files))]
     public void Panel_links_point_to_existing_runbooks_on_the_exporter(string file)
     {
-        var dashboard = Shipped(file);
+        var dashboard = GetShipped(file);
 
-        IndexLink(dashboard).Should().Be(ExporterRunbooks);
-        PanelLinks(dashboard).Should().NotBeEmpty().And.AllSatisfy(link =>
+        GetIndexLink(dashboard).Should().Be(ExporterRunbooks);
+        GetPanelLinks(dashboard).Should().NotBeEmpty().And.AllSatisfy(link =>
         {
             link.Url.Should().Be(ExporterRunbooks + link.Runbook);
-            ShippedFiles.Runbook(link.Runbook).Should().NotBeNull(link.Runbook);
+            ShippedFiles.FindRunbook(link.Runbook).Should().NotBeNull(link.Runbook);
         });
     }
 
@@ -34,7 +34,7 @@ public sealed class DashboardRunbookLinkTests
     [MemberData(nameof(Files))]
     public void Exporter_variable_selects_a_single_exporter_of_the_selected_cluster(string file)
     {
-        var variable = Shipped(file).Variable("exporter");
+        var variable = GetShipped(file).Variable("exporter");
 
         variable.GetProperty("definition").GetString().Should()
             .Be("""label_values(etcd_probe_endpoint_configured{etcd_cluster=~"$etcd_cluster"}, instance)""");
@@ -45,16 +45,16 @@ public sealed class DashboardRunbookLinkTests
     [Theory]
     [MemberData(nameof(Files))]
     public void Dashboard_is_written_unchanged_without_runbook_url(string file) =>
-        Written(file).Json.GetRawText().Should().Be(Shipped(file).Json.GetRawText());
+        Generate(file).Json.GetRawText().Should().Be(GetShipped(file).Json.GetRawText());
 
     [Theory]
     [MemberData(nameof(Files))]
     public void Setting_runbook_url_replaces_all_runbook_links(string file)
     {
-        var dashboard = Written(file, "runbook_url=https://wiki.example.com/etcd/{name}.html#{name}");
+        var dashboard = Generate(file, "runbook_url=https://wiki.example.com/etcd/{name}.html#{name}");
 
-        IndexLink(dashboard).Should().Be("https://wiki.example.com/etcd/");
-        PanelLinks(dashboard).Should().HaveSameCount(PanelLinks(Shipped(file))).And
+        GetIndexLink(dashboard).Should().Be("https://wiki.example.com/etcd/");
+        GetPanelLinks(dashboard).Should().HaveSameCount(GetPanelLinks(GetShipped(file))).And
             .AllSatisfy(link => link.Url.Should().Be($"https://wiki.example.com/etcd/{link.Runbook}.html#{link.Runbook}"));
         dashboard.Json.GetRawText().Should().NotContain("${exporter");
     }
@@ -63,29 +63,30 @@ public sealed class DashboardRunbookLinkTests
     [MemberData(nameof(Files))]
     public void Setting_runbook_url_hides_only_the_exporter_variable(string file)
     {
-        HiddenVariables(Shipped(file)).Should().BeEmpty();
-        HiddenVariables(Written(file, "runbook_url=https://wiki.example.com/{name}")).Should().Equal("exporter");
+        GetHiddenVariables(GetShipped(file)).Should().BeEmpty();
+        GetHiddenVariables(Generate(file, "runbook_url=https://wiki.example.com/{name}")).Should().Equal("exporter");
     }
 
-    private static Dashboards.Dashboard Shipped(string file) => Dashboards.All.Single(d => d.File == file);
+    private static Dashboards.Dashboard GetShipped(string file) => Dashboards.All.Single(d => d.File == file);
 
-    private static Dashboards.Dashboard Written(string file, params string[] settings)
+    private static Dashboards.Dashboard Generate(string file, params string[] settings)
     {
-        var written = ShippedFiles.For(SiteValues.Read(settings, null, null, new())).Single(f => f.Path == $"dashboards/{file}");
-        return new(file, JsonDocument.Parse(written.Content).RootElement);
+        var generated = ShippedFiles.Generate(RuleValuesLoader.Load(settings, null, null, new()))
+            .Single(f => f.Path == $"dashboards/{file}");
+        return new(file, JsonDocument.Parse(generated.Content).RootElement);
     }
 
-    private static string IndexLink(Dashboards.Dashboard dashboard) =>
-        Text(dashboard.Json.GetProperty("links").EnumerateArray().Single(link => Text(link, "title") == "Runbooks"), "url");
+    private static string GetIndexLink(Dashboards.Dashboard dashboard) =>
+        GetString(dashboard.Json.GetProperty("links").EnumerateArray().Single(link => GetString(link, "title") == "Runbooks"), "url");
 
-    private static List<(string Runbook, string Url)> PanelLinks(Dashboards.Dashboard dashboard) =>
+    private static List<(string Runbook, string Url)> GetPanelLinks(Dashboards.Dashboard dashboard) =>
     [
         .. dashboard.Panels.SelectMany(panel => panel.TryGetProperty("links", out var links) ? links.EnumerateArray().ToList() : [])
-            .Select(link => (Text(link, "title")[TitlePrefix.Length..], Text(link, "url"))),
+            .Select(link => (GetString(link, "title")[TitlePrefix.Length..], GetString(link, "url"))),
     ];
 
-    private static IEnumerable<string> HiddenVariables(Dashboards.Dashboard dashboard) =>
-        dashboard.Variables.Where(v => v.GetProperty("hide").GetInt32() == 2).Select(v => Text(v, "name"));
+    private static IEnumerable<string> GetHiddenVariables(Dashboards.Dashboard dashboard) =>
+        dashboard.Variables.Where(v => v.GetProperty("hide").GetInt32() == 2).Select(v => GetString(v, "name"));
 
-    private static string Text(JsonElement element, string property) => element.GetProperty(property).GetString()!;
+    private static string GetString(JsonElement element, string property) => element.GetProperty(property).GetString()!;
 }

@@ -12,9 +12,9 @@ namespace EtcdProbeExporter.Tests.Grafana;
 /// </summary>
 public sealed class DashboardTests
 {
-    private static readonly string[] UnitsThatExist = ["none", "s", "bytes", "Bps", "ops", "percentunit"];
+    private static readonly string[] AllowedUnits = ["none", "s", "bytes", "Bps", "ops", "percentunit"];
 
-    private static readonly string[] CountersThatAreGauges =
+    private static readonly string[] GaugesWithTotalSuffix =
     [
         "etcd_server_proposals_applied_total", "etcd_server_proposals_committed_total",
     ];
@@ -22,14 +22,14 @@ public sealed class DashboardTests
     public static TheoryData<string> Files { get; } = [.. Dashboards.All.Select(d => d.File)];
 
     [Fact]
-    public void There_are_three_with_fixed_names() => Dashboards.All.Select(d => d.Json.GetProperty("uid").GetString())
+    public void Three_dashboards_ship_with_stable_UIDs() => Dashboards.All.Select(d => d.Json.GetProperty("uid").GetString())
         .Should().Equal("etcd-probe-cluster", "etcd-probe-disk", "etcd-probe-overview");
 
     [Theory]
     [MemberData(nameof(Files))]
-    public void The_dashboard_cannot_be_edited_in_place_and_refreshes_gently(string file)
+    public void Dashboard_is_read_only_and_refreshes_every_30_seconds(string file)
     {
-        var json = Of(file).Json;
+        var json = GetDashboard(file).Json;
 
         json.GetProperty("editable").GetBoolean().Should().BeFalse();
         json.GetProperty("refresh").GetString().Should().Be("30s");
@@ -39,9 +39,9 @@ public sealed class DashboardTests
 
     [Theory]
     [MemberData(nameof(Files))]
-    public void Variables_are_as_everywhere(string file)
+    public void Template_variables_follow_Grafana_conventions(string file)
     {
-        var dashboard = Of(file);
+        var dashboard = GetDashboard(file);
         var source = dashboard.Variable("datasource");
         source.GetProperty("type").GetString().Should().Be("datasource");
         source.GetProperty("query").GetString().Should().Be("prometheus");
@@ -67,43 +67,44 @@ public sealed class DashboardTests
 
     [Theory]
     [MemberData(nameof(Files))]
-    public void Every_panel_says_what_it_shows_in_which_unit(string file)
+    public void Every_panel_has_a_title_description_unit_and_query(string file)
     {
-        foreach (var panel in Of(file).Panels)
+        foreach (var panel in GetDashboard(file).Panels)
         {
             var title = panel.GetProperty("title").GetString();
             title.Should().NotBeNullOrEmpty();
             panel.GetProperty("description").GetString().Should().EndWith(".", title);
             panel.GetProperty("datasource").GetProperty("uid").GetString().Should().Be("${datasource}");
             panel.GetProperty("fieldConfig").GetProperty("defaults").GetProperty("unit").GetString().Should()
-                .BeOneOf(UnitsThatExist, title);
+                .BeOneOf(AllowedUnits, title);
             panel.GetProperty("targets").GetArrayLength().Should().BeGreaterThan(0, title);
         }
     }
 
     [Theory]
     [MemberData(nameof(Files))]
-    public void Panels_have_ids_of_their_own_and_do_not_overlap(string file)
+    public void Panels_have_unique_IDs_and_do_not_overlap(string file)
     {
-        var all = Of(file).Json.GetProperty("panels").EnumerateArray().ToList();
+        var all = GetDashboard(file).Json.GetProperty("panels").EnumerateArray().ToList();
         all.Select(p => p.GetProperty("id").GetInt32()).Should().OnlyHaveUniqueItems();
-        var cells = all.SelectMany(Cells).ToList();
+        var cells = all.SelectMany(GetCells).ToList();
 
         cells.Should().OnlyHaveUniqueItems().And.OnlyContain(c => c.X < 24);
 
-        static IEnumerable<(int X, int Y)> Cells(JsonElement panel)
+        static IEnumerable<(int X, int Y)> GetCells(JsonElement panel)
         {
-            var at = panel.GetProperty("gridPos");
-            int Of(string name) => at.GetProperty(name).GetInt32();
-            return from x in Enumerable.Range(Of("x"), Of("w")) from y in Enumerable.Range(Of("y"), Of("h")) select (x, y);
+            var position = panel.GetProperty("gridPos");
+            int GetCoordinate(string name) => position.GetProperty(name).GetInt32();
+            return from x in Enumerable.Range(GetCoordinate("x"), GetCoordinate("w")) from y in Enumerable.Range(
+                GetCoordinate("y"), GetCoordinate("h")) select (x, y);
         }
     }
 
     [Theory]
     [MemberData(nameof(Files))]
-    public void Queries_are_filtered_and_use_windows_that_fit(string file)
+    public void Queries_filter_by_variables_and_use_allowed_rate_windows(string file)
     {
-        foreach (var (panel, _, expression) in Of(file).Queries)
+        foreach (var (panel, _, expression) in GetDashboard(file).Queries)
         {
             Regex.Matches(expression, @"(?:rate|increase|deriv)\([^\[]*\[([^\]]+)\]").Select(m => m.Groups[1].Value)
                 .Except(["$__rate_interval", "1h"]).Should().BeEmpty(panel);
@@ -118,12 +119,12 @@ public sealed class DashboardTests
 
     [Theory]
     [MemberData(nameof(Files))]
-    public void Counters_are_only_looked_at_through_rates(string file)
+    public void Counters_are_queried_only_with_rate_or_increase(string file)
     {
-        foreach (var (panel, _, expression) in Of(file).Queries)
+        foreach (var (panel, _, expression) in GetDashboard(file).Queries)
         {
             foreach (var counter in Regex.Matches(expression, @"\b(\w+_total)\b").Select(m => m.Groups[1])
-                .Where(g => !CountersThatAreGauges.Contains(g.Value)))
+                .Where(g => !GaugesWithTotalSuffix.Contains(g.Value)))
             {
                 expression[..counter.Index].Should().MatchRegex(@"(rate|increase)\($", panel);
             }
@@ -132,9 +133,9 @@ public sealed class DashboardTests
 
     [Theory]
     [MemberData(nameof(Files))]
-    public void Links_lead_somewhere(string file)
+    public void Dashboard_links_point_to_existing_dashboards(string file)
     {
-        var text = Of(file).Json.GetRawText();
+        var text = GetDashboard(file).Json.GetRawText();
         foreach (Match link in Regex.Matches(text, "/d/(etcd-probe-[a-z]+)"))
         {
             Dashboards.All.Select(d => d.Json.GetProperty("uid").GetString()).Should().Contain(link.Groups[1].Value);
@@ -143,13 +144,14 @@ public sealed class DashboardTests
 
     [Theory]
     [MemberData(nameof(Files))]
-    public void Every_metric_of_ours_exists(string file)
+    public void Every_queried_exporter_metric_exists(string file)
     {
-        var known = ProductMetrics.Rows
+        var known = MetricsCollector.Definitions
             .SelectMany(f => f.Type == MetricType.Histogram ? new[] { f.Name, f.Name + "_bucket", f.Name + "_count" } : [f.Name])
             .ToHashSet();
 
-        var used = Of(file).Queries.SelectMany(q => Regex.Matches(q.Expression, @"\betcd_probe_\w+").Select(m => m.Value)).Distinct()
+        var used = GetDashboard(file).Queries.SelectMany(q => Regex.Matches(q.Expression, @"\betcd_probe_\w+").Select(m => m.Value))
+            .Distinct()
             .ToList();
 
         used.Should().NotBeEmpty().And.BeSubsetOf(known);
@@ -159,28 +161,28 @@ public sealed class DashboardTests
     [Theory]
     [InlineData("etcd-cluster.json")]
     [InlineData("etcd-overview.json")]
-    public void Every_state_has_a_word_and_a_colour(string file)
+    public void State_timelines_map_every_endpoint_state_to_a_label_and_color(string file)
     {
-        var timelines = Of(file).Panels.Where(p => p.GetProperty("type").GetString() == "state-timeline"
+        var timelines = GetDashboard(file).Panels.Where(p => p.GetProperty("type").GetString() == "state-timeline"
             && p.GetProperty("targets")[0].GetProperty("expr").GetString()!.Contains("etcd_probe_endpoint_state", StringComparison.Ordinal))
                 .ToList();
 
         foreach (var timeline in timelines)
         {
-            var words = timeline.GetProperty("fieldConfig").GetProperty("defaults").GetProperty("mappings")[0].GetProperty("options")
+            var mappings = timeline.GetProperty("fieldConfig").GetProperty("defaults").GetProperty("mappings")[0].GetProperty("options")
                 .EnumerateObject()
                 .ToDictionary(o => o.Name, o =>
-                    (Text: o.Value.GetProperty("text").GetString()!, Colour: o.Value.GetProperty("color").GetString()!));
+                    (Text: o.Value.GetProperty("text").GetString()!, Color: o.Value.GetProperty("color").GetString()!));
             var expression = timeline.GetProperty("targets")[0].GetProperty("expr").GetString()!;
 
-            words.Values.Select(w => w.Text).Should().BeEquivalentTo(EnumLabels.All<EndpointState>().Select(s => s.Label()), file);
-            words.Should().AllSatisfy(word => expression.Should().MatchRegex($@"\b{word.Key} \* \([^)]*state=""{word.Value.Text}"""));
-            words["1"].Should().Be(("healthy", "green"));
-            words.Values.Count(w => w.Colour == "green").Should().Be(1, "only the healthy state is green");
+            mappings.Values.Select(w => w.Text).Should().BeEquivalentTo(EnumLabels.All<EndpointState>().Select(s => s.Label()), file);
+            mappings.Should().AllSatisfy(mapping => expression.Should().MatchRegex($@"\b{mapping.Key} \* \([^)]*state=""{mapping.Value.Text}"""));
+            mappings["1"].Should().Be(("healthy", "green"));
+            mappings.Values.Count(w => w.Color == "green").Should().Be(1, "only the healthy state is green");
         }
 
         (file == "etcd-overview.json" || timelines.Count > 0).Should().BeTrue();
     }
 
-    private static Dashboards.Dashboard Of(string file) => Dashboards.All.Single(d => d.File == file);
+    private static Dashboards.Dashboard GetDashboard(string file) => Dashboards.All.Single(d => d.File == file);
 }

@@ -5,10 +5,10 @@ namespace EtcdProbeExporter.Tests.Grafana;
 /// <summary>Loads the shipped dashboards from their JSON files.</summary>
 internal static class Dashboards
 {
-    public static string Folder { get; } = Path.Combine(Repository.Root, "grafana", "dashboards");
+    public static string DirectoryPath { get; } = Path.Combine(Repository.Root, "grafana", "dashboards");
 
     public static IReadOnlyList<Dashboard> All { get; } =
-        [.. Directory.GetFiles(Folder, "*.json").Order(StringComparer.Ordinal).Select(f =>
+        [.. Directory.GetFiles(DirectoryPath, "*.json").Order(StringComparer.Ordinal).Select(f =>
             new Dashboard(Path.GetFileName(f), JsonDocument.Parse(File.ReadAllText(f)).RootElement))];
 
     internal sealed record Dashboard(string File, JsonElement Json)

@@ -15,7 +15,7 @@ public sealed class PanelSchemaTests
 
     [Theory]
     [MemberData(nameof(Files))]
-    public void Panels_have_only_what_Grafana_knows(string file)
+    public void Panels_use_only_properties_and_values_in_the_Grafana_schema(string file)
     {
         var panels = Dashboards.All.Single(d => d.File == file).Panels.ToList();
 
@@ -23,10 +23,11 @@ public sealed class PanelSchemaTests
         panels.SelectMany(panel =>
         {
             var type = Schema.GetProperty(panel.GetProperty("type").GetString()!);
-            var custom = panel.GetProperty("fieldConfig").GetProperty("defaults").TryGetProperty("custom", out var own) ? own : default;
-            return Unknown(panel, Schema.GetProperty("panel"), "")
-                .Concat(Unknown(panel.GetProperty("options"), type.GetProperty("options"), "options"))
-                .Concat(Unknown(custom, type.GetProperty("custom"), "custom"))
+            var custom = panel.GetProperty("fieldConfig").GetProperty("defaults").TryGetProperty("custom", out var configured)
+                ? configured : default;
+            return FindUnknown(panel, Schema.GetProperty("panel"), "")
+                .Concat(FindUnknown(panel.GetProperty("options"), type.GetProperty("options"), "options"))
+                .Concat(FindUnknown(custom, type.GetProperty("custom"), "custom"))
                 .Select(unknown => $"{panel.GetProperty("title").GetString()}: {unknown}");
         }).Should().BeEmpty();
     }
@@ -36,25 +37,26 @@ public sealed class PanelSchemaTests
     [InlineData("""{"colourMode":"background"}""", "/colourMode")]
     [InlineData("""{"colorMode":"red"}""", "/colorMode=red")]
     [InlineData("""{"reduceOptions":{"calcs":[1]}}""", "/reduceOptions/calcs/0=1")]
-    public void The_check_finds_what_is_wrong(string options, string unknown) =>
-        string.Join(' ', Unknown(JsonDocument.Parse(options).RootElement, Schema.GetProperty("stat").GetProperty("options"), ""))
+    public void Validation_reports_exactly_the_unknown_properties_and_values(string options, string unknown) =>
+        string.Join(' ', FindUnknown(JsonDocument.Parse(options).RootElement, Schema.GetProperty("stat").GetProperty("options"), ""))
             .Should().Be(unknown);
 
-    private static IEnumerable<string> Unknown(JsonElement value, JsonElement schema, string path) => (
+    private static IEnumerable<string> FindUnknown(JsonElement value, JsonElement schema, string path) => (
         value.ValueKind, schema.ValueKind) switch
     {
         (JsonValueKind.Undefined or JsonValueKind.Null, _) => [],
-        (_, JsonValueKind.Array) => Takes(schema, value) ? [] : [$"{path}={value}"],
+        (_, JsonValueKind.Array) => MatchesType(schema, value) ? [] : [$"{path}={value}"],
         (JsonValueKind.Array, _) when schema.TryGetProperty("[]", out var item) =>
-            value.EnumerateArray().SelectMany((element, i) => Unknown(element, item, $"{path}/{i}")),
+            value.EnumerateArray().SelectMany((element, i) => FindUnknown(element, item, $"{path}/{i}")),
         (JsonValueKind.Object, _) => value.EnumerateObject().SelectMany(property =>
             schema.TryGetProperty(property.Name, out var known)
-                ? Unknown(property.Value, known, $"{path}/{property.Name}")
+                ? FindUnknown(property.Value, known, $"{path}/{property.Name}")
                 : [$"{path}/{property.Name}"]),
         _ => [$"{path}={value}"],
     };
 
-    private static bool Takes(JsonElement leaf, JsonElement value) => leaf.EnumerateArray().Select(type => type.GetString()).Any(type =>
+    private static bool MatchesType(JsonElement leaf, JsonElement value) =>
+        leaf.EnumerateArray().Select(type => type.GetString()).Any(type =>
         type == "any"
         || type == value.ValueKind switch
         {

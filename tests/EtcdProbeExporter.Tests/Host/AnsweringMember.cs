@@ -9,25 +9,26 @@ namespace EtcdProbeExporter.Tests.Host;
 /// A fake etcd member with configurable responses, for testing which requests a monitor sends and when. The integration tests cover the
 /// behavior of real members.
 /// </summary>
-internal sealed class AnsweringMember : IAsyncDisposable
+internal sealed class FakeEtcdMember : IAsyncDisposable
 {
-    private readonly RecordingPeer _peer;
+    private readonly RecordingServer _peer;
     private readonly ulong _id;
 
-    private AnsweringMember(RecordingPeer peer, ulong id)
+    private FakeEtcdMember(RecordingServer peer, ulong id)
     {
         (_peer, _id) = (peer, id);
         Leader = id;
         var address = EndpointAddress.Parse(peer.Address.Authority, false).Address;
         Address = address!;
-        peer.Answers["Status"] = request => !WithholdsStatus ? Status()
+        peer.Handlers["Status"] = request => !DeniesStatus ? CreateStatus()
             : request.RequiresLeader && Leader == 0 ? EtcdErrors.NoLeader
             : EtcdErrors.PermissionDenied;
-        peer.Answers["Put"] = _ => PutRefusal is { } words ? words : new PutResponse { Header = Header() };
-        peer.Answers["Range"] = _ => new RangeResponse { Header = Header() };
-        peer.Answers["MemberList"] = _ => new MemberListResponse { Header = Header(), Members = { Names.Select(m => m.AsMember()) } };
-        peer.Answers["HashKV"] = _ => new HashKVResponse { Header = Header(), Hash = Hash, CompactRevision = 1 };
-        Names = [this];
+        peer.Handlers["Put"] = _ => PutError is { } error ? error : new PutResponse { Header = CreateHeader() };
+        peer.Handlers["Range"] = _ => new RangeResponse { Header = CreateHeader() };
+        peer.Handlers["MemberList"] = _ =>
+            new MemberListResponse { Header = CreateHeader(), Members = { MemberList.Select(m => m.ToMember()) } };
+        peer.Handlers["HashKV"] = _ => new HashKVResponse { Header = CreateHeader(), Hash = Hash, CompactRevision = 1 };
+        MemberList = [this];
     }
 
     public EndpointAddress Address { get; }
@@ -38,42 +39,42 @@ internal sealed class AnsweringMember : IAsyncDisposable
 
     public uint Hash { get; set; } = 0xabc;
 
-    public bool WithholdsStatus { get; set; }
+    public bool DeniesStatus { get; set; }
 
     /// <summary>The error message to return for puts, or null to accept them.</summary>
-    public string? PutRefusal { get; set; }
+    public string? PutError { get; set; }
 
     /// <summary>If set, Status responses are blocked until this event is signaled.</summary>
-    public ManualResetEventSlim? Holds { get; set; }
+    public ManualResetEventSlim? StatusGate { get; set; }
 
     /// <summary>The backend quota in bytes, as reported by etcd 3.6 and later. The database size is always 1,000 bytes.</summary>
     public long Quota { get; set; }
 
     /// <summary>The leader and term to report, starting with the given Status request number.</summary>
-    public (int Status, ulong Leader, ulong Term)? Later { get; set; }
+    public (int StatusRequestNumber, ulong Leader, ulong Term)? LeaderChange { get; set; }
 
     /// <summary>The members that MemberList returns.</summary>
-    public IReadOnlyList<AnsweringMember> Names { get; set; } = [];
+    public IReadOnlyList<FakeEtcdMember> MemberList { get; set; } = [];
 
-    public IReadOnlyList<RecordingPeer.Request> Requests => _peer.Requests;
+    public IReadOnlyList<RecordingServer.Request> Requests => _peer.Requests;
 
-    public static async Task<AnsweringMember> StartAsync(ulong id) => new(await RecordingPeer.StartAsync(new ManualTime()), id);
+    public static async Task<FakeEtcdMember> StartAsync(ulong id) => new(await RecordingServer.StartAsync(new ManualTimeProvider()), id);
 
-    public int Asked(string method) => _peer.Methods.Count(m => m == method);
+    public int CountRequests(string method) => _peer.Methods.Count(m => m == method);
 
     public ValueTask DisposeAsync() => _peer.DisposeAsync();
 
-    private StatusResponse Status()
+    private StatusResponse CreateStatus()
     {
-        Holds?.Wait();
-        if (Later is { } later && Asked("Status") >= later.Status)
+        StatusGate?.Wait();
+        if (LeaderChange is { } change && CountRequests("Status") >= change.StatusRequestNumber)
         {
-            (Leader, Term) = (later.Leader, later.Term);
+            (Leader, Term) = (change.Leader, change.Term);
         }
 
         return new StatusResponse
         {
-            Header = Header(),
+            Header = CreateHeader(),
             Leader = Leader,
             RaftTerm = Term,
             RaftIndex = 10,
@@ -84,7 +85,7 @@ internal sealed class AnsweringMember : IAsyncDisposable
         };
     }
 
-    private Member AsMember() => new() { ID = _id, Name = $"m{_id}", ClientURLs = { Address.ToString() } };
+    private Member ToMember() => new() { ID = _id, Name = $"m{_id}", ClientURLs = { Address.ToString() } };
 
-    private ResponseHeader Header() => new() { ClusterId = 0xc1, MemberId = _id, Revision = 40, RaftTerm = Term };
+    private ResponseHeader CreateHeader() => new() { ClusterId = 0xc1, MemberId = _id, Revision = 40, RaftTerm = Term };
 }

@@ -6,23 +6,23 @@ using EtcdProbeExporter.Tests.Common;
 namespace EtcdProbeExporter.Tests.Host;
 
 /// <summary>Tests the backup probe with directories that hang, fail and recover.</summary>
-public sealed class BackupWatchTests : IDisposable
+public sealed class BackupProbeTests : IDisposable
 {
-    private readonly ManualTime _time = new();
+    private readonly ManualTimeProvider _time = new();
     private readonly ManualResetEventSlim _mounted = new(initialState: false);
-    private int _looks;
+    private int _listingCount;
 
     public void Dispose() => _mounted.Dispose();
 
     [Fact]
-    public async Task A_folder_that_hangs_holds_up_nothing_and_costs_one_thread()
+    public async Task Hung_directory_blocks_one_thread_and_no_other_pattern()
     {
-        var watch = Watching(
+        var probe = CreateProbe(
             pattern =>
             {
                 if (pattern == "/hangs/*")
                 {
-                    Interlocked.Increment(ref _looks);
+                    Interlocked.Increment(ref _listingCount);
                     _mounted.Wait();
                 }
 
@@ -31,25 +31,25 @@ public sealed class BackupWatchTests : IDisposable
             "/hangs/*",
             "/backup/*");
 
-        for (var look = 0; look < 3; look++)
+        for (var check = 0; check < 3; check++)
         {
-            await LookForFiveSecondsAsync(watch);
+            await CheckUntilTimeoutAsync(probe);
         }
 
-        watch.States.Select(state => (state.Pattern, state.Files, state.Objection)).Should().Equal(
+        probe.States.Select(state => (state.Pattern, state.FileCount, state.Error)).Should().Equal(
             ("/hangs/*", null, "the file system did not respond within 5s"), ("/backup/*", 1, null));
-        _looks.Should().Be(1);
+        _listingCount.Should().Be(1);
 
         _mounted.Set();
-        await watch.LookAsync(CancellationToken.None);
+        await probe.CheckAsync(CancellationToken.None);
 
-        watch.States.Select(state => state.Files).Should().Equal(1, 1);
+        probe.States.Select(state => state.FileCount).Should().Equal(1, 1);
     }
 
     [Fact]
-    public async Task Why_files_cannot_be_listed_is_told()
+    public async Task Listing_errors_are_reported_per_pattern()
     {
-        var watch = Watching(
+        var probe = CreateProbe(
             pattern => throw (pattern switch
             {
                 "/a" => new DirectoryNotFoundException(),
@@ -58,21 +58,23 @@ public sealed class BackupWatchTests : IDisposable
             }),
             "/a", "/b", "/c");
 
-        await watch.LookAsync(CancellationToken.None);
+        await probe.CheckAsync(CancellationToken.None);
 
-        watch.States.Select(state => state.Objection).Should().Equal("no such directory", "permission denied", "Stale file handle");
+        probe.States.Select(state => state.Error).Should().Equal("no such directory", "permission denied", "Stale file handle");
     }
 
     [Fact]
-    public async Task It_looks_again_every_minute()
+    public async Task Backups_are_checked_every_minute()
     {
         using var stop = new CancellationTokenSource();
-        var watch = Watching(_ => [.. Enumerable.Repeat(new ListedFile("a", default, 1), Interlocked.Increment(ref _looks))], "/a");
-        var run = watch.RunAsync(stop.Token);
-        for (var look = 1; look <= 3; look++)
+        var probe =
+            CreateProbe(_ => [.. Enumerable.Repeat(new ListedFile("a", default, 1), Interlocked.Increment(ref _listingCount))], "/a");
+        var run = probe.RunAsync(stop.Token);
+        for (var check = 1; check <= 3; check++)
         {
             await Condition.EventuallyAsync(
-                () => watch.States is [{ Files: var files }] && files == look && _time.Waiting == 1, "the check has completed");
+                () => probe.States is [{ FileCount: var files }] && files == check && _time.PendingTimerCount == 1,
+                "the check has completed");
             _time.Advance(TimeSpan.FromMinutes(1));
         }
 
@@ -81,24 +83,24 @@ public sealed class BackupWatchTests : IDisposable
     }
 
     [Fact]
-    public async Task Without_patterns_there_is_nothing_to_run()
+    public async Task RunAsync_returns_immediately_without_patterns()
     {
-        var watch = Watching(_ => throw new InvalidOperationException());
+        var probe = CreateProbe(_ => throw new InvalidOperationException());
 
-        await watch.RunAsync(CancellationToken.None);
+        await probe.RunAsync(CancellationToken.None);
 
-        watch.States.Should().BeEmpty();
+        probe.States.Should().BeEmpty();
     }
 
-    private async Task LookForFiveSecondsAsync(BackupWatch watch)
+    private async Task CheckUntilTimeoutAsync(BackupProbe probe)
     {
-        var look = watch.LookAsync(CancellationToken.None);
-        await Condition.EventuallyAsync(() => _time.Waiting == 1, "only the hung directory is still pending");
+        var check = probe.CheckAsync(CancellationToken.None);
+        await Condition.EventuallyAsync(() => _time.PendingTimerCount == 1, "only the hung directory is still pending");
         _time.Advance(TimeSpan.FromSeconds(5));
-        await look;
+        await check;
     }
 
-    private BackupWatch Watching(Func<string, IReadOnlyList<ListedFile>> list, params string[] patterns)
+    private BackupProbe CreateProbe(Func<string, IReadOnlyList<ListedFile>> listFiles, params string[] patterns)
     {
         var cluster = new ClusterConfiguration
         {
@@ -106,6 +108,6 @@ public sealed class BackupWatchTests : IDisposable
             Endpoints = [new EndpointAddress("http", "127.0.0.1", 1)],
             Backups = patterns,
         };
-        return new BackupWatch(TestParts.Context(cluster, _time), list);
+        return new BackupProbe(TestDependencies.CreateClusterContext(cluster, _time), listFiles);
     }
 }

@@ -10,7 +10,7 @@ namespace EtcdProbeExporter.Tests.Host;
 /// <summary>Tests the monitor with an unreachable endpoint. The integration tests cover real members.</summary>
 public sealed class ClusterMonitorTests : IDisposable
 {
-    private static readonly EndpointAddress Nobody = new("http", "127.0.0.1", 1);
+    private static readonly EndpointAddress UnreachableEndpoint = new("http", "127.0.0.1", 1);
 
     private readonly RecordingObserver _observer = new();
     private readonly CancellationTokenSource _stop = new();
@@ -21,44 +21,44 @@ public sealed class ClusterMonitorTests : IDisposable
         var cluster = new ClusterConfiguration
         {
             Name = "c",
-            Endpoints = [Nobody],
+            Endpoints = [UnreachableEndpoint],
             Probe = new ProbeConfiguration { Interval = TimeSpan.FromMilliseconds(100), Timeout = TimeSpan.FromSeconds(5) },
         };
-        var context = TestParts.Context(cluster);
-        _monitor = new ClusterMonitor(context, _observer.Complete, _observer.Happened);
+        var context = TestDependencies.CreateClusterContext(cluster);
+        _monitor = new ClusterMonitor(context, _observer.Diagnose, _observer.OnProbeEvent);
     }
 
     [Fact]
-    public void There_is_a_report_from_the_first_moment_and_it_knows_nothing()
+    public void Initial_state_is_available_with_unknown_endpoint_health()
     {
-        _monitor.Newest.Endpoints.Select(e => (e.Probes.Address, e.State)).Should().Equal((Nobody, EndpointState.Unknown));
-        _monitor.RoundDone.Should().BeFalse();
+        _monitor.Latest.Endpoints.Select(e => (e.Probes.Address, e.State)).Should().Equal((UnreachableEndpoint, EndpointState.Unknown));
+        _monitor.IsFirstRoundComplete.Should().BeFalse();
     }
 
     [Fact]
-    public async Task A_check_asks_everybody_once_and_its_report_is_the_newest()
+    public async Task Check_probes_each_endpoint_and_updates_the_latest_state()
     {
-        var ended = new ConcurrentQueue<EndpointAddress>();
+        var completed = new ConcurrentQueue<EndpointAddress>();
 
-        var report = await _monitor.CheckAsync(ended.Enqueue, _stop.Token);
+        var state = await _monitor.CheckAsync(completed.Enqueue, _stop.Token);
 
-        ended.Should().Equal(Nobody);
-        report.Should().BeSameAs(_monitor.Newest);
-        report.Endpoints.Single().State.Should().Be(EndpointState.Unreachable);
-        _monitor.RoundDone.Should().BeTrue();
-        _observer.Rounds.Count.Should()
+        completed.Should().Equal(UnreachableEndpoint);
+        state.Should().BeSameAs(_monitor.Latest);
+        state.Endpoints.Single().State.Should().Be(EndpointState.Unreachable);
+        _monitor.IsFirstRoundComplete.Should().BeTrue();
+        _observer.States.Count.Should()
             .BeGreaterThanOrEqualTo(2, "a check evaluates before and after discovery, and every 250 ms while probing");
-        _observer.Events.Select(e => e.Happened).OfType<ProbeEvent.Finished>().Should().NotBeEmpty();
-        _observer.EndpointsOpened.Should().Equal(Nobody);
+        _observer.Events.Select(e => e.Event).OfType<ProbeEvent.Finished>().Should().NotBeEmpty();
+        _observer.StartedEndpoints.Should().Equal(UnreachableEndpoint);
     }
 
     [Fact]
-    public async Task It_probes_and_judges_round_after_round_until_it_is_cancelled()
+    public async Task Monitor_evaluates_repeatedly_until_canceled()
     {
         var run = _monitor.RunAsync(_stop.Token);
 
         await Condition.EventuallyAsync(
-            () => _observer.Rounds.Count >= 3 && _monitor.Newest.Endpoints.Single().State == EndpointState.Unreachable, "3 evaluations");
+            () => _observer.States.Count >= 3 && _monitor.Latest.Endpoints.Single().State == EndpointState.Unreachable, "3 evaluations");
 
         await _stop.CancelAsync();
         await Condition.EventuallyAsync(() => run.IsCompleted, "the monitor stops");

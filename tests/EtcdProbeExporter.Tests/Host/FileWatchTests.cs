@@ -2,37 +2,37 @@ using EtcdProbeExporter.Host;
 
 namespace EtcdProbeExporter.Tests.Host;
 
-public sealed class FileWatchTests
+public sealed class FilePollerTests
 {
     [Fact]
-    public async Task What_changed_is_taken_once_it_stays_the_same()
+    public async Task Change_is_applied_only_after_it_is_stable()
     {
-        var time = new ManualTime();
-        var seen = new Queue<string?>([null, "half", "whole", "whole", "whole"]);
-        var taken = new List<int>();
+        var time = new ManualTimeProvider();
+        var contents = new Queue<string?>([null, "half", "whole", "whole", "whole"]);
+        var applied = new List<int>();
         using var stop = new CancellationTokenSource();
-        var watching = new FileWatch(TimeSpan.FromSeconds(30), time).RunAsync(
-            () => Task.FromResult(seen.TryDequeue(out var now) ? now : null),
+        var polling = new FilePoller(TimeSpan.FromSeconds(30), time).RunAsync(
+            () => Task.FromResult(contents.TryDequeue(out var content) ? content : null),
             () =>
             {
-                taken.Add(seen.Count);
+                applied.Add(contents.Count);
                 return Task.CompletedTask;
             },
             stop.Token);
 
         for (var second = 0; second < 100; second++)
         {
-            SpinWait.SpinUntil(() => time.Waiting > 0, TimeSpan.FromSeconds(10)).Should().BeTrue("the poller is waiting");
+            SpinWait.SpinUntil(() => time.PendingTimerCount > 0, TimeSpan.FromSeconds(10)).Should().BeTrue("the poller is waiting");
             time.Advance(TimeSpan.FromSeconds(1));
         }
 
-        taken.Should().Equal(0);
+        applied.Should().Equal(0);
         await stop.CancelAsync();
-        await FluentActions.Awaiting(() => watching).Should().ThrowAsync<OperationCanceledException>();
+        await FluentActions.Awaiting(() => polling).Should().ThrowAsync<OperationCanceledException>();
     }
 
     [Fact]
-    public void Switched_off_it_ends_at_once() => new FileWatch(TimeSpan.Zero, TimeProvider.System)
+    public void Zero_interval_disables_polling() => new FilePoller(TimeSpan.Zero, TimeProvider.System)
         .RunAsync(() => throw new InvalidOperationException(), () => Task.CompletedTask, CancellationToken.None)
         .IsCompletedSuccessfully.Should().BeTrue();
 }

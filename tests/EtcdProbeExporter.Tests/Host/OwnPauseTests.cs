@@ -4,25 +4,25 @@ using EtcdProbeExporter.Host;
 namespace EtcdProbeExporter.Tests.Host;
 
 /// <summary>Tests which evaluations are skipped after an exporter pause.</summary>
-public sealed class OwnPauseTests
+public sealed class PauseGateTests
 {
-    private readonly ManualTime _time = new();
+    private readonly ManualTimeProvider _time = new();
 
     [Theory]
     [InlineData(300, false)]
     [InlineData(301, true)]
-    public void A_timeout_behind_hundreds_of_our_own_tasks_is_not_told_of_etcd(int waiting, bool isOurs)
+    public void Timeout_during_a_thread_pool_backlog_is_not_attributed_to_etcd(int queuedTasks, bool isDiscarded)
     {
-        var (pauses, began) = (Pauses.Of(_time), _time.Now());
-        pauses.Beat();
-        pauses.WaitingTasks = () => waiting;
+        var (pauses, startedAt) = (PauseDetector.For(_time), _time.Now());
+        pauses.RecordHeartbeat();
+        pauses.PendingWorkItems = () => queuedTasks;
         for (var beat = 0; beat < 40; beat++)
         {
-            _time.Advance(Pauses.BeatEvery);
-            pauses.Beat();
+            _time.Advance(PauseDetector.HeartbeatInterval);
+            pauses.RecordHeartbeat();
         }
 
-        pauses.Spoils(began, _time.Now(), timedOut: true).Should().Be(isOurs);
+        pauses.InvalidatesCall(startedAt, _time.Now(), timedOut: true).Should().Be(isDiscarded);
     }
 
     // Each word describes the second before an evaluation: no pause, a pause, or a pause that the heartbeat has not detected yet.
@@ -33,31 +33,31 @@ public sealed class OwnPauseTests
     [InlineData("pause none none", "skips runs runs")]
     [InlineData("none pause pause pause pause", "runs skips runs skips runs")]
     [InlineData("pause none pause", "skips runs skips")]
-    public void After_a_pause_one_round_waits_and_never_two(string seconds, string rounds)
+    public void Pause_skips_one_evaluation_but_never_two_in_a_row(string seconds, string expected)
     {
-        var pauses = Pauses.Of(_time);
-        pauses.Beat();
-        var pause = new OwnPause(_time);
+        var pauses = PauseDetector.For(_time);
+        pauses.RecordHeartbeat();
+        var gate = new PauseGate(_time);
 
-        string.Join(' ', seconds.Split(' ').Select(Round)).Should().Be(rounds);
+        string.Join(' ', seconds.Split(' ').Select(SimulateSecond)).Should().Be(expected);
 
-        string Round(string second)
+        string SimulateSecond(string second)
         {
             for (var beat = 0; beat < 40; beat++)
             {
-                _time.Advance(Pauses.BeatEvery);
+                _time.Advance(PauseDetector.HeartbeatInterval);
                 if (second == "none")
                 {
-                    pauses.Beat();
+                    pauses.RecordHeartbeat();
                 }
             }
 
             if (second == "pause")
             {
-                pauses.Beat();
+                pauses.RecordHeartbeat();
             }
 
-            return pause.WaitsForTheNext() ? "skips" : "runs";
+            return gate.ShouldSkipEvaluation() ? "skips" : "runs";
         }
     }
 }

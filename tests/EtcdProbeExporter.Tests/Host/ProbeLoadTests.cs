@@ -3,7 +3,7 @@ using EtcdProbeExporter.Settings;
 
 namespace EtcdProbeExporter.Tests.Host;
 
-public sealed class ProbeLoadTests
+public sealed class ProbeLoadEstimatorTests
 {
     [Theory]
     [InlineData(3, 5, 1, 0.004)]
@@ -12,16 +12,17 @@ public sealed class ProbeLoadTests
     [InlineData(1000, 5, 2, 1)]
     [InlineData(3000, 60, 64, 3)]
     [InlineData(100, 0.1, 2, 3.333)]
-    public void It_is_the_share_of_what_the_processors_manage(int endpoints, double seconds, int processors, double expected)
+    public void Load_ratio_is_the_fraction_of_exporter_capacity(int endpoints, double seconds, int cpuCount, double expected)
     {
-        var clusters = Clusters(endpoints, TimeSpan.FromSeconds(seconds));
+        var clusters = CreateClusters(endpoints, TimeSpan.FromSeconds(seconds));
 
-        ProbeLoad.Of(clusters, processors).Should().BeApproximately(expected, 0.001);
-        (ProbeLoad.Objection(clusters, processors) is null).Should().Be(expected <= 1);
+        ProbeLoadEstimator.GetLoadRatio(clusters, cpuCount).Should().BeApproximately(expected, 0.001);
+        (ProbeLoadEstimator.GetOverloadWarning(clusters, cpuCount) is null).Should().Be(expected <= 1);
     }
 
     [Fact]
-    public void Too_much_is_said_with_what_to_do() => ProbeLoad.Objection(Clusters(3000, TimeSpan.FromSeconds(5)), 2).Should().Be(
+    public void Overload_warning_states_the_limits_and_the_remedy() =>
+        ProbeLoadEstimator.GetOverloadWarning(CreateClusters(3000, TimeSpan.FromSeconds(5)), 2).Should().Be(
         "3000 endpoints require 600 probe rounds per second. One exporter supports up to 1000 endpoints and, with 2 CPUs, "
         + "300 probe rounds per second. Move some clusters to another exporter or increase --probe.interval. "
         + "Until then, the probe interval is raised to at least 15s");
@@ -31,16 +32,16 @@ public sealed class ProbeLoadTests
     [InlineData(2001, 1, 11)]
     [InlineData(3000, 5, 15)]
     [InlineData(3000, 60, 60)]
-    public void Far_too_many_endpoints_are_probed_less_often_than_configured(int endpoints, double configured, double attained)
+    public void Interval_is_raised_above_twice_the_endpoint_limit(int endpoints, double configured, double expected)
     {
-        var clusters = Clusters(endpoints, TimeSpan.FromSeconds(configured));
+        var clusters = CreateClusters(endpoints, TimeSpan.FromSeconds(configured));
 
-        ProbeLoad.Attainable(clusters[1].Probe, clusters).Should()
-            .Be(clusters[1].Probe with { Interval = TimeSpan.FromSeconds(attained) });
+        ProbeLoadEstimator.LimitProbeRate(clusters[1].Probe, clusters).Should()
+            .Be(clusters[1].Probe with { Interval = TimeSpan.FromSeconds(expected) });
     }
 
     /// <summary>Creates two clusters, one of which has a single endpoint.</summary>
-    private static ClusterConfiguration[] Clusters(int endpoints, TimeSpan interval) =>
+    private static ClusterConfiguration[] CreateClusters(int endpoints, TimeSpan interval) =>
         [.. new[] { 1, endpoints - 1 }.Select(count => new ClusterConfiguration
         {
             Name = $"of {count}",

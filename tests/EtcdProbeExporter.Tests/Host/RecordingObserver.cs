@@ -8,20 +8,22 @@ namespace EtcdProbeExporter.Tests.Host;
 /// <summary>Records all probe events and cluster states.</summary>
 internal sealed class RecordingObserver
 {
-    public IEnumerable<EndpointAddress> EndpointsOpened => Events.Where(e => e.Happened is ProbeEvent.Opened).Select(e => e.Endpoint!);
+    public IEnumerable<EndpointAddress> StartedEndpoints =>
+        Events.Where(e => e.Event is ProbeEvent.ProbingStarted).Select(e => e.Endpoint!);
 
-    public ConcurrentQueue<(EndpointAddress? Endpoint, ProbeEvent Happened)> Events { get; } = new();
+    public ConcurrentQueue<(EndpointAddress? Endpoint, ProbeEvent Event)> Events { get; } = new();
 
-    public ConcurrentQueue<Round> Rounds { get; } = new();
+    public ConcurrentQueue<ClusterState> States { get; } = new();
 
-    public IEnumerable<EndpointAddress> EndpointsClosed => Events.Where(e => e.Happened is ProbeEvent.Closed).Select(e => e.Endpoint!);
+    public IEnumerable<EndpointAddress> StoppedEndpoints =>
+        Events.Where(e => e.Event is ProbeEvent.ProbingStopped).Select(e => e.Endpoint!);
 
-    public void Happened(EndpointAddress? endpoint, ProbeEvent happened) => Events.Enqueue((endpoint, happened));
+    public void OnProbeEvent(EndpointAddress? endpoint, ProbeEvent probeEvent) => Events.Enqueue((endpoint, probeEvent));
 
     /// <summary>Records a state and adds its findings. This is the monitor's completion callback.</summary>
-    public Round Complete(Round round)
+    public ClusterState Diagnose(ClusterState state)
     {
-        Rounds.Enqueue(round);
-        return Diagnosis.Of(round);
+        States.Enqueue(state);
+        return Diagnosis.Diagnose(state);
     }
 }

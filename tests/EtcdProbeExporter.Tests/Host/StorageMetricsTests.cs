@@ -15,14 +15,14 @@ using Microsoft.AspNetCore.Http;
 namespace EtcdProbeExporter.Tests.Host;
 
 /// <summary>Tests how often a member's metrics are fetched, and how invalid responses are handled.</summary>
-public sealed class StorageMetricsTests
+public sealed class StorageSamplerTests
 {
     private const string Metrics = "etcd_disk_defrag_inflight 1\netcd_disk_wal_fsync_duration_seconds_count 7\n";
 
-    private readonly ManualTime _time = new();
+    private readonly ManualTimeProvider _time = new();
 
     [Fact]
-    public async Task It_is_asked_every_five_seconds_while_it_hangs_and_then_forgotten()
+    public async Task Stalled_member_is_sampled_every_five_seconds_until_it_recovers()
     {
         var formats = new ConcurrentQueue<string>();
         await using var member = await TestServer.StartAsync(context =>
@@ -30,39 +30,43 @@ public sealed class StorageMetricsTests
             formats.Enqueue(context.Request.Headers.Accept.ToString());
             return context.Response.WriteAsync(Metrics);
         });
-        var (witness, endpoint) = Witness(member);
+        var (sampler, endpoint) = CreateSampler(member);
 
         foreach (var seconds in new[] { 1.5, 5, 5 }) // The second sample is taken sooner.
         {
-            Due(witness, endpoint).Should().ContainSingle();
-            await witness.AskAsync(endpoint, CancellationToken.None);
+            GetDueEndpoints(sampler, endpoint).Should().ContainSingle();
+            await sampler.SampleAsync(endpoint, CancellationToken.None);
             _time.Advance(TimeSpan.FromSeconds(seconds - 0.25));
-            Due(witness, endpoint).Should().BeEmpty();
+            GetDueEndpoints(sampler, endpoint).Should().BeEmpty();
             _time.Advance(TimeSpan.FromSeconds(0.251));
         }
 
-        var sight = Sight(witness, endpoint)!;
-        sight.Readings.Should().HaveCount(2).And.OnlyContain(r => r.IsDefragmenting == true && r.LogSyncs == 7);
-        (sight.Readings[1].At - sight.Readings[0].At).Should().BeCloseTo(TimeSpan.FromSeconds(5), TimeSpan.FromMilliseconds(2));
+        var samples = GetSamples(sampler, endpoint)!;
+        samples.Samples.Should().HaveCount(2).And.OnlyContain(r => r.IsDefragmenting == true && r.WalFsyncs == 7);
+        (samples.Samples[1].RequestedAt - samples.Samples[0].RequestedAt).Should()
+            .BeCloseTo(TimeSpan.FromSeconds(5), TimeSpan.FromMilliseconds(2));
         formats.Should().Equal(["", "", ""], "a request without an Accept header gets the text format");
-        Due(witness).Should().BeEmpty();
-        Sight(witness, endpoint).Should().BeNull();
+        GetDueEndpoints(sampler).Should().BeEmpty();
+        GetSamples(sampler, endpoint).Should().BeNull();
     }
 
     [Fact]
-    public async Task What_it_said_without_a_leader_does_not_count_when_it_has_one_again()
+    public async Task Leaderless_samples_are_not_used_after_a_leader_is_elected()
     {
         await using var member = await TestServer.StartAsync(context => context.Response.WriteAsync(Metrics));
-        var (witness, endpoint) = Witness(member);
-        EndpointSnapshot Following(ulong leader) =>
-            endpoint with { Sample = new MemberSample(endpoint.Address.Label, Told.Status(1, leader), TimeSpan.Zero, TimeSpan.Zero) };
+        var (sampler, endpoint) = CreateSampler(member);
+        EndpointSnapshot WithLeader(ulong leader) =>
+            endpoint with
+            {
+                Sample = new StatusSample(endpoint.Address.Label, TestMembers.Status(1, leader), TimeSpan.Zero, TimeSpan.Zero),
+            };
 
-        Due(witness, Following(0));
-        await witness.AskAsync(Following(0), CancellationToken.None);
+        GetDueEndpoints(sampler, WithLeader(0));
+        await sampler.SampleAsync(WithLeader(0), CancellationToken.None);
 
-        Sight(witness, Following(0))!.Readings.Should().ContainSingle();
-        Sight(witness, Following(2)).Should().BeNull();
-        Due(witness, Following(2)).Should().ContainSingle("sampling restarts immediately");
+        GetSamples(sampler, WithLeader(0))!.Samples.Should().ContainSingle();
+        GetSamples(sampler, WithLeader(2)).Should().BeNull();
+        GetDueEndpoints(sampler, WithLeader(2)).Should().ContainSingle("sampling restarts immediately");
     }
 
     [Theory]
@@ -72,7 +76,7 @@ public sealed class StorageMetricsTests
     [InlineData(200, Metrics, "returned an unexpected Content-Encoding", "gzip")]
     [InlineData(200, Metrics, "returned an unexpected Content-Encoding", "br")]
     [InlineData(404, Metrics, "returned HTTP 404 for the metrics request", "gzip")]
-    public async Task What_is_no_answer_is_an_objection(int status, string body, string objection, string? encoding = null)
+    public async Task Invalid_response_is_recorded_as_an_error(int status, string body, string error, string? encoding = null)
     {
         await using var member = await TestServer.StartAsync(context =>
         {
@@ -80,79 +84,80 @@ public sealed class StorageMetricsTests
             context.Response.Headers.ContentEncoding = encoding;
             return context.Response.WriteAsync(body);
         });
-        var (witness, endpoint) = Witness(member);
+        var (sampler, endpoint) = CreateSampler(member);
 
-        Due(witness, endpoint);
-        await witness.AskAsync(endpoint, CancellationToken.None);
+        GetDueEndpoints(sampler, endpoint);
+        await sampler.SampleAsync(endpoint, CancellationToken.None);
 
-        Sight(witness, endpoint)!.Should().Match<StorageSight>(s => s.Objection == objection && s.Readings.Count == 0);
+        GetSamples(sampler, endpoint)!.Should().Match<StorageSamples>(s => s.Error == error && s.Samples.Count == 0);
     }
 
     [Fact]
-    public async Task Nobody_there_is_an_objection()
+    public async Task Refused_connection_is_recorded_as_an_error()
     {
         var member = await TestServer.StartAsync(context => context.Response.WriteAsync(Metrics));
-        var (witness, endpoint) = Witness(member);
+        var (sampler, endpoint) = CreateSampler(member);
         await member.DisposeAsync();
 
-        Due(witness, endpoint);
-        await witness.AskAsync(endpoint, CancellationToken.None);
+        GetDueEndpoints(sampler, endpoint);
+        await sampler.SampleAsync(endpoint, CancellationToken.None);
 
-        Sight(witness, endpoint)!.Objection.Should().Be("Connection refused");
+        GetSamples(sampler, endpoint)!.Error.Should().Be("Connection refused");
     }
 
     [Fact]
-    public void Of_all_endpoints_only_those_that_hang_are_asked()
+    public void Only_stalled_endpoints_are_due_for_sampling()
     {
-        var witness = new StorageMetrics(Context(Reported.Endpoint(1, null).Address));
-        IReadOnlyList<EndpointSnapshot> endpoints = [Reported.Endpoint(1, null), Reported.Endpoint(2, null), Reported.Endpoint(3, null)];
+        var sampler = new StorageSampler(CreateContext(TestClusters.CreateEndpoint(1, null).Address));
+        IReadOnlyList<EndpointSnapshot> endpoints =
+            [TestClusters.CreateEndpoint(1, null), TestClusters.CreateEndpoint(2, null), TestClusters.CreateEndpoint(3, null)];
 
-        Asked("m1:2379", "m3:2379").Should().Equal("m1:2379", "m3:2379");
-        Asked("m1:2379", "m2:2379", "m3:2379").Should().Equal(["m2:2379"], "the other endpoints were just sampled");
-        Asked("m3:2379").Should().BeEmpty();
-        Asked("m1:2379", "m3:2379").Should().Equal(["m1:2379"], "the member recovered in between, so this is a new stall");
+        GetDueLabels("m1:2379", "m3:2379").Should().Equal("m1:2379", "m3:2379");
+        GetDueLabels("m1:2379", "m2:2379", "m3:2379").Should().Equal(["m2:2379"], "the other endpoints were just sampled");
+        GetDueLabels("m3:2379").Should().BeEmpty();
+        GetDueLabels("m1:2379", "m3:2379").Should().Equal(["m1:2379"], "the member recovered in between, so this is a new stall");
 
-        IEnumerable<string> Asked(params string[] hang) =>
-            witness.Due([.. endpoints.Where(e => hang.Contains(e.Address.Label))]).Select(e => e.Address.Label);
+        IEnumerable<string> GetDueLabels(params string[] stalled) =>
+            sampler.GetDueEndpoints([.. endpoints.Where(e => stalled.Contains(e.Address.Label))]).Select(e => e.Address.Label);
     }
 
     [Fact]
-    public async Task A_member_that_does_not_answer_within_two_seconds_has_not_answered()
+    public async Task Fetch_times_out_after_two_seconds()
     {
-        var hangs = new TaskCompletionSource();
-        await using var member = await TestServer.StartAsync(_ => hangs.Task);
-        var (witness, endpoint) = Witness(member);
-        Due(witness, endpoint);
+        var release = new TaskCompletionSource();
+        await using var member = await TestServer.StartAsync(_ => release.Task);
+        var (sampler, endpoint) = CreateSampler(member);
+        GetDueEndpoints(sampler, endpoint);
 
-        var asking = witness.AskAsync(endpoint, CancellationToken.None);
+        var sampling = sampler.SampleAsync(endpoint, CancellationToken.None);
         _time.Advance(TimeSpan.FromSeconds(1.9));
-        asking.IsCompleted.Should().BeFalse();
+        sampling.IsCompleted.Should().BeFalse();
         _time.Advance(TimeSpan.FromSeconds(0.1));
-        await asking;
+        await sampling;
 
-        Sight(witness, endpoint)!.Objection.Should().Be("did not respond within 2s");
-        hangs.SetResult();
+        GetSamples(sampler, endpoint)!.Error.Should().Be("did not respond within 2s");
+        release.SetResult();
     }
 
     [Fact]
-    public async Task Whoever_stops_asking_has_no_answer_to_tell_of()
+    public async Task Canceled_fetch_records_nothing()
     {
-        var hangs = new TaskCompletionSource();
-        await using var member = await TestServer.StartAsync(_ => hangs.Task);
-        var (witness, endpoint) = Witness(member);
+        var release = new TaskCompletionSource();
+        await using var member = await TestServer.StartAsync(_ => release.Task);
+        var (sampler, endpoint) = CreateSampler(member);
         using var stop = new CancellationTokenSource();
-        Due(witness, endpoint);
+        GetDueEndpoints(sampler, endpoint);
 
-        var asking = witness.AskAsync(endpoint, stop.Token);
+        var sampling = sampler.SampleAsync(endpoint, stop.Token);
         await stop.CancelAsync();
 
-        await FluentActions.Awaiting(() => asking).Should().ThrowAsync<OperationCanceledException>();
-        Sight(witness, endpoint).Should().Be(StorageSight.None);
-        hangs.SetResult();
+        await FluentActions.Awaiting(() => sampling).Should().ThrowAsync<OperationCanceledException>();
+        GetSamples(sampler, endpoint).Should().Be(StorageSamples.None);
+        release.SetResult();
     }
 
     [Fact]
-    public async Task An_objection_leaves_what_was_read_before_and_ends_with_the_next_answer()
+    public async Task Error_keeps_earlier_samples_and_is_cleared_by_the_next_success()
     {
         var status = 200;
         await using var member = await TestServer.StartAsync(context =>
@@ -160,51 +165,51 @@ public sealed class StorageMetricsTests
             context.Response.StatusCode = status;
             return context.Response.WriteAsync(Metrics);
         });
-        var (witness, endpoint) = Witness(member);
+        var (sampler, endpoint) = CreateSampler(member);
 
-        async Task<(int Readings, string? Objection)> AskAsync(int answer)
+        async Task<(int SampleCount, string? Error)> SampleAsync(int statusCode)
         {
-            status = answer;
+            status = statusCode;
             _time.Advance(TimeSpan.FromSeconds(5));
-            Due(witness, endpoint);
-            await witness.AskAsync(endpoint, CancellationToken.None);
-            var sight = Sight(witness, endpoint)!;
-            return (sight.Readings.Count, sight.Objection);
+            GetDueEndpoints(sampler, endpoint);
+            await sampler.SampleAsync(endpoint, CancellationToken.None);
+            var samples = GetSamples(sampler, endpoint)!;
+            return (samples.Samples.Count, samples.Error);
         }
 
-        (await AskAsync(200)).Should().Be((1, null));
-        (await AskAsync(503)).Should().Be((1, "returned HTTP 503 for the metrics request"));
-        (await AskAsync(200)).Should().Be((2, null));
+        (await SampleAsync(200)).Should().Be((1, null));
+        (await SampleAsync(503)).Should().Be((1, "returned HTTP 503 for the metrics request"));
+        (await SampleAsync(200)).Should().Be((2, null));
     }
 
     [Fact]
-    public async Task An_answer_that_comes_when_the_hang_is_over_is_not_kept()
+    public async Task Sample_that_arrives_after_recovery_is_discarded()
     {
         await using var member = await TestServer.StartAsync(context => context.Response.WriteAsync(Metrics));
-        var (witness, endpoint) = Witness(member);
+        var (sampler, endpoint) = CreateSampler(member);
 
-        await witness.AskAsync(endpoint, CancellationToken.None);
+        await sampler.SampleAsync(endpoint, CancellationToken.None);
 
-        Sight(witness, endpoint).Should().BeNull();
+        GetSamples(sampler, endpoint).Should().BeNull();
     }
 
     [Fact]
-    public async Task Of_what_the_peer_wrote_two_hundred_characters_are_passed_on()
+    public async Task Error_text_from_the_server_is_truncated_to_200_characters()
     {
         using var peer = new TcpListener(IPAddress.Loopback, 0);
         peer.Start();
-        var answering = AnswerAsync($"HTTP/1.1 200 OK\r\n{new string('x', 1000)}\r\n\r\n");
+        var responding = RespondAsync($"HTTP/1.1 200 OK\r\n{new string('x', 1000)}\r\n\r\n");
         var address = EndpointAddress.Parse(peer.LocalEndpoint.ToString()!, false).Address;
-        var witness = new StorageMetrics(Context(address!));
-        var endpoint = Reported.Endpoint(1, null) with { Address = address! };
-        Due(witness, endpoint);
+        var sampler = new StorageSampler(CreateContext(address!));
+        var endpoint = TestClusters.CreateEndpoint(1, null) with { Address = address! };
+        GetDueEndpoints(sampler, endpoint);
 
-        await witness.AskAsync(endpoint, CancellationToken.None);
-        await answering;
+        await sampler.SampleAsync(endpoint, CancellationToken.None);
+        await responding;
 
-        Sight(witness, endpoint)!.Objection.Should().HaveLength(200).And.Contain("xxx");
+        GetSamples(sampler, endpoint)!.Error.Should().HaveLength(200).And.Contain("xxx");
 
-        async Task AnswerAsync(string text)
+        async Task RespondAsync(string text)
         {
             using var connection = await peer.AcceptTcpClientAsync();
             await using var stream = connection.GetStream();
@@ -213,20 +218,21 @@ public sealed class StorageMetricsTests
         }
     }
 
-    private static IReadOnlyList<EndpointSnapshot> Due(StorageMetrics witness, params EndpointSnapshot[] hanging) => witness.Due(hanging);
+    private static IReadOnlyList<EndpointSnapshot> GetDueEndpoints(StorageSampler sampler, params EndpointSnapshot[] stalled) =>
+        sampler.GetDueEndpoints(stalled);
 
-    private static StorageSight? Sight(StorageMetrics witness, EndpointSnapshot endpoint) =>
-        witness.AddTo(Reported.Snapshot([endpoint])).Endpoints.Single().Storage;
+    private static StorageSamples? GetSamples(StorageSampler sampler, EndpointSnapshot endpoint) =>
+        sampler.AttachSamples(TestClusters.CreateSnapshot([endpoint])).Endpoints.Single().Storage;
 
-    private (StorageMetrics Witness, EndpointSnapshot Endpoint) Witness(TestServer member)
+    private (StorageSampler Sampler, EndpointSnapshot Endpoint) CreateSampler(TestServer member)
     {
         var address = EndpointAddress.Parse(member.Address.Authority, false).Address;
-        return (new StorageMetrics(Context(address!)), Reported.Endpoint(1, null) with { Address = address! });
+        return (new StorageSampler(CreateContext(address!)), TestClusters.CreateEndpoint(1, null) with { Address = address! });
     }
 
-    private ClusterContext Context(EndpointAddress endpoint)
+    private ClusterContext CreateContext(EndpointAddress endpoint)
     {
         var cluster = new ClusterConfiguration { Name = "c", Endpoints = [endpoint] };
-        return TestParts.Context(cluster, _time);
+        return TestDependencies.CreateClusterContext(cluster, _time);
     }
 }

@@ -5,18 +5,18 @@ namespace EtcdProbeExporter.Tests.Metrics;
 public sealed class DotnetMetricsTests
 {
     private readonly MetricRegistry _registry = new(TimeProvider.System);
-    private readonly SubjectSeries<ProcessState> _series;
+    private readonly SeriesSet<ProcessState> _series;
 
-    public DotnetMetricsTests() => _series = new(_registry.Add(ProcessMetrics.State));
+    public DotnetMetricsTests() => _series = new(_registry.Register(ProcessMetrics.State));
 
     [Fact]
-    public async Task A_collection_of_the_oldest_generation_counts_for_all_and_pauses()
+    public async Task Full_collection_increments_every_generation_and_the_pause_time()
     {
-        var before = await ValuesAsync();
+        var before = await GetValuesAsync();
 
         GC.Collect(GC.MaxGeneration, GCCollectionMode.Forced, blocking: true);
 
-        var after = await ValuesAsync();
+        var after = await GetValuesAsync();
         foreach (var generation in new[] { "0", "1", "2" })
         {
             var collections = $"dotnet_gc_collections_total{{generation={generation}}}";
@@ -27,23 +27,23 @@ public sealed class DotnetMetricsTests
     }
 
     [Fact]
-    public async Task Allocations_are_counted_and_the_heap_has_a_size()
+    public async Task Allocation_is_reflected_in_allocated_bytes_and_heap_size()
     {
-        var before = await ValuesAsync();
+        var before = await GetValuesAsync();
 
         // Allocate twice the asserted amount, because the runtime's totals are approximate.
         var block = new byte[20_000_000];
 
-        var after = await ValuesAsync();
+        var after = await GetValuesAsync();
         GC.KeepAlive(block);
         after["dotnet_gc_allocated_bytes_total{}"].Should()
             .BeGreaterThanOrEqualTo(before["dotnet_gc_allocated_bytes_total{}"] + 10_000_000);
         after["dotnet_gc_heap_size_bytes{}"].Should().BeGreaterThan(10_000_000);
     }
 
-    private Task<Dictionary<string, double>> ValuesAsync()
+    private Task<Dictionary<string, double>> GetValuesAsync()
     {
-        _series.Show(new ProcessState());
-        return _registry.SeriesAsync();
+        _series.Update(new ProcessState());
+        return _registry.GetSeriesAsync();
     }
 }

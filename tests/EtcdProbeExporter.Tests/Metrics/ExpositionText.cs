@@ -12,13 +12,13 @@ internal sealed partial class ExpositionText
 {
     private readonly Dictionary<string, Family> _families = new(StringComparer.Ordinal);
     private readonly HashSet<string> _series = new(StringComparer.Ordinal);
-    private readonly List<Family> _order = [];
+    private readonly List<Family> _orderedFamilies = [];
     private Family? _current;
     private string? _pendingHelp;
     private string? _pendingName;
 
     /// <summary>The metric families, in the order in which they appear.</summary>
-    public IReadOnlyList<Family> Families => _order;
+    public IReadOnlyList<Family> Families => _orderedFamilies;
 
     /// <exception cref="FormatException">The text is malformed. The message includes the line and its number.</exception>
     public static ExpositionText Parse(string text)
@@ -34,7 +34,7 @@ internal sealed partial class ExpositionText
         {
             try
             {
-                parsed.Line(lines[i]);
+                parsed.ParseLine(lines[i]);
             }
             catch (FormatException e)
             {
@@ -47,9 +47,9 @@ internal sealed partial class ExpositionText
             throw new FormatException($"HELP of {parsed._pendingName} is not followed by TYPE");
         }
 
-        foreach (var family in parsed._order)
+        foreach (var family in parsed._orderedFamilies)
         {
-            family.Check();
+            family.Validate();
         }
 
         return parsed;
@@ -70,17 +70,17 @@ internal sealed partial class ExpositionText
 
     /// <summary>Returns all samples with exactly this name. For a histogram, the name includes the suffix.</summary>
     public IEnumerable<Sample> Samples(string name) =>
-        _order.SelectMany(family => family.Samples).Where(sample => sample.Name == name);
+        _orderedFamilies.SelectMany(family => family.Samples).Where(sample => sample.Name == name);
 
-    private void Line(string line)
+    private void ParseLine(string line)
     {
         if (line.StartsWith("# HELP ", StringComparison.Ordinal))
         {
-            Help(line["# HELP ".Length..]);
+            ParseHelp(line["# HELP ".Length..]);
         }
         else if (line.StartsWith("# TYPE ", StringComparison.Ordinal))
         {
-            Type(line["# TYPE ".Length..]);
+            ParseType(line["# TYPE ".Length..]);
         }
         else if (line.Length == 0 || line[0] == '#')
         {
@@ -92,7 +92,7 @@ internal sealed partial class ExpositionText
         }
     }
 
-    private void Help(string rest)
+    private void ParseHelp(string rest)
     {
         var space = rest.IndexOf(' ');
         if (space <= 0 || _pendingName is not null || _families.ContainsKey(rest[..space]))
@@ -104,7 +104,7 @@ internal sealed partial class ExpositionText
         _pendingHelp = Unescape(rest[(space + 1)..], isLabel: false);
     }
 
-    private void Type(string rest)
+    private void ParseType(string rest)
     {
         var parts = rest.Split(' ');
         if (parts is not [var name, "counter" or "gauge" or "histogram" or "summary" or "untyped"] || !MetricName().IsMatch(name))
@@ -123,7 +123,7 @@ internal sealed partial class ExpositionText
             throw new FormatException("the family occurs twice");
         }
 
-        _order.Add(_current);
+        _orderedFamilies.Add(_current);
         _pendingName = _pendingHelp = null;
     }
 
@@ -144,7 +144,7 @@ internal sealed partial class ExpositionText
             }
         }
 
-        var sample = new Sample(match.Groups["name"].Value, labels, Number(match.Groups["value"].Value));
+        var sample = new Sample(match.Groups["name"].Value, labels, ParseNumber(match.Groups["value"].Value));
         if (_current is null || !_current.Owns(sample.Name))
         {
             throw new FormatException("the sample is outside its family's block");
@@ -158,7 +158,7 @@ internal sealed partial class ExpositionText
         _current.Add(sample);
     }
 
-    private static double Number(string text) => text switch
+    private static double ParseNumber(string text) => text switch
     {
         "NaN" => double.NaN,
         "+Inf" => double.PositiveInfinity,
@@ -230,23 +230,23 @@ internal sealed partial class ExpositionText
 
         internal void Add(Sample sample) => _samples.Add(sample);
 
-        internal void Check()
+        internal void Validate()
         {
-            if (Type == "counter" && _samples.Find(sample => !(sample.Value >= 0)) is { } falling)
+            if (Type == "counter" && _samples.Find(sample => !(sample.Value >= 0)) is { } invalid)
             {
-                throw new FormatException($"{falling} is a counter");
+                throw new FormatException($"{invalid} is a counter");
             }
 
             if (Type == "histogram")
             {
-                foreach (var series in _samples.GroupBy(sample => sample.KeyWithoutName("le"), StringComparer.Ordinal))
+                foreach (var series in _samples.GroupBy(sample => sample.FormatLabelsExcept("le"), StringComparer.Ordinal))
                 {
-                    CheckHistogram(series.Key, [.. series]);
+                    ValidateHistogram(series.Key, [.. series]);
                 }
             }
         }
 
-        private void CheckHistogram(string labels, List<Sample> samples)
+        private void ValidateHistogram(string labels, List<Sample> samples)
         {
             var sum = samples.FindAll(sample => sample.Name == Name + "_sum");
             var count = samples.FindAll(sample => sample.Name == Name + "_count");
@@ -258,7 +258,7 @@ internal sealed partial class ExpositionText
             var last = (Bound: double.NegativeInfinity, Count: 0d);
             foreach (var bucket in samples.Where(sample => sample.Name == Name + "_bucket"))
             {
-                var bound = bucket.Labels.TryGetValue("le", out var le) ? Number(le) : double.NaN;
+                var bound = bucket.Labels.TryGetValue("le", out var le) ? ParseNumber(le) : double.NaN;
                 if (!(bound > last.Bound) || !(bucket.Value >= last.Count))
                 {
                     throw new FormatException($"{bucket}: buckets must ascend in le and never decrease in value");
@@ -283,7 +283,7 @@ internal sealed partial class ExpositionText
 
         public double Value { get; } = value;
 
-        internal string Key => Name + KeyWithoutName("");
+        internal string Key => Name + FormatLabelsExcept("");
 
         public bool Has(params (string Name, string Value)[] labels) =>
             labels.All(label => Labels.TryGetValue(label.Name, out var value) && value == label.Value);
@@ -291,7 +291,7 @@ internal sealed partial class ExpositionText
         public override string ToString() => $"{Key} {Value.ToString(CultureInfo.InvariantCulture)}";
 
         /// <summary>Formats all labels except the given one as an unambiguous key.</summary>
-        internal string KeyWithoutName(string except) =>
+        internal string FormatLabelsExcept(string except) =>
             "{" + string.Join(',', Labels.Where(label => label.Key != except).Select(label => $"{label.Key}={Quote(label.Value)}")) + "}";
 
         private static string Quote(string value) =>

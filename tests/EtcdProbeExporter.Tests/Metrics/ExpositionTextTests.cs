@@ -5,25 +5,26 @@ public sealed class ExpositionTextTests
     private const string Histogram = "# TYPE h histogram\n";
 
     [Fact]
-    public void Families_and_samples_are_read()
+    public void Families_and_samples_are_parsed()
     {
-        var read = ExpositionText.Parse("# HELP x Some \\\\ help.\n# TYPE x gauge\nx{a=\"1\",b=\"x,y=\\\"}\"} -1.5e+06\nx{a=\"2\"} NaN\n");
+        var parsed =
+            ExpositionText.Parse("# HELP x Some \\\\ help.\n# TYPE x gauge\nx{a=\"1\",b=\"x,y=\\\"}\"} -1.5e+06\nx{a=\"2\"} NaN\n");
 
-        read.Families.Should().ContainSingle().Which.Help.Should().Be("Some \\ help.");
-        read.Samples("x").Should().HaveCount(2);
-        read.Value("x", ("a", "1")).Should().Be(-1.5e6);
-        read.Value("x", ("b", "x,y=\"}")).Should().Be(-1.5e6);
-        read.Value("x", ("a", "2")).Should().Be(double.NaN);
-        read.Value("x", ("a", "3")).Should().BeNull();
-        read.Value("y").Should().BeNull();
-        read.Invoking(r => r.Value("x")).Should().Throw<InvalidOperationException>().WithMessage("2 samples match*");
+        parsed.Families.Should().ContainSingle().Which.Help.Should().Be("Some \\ help.");
+        parsed.Samples("x").Should().HaveCount(2);
+        parsed.Value("x", ("a", "1")).Should().Be(-1.5e6);
+        parsed.Value("x", ("b", "x,y=\"}")).Should().Be(-1.5e6);
+        parsed.Value("x", ("a", "2")).Should().Be(double.NaN);
+        parsed.Value("x", ("a", "3")).Should().BeNull();
+        parsed.Value("y").Should().BeNull();
+        parsed.Invoking(r => r.Value("x")).Should().Throw<InvalidOperationException>().WithMessage("2 samples match*");
     }
 
     [Fact]
-    public void Nothing_is_valid() => ExpositionText.Parse("").Families.Should().BeEmpty();
+    public void Empty_text_is_valid() => ExpositionText.Parse("").Families.Should().BeEmpty();
 
     [Fact]
-    public void A_sound_histogram_is_read() =>
+    public void Valid_histogram_is_parsed() =>
         ExpositionText.Parse(Histogram + "h_bucket{le=\"1.0\"} 1\nh_bucket{le=\"+Inf\"} 2\nh_sum 9\nh_count 2\n")
             .Value("h_bucket", ("le", "+Inf")).Should().Be(2);
 
@@ -64,6 +65,6 @@ public sealed class ExpositionTextTests
     [InlineData(Histogram + "h_bucket 1\nh_sum 1\nh_count 1\n", "buckets must ascend")]
     [InlineData(Histogram + "h_bucket{le=\"2.0\"} 1\nh_bucket{le=\"1.0\"} 1\nh_sum 1\nh_count 1\n", "buckets must ascend")]
     [InlineData(Histogram + "h_bucket{le=\"1.0\"} 2\nh_bucket{le=\"+Inf\"} 1\nh_sum 1\nh_count 1\n", "never decrease")]
-    public void Broken_text_is_refused(string text, string why) =>
-        FluentActions.Invoking(() => ExpositionText.Parse(text)).Should().Throw<FormatException>().WithMessage($"*{why}*");
+    public void Malformed_text_is_rejected(string text, string expectedError) =>
+        FluentActions.Invoking(() => ExpositionText.Parse(text)).Should().Throw<FormatException>().WithMessage($"*{expectedError}*");
 }

@@ -1,6 +1,6 @@
 namespace EtcdProbeExporter.Tests.Metrics;
 
-internal sealed class FixedTime(DateTimeOffset now) : TimeProvider
+internal sealed class SettableTimeProvider(DateTimeOffset now) : TimeProvider
 {
     public DateTimeOffset Now { get; set; } = now;
 

@@ -2,62 +2,62 @@ using EtcdProbeExporter.Metrics;
 
 namespace EtcdProbeExporter.Tests.Metrics;
 
-public sealed class MetricChangesTests
+public sealed class MetricUpdateQueueTests
 {
-    private readonly MetricChanges _changes = new();
-    private readonly List<int> _made = [];
+    private readonly MetricUpdateQueue _queue = new();
+    private readonly List<int> _applied = [];
 
     [Fact]
-    public async Task Whoever_changes_something_does_not_wait_for_a_reader_and_the_reader_sees_nothing_of_it()
+    public async Task Updates_during_a_read_do_not_block_and_are_applied_afterward()
     {
         var (reading, done) = (new TaskCompletionSource(), new TaskCompletionSource());
-        var read = _changes.ReadAsync(
+        var read = _queue.ReadAsync(
             async () =>
             {
                 reading.SetResult();
                 await done.Task;
-                _made.Should().BeEmpty();
+                _applied.Should().BeEmpty();
             },
             default);
         await reading.Task;
 
-        _changes.Post(() => _made.Add(1)); // If this blocked, the test would hang.
-        _changes.Post(() => _made.Add(2));
+        _queue.Post(() => _applied.Add(1)); // If this blocked, the test would hang.
+        _queue.Post(() => _applied.Add(2));
         done.SetResult();
         await read;
 
-        _made.Should().Equal(1, 2);
+        _applied.Should().Equal(1, 2);
     }
 
     /// <summary>With one CPU, the pool has one thread, so a scrape on that thread would delay every etcd response.</summary>
     [Fact]
-    public async Task A_reader_takes_no_thread_from_the_probes()
+    public async Task Read_does_not_run_on_the_thread_pool()
     {
         bool? isInPool = null;
 
-        await Task.Run(() => _changes.ReadAsync(() => Task.FromResult(isInPool = Thread.CurrentThread.IsThreadPoolThread), default));
+        await Task.Run(() => _queue.ReadAsync(() => Task.FromResult(isInPool = Thread.CurrentThread.IsThreadPoolThread), default));
 
         isInPool.Should().BeFalse();
     }
 
     [Fact]
-    public async Task Readers_and_changes_from_many_threads_meet_nobody_half_way()
+    public async Task Concurrent_reader_never_sees_a_partial_update()
     {
         var (left, right) = (0, 0);
-        var changing = Enumerable.Range(0, 4).Select(_ => Task.Run(() =>
+        var writers = Enumerable.Range(0, 4).Select(_ => Task.Run(() =>
         {
             for (var i = 0; i < 10_000; i++)
             {
-                _changes.Post(() =>
+                _queue.Post(() =>
                 {
                     left++;
                     right++;
                 });
             }
         })).ToList();
-        while (!changing.TrueForAll(c => c.IsCompleted))
+        while (!writers.TrueForAll(c => c.IsCompleted))
         {
-            await _changes.ReadAsync(
+            await _queue.ReadAsync(
                 () =>
                 {
                     left.Should().Be(right);
@@ -66,18 +66,18 @@ public sealed class MetricChangesTests
                 default);
         }
 
-        await Task.WhenAll(changing);
+        await Task.WhenAll(writers);
         (left, right).Should().Be((40_000, 40_000));
     }
 
     [Fact]
-    public async Task After_a_reader_that_failed_everything_goes_on()
+    public async Task Updates_are_applied_after_a_reader_throws()
     {
-        await _changes.Invoking(c => c.ReadAsync(() => throw new InvalidOperationException(), default)).Should()
+        await _queue.Invoking(c => c.ReadAsync(() => throw new InvalidOperationException(), default)).Should()
             .ThrowAsync<InvalidOperationException>();
 
-        _changes.Post(() => _made.Add(1));
+        _queue.Post(() => _applied.Add(1));
 
-        _made.Should().Equal(1);
+        _applied.Should().Equal(1);
     }
 }

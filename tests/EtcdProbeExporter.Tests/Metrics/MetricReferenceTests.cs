@@ -105,16 +105,16 @@ public sealed class MetricReferenceTests
     ];
 
     [Fact]
-    public void Every_promised_metric_exists_with_its_type_and_labels() =>
-        ProductMetrics.Rows.Where(f => f.Name.StartsWith("etcd_probe_", StringComparison.Ordinal))
-            .Select(f => $"{f.Name} {TypeOf(f)} {string.Join(',', f.Labels)}")
+    public void Public_metrics_keep_their_names_types_and_labels() =>
+        MetricsCollector.Definitions.Where(f => f.Name.StartsWith("etcd_probe_", StringComparison.Ordinal))
+            .Select(f => $"{f.Name} {GetTypeName(f)} {string.Join(',', f.Labels)}")
             .Should().BeEquivalentTo(Contract);
 
     [Fact]
-    public void The_reference_says_what_the_code_says()
+    public void Metrics_reference_is_up_to_date()
     {
         var path = Path.Combine(Repository.Root, "docs", "metrics.md");
-        var reference = Reference();
+        var reference = GenerateReference();
         if (Environment.GetEnvironmentVariable("UPDATE_REFERENCE") == "1")
         {
             File.WriteAllText(path, reference);
@@ -124,9 +124,10 @@ public sealed class MetricReferenceTests
     }
 
     [Fact]
-    public void Every_help_is_a_sentence() => ProductMetrics.Rows.Should().OnlyContain(f => f.Help.Length > 20 && f.Help.EndsWith('.'));
+    public void Help_text_of_each_metric_is_a_sentence() =>
+        MetricsCollector.Definitions.Should().OnlyContain(f => f.Help.Length > 20 && f.Help.EndsWith('.'));
 
-    private static string Reference()
+    private static string GenerateReference()
     {
         var text = new StringBuilder("""
             # Metrics
@@ -181,16 +182,16 @@ public sealed class MetricReferenceTests
             |---|---|---|---|
 
             """);
-        foreach (var metric in ProductMetrics.Rows)
+        foreach (var metric in MetricsCollector.Definitions)
         {
             var labels = string.Join(' ', metric.Labels.Select(l => $"`{l}`"));
             text.Append(
-                $"| `{metric.Name}` | {TypeOf(metric)} | {labels} | {metric.Help.Replace("|", "\\|", StringComparison.Ordinal)} |\n");
+                $"| `{metric.Name}` | {GetTypeName(metric)} | {labels} | {metric.Help.Replace("|", "\\|", StringComparison.Ordinal)} |\n");
         }
 
         return text.ToString();
     }
 
-    private static string TypeOf(Metric metric) =>
+    private static string GetTypeName(MetricDefinition metric) =>
         (metric.Type == MetricType.Total ? MetricType.Counter : metric.Type).ToString().ToLowerInvariant();
 }

@@ -13,14 +13,14 @@ public sealed class ProcessMetricsTests : IDisposable
 
     private readonly DirectoryInfo _proc = Directory.CreateTempSubdirectory("proc");
     private readonly MetricRegistry _registry = new(TimeProvider.System);
-    private readonly SubjectSeries<ProcessState> _series;
+    private readonly SeriesSet<ProcessState> _series;
 
-    public ProcessMetricsTests() => _series = new(_registry.Add(ProcessMetrics.State));
+    public ProcessMetricsTests() => _series = new(_registry.Register(ProcessMetrics.State));
 
     public void Dispose() => _proc.Delete(recursive: true);
 
     [Fact]
-    public async Task Everything_is_read_from_proc()
+    public async Task Process_metrics_are_read_from_proc()
     {
         Write("self/stat", Stat);
         Write("self/limits", Limits);
@@ -30,7 +30,7 @@ public sealed class ProcessMetricsTests : IDisposable
             Write($"self/fd/{descriptor}", "");
         }
 
-        (await ValuesAsync(new ProcessState(_proc.FullName))).Should().BeEquivalentTo(new Dictionary<string, double>
+        (await GetValuesAsync(new ProcessState(_proc.FullName))).Should().BeEquivalentTo(new Dictionary<string, double>
         {
             ["process_cpu_seconds_total"] = 3,
             ["process_resident_memory_bytes"] = 100d * Environment.SystemPageSize,
@@ -43,22 +43,22 @@ public sealed class ProcessMetricsTests : IDisposable
     }
 
     [Fact]
-    public async Task Without_proc_all_is_absent_and_nothing_fails()
+    public async Task Process_metrics_are_absent_without_proc()
     {
-        (await ValuesAsync(new ProcessState(Path.Combine(_proc.FullName, "absent")))).Should().BeEmpty();
+        (await GetValuesAsync(new ProcessState(Path.Combine(_proc.FullName, "absent")))).Should().BeEmpty();
     }
 
     [Fact]
-    public async Task What_is_missing_is_absent_alone()
+    public async Task Unreadable_proc_file_omits_only_its_own_metrics()
     {
         Write("self/limits", Limits);
         Write("self/stat", "garbage");
 
-        (await ValuesAsync(new ProcessState(_proc.FullName))).Keys.Should().Equal("process_max_fds");
+        (await GetValuesAsync(new ProcessState(_proc.FullName))).Keys.Should().Equal("process_max_fds");
     }
 
     [Fact]
-    public async Task The_start_time_does_not_move_with_the_wall_clock()
+    public async Task Start_time_does_not_change_when_the_wall_clock_is_stepped()
     {
         Write("self/stat", Stat);
         Write("stat", "btime 1700000000\n");
@@ -66,17 +66,17 @@ public sealed class ProcessMetricsTests : IDisposable
 
         Write("stat", "btime 1700003600\n");
 
-        (await ValuesAsync(state))["process_start_time_seconds"].Should().Be(1700000010);
+        (await GetValuesAsync(state))["process_start_time_seconds"].Should().Be(1700000010);
     }
 
     [ProcFact]
-    public async Task On_Linux_the_real_process_is_described_with_plausible_values()
+    public async Task Real_process_on_Linux_reports_plausible_values()
     {
         var state = new ProcessState();
-        var before = await ValuesAsync(state);
+        var before = await GetValuesAsync(state);
         var files = Enumerable.Range(0, 20).Select(i => File.Create(Path.Combine(_proc.FullName, $"{i}"))).ToList();
 
-        var values = await ValuesAsync(state);
+        var values = await GetValuesAsync(state);
         files.ForEach(file => file.Dispose());
 
         values["process_open_fds"].Should().BeGreaterThanOrEqualTo(before["process_open_fds"] + 10);
@@ -85,19 +85,19 @@ public sealed class ProcessMetricsTests : IDisposable
         values["process_cpu_seconds_total"].Should().BeGreaterThan(0);
         values["process_resident_memory_bytes"].Should().BeInRange(10e6, values["process_virtual_memory_bytes"]);
         var started = DateTimeOffset.UnixEpoch.AddSeconds(values["process_start_time_seconds"]);
-        started.Should().BeCloseTo(StartTimeBySystem(), TimeSpan.FromSeconds(2));
+        started.Should().BeCloseTo(GetActualStartTime(), TimeSpan.FromSeconds(2));
     }
 
-    private static DateTimeOffset StartTimeBySystem()
+    private static DateTimeOffset GetActualStartTime()
     {
         using var self = System.Diagnostics.Process.GetCurrentProcess();
         return self.StartTime;
     }
 
-    private async Task<Dictionary<string, double>> ValuesAsync(ProcessState state)
+    private async Task<Dictionary<string, double>> GetValuesAsync(ProcessState state)
     {
-        _series.Show(state.Now());
-        return (await _registry.SeriesAsync()).Where(s => s.Key.StartsWith("process_", StringComparison.Ordinal))
+        _series.Update(state.Refresh());
+        return (await _registry.GetSeriesAsync()).Where(s => s.Key.StartsWith("process_", StringComparison.Ordinal))
             .ToDictionary(s => s.Key[..^2], s => s.Value); // Strips the trailing "{}".
     }
 

@@ -14,18 +14,18 @@ public sealed class ProtobufWriterTests
         .Total("kept_elsewhere_total", "Has no start time.", value => value)
         .Histogram("latency_seconds", "Latency.", [0.5, 1], ["op"], value => [new Sample(value, "put")]);
 
-    private readonly MetricRegistry _registry = new(new FixedTime(Start));
-    private readonly SubjectSeries<double> _series;
+    private readonly MetricRegistry _registry = new(new SettableTimeProvider(Start));
+    private readonly SeriesSet<double> _series;
 
-    public ProtobufWriterTests() => _series = new(_registry.Add(Table), "z\"1");
+    public ProtobufWriterTests() => _series = new(_registry.Register(Table), "z\"1");
 
     [Fact]
-    public void It_is_a_stream_of_families_with_sorted_labels_and_times_at_which_counting_began()
+    public void Output_has_delimited_families_with_sorted_labels_and_start_timestamps()
     {
-        _series.Count(0.25);
-        _series.Count(7);
+        _series.Record(0.25);
+        _series.Record(7);
 
-        var families = Written(_registry, classic: true);
+        var families = WriteAndParse(_registry, includeClassicBuckets: true);
 
         families.Select(f => (f.Name, f.Type)).Should().Equal(
             ("requests_total", Protos.MetricType.Counter), ("temperature", Protos.MetricType.Gauge),
@@ -42,18 +42,18 @@ public sealed class ProtobufWriterTests
         (latency.Schema, latency.ZeroThreshold, latency.ZeroCount).Should().Be((3, NativeBuckets.ZeroThreshold, 0UL));
         latency.PositiveSpan.Select(s => (s.Offset, s.Length)).Should().Equal((-16, 1u), (38, 1u)); // 2^-2, and 2^(23/8) for 7
         latency.PositiveDelta.Should().Equal(1, 0);
-        Written(_registry, classic: false)[3].Metric.Single().Histogram.Should().Match<Protos.Histogram>(
+        WriteAndParse(_registry, includeClassicBuckets: false)[3].Metric.Single().Histogram.Should().Match<Protos.Histogram>(
             h => h.Bucket.Count == 0 && h.PositiveSpan.Count == 2);
     }
 
-    internal static List<Protos.MetricFamily> Written(MetricRegistry registry, bool classic)
+    internal static List<Protos.MetricFamily> WriteAndParse(MetricRegistry registry, bool includeClassicBuckets)
     {
         using var body = new MemoryStream();
-        new ProtobufWriter(registry, classic).Write(body);
-        return Read(body.ToArray());
+        new ProtobufWriter(registry, includeClassicBuckets).Write(body);
+        return ParseFamilies(body.ToArray());
     }
 
-    internal static List<Protos.MetricFamily> Read(byte[] body)
+    internal static List<Protos.MetricFamily> ParseFamilies(byte[] body)
     {
         using var stream = new MemoryStream(body);
         var families = new List<Protos.MetricFamily>();

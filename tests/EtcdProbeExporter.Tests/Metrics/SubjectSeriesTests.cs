@@ -2,7 +2,7 @@ using EtcdProbeExporter.Metrics;
 
 namespace EtcdProbeExporter.Tests.Metrics;
 
-public sealed class SubjectSeriesTests
+public sealed class SeriesSetTests
 {
     private static readonly MetricTable<Sample[]> Gauges = new MetricTable<Sample[]>("who")
         .Gauge("g", "Help.", ["n"], samples => samples)
@@ -14,15 +14,15 @@ public sealed class SubjectSeriesTests
         .Total("t_total", "Help.", sample => sample.Value)
         .Histogram("h", "Help.", [1], ["n"], sample => [sample]);
 
-    private readonly FixedTime _time = new(DateTimeOffset.UnixEpoch);
+    private readonly SettableTimeProvider _time = new(DateTimeOffset.UnixEpoch);
     private readonly MetricRegistry _registry;
 
-    public SubjectSeriesTests() => _registry = new MetricRegistry(_time);
+    public SeriesSetTests() => _registry = new MetricRegistry(_time);
 
     [Fact]
-    public async Task What_a_record_does_not_mention_is_gone()
+    public async Task Update_removes_series_that_have_no_value()
     {
-        var shown = new SubjectSeries<Sample[]>(_registry.Add(Gauges), "me");
+        var gauges = new SeriesSet<Sample[]>(_registry.Register(Gauges), "me");
         Sample[][] records =
         [
             [new(1, "a"), new(2, "b"), new(3, "c")], [new(1, "a"), new(4, "d"), new(3, "c")], [new(3, "c"), new(1, "a")],
@@ -31,25 +31,25 @@ public sealed class SubjectSeriesTests
 
         foreach (var record in records)
         {
-            shown.Show(record);
+            gauges.Update(record);
 
-            (await _registry.SeriesAsync()).Where(s => s.Key[0] == 'g').Should().BeEquivalentTo(
+            (await _registry.GetSeriesAsync()).Where(s => s.Key[0] == 'g').Should().BeEquivalentTo(
                 record.Where(s => s.Value is not null)
                     .Select(s => KeyValuePair.Create($"g{{n={s.Labels[0]},who=me}}", s.Value!.Value)));
         }
 
-        (await _registry.SeriesAsync()).Should().BeEmpty("the last update has no samples, state or info labels");
+        (await _registry.GetSeriesAsync()).Should().BeEmpty("the last update has no samples, state or info labels");
     }
 
     [Fact]
-    public async Task A_record_that_cannot_be_read_to_its_end_leaves_nothing_behind()
+    public async Task Failed_update_leaves_no_stale_series_after_the_next_update()
     {
-        var shown = new SubjectSeries<Sample[]>(_registry.Add(Gauges), "me");
-        shown.Invoking(s => s.Show([new(1, "a"), new(1)])).Should().Throw<ArgumentException>("a label is missing");
+        var gauges = new SeriesSet<Sample[]>(_registry.Register(Gauges), "me");
+        gauges.Invoking(s => s.Update([new(1, "a"), new(1)])).Should().Throw<ArgumentException>("a label is missing");
 
-        shown.Show([new(2, "b")]);
+        gauges.Update([new(2, "b")]);
 
-        (await _registry.SeriesAsync()).Should().BeEquivalentTo(new Dictionary<string, double>
+        (await _registry.GetSeriesAsync()).Should().BeEquivalentTo(new Dictionary<string, double>
         {
             ["g{n=b,who=me}"] = 2,
             ["s{state=bad,who=me}"] = 1,
@@ -59,34 +59,34 @@ public sealed class SubjectSeriesTests
     }
 
     [Fact]
-    public async Task Counters_add_up_totals_are_what_they_are_and_an_empty_histogram_exists()
+    public async Task Counters_accumulate_totals_are_set_and_empty_histograms_are_exported()
     {
-        var counted = new SubjectSeries<Sample>(_registry.Add(Counts), "me");
+        var counters = new SeriesSet<Sample>(_registry.Register(Counts), "me");
 
-        counted.Count(new Sample(null, "a"));
-        (await _registry.SeriesAsync()).Should().Contain("h{n=a,who=me}", 0);
+        counters.Record(new Sample(null, "a"));
+        (await _registry.GetSeriesAsync()).Should().Contain("h{n=a,who=me}", 0);
 
-        counted.Count(new Sample(2, "a"));
-        counted.Count(new Sample(3, "a"));
-        (await _registry.SeriesAsync()).Should().BeEquivalentTo(
+        counters.Record(new Sample(2, "a"));
+        counters.Record(new Sample(3, "a"));
+        (await _registry.GetSeriesAsync()).Should().BeEquivalentTo(
             new Dictionary<string, double> { ["c_total{n=a,who=me}"] = 5, ["t_total{who=me}"] = 3, ["h{n=a,who=me}"] = 2 });
     }
 
     [Fact]
-    public async Task Series_go_with_what_they_are_about_and_begin_anew_at_zero()
+    public async Task Removed_series_disappear_and_restart_at_zero_when_recreated()
     {
-        var families = _registry.Add(Counts);
-        var (goes, stays) = (new SubjectSeries<Sample>(families, "me"), new SubjectSeries<Sample>(families, "you"));
-        goes.Count(new Sample(2, "a"));
-        stays.Count(new Sample(2, "a"));
+        var families = _registry.Register(Counts);
+        var (removed, kept) = (new SeriesSet<Sample>(families, "me"), new SeriesSet<Sample>(families, "you"));
+        removed.Record(new Sample(2, "a"));
+        kept.Record(new Sample(2, "a"));
 
-        goes.Remove();
-        (await _registry.SeriesAsync()).Keys.Should().HaveCount(3).And.OnlyContain(series => series.Contains("who=you"));
+        removed.Remove();
+        (await _registry.GetSeriesAsync()).Keys.Should().HaveCount(3).And.OnlyContain(series => series.Contains("who=you"));
 
         _time.Now += TimeSpan.FromHours(1);
-        new SubjectSeries<Sample>(families, "me").Count(new Sample(0, "a"));
-        (await _registry.SeriesAsync()).Should().Contain("c_total{n=a,who=me}", 0);
-        families.All[0].Family.Series.Select(series => (series.Labels[0], series.Began!.ToDateTimeOffset())).Should()
+        new SeriesSet<Sample>(families, "me").Record(new Sample(0, "a"));
+        (await _registry.GetSeriesAsync()).Should().Contain("c_total{n=a,who=me}", 0);
+        families.All[0].Family.Series.Select(series => (series.Labels[0], series.StartedAt!.ToDateTimeOffset())).Should()
             .BeEquivalentTo([("me", _time.Now), ("you", DateTimeOffset.UnixEpoch)]);
     }
 }

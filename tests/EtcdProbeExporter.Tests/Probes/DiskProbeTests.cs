@@ -9,47 +9,48 @@ namespace EtcdProbeExporter.Tests.Probes;
 /// <summary>Tests the disk probe on the local disk. The integration tests cover a hung disk.</summary>
 public sealed class DiskProbeTests : IDisposable
 {
-    private readonly string _folder = Directory.CreateDirectory(
+    private readonly string _directory = Directory.CreateDirectory(
         Path.Combine(AppContext.BaseDirectory, $"probed-{Guid.NewGuid():N}")).FullName;
 
-    private readonly ConcurrentQueue<TimeSpan> _synced = new();
+    private readonly ConcurrentQueue<TimeSpan> _fsyncDurations = new();
 
-    public void Dispose() => Directory.Delete(_folder, recursive: true);
+    public void Dispose() => Directory.Delete(_directory, recursive: true);
 
     [Fact]
-    public async Task It_writes_again_and_again_into_one_file_and_takes_it_away()
+    public async Task Probe_appends_to_one_file_and_deletes_it_on_dispose()
     {
-        await using (var probe = Start(_folder))
+        await using (var probe = Start(_directory))
         {
-            await Condition.EventuallyAsync(() => _synced.Count > 2, "three records are written");
+            await Condition.EventuallyAsync(() => _fsyncDurations.Count > 2, "three records are written");
 
-            Directory.GetFiles(_folder).Select(Path.GetFileName).Should().Equal(DiskProbe.FileName);
-            await Condition.EventuallyAsync(() => probe.Now.Recent.Count > 2, "the snapshot includes the three writes");
-            probe.Now.Should().Match<DiskSnapshot>(d => d.Failures == 0 && d.Trouble == null && d.Space!.FreeBytes > 0);
+            Directory.GetFiles(_directory).Select(Path.GetFileName).Should().Equal(DiskProbe.FileName);
+            await Condition.EventuallyAsync(() => probe.Current.RecentDurations.Count > 2, "the snapshot includes the three writes");
+            probe.Current.Should().Match<DiskSnapshot>(d => d.FailureCount == 0 && d.Error == null && d.Space!.FreeBytes > 0);
         }
 
-        Directory.GetFiles(_folder).Should().BeEmpty();
+        Directory.GetFiles(_directory).Should().BeEmpty();
     }
 
     [Fact]
-    public async Task A_folder_that_appears_later_is_written_to_then()
+    public async Task Probe_recovers_when_a_missing_directory_is_created()
     {
-        var folder = Path.Combine(_folder, "later");
-        await using var probe = Start(folder);
-        await Condition.EventuallyAsync(() => probe.Now is { Failures: > 1, Trouble: "no such directory" }, "the probe fails");
-        _synced.Should().BeEmpty();
+        var directory = Path.Combine(_directory, "later");
+        await using var probe = Start(directory);
+        await Condition.EventuallyAsync(() => probe.Current is { FailureCount: > 1, Error: "no such directory" }, "the probe fails");
+        _fsyncDurations.Should().BeEmpty();
 
-        Directory.CreateDirectory(folder);
+        Directory.CreateDirectory(directory);
 
-        await Condition.EventuallyAsync(() => probe.Now is { Recent.Count: > 0, Trouble: null }, "a write succeeds");
+        await Condition.EventuallyAsync(() => probe.Current is { RecentDurations.Count: > 0, Error: null }, "a write succeeds");
     }
 
-    private DiskProbe Start(string folder)
+    private DiskProbe Start(string directory)
     {
-        var disk = new DiskConfiguration { Path = folder, Interval = TimeSpan.FromMilliseconds(10) };
-        var probe = new DiskProbe(disk, TestParts.Part(TestParts.Errors()), TimeProvider.System, NullLogger.Instance)
+        var disk = new DiskConfiguration { Path = directory, Interval = TimeSpan.FromMilliseconds(10) };
+        var probe = new DiskProbe(
+            disk, TestDependencies.CreateErrorBoundary(TestDependencies.CreateErrorReporter()), TimeProvider.System, NullLogger.Instance)
         {
-            Synced = _synced.Enqueue,
+            OnFsync = _fsyncDurations.Enqueue,
         };
         probe.Start();
         return probe;

@@ -14,34 +14,34 @@ public sealed class FailoverOrderTests
     [InlineData(1, "m1 m2 m3 m0")]
     [InlineData(7, "m3 m0 m1 m2")]
     [InlineData(4_000_000_001, "m1 m2 m3 m0")]
-    public void Each_slot_begins_with_another_endpoint(long slot, string expected) => Order(slot).Should().Be(expected);
+    public void First_endpoint_rotates_with_each_tick(long tick, string expected) => GetOrder(tick).Should().Be(expected);
 
     [Fact]
-    public void Who_failed_when_it_was_probed_alone_comes_last()
+    public void Failed_endpoint_is_tried_last()
     {
         _failed.Add("m1");
 
-        Order(1).Should().Be("m2 m3 m0 m1");
-        Order(0).Should().Be("m0 m2 m3 m1");
+        GetOrder(1).Should().Be("m2 m3 m0 m1");
+        GetOrder(0).Should().Be("m0 m2 m3 m1");
     }
 
     [Fact]
-    public void Where_all_failed_each_slot_begins_with_another()
+    public void First_endpoint_still_rotates_when_all_have_failed()
     {
         _failed.UnionWith(_endpoints);
 
-        Order(2).Should().Be("m2 m3 m0 m1");
+        GetOrder(2).Should().Be("m2 m3 m0 m1");
     }
 
     [Fact]
-    public void A_learner_is_asked_only_where_there_is_nobody_else()
+    public void Learners_are_tried_only_when_there_are_no_voting_members()
     {
         _learners.UnionWith(["m0", "m2"]);
         _failed.Add("m1");
-        Order(0).Should().Be("m3 m1");
+        GetOrder(0).Should().Be("m3 m1");
 
         _learners.UnionWith(_endpoints);
-        Order(0).Should().Be("m0 m1 m2 m3");
+        GetOrder(0).Should().Be("m0 m1 m2 m3");
     }
 
     [Theory]
@@ -49,8 +49,9 @@ public sealed class FailoverOrderTests
     [InlineData(5, 500)]
     [InlineData(1, 250)]
     [InlineData(0.3, 100)]
-    public void A_silent_one_leaves_time_for_others(double timeout, double expected) =>
-        FailoverProber.PatienceOf(TimeSpan.FromSeconds(timeout)).Should().Be(TimeSpan.FromMilliseconds(expected));
+    public void Hedge_delay_is_a_quarter_of_the_timeout_within_bounds(double timeout, double expected) =>
+        FailoverProber.GetHedgeDelay(TimeSpan.FromSeconds(timeout)).Should().Be(TimeSpan.FromMilliseconds(expected));
 
-    private string Order(long slot) => string.Join(' ', FailoverProber.Order(_endpoints, slot, _failed.Contains, _learners.Contains));
+    private string GetOrder(long tick) =>
+        string.Join(' ', FailoverProber.OrderEndpoints(_endpoints, tick, _failed.Contains, _learners.Contains));
 }

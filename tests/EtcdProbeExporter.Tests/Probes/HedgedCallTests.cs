@@ -4,33 +4,33 @@ namespace EtcdProbeExporter.Tests.Probes;
 
 public sealed class HedgedCallTests
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan HedgeDelay = TimeSpan.FromSeconds(1);
 
-    private readonly ManualTime _time = new();
-    private readonly List<int> _asked = [];
+    private readonly ManualTimeProvider _time = new();
+    private readonly List<int> _attempted = [];
 
     [Fact]
-    public async Task The_first_candidate_alone_is_asked_when_it_answers()
+    public async Task Only_the_first_candidate_is_tried_when_it_succeeds()
     {
         var results = await RunAsync(3, (i, _) => Task.FromResult(i));
 
         results.Should().Equal(0);
-        _asked.Should().Equal(0);
+        _attempted.Should().Equal(0);
     }
 
     [Fact]
-    public async Task A_failure_moves_on_at_once()
+    public async Task Failure_starts_the_next_attempt_immediately()
     {
         var results = await RunAsync(3, (i, _) => Task.FromResult(i == 2 ? 2 : -1));
 
         results.Should().Equal(2);
-        _asked.Should().Equal(0, 1, 2);
+        _attempted.Should().Equal(0, 1, 2);
     }
 
     [Fact]
-    public async Task A_silent_candidate_is_left_behind_after_a_while_and_given_up_when_another_succeeds()
+    public async Task Slow_attempt_is_hedged_and_canceled_when_another_succeeds()
     {
-        var silentCancelled = new TaskCompletionSource();
+        var firstCanceled = new TaskCompletionSource();
         var run = RunAsync(2, async (i, token) =>
         {
             if (i == 1)
@@ -38,27 +38,27 @@ public sealed class HedgedCallTests
                 return 1;
             }
 
-            token.Register(silentCancelled.SetResult);
+            token.Register(firstCanceled.SetResult);
             await Task.Delay(Timeout.Infinite, token);
             return -1;
         });
-        await Condition.EventuallyAsync(() => _time.Waiting > 0, "the hedge delay has started");
-        _asked.Should().Equal(0);
+        await Condition.EventuallyAsync(() => _time.PendingTimerCount > 0, "the hedge delay has started");
+        _attempted.Should().Equal(0);
 
-        _time.Advance(Patience);
+        _time.Advance(HedgeDelay);
 
         (await run.WaitAsync(TimeSpan.FromSeconds(10))).Should().Equal(1);
-        _asked.Should().Equal(0, 1);
-        await silentCancelled.Task.WaitAsync(TimeSpan.FromSeconds(10));
+        _attempted.Should().Equal(0, 1);
+        await firstCanceled.Task.WaitAsync(TimeSpan.FromSeconds(10));
     }
 
     [Fact]
-    public async Task A_silent_candidate_may_still_win()
+    public async Task Slow_attempt_can_still_win_after_being_hedged()
     {
         var slow = new TaskCompletionSource<int>();
         var run = RunAsync(2, (i, _) => i == 0 ? slow.Task : Task.FromResult(-1));
-        await Condition.EventuallyAsync(() => _time.Waiting > 0, "the hedge delay has started");
-        _time.Advance(Patience);
+        await Condition.EventuallyAsync(() => _time.PendingTimerCount > 0, "the hedge delay has started");
+        _time.Advance(HedgeDelay);
 
         slow.SetResult(7);
 
@@ -66,7 +66,7 @@ public sealed class HedgedCallTests
     }
 
     [Fact]
-    public async Task Every_failure_is_told_when_nobody_succeeds()
+    public async Task All_failures_are_returned_when_no_attempt_succeeds()
     {
         var results = await RunAsync(3, (i, _) => Task.FromResult(-1 - i));
 
@@ -74,7 +74,7 @@ public sealed class HedgedCallTests
     }
 
     [Fact]
-    public async Task Cancellation_throws()
+    public async Task Cancellation_throws_OperationCanceledException()
     {
         using var stop = new CancellationTokenSource();
         var run = RunAsync(1, async (_, token) =>
@@ -90,9 +90,9 @@ public sealed class HedgedCallTests
     }
 
     [Fact]
-    public async Task No_more_than_two_others_are_asked_at_once_and_the_oldest_is_given_up_for_the_next()
+    public async Task Oldest_attempt_is_canceled_when_three_are_in_flight()
     {
-        var givenUp = new List<int>();
+        var canceled = new List<int>();
         var run = RunAsync(6, async (i, token) =>
         {
             if (i == 4)
@@ -100,19 +100,20 @@ public sealed class HedgedCallTests
                 return 4;
             }
 
-            token.Register(() => givenUp.Add(i));
+            token.Register(() => canceled.Add(i));
             await Task.Delay(Timeout.Infinite, token);
             return -1;
         });
-        for (var asked = 1; asked < 5; asked++)
+        for (var attemptCount = 1; attemptCount < 5; attemptCount++)
         {
-            await Condition.EventuallyAsync(() => _asked.Count == asked && _time.Waiting > 0, "the hedge delay has started");
-            givenUp.Should().HaveCount(Math.Max(0, asked - 3));
-            _time.Advance(Patience);
+            await Condition.EventuallyAsync(
+                () => _attempted.Count == attemptCount && _time.PendingTimerCount > 0, "the hedge delay has started");
+            canceled.Should().HaveCount(Math.Max(0, attemptCount - 3));
+            _time.Advance(HedgeDelay);
         }
 
         (await run.WaitAsync(TimeSpan.FromSeconds(10))).Should().Equal(4);
-        givenUp.Should().StartWith([0, 1]).And.HaveCount(4);
+        canceled.Should().StartWith([0, 1]).And.HaveCount(4);
     }
 
     /// <summary>Returns the successful result, or all failures.</summary>
@@ -121,12 +122,12 @@ public sealed class HedgedCallTests
     {
         var call = new HedgedCall<int, int>((i, token) =>
             {
-                _asked.Add(i);
+                _attempted.Add(i);
                 return attempt(i, token);
             },
             result => result >= 0,
             _time);
-        return await call.RunAsync(Enumerable.Range(0, candidates), Patience, cancellationToken) is var (_, result)
+        return await call.RunAsync(Enumerable.Range(0, candidates), HedgeDelay, cancellationToken) is var (_, result)
             ? [result]
             : call.Failures;
     }

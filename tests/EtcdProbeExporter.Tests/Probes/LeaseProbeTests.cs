@@ -11,9 +11,9 @@ public sealed class LeaseProbeTests : IAsyncLifetime
 {
     private static readonly TimeSpan Second = TimeSpan.FromSeconds(1);
 
-    private readonly ManualTime _time = new();
+    private readonly ManualTimeProvider _time = new();
     private readonly HashSet<long> _leases = [];
-    private RecordingPeer _peer = null!;
+    private RecordingServer _peer = null!;
     private LeaseProbe _probe = null!;
     private ulong _term = 2;
     private long _granted;
@@ -22,32 +22,32 @@ public sealed class LeaseProbeTests : IAsyncLifetime
 
     public async Task InitializeAsync()
     {
-        _peer = await RecordingPeer.StartAsync(_time);
-        _peer.Answers["Status"] = _ => new StatusResponse { Header = Header };
-        _peer.Answers["LeaseGrant"] = request =>
+        _peer = await RecordingServer.StartAsync(_time);
+        _peer.Handlers["Status"] = _ => new StatusResponse { Header = Header };
+        _peer.Handlers["LeaseGrant"] = request =>
         {
             _leases.Add(++_granted);
             return new LeaseGrantResponse { Header = Header, ID = _granted, TTL = LeaseGrantRequest.Parser.ParseFrom(request.Message).TTL };
         };
-        _peer.Answers["LeaseKeepAlive"] = request =>
+        _peer.Handlers["LeaseKeepAlive"] = request =>
         {
             var id = LeaseKeepAliveRequest.Parser.ParseFrom(request.Message).ID;
             return new LeaseKeepAliveResponse { Header = Header, ID = id, TTL = _leases.Contains(id) ? 60 : 0 };
         };
-        _peer.Answers["LeaseTimeToLive"] = request =>
+        _peer.Handlers["LeaseTimeToLive"] = request =>
         {
             var id = LeaseTimeToLiveRequest.Parser.ParseFrom(request.Message).ID;
             return new LeaseTimeToLiveResponse { Header = Header, ID = id, TTL = -1, GrantedTTL = _leases.Contains(id) ? 60 : 0 };
         };
         var probe = new ProbeConfiguration { Interval = Second, Timeout = Second };
-        var cluster = TestParts.Context(ClusterConfiguration.Default with { Probe = probe }, _time);
+        var cluster = TestDependencies.CreateClusterContext(ClusterConfiguration.Default with { Probe = probe }, _time);
         _probe = new LeaseProbe(new GuardedPut(cluster, new KeyProbe(cluster, cluster.Keys.Cluster), "e:2379"), probe, _time);
     }
 
     public async Task DisposeAsync() => await _peer.DisposeAsync();
 
     [Fact]
-    public async Task It_is_kept_alive_beside_one_that_was_left_alone_and_both_are_given_back()
+    public async Task Held_and_abandoned_leases_are_both_revoked()
     {
         for (var i = 0; i < 3; i++)
         {
@@ -61,7 +61,7 @@ public sealed class LeaseProbeTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task One_that_is_gone_before_its_time_is_a_failure()
+    public async Task Lease_that_expires_early_fails_the_probe()
     {
         await KeepAliveAsync();
         await KeepAliveAsync(); // Abandons the first lease.
@@ -72,12 +72,12 @@ public sealed class LeaseProbeTests : IAsyncLifetime
             && o.Detail == "the lease was not found 59s after it was renewed with a TTL of 60s");
 
         _time.Advance(5 * Second);
-        _probe.SinceEndedEarly.Should().Be(5 * Second);
+        _probe.TimeSinceEarlyExpiry.Should().Be(5 * Second);
         (await KeepAliveAsync()).Failure.Should().BeNull("a new lease is granted");
     }
 
     [Fact]
-    public async Task One_that_was_not_renewed_in_time_may_be_gone()
+    public async Task Lease_that_expires_after_its_TTL_is_replaced_without_a_failure()
     {
         await KeepAliveAsync();
         await KeepAliveAsync(); // Abandons the first lease.
@@ -85,11 +85,11 @@ public sealed class LeaseProbeTests : IAsyncLifetime
         _time.Advance(60 * Second);
 
         (await KeepAliveAsync()).Failure.Should().BeNull();
-        _probe.SinceEndedEarly.Should().BeNull();
+        _probe.TimeSinceEarlyExpiry.Should().BeNull();
     }
 
     [Fact]
-    public async Task The_first_is_left_alone_and_must_be_gone_in_time()
+    public async Task Abandoned_lease_is_overdue_after_its_TTL_and_grace_period()
     {
         await KeepAliveAsync();
         _time.Advance(Second);
@@ -97,29 +97,29 @@ public sealed class LeaseProbeTests : IAsyncLifetime
 
         _time.Advance(88 * Second);
         await KeepAliveAsync();
-        _probe.Overdue.Should().BeNull("one second of the grace period remains");
+        _probe.OverdueDuration.Should().BeNull("one second of the grace period remains");
 
         _time.Advance(Second);
         await KeepAliveAsync();
-        _probe.Overdue.Should().Be(TimeSpan.Zero, "the lease still exists after the grace period");
+        _probe.OverdueDuration.Should().Be(TimeSpan.Zero, "the lease still exists after the grace period");
 
         _term++;
         await KeepAliveAsync();
-        _probe.Overdue.Should().BeNull("a new leader resets the TTL");
+        _probe.OverdueDuration.Should().BeNull("a new leader resets the TTL");
 
         _time.Advance(90 * Second);
         await KeepAliveAsync();
         _time.Advance(Second);
-        _probe.Overdue.Should().Be(Second);
+        _probe.OverdueDuration.Should().Be(Second);
 
         _leases.Remove(1);
         await KeepAliveAsync();
-        _probe.Overdue.Should().BeNull();
+        _probe.OverdueDuration.Should().BeNull();
         _granted.Should().Be(2);
     }
 
     [Fact]
-    public async Task Once_an_hour_another_one_is_left_alone()
+    public async Task Another_lease_is_abandoned_every_hour()
     {
         await KeepAliveAsync();
         await KeepAliveAsync();
@@ -136,9 +136,9 @@ public sealed class LeaseProbeTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task One_that_cannot_be_had_is_a_failure_with_the_reason()
+    public async Task Denied_grant_fails_with_permission_denied()
     {
-        _peer.Answers["LeaseGrant"] = _ => "etcdserver: permission denied";
+        _peer.Handlers["LeaseGrant"] = _ => "etcdserver: permission denied";
 
         (await KeepAliveAsync()).Failure.Should().Be(FailureReason.PermissionDenied);
         _probe.NeedsGrant.Should().BeTrue();

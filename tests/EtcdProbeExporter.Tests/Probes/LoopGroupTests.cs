@@ -8,29 +8,30 @@ public sealed class LoopGroupTests : IDisposable
     private static readonly TimeSpan Deadline = TimeSpan.FromSeconds(10);
 
     private readonly CancellationTokenSource _stop = new();
-    private readonly InternalErrors _errors = TestParts.Errors();
-    private readonly ManualTime _time = new();
+    private readonly InternalErrorReporter _errors = TestDependencies.CreateErrorReporter();
+    private readonly ManualTimeProvider _time = new();
     private readonly LoopGroup _group;
 
     public LoopGroupTests() => _group = new LoopGroup(_time);
 
-    private SupervisedPart Part => TestParts.Part(_errors);
+    private ErrorBoundary Boundary => TestDependencies.CreateErrorBoundary(_errors);
 
     [Fact]
-    public async Task A_loop_that_ends_by_a_defect_starts_again_after_a_pause_and_the_others_do_not_notice()
+    public async Task Loop_that_throws_restarts_after_a_delay_without_affecting_others()
     {
         var ended = new TaskCompletionSource();
         var starts = 0;
-        _group.Add(Part, token => UntilCancelled(ended, token));
+        _group.Add(Boundary, token => RunUntilCanceledAsync(ended, token));
         _group.Add(
-            Part,
-            token => ++starts < 3 ? throw new InvalidOperationException("bug") : UntilCancelled(new TaskCompletionSource(), token));
+            Boundary,
+            token => ++starts < 3 ? throw new InvalidOperationException("bug") : RunUntilCanceledAsync(new TaskCompletionSource(), token));
         var running = _group.RunAsync(_stop.Token);
 
         for (var i = 1; i <= 2; i++)
         {
             await Condition.EventuallyAsync(
-                () => _errors.Count(ExporterPart.Probe) == i && _time.Waiting == 1, $"exception {i} is reported before the restart");
+                () => _errors.GetCount(ExporterComponent.Probe) == i && _time.PendingTimerCount == 1,
+                $"exception {i} is reported before the restart");
             starts.Should().Be(i);
             _time.Advance(TimeSpan.FromSeconds(1));
         }
@@ -40,19 +41,19 @@ public sealed class LoopGroupTests : IDisposable
         await _stop.CancelAsync();
         var act = () => running.WaitAsync(Deadline);
         await act.Should().ThrowAsync<OperationCanceledException>();
-        _errors.Count(ExporterPart.Probe).Should().Be(2);
+        _errors.GetCount(ExporterComponent.Probe).Should().Be(2);
     }
 
     [Fact]
-    public async Task What_is_repeated_says_itself_when_it_is_due_again()
+    public async Task Repeated_task_runs_again_after_the_delay_it_returns()
     {
         var done = 0;
-        _group.Repeat(Part, _ => Task.FromResult(TimeSpan.FromSeconds(++done)), after: TimeSpan.FromSeconds(5));
+        _group.AddRecurring(Boundary, _ => Task.FromResult(TimeSpan.FromSeconds(++done)), initialDelay: TimeSpan.FromSeconds(5));
         _ = _group.RunAsync(_stop.Token);
 
         foreach (var (wait, expected) in new[] { (5, 1), (1, 2), (2, 3) })
         {
-            await Condition.EventuallyAsync(() => _time.Waiting == 1, "the loop is waiting");
+            await Condition.EventuallyAsync(() => _time.PendingTimerCount == 1, "the loop is waiting");
             _time.Advance(TimeSpan.FromSeconds(wait) - TimeSpan.FromMilliseconds(1));
             done.Should().Be(expected - 1);
             _time.Advance(TimeSpan.FromMilliseconds(1));
@@ -61,23 +62,23 @@ public sealed class LoopGroupTests : IDisposable
     }
 
     [Fact]
-    public async Task What_is_done_once_is_not_done_again_after_a_defect()
+    public async Task One_time_task_is_not_restarted_after_an_exception()
     {
         _ = _group.RunAsync(_stop.Token);
         var starts = 0;
 
-        _group.AddOnce(Part, _ => ++starts > 0 ? throw new InvalidOperationException("bug") : Task.CompletedTask);
-        await Condition.EventuallyAsync(() => _errors.Count(ExporterPart.Probe) == 1, "the exception is reported");
+        _group.AddOnce(Boundary, _ => ++starts > 0 ? throw new InvalidOperationException("bug") : Task.CompletedTask);
+        await Condition.EventuallyAsync(() => _errors.GetCount(ExporterComponent.Probe) == 1, "the exception is reported");
 
-        _time.Waiting.Should().Be(0, "no restart is pending");
+        _time.PendingTimerCount.Should().Be(0, "no restart is pending");
         starts.Should().Be(1);
     }
 
     [Fact]
-    public async Task Cancelling_waits_for_every_loop()
+    public async Task Cancellation_waits_for_all_loops()
     {
         var ended = new TaskCompletionSource();
-        _group.Add(Part, token => UntilCancelled(ended, token));
+        _group.Add(Boundary, token => RunUntilCanceledAsync(ended, token));
         var running = _group.RunAsync(_stop.Token);
 
         await _stop.CancelAsync();
@@ -88,16 +89,16 @@ public sealed class LoopGroupTests : IDisposable
     }
 
     [Fact]
-    public async Task A_loop_may_join_and_leave_while_the_group_runs_and_may_end_by_itself()
+    public async Task Loops_can_be_added_and_stopped_while_the_group_runs()
     {
         var running = _group.RunAsync(_stop.Token);
         var (started, ended) = (new TaskCompletionSource(), new TaskCompletionSource());
-        await _group.Add(Part, _ => Task.CompletedTask).StopAsync().WaitAsync(Deadline);
+        await _group.Add(Boundary, _ => Task.CompletedTask).StopAsync().WaitAsync(Deadline);
 
-        var late = _group.Add(Part, token =>
+        var late = _group.Add(Boundary, token =>
         {
             started.SetResult();
-            return UntilCancelled(ended, token);
+            return RunUntilCanceledAsync(ended, token);
         });
         await started.Task.WaitAsync(Deadline);
         await late.StopAsync().WaitAsync(Deadline);
@@ -109,7 +110,7 @@ public sealed class LoopGroupTests : IDisposable
 
     public void Dispose() => _stop.Dispose();
 
-    private static async Task UntilCancelled(TaskCompletionSource ended, CancellationToken token)
+    private static async Task RunUntilCanceledAsync(TaskCompletionSource ended, CancellationToken token)
     {
         try
         {

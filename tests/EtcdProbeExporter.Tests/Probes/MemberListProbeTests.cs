@@ -9,6 +9,6 @@ public sealed class MemberListProbeTests
     [InlineData(1, 5)]
     [InlineData(5, 5)]
     [InlineData(60, 60)]
-    public void The_list_is_asked_for_with_every_fifth_round_until_that_is_five_seconds(double interval, double every) =>
-        MemberListProbe.Every(TimeSpan.FromSeconds(interval)).Should().Be(TimeSpan.FromSeconds(every));
+    public void Poll_interval_is_five_probe_intervals_capped_at_five_seconds(double interval, double expected) =>
+        MemberListProbe.GetPollInterval(TimeSpan.FromSeconds(interval)).Should().Be(TimeSpan.FromSeconds(expected));
 }

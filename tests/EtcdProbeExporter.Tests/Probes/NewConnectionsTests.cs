@@ -15,11 +15,11 @@ using Grpc.Core;
 namespace EtcdProbeExporter.Tests.Probes;
 
 /// <summary>Tests the detection of an endpoint that blocks new clients while established connections keep working.</summary>
-public sealed class NewConnectionsTests
+public sealed class NewConnectionProbeTests
 {
     /// <summary>The existing connection keeps using the old credentials, so it does not reveal that the new ones are rejected.</summary>
     [Fact]
-    public async Task One_is_tried_soon_after_the_credentials_changed()
+    public async Task Check_is_due_after_credentials_change()
     {
         var file = Path.GetTempFileName();
         try
@@ -31,17 +31,17 @@ public sealed class NewConnectionsTests
                 Endpoints = [new EndpointAddress("http", "127.0.0.1", 1)],
                 Auth = new AuthConfiguration { Username = "probe", PasswordFile = file },
             };
-            var time = new ManualTime();
-            var context = TestParts.Context(cluster, time);
-            using var link = new RotatingLink(cluster.Endpoints[0], context, static _ => { });
-            var known = new KnownMember("member", new ClusterIdentity(), new ServerRecognition(static (_, _) => { }));
-            var connections = new NewConnections(link, known, context);
+            var time = new ManualTimeProvider();
+            var context = TestDependencies.CreateClusterContext(cluster, time);
+            using var connection = new RotatingConnection(cluster.Endpoints[0], context, static _ => { });
+            var tracker = new MemberTracker("member", new ClusterIdentity(), new EndpointKindDetector(static (_, _) => { }));
+            var probe = new NewConnectionProbe(connection, tracker, context);
 
-            connections.IsDue.Should().BeFalse();
+            probe.IsDue.Should().BeFalse();
             await File.WriteAllTextAsync(file, "new");
-            context.Credentials.Password();
+            context.Credentials.GetPassword();
 
-            connections.IsDue.Should().BeTrue();
+            probe.IsDue.Should().BeTrue();
         }
         finally
         {
@@ -50,79 +50,83 @@ public sealed class NewConnectionsTests
     }
 
     [Fact]
-    public void Those_of_a_fleet_are_spread_over_the_minute()
+    public void Checks_of_many_endpoints_are_spread_over_a_minute()
     {
-        var time = new ManualTime();
-        var context = TestParts.Context(new ClusterConfiguration { Name = "c", Endpoints = [new("http", "127.0.0.1", 1)] }, time);
-        using var link = new RotatingLink(context.Configuration.Endpoints[0], context, static _ => { });
+        var time = new ManualTimeProvider();
+        var context =
+            TestDependencies.CreateClusterContext(new ClusterConfiguration { Name = "c", Endpoints = [new("http", "127.0.0.1", 1)] }, time);
+        using var connection = new RotatingConnection(context.Configuration.Endpoints[0], context, static _ => { });
         var fleet = Enumerable.Range(0, 600)
-            .Select(i => new KnownMember($"m{i}:2379", new ClusterIdentity(), new ServerRecognition(static (_, _) => { })))
-            .Select(member => new NewConnections(link, member, context)).ToList();
+            .Select(i => new MemberTracker($"m{i}:2379", new ClusterIdentity(), new EndpointKindDetector(static (_, _) => { })))
+            .Select(member => new NewConnectionProbe(connection, member, context)).ToList();
 
         for (var second = 0; second < 120; second++)
         {
             time.Advance(TimeSpan.FromSeconds(1));
-            fleet.RemoveAll(connections => connections.IsDue).Should().BeLessThan(30);
+            fleet.RemoveAll(probe => probe.IsDue).Should().BeLessThan(30);
         }
 
         fleet.Should().BeEmpty();
     }
 
     [Fact]
-    public async Task It_is_told_when_three_new_connections_in_a_row_fail_and_until_one_is_let_in()
+    public async Task Error_is_set_after_three_consecutive_failures_and_cleared_on_success()
     {
         await using var member = await GrpcTestServer.StartAsync(
-            context => GrpcTestServer.AnswerAsync(context, new MemberListResponse { Header = new ResponseHeader { MemberId = 3 } }),
+            context => GrpcTestServer.RespondAsync(context, new MemberListResponse { Header = new ResponseHeader { MemberId = 3 } }),
             listenOn: new IPEndPoint(IPAddress.Parse("127.0.0.3"), 0));
         using var closed = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
         closed.Bind(new IPEndPoint(IPAddress.Parse("127.0.0.2"), member.Address.Port)); // Not listening, so connections are refused.
-        var leadsTo = "127.0.0.3";
+        var resolvedAddress = "127.0.0.3";
         var cluster = new ClusterConfiguration
         {
             Name = "c",
             Endpoints = [new EndpointAddress("http", "member", member.Address.Port)],
             Probe = new ProbeConfiguration { Interval = TimeSpan.FromMinutes(1), Timeout = TimeSpan.FromSeconds(30) },
         };
-        var context = TestParts.Context(cluster) with { Lookup = (_, _) => Task.FromResult<IPAddress[]>([IPAddress.Parse(leadsTo)]) };
-        using var link = new RotatingLink(cluster.Endpoints[0], context, static _ => { });
-        var known = new KnownMember("member", new ClusterIdentity(), new ServerRecognition(static (_, _) => { }));
-        var connections = new NewConnections(link, known, context);
-        (await link.UseAsync(client => client.StatusAsync(cluster.Probe.Timeout, CancellationToken.None))).IsOk.Should().BeTrue();
-        (await connections.TryAsync(CancellationToken.None)).Should().Be(TimeSpan.FromMinutes(1));
-        connections.Objection.Should().BeNull();
-
-        leadsTo = "127.0.0.2";
-        (await connections.TryAsync(CancellationToken.None)).Should().Be(TimeSpan.FromMinutes(1), "the member has not responded at all");
-        (await ServesAsync()).Should().BeTrue("the existing connection still works");
-        (await connections.TryAsync(CancellationToken.None)).Should().Be(TimeSpan.FromSeconds(3));
-        await connections.TryAsync(CancellationToken.None);
-        connections.Objection.Should().BeNull("two failures are below the threshold");
-        await connections.TryAsync(CancellationToken.None);
-        connections.Objection.Should().NotBeNull();
-        (await ServesAsync()).Should().BeTrue("the existing connection still works");
-
-        leadsTo = "127.0.0.3";
-        (await connections.TryAsync(CancellationToken.None)).Should().Be(TimeSpan.FromMinutes(1));
-        connections.Objection.Should().BeNull();
-
-        async Task<bool> ServesAsync()
+        var context = TestDependencies.CreateClusterContext(cluster) with
         {
-            var answer = await link.UseAsync(client => client.LocalMemberListAsync(cluster.Probe.Timeout, CancellationToken.None));
-            known.Listed([], isSilent: !answer.IsOk, context.Time.Now(), context.Time.Now());
-            return answer.IsOk;
+            Resolver = (_, _) => Task.FromResult<IPAddress[]>([IPAddress.Parse(resolvedAddress)]),
+        };
+        using var connection = new RotatingConnection(cluster.Endpoints[0], context, static _ => { });
+        var tracker = new MemberTracker("member", new ClusterIdentity(), new EndpointKindDetector(static (_, _) => { }));
+        var probe = new NewConnectionProbe(connection, tracker, context);
+        (await connection.UseAsync(client => client.StatusAsync(cluster.Probe.Timeout, CancellationToken.None))).IsOk.Should().BeTrue();
+        (await probe.CheckAsync(CancellationToken.None)).Should().Be(TimeSpan.FromMinutes(1));
+        probe.Error.Should().BeNull();
+
+        resolvedAddress = "127.0.0.2";
+        (await probe.CheckAsync(CancellationToken.None)).Should().Be(TimeSpan.FromMinutes(1), "the member has not responded at all");
+        (await PollExistingConnectionAsync()).Should().BeTrue("the existing connection still works");
+        (await probe.CheckAsync(CancellationToken.None)).Should().Be(TimeSpan.FromSeconds(3));
+        await probe.CheckAsync(CancellationToken.None);
+        probe.Error.Should().BeNull("two failures are below the threshold");
+        await probe.CheckAsync(CancellationToken.None);
+        probe.Error.Should().NotBeNull();
+        (await PollExistingConnectionAsync()).Should().BeTrue("the existing connection still works");
+
+        resolvedAddress = "127.0.0.3";
+        (await probe.CheckAsync(CancellationToken.None)).Should().Be(TimeSpan.FromMinutes(1));
+        probe.Error.Should().BeNull();
+
+        async Task<bool> PollExistingConnectionAsync()
+        {
+            var response = await connection.UseAsync(client => client.LocalMemberListAsync(cluster.Probe.Timeout, CancellationToken.None));
+            tracker.RecordMemberList([], isUnresponsive: !response.IsOk, context.Time.Now(), context.Time.Now());
+            return response.IsOk;
         }
     }
 
     [Fact]
-    public void Such_an_endpoint_is_unreachable_and_its_member_takes_part_all_the_same()
+    public void Endpoint_that_blocks_new_clients_is_unreachable_but_counts_as_responsive()
     {
-        var served = new EndpointEvidence { Put = new ProbeResult(), Get = new ProbeResult(), Status = new ProbeResult() };
-        EndpointStates.Of(served).Should().Be(EndpointState.Healthy);
-        EndpointStates.Of(served with { IsClosedToNewClients = true }).Should().Be(EndpointState.Unreachable);
+        var healthy = new EndpointEvidence { Put = new ProbeResult(), Get = new ProbeResult(), Status = new ProbeResult() };
+        EndpointStateClassifier.Classify(healthy).Should().Be(EndpointState.Healthy);
+        EndpointStateClassifier.Classify(healthy with { RejectsNewConnections = true }).Should().Be(EndpointState.Unreachable);
 
-        var endpoint = Told.Endpoint("a", null, state: EndpointState.Unreachable);
-        var refusal = GrpcFailure.Answered(StatusCode.Unavailable, "");
-        endpoint.Answers.Should().BeFalse();
-        (endpoint with { Probes = endpoint.Probes with { NewConnectionObjection = refusal } }).Answers.Should().BeTrue();
+        var endpoint = TestMembers.Endpoint("a", null, state: EndpointState.Unreachable);
+        var failure = GrpcFailure.FromStatus(StatusCode.Unavailable, "");
+        endpoint.IsResponding.Should().BeFalse();
+        (endpoint with { Probes = endpoint.Probes with { NewConnectionError = failure } }).IsResponding.Should().BeTrue();
     }
 }

@@ -11,7 +11,7 @@ public sealed class ProbeResultTests
     /// gRPC status OK is not enough. Otherwise, a web server that returns an empty message for every call would look like a healthy etcd.
     /// </summary>
     [Fact]
-    public void An_answer_without_a_header_is_not_an_answer_of_etcd()
+    public void Response_without_a_header_is_a_protocol_failure()
     {
         GrpcCallResult<PutResponse> put = new PutResponse();
 
@@ -19,17 +19,17 @@ public sealed class ProbeResultTests
 
         result.Failure.Should().Be(FailureReason.Protocol);
         result.Detail.Should().Be("the response has no etcd response header; the server may not be etcd");
-        result.Answer.Should().BeNull();
+        result.Response.Should().BeNull();
     }
 
     [Fact]
-    public void An_empty_header_is_what_kine_sends()
+    public void Response_with_an_empty_header_from_kine_succeeds()
     {
         GrpcCallResult<RangeResponse> get = new RangeResponse { Header = new ResponseHeader() };
 
         var result = ProbeResult.From(get, r => r.Header);
 
         result.Failure.Should().BeNull();
-        result.Answer.Should().Be(new ResponseFacts(0, 0, 0, 0));
+        result.Response.Should().Be(new ResponseMetadata(0, 0, 0, 0));
     }
 }

@@ -11,46 +11,48 @@ namespace EtcdProbeExporter.Tests.Probes;
 /// <summary>Runs probes over a real connection, with a clock that advances only where the test simulates a delay.</summary>
 public sealed class RequestLatencyTests
 {
-    private static readonly TimeSpan Servers = TimeSpan.FromMilliseconds(4);
-    private static readonly TimeSpan Ours = TimeSpan.FromMilliseconds(30);
+    private static readonly TimeSpan ServerDelay = TimeSpan.FromMilliseconds(4);
+    private static readonly TimeSpan ExporterDelay = TimeSpan.FromMilliseconds(30);
 
     [Fact]
-    public async Task A_latency_has_nothing_of_what_we_take_before_the_request_and_after_the_answer()
+    public async Task Latency_excludes_exporter_time_before_the_request_and_after_the_response()
     {
-        var time = new ManualTime();
+        var time = new ManualTimeProvider();
         await using var server = await GrpcTestServer.StartAsync(context =>
         {
-            time.Advance(Servers);
-            return GrpcTestServer.AnswerAsync(context, new RangeResponse { Header = new ResponseHeader { ClusterId = 1, MemberId = 2 } });
+            time.Advance(ServerDelay);
+            return GrpcTestServer.RespondAsync(context, new RangeResponse { Header = new ResponseHeader { ClusterId = 1, MemberId = 2 } });
         });
         using var connection = new GrpcConnection(server.Address, null, TimeSpan.FromSeconds(30), _ => { }, time);
         var state = new OperationState(ProbeOperation.GetLocal, _ => { }, time);
-        var probe = new Probe(state, new SlotPace(TimeSpan.FromSeconds(1), 0), TestParts.Part(TestParts.Errors()), time)
+        var probe = new ScheduledProbe(state, new TickPace(TimeSpan.FromSeconds(1), 0),
+            TestDependencies.CreateErrorBoundary(TestDependencies.CreateErrorReporter()), time)
         {
-            Call = async (_, token) => ProbeResult.From(
-                await connection.UnaryAsync(Dawdle, new RangeRequest(), TimeSpan.FromSeconds(5), null, token), answer => answer.Header),
+            Execute = async (_, token) => ProbeResult.From(
+                await connection.UnaryAsync(CallWithDelays, new RangeRequest(), TimeSpan.FromSeconds(5), null, token),
+                response => response.Header),
         };
 
-        for (var slot = 0; slot < 10; slot++)
+        for (var tick = 0; tick < 10; tick++)
         {
-            await probe.ProbeAsync(new Slot(slot, time.Now() - Ours), CancellationToken.None);
+            await probe.ProbeAsync(new Tick(tick, time.Now() - ExporterDelay), CancellationToken.None);
         }
 
-        state.Recent().Should().HaveCount(10).And.OnlyContain(result => result.Succeeded);
-        state.Fastest.Should().Be(Servers, "only a ping acknowledgment right after a response can add to the latency");
+        state.GetRecentResults().Should().HaveCount(10).And.OnlyContain(result => result.Succeeded);
+        state.MinLatency.Should().Be(ServerDelay, "only a ping acknowledgment right after a response can add to the latency");
 
-        AsyncUnaryCall<RangeResponse> Dawdle(RangeRequest request, CallOptions options)
+        AsyncUnaryCall<RangeResponse> CallWithDelays(RangeRequest request, CallOptions options)
         {
-            time.Advance(Ours);
+            time.Advance(ExporterDelay);
             var call = new KV.KVClient(connection.Invoker).RangeAsync(request, options);
-            return new(LateAsync(call.ResponseAsync), call.ResponseHeadersAsync, call.GetStatus, call.GetTrailers, call.Dispose);
+            return new(DelayResponseAsync(call.ResponseAsync), call.ResponseHeadersAsync, call.GetStatus, call.GetTrailers, call.Dispose);
         }
 
-        async Task<RangeResponse> LateAsync(Task<RangeResponse> coming)
+        async Task<RangeResponse> DelayResponseAsync(Task<RangeResponse> responseTask)
         {
-            var answer = await coming;
-            time.Advance(Ours);
-            return answer;
+            var response = await responseTask;
+            time.Advance(ExporterDelay);
+            return response;
         }
     }
 }

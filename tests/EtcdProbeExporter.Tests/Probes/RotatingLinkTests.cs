@@ -5,87 +5,88 @@ using EtcdProbeExporter.Tests.Common;
 
 namespace EtcdProbeExporter.Tests.Probes;
 
-public sealed class RotatingLinkTests : IDisposable
+public sealed class RotatingConnectionTests : IDisposable
 {
-    private static readonly TimeSpan Look = TimeSpan.FromSeconds(6);
+    private static readonly TimeSpan Step = TimeSpan.FromSeconds(6);
 
-    private readonly ManualTime _time = new();
+    private readonly ManualTimeProvider _time = new();
     private readonly CancellationTokenSource _stop = new();
-    private readonly List<EtcdClient> _proved = [];
-    private string? _objection;
+    private readonly List<EtcdClient> _validated = [];
+    private string? _error;
 
     [Fact]
-    public async Task A_connection_is_replaced_when_it_is_old_and_not_before()
+    public async Task Connection_is_replaced_only_after_its_lifetime()
     {
-        using var link = Start();
-        var first = await ClientAsync(link);
+        using var connection = Start();
+        var first = await GetClientAsync(connection);
 
         await AdvanceAsync(TimeSpan.FromMinutes(9));
-        (await ClientAsync(link)).Should().BeSameAs(first);
+        (await GetClientAsync(connection)).Should().BeSameAs(first);
         await AdvanceAsync(TimeSpan.FromMinutes(3));
 
-        await Condition.EventuallyAsync(() => _proved.Count == 1, "a new connection is validated");
-        (await ClientAsync(link)).Should().BeSameAs(_proved[0]).And.NotBeSameAs(first);
+        await Condition.EventuallyAsync(() => _validated.Count == 1, "a new connection is validated");
+        (await GetClientAsync(connection)).Should().BeSameAs(_validated[0]).And.NotBeSameAs(first);
     }
 
     [Fact]
-    public async Task One_that_does_not_prove_itself_replaces_nothing_and_is_tried_again()
+    public async Task Failed_validation_keeps_the_current_connection_and_is_retried()
     {
-        using var link = Start();
-        var first = await ClientAsync(link);
-        _objection = "no handshake";
+        using var connection = Start();
+        var first = await GetClientAsync(connection);
+        _error = "no handshake";
 
         await AdvanceAsync(TimeSpan.FromMinutes(14));
-        _proved.Should().HaveCountGreaterThan(1);
-        (await ClientAsync(link)).Should().BeSameAs(first);
+        _validated.Should().HaveCountGreaterThan(1);
+        (await GetClientAsync(connection)).Should().BeSameAs(first);
 
-        _objection = null;
+        _error = null;
         await AdvanceAsync(TimeSpan.FromMinutes(2));
-        (await ClientAsync(link)).Should().BeSameAs(_proved[^1]).And.NotBeSameAs(first);
+        (await GetClientAsync(connection)).Should().BeSameAs(_validated[^1]).And.NotBeSameAs(first);
     }
 
     [Fact]
-    public async Task Calls_on_a_link_that_is_gone_fail_as_values()
+    public async Task Call_on_a_disposed_connection_returns_a_failure()
     {
-        var link = Start();
+        var connection = Start();
         await _stop.CancelAsync();
-        link.Dispose();
+        connection.Dispose();
 
-        var answer = await link.UseAsync(client => client.StatusAsync(TimeSpan.FromSeconds(5), CancellationToken.None));
+        var response = await connection.UseAsync(client => client.StatusAsync(TimeSpan.FromSeconds(5), CancellationToken.None));
 
-        answer.IsOk.Should().BeFalse();
+        response.IsOk.Should().BeFalse();
     }
 
     public void Dispose() => _stop.Dispose();
 
-    private static Task<EtcdClient> ClientAsync(RotatingLink link) => link.UseAsync(Task.FromResult);
+    private static Task<EtcdClient> GetClientAsync(RotatingConnection connection) => connection.UseAsync(Task.FromResult);
 
-    private RotatingLink Start()
+    private RotatingConnection Start()
     {
         var cluster = new ClusterConfiguration { Name = "c", Endpoints = [new EndpointAddress("http", "127.0.0.1", 1)] };
-        var context = TestParts.Context(cluster, _time);
-        var link = new RotatingLink(cluster.Endpoints[0], context, static _ => { });
+        var context = TestDependencies.CreateClusterContext(cluster, _time);
+        var connection = new RotatingConnection(cluster.Endpoints[0], context, static _ => { });
         var loops = new LoopGroup(_time);
-        loops.Repeat(TestParts.Part(TestParts.Errors()), token => link.LookAsync(ProveAsync, token));
+        loops.AddRecurring(TestDependencies.CreateErrorBoundary(TestDependencies.CreateErrorReporter()), token =>
+            connection.RotateIfNeededAsync(ValidateAsync, token));
         _ = loops.RunAsync(_stop.Token);
-        return link;
+        return connection;
     }
 
-    private Task<string?> ProveAsync(EtcdClient client, CancellationToken cancellationToken)
+    private Task<string?> ValidateAsync(EtcdClient client, CancellationToken cancellationToken)
     {
-        _proved.Add(client);
-        return Task.FromResult(_objection);
+        _validated.Add(client);
+        return Task.FromResult(_error);
     }
 
     /// <summary>Advances the clock in steps, waiting for the loop to become idle before each one.</summary>
-    private async Task AdvanceAsync(TimeSpan by)
+    private async Task AdvanceAsync(TimeSpan duration)
     {
-        for (var left = by; left > TimeSpan.Zero; left -= Look)
+        for (var remaining = duration; remaining > TimeSpan.Zero; remaining -= Step)
         {
-            await Condition.EventuallyAsync(() => _time.Waiting > 0, "the loop waits");
-            _time.Advance(Look);
+            await Condition.EventuallyAsync(() => _time.PendingTimerCount > 0, "the loop waits");
+            _time.Advance(Step);
         }
 
-        await Condition.EventuallyAsync(() => _time.Waiting > 0, "the loop waits");
+        await Condition.EventuallyAsync(() => _time.PendingTimerCount > 0, "the loop waits");
     }
 }

@@ -3,126 +3,126 @@ using EtcdProbeExporter.Probes;
 
 namespace EtcdProbeExporter.Tests.Probes;
 
-public sealed class ServerRecognitionTests
+public sealed class EndpointKindDetectorTests
 {
     private const ulong A = 0xa, B = 0xb, C = 0xc;
 
-    private readonly List<EndpointKind> _told = [];
-    private readonly ServerRecognition _server;
+    private readonly List<EndpointKind> _reportedKinds = [];
+    private readonly EndpointKindDetector _detector;
 
-    public ServerRecognitionTests()
+    public EndpointKindDetectorTests()
     {
-        _server = new ServerRecognition((_, kind) => _told.Add(kind));
+        _detector = new EndpointKindDetector((_, kind) => _reportedKinds.Add(kind));
     }
 
     [Fact]
-    public void Nothing_is_known_before_an_answer_and_the_list()
+    public void Kind_is_null_until_a_response_and_a_member_list_result_are_recorded()
     {
-        _server.Listed(List(A, B));
-        _server.Kind.Should().BeNull();
+        _detector.RecordMemberList(CreateMemberList(A, B));
+        _detector.Kind.Should().BeNull();
 
-        var other = new ServerRecognition((_, _) => { });
-        other.Answered(1, A);
+        var other = new EndpointKindDetector((_, _) => { });
+        other.RecordResponse(1, A);
         other.Kind.Should().BeNull("only the member list distinguishes a proxy from a member");
 
-        other.Listed(null);
+        other.RecordMemberList(null);
         other.Kind.Should().Be(EndpointKind.Member, "the member list is unavailable");
     }
 
     [Fact]
-    public void One_member_on_every_connection_is_a_member()
+    public void Same_member_on_all_connections_is_a_member()
     {
-        _server.Listed(List(A, B, C));
+        _detector.RecordMemberList(CreateMemberList(A, B, C));
         for (var connection = 1; connection < 10; connection++)
         {
-            _server.Answered(connection, A);
-            _server.Answered(connection, A);
+            _detector.RecordResponse(connection, A);
+            _detector.RecordResponse(connection, A);
         }
 
-        _told.Should().Equal(EndpointKind.Member);
+        _reportedKinds.Should().Equal(EndpointKind.Member);
     }
 
     [Fact]
-    public void Two_members_of_the_list_on_two_connections_are_behind_a_gateway()
+    public void Different_listed_members_on_two_connections_indicate_a_gateway()
     {
-        _server.Listed(null);
-        _server.Answered(1, A);
-        _server.Answered(2, B);
-        _server.Kind.Should().Be(EndpointKind.Member, "the member may have been replaced");
+        _detector.RecordMemberList(null);
+        _detector.RecordResponse(1, A);
+        _detector.RecordResponse(2, B);
+        _detector.Kind.Should().Be(EndpointKind.Member, "the member may have been replaced");
 
-        _server.Listed(List(A, B, C));
+        _detector.RecordMemberList(CreateMemberList(A, B, C));
 
-        _server.Kind.Should().Be(EndpointKind.Gateway);
+        _detector.Kind.Should().Be(EndpointKind.Gateway);
     }
 
     [Fact]
-    public void Without_a_list_a_member_that_comes_back_tells_a_gateway()
+    public void Reappearing_member_ID_indicates_a_gateway_without_a_member_list()
     {
-        _server.Listed(null);
+        _detector.RecordMemberList(null);
         foreach (var (connection, member) in new[] { (1, A), (2, B), (3, A) })
         {
-            _server.Answered(connection, member);
+            _detector.RecordResponse(connection, member);
         }
 
-        _told.Should().Equal(EndpointKind.Member, EndpointKind.Gateway);
+        _reportedKinds.Should().Equal(EndpointKind.Member, EndpointKind.Gateway);
     }
 
     [Fact]
-    public void A_member_that_was_replaced_is_a_member()
+    public void Replaced_member_is_still_a_member()
     {
-        _server.Listed(List(A, B));
-        _server.Answered(1, A);
-        _server.Listed(List(B, C));
-        _server.Answered(2, C);
-        _server.Answered(3, C);
+        _detector.RecordMemberList(CreateMemberList(A, B));
+        _detector.RecordResponse(1, A);
+        _detector.RecordMemberList(CreateMemberList(B, C));
+        _detector.RecordResponse(2, C);
+        _detector.RecordResponse(3, C);
 
-        _told.Should().Equal(EndpointKind.Member);
+        _reportedKinds.Should().Equal(EndpointKind.Member);
     }
 
     [Fact]
-    public void An_address_that_was_given_to_another_member_once_is_a_members_again()
+    public void Address_that_moved_once_is_classified_as_a_member_again()
     {
-        _server.Listed(List(A, B));
-        _server.Answered(1, A);
-        for (var connection = 2; connection < 2 + ServerRecognition.ConnectionsRemembered; connection++)
+        _detector.RecordMemberList(CreateMemberList(A, B));
+        _detector.RecordResponse(1, A);
+        for (var connection = 2; connection < 2 + EndpointKindDetector.MaxTrackedConnections; connection++)
         {
-            _server.Answered(connection, B);
+            _detector.RecordResponse(connection, B);
         }
 
-        _told.Should().Equal(EndpointKind.Member, EndpointKind.Gateway, EndpointKind.Member);
+        _reportedKinds.Should().Equal(EndpointKind.Member, EndpointKind.Gateway, EndpointKind.Member);
     }
 
     [Fact]
-    public void Two_members_on_one_connection_are_behind_a_proxy()
+    public void Two_members_on_one_connection_indicate_a_proxy()
     {
-        _server.Listed(List(A, B));
-        _server.Answered(1, A);
-        _server.Answered(1, B);
-        _server.Answered(1, A);
+        _detector.RecordMemberList(CreateMemberList(A, B));
+        _detector.RecordResponse(1, A);
+        _detector.RecordResponse(1, B);
+        _detector.RecordResponse(1, A);
 
-        _told.Should().Equal(EndpointKind.Member, EndpointKind.Proxy);
+        _reportedKinds.Should().Equal(EndpointKind.Member, EndpointKind.Proxy);
     }
 
     [Fact]
-    public void A_list_without_ids_is_a_proxys()
+    public void Member_list_without_IDs_indicates_a_proxy()
     {
-        _server.Listed(List(0));
-        _server.Answered(1, A);
+        _detector.RecordMemberList(CreateMemberList(0));
+        _detector.RecordResponse(1, A);
 
-        _told.Should().Equal(EndpointKind.Proxy);
+        _reportedKinds.Should().Equal(EndpointKind.Proxy);
     }
 
     [Fact]
-    public void Answers_without_ids_are_those_of_something_compatible()
+    public void Responses_without_IDs_indicate_a_compatible_server()
     {
-        _server.Listed(List(0));
-        _server.Answered(1, 0);
-        _told.Should().Equal(EndpointKind.Compatible);
+        _detector.RecordMemberList(CreateMemberList(0));
+        _detector.RecordResponse(1, 0);
+        _reportedKinds.Should().Equal(EndpointKind.Compatible);
 
-        _server.Listed(List(A));
-        _server.Answered(2, A);
-        _told.Should().Equal([EndpointKind.Compatible, EndpointKind.Member], "the address now points to another server");
+        _detector.RecordMemberList(CreateMemberList(A));
+        _detector.RecordResponse(2, A);
+        _reportedKinds.Should().Equal([EndpointKind.Compatible, EndpointKind.Member], "the address now points to another server");
     }
 
-    private static List<ClusterMember> List(params ulong[] ids) => [.. ids.Select(id => new ClusterMember(id, "", [], false))];
+    private static List<ClusterMember> CreateMemberList(params ulong[] ids) => [.. ids.Select(id => new ClusterMember(id, "", [], false))];
 }

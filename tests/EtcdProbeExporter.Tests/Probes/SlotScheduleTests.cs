@@ -2,7 +2,7 @@ using EtcdProbeExporter.Common;
 
 namespace EtcdProbeExporter.Tests.Probes;
 
-public sealed class SlotScheduleTests
+public sealed class TickScheduleTests
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
 
@@ -10,25 +10,25 @@ public sealed class SlotScheduleTests
     [InlineData(0.0)]
     [InlineData(0.2)]
     [InlineData(0.999)]
-    public void Slots_lie_at_the_phase_behind_multiples_of_the_interval_and_the_first_is_at_most_one_interval_away(double phase)
+    public void Ticks_are_aligned_to_the_phase_and_start_within_one_interval(double phase)
     {
-        var time = new ManualTime();
+        var time = new ManualTimeProvider();
         time.Advance(TimeSpan.FromMilliseconds(1234));
 
-        var schedule = SlotSchedule.Create(time, Interval, phase);
+        var schedule = TickSchedule.Create(time, Interval, phase);
 
         var expected = (long)(Interval.Ticks * phase);
-        (schedule.At(0).Ticks % Interval.Ticks).Should().BeCloseTo(expected, 1);
-        (schedule.At(7) - schedule.At(0)).Should().Be(7 * Interval);
-        (schedule.At(0) - time.Now()).Should().BeGreaterThanOrEqualTo(TimeSpan.Zero).And.BeLessThanOrEqualTo(Interval);
+        (schedule.GetDueTime(0).Ticks % Interval.Ticks).Should().BeCloseTo(expected, 1);
+        (schedule.GetDueTime(7) - schedule.GetDueTime(0)).Should().Be(7 * Interval);
+        (schedule.GetDueTime(0) - time.Now()).Should().BeGreaterThanOrEqualTo(TimeSpan.Zero).And.BeLessThanOrEqualTo(Interval);
     }
 
     [Fact]
-    public void A_phase_depends_on_the_text_only_and_neighbouring_endpoints_are_spread()
+    public void Phase_is_deterministic_and_spreads_similar_endpoints()
     {
-        var phases = Enumerable.Range(0, 100).Select(i => SlotSchedule.PhaseOf($"default/10.0.0.{i}:2379")).ToList();
+        var phases = Enumerable.Range(0, 100).Select(i => TickSchedule.ComputePhase($"default/10.0.0.{i}:2379")).ToList();
 
-        SlotSchedule.PhaseOf("default/10.0.0.7:2379").Should().Be(phases[7]);
+        TickSchedule.ComputePhase("default/10.0.0.7:2379").Should().Be(phases[7]);
         phases.Should().OnlyContain(p => p >= 0 && p < 1);
         phases.GroupBy(p => (int)(p * 10)).Should().HaveCount(10, "100 endpoints cover every tenth of the interval");
     }

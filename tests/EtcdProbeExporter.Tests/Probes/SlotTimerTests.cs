@@ -4,107 +4,111 @@ using EtcdProbeExporter.Tests.Common;
 
 namespace EtcdProbeExporter.Tests.Probes;
 
-public sealed class SlotTimerTests : IDisposable
+public sealed class ProbeSchedulerTests : IDisposable
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
-    private readonly ManualTime _time = new();
-    private readonly InternalErrors _errors = TestParts.Errors();
+    private readonly ManualTimeProvider _time = new();
+    private readonly InternalErrorReporter _errors = TestDependencies.CreateErrorReporter();
     private readonly CancellationTokenSource _stop = new();
 
     [Fact]
-    public async Task A_probe_starts_in_every_slot_and_is_told_when_it_was_due()
+    public async Task Each_tick_starts_an_attempt_with_its_due_time()
     {
-        var started = new List<Slot>();
-        var schedule = SlotSchedule.Create(_time, Interval, 0.5);
-        var loop = new SlotTimer(TestParts.Part(_errors), Probe, (_, _) => { }, _time).RunAsync(schedule, _stop.Token);
+        var started = new List<Tick>();
+        var schedule = TickSchedule.Create(_time, Interval, 0.5);
+        var loop = new ProbeScheduler(TestDependencies.CreateErrorBoundary(_errors), ProbeAsync, (_, _) => { }, _time)
+            .RunAsync(schedule, _stop.Token);
 
         for (var i = 1; i <= 3; i++)
         {
-            await NextSlotAsync();
+            await AdvanceToNextTickAsync();
             await Condition.EventuallyAsync(() => started.Count >= i, $"tick {i} started");
         }
 
-        started.Should().Equal(new Slot(0, schedule.At(0)), new Slot(1, schedule.At(1)), new Slot(2, schedule.At(2)));
+        started.Should()
+            .Equal(new Tick(0, schedule.GetDueTime(0)), new Tick(1, schedule.GetDueTime(1)), new Tick(2, schedule.GetDueTime(2)));
         await StopAsync(loop);
 
-        Task Probe(Slot slot, CancellationToken cancellationToken)
+        Task ProbeAsync(Tick tick, CancellationToken cancellationToken)
         {
-            started.Add(slot);
+            started.Add(tick);
             return Task.CompletedTask;
         }
     }
 
     [Fact]
-    public async Task A_slot_is_reported_as_skipped_while_its_predecessor_runs_and_the_next_keeps_its_time()
+    public async Task Ticks_are_skipped_while_an_attempt_is_in_flight_without_shifting_the_schedule()
     {
         var hang = new TaskCompletionSource();
         var started = new List<long>();
         var skipped = new List<long>();
-        var slots = new SlotTimer(TestParts.Part(_errors), Probe, (s, _) => skipped.Add(s.Number), _time);
-        var schedule = SlotSchedule.Create(_time, Interval, 0.5);
+        var scheduler =
+            new ProbeScheduler(TestDependencies.CreateErrorBoundary(_errors), ProbeAsync, (s, _) => skipped.Add(s.Number), _time);
+        var schedule = TickSchedule.Create(_time, Interval, 0.5);
 
         // Run outside the test's synchronization context, so that SetResult completes the hung attempt synchronously.
-        var loop = Task.Run(() => slots.RunAsync(schedule, _stop.Token));
+        var loop = Task.Run(() => scheduler.RunAsync(schedule, _stop.Token));
 
-        await NextSlotAsync();
+        await AdvanceToNextTickAsync();
         await Condition.EventuallyAsync(() => started.Count == 1, "tick 0 started");
         for (var i = 1; i <= 2; i++)
         {
-            await NextSlotAsync();
+            await AdvanceToNextTickAsync();
             await Condition.EventuallyAsync(() => skipped.Count == i, $"tick {i} is skipped when it is due");
         }
 
         hang.SetResult();
-        await NextSlotAsync();
+        await AdvanceToNextTickAsync();
         await Condition.EventuallyAsync(() => started.Count == 2, "tick 3 started");
 
         started.Should().Equal(0, 3);
         skipped.Should().Equal(1, 2);
         await StopAsync(loop);
 
-        Task Probe(Slot slot, CancellationToken cancellationToken)
+        Task ProbeAsync(Tick tick, CancellationToken cancellationToken)
         {
-            started.Add(slot.Number);
-            return slot.Number == 0 ? hang.Task : Task.CompletedTask;
+            started.Add(tick.Number);
+            return tick.Number == 0 ? hang.Task : Task.CompletedTask;
         }
     }
 
     [Fact]
-    public async Task Slots_that_passed_while_the_process_stood_still_are_not_made_up_for()
+    public async Task Ticks_missed_during_a_pause_are_skipped()
     {
         var started = new List<long>();
         var skipped = new List<(long, SkipReason)>();
-        var schedule = new SlotSchedule(_time.Now() - (Interval * 3.5), Interval);
+        var schedule = new TickSchedule(_time.Now() - (Interval * 3.5), Interval);
 
-        var loop = new SlotTimer(TestParts.Part(_errors), Probe, (s, reason) => skipped.Add((s.Number, reason)), _time)
+        var loop = new ProbeScheduler(
+            TestDependencies.CreateErrorBoundary(_errors), ProbeAsync, (s, reason) => skipped.Add((s.Number, reason)), _time)
             .RunAsync(schedule, _stop.Token);
-        await Condition.EventuallyAsync(() => _time.Waiting > 0, "the scheduler is waiting for a tick");
+        await Condition.EventuallyAsync(() => _time.PendingTimerCount > 0, "the scheduler is waiting for a tick");
 
         skipped.Should().Equal((0, SkipReason.Paused), (1, SkipReason.Paused), (2, SkipReason.Paused));
         started.Should().Equal(3);
         await StopAsync(loop);
 
-        Task Probe(Slot slot, CancellationToken cancellationToken)
+        Task ProbeAsync(Tick tick, CancellationToken cancellationToken)
         {
-            started.Add(slot.Number);
+            started.Add(tick.Number);
             return Task.CompletedTask;
         }
     }
 
     [Fact]
-    public async Task A_defect_in_a_slot_is_reported_and_the_next_slot_starts()
+    public async Task Exception_in_an_attempt_is_reported_and_the_next_tick_runs()
     {
-        var loop = new SlotTimer(
-            TestParts.Part(_errors),
+        var loop = new ProbeScheduler(
+            TestDependencies.CreateErrorBoundary(_errors),
             (_, _) => Task.FromException(new InvalidOperationException("bug")),
             (_, _) => { },
-            _time).RunAsync(SlotSchedule.Create(_time, Interval, 0.5), _stop.Token);
+            _time).RunAsync(TickSchedule.Create(_time, Interval, 0.5), _stop.Token);
 
         for (var i = 1; i <= 3; i++)
         {
-            await NextSlotAsync();
-            await Condition.EventuallyAsync(() => _errors.Count(ExporterPart.Probe) == i, $"tick {i} has failed");
+            await AdvanceToNextTickAsync();
+            await Condition.EventuallyAsync(() => _errors.GetCount(ExporterComponent.Probe) == i, $"tick {i} has failed");
         }
 
         await StopAsync(loop);
@@ -114,54 +118,55 @@ public sealed class SlotTimerTests : IDisposable
     [InlineData(51, 301, "-------+-")]
     [InlineData(50, 5000, "+++++++++")]
     [InlineData(400, 300, "+++++++++")]
-    public async Task Late_slots_are_given_up_while_there_is_too_much_to_do_but_not_all_of_them(int late, int waiting, string used)
+    public async Task Overload_skips_at_most_seven_consecutive_late_ticks(int lagMs, int queuedTasks, string expected)
     {
-        Pauses.Of(_time).WaitingTasks = () => waiting;
-        var seen = "";
-        var schedule = SlotSchedule.Create(_time, Interval, 0.5);
-        var loop = new SlotTimer(
-            TestParts.Part(_errors),
-            (_, _) => Task.FromResult(seen += '+'),
-            (_, reason) => seen += reason == SkipReason.Paused ? '-' : '?',
+        PauseDetector.For(_time).PendingWorkItems = () => queuedTasks;
+        var actual = "";
+        var schedule = TickSchedule.Create(_time, Interval, 0.5);
+        var loop = new ProbeScheduler(
+            TestDependencies.CreateErrorBoundary(_errors),
+            (_, _) => Task.FromResult(actual += '+'),
+            (_, reason) => actual += reason == SkipReason.Paused ? '-' : '?',
             _time).RunAsync(schedule, _stop.Token);
 
-        for (var i = 0; i < used.Length; i++)
+        for (var i = 0; i < expected.Length; i++)
         {
-            _time.WakeLate(schedule.At(i) + TimeSpan.FromMilliseconds(late) - _time.Now());
-            await Condition.EventuallyAsync(() => seen.Length > i, $"tick {i} is handled");
+            _time.SimulatePause(schedule.GetDueTime(i) + TimeSpan.FromMilliseconds(lagMs) - _time.Now());
+            await Condition.EventuallyAsync(() => actual.Length > i, $"tick {i} is handled");
         }
 
-        seen.Should().Be(used);
+        actual.Should().Be(expected);
         await StopAsync(loop);
     }
 
     [Fact]
-    public async Task The_probe_that_runs_is_given_up_when_the_loop_is_stopped()
+    public async Task Stopping_cancels_the_in_flight_attempt()
     {
-        var given = new TaskCompletionSource<CancellationToken>(TaskCreationOptions.RunContinuationsAsynchronously);
-        var schedule = SlotSchedule.Create(_time, Interval, 0.5);
-        var loop = new SlotTimer(TestParts.Part(_errors), Probe, (_, _) => { }, _time).RunAsync(schedule, _stop.Token);
-        await NextSlotAsync();
-        (await given.Task.WaitAsync(TimeSpan.FromSeconds(10))).IsCancellationRequested.Should().BeFalse();
+        var receivedToken = new TaskCompletionSource<CancellationToken>(TaskCreationOptions.RunContinuationsAsynchronously);
+        var schedule = TickSchedule.Create(_time, Interval, 0.5);
+        var loop = new ProbeScheduler(TestDependencies.CreateErrorBoundary(_errors), ProbeAsync, (_, _) => { }, _time)
+            .RunAsync(schedule, _stop.Token);
+        await AdvanceToNextTickAsync();
+        (await receivedToken.Task.WaitAsync(TimeSpan.FromSeconds(10))).IsCancellationRequested.Should().BeFalse();
 
         await StopAsync(loop);
 
-        (await given.Task).IsCancellationRequested.Should().BeTrue();
-        _errors.Count(ExporterPart.Probe).Should().Be(0);
+        (await receivedToken.Task).IsCancellationRequested.Should().BeTrue();
+        _errors.GetCount(ExporterComponent.Probe).Should().Be(0);
 
-        async Task Probe(Slot slot, CancellationToken cancellationToken)
+        async Task ProbeAsync(Tick tick, CancellationToken cancellationToken)
         {
-            given.SetResult(cancellationToken);
+            receivedToken.SetResult(cancellationToken);
             await Task.Delay(Timeout.InfiniteTimeSpan, cancellationToken);
         }
     }
 
     public void Dispose() => _stop.Dispose();
 
-    private async Task NextSlotAsync()
+    private async Task AdvanceToNextTickAsync()
     {
-        await Condition.EventuallyAsync(() => _time.Waiting > 0, "the scheduler is waiting for a tick");
-        _time.WakeLate(Interval); // Wakes half an interval after the tick.
+        await Condition.EventuallyAsync(() => _time.PendingTimerCount > 0, "the scheduler is waiting for a tick");
+        _time.SimulatePause(Interval); // Wakes half an interval after the tick.
     }
 
     private async Task StopAsync(Task loop)

@@ -14,54 +14,56 @@ namespace EtcdProbeExporter.Tests.Probes;
 /// nothing, while the current one still shows that the member has no leader. A fault-injection run (seed 811, trial 99) briefly
 /// misclassified this as write_stalled.
 /// </summary>
-public sealed class TriedConnectionTests
+public sealed class ConnectionValidationTests
 {
-    private volatile bool _answers = true;
-    private long _size;
-    private int _puts;
+    private volatile bool _isResponding = true;
+    private long _dbSize;
+    private int _putCount;
 
     [Fact]
-    public async Task What_it_does_not_bring_says_nothing_of_the_member()
+    public async Task Failed_validation_does_not_change_the_member_state()
     {
-        await using var server = await GrpcTestServer.StartAsync(AnswerAsync);
-        var (calls, member, link) = Prober(server.Address.Port);
-        using var inUse = link;
-        await link.UseAsync(client => calls.ReadAsync(client, CancellationToken.None));
-        var (status, list) = (member.Sample, member.List);
+        await using var server = await GrpcTestServer.StartAsync(RespondAsync);
+        var (requests, member, connection) = CreateRequests(server.Address.Port);
+        using var inUse = connection;
+        await connection.UseAsync(client => requests.SendReadsAsync(client, CancellationToken.None));
+        var (status, list) = (member.Sample, member.MemberList);
         status!.Status.Leader.Should().Be(0);
-        list.List.Should().ContainSingle();
+        list.Members.Should().ContainSingle();
 
-        _answers = false;
-        (await link.UseAsync(client => calls.ProveAsync(client, CancellationToken.None))).Should().NotBeNull();
-        (member.Sample, member.List).Should().Be((status, list));
+        _isResponding = false;
+        (await connection.UseAsync(client => requests.ValidateConnectionAsync(client, CancellationToken.None))).Should().NotBeNull();
+        (member.Sample, member.MemberList).Should().Be((status, list));
 
-        await link.UseAsync(client => calls.ReadAsync(client, CancellationToken.None));
-        (member.Sample, member.List.List).Should().Be((null, null), "failures on the current connection do clear the member's state");
+        await connection.UseAsync(client => requests.SendReadsAsync(client, CancellationToken.None));
+        (member.Sample, member.MemberList.Members).Should()
+            .Be((null, null), "failures on the current connection do clear the member's state");
     }
 
     /// <summary>Any put that exceeds the quota raises the alarm, whether it is scheduled or not.</summary>
     [Theory]
     [InlineData(949, true)]
     [InlineData(950, false)]
-    public async Task Near_the_quota_neither_a_start_nor_a_fresh_connection_writes(long size, bool writes)
+    public async Task Warm_up_and_validation_do_not_write_near_the_quota(long size, bool expectsWrites)
     {
-        _size = size;
-        await using var server = await GrpcTestServer.StartAsync(AnswerAsync);
-        var (calls, _, link) = Prober(server.Address.Port, WriteMode.Put);
-        using var inUse = link;
-        await link.UseAsync(client => calls.ReadAsync(client, CancellationToken.None));
+        _dbSize = size;
+        await using var server = await GrpcTestServer.StartAsync(RespondAsync);
+        var (requests, _, connection) = CreateRequests(server.Address.Port, WriteMode.Put);
+        using var inUse = connection;
+        await connection.UseAsync(client => requests.SendReadsAsync(client, CancellationToken.None));
 
-        await link.UseAsync(async client =>
+        await connection.UseAsync(async client =>
         {
-            await calls.FirstPutAsync(client, CancellationToken.None);
+            await requests.SendWarmUpPutAsync(client, CancellationToken.None);
             return true;
         });
-        _puts.Should().Be(writes ? 1 : 0);
-        (await link.UseAsync(client => calls.ProveAsync(client, CancellationToken.None))).Should().BeNull();
-        _puts.Should().Be(writes ? 2 : 0);
+        _putCount.Should().Be(expectsWrites ? 1 : 0);
+        (await connection.UseAsync(client => requests.ValidateConnectionAsync(client, CancellationToken.None))).Should().BeNull();
+        _putCount.Should().Be(expectsWrites ? 2 : 0);
     }
 
-    private static (EndpointCalls Calls, KnownMember Member, RotatingLink Link) Prober(int port, WriteMode write = WriteMode.None)
+    private static (EndpointRequests Requests, MemberTracker Member, RotatingConnection Connection) CreateRequests(
+        int port, WriteMode write = WriteMode.None)
     {
         var cluster = new ClusterConfiguration
         {
@@ -69,28 +71,29 @@ public sealed class TriedConnectionTests
             Endpoints = [new EndpointAddress("http", "127.0.0.1", port)],
             Probe = new ProbeConfiguration { Timeout = TimeSpan.FromMilliseconds(500), Write = write },
         };
-        var context = TestParts.Context(cluster) with
+        var context = TestDependencies.CreateClusterContext(cluster) with
         {
-            Lookup = (host, _) => Task.FromResult<IPAddress[]>([IPAddress.Parse(host)]),
+            Resolver = (host, _) => Task.FromResult<IPAddress[]>([IPAddress.Parse(host)]),
         };
-        var link = new RotatingLink(cluster.Endpoints[0], context, static _ => { });
-        var member = new KnownMember("a", context.Identity, new ServerRecognition(static (_, _) => { }));
-        var life = new MemberListProbe(link, member, cluster.Probe.Timeout, context.Time);
-        return (new EndpointCalls(context, member, life, new UnsupportedOperations("a", context, member.Server)), member, link);
+        var connection = new RotatingConnection(cluster.Endpoints[0], context, static _ => { });
+        var member = new MemberTracker("a", context.Identity, new EndpointKindDetector(static (_, _) => { }));
+        var memberList = new MemberListProbe(connection, member, cluster.Probe.Timeout, context.Time);
+        return (new EndpointRequests(context, member, memberList, new UnsupportedOperations("a", context, member.KindDetector)), member,
+            connection);
     }
 
-    private Task AnswerAsync(HttpContext context)
+    private Task RespondAsync(HttpContext context)
     {
         var header = new ResponseHeader { ClusterId = 1, MemberId = 3 };
         if (context.Request.Path.Value!.EndsWith("/Put", StringComparison.Ordinal))
         {
-            Interlocked.Increment(ref _puts);
+            Interlocked.Increment(ref _putCount);
         }
 
-        return !_answers ? Task.Delay(Timeout.Infinite, context.RequestAborted)
-            : GrpcTestServer.AnswerAsync(context, context.Request.Path.Value.Split('/')[^1] switch
+        return !_isResponding ? Task.Delay(Timeout.Infinite, context.RequestAborted)
+            : GrpcTestServer.RespondAsync(context, context.Request.Path.Value.Split('/')[^1] switch
             {
-                "Status" => new StatusResponse { Header = header, DbSize = _size, DbSizeQuota = 1000 },
+                "Status" => new StatusResponse { Header = header, DbSize = _dbSize, DbSizeQuota = 1000 },
                 "Put" => new PutResponse { Header = header },
                 "MemberList" => new MemberListResponse { Header = header, Members = { new Member { ID = 3 } } },
                 _ => new RangeResponse { Header = header },

@@ -9,11 +9,12 @@ namespace EtcdProbeExporter.Tests.Probes;
 
 public sealed class UnsupportedOperationsTests
 {
-    private static ProbeResult Served => new();
-    private static readonly ProbeResult Refused = ProbeResult.From(GrpcFailure.Answered(StatusCode.Unknown, "put is not supported"));
-    private static readonly ConnectAttempt Opened = new(null, null, null, null, null);
+    private static ProbeResult Success => new();
+    private static readonly ProbeResult UnsupportedResult =
+        ProbeResult.From(GrpcFailure.FromStatus(StatusCode.Unknown, "put is not supported"));
+    private static readonly ConnectAttempt SuccessfulConnect = new(null, null, null, null, null);
 
-    private readonly ServerRecognition _server = new(static (_, _) => { });
+    private readonly EndpointKindDetector _detector = new(static (_, _) => { });
 
     /// <summary>The last three messages come from kine releases.</summary>
     [Theory]
@@ -25,48 +26,48 @@ public sealed class UnsupportedOperationsTests
         StatusCode.InvalidArgument,
         "etcdserver: unsupported operations in txn request",
         "etcdserver: unsupported operations in txn request")]
-    public void It_is_recognised_by_what_the_server_says(StatusCode code, string text, string? expected)
+    public void Unsupported_operation_is_detected_from_the_server_error(StatusCode code, string text, string? expected)
     {
-        EtcdErrors.UnsupportedBy(GrpcFailure.Answered(code, text)).Should().Be(expected);
-        EtcdErrors.UnsupportedBy(GrpcFailure.Protocol(code, text)).Should().BeNull("a protocol error is not a gRPC response");
+        EtcdErrors.FindUnsupportedMessage(GrpcFailure.FromStatus(code, text)).Should().Be(expected);
+        EtcdErrors.FindUnsupportedMessage(GrpcFailure.Protocol(code, text)).Should().BeNull("a protocol error is not a gRPC response");
     }
 
     [Fact]
-    public void What_is_not_there_is_asked_for_once_on_every_new_connection()
+    public void Unsupported_operation_is_retried_once_per_new_connection()
     {
-        var operations = Operations();
+        var operations = CreateOperations();
 
-        operations.Heard(ProbeOperation.Put, Refused).IsUnsupported.Should().BeTrue();
-        (operations.Has(ProbeOperation.Put), operations.IsDue(ProbeOperation.Put)).Should().Be((false, false));
-        operations.IsDue(ProbeOperation.Get).Should().BeTrue();
+        operations.RecordResult(ProbeOperation.Put, UnsupportedResult).IsUnsupported.Should().BeTrue();
+        (operations.IsSupported(ProbeOperation.Put), operations.ShouldProbe(ProbeOperation.Put)).Should().Be((false, false));
+        operations.ShouldProbe(ProbeOperation.Get).Should().BeTrue();
 
-        operations.Connected(Opened with { FailedPhase = ConnectPhase.Connect });
-        operations.IsDue(ProbeOperation.Put).Should().BeFalse();
-        operations.Connected(Opened);
-        (operations.Has(ProbeOperation.Put), operations.IsDue(ProbeOperation.Put)).Should().Be((false, true));
+        operations.OnConnectAttempt(SuccessfulConnect with { FailedPhase = ConnectPhase.Connect });
+        operations.ShouldProbe(ProbeOperation.Put).Should().BeFalse();
+        operations.OnConnectAttempt(SuccessfulConnect);
+        (operations.IsSupported(ProbeOperation.Put), operations.ShouldProbe(ProbeOperation.Put)).Should().Be((false, true));
 
-        operations.Heard(ProbeOperation.Put, Refused);
-        operations.IsDue(ProbeOperation.Put).Should().BeFalse();
+        operations.RecordResult(ProbeOperation.Put, UnsupportedResult);
+        operations.ShouldProbe(ProbeOperation.Put).Should().BeFalse();
 
-        operations.Connected(Opened);
-        operations.Heard(ProbeOperation.Put, Served);
-        operations.Has(ProbeOperation.Put).Should().BeTrue("the server was upgraded");
+        operations.OnConnectAttempt(SuccessfulConnect);
+        operations.RecordResult(ProbeOperation.Put, Success);
+        operations.IsSupported(ProbeOperation.Put).Should().BeTrue("the server was upgraded");
         operations.All.Should().BeEmpty();
     }
 
     [Fact]
-    public void A_server_that_has_nothing_of_etcd_fails()
+    public void Unsupported_read_is_a_failure_until_the_server_kind_is_known()
     {
-        var operations = Operations();
+        var operations = CreateOperations();
 
-        operations.Heard(ProbeOperation.Get, Refused).IsUnsupported.Should().BeFalse();
-        operations.Has(ProbeOperation.Get).Should().BeTrue();
+        operations.RecordResult(ProbeOperation.Get, UnsupportedResult).IsUnsupported.Should().BeFalse();
+        operations.IsSupported(ProbeOperation.Get).Should().BeTrue();
 
-        _server.Answered(1, 0);
-        operations.Heard(ProbeOperation.Get, Refused).IsUnsupported.Should().BeTrue();
-        operations.Has(ProbeOperation.Get).Should().BeFalse();
+        _detector.RecordResponse(1, 0);
+        operations.RecordResult(ProbeOperation.Get, UnsupportedResult).IsUnsupported.Should().BeTrue();
+        operations.IsSupported(ProbeOperation.Get).Should().BeFalse();
     }
 
-    private UnsupportedOperations Operations() =>
-        new("e:1", TestParts.Context(new ClusterConfiguration { Name = "c", Endpoints = [] }), _server);
+    private UnsupportedOperations CreateOperations() =>
+        new("e:1", TestDependencies.CreateClusterContext(new ClusterConfiguration { Name = "c", Endpoints = [] }), _detector);
 }

@@ -5,23 +5,23 @@ using Google.Protobuf;
 
 namespace EtcdProbeExporter.Tests.Probes;
 
-public sealed class WatchBesideReadsTests
+public sealed class WatchStarvationProbeTests
 {
     [Theory]
     [InlineData("/registry/pods/", "/registry/pods0")]
     [InlineData("a", "b")]
-    public void The_range_ends_where_keys_begin_differently(string prefix, string end) =>
-        WatchBesideReads.EndOf(ByteString.CopyFromUtf8(prefix)).ToStringUtf8().Should().Be(end);
+    public void Prefix_range_end_increments_the_last_byte(string prefix, string end) =>
+        WatchStarvationProbe.GetPrefixRangeEnd(ByteString.CopyFromUtf8(prefix)).ToStringUtf8().Should().Be(end);
 
     [Fact]
-    public void The_page_and_the_alert_call_the_same_delay_late() =>
+    public void Starvation_threshold_matches_the_alert_rule() =>
         RuleFiles.Alerts.Single(a => a.Alert == "EtcdWatchStarved").Expression.Should()
-            .Contain(string.Create(CultureInfo.InvariantCulture, $"_seconds >= {WatchBesideReads.Late.TotalSeconds})"));
+            .Contain(string.Create(CultureInfo.InvariantCulture, $"_seconds >= {WatchStarvationProbe.StarvationThreshold.TotalSeconds})"));
 
     [Fact]
-    public void What_no_greater_byte_follows_is_left_out()
+    public void Prefix_range_end_drops_trailing_0xFF_bytes()
     {
-        WatchBesideReads.EndOf(ByteString.CopyFrom(1, 255, 255)).ToByteArray().Should().Equal(2);
-        WatchBesideReads.EndOf(ByteString.CopyFrom(255)).ToByteArray().Should().Equal(0);
+        WatchStarvationProbe.GetPrefixRangeEnd(ByteString.CopyFrom(1, 255, 255)).ToByteArray().Should().Equal(2);
+        WatchStarvationProbe.GetPrefixRangeEnd(ByteString.CopyFrom(255)).ToByteArray().Should().Equal(0);
     }
 }

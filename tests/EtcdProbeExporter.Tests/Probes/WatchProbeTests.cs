@@ -16,48 +16,49 @@ public sealed class WatchProbeTests : IAsyncLifetime, IDisposable
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(3);
 
-    private readonly ManualTime _time = new();
+    private readonly ManualTimeProvider _time = new();
     private readonly CancellationTokenSource _stop = new();
-    private readonly Channel<IMessage> _said = Channel.CreateUnbounded<IMessage>();
+    private readonly Channel<IMessage> _responses = Channel.CreateUnbounded<IMessage>();
     private readonly List<ProbeResult> _results = [];
-    private RecordingPeer _peer = null!;
+    private RecordingServer _peer = null!;
     private WatchProbe _probe = null!;
 
     public async Task InitializeAsync()
     {
-        _peer = await RecordingPeer.StartAsync(_time);
-        _peer.Answers["Watch"] = _ => _said.Reader.ReadAllAsync();
+        _peer = await RecordingServer.StartAsync(_time);
+        _peer.Handlers["Watch"] = _ => _responses.Reader.ReadAllAsync();
         var state = new OperationState(ProbeOperation.Watch, e => _results.Add(((ProbeEvent.Finished)e).Result), _time);
-        var pace = new ProbeConfiguration { Timeout = Timeout };
-        _probe = new WatchProbe(ByteString.CopyFromUtf8("key"), pace, state, TestParts.Part(TestParts.Errors()), _time);
+        var options = new ProbeConfiguration { Timeout = Timeout };
+        _probe = new WatchProbe(ByteString.CopyFromUtf8("key"), options, state,
+            TestDependencies.CreateErrorBoundary(TestDependencies.CreateErrorReporter()), _time);
         _ = _probe.WatchAsync(_peer.Client, _stop.Token);
     }
 
     [Theory]
     [InlineData(40, false)]
     [InlineData(41, true)]
-    public async Task Of_a_put_from_before_the_watch_no_event_is_due(long put, bool due)
+    public async Task No_event_is_expected_for_a_put_before_the_watch_started(long putRevision, bool isExpected)
     {
-        Expect(put);
-        Say(created: true, revision: 40);
-        Say(created: false, revision: 42, @event: 42);
+        Expect(putRevision);
+        SendResponse(created: true, revision: 40);
+        SendResponse(created: false, revision: 42, @event: 42);
         Expect(42);
         await Condition.EventuallyAsync(() => _results.Count == 1, "event 42 and all earlier responses have been read");
 
         _time.Advance(Timeout);
-        _probe.Expire(put);
-        Expect(put); // The same applies if the put is acknowledged after the watch has opened.
-        _probe.Expire(put);
+        _probe.Expire(putRevision);
+        Expect(putRevision); // The same applies if the put is acknowledged after the watch has opened.
+        _probe.Expire(putRevision);
 
-        _results.Select(r => r.Failure).Should().Equal(due ? [null, FailureReason.Timeout, FailureReason.Timeout] : [null]);
+        _results.Select(r => r.Failure).Should().Equal(isExpected ? [null, FailureReason.Timeout, FailureReason.Timeout] : [null]);
     }
 
     [Fact]
-    public async Task A_watch_that_names_no_revision_begins_with_its_first_event()
+    public async Task Watch_without_a_header_revision_starts_at_its_first_event()
     {
         Expect(41);
-        Say(created: true, revision: 0); // A gRPC proxy reports no revision.
-        Say(created: false, revision: 42, @event: 42);
+        SendResponse(created: true, revision: 0); // A gRPC proxy reports no revision.
+        SendResponse(created: false, revision: 42, @event: 42);
         Expect(42);
         await Condition.EventuallyAsync(() => _results.Count > 0, "the event arrives");
 
@@ -67,10 +68,10 @@ public sealed class WatchProbeTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
-    public void A_watch_that_never_brings_anything_fails()
+    public void Watch_that_delivers_no_event_fails()
     {
         Expect(41);
-        Say(created: true, revision: 0);
+        SendResponse(created: true, revision: 0);
 
         _time.Advance(Timeout);
         _probe.Expire(41);
@@ -79,14 +80,14 @@ public sealed class WatchProbeTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
-    public async Task An_event_that_is_late_counts_once()
+    public async Task Late_event_is_counted_once_as_a_failure()
     {
-        Say(created: true, revision: 40);
+        SendResponse(created: true, revision: 40);
         Expect(41);
         _probe.Expire(41);
 
-        Say(created: false, revision: 41, @event: 41);
-        Say(created: false, revision: 42, @event: 42);
+        SendResponse(created: false, revision: 41, @event: 41);
+        SendResponse(created: false, revision: 42, @event: 42);
         Expect(42);
         await Condition.EventuallyAsync(() => _results.Count == 2, "the next event arrives");
 
@@ -103,7 +104,7 @@ public sealed class WatchProbeTests : IAsyncLifetime, IDisposable
 
     private void Expect(long revision) => _probe.Expect(revision, _time.Now());
 
-    private void Say(bool created, long revision, long? @event = null)
+    private void SendResponse(bool created, long revision, long? @event = null)
     {
         var message = new WatchResponse { Created = created, Header = new ResponseHeader { Revision = revision } };
         if (@event is { } at)
@@ -111,6 +112,6 @@ public sealed class WatchProbeTests : IAsyncLifetime, IDisposable
             message.Events.Add(new Event { Kv = new KeyValue { ModRevision = at } });
         }
 
-        _said.Writer.TryWrite(message).Should().BeTrue();
+        _responses.Writer.TryWrite(message).Should().BeTrue();
     }
 }

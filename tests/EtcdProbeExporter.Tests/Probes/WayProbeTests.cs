@@ -4,12 +4,12 @@ using EtcdProbeExporter.Probes;
 
 namespace EtcdProbeExporter.Tests.Probes;
 
-public sealed class WayProbeTests
+public sealed class NetworkDelayProbeTests
 {
-    private readonly ManualTime _time = new();
-    private readonly WayProbe _way;
+    private readonly ManualTimeProvider _time = new();
+    private readonly NetworkDelayProbe _probe;
 
-    public WayProbeTests() => _way = new WayProbe(TimeSpan.FromSeconds(5), _time);
+    public NetworkDelayProbeTests() => _probe = new NetworkDelayProbe(TimeSpan.FromSeconds(5), _time);
 
     /// <summary>Times are in milliseconds since the MemberList request was sent.</summary>
     [Theory]
@@ -18,49 +18,49 @@ public sealed class WayProbeTests
     [InlineData(800, null, true)] // High RTT.
     [InlineData(800, 799, true)] // Both requests waited behind a dropped packet.
     [InlineData(50, 1, null)] // The call completed too soon to compare.
-    public void The_way_is_slow_where_the_question_does_not_overtake_the_call(int ended, int? answered, bool? isSlow)
+    public void Network_is_slow_when_MemberList_does_not_overtake_the_call(int completedMs, int? respondedMs, bool? isSlow)
     {
-        Race(ended, answered);
+        Race(completedMs, respondedMs);
 
-        _way.IsSlow.Should().Be(isSlow);
+        _probe.IsSlow.Should().Be(isSlow);
     }
 
     [Fact]
-    public void One_call_does_not_overturn_two()
+    public void One_race_does_not_outvote_two()
     {
-        Race(800, answered: null);
-        Race(800, answered: null);
-        Race(800, answered: 1);
-        _way.IsSlow.Should().BeTrue();
+        Race(800, respondedMs: null);
+        Race(800, respondedMs: null);
+        Race(800, respondedMs: 1);
+        _probe.IsSlow.Should().BeTrue();
 
-        Race(800, answered: 1);
-        _way.IsSlow.Should().BeFalse();
+        Race(800, respondedMs: 1);
+        _probe.IsSlow.Should().BeFalse();
     }
 
     [Fact]
-    public void What_was_long_ago_does_not_count()
+    public void Old_races_are_ignored()
     {
-        Race(800, answered: null);
-        Race(800, answered: null);
+        Race(800, respondedMs: null);
+        Race(800, respondedMs: null);
         _time.Advance(TimeSpan.FromMinutes(2));
-        _way.IsSlow.Should().BeNull();
+        _probe.IsSlow.Should().BeNull();
 
-        Race(800, answered: 1);
-        _way.IsSlow.Should().BeFalse();
+        Race(800, respondedMs: 1);
+        _probe.IsSlow.Should().BeFalse();
     }
 
     [Fact]
-    public void A_call_that_breaks_off_shows_nothing()
+    public void Call_that_loses_its_connection_is_inconclusive()
     {
-        Race(800, answered: null, ProbeResult.Failed(FailureReason.Unavailable, "the connection was lost"));
+        Race(800, respondedMs: null, ProbeResult.Failed(FailureReason.Unavailable, "the connection was lost"));
 
-        _way.IsSlow.Should().BeNull();
+        _probe.IsSlow.Should().BeNull();
     }
 
-    private void Race(int ended, int? answered, ProbeResult call = default)
+    private void Race(int completedMs, int? respondedMs, ProbeResult call = default)
     {
-        var asked = _time.Now();
-        _time.Advance(TimeSpan.FromMilliseconds(ended));
-        _way.Keep(call, asked, asked + (answered * TimeSpan.FromMilliseconds(1)));
+        var sentAt = _time.Now();
+        _time.Advance(TimeSpan.FromMilliseconds(completedMs));
+        _probe.RecordRace(call, sentAt, sentAt + (respondedMs * TimeSpan.FromMilliseconds(1)));
     }
 }

@@ -5,13 +5,14 @@ namespace EtcdProbeExporter.Tests.Rules;
 /// <summary>Reads the generated rules from the repository's <c>rules</c> directory.</summary>
 internal static class RuleFiles
 {
-    public static string Folder { get; } = Path.Combine(Repository.Root, "rules");
+    public static string RulesDirectory { get; } = Path.Combine(Repository.Root, "rules");
 
-    public static IReadOnlyList<Rule> Alerts { get; } = [.. All().Where(r => r.Alert.Length > 0)];
+    public static IReadOnlyList<Rule> Alerts { get; } = [.. ReadAll().Where(r => r.Alert.Length > 0)];
 
-    public static IEnumerable<Rule> All() => Directory.GetFiles(Folder, "*.rules.yml").Order(StringComparer.Ordinal).SelectMany(Read);
+    public static IEnumerable<Rule> ReadAll() =>
+        Directory.GetFiles(RulesDirectory, "*.rules.yml").Order(StringComparer.Ordinal).SelectMany(ReadFile);
 
-    private static IEnumerable<Rule> Read(string file)
+    private static IEnumerable<Rule> ReadFile(string file)
     {
         var yaml = new YamlStream();
         using var reader = new StreamReader(file);
@@ -20,13 +21,15 @@ internal static class RuleFiles
         foreach (var rule in groups.SelectMany(g => (YamlSequenceNode)g["rules"]).Cast<YamlMappingNode>())
         {
             yield return new Rule(
-                Path.GetFileName(file), Text(rule, "alert"), Text(rule, "expr"), Map(rule, "labels"), Map(rule, "annotations"));
+                Path.GetFileName(file), GetString(rule, "alert"), GetString(rule, "expr"), GetMapping(rule, "labels"),
+                GetMapping(rule, "annotations"));
         }
     }
 
-    private static string Text(YamlMappingNode node, string key) => node.Children.TryGetValue(key, out var value) ? value.ToString() : "";
+    private static string GetString(YamlMappingNode node, string key) =>
+        node.Children.TryGetValue(key, out var value) ? value.ToString() : "";
 
-    private static Dictionary<string, string> Map(YamlMappingNode node, string key) => node.Children.TryGetValue(key, out var value)
+    private static Dictionary<string, string> GetMapping(YamlMappingNode node, string key) => node.Children.TryGetValue(key, out var value)
         ? ((YamlMappingNode)value).Children.ToDictionary(c => c.Key.ToString(), c => c.Value.ToString(), StringComparer.Ordinal)
         : [];
 

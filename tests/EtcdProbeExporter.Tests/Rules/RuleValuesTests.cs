@@ -7,7 +7,7 @@ using YamlDotNet.RepresentationModel;
 namespace EtcdProbeExporter.Tests.Rules;
 
 /// <summary>Tests how overrides are validated and how they affect the generated rules.</summary>
-public sealed class SiteTests
+public sealed class RuleValuesTests
 {
     [Theory]
     [InlineData("--set EtcdWalFsyncSlow.page=1s", "wal_fsync_duration_seconds_bucket[5m])) > 1\n")]
@@ -34,23 +34,23 @@ public sealed class SiteTests
     [InlineData("--set probe_selector=env=\"a\"", "etcd_probe_cluster_failure_tolerance{env=\"a\"}")]
     [InlineData("--set probe_selector=env=\"a\"", "etcd_probe_cluster_members{env=\"a\",role=\"voter\"}")]
     [InlineData("--set etcd_selector=job=\"etcd\",env!~\"t.*\"", "(etcd_server_has_leader{job=\"etcd\",env!~\"t.*\"}[2m]) == 1")]
-    public async Task What_is_set_is_in_the_rules(string flags, string expected)
+    public async Task Override_appears_in_the_generated_rules(string flags, string expected)
     {
-        var cli = await CommandRun.OfAsync($"rules {flags}");
+        var cli = await CliRun.RunAsync($"rules {flags}");
 
         (cli.ExitCode, cli.Error).Should().Be((0, ""));
         cli.Output.Should().Contain(expected);
         new YamlStream().Load(new StringReader(cli.Output));
-        (await CommandRun.OfAsync("rules")).Output.Should().NotContain(expected);
+        (await CliRun.RunAsync("rules")).Output.Should().NotContain(expected);
     }
 
     [Fact]
-    public void Labels_of_a_site_are_on_every_alert_and_in_every_matcher_of_the_example_for_Alertmanager()
+    public void Custom_labels_are_added_to_every_alert_and_every_Alertmanager_matcher_list()
     {
-        var files = ShippedFiles.For(SiteValues.Read(["labels.team=platform"], null, null, new()))
+        var files = ShippedFiles.Generate(RuleValuesLoader.Load(["labels.team=platform"], null, null, new()))
             .ToDictionary(file => file.Path, file => file.Content);
 
-        files["prometheusrule.yaml"].Split("team: platform\n").Should().HaveCount(Alerts.All.Count + 1);
+        files["prometheusrule.yaml"].Split("team: platform\n").Should().HaveCount(AlertCatalog.All.Count + 1);
         files["alertmanager.yml"].Split("matchers: ['team = \"platform\"', ").Should()
             .HaveCount(files["alertmanager.yml"].Split("matchers: [").Length).And.HaveCountGreaterThan(10);
     }
@@ -59,37 +59,37 @@ public sealed class SiteTests
     [InlineData("severity", "severity is reserved by the rules")]
     [InlineData("etcd_cluster", "etcd_cluster is reserved by the rules")]
     [InlineData("on-call", "invalid label name")]
-    public async Task Labels_that_would_change_what_an_alert_is_about_are_refused(string name, string why) =>
-        (await CommandRun.OfAsync($"rules --set labels.{name}=x")).Error.Should().StartWith($"error: --set labels.{name} \"x\": {why}\n");
+    public async Task Reserved_or_invalid_custom_label_is_rejected(string name, string reason) =>
+        (await CliRun.RunAsync($"rules --set labels.{name}=x")).Error.Should().StartWith($"error: --set labels.{name} \"x\": {reason}\n");
 
     /// <summary>Relative links do not work in an email, and only the user knows the Grafana URL.</summary>
     [Fact]
-    public async Task Writing_rules_asks_for_the_addresses_that_links_need()
+    public async Task Output_suggests_dashboard_url_and_runbook_url_unless_they_are_set()
     {
-        var folder = Directory.CreateTempSubdirectory("etcd-probe-rules-");
+        var directory = Directory.CreateTempSubdirectory("etcd-probe-rules-");
         try
         {
-            (await CommandRun.OfAsync($"rules --output {folder.FullName}")).Output.Should()
+            (await CliRun.RunAsync($"rules --output {directory.FullName}")).Output.Should()
                 .Contain("dashboard_url=").And.Contain("runbook_url=");
-            (await CommandRun.OfAsync($"rules --output {folder.FullName} --set dashboard_url=http://g --set runbook_url=http://r/{{name}}"))
+            (await CliRun.RunAsync($"rules --output {directory.FullName} --set dashboard_url=http://g --set runbook_url=http://r/{{name}}"))
                 .Output.Should().NotContain("url=");
         }
         finally
         {
-            folder.Delete(recursive: true);
+            directory.Delete(recursive: true);
         }
     }
 
     [Fact]
-    public async Task A_rule_can_be_left_out()
+    public async Task Disabled_rule_is_omitted()
     {
-        var cli = await CommandRun.OfAsync("rules --set EtcdTermDivergence.enabled=false");
+        var cli = await CliRun.RunAsync("rules --set EtcdTermDivergence.enabled=false");
 
         cli.Output.Should().NotContain("- alert: EtcdTermDivergence").And.Contain("- alert: EtcdStaleLeader");
     }
 
     [Fact]
-    public async Task The_file_says_the_same_and_a_flag_beats_it()
+    public async Task Values_file_is_equivalent_to_flags_and_flags_take_precedence()
     {
         const string Yaml = """
             profile: slow-disk
@@ -101,11 +101,11 @@ public sealed class SiteTests
             probe_selector: env="a"
             EtcdStaleLeader: { enabled: false }
             """;
-        var file = await CommandRun.OfAsync("rules --values v.yml", null, _ => Yaml);
-        var flags = await CommandRun.OfAsync(
+        var file = await CliRun.RunAsync("rules --values v.yml", null, _ => Yaml);
+        var flags = await CliRun.RunAsync(
             "rules --profile slow-disk --set scrape_interval=30s --set EtcdWalFsyncSlow.ticket=50ms --set EtcdWalFsyncSlow.page=2s "
             + "--set EtcdWatchStalled.for=4m --set probe_selector=env=\"a\" --set EtcdStaleLeader.enabled=false");
-        var both = await CommandRun.OfAsync("rules --values v.yml --set EtcdWalFsyncSlow.page=3s", null, _ => Yaml);
+        var both = await CliRun.RunAsync("rules --values v.yml --set EtcdWalFsyncSlow.page=3s", null, _ => Yaml);
 
         (file.ExitCode, file.Error).Should().Be((0, ""));
         file.Output.Should().Be(flags.Output);
@@ -115,9 +115,9 @@ public sealed class SiteTests
     }
 
     [Fact]
-    public async Task Everything_wrong_is_said_at_once_with_key_and_value()
+    public async Task All_errors_are_reported_together_with_key_and_value()
     {
-        var cli = await CommandRun.OfAsync(
+        var cli = await CliRun.RunAsync(
             "rules --profile slow --values v.yml --set EtcdWalFsyncSlow.page=1 --set EtcdWalFsyncSlow.pge=1s --set nonsense --set "
                 + "EtcdProbeSlowWrites.slow=120ms"
             + " --set EtcdQuorumLost.threshold=1 --set EtcdBackendCommitSlow.ticket=1s --set probe_selector=job= --set cluster_labels=a "
@@ -151,9 +151,9 @@ public sealed class SiteTests
     [InlineData("--output", "error: --output: missing value\n")]
     [InlineData("--profile a --profile b", "error: --profile: specified more than once\n")]
     [InlineData("--values nowhere.yml", "error: --values \"nowhere.yml\": no such file\n")]
-    public async Task Wrong_usage_exits_with_2(string flags, string error)
+    public async Task Invalid_usage_exits_with_code_2(string flags, string error)
     {
-        var cli = await CommandRun.OfAsync($"rules {flags}");
+        var cli = await CliRun.RunAsync($"rules {flags}");
 
         (cli.ExitCode, cli.Output).Should().Be((2, ""));
         cli.Error.Should().StartWith(error);
@@ -164,106 +164,106 @@ public sealed class SiteTests
     [InlineData("a: b: c", "error: v.yml:1:5: syntax:")]
     [InlineData("scrape_interval: [1]", "error: v.yml:1: scrape_interval: expected a single value, found a list\n")]
     [InlineData("scrape_interval: 30s\nscrape_interval: 40s", "error: v.yml:2: scrape_interval: duplicate key\n")]
-    public async Task A_file_that_is_no_list_of_values_is_refused(string yaml, string error)
+    public async Task Malformed_values_file_is_rejected(string yaml, string error)
     {
-        var cli = await CommandRun.OfAsync("rules --values v.yml", null, _ => yaml);
+        var cli = await CliRun.RunAsync("rules --values v.yml", null, _ => yaml);
 
         cli.ExitCode.Should().Be(2);
         cli.Error.Should().StartWith(error);
     }
 
     [Fact]
-    public async Task An_empty_file_changes_nothing() =>
-        (await CommandRun.OfAsync("rules --values v.yml", null, _ => "# none\n")).Output.Should()
-            .Be((await CommandRun.OfAsync("rules")).Output);
+    public async Task Empty_values_file_generates_the_default_rules() =>
+        (await CliRun.RunAsync("rules --values v.yml", null, _ => "# none\n")).Output.Should()
+            .Be((await CliRun.RunAsync("rules")).Output);
 
     [Fact]
-    public async Task Files_are_written_into_the_folder()
+    public async Task Output_flag_writes_all_files_to_the_directory()
     {
-        var folder = Directory.CreateTempSubdirectory("etcd-probe-rules-");
+        var directory = Directory.CreateTempSubdirectory("etcd-probe-rules-");
         try
         {
-            var target = Path.Combine(folder.FullName, "new");
-            var cli = await CommandRun
-                .OfAsync($"rules --output {target} --set severity.critical=page --set cluster_labels=etcd_cluster,env");
+            var target = Path.Combine(directory.FullName, "new");
+            var cli = await CliRun
+                .RunAsync($"rules --output {target} --set severity.critical=page --set cluster_labels=etcd_cluster,env");
 
             (cli.ExitCode, cli.Error).Should().Be((0, ""));
             Directory.GetFiles(target, "*", SearchOption.AllDirectories).Select(file => Path.GetRelativePath(target, file))
-                .Should().BeEquivalentTo(ShippedFiles.For(RuleValues.Default).Select(file => file.Path));
+                .Should().BeEquivalentTo(ShippedFiles.Generate(RuleValues.Default).Select(file => file.Path));
             var routing = await File.ReadAllTextAsync(Path.Combine(target, "alertmanager.yml"));
             routing.Should().Contain("matchers: [severity = page]").And.Contain("equal: [etcd_cluster, env, cluster]").And
                 .NotContain("severity = critical");
         }
         finally
         {
-            folder.Delete(recursive: true);
+            directory.Delete(recursive: true);
         }
     }
 
     [Fact]
-    public void Dashboards_lead_to_the_runbooks_of_the_site()
+    public void Dashboards_link_to_the_configured_runbook_url()
     {
-        var site = SiteValues.Read(["runbook_url=http://x:10379/runbooks/{name}"], null, null, new());
+        var values = RuleValuesLoader.Load(["runbook_url=http://x:10379/runbooks/{name}"], null, null, new());
 
-        ShippedFiles.For(site).Where(file => file.Path.EndsWith(".json", StringComparison.Ordinal)).Should().HaveCount(3).And
+        ShippedFiles.Generate(values).Where(file => file.Path.EndsWith(".json", StringComparison.Ordinal)).Should().HaveCount(3).And
             .OnlyContain(file => file.Content.Contains("\"http://x:10379/runbooks/\"") && !file.Content.Contains("github.com"));
     }
 
     [Fact]
-    public async Task The_manifest_carries_the_labels_that_the_operator_selects_by()
+    public async Task Object_labels_are_validated_and_added_to_the_manifest()
     {
-        var site = SiteValues.Read(["object_labels=release=stack,example.com/team=infra"], null, null, new());
+        var values = RuleValuesLoader.Load(["object_labels=release=stack,example.com/team=infra"], null, null, new());
 
-        ShippedFiles.For(site).Single(file => file.Path == "prometheusrule.yaml").Content.Should()
+        ShippedFiles.Generate(values).Single(file => file.Path == "prometheusrule.yaml").Content.Should()
             .Contain("labels: { app.kubernetes.io/name: etcd-probe-exporter, release: stack, example.com/team: infra }\n");
-        (await CommandRun.OfAsync("rules --set object_labels=release:stack")).Error.Should().Contain("such as release=prometheus");
+        (await CliRun.RunAsync("rules --set object_labels=release:stack")).Error.Should().Contain("such as release=prometheus");
     }
 
     [Theory]
     [InlineData("node")]
     [InlineData("etcd_endpoint")]
-    public async Task Labels_that_tell_members_apart_distinguish_no_clusters(string label) =>
-        (await CommandRun.OfAsync($"rules --set cluster_labels=etcd_cluster,{label}")).Error.Should()
+    public async Task Reserved_label_is_rejected_as_a_cluster_label(string label) =>
+        (await CliRun.RunAsync($"rules --set cluster_labels=etcd_cluster,{label}")).Error.Should()
             .StartWith($"error: --set cluster_labels \"etcd_cluster,{label}\": {label} is reserved by the rules and cannot identify a");
 
     [Fact]
-    public async Task One_file_that_cannot_be_replaced_leaves_all_others_as_they_were()
+    public async Task Failure_to_write_one_file_leaves_the_other_files_unchanged()
     {
-        var folder = Directory.CreateTempSubdirectory("etcd-probe-rules-");
+        var directory = Directory.CreateTempSubdirectory("etcd-probe-rules-");
         try
         {
-            var first = Path.Combine(folder.FullName, ShippedFiles.For(RuleValues.Default)[0].Path);
+            var first = Path.Combine(directory.FullName, ShippedFiles.Generate(RuleValues.Default)[0].Path);
             await File.WriteAllTextAsync(first, "old content");
             // A directory at the path of the last temporary file makes writing that file fail.
-            Directory.CreateDirectory(Path.Combine(folder.FullName, ShippedFiles.For(RuleValues.Default)[^1].Path + ".new"));
+            Directory.CreateDirectory(Path.Combine(directory.FullName, ShippedFiles.Generate(RuleValues.Default)[^1].Path + ".new"));
 
-            var cli = await CommandRun.OfAsync($"rules --output {folder.FullName}");
+            var cli = await CliRun.RunAsync($"rules --output {directory.FullName}");
 
             cli.ExitCode.Should().Be(2);
             (await File.ReadAllTextAsync(first)).Should().Be("old content");
-            Directory.GetFiles(folder.FullName, "*", SearchOption.AllDirectories).Should().Equal(first);
+            Directory.GetFiles(directory.FullName, "*", SearchOption.AllDirectories).Should().Equal(first);
         }
         finally
         {
-            folder.Delete(recursive: true);
+            directory.Delete(recursive: true);
         }
     }
 
     [Fact]
-    public async Task A_folder_that_cannot_be_written_is_an_error_that_names_it()
+    public async Task Unwritable_output_directory_is_named_in_the_error()
     {
-        var cli = await CommandRun.OfAsync("rules --output /proc/none");
+        var cli = await CliRun.RunAsync("rules --output /proc/none");
 
         cli.ExitCode.Should().Be(2);
         cli.Error.Should().StartWith("error: --output \"/proc/none\": cannot write /proc/none/");
     }
 
     [Fact]
-    public void Probes_can_be_asked_at_every_edge_that_may_be_set()
+    public void Probe_histograms_have_every_bucket_bound_that_settings_accept()
     {
         EndpointMetrics.DurationBounds.Should()
-            .Contain(RuleForm.Edges);
+            .Contain(RuleValueParser.BucketBounds);
         EndpointMetrics.ExcessBounds.Should()
-            .Equal(RuleForm.Edges);
+            .Equal(RuleValueParser.BucketBounds);
     }
 }

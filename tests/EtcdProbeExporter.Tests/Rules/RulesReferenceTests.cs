@@ -9,18 +9,18 @@ namespace EtcdProbeExporter.Tests.Rules;
 public sealed class RulesReferenceTests
 {
     [Fact]
-    public void The_reference_says_what_the_table_says()
+    public void Alert_reference_is_up_to_date()
     {
         var path = Path.Combine(Repository.Root, "docs/rules.md");
         if (Environment.GetEnvironmentVariable("UPDATE_REFERENCE") == "1")
         {
-            File.WriteAllText(path, Reference());
+            File.WriteAllText(path, GenerateReference());
         }
 
-        File.ReadAllText(path).Should().Be(Reference(), "UPDATE_REFERENCE=1 regenerates it");
+        File.ReadAllText(path).Should().Be(GenerateReference(), "UPDATE_REFERENCE=1 regenerates it");
     }
 
-    private static string Reference()
+    private static string GenerateReference()
     {
         var text = new StringBuilder(
             """
@@ -43,20 +43,20 @@ public sealed class RulesReferenceTests
             |---|---|---|---|---|
 
             """);
-        foreach (var alert in Alerts.All)
+        foreach (var alert in AlertCatalog.All)
         {
-            var numbers = string
-                .Join(", ", alert.Numbers.Select(n => $"`{n.Key[(alert.Name.Length + 1)..]}` {n.Default}"));
-            var lasting = alert.For is null ? "immediately" : alert.For.Default;
+            var thresholds = string
+                .Join(", ", alert.Thresholds.Select(n => $"`{n.Key[(alert.Name.Length + 1)..]}` {n.Default}"));
+            var forDuration = alert.ForSetting is null ? "immediately" : alert.ForSetting.Default;
             text.Append(
-                $"| [{alert.Name}](../rules/runbooks/{alert.Name}.md) | {alert.Severity.Label()} | {lasting} | {numbers} | "
+                $"| [{alert.Name}](../rules/runbooks/{alert.Name}.md) | {alert.Severity.Label()} | {forDuration} | {thresholds} | "
                     + $"{alert.Summary} |\n");
         }
 
         text.Append("\n## General settings\n\n");
-        Append(text, RuleSettings.General);
+        AppendSettingsTable(text, RuleSettings.General);
         text.Append("\n## Thresholds\n\n");
-        Append(text, RuleSettings.All.Except(RuleSettings.General));
+        AppendSettingsTable(text, RuleSettings.All.Except(RuleSettings.General));
         text.Append(
             """
 
@@ -70,14 +70,14 @@ public sealed class RulesReferenceTests
             |---|---|
 
             """);
-        foreach (var alert in Alerts.All)
+        foreach (var alert in AlertCatalog.All)
         {
-            var keys = string.Join(", ", alert.Settings.Except(alert.Numbers).Select(s => $"`{s.Key}`"));
+            var keys = string.Join(", ", alert.Settings.Except(alert.Thresholds).Select(s => $"`{s.Key}`"));
             text.Append($"| {alert.Name}, {alert.Severity.Label()} | {keys} |\n");
         }
 
         text.Append("\n## Profiles\n\n| Profile | Settings |\n|---|---|\n");
-        foreach (var (name, values) in SiteValues.Profiles)
+        foreach (var (name, values) in RuleValuesLoader.Profiles)
         {
             text.Append($"| `{name}` | {string.Join(", ", values.Select(value => $"`{value}`"))} |\n");
         }
@@ -85,13 +85,13 @@ public sealed class RulesReferenceTests
         return text.ToString();
     }
 
-    private static void Append(StringBuilder text, IEnumerable<RuleSetting> settings)
+    private static void AppendSettingsTable(StringBuilder text, IEnumerable<RuleSetting> settings)
     {
         text.Append("| Key | Default and limits | Description |\n|---|---|---|\n");
         foreach (var setting in settings)
         {
-            var preset = setting.Default is { Length: > 0 } value ? $"`{value}`" : "none";
-            var allowed = string.Join("; ", new[] { preset, setting.Limits ?? setting.Form.Limits }.OfType<string>());
+            var defaultValue = setting.Default is { Length: > 0 } value ? $"`{value}`" : "none";
+            var allowed = string.Join("; ", new[] { defaultValue, setting.Limits ?? setting.Parser.Limits }.OfType<string>());
             text.Append($"| `{setting.Key}` | {allowed} | {setting.Help} |\n");
         }
     }

@@ -9,7 +9,7 @@ namespace EtcdProbeExporter.Tests.Rules;
 /// <summary>Tests the invariants of all rules. The promtool tests and fault-injection runs check that the alerts fire correctly.</summary>
 public sealed class RulesTests
 {
-    private static readonly string[] Promised =
+    private static readonly string[] ExpectedAlerts =
     [
         "EtcdClusterWritesFailing", "EtcdClusterReadsFailing", "EtcdQuorumLost", "EtcdFaultToleranceExhausted", "EtcdEndpointWriteStalled",
         "EtcdEndpointDown", "EtcdEndpointReadStalled",
@@ -26,16 +26,16 @@ public sealed class RulesTests
     ];
 
     [Fact]
-    public void Every_promised_alert_is_there_and_no_other() =>
-        RuleFiles.Alerts.Select(a => a.Alert).Distinct().Should().BeEquivalentTo(Promised);
+    public void Rule_files_define_exactly_the_expected_alerts() =>
+        RuleFiles.Alerts.Select(a => a.Alert).Distinct().Should().BeEquivalentTo(ExpectedAlerts);
 
     [Fact]
-    public void Every_alert_has_a_runbook_and_every_runbook_an_alert() =>
-        Directory.GetFiles(Path.Combine(RuleFiles.Folder, "runbooks"), "*.md").Select(f => Path.GetFileNameWithoutExtension(f))
-            .Should().BeEquivalentTo(Promised.Append("README"));
+    public void Alerts_and_runbooks_match_one_to_one() =>
+        Directory.GetFiles(Path.Combine(RuleFiles.RulesDirectory, "runbooks"), "*.md").Select(f => Path.GetFileNameWithoutExtension(f))
+            .Should().BeEquivalentTo(ExpectedAlerts.Append("README"));
 
     [Fact]
-    public void Every_alert_says_who_is_woken_what_happened_and_where_to_read_on() => RuleFiles.Alerts.Should().AllSatisfy(alert =>
+    public void Every_alert_has_a_severity_a_summary_a_description_and_links() => RuleFiles.Alerts.Should().AllSatisfy(alert =>
     {
         alert.Labels["severity"].Should().BeOneOf("critical", "warning", "none");
         alert.Annotations["summary"].Should().EndWith(".").And.NotContain("{{", "a summary is the same for all clusters");
@@ -56,13 +56,14 @@ public sealed class RulesTests
         .Should().OnlyContain(a => a.Annotations["description"].Contains("$labels.etcd_cluster", StringComparison.Ordinal));
 
     [Fact]
-    public void Every_metric_of_ours_in_an_expression_exists()
+    public void Every_exporter_metric_used_in_an_expression_exists()
     {
-        var known = ProductMetrics.Rows
+        var known = MetricsCollector.Definitions
             .SelectMany(f => f.Type == MetricType.Histogram ? new[] { f.Name + "_bucket", f.Name + "_count", f.Name + "_sum" } : [f.Name])
             .ToHashSet();
 
-        var used = RuleFiles.All().SelectMany(r => Regex.Matches(r.Expression, @"(?<![:\w])etcd_probe_\w+").Select(m => m.Value)).Distinct()
+        var used = RuleFiles.ReadAll().SelectMany(r => Regex.Matches(r.Expression, @"(?<![:\w])etcd_probe_\w+").Select(m => m.Value))
+            .Distinct()
             .ToList();
 
         used.Should().HaveCountGreaterThan(20).And.BeSubsetOf(known);
@@ -70,17 +71,17 @@ public sealed class RulesTests
 
     /// <summary>The types also enforce this: a finding is created from a cause, and every cause has an alert.</summary>
     [Fact]
-    public void A_finding_weighs_as_much_as_its_alert() => CauseTableTests.Rows.Should()
+    public void Finding_has_the_severity_and_runbook_of_its_alert() => CauseDefinitionTests.Definitions.Should()
         .AllSatisfy(cause =>
         {
-            var finding = Finding.Of(cause, null, "what");
+            var finding = Finding.Create(cause, null, "what");
 
             (finding.Level.ToString(), finding.Runbook).Should().Be((cause.Alert.Severity.ToString(), cause.Alert.Name));
-            Finding.Note(cause.Alert, null, "what").Level.Should().Be(Severity.Info);
+            Finding.CreateNote(cause.Alert, null, "what").Level.Should().Be(Severity.Info);
         });
 
     [Fact]
-    public void No_finding_says_its_own_level()
+    public void Finding_sources_do_not_call_the_constructor_directly()
     {
         var sources = Directory.GetFiles(Path.Combine(Repository.Root, "src/EtcdProbeExporter/Findings"), "*.cs")
             .ToDictionary(f => Path.GetFileName(f)!, File.ReadAllText);
@@ -90,11 +91,11 @@ public sealed class RulesTests
     }
 
     [Fact]
-    public void Runbooks_have_all_their_parts()
+    public void Runbooks_contain_all_required_sections()
     {
-        foreach (var alert in Promised)
+        foreach (var alert in ExpectedAlerts)
         {
-            File.ReadAllText(Path.Combine(RuleFiles.Folder, "runbooks", alert + ".md")).Should()
+            File.ReadAllText(Path.Combine(RuleFiles.RulesDirectory, "runbooks", alert + ".md")).Should()
                 .StartWith($"# {alert}\n").And
                     .ContainAll("## What it means", "## How sure it is", "## Impact", "## Diagnosis", "## Remedy", "## Do not",
                         "## Commands, by how")
@@ -104,11 +105,11 @@ public sealed class RulesTests
 
     /// <summary>The on-call engineer pastes these commands, so a runbook must set every variable that it uses.</summary>
     [Fact]
-    public void Commands_of_runbooks_can_be_pasted()
+    public void Runbooks_export_every_variable_that_their_commands_use()
     {
-        foreach (var alert in Promised)
+        foreach (var alert in ExpectedAlerts)
         {
-            var page = File.ReadAllText(Path.Combine(RuleFiles.Folder, "runbooks", alert + ".md"));
+            var page = File.ReadAllText(Path.Combine(RuleFiles.RulesDirectory, "runbooks", alert + ".md"));
             var exported = Regex.Matches(page, @"(?<=export (?:[A-Z_]+=\S+ )*)[A-Z_]+(?==)").Select(m => m.Value).ToHashSet();
 
             Regex.Matches(page, @"\$\{?([A-Z_]+)").Select(m => m.Groups[1].Value).Should().BeSubsetOf(exported, alert);

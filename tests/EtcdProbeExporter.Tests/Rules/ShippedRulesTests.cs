@@ -7,65 +7,66 @@ namespace EtcdProbeExporter.Tests.Rules;
 /// <summary>The rules directory must match the default output of the <c>rules</c> subcommand. UPDATE_REFERENCE=1 regenerates it.</summary>
 public sealed class ShippedRulesTests
 {
-    private const string Manifest = "prometheusrule.yaml";
+    private const string ManifestFileName = "prometheusrule.yaml";
 
     [Fact]
-    public void The_files_in_the_folder_are_what_the_binary_writes()
+    public void Rules_directory_matches_the_generated_files()
     {
-        var written = ShippedFiles.For(RuleValues.Default);
+        var generated = ShippedFiles.Generate(RuleValues.Default);
         if (Environment.GetEnvironmentVariable("UPDATE_REFERENCE") == "1")
         {
-            foreach (var (path, content) in written
-                .Where(file => file.Path.EndsWith(".rules.yml", StringComparison.Ordinal) || file.Path == Manifest))
+            foreach (var (path, content) in generated
+                .Where(file => file.Path.EndsWith(".rules.yml", StringComparison.Ordinal) || file.Path == ManifestFileName))
             {
-                File.WriteAllText(Path.Combine(RuleFiles.Folder, path), content);
+                File.WriteAllText(Path.Combine(RuleFiles.RulesDirectory, path), content);
             }
         }
 
-        var there = Directory.GetFiles(RuleFiles.Folder, "*", SearchOption.AllDirectories)
-            .Select(file => Path.GetRelativePath(RuleFiles.Folder, file))
+        var checkedIn = Directory.GetFiles(RuleFiles.RulesDirectory, "*", SearchOption.AllDirectories)
+            .Select(file => Path.GetRelativePath(RuleFiles.RulesDirectory, file))
             .Where(file => !file.StartsWith("tests/", StringComparison.Ordinal));
 
-        written.Select(file => file.Path).Should().OnlyHaveUniqueItems().And.BeEquivalentTo(there);
-        foreach (var (path, content) in written)
+        generated.Select(file => file.Path).Should().OnlyHaveUniqueItems().And.BeEquivalentTo(checkedIn);
+        foreach (var (path, content) in generated)
         {
             content.Should().Be(
-                File.ReadAllText(Path.Combine(RuleFiles.Folder, path)), "{0} is generated (UPDATE_REFERENCE=1 regenerates it)", path);
+                File.ReadAllText(Path.Combine(RuleFiles.RulesDirectory, path)), "{0} is generated (UPDATE_REFERENCE=1 regenerates it)",
+                path);
         }
     }
 
     [Fact]
-    public void The_manifest_that_is_deployed_is_the_one_that_the_binary_writes()
+    public void Deployed_manifest_matches_the_generated_manifest()
     {
-        var deployed = Path.Combine(Repository.Root, "deploy/kubernetes", Manifest);
-        var written = ShippedFiles.For(RuleValues.Default).Single(file => file.Path == Manifest).Content;
+        var deployed = Path.Combine(Repository.Root, "deploy/kubernetes", ManifestFileName);
+        var generated = ShippedFiles.Generate(RuleValues.Default).Single(file => file.Path == ManifestFileName).Content;
         if (Environment.GetEnvironmentVariable("UPDATE_REFERENCE") == "1")
         {
-            File.WriteAllText(deployed, written);
+            File.WriteAllText(deployed, generated);
         }
 
-        File.ReadAllText(deployed).Should().Be(written, "UPDATE_REFERENCE=1 regenerates it");
+        File.ReadAllText(deployed).Should().Be(generated, "UPDATE_REFERENCE=1 regenerates it");
     }
 
     /// <summary>Findings refer to alerts through these fields.</summary>
     [Fact]
-    public void Every_name_in_the_index_leads_to_an_alert_of_its_own() =>
+    public void Named_alert_fields_refer_to_distinct_alerts_in_the_catalog() =>
         typeof(Alert).Assembly.GetTypes().Where(type => type.Namespace == "EtcdProbeExporter.Rules.Table")
             .SelectMany(type => type.GetFields(BindingFlags.Static | BindingFlags.Public))
-            .Select(field => field.GetValue(null)).OfType<Alert>().Should().OnlyHaveUniqueItems().And.BeSubsetOf(Alerts.All);
+            .Select(field => field.GetValue(null)).OfType<Alert>().Should().OnlyHaveUniqueItems().And.BeSubsetOf(AlertCatalog.All);
 
     [Fact]
-    public void Every_setting_has_a_key_of_its_own_and_a_default_that_it_allows()
+    public void Every_setting_has_a_unique_key_and_a_valid_default()
     {
-        Alerts.Settings.Select(setting => setting.Key).Should().OnlyHaveUniqueItems().And
+        AlertCatalog.Settings.Select(setting => setting.Key).Should().OnlyHaveUniqueItems().And
             .Contain(RuleSettings.All.Select(setting => setting.Key), "a threshold that no template uses has no effect");
-        Alerts.Settings.Should().AllSatisfy(setting => setting.Objection(setting.Default).Should().BeNull(setting.Key));
+        AlertCatalog.Settings.Should().AllSatisfy(setting => setting.Validate(setting.Default).Should().BeNull(setting.Key));
     }
 
     [Fact]
-    public void Templates_are_rules_to_anyone_who_reads_yaml()
+    public void Templates_are_valid_YAML_and_generated_files_have_no_placeholders()
     {
-        foreach (var (name, template) in Alerts.Files)
+        foreach (var (name, template) in AlertCatalog.Files)
         {
             var yaml = new YamlStream();
             yaml.Load(new StringReader(template));
@@ -73,20 +74,20 @@ public sealed class ShippedRulesTests
             yaml.Documents[0].RootNode["groups"].Should().BeOfType<YamlSequenceNode>().Which.Children.Should().NotBeEmpty(name);
         }
 
-        ShippedFiles.For(RuleValues.Default).Should().OnlyContain(file => !file.Path.EndsWith("ml") || !file.Content.Contains("${"));
+        ShippedFiles.Generate(RuleValues.Default).Should().OnlyContain(file => !file.Path.EndsWith("ml") || !file.Content.Contains("${"));
     }
 
     [Fact]
-    public void A_key_begins_with_the_name_of_its_alert() => Alerts.All.Should().AllSatisfy(alert =>
+    public void Alert_setting_keys_start_with_the_alert_name() => AlertCatalog.All.Should().AllSatisfy(alert =>
         alert.Settings.Should().OnlyContain(setting => setting.Key.StartsWith(alert.Name + ".", StringComparison.Ordinal)));
 
     [Fact]
-    public void What_a_site_sets_changes_the_rules()
+    public void Overriding_any_setting_changes_the_generated_files()
     {
-        var before = Everything(RuleValues.Default);
+        var defaultOutput = GenerateAll(RuleValues.Default);
         foreach (var setting in RuleSettings.All)
         {
-            var other = setting.Kind switch
+            var overrideValue = setting.Kind switch
             {
                 "edge" => "250ms",
                 "duration" => "16s",
@@ -99,9 +100,10 @@ public sealed class ShippedRulesTests
                 _ => "http://x/{name}",
             };
 
-            Everything(new RuleValues(new Dictionary<string, string> { [setting.Key] = other })).Should().NotBe(before, setting.Key);
+            GenerateAll(new RuleValues(new Dictionary<string, string> { [setting.Key] = overrideValue })).Should()
+                .NotBe(defaultOutput, setting.Key);
         }
     }
 
-    private static string Everything(RuleValues site) => string.Concat(ShippedFiles.For(site).Select(file => file.Content));
+    private static string GenerateAll(RuleValues values) => string.Concat(ShippedFiles.Generate(values).Select(file => file.Content));
 }

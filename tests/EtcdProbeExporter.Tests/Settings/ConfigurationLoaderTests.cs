@@ -7,32 +7,33 @@ namespace EtcdProbeExporter.Tests.Settings;
 public sealed class ConfigurationLoaderTests
 {
     [Fact]
-    public void Files_are_parsed_again_only_when_one_of_them_has_changed_or_gone()
+    public void Reload_parses_files_only_if_one_was_changed_or_removed()
     {
         var files = new Dictionary<string, string> { ["/c.yml"] = "clusters: [{ endpoints: [a:1], tls: { ca_file: /ca } }]" };
-        files["/ca"] = Loading.Pem;
-        var loader = new ConfigurationLoader(new Flags { { "--config.file", "/c.yml" } }, _ => null, Loading.Files(null, files));
+        files["/ca"] = TestConfigurationLoader.Pem;
+        var loader = new ConfigurationLoader(
+            new Flags { { "--config.file", "/c.yml" } }, _ => null, TestConfigurationLoader.CreateFileReader(null, files));
         var first = loader.Load();
-        loader.LoadAgain().Should().BeSameAs(first);
+        loader.Reload().Should().BeSameAs(first);
 
         files["/c.yml"] = files["/c.yml"].Replace("a:1", "b:1", StringComparison.Ordinal);
-        loader.LoadAgain().Only().Endpoints[0].Host.Should().Be("b");
+        loader.Reload().SingleCluster().Endpoints[0].Host.Should().Be("b");
 
         files.Remove("/ca");
-        loader.LoadAgain().Errors.Should().ContainSingle();
+        loader.Reload().Errors.Should().ContainSingle();
 
-        files["/ca"] = Loading.Pem;
-        loader.LoadAgain().Errors.Should().BeEmpty();
+        files["/ca"] = TestConfigurationLoader.Pem;
+        loader.Reload().Errors.Should().BeEmpty();
     }
 
     [Theory]
     [InlineData(null)]
     [InlineData("clusters:\n  - endpoints: [127.0.0.1:2379]\n")]
-    public void Without_settings_the_local_member_is_probed_with_the_documented_defaults(string? yaml)
+    public void Empty_configuration_probes_localhost_with_the_documented_defaults(string? yaml)
     {
-        var result = Loading.Load(yaml: yaml);
+        var result = TestConfigurationLoader.Load(yaml: yaml);
 
-        result.Only().Should()
+        result.SingleCluster().Should()
             .Be(new ClusterConfiguration { Name = "default", Endpoints = [new EndpointAddress("http", "127.0.0.1", 2379)] });
         result.Configuration!.Web.Should().Be(new WebConfiguration());
         result.Configuration.Log.Should().Be(new LogConfiguration());
@@ -48,20 +49,21 @@ public sealed class ConfigurationLoaderTests
     [InlineData("# written by a template\r\n", "is empty or contains only comments")]
     [InlineData("{}", "defines no clusters")]
     [InlineData("journal: { file: /var/lib/journal }", "defines no clusters")]
-    public void A_file_without_endpoints_is_refused_where_nothing_else_names_them(string yaml, string why)
+    public void File_without_clusters_is_rejected_unless_a_flag_or_variable_sets_endpoints(string yaml, string reason)
     {
-        Loading.Load(yaml: yaml).Errors.Select(error => error.ToString()).Should().Equal(
-            $"/conf/etcd.yml: clusters: the file {why}, so there are no endpoints to probe; "
+        TestConfigurationLoader.Load(yaml: yaml).Errors.Select(error => error.ToString()).Should().Equal(
+            $"/conf/etcd.yml: clusters: the file {reason}, so there are no endpoints to probe; "
                 + "set them in the file, with --endpoints or in ETCDCTL_ENDPOINTS");
 
-        Loading.Load(new Flags { { "--endpoints", "a" } }, yaml).Only().Endpoints.Should().ContainSingle();
-        Loading.Load(yaml: yaml, variables: new() { ["ETCDCTL_ENDPOINTS"] = "a" }).Only().Endpoints.Should().ContainSingle();
+        TestConfigurationLoader.Load(new Flags { { "--endpoints", "a" } }, yaml).SingleCluster().Endpoints.Should().ContainSingle();
+        TestConfigurationLoader.Load(yaml: yaml, variables: new() { ["ETCDCTL_ENDPOINTS"] = "a" }).SingleCluster().Endpoints.Should()
+            .ContainSingle();
     }
 
     [Fact]
-    public void Every_key_of_the_file_reaches_the_configuration()
+    public void File_keys_populate_the_cluster_configuration()
     {
-        var cluster = Loading.Load(yaml: """
+        var cluster = TestConfigurationLoader.Load(yaml: """
             clusters:
               - name: prod
                 endpoints: [10.0.0.1, "https://[::1]:2380"]
@@ -69,7 +71,7 @@ public sealed class ConfigurationLoaderTests
                 tls: { ca_file: /pki/ca, cert_file: /pki/cert, key_file: ../pki/key, server_name: etcd, insecure_skip_verify: true }
                 auth: { username: root, password_file: /secret/password }
                 probe: { interval: 1s, timeout: 10s, key_prefix: probe/, write: commit, watch: false, hash_check_interval: 1m }
-            """).Only();
+            """).SingleCluster();
 
         cluster.Should().Be(new ClusterConfiguration
         {
@@ -98,7 +100,7 @@ public sealed class ConfigurationLoaderTests
     }
 
     [Fact]
-    public void Flags_variables_and_file_report_all_their_errors_at_once()
+    public void Errors_in_flags_variables_and_the_file_are_reported_together()
     {
         var flags = new Flags
         {
@@ -113,7 +115,8 @@ public sealed class ConfigurationLoaderTests
         };
         Dictionary<string, string> variables = new() { ["ETCDCTL_INSECURE_SKIP_TLS_VERIFY"] = "yes", ["ETCDCTL_CERT"] = "/missing" };
 
-        var result = Loading.Load(flags, "clusters:\n  - endpoints: [a]\n    probe: { timeout: 0s, write: never }\n", variables);
+        var result =
+            TestConfigurationLoader.Load(flags, "clusters:\n  - endpoints: [a]\n    probe: { timeout: 0s, write: never }\n", variables);
 
         result.Configuration.Should().BeNull();
         result.Errors.Select(error => error.ToString()).Should().BeEquivalentTo(
@@ -133,23 +136,23 @@ public sealed class ConfigurationLoaderTests
     }
 
     [Fact]
-    public void Flags_that_belong_to_one_cluster_are_refused_beside_a_file_with_several()
+    public void Single_cluster_flags_are_rejected_if_the_file_has_multiple_clusters()
     {
         const string yaml = "clusters:\n  - {name: a, endpoints: [a]}\n  - {name: b, endpoints: [b]}\n";
         Dictionary<string, string> variables = new() { ["ETCDCTL_USER"] = "root:hunter2" };
 
-        var refused = Loading.Load(new Flags { { "--endpoints", "c" } }, yaml, variables);
-        var allowed = Loading.Load(new Flags { { "--probe.interval", "1s" } }, yaml);
+        var rejected = TestConfigurationLoader.Load(new Flags { { "--endpoints", "c" } }, yaml, variables);
+        var allowed = TestConfigurationLoader.Load(new Flags { { "--probe.interval", "1s" } }, yaml);
 
-        refused.Errors.Select(error => error.ToString()).Should().Equal(
+        rejected.Errors.Select(error => error.ToString()).Should().Equal(
             "--endpoints: ambiguous because the configuration file defines 2 clusters; set it per cluster in the file",
             "ETCDCTL_USER: ambiguous because the configuration file defines 2 clusters; set it per cluster in the file");
         allowed.Configuration!.Clusters.Should().OnlyContain(cluster => cluster.Probe.Interval == TimeSpan.FromSeconds(1));
     }
 
     [Fact]
-    public void A_missing_file_is_named_with_its_flag() =>
-        Loading.Load(new Flags { { "--config.file", "/nowhere.yml" } }).Errors.Should().ContainSingle()
+    public void Missing_file_error_names_the_flag() =>
+        TestConfigurationLoader.Load(new Flags { { "--config.file", "/nowhere.yml" } }).Errors.Should().ContainSingle()
             .Which.ToString().Should().Be("--config.file \"/nowhere.yml\": no such file");
 
     [Theory]
@@ -157,13 +160,13 @@ public sealed class ConfigurationLoaderTests
     [InlineData("info", LogLevel.Information)]
     [InlineData("warn", LogLevel.Warning)]
     [InlineData("error", LogLevel.Error)]
-    public void Log_levels_have_their_Prometheus_names(string text, LogLevel level) =>
-        Loading.Load(new Flags { { "--log.level", text } }).Configuration!.Log.Level.Should().Be(level);
+    public void Log_levels_use_the_Prometheus_names(string text, LogLevel level) =>
+        TestConfigurationLoader.Load(new Flags { { "--log.level", text } }).Configuration!.Log.Level.Should().Be(level);
 
     [Fact]
-    public void Anchors_work()
+    public void Yaml_anchors_and_aliases_are_resolved()
     {
-        var result = Loading.Load(yaml: """
+        var result = TestConfigurationLoader.Load(yaml: """
             clusters:
               - { name: a, endpoints: [a], probe: &probe { interval: 1s } }
               - { name: b, endpoints: [b], probe: *probe }
@@ -173,15 +176,15 @@ public sealed class ConfigurationLoaderTests
     }
 
     [Fact]
-    public void Loading_again_reads_the_file_anew()
+    public void Second_load_rereads_the_file()
     {
         var name = "one";
         var loader = new ConfigurationLoader(
             new Flags { { "--config.file", "/conf" } }, _ => null, _ => $"clusters: [{{name: {name}, endpoints: [a]}}]");
-        loader.Load().Only().Name.Should().Be("one");
+        loader.Load().SingleCluster().Name.Should().Be("one");
 
         name = "two";
 
-        loader.Load().Only().Name.Should().Be("two");
+        loader.Load().SingleCluster().Name.Should().Be("two");
     }
 }

@@ -5,8 +5,8 @@ namespace EtcdProbeExporter.Tests.Settings;
 public sealed class EffectiveConfigurationTests
 {
     [Fact]
-    public void Defaults_are_spelled_out() =>
-        EffectiveConfiguration.Print(Loading.Load().Configuration!).Should().Be("""
+    public void Printed_configuration_includes_the_defaults() =>
+        EffectiveConfiguration.Format(TestConfigurationLoader.Load().Configuration!).Should().Be("""
             # --config.auto-reload-interval=30s
             # --web.listen-address=:10379
             # --web.systemd-socket=false
@@ -53,25 +53,26 @@ public sealed class EffectiveConfigurationTests
     [InlineData("clusters: [{endpoints: [a, {url: b, metrics_url: 'http://b:1/m'}], metrics_url: 'http://{host}:2381'}]")]
     [InlineData("clusters: [{endpoints: [a], probe: {timeout: 1ms, key_prefix: ' x', write: commit, watch: false, hash_check_interval: "
         + "1h}}]")]
-    public void What_is_printed_loads_as_the_same_configuration(string yaml)
+    public void Printed_configuration_round_trips(string yaml)
     {
-        Dictionary<string, string> files = new() { ["/conf/rel"] = Loading.Pem };
-        var configuration = Loading.Load(yaml: yaml, files: files).Configuration!;
+        Dictionary<string, string> files = new() { ["/conf/rel"] = TestConfigurationLoader.Pem };
+        var configuration = TestConfigurationLoader.Load(yaml: yaml, files: files).Configuration!;
 
-        var again = Loading.Load(yaml: EffectiveConfiguration.Print(configuration), files: files);
+        var reloaded = TestConfigurationLoader.Load(yaml: EffectiveConfiguration.Format(configuration), files: files);
 
-        again.Errors.Should().BeEmpty();
-        again.Configuration!.Clusters.Should().Equal(configuration.Clusters);
+        reloaded.Errors.Should().BeEmpty();
+        reloaded.Configuration!.Clusters.Should().Equal(configuration.Clusters);
     }
 
     [Fact]
-    public void A_printed_password_loads_with_a_warning_that_it_is_none()
+    public void Loading_the_redacted_password_placeholder_causes_a_warning()
     {
-        var printed = EffectiveConfiguration.Print(Loading.Load(new Flags { { "--user", "root:hunter2" } }).Configuration!);
+        var printed =
+            EffectiveConfiguration.Format(TestConfigurationLoader.Load(new Flags { { "--user", "root:hunter2" } }).Configuration!);
 
-        var again = Loading.Load(yaml: printed);
+        var reloaded = TestConfigurationLoader.Load(yaml: printed);
 
-        again.Only().Auth!.Username.Should().Be("root");
-        again.Warnings.Should().Contain(warning => warning.Contains("the placeholder that check-config prints"));
+        reloaded.SingleCluster().Auth!.Username.Should().Be("root");
+        reloaded.Warnings.Should().Contain(warning => warning.Contains("the placeholder that check-config prints"));
     }
 }

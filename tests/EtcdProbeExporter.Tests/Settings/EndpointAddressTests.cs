@@ -22,7 +22,7 @@ public sealed class EndpointAddressTests
     [InlineData("::ffff:10.0.0.1:2380", "http://[::ffff:10.0.0.1]:2380")]
     [InlineData("[fe80::1%eth0]:2379", "http://[fe80::1%eth0]:2379")]
     [InlineData("https://[fe80::1%25eth0]:2379", "https://[fe80::1%eth0]:2379")]
-    public void Addresses_are_brought_into_one_form(string text, string canonical)
+    public void Valid_address_is_normalized(string text, string canonical)
     {
         var (address, error) = EndpointAddress.Parse(text, tlsByDefault: false);
 
@@ -31,15 +31,15 @@ public sealed class EndpointAddressTests
         address!.ToString().Should().Be(canonical);
         address.Label.Should().Be(canonical[(canonical.IndexOf("//", StringComparison.Ordinal) + 2)..]);
         address.Uri.Port.Should().Be(address.Port);
-        var again = EndpointAddress.Parse(address.ToString(), tlsByDefault: false).Address;
-        again.Should().Be(address);
+        var reparsed = EndpointAddress.Parse(address.ToString(), tlsByDefault: false).Address;
+        reparsed.Should().Be(address);
     }
 
     [Theory]
     [InlineData("etcd:2379", true)]
     [InlineData("http://etcd:2379", false)]
     [InlineData("https://etcd:2379", true)]
-    public void A_certificate_option_decides_only_about_addresses_without_a_scheme(string text, bool isTls)
+    public void Tls_default_applies_only_to_addresses_without_a_scheme(string text, bool isTls)
     {
         var address = EndpointAddress.Parse(text, tlsByDefault: true).Address;
 
@@ -70,7 +70,7 @@ public sealed class EndpointAddressTests
     [InlineData("300.0.0.1:2379", "invalid host name or IP address")]
     [InlineData("a..b:2379", "invalid host name or IP address")]
     [InlineData("a b:2379", "an endpoint must not contain whitespace")]
-    public void Everything_else_is_refused(string text, string reason)
+    public void Invalid_address_is_rejected_with_a_reason(string text, string reason)
     {
         var (address, error) = EndpointAddress.Parse(text, tlsByDefault: false);
 

@@ -15,12 +15,12 @@ public sealed class EndpointNameTests
         "node-1 http://127.0.0.1:2379")]
     [InlineData("--endpoints=x=127.0.0.1:2379", "clusters: [{ endpoints: [{ url: '127.0.0.1:2379', name: node-1 }, b:1] }]",
         "x http://127.0.0.1:2379")]
-    public void The_name_is_the_label_and_the_address_is_used(string flag, string? yaml, string expected)
+    public void Named_endpoint_uses_the_name_as_its_label_and_keeps_its_address(string flag, string? yaml, string expected)
     {
         Flags flags = [];
         flags.Add("--endpoints", flag.Length == 0 ? null : flag["--endpoints=".Length..]);
 
-        var endpoints = Loading.Load(flags, yaml).Only().Endpoints;
+        var endpoints = TestConfigurationLoader.Load(flags, yaml).SingleCluster().Endpoints;
 
         string.Join('|', endpoints.Select(e => $"{e.Label} {e}")).Should().Be(expected);
         endpoints.Should().OnlyContain(e => e.Uri.Authority == e.Authority);
@@ -34,21 +34,21 @@ public sealed class EndpointNameTests
     [InlineData("default=a:1,default=b:1", "error: --endpoints \"default=b:1\": the name default is listed twice; use a unique name or "
         + "omit it (it is only a label and does not have to match the member name)\n")]
     [InlineData("x=a:1,y=a:1", "error: --endpoints \"y=a:1\": the endpoint a:1 is listed twice\n")]
-    public async Task A_bad_name_is_refused(string endpoints, string error)
+    public async Task Invalid_or_duplicate_named_endpoint_is_rejected(string endpoints, string error)
     {
-        var cli = await CommandRun.OfAsync($"check-config --endpoints {endpoints}");
+        var cli = await CliRun.RunAsync($"check-config --endpoints {endpoints}");
 
         cli.ExitCode.Should().Be(2);
         cli.Error.Should().StartWith(error);
     }
 
     [Fact]
-    public async Task Check_config_prints_what_it_would_read_again()
+    public async Task Named_endpoint_round_trips_through_check_config()
     {
-        var cli = await CommandRun.OfAsync("check-config --endpoints m1=127.0.0.1:2379");
+        var cli = await CliRun.RunAsync("check-config --endpoints m1=127.0.0.1:2379");
 
         cli.Output.Should().Contain("  - { name: \"m1\", url: \"http://127.0.0.1:2379\" }\n");
-        Loading.Load(yaml: cli.Output).Only().Endpoints[0].Label.Should().Be("m1");
+        TestConfigurationLoader.Load(yaml: cli.Output).SingleCluster().Endpoints[0].Label.Should().Be("m1");
     }
 
     [Theory]
@@ -58,7 +58,7 @@ public sealed class EndpointNameTests
     [InlineData("[::1]:2379", true)]
     [InlineData("10.0.0.1:2379", false)]
     [InlineData("localhost.example:1", false)]
-    public void A_loopback_address_is_known_as_one(string text, bool expected)
+    public void Loopback_endpoint_is_detected(string text, bool expected)
     {
         var address = EndpointAddress.Parse(text, false).Address;
 
@@ -75,6 +75,6 @@ public sealed class EndpointNameTests
     [InlineData("http://[fd00::1]:2379", false)]
     [InlineData("http://localhost.example:2379", false)]
     [InlineData("http://127.example:2379", false)]
-    public void An_advertised_address_leads_back_or_not(string url, bool leadsBack) =>
-        EndpointAddress.LeadsBack(url).Should().Be(leadsBack);
+    public void Loopback_client_url_is_detected(string url, bool isLoopback) =>
+        EndpointAddress.IsLoopbackUrl(url).Should().Be(isLoopback);
 }

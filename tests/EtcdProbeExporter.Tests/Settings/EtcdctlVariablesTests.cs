@@ -4,7 +4,7 @@ namespace EtcdProbeExporter.Tests.Settings;
 public sealed class EtcdctlVariablesTests
 {
     [Fact]
-    public void The_names_of_the_v2_API_are_read_where_the_newer_ones_are_not_set()
+    public void Legacy_v2_variables_are_used_only_if_the_current_ones_are_not_set()
     {
         Dictionary<string, string> variables = new()
         {
@@ -15,14 +15,14 @@ public sealed class EtcdctlVariablesTests
             ["ETCDCTL_KEY_FILE"] = "/pki/key",
         };
 
-        var cluster = Loading.Load(variables: variables).Only();
+        var cluster = TestConfigurationLoader.Load(variables: variables).SingleCluster();
         variables["ETCDCTL_ENDPOINTS"] = "https://new:1";
         variables["ETCDCTL_CACERT"] = "/pki/ca";
-        var newer = Loading.Load(variables: variables);
+        var newer = TestConfigurationLoader.Load(variables: variables);
 
         cluster.Endpoints.Should().ContainSingle().Which.Host.Should().Be("old");
         (cluster.Tls.CaFile, cluster.Tls.CertFile, cluster.Tls.KeyFile).Should().Be(("/pki/ca", "/pki/cert", "/pki/key"));
-        newer.Only().Endpoints.Should().ContainSingle().Which.Host.Should().Be("new");
+        newer.SingleCluster().Endpoints.Should().ContainSingle().Which.Host.Should().Be("new");
         newer.Warnings.Should().Equal(
             "ETCDCTL_ENDPOINT: ignored because ETCDCTL_ENDPOINTS is also set",
             "ETCDCTL_PEERS: ignored because ETCDCTL_ENDPOINTS is also set");
@@ -32,19 +32,19 @@ public sealed class EtcdctlVariablesTests
     [InlineData("2s", 2000)]
     [InlineData("1.5s", 1500)]
     [InlineData("1m0s", 50_000)] // Capped at ten intervals.
-    public void The_timeout_of_a_command_is_that_of_a_probe(string text, int milliseconds) =>
-        Loading.Load(variables: new() { ["ETCDCTL_COMMAND_TIMEOUT"] = text }).Only()
+    public void Command_timeout_variable_sets_the_probe_timeout(string text, int milliseconds) =>
+        TestConfigurationLoader.Load(variables: new() { ["ETCDCTL_COMMAND_TIMEOUT"] = text }).SingleCluster()
             .Probe.Timeout.TotalMilliseconds.Should().Be(milliseconds);
 
     [Theory]
     [InlineData("ETCDCTL_AUTH_JWT_TOKEN", "secret", "ETCDCTL_AUTH_JWT_TOKEN: token authentication is not supported; use --user")]
     [InlineData("ETCDCTL_INSECURE_TRANSPORT", "false", "ETCDCTL_INSECURE_TRANSPORT \"false\": select TLS with the endpoint's scheme: "
         + "https://HOST:PORT or http://HOST:PORT")]
-    public void What_would_probe_something_else_is_refused_by_name(string name, string value, string error)
+    public void Unsupported_variable_that_changes_what_is_probed_is_rejected(string name, string value, string error)
     {
-        Loading.Load(variables: new() { [name] = value }).Errors.Select(e => e.ToString()).Should().Equal(error);
+        TestConfigurationLoader.Load(variables: new() { [name] = value }).Errors.Select(e => e.ToString()).Should().Equal(error);
 
-        Loading.Load(new Flags { { "--endpoints", "https://a" }, { "--user", "u:p" } }, variables: new() { [name] = value })
+        TestConfigurationLoader.Load(new Flags { { "--endpoints", "https://a" }, { "--user", "u:p" } }, variables: new() { [name] = value })
             .Errors.Should().BeEmpty("flags override environment variables");
     }
 
@@ -59,6 +59,6 @@ public sealed class EtcdctlVariablesTests
     [InlineData("ETCDCTL_FOO", "1", "ETCDCTL_FOO: unrecognized environment variable")]
     [InlineData("ETCDCTL_ENDPONTS", "a", "ETCDCTL_ENDPONTS: unrecognized environment variable; did you mean ETCDCTL_ENDPOINTS?")]
     [InlineData("ETCD_DATA_DIR", "x", null)]
-    public void What_nobody_reads_is_told(string name, string value, string? warning) =>
-        Loading.Load(variables: new() { [name] = value }).Warnings.Should().Equal(warning is null ? [] : [warning]);
+    public void Ignored_or_unknown_etcdctl_variable_causes_a_warning(string name, string value, string? warning) =>
+        TestConfigurationLoader.Load(variables: new() { [name] = value }).Warnings.Should().Equal(warning is null ? [] : [warning]);
 }

@@ -10,7 +10,7 @@ public sealed class ListenAddressTests
     [InlineData("[::1]:10379", "::1", 10379)]
     [InlineData("localhost:0", "127.0.0.1", 0)]
     [InlineData("[127.0.0.1]:10379", "127.0.0.1", 10379)] // [$(HOST_IP)]:10379
-    public void Go_listen_addresses_are_read(string text, string? address, int port)
+    public void Go_style_listen_address_is_parsed(string text, string? address, int port)
     {
         var (listen, error) = ListenAddress.Parse(text);
 
@@ -29,7 +29,7 @@ public sealed class ListenAddressTests
     [InlineData("example.com:10379")]
     [InlineData("1.2:10379")]
     [InlineData("127.0.0.1]:10379")]
-    public void Others_are_refused(string text)
+    public void Invalid_listen_address_is_rejected(string text)
     {
         var (listen, error) = ListenAddress.Parse(text);
 

@@ -5,12 +5,12 @@ using EtcdProbeExporter.Settings;
 namespace EtcdProbeExporter.Tests.Settings;
 
 /// <summary>Loads configurations with in-memory files and environment variables.</summary>
-internal static class Loading
+internal static class TestConfigurationLoader
 {
     public const string Path = "/conf/etcd.yml";
 
     /// <summary>A certificate and its key, which together are valid content for any TLS file.</summary>
-    public static readonly string Pem = SelfSigned();
+    public static readonly string Pem = CreateSelfSignedPem();
 
     public static ConfigurationResult Load(
         Flags? flags = null, string? yaml = null, Dictionary<string, string>? variables = null, Dictionary<string, string>? files = null)
@@ -24,7 +24,7 @@ internal static class Loading
         var loader = new ConfigurationLoader(
             flags,
             name => variables?.GetValueOrDefault(name),
-            Files(yaml, files))
+            CreateFileReader(yaml, files))
         {
             VariableNames = variables?.Keys ?? Enumerable.Empty<string>(),
         };
@@ -35,14 +35,14 @@ internal static class Loading
     /// Creates a file reader that serves the configuration file, the given files, PEM files under <c>/pki</c>, passwords under
     /// <c>/secret</c> and empty files under <c>/empty</c>.
     /// </summary>
-    public static Func<string, string> Files(string? yaml, Dictionary<string, string>? files = null) => path =>
+    public static Func<string, string> CreateFileReader(string? yaml, Dictionary<string, string>? files = null) => path =>
         path == Path && yaml is not null ? yaml
             : files?.GetValueOrDefault(path)
                 ?? (path.StartsWith("/pki/", StringComparison.Ordinal) ? Pem
                     : path.StartsWith("/secret/", StringComparison.Ordinal) ? "password"
                     : path.StartsWith("/empty/", StringComparison.Ordinal) ? "" : throw new FileNotFoundException());
 
-    private static string SelfSigned()
+    private static string CreateSelfSignedPem()
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         using var certificate = new CertificateRequest("CN=test", key, HashAlgorithmName.SHA256)
@@ -50,7 +50,7 @@ internal static class Loading
         return $"{certificate.ExportCertificatePem()}\n{key.ExportPkcs8PrivateKeyPem()}\n";
     }
 
-    public static ClusterConfiguration Only(this ConfigurationResult result)
+    public static ClusterConfiguration SingleCluster(this ConfigurationResult result)
     {
         result.Errors.Select(error => error.ToString()).Should().BeEmpty();
         return result.Configuration!.Clusters.Should().ContainSingle().Subject;

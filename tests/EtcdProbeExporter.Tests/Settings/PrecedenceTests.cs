@@ -41,10 +41,10 @@ public sealed class PrecedenceTests
     [InlineData(false, true, "variable", true, 1)]
     [InlineData(true, false, "flag", false, 2)]
     [InlineData(true, true, "flag", false, 2)]
-    public void A_flag_beats_a_variable_and_both_beat_the_file(
+    public void Flags_override_variables_and_both_override_the_file(
         bool withFlags, bool withVariables, string winner, bool insecure, int seconds)
     {
-        var cluster = Loading.Load(withFlags ? Flags : null, Yaml, withVariables ? Variables : null).Only();
+        var cluster = TestConfigurationLoader.Load(withFlags ? Flags : null, Yaml, withVariables ? Variables : null).SingleCluster();
 
         cluster.Endpoints.Should().ContainSingle().Which.Host.Should().Be(winner);
         cluster.Tls.Should().Be(new TlsConfiguration
@@ -62,10 +62,11 @@ public sealed class PrecedenceTests
     }
 
     [Fact]
-    public void An_empty_variable_is_none_and_an_empty_flag_takes_the_variable_away()
+    public void Empty_variable_is_ignored_and_an_empty_flag_clears_the_variable()
     {
-        Loading.Load(variables: new() { ["ETCDCTL_ENDPOINTS"] = "", ["ETCDCTL_CERT"] = "" }).Only().Tls.Should().Be(new TlsConfiguration());
-        Loading.Load(new Flags { { "--cacert", "" } }, variables: new() { ["ETCDCTL_CACERT"] = "/pki/ca" }).Only()
+        TestConfigurationLoader.Load(variables: new() { ["ETCDCTL_ENDPOINTS"] = "", ["ETCDCTL_CERT"] = "" }).SingleCluster().Tls.Should()
+            .Be(new TlsConfiguration());
+        TestConfigurationLoader.Load(new Flags { { "--cacert", "" } }, variables: new() { ["ETCDCTL_CACERT"] = "/pki/ca" }).SingleCluster()
             .Tls.CaFile.Should().BeNull();
     }
 
@@ -73,12 +74,12 @@ public sealed class PrecedenceTests
     [InlineData("root:pass:word", null, "root", "pass:word")]
     [InlineData("root", "word", "root", "word")]
     [InlineData("ro:ot", "word", "ro:ot", "word")]
-    public void User_and_password_split_as_in_etcdctl(string user, string? password, string username, string expected) =>
-        Loading.Load(new Flags { { "--user", user }, { "--password", password } }).Only()
+    public void User_and_password_are_split_as_in_etcdctl(string user, string? password, string username, string expected) =>
+        TestConfigurationLoader.Load(new Flags { { "--user", user }, { "--password", password } }).SingleCluster()
             .Auth.Should().Be(new AuthConfiguration { Username = username, Password = expected });
 
     [Fact]
-    public void Several_endpoints_come_from_commas_and_from_repetition() =>
-        Loading.Load(new Flags { { "--endpoints", "a,b:1", "http://c" }, { "--cacert", "/pki/ca" } }).Only()
+    public void Endpoints_can_be_comma_separated_or_repeated() =>
+        TestConfigurationLoader.Load(new Flags { { "--endpoints", "a,b:1", "http://c" }, { "--cacert", "/pki/ca" } }).SingleCluster()
             .Endpoints.Select(endpoint => endpoint.ToString()).Should().Equal("https://a:2379", "https://b:1", "http://c:2379");
 }

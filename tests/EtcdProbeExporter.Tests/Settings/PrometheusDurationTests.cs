@@ -15,7 +15,7 @@ public sealed class PrometheusDurationTests
     [InlineData("1w", 604_800_000)]
     [InlineData("1y", 31_536_000_000)]
     [InlineData("1y2w3d4h5m6s7ms", 33_019_506_007)]
-    public void Prometheus_spellings_are_read(string text, long milliseconds)
+    public void Valid_duration_is_parsed(string text, long milliseconds)
     {
         var (duration, error) = PrometheusDuration.Parse(text);
 
@@ -39,7 +39,7 @@ public sealed class PrometheusDurationTests
     [InlineData("300y")]
     [InlineData("99999999999999999999s")]
     [InlineData("٥s")]
-    public void Anything_else_is_refused_with_a_reason(string text)
+    public void Invalid_duration_is_rejected_with_a_reason(string text)
     {
         var (_, error) = PrometheusDuration.Parse(text);
 
@@ -53,6 +53,6 @@ public sealed class PrometheusDurationTests
     [InlineData(604_800_000, "1w")]
     [InlineData(691_200_000, "8d")]
     [InlineData(3_600_001, "1h1ms")]
-    public void Durations_are_written_as_Prometheus_writes_them(long milliseconds, string text) =>
+    public void Duration_is_formatted_as_in_Prometheus(long milliseconds, string text) =>
         PrometheusDuration.Format(TimeSpan.FromMilliseconds(milliseconds)).Should().Be(text);
 }

@@ -19,7 +19,7 @@ public sealed class SecretTests
 
     [Theory]
     [MemberData(nameof(Sources))]
-    public void No_finding_repeats_a_password(string source, string yaml)
+    public void Errors_and_warnings_never_contain_the_password(string source, string yaml)
     {
         var flags = source switch
         {
@@ -28,20 +28,20 @@ public sealed class SecretTests
             _ => new Flags(),
         };
 
-        var result = Loading.Load(flags, yaml);
+        var result = TestConfigurationLoader.Load(flags, yaml);
 
         result.Errors.Should().NotBeEmpty();
         result.Errors.Select(error => error.ToString()).Concat(result.Warnings).Should().NotContain(line => line.Contains(Password));
     }
 
     [Fact]
-    public void No_text_form_shows_a_password()
+    public void Printed_configuration_and_ToString_redact_the_password()
     {
         var flags = new Flags { { "--user", "root" }, { "--password", Password } };
 
-        var configuration = Loading.Load(flags).Configuration!;
+        var configuration = TestConfigurationLoader.Load(flags).Configuration!;
 
-        EffectiveConfiguration.Print(configuration).Should().Contain("password: \"<secret>\"").And.NotContain(Password);
+        EffectiveConfiguration.Format(configuration).Should().Contain("password: \"<secret>\"").And.NotContain(Password);
         configuration.Clusters[0].ToString().Should().Contain("<secret>").And.NotContain(Password);
     }
 }

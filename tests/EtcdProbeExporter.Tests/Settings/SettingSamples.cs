@@ -7,10 +7,10 @@ namespace EtcdProbeExporter.Tests.Settings;
 /// Sample values for the tests that cover every setting: two valid values, an invalid value, and a value that is invalid only in the file.
 /// Each is null if the setting has no such value.
 /// </summary>
-internal sealed record SettingSamples(string? Good, string? Other, string? Bad, string? BadInFile = null)
+internal sealed record SettingSamples(string? Valid, string? OtherValid, string? Invalid, string? InvalidInFile = null)
 {
     // A base configuration in which any one setting can be changed independently.
-    private static readonly Dictionary<string, string> Background = new()
+    private static readonly Dictionary<string, string> BaseValues = new()
     {
         ["endpoints"] = "https://background:1",
         ["tls.ca_file"] = "/pki/background",
@@ -23,7 +23,7 @@ internal sealed record SettingSamples(string? Good, string? Other, string? Bad, 
     };
 
     // A setting that is not listed here uses the samples for its parser.
-    private static readonly Dictionary<string, SettingSamples> OfRows = new()
+    private static readonly Dictionary<string, SettingSamples> BySetting = new()
     {
         ["name"] = new("a", "b", ""),
         ["endpoints"] = new("https://a:1", "https://b:1", "a:0"),
@@ -57,7 +57,7 @@ internal sealed record SettingSamples(string? Good, string? Other, string? Bad, 
         ["--upgrade-to"] = new("3.7", "3.6.11", "2.3"),
     };
 
-    private static readonly Dictionary<string, SettingSamples> OfForms = new()
+    private static readonly Dictionary<string, SettingSamples> ByParser = new()
     {
         ["duration"] = new("2s", "3s", "5"),
         ["true|false"] = new("true", "false", "perhaps"),
@@ -65,44 +65,44 @@ internal sealed record SettingSamples(string? Good, string? Other, string? Bad, 
         ["file"] = new("/pki/a", "/pki/b", "/missing"),
     };
 
-    public string? BadIn(Setting setting, string source) => source == setting.Path ? BadInFile ?? Bad : Bad;
+    public string? GetInvalidValue(Setting setting, string source) => source == setting.Path ? InvalidInFile ?? Invalid : Invalid;
 
-    public static string NameOf(Setting setting) => setting.Path ?? setting.Flag!;
+    public static string GetName(Setting setting) => setting.Path ?? setting.Flag!;
 
     /// <summary>Returns whether the setting is documented as reloadable. Cluster settings are, and all others require a restart.</summary>
     public static bool IsReloadable(Setting setting) => setting is Setting<ClusterConfiguration> { Path: not null };
 
-    public static Setting Row(string name) => SettingTable.All.Single(setting => NameOf(setting) == name);
+    public static Setting FindSetting(string name) => SettingCatalog.All.Single(setting => GetName(setting) == name);
 
-    public static SettingSamples Of(Setting setting) =>
-        OfRows.GetValueOrDefault(NameOf(setting)) ?? OfForms.GetValueOrDefault(setting.Form.Name)
-        ?? throw new InvalidOperationException($"no samples are defined for {NameOf(setting)}; add them to SettingSamples");
+    public static SettingSamples For(Setting setting) =>
+        BySetting.GetValueOrDefault(GetName(setting)) ?? ByParser.GetValueOrDefault(setting.Parser.Name)
+        ?? throw new InvalidOperationException($"no samples are defined for {GetName(setting)}; add them to SettingSamples");
 
     /// <summary>Builds the base configuration with the given overrides. A null value removes the setting.</summary>
-    public static string Yaml(IEnumerable<(Setting Setting, string? Value)> changes)
+    public static string BuildYaml(IEnumerable<(Setting Setting, string? Value)> changes)
     {
-        List<(Setting Setting, string? Value)> ofFile = [.. changes.Where(change => change.Setting.Path is not null)];
-        var gone = ofFile.SelectMany(
-            change => new[] { change.Setting.Path, change.Value is null ? null : Beside(change.Setting)?.Path });
-        var values = Background.Where(pair => !gone.Contains(pair.Key))
+        List<(Setting Setting, string? Value)> fileChanges = [.. changes.Where(change => change.Setting.Path is not null)];
+        var removedKeys = fileChanges.SelectMany(
+            change => new[] { change.Setting.Path, change.Value is null ? null : GetConflictingSetting(change.Setting)?.Path });
+        var values = BaseValues.Where(pair => !removedKeys.Contains(pair.Key))
             .Concat(
-                ofFile.Where(change => change.Value is not null)
+                fileChanges.Where(change => change.Value is not null)
                 .Select(change => KeyValuePair.Create(change.Setting.Path!, change.Value!)));
 
-        var ofExporter = values.ToLookup(pair => Row(pair.Key) is Setting<ExporterConfiguration>);
-        var clusters = $"clusters: [{{ {string.Join(", ", Mapping(ofExporter[false]))} }}]";
-        return $"{{ {string.Join(", ", Mapping(ofExporter[true]).Append(clusters))} }}";
+        var byIsGlobal = values.ToLookup(pair => FindSetting(pair.Key) is Setting<ExporterConfiguration>);
+        var clusters = $"clusters: [{{ {string.Join(", ", FormatMapping(byIsGlobal[false]))} }}]";
+        return $"{{ {string.Join(", ", FormatMapping(byIsGlobal[true]).Append(clusters))} }}";
     }
 
     /// <summary>Gets the setting that is mutually exclusive with the given one, or null if there is none.</summary>
-    private static Setting? Beside(Setting setting) => setting == AuthSettings.PasswordFile ? AuthSettings.Password : null;
+    private static Setting? GetConflictingSetting(Setting setting) => setting == AuthSettings.PasswordFile ? AuthSettings.Password : null;
 
-    private static IEnumerable<string> Mapping(IEnumerable<KeyValuePair<string, string>> values) =>
-        values.GroupBy(pair => Row(pair.Key).Section).Select(section =>
+    private static IEnumerable<string> FormatMapping(IEnumerable<KeyValuePair<string, string>> values) =>
+        values.GroupBy(pair => FindSetting(pair.Key).Section).Select(section =>
     {
-        var keys = string.Join(", ", section.Select(pair => Line(Row(pair.Key), JsonSerializer.Serialize(pair.Value))));
+        var keys = string.Join(", ", section.Select(pair => FormatEntry(FindSetting(pair.Key), JsonSerializer.Serialize(pair.Value))));
         return section.Key.Length == 0 ? keys : $"{section.Key}: {{ {keys} }}";
     });
 
-    private static string Line(Setting setting, string value) => $"{setting.Key}: {(setting.IsRepeatable ? $"[{value}]" : value)}";
+    private static string FormatEntry(Setting setting, string value) => $"{setting.Key}: {(setting.IsRepeatable ? $"[{value}]" : value)}";
 }

@@ -6,69 +6,70 @@ namespace EtcdProbeExporter.Tests.Settings;
 /// <summary>Checks docs/configuration.md against the setting definitions. Run with UPDATE_REFERENCE=1 to regenerate its table.</summary>
 public sealed class SettingsReferenceTests
 {
-    private const string Begin =
-        "<!-- Generated from SettingTable. Regenerate with: UPDATE_REFERENCE=1 dotnet test --filter SettingsReference -->\n";
-    private const string End = "<!-- End of generated table. -->\n";
+    private const string BeginMarker =
+        "<!-- Generated from SettingCatalog. Regenerate with: UPDATE_REFERENCE=1 dotnet test --filter SettingsReference -->\n";
+    private const string EndMarker = "<!-- End of generated table. -->\n";
 
-    private static readonly string Page = Path.Combine(Repository.Root, "docs", "configuration.md");
+    private static readonly string PagePath = Path.Combine(Repository.Root, "docs", "configuration.md");
 
     [Fact]
-    public void The_reference_says_what_the_table_says()
+    public void Documented_settings_table_matches_the_catalog()
     {
-        var text = File.ReadAllText(Page);
-        var start = text.IndexOf(Begin, StringComparison.Ordinal) + Begin.Length;
-        var end = text.IndexOf(End, StringComparison.Ordinal);
-        start.Should().BeInRange(Begin.Length, end);
+        var text = File.ReadAllText(PagePath);
+        var start = text.IndexOf(BeginMarker, StringComparison.Ordinal) + BeginMarker.Length;
+        var end = text.IndexOf(EndMarker, StringComparison.Ordinal);
+        start.Should().BeInRange(BeginMarker.Length, end);
         if (Environment.GetEnvironmentVariable("UPDATE_REFERENCE") == "1")
         {
-            File.WriteAllText(Page, text = text[..start] + Reference() + text[end..]);
-            end = text.IndexOf(End, StringComparison.Ordinal);
+            File.WriteAllText(PagePath, text = text[..start] + GenerateTable() + text[end..]);
+            end = text.IndexOf(EndMarker, StringComparison.Ordinal);
         }
 
-        text[start..end].Should().Be(Reference(), "the table is generated (run with UPDATE_REFERENCE=1 to regenerate it)");
+        text[start..end].Should().Be(GenerateTable(), "the table is generated (run with UPDATE_REFERENCE=1 to regenerate it)");
     }
 
     [Fact]
-    public void The_example_is_accepted_and_has_every_key()
+    public void Documented_example_is_valid_and_contains_every_cluster_key()
     {
-        var text = File.ReadAllText(Page);
+        var text = File.ReadAllText(PagePath);
         var example = text[text.IndexOf("# clusters.yml", StringComparison.Ordinal)..];
         example = example[..example.IndexOf("```", StringComparison.Ordinal)];
 
-        var cluster = Loading.Load(yaml: example, files: Files()).Only();
+        var cluster = TestConfigurationLoader.Load(yaml: example, files: CreateExampleFiles()).SingleCluster();
 
         // The example uses password_file instead of password.
-        SettingTable.OfCluster.Where(setting => setting != AuthSettings.Password && !setting.Lines(cluster).Any()).Should().BeEmpty();
-        SettingTable.OfCluster.Where(setting => !example.Contains($"{setting.Key}: ")).Should().BeEquivalentTo([AuthSettings.Password]);
+        SettingCatalog.PerCluster.Where(setting => setting != AuthSettings.Password && !setting.FormatYaml(cluster).Any()).Should()
+            .BeEmpty();
+        SettingCatalog.PerCluster.Where(setting => !example.Contains($"{setting.Key}: ")).Should().BeEquivalentTo([AuthSettings.Password]);
         cluster.Probe.Should().Be(new ProbeConfiguration { ReadBesideWatch = "/registry/pods/" }); // The only non-default value.
         (cluster.Name, cluster.Discover, cluster.Tls.InsecureSkipVerify).Should()
             .Be(("default", false, false));
     }
 
-    private static Dictionary<string, string> Files() =>
+    private static Dictionary<string, string> CreateExampleFiles() =>
         new[] { "/conf/ca.crt", "/conf/client.crt", "/conf/client.key", "/run/secrets/etcd" }
-        .ToDictionary(path => path, path => path.StartsWith("/run", StringComparison.Ordinal) ? "password" : Loading.Pem);
+        .ToDictionary(path => path, path => path.StartsWith("/run", StringComparison.Ordinal) ? "password" : TestConfigurationLoader.Pem);
 
-    private static string Reference()
+    private static string GenerateTable()
     {
         var text = new StringBuilder(
             "\n| Key | Flag | Environment variable | Default and limits | Reloadable | Description |\n|---|---|---|---|---|---|\n");
-        foreach (var setting in SettingTable.All)
+        foreach (var setting in SettingCatalog.All)
         {
             var path = setting is Setting<ExporterConfiguration> && setting.Path is not null
-                ? $"{Code(setting.Path)} (top level)"
-                : Code(setting.Path);
-            var preset = setting.DefaultInWords ?? (setting.DefaultText is { } value ? Code(value) : null);
+                ? $"{FormatCode(setting.Path)} (top level)"
+                : FormatCode(setting.Path);
+            var defaultValue = setting.DefaultDescription ?? (setting.DefaultText is { } value ? FormatCode(value) : null);
             string[] columns =
             [
                 path,
                 string.Join(
                     ", ",
-                    setting.Flags.Select(Code))
-                    + (setting.IsOfCheck ? " (`check`)" : ""),
-                string.Join(", ", setting.Variables.Select(Code)),
-                string.Join("; ", new[] { preset, setting.Form.LimitText }.OfType<string>()),
-                SettingSamples.IsReloadable(setting) ? "yes" : setting.IsOfCheck ? "" : "no",
+                    setting.Flags.Select(FormatCode))
+                    + (setting.IsCheckOnly ? " (`check`)" : ""),
+                string.Join(", ", setting.Variables.Select(FormatCode)),
+                string.Join("; ", new[] { defaultValue, setting.Parser.ConstraintDescription }.OfType<string>()),
+                SettingSamples.IsReloadable(setting) ? "yes" : setting.IsCheckOnly ? "" : "no",
                 setting.Help.Replace("*", "\\*", StringComparison.Ordinal).Replace(" _", " \\_", StringComparison.Ordinal),
             ];
             text.Append("| ").AppendJoin(" | ", columns).Append(" |\n");
@@ -77,5 +78,5 @@ public sealed class SettingsReferenceTests
         return text.Append('\n').ToString();
     }
 
-    private static string Code(string? text) => text is null ? "" : $"`{text}`";
+    private static string FormatCode(string? text) => text is null ? "" : $"`{text}`";
 }

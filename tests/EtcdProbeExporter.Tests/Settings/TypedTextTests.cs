@@ -3,28 +3,36 @@ using EtcdProbeExporter.Settings;
 namespace EtcdProbeExporter.Tests.Settings;
 
 /// <summary>Covers values as they arrive from docker run --env-file, systemd, manifests and Windows scripts.</summary>
-public sealed class TypedTextTests
+public sealed class FlagValueCleanerTests
 {
-    public static TheoryData<string> Rows { get; } =
-        [.. SettingTable.All.Where(setting => setting.Flag is not null).Select(SettingSamples.NameOf)];
+    public static TheoryData<string> SettingNames { get; } =
+        [.. SettingCatalog.All.Where(setting => setting.Flag is not null).Select(SettingSamples.GetName)];
 
     /// <summary>Covers every flag and environment variable.</summary>
     [Theory]
-    [MemberData(nameof(Rows))]
-    public void Quotes_around_a_value_and_a_line_end_are_no_part_of_it(string name)
+    [MemberData(nameof(SettingNames))]
+    public void Surrounding_quotes_and_trailing_line_breaks_are_removed(string name)
     {
-        var setting = SettingSamples.Row(name);
-        if (SettingSamples.Of(setting).Good is not { } good)
+        var setting = SettingSamples.FindSetting(name);
+        if (SettingSamples.For(setting).Valid is not { } valid)
         {
             return; // The setting has no valid sample.
         }
 
         foreach (var source in setting.Variables.Prepend(setting.Flag!))
         {
-            var expected = Print(source, good);
-            foreach (var text in new[] { $"\"{good}\"", $"'{good}'", $"{good}\r", $"{good}\n", $"\"{good}\"\r\n", $"\u201c{good}\u201d" })
+            var expected = LoadAndFormat(source, valid);
+            foreach (var text in new[]
             {
-                Print(source, text).Should().Be(expected, "{0} is given as {1}", source, QuotedText.Of(text));
+                $"\"{valid}\"",
+                $"'{valid}'",
+                $"{valid}\r",
+                $"{valid}\n",
+                $"\"{valid}\"\r\n",
+                $"\u201c{valid}\u201d",
+            })
+            {
+                LoadAndFormat(source, text).Should().Be(expected, "{0} is given as {1}", source, QuotedText.Quote(text));
             }
         }
     }
@@ -34,24 +42,26 @@ public sealed class TypedTextTests
     [InlineData("prober:pw\r", "prober", "pw", false)]
     [InlineData("'prober:p w '", "prober", "p w ", true)]
     [InlineData("\"prober\"", "prober", null, false)]
-    public void Quotes_that_are_taken_off_a_password_are_told(string variable, string user, string? password, bool told)
+    public void Removing_quotes_from_a_password_causes_a_warning(string variable, string user, string? password, bool expectsWarning)
     {
-        var result = Loading.Load(variables: new() { ["ETCDCTL_USER"] = variable, ["ETCDCTL_PASSWORD"] = password is null ? "other" : "" });
+        var result = TestConfigurationLoader.Load(
+            variables: new() { ["ETCDCTL_USER"] = variable, ["ETCDCTL_PASSWORD"] = password is null ? "other" : "" });
 
-        result.Only().Auth.Should().Be(new AuthConfiguration { Username = user, Password = password ?? "other" });
-        result.Warnings.Any(warning => warning.Contains("auth.password_file")).Should().Be(told);
+        result.SingleCluster().Auth.Should().Be(new AuthConfiguration { Username = user, Password = password ?? "other" });
+        result.Warnings.Any(warning => warning.Contains("auth.password_file")).Should().Be(expectsWarning);
     }
 
     [Theory]
     [InlineData("\"a\"b\"", "begins and ends with a quote")]
     [InlineData("\"a\"\"", "begins and ends with a quote")]
     [InlineData(" hunter2", "begins or ends with whitespace")]
-    public void A_password_that_may_be_meant_otherwise_is_taken_as_it_is_and_told(string password, string why)
+    public void Suspicious_password_is_used_verbatim_with_a_warning(string password, string expectedMessage)
     {
-        var result = Loading.Load(new Flags { { "--user", "u" }, { "--password", password } });
+        var result = TestConfigurationLoader.Load(new Flags { { "--user", "u" }, { "--password", password } });
 
-        result.Only().Auth!.Password.Should().Be(password);
-        result.Warnings.Should().Contain(warning => warning.Contains(why)).And.NotContain(warning => warning.Contains(password));
+        result.SingleCluster().Auth!.Password.Should().Be(password);
+        result.Warnings.Should().Contain(warning => warning.Contains(expectedMessage))
+            .And.NotContain(warning => warning.Contains(password));
     }
 
     [Theory]
@@ -61,25 +71,25 @@ public sealed class TypedTextTests
     [InlineData("\r\npw\n", null, true)]
     [InlineData("\n", "the file is empty", false)]
     [InlineData("# password\rpw", "more than one line", false)]
-    public void A_password_file_is_taken_as_it_is_but_for_its_line_end(string content, string? why, bool good)
+    public void Password_file_is_used_verbatim_except_for_surrounding_line_breaks(string content, string? expectedMessage, bool isValid)
     {
-        var result = Loading.Load(
+        var result = TestConfigurationLoader.Load(
             yaml: "clusters: [{endpoints: ['https://a'], auth: {username: u, password_file: /p}}]", files: new() { ["/p"] = content });
 
-        result.IsValid.Should().Be(good);
-        var said = result.Errors.Select(error => error.ToString()).Concat(result.Warnings).ToList();
-        said.Should().HaveCount(why is null ? 0 : 1);
-        said.Where(text => !text.Contains(why!)).Should().BeEmpty();
+        result.IsValid.Should().Be(isValid);
+        var messages = result.Errors.Select(error => error.ToString()).Concat(result.Warnings).ToList();
+        messages.Should().HaveCount(expectedMessage is null ? 0 : 1);
+        messages.Where(text => !text.Contains(expectedMessage!)).Should().BeEmpty();
     }
 
     /// <summary>.NET replaces invalid UTF-8 in arguments and environment variables before the application sees them.</summary>
     [Fact]
-    public void A_value_with_lost_letters_is_refused() =>
-        Loading.Load(variables: new() { ["ETCDCTL_USER"] = "u:p\ufffd" }).Errors.Should().ContainSingle()
+    public void Value_with_invalid_UTF8_is_rejected() =>
+        TestConfigurationLoader.Load(variables: new() { ["ETCDCTL_USER"] = "u:p\ufffd" }).Errors.Should().ContainSingle()
             .Which.ToString().Should().StartWith("ETCDCTL_USER: the value is not valid UTF-8");
 
     /// <summary>Loads one value along with the flags that it requires, and formats the resulting configuration for comparison.</summary>
-    private static string Print(string source, string value)
+    private static string LoadAndFormat(string source, string value)
     {
         var isFlag = source.StartsWith('-');
         Flags flags = isFlag ? new() { { source, value } } : [];
@@ -100,9 +110,9 @@ public sealed class TypedTextTests
             flags.Add(flag, "/pki/other");
         }
 
-        var result = Loading.Load(flags, variables: isFlag ? null : new() { [source] = value });
+        var result = TestConfigurationLoader.Load(flags, variables: isFlag ? null : new() { [source] = value });
         result.Errors.Select(error => error.ToString()).Should().BeEmpty();
         var configuration = result.Configuration!;
-        return EffectiveConfiguration.Print(configuration) + configuration.Check + configuration.Clusters[0].Auth?.Password;
+        return EffectiveConfiguration.Format(configuration) + configuration.Check + configuration.Clusters[0].Auth?.Password;
     }
 }

@@ -9,11 +9,11 @@ public sealed class UpgradeTargetTests
     [InlineData("v3.6", "3.6")]
     [InlineData("3.7.1", "3.7.1")]
     [InlineData("v3.5.99", "3.5.99")]
-    public void Releases_are_read_as_people_write_them(string text, string release)
+    public void Supported_release_is_parsed_with_or_without_a_v_prefix(string text, string release)
     {
-        var (read, error) = UpgradeTarget.Form.Parse(new Written(text, new Origin("--upgrade-to")));
+        var (parsed, error) = UpgradeTarget.Parser.Parse(new RawSetting(text, new SettingOrigin("--upgrade-to")));
 
-        (read, error).Should().Be((Version.Parse(release), null));
+        (parsed, error).Should().Be((Version.Parse(release), null));
     }
 
     [Theory]
@@ -29,9 +29,9 @@ public sealed class UpgradeTargetTests
     [InlineData("latest")]
     [InlineData("v")]
     [InlineData("")]
-    public void What_is_no_known_release_is_refused_with_those_that_are(string text)
+    public void Unknown_release_is_rejected_with_the_list_of_supported_releases(string text)
     {
-        var error = UpgradeTarget.Form.Objection(new Written(text, new Origin("--upgrade-to")));
+        var error = UpgradeTarget.Parser.GetParseError(new RawSetting(text, new SettingOrigin("--upgrade-to")));
 
         error.Should().Be("expected one of 3.4, 3.5, 3.6, 3.7, or a patch release such as 3.7.4");
     }

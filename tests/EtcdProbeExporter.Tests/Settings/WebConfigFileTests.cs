@@ -20,7 +20,7 @@ public sealed class WebConfigFileTests : IDisposable
         _certificates.Sign("server").Certificate.Dispose();
     }
 
-    private string Path => System.IO.Path.Combine(_certificates.Folder, "web.yml");
+    private string Path => System.IO.Path.Combine(_certificates.DirectoryPath, "web.yml");
 
     [Theory]
     [InlineData("")]
@@ -28,7 +28,7 @@ public sealed class WebConfigFileTests : IDisposable
     [InlineData("{}")]
     [InlineData("tls_server_config:\nbasic_auth_users:\nhttp_server_config:\n")]
     [InlineData("tls_server_config: { cert_file: '', key_file: \"\", cipher_suites: [] }")]
-    public void A_file_that_says_nothing_means_neither_TLS_nor_passwords(string text)
+    public void Empty_file_enables_neither_TLS_nor_authentication(string text)
     {
         var (file, errors) = Read(text);
 
@@ -41,7 +41,7 @@ public sealed class WebConfigFileTests : IDisposable
     [InlineData("\n", false, "\"")]
     [InlineData("\r\n", true, "")]
     [InlineData("\r\n", false, "'")]
-    public void The_usual_file_of_node_exporter_is_read_however_it_was_saved(string lineEnd, bool withMark, string quote)
+    public void Node_exporter_example_is_read_with_any_line_endings_and_quoting(string lineEnd, bool withByteOrderMark, string quote)
     {
         var text = $"""
             tls_server_config:
@@ -53,7 +53,7 @@ public sealed class WebConfigFileTests : IDisposable
               {quote}bob{quote}: {Hash}
 
             """.ReplaceLineEndings(lineEnd);
-        File.WriteAllText(Path, text, new UTF8Encoding(withMark));
+        File.WriteAllText(Path, text, new UTF8Encoding(withByteOrderMark));
 
         var (file, errors) = Read(RegularFile.ReadAllText(Path));
 
@@ -65,7 +65,7 @@ public sealed class WebConfigFileTests : IDisposable
     }
 
     [Fact]
-    public void Every_key_that_is_supported_is_read()
+    public void Every_supported_key_is_read()
     {
         var (file, errors) = Read("""
             tls_server_config:
@@ -97,19 +97,20 @@ public sealed class WebConfigFileTests : IDisposable
     }
 
     [Fact]
-    public void Certificate_and_key_may_stand_in_the_file_itself()
+    public void Inline_certificate_and_key_are_accepted()
     {
-        var (file, errors) = Read($"tls_server_config:\n  cert: |\n    {Text("server.pem")}\n  key: |\n    {Text("server-key.pem")}\n");
+        var (file, errors) =
+            Read($"tls_server_config:\n  cert: |\n    {ReadIndented("server.pem")}\n  key: |\n    {ReadIndented("server-key.pem")}\n");
 
         errors.Should().BeEmpty();
         file.Tls!.Certificate.TargetCertificate.HasPrivateKey.Should().BeTrue();
 
-        string Text(string name) =>
-            File.ReadAllText(System.IO.Path.Combine(_certificates.Folder, name)).ReplaceLineEndings("\n    ");
+        string ReadIndented(string name) =>
+            File.ReadAllText(System.IO.Path.Combine(_certificates.DirectoryPath, name)).ReplaceLineEndings("\n    ");
     }
 
     [Fact]
-    public void All_that_is_wrong_is_said_at_once_by_line_and_key_and_shows_no_password()
+    public void All_errors_are_reported_with_line_and_key_and_without_passwords()
     {
         var (_, errors) = Read("""
             tls_server_config:
@@ -129,7 +130,7 @@ public sealed class WebConfigFileTests : IDisposable
             """);
 
         errors.Should().BeEquivalentTo(
-            $"{Path}:2: tls_server_config.cert_file \"missing.pem\": no such file (resolved to {_certificates.Folder}/missing.pem)",
+            $"{Path}:2: tls_server_config.cert_file \"missing.pem\": no such file (resolved to {_certificates.DirectoryPath}/missing.pem)",
             $"{Path}:4: tls_server_config.client_auth_type \"Always\": expected one of NoClientCert, RequestClientCert, "
                 + "RequireAnyClientCert, RequireClientCert, VerifyClientCertIfGiven, RequireAndVerifyClientCert",
             $"{Path}:5: tls_server_config.min_version \"TLS10\": expected one of TLS12, TLS13",
@@ -154,12 +155,12 @@ public sealed class WebConfigFileTests : IDisposable
     [InlineData("cert_file: server.pem, key_file: server-key.pem, min_version: TLS13, max_version: TLS12",
         "must not be higher than max_version")]
     [InlineData("cert_file: server.pem, cert: x, key_file: server-key.pem", "set cert or cert_file, not both")]
-    public void What_would_be_less_safe_than_it_looks_is_refused(string tls, string objection)
+    public void Incomplete_or_inconsistent_TLS_settings_are_rejected(string tls, string expectedError)
     {
         using var other = ECDsa.Create(ECCurve.NamedCurves.nistP256);
-        File.WriteAllText(System.IO.Path.Combine(_certificates.Folder, "other-key.pem"), other.ExportPkcs8PrivateKeyPem());
+        File.WriteAllText(System.IO.Path.Combine(_certificates.DirectoryPath, "other-key.pem"), other.ExportPkcs8PrivateKeyPem());
 
-        Read($"tls_server_config: {{ {tls} }}").Errors.Should().Contain(error => error.Contains(objection));
+        Read($"tls_server_config: {{ {tls} }}").Errors.Should().Contain(error => error.Contains(expectedError));
     }
 
     /// <summary>
@@ -169,7 +170,7 @@ public sealed class WebConfigFileTests : IDisposable
     [InlineData("min_version: TLS12")]
     [InlineData("cert_file: '', cipher_suites: [TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256], prefer_server_cipher_suites: true")]
     [InlineData("curve_preferences: [X25519], client_allowed_sans: [a]")]
-    public void Without_a_certificate_there_is_no_TLS_whatever_else_is_said_of_it_and_a_warning(string tls)
+    public void Tls_settings_without_a_certificate_leave_TLS_disabled_with_a_warning(string tls)
     {
         var errors = new ConfigurationErrors();
         var file = Read($"tls_server_config: {{ {tls} }}", errors);
@@ -181,13 +182,13 @@ public sealed class WebConfigFileTests : IDisposable
     }
 
     [Fact]
-    public void A_broken_one_is_refused_at_the_start_and_holds_up_no_reload()
+    public void Invalid_file_fails_startup_but_does_not_block_a_reload()
     {
         var text = "tls_config: {}";
         var loader = new ConfigurationLoader(new Flags { { "--web.config.file", "/web.yml" } }, _ => null, _ => text);
 
         loader.Load().Errors.Should().ContainSingle().Which.ToString().Should().StartWith("/web.yml:1: tls_config: unknown key");
-        loader.LoadAgain().Errors.Should().BeEmpty();
+        loader.Reload().Errors.Should().BeEmpty();
     }
 
     public void Dispose() => _certificates.Dispose();
@@ -200,6 +201,6 @@ public sealed class WebConfigFileTests : IDisposable
     }
 
     private WebConfigFile Read(string text, ConfigurationErrors errors) => WebConfigFile.Read(
-        new Written(Path, new Origin("--web.config.file")),
-        new NamedFiles(path => path == Path ? text : RegularFile.ReadAllText(path), errors));
+        new RawSetting(Path, new SettingOrigin("--web.config.file")),
+        new SettingFileReader(path => path == Path ? text : RegularFile.ReadAllText(path), errors));
 }

@@ -8,31 +8,32 @@ public sealed class BackupStateTests
     private static readonly DateTimeOffset Now = new(2026, 3, 1, 3, 0, 0, TimeSpan.Zero);
 
     [Fact]
-    public void The_newest_is_the_one_that_changed_last_and_is_complete()
+    public void Latest_backup_is_the_most_recently_modified_complete_file()
     {
-        var state = Of(File("old", 3000, 100), File("day", 1500, 110), File("empty", 60, 0), File("being written", 0.9, 50));
+        var state = CreateState(File("old", 3000, 100), File("day", 1500, 110), File("empty", 60, 0), File("being written", 0.9, 50));
 
-        (state.Files, state.Newest!.Path, state.UsualSize).Should().Be((2, "day", 100));
+        (state.FileCount, state.Latest!.Path, state.MedianSize).Should().Be((2, "day", 100));
     }
 
     [Theory]
     [InlineData(1)]
     [InlineData(120)]
-    public void A_file_counts_from_a_minute_after_its_last_change(double minutes) =>
-        Of(File("a", minutes, 1)).Newest.Should().NotBeNull();
+    public void File_counts_as_complete_one_minute_after_its_last_change(double minutes) =>
+        CreateState(File("a", minutes, 1)).Latest.Should().NotBeNull();
 
     [Fact]
-    public void Without_any_there_is_no_newest() => Of(File("a", 0.5, 1), File("b", 90, 0)).Should().Be(new BackupState("*.db", 0));
+    public void Latest_backup_is_null_without_complete_files() =>
+        CreateState(File("a", 0.5, 1), File("b", 90, 0)).Should().Be(new BackupState("*.db", 0));
 
     /// <summary>An earlier truncated backup and large old backups do not affect the median.</summary>
     [Fact]
-    public void What_is_usual_is_the_median_of_the_seven_before() =>
-        Of(
+    public void Median_size_uses_the_seven_backups_before_the_latest() =>
+        CreateState(
             File("newest", 100, 1), File("a", 200, 500), File("b", 300, 3), File("c", 400, 510), File("d", 500, 520), File("e", 600, 530),
             File("f", 700, 540), File("g", 800, 550), File("h", 900, 9000), File("i", 1000, 9000))
-        .UsualSize.Should().Be(520);
+        .MedianSize.Should().Be(520);
 
-    private static BackupState Of(params ListedFile[] files) => BackupState.Of("*.db", files, Now);
+    private static BackupState CreateState(params ListedFile[] files) => BackupState.Create("*.db", files, Now);
 
     private static ListedFile File(string path, double minutesOld, long size) => new(path, Now.AddMinutes(-minutesOld), size);
 }

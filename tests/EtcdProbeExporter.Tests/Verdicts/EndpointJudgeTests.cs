@@ -9,7 +9,7 @@ using EtcdProbeExporter.Verdicts.Consensus;
 namespace EtcdProbeExporter.Tests.Verdicts;
 
 /// <summary>Tests the sequence of endpoint states for each component of a member that can hang.</summary>
-public sealed class EndpointJudgeTests
+public sealed class EndpointHealthEvaluatorTests
 {
     [Theory]
     [InlineData("log", "healthy write_stalled healthy", "log")]
@@ -26,12 +26,13 @@ public sealed class EndpointJudgeTests
     [InlineData("once", "healthy slow healthy", "")]
     [InlineData("election", "healthy", "")]
     [InlineData("unclear", "healthy write_stalled slow healthy", "unclear")]
-    public void A_fault_of_half_a_minute(string fault, string states, string stalls, double from = 20, double to = 50)
+    public void Thirty_second_fault_produces_the_expected_states_and_stall_locations(
+        string fault, string states, string stalls, double from = 20, double to = 50)
     {
-        var (seen, where, _) = Run(fault, from, to, 80);
+        var (transitions, locations, _) = Run(fault, from, to, 80);
 
-        string.Join(' ', seen.Select(s => s.State)).Should().Be(states);
-        string.Join(' ', where).Should().Be(stalls);
+        string.Join(' ', transitions.Select(s => s.State)).Should().Be(states);
+        string.Join(' ', locations).Should().Be(stalls);
     }
 
     [Theory]
@@ -41,11 +42,11 @@ public sealed class EndpointJudgeTests
     [InlineData("disk", 6)]
     [InlineData("process", 6)]
     [InlineData("watch", 6)]
-    public void It_is_said_within_seconds(string fault, double seconds)
+    public void Fault_is_reported_within_seconds(string fault, double seconds)
     {
-        var (seen, _, _) = Run(fault, 20, 50, 60);
+        var (transitions, _, _) = Run(fault, 20, 50, 60);
 
-        seen[1].At.Should().BeInRange(20, 20 + seconds);
+        transitions[1].At.Should().BeInRange(20, 20 + seconds);
     }
 
     [Theory]
@@ -55,41 +56,42 @@ public sealed class EndpointJudgeTests
     [InlineData("disk")]
     [InlineData("backend")]
     [InlineData("unclear")] // The WAL advances, but too slowly for any put to complete in time.
-    public void With_slots_of_a_second_it_is_said_within_the_timeout_two_intervals_and_a_second(string fault)
+    public void With_one_second_ticks_a_stall_is_reported_within_the_timeout_plus_three_seconds(string fault)
     {
-        double? said = null;
+        double? reportedAt = null;
         Run(
-            new JudgedEndpoints(
-                StallPatience.For(
-                    TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(SimulatedEndpoint.Timeout))), fault, 20.5, 50, 60, (now, observations) =>
-            said ??= observations[0].State is EndpointState.WriteStalled or EndpointState.ApplyStalled ? now : null);
+            new EndpointHealthSequence(
+                StallGracePeriod.Create(
+                    TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(SimulatedEndpoint.Timeout))), fault, 20.5, 50, 60, (now, endpoints) =>
+            reportedAt ??= endpoints[0].State is EndpointState.WriteStalled or EndpointState.ApplyStalled ? now : null);
 
-        said.Should().BeInRange(20.5, 20.5 + SimulatedEndpoint.Timeout + 3);
+        reportedAt.Should().BeInRange(20.5, 20.5 + SimulatedEndpoint.Timeout + 3);
     }
 
     [Fact]
-    public void Slow_is_left_after_ten_good_slots()
+    public void Slow_state_ends_after_ten_successful_ticks()
     {
-        var (seen, _, _) = Run("slow", 20, 50, 80);
+        var (transitions, _, _) = Run("slow", 20, 50, 80);
 
-        seen[2].At.Should().BeInRange(57, 64);
+        transitions[2].At.Should().BeInRange(57, 64);
     }
 
     [Fact]
-    public void Slow_comes_and_goes_twice_a_minute_at_most_however_the_timeouts_fall()
+    public void Intermittent_timeouts_enter_the_slow_state_at_most_once_a_minute()
     {
         var (all, _, _) = Run("now and then", 0, 600, 620);
-        var seen = all.SkipWhile(s => s.State == "unknown").ToList();
+        var transitions = all.SkipWhile(s => s.State == "unknown").ToList();
 
-        seen.Skip(1).Zip(seen.Skip(3), (first, third) => third.At - first.At).Min().Should().BeGreaterThanOrEqualTo(60);
+        transitions.Skip(1).Zip(transitions.Skip(3), (first, third) => third.At - first.At).Min().Should().BeGreaterThanOrEqualTo(60);
     }
 
     [Fact]
-    public void A_member_is_asked_for_its_metrics_only_while_its_backend_hangs()
+    public void Member_metrics_are_requested_for_a_backend_stall_but_not_for_a_wal_stall_or_slowness()
     {
-        Run("log", 20, 50, 80).Asked.Should().Be(0);
-        Run("slow", 20, 50, 80).Asked.Should().Be(0);
-        Run("defrag", 20, 50, 80).Asked.Should().BeInRange(5, 6, "metrics are requested every five seconds once the stall is noticed");
+        Run("log", 20, 50, 80).MetricsRequests.Should().Be(0);
+        Run("slow", 20, 50, 80).MetricsRequests.Should().Be(0);
+        Run("defrag", 20, 50, 80).MetricsRequests.Should()
+            .BeInRange(5, 6, "metrics are requested every five seconds once the stall is noticed");
     }
 
     [Theory]
@@ -102,114 +104,116 @@ public sealed class EndpointJudgeTests
     [InlineData("disk", EndpointState.WriteStalled, 0)]
     [InlineData("backend", EndpointState.WriteStalled, 0)]
     [InlineData("process", EndpointState.Unresponsive, 0)]
-    internal void Who_saves_takes_part(string fault, EndpointState state, int tolerance)
+    internal void Member_counts_toward_failure_tolerance_only_if_it_can_write_its_wal(string fault, EndpointState state, int tolerance)
     {
-        var judge = new JudgedEndpoints();
-        IReadOnlyList<EndpointVerdict> observations = [];
-        Run(judge, fault, 20, 60, 45, (_, o) => observations = o);
+        var evaluator = new EndpointHealthSequence();
+        IReadOnlyList<EndpointHealth> endpoints = [];
+        Run(evaluator, fault, 20, 60, 45, (_, o) => endpoints = o);
 
-        observations[0].State.Should().Be(state);
-        ClusterView.Of(observations).FailureTolerance.Should().Be(tolerance);
+        endpoints[0].State.Should().Be(state);
+        ClusterView.Create(endpoints).FailureTolerance.Should().Be(tolerance);
     }
 
     [Fact]
-    public void One_member_of_which_nobody_knows_where_it_hangs_is_enough_for_another_look()
+    public void One_unlocated_stall_requests_a_status_refresh()
     {
-        var judge = new JudgedEndpoints();
+        var evaluator = new EndpointHealthSequence();
 
         foreach (var sampled in new[] { 10, 13.2 })
         {
-            judge.Judge(
-                Reported.Snapshot([HungSince11(sampled), At(2, 50, sampled), At(3, 50, sampled)]),
+            evaluator.Evaluate(
+                TestClusters.CreateSnapshot([HungSince11(sampled), CreateSnapshot(2, 50, sampled), CreateSnapshot(3, 50, sampled)]),
                 SimulatedEndpoint.Seconds(sampled + 0.1));
         }
 
-        judge.Newest.Any(e => e.WantsLook).Should().BeTrue();
+        evaluator.Latest.Any(e => e.NeedsStatusRefresh).Should().BeTrue();
     }
 
     [Fact]
-    public void How_far_members_of_another_cluster_are_says_nothing_of_this_one()
+    public void Raft_progress_of_a_foreign_member_is_ignored_when_locating_a_stall()
     {
-        var judge = new JudgedEndpoints();
-        IReadOnlyList<EndpointVerdict> Judge(double sent) => judge.Judge(
-            Reported.Snapshot(
-                [HungSince11(sent), At(2, 50, sent), At(3, 1000, sent, cluster: 0xbad)]) with
+        var evaluator = new EndpointHealthSequence();
+        IReadOnlyList<EndpointHealth> Evaluate(double sent) => evaluator.Evaluate(
+            TestClusters.CreateSnapshot(
+                [HungSince11(sent), CreateSnapshot(2, 50, sent), CreateSnapshot(3, 1000, sent, cluster: 0xbad)]) with
             {
                 ClusterId =
-                Told.ClusterId
+                TestMembers.ClusterId
             }, SimulatedEndpoint.Seconds(sent + 0.1));
 
-        Judge(10);
+        Evaluate(10);
 
-        Judge(15.1)[0].Stall.Should().Be(StallSite.Unclear, "member 2 is at the same raft index");
+        Evaluate(15.1)[0].Stall.Should().Be(StallLocation.Unclear, "member 2 is at the same raft index");
     }
 
     /// <summary>Creates a snapshot of an endpoint whose put was sent at second 11 and timed out at second 13.</summary>
-    private static EndpointSnapshot HungSince11(double sampled) => At(1, 50, sampled) with
+    private static EndpointSnapshot HungSince11(double sampled) => CreateSnapshot(1, 50, sampled) with
     {
         Operations =
         [
-            ProbedEndpoint.Ended(ProbeOperation.Put, FailureReason.Timeout, 11, 13),
-            ProbedEndpoint.Ended(ProbeOperation.Status, null, sampled, sampled + 0.1),
+            ProbeData.CompletedOperation(ProbeOperation.Put, FailureReason.Timeout, 11, 13),
+            ProbeData.CompletedOperation(ProbeOperation.Status, null, sampled, sampled + 0.1),
         ],
     };
 
-    private static EndpointSnapshot At(int number, ulong index, double sampled, ulong cluster = Told.ClusterId)
+    private static EndpointSnapshot CreateSnapshot(int number, ulong index, double sampled, ulong cluster = TestMembers.ClusterId)
     {
-        var status = Told.Status((ulong)number, 2, commit: index, cluster: cluster);
-        return Reported.Endpoint(number, status) with
+        var status = TestMembers.Status((ulong)number, 2, commit: index, cluster: cluster);
+        return TestClusters.CreateEndpoint(number, status) with
         {
-            Sample = new MemberSample(
+            Sample = new StatusSample(
                 $"m{number}:2379", status, SimulatedEndpoint.Seconds(sampled), SimulatedEndpoint.Seconds(sampled + 0.01)),
         };
     }
 
     private static (
-        List<(double At, string State)> Seen, List<string> Where, int Asked) Run(string fault, double from, double to, double until)
+        List<(double At, string State)> Transitions, List<string> Locations, int MetricsRequests) Run(
+            string fault, double from, double to, double until)
     {
-        var seen = new List<(double At, string State)>();
-        var where = new List<string>();
-        var asked = Run(new JudgedEndpoints(), fault, from, to, until, (now, observations) =>
+        var transitions = new List<(double At, string State)>();
+        var locations = new List<string>();
+        var metricsRequests = Run(new EndpointHealthSequence(), fault, from, to, until, (now, endpoints) =>
         {
-            var (state, stall) = (observations[0].State.Label(), observations[0].Stall?.Label());
-            if (seen.Count == 0 || seen[^1].State != state)
+            var (state, stall) = (endpoints[0].State.Label(), endpoints[0].Stall?.Label());
+            if (transitions.Count == 0 || transitions[^1].State != state)
             {
-                seen.Add((now, state));
+                transitions.Add((now, state));
             }
 
-            if (stall is not null && (where.Count == 0 || where[^1] != stall))
+            if (stall is not null && (locations.Count == 0 || locations[^1] != stall))
             {
-                where.Add(stall);
+                locations.Add(stall);
             }
         });
-        return (seen, where, asked);
+        return (transitions, locations, metricsRequests);
     }
 
     private static int Run(
-        JudgedEndpoints judge, string fault, double from, double to, double until, Action<double, IReadOnlyList<EndpointVerdict>> judged)
+        EndpointHealthSequence evaluator, string fault, double from, double to, double until,
+        Action<double, IReadOnlyList<EndpointHealth>> onEvaluated)
     {
         SimulatedEndpoint[] endpoints = [new(1, fault, from, to), new(2, "", 0, 0), new(3, "", 0, 0)];
-        var (asked, askedAt) = (0, double.MinValue);
+        var (metricsRequests, lastMetricsRequestAt) = (0, double.MinValue);
         for (var now = 0.0; now < until; now++)
         {
             Array.ForEach(endpoints, e => e.Step(now));
-            judged(now, Judge(now + 0.1));
-            if (judge.Newest.Any(e => e.WantsLook))
+            onEvaluated(now, Evaluate(now + 0.1));
+            if (evaluator.Latest.Any(e => e.NeedsStatusRefresh))
             {
-                Array.ForEach(endpoints, e => e.Look(now + 0.4));
-                judged(now, Judge(now + 0.5));
+                Array.ForEach(endpoints, e => e.RefreshStatus(now + 0.4));
+                onEvaluated(now, Evaluate(now + 0.5));
             }
 
-            if (judge.Newest.Any(e => e.WantsMetrics) && now - askedAt >= 5)
+            if (evaluator.Latest.Any(e => e.NeedsMetrics) && now - lastMetricsRequestAt >= 5)
             {
-                endpoints[0].AskMetrics(now + 0.5);
-                (asked, askedAt) = (asked + 1, now);
+                endpoints[0].SampleMetrics(now + 0.5);
+                (metricsRequests, lastMetricsRequestAt) = (metricsRequests + 1, now);
             }
         }
 
-        return asked;
+        return metricsRequests;
 
-        IReadOnlyList<EndpointVerdict> Judge(double now) =>
-            judge.Judge(Reported.Snapshot([.. endpoints.Select(e => e.Snapshot(now))]), SimulatedEndpoint.Seconds(now));
+        IReadOnlyList<EndpointHealth> Evaluate(double now) =>
+            evaluator.Evaluate(TestClusters.CreateSnapshot([.. endpoints.Select(e => e.Snapshot(now))]), SimulatedEndpoint.Seconds(now));
     }
 }

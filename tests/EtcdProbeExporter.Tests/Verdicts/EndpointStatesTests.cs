@@ -8,7 +8,7 @@ using Etcdserverpb;
 namespace EtcdProbeExporter.Tests.Verdicts;
 
 /// <summary>Tests the mapping from evidence to endpoint state, with one row for each combination that real etcd produces.</summary>
-public sealed class EndpointStatesTests
+public sealed class EndpointStateClassifierTests
 {
     // Each result is "ok", a failure reason, or "-" if the operation is not probed. The member column is what Status reports, "-" if Status
     // failed, or "list" if only MemberList responded. Suffixes after a colon add conclusions from several evaluations: the stall location,
@@ -70,30 +70,30 @@ public sealed class EndpointStatesTests
     [InlineData("timeout", "timeout", "ok", "ok", "foreign", "foreign", "a failing member of another cluster is foreign")]
     [InlineData("protocol", "protocol", "protocol", "protocol", "-", "unknown", "the server is not etcd")]
     [InlineData("ok", "ok", "other", "ok", "leader", "unknown", "the failure reason has no matching state")]
-    public void Evidence_adds_up_to_a_state(
+    public void Evidence_is_classified_as_the_expected_state(
         string put, string get, string getLocal, string status, string member, string state, string because)
     {
         var kind = member.Split(':')[0];
         var evidence = new EndpointEvidence
         {
-            Put = Verdict(put),
-            Get = Verdict(get),
-            GetLocal = Verdict(getLocal),
-            Status = Verdict(status),
-            MemberListAnswered = kind == "list",
-            Member = Member(kind),
+            Put = ParseResult(put),
+            Get = ParseResult(get),
+            GetLocal = ParseResult(getLocal),
+            Status = ParseResult(status),
+            HasMemberListResponse = kind == "list",
+            Member = CreateStatus(kind),
             IsForeign = kind == "foreign",
-            Stall = EnumLabels.All<StallSite>().Select(s => (StallSite?)s)
+            Stall = EnumLabels.All<StallLocation>().Select(s => (StallLocation?)s)
                 .FirstOrDefault(s => member.Contains(":" + s!.Value.Label(), StringComparison.Ordinal)),
             IsSlow = member.Contains(":slow", StringComparison.Ordinal),
-            IsWatchSilent = member.Contains(":watch", StringComparison.Ordinal),
+            IsWatchStalled = member.Contains(":watch", StringComparison.Ordinal),
         };
 
-        EndpointStates.Of(evidence).Label().Should().Be(state, because);
+        EndpointStateClassifier.Classify(evidence).Label().Should().Be(state, because);
     }
 
     [Fact]
-    public void The_label_values_are_the_published_set()
+    public void Endpoint_state_labels_match_the_published_values()
     {
         EnumLabels.All<EndpointState>().Select(s => s.Label()).Should().Equal(
             "healthy", "slow", "write_stalled", "apply_stalled", "read_stalled", "watch_stalled", "defragmenting",
@@ -102,7 +102,7 @@ public sealed class EndpointStatesTests
     }
 
     [Fact]
-    public void The_page_about_states_explains_every_one()
+    public void States_documentation_lists_every_endpoint_state()
     {
         var page = File.ReadAllText(Path.Combine(Repository.Root, "docs", "states.md"));
         var section = page.Split("## States of an endpoint")[1].Split("\n## ")[0];
@@ -111,14 +111,14 @@ public sealed class EndpointStatesTests
             .Should().BeEquivalentTo(EnumLabels.All<EndpointState>().Select(s => s.Label()));
     }
 
-    private static ProbeResult? Verdict(string text) => text switch
+    private static ProbeResult? ParseResult(string text) => text switch
     {
         "-" => null,
         "ok" => new ProbeResult(),
         _ => ProbeResult.Failed(EnumLabels.All<FailureReason>().Single(r => r.Label() == text), ""),
     };
 
-    private static MemberStatus? Member(string kind)
+    private static MemberStatus? CreateStatus(string kind)
     {
         if (kind is "-" or "list")
         {

@@ -6,48 +6,48 @@ using EtcdProbeExporter.Verdicts;
 
 namespace EtcdProbeExporter.Tests.Verdicts;
 
-public sealed class EvidenceTests
+public sealed class EndpointEvidenceTests
 {
     [Fact]
-    public void A_member_of_the_smaller_cluster_is_foreign_and_the_others_are_not()
+    public void Only_the_member_of_the_minority_cluster_is_foreign()
     {
-        var report = Reported.Cluster(
+        var report = TestClusters.CreateState(
             [
-                Reported.Endpoint(1, Told.Status(1, 1)), Reported.Endpoint(2, Told.Status(2, 1)),
-                Reported.Endpoint(9, Told.Status(9, 9, cluster: 0xbad)),
+                TestClusters.CreateEndpoint(1, TestMembers.Status(1, 1)), TestClusters.CreateEndpoint(2, TestMembers.Status(2, 1)),
+                TestClusters.CreateEndpoint(9, TestMembers.Status(9, 9, cluster: 0xbad)),
             ]);
 
         report.Endpoints.Select(e => e.State).Should().Equal(EndpointState.Healthy, EndpointState.Healthy, EndpointState.Foreign);
     }
 
     [Fact]
-    public void Headers_stand_in_for_a_status_that_is_withheld_and_not_for_one_that_failed()
+    public void Response_headers_replace_a_denied_status_but_not_a_timed_out_status()
     {
-        Headers(FailureReason.PermissionDenied).Should().Be(new ResponseFacts(Told.ClusterId, 1, 12, 7));
-        Headers(FailureReason.Timeout).Should().BeNull("an old header must not hide that the member stopped responding");
+        GetHeaders(FailureReason.PermissionDenied).Should().Be(new ResponseMetadata(TestMembers.ClusterId, 1, 12, 7));
+        GetHeaders(FailureReason.Timeout).Should().BeNull("an old header must not hide that the member stopped responding");
     }
 
     /// <summary>The exporter starts while a disk hangs, so every operation except the put has completed.</summary>
     [Fact]
-    public void Nothing_is_called_healthy_before_every_operation_has_ended_once()
+    public void Endpoint_is_unknown_until_every_operation_has_completed_once()
     {
-        var endpoint = Reported.Endpoint(1, Told.Status(1, 1));
+        var endpoint = TestClusters.CreateEndpoint(1, TestMembers.Status(1, 1));
         var put = new OperationSnapshot(ProbeOperation.Put, null, null, TimeSpan.FromSeconds(1));
         endpoint = endpoint with { Operations = [put, .. endpoint.Operations.Where(o => o.Operation != ProbeOperation.Put)] };
 
-        Reported.Cluster([endpoint]).Endpoints.Single().State.Should().Be(EndpointState.Unknown);
+        TestClusters.CreateState([endpoint]).Endpoints.Single().State.Should().Be(EndpointState.Unknown);
     }
 
     [Fact]
-    public void A_probe_that_has_not_ended_is_no_evidence()
+    public void In_flight_probe_is_not_used_as_evidence()
     {
-        var endpoint = Reported.Endpoint(1, null) with
+        var endpoint = TestClusters.CreateEndpoint(1, null) with
         {
             Operations = [new OperationSnapshot(ProbeOperation.Put, null, null, TimeSpan.FromSeconds(3))],
         };
 
-        EndpointEvidence.Of(endpoint, null).Put.Should().BeNull();
-        Reported.Cluster([endpoint]).Endpoints.Single().State.Should().Be(EndpointState.Unknown);
+        EndpointEvidence.Create(endpoint, null).Put.Should().BeNull();
+        TestClusters.CreateState([endpoint]).Endpoints.Single().State.Should().Be(EndpointState.Unknown);
     }
 
     [Theory]
@@ -58,11 +58,12 @@ public sealed class EvidenceTests
     [InlineData(null, 0xa1, 0xa1, false)]
     [InlineData(null, null, 0xb2, false)]
     [InlineData(0xa1, 0xb2, 0xa1, false)]
-    public void Foreign_is_who_shows_another_id_in_status_or_else_in_a_header(int? status, int? header, int? main, bool foreign)
+    public void Foreign_cluster_is_detected_from_status_or_otherwise_from_response_headers(
+        int? status, int? header, int? mainClusterId, bool foreign)
     {
-        var endpoint = Reported.Endpoint(
+        var endpoint = TestClusters.CreateEndpoint(
             1,
-            status is { } id ? Told.Status(1, 1, cluster: (ulong)id) : null,
+            status is { } id ? TestMembers.Status(1, 1, cluster: (ulong)id) : null,
             3,
             (ProbeOperation.Status, FailureReason.PermissionDenied, "no"));
         endpoint = endpoint with
@@ -70,60 +71,62 @@ public sealed class EvidenceTests
             Operations =
             [
                 .. endpoint.Operations.Select(o => o.Operation == ProbeOperation.Get && header is { } h
-                    ? o with { Last = o.Last!.Value with { Answer = new ResponseFacts((ulong)h, 1, 12, 7) } }
+                    ? o with { Last = o.Last!.Value with { Response = new ResponseMetadata((ulong)h, 1, 12, 7) } }
                     : o),
             ],
         };
 
-        EndpointEvidence.Of(endpoint, (ulong?)main).IsForeign.Should().Be(foreign);
+        EndpointEvidence.Create(endpoint, (ulong?)mainClusterId).IsForeign.Should().Be(foreign);
     }
 
     [Fact]
-    public void The_id_that_was_settled_on_counts_more_than_what_most_show_now()
+    public void Established_cluster_id_takes_precedence_over_the_current_majority()
     {
-        var report = Reported.Cluster(
+        var report = TestClusters.CreateState(
             [
-                Reported.Endpoint(1, Told.Status(1, 1)), Reported.Endpoint(8, Told.Status(8, 9, cluster: 0xbad)),
-                Reported.Endpoint(9, Told.Status(9, 9, cluster: 0xbad)),
+                TestClusters.CreateEndpoint(1, TestMembers.Status(1, 1)),
+                TestClusters.CreateEndpoint(8, TestMembers.Status(8, 9, cluster: 0xbad)),
+                TestClusters.CreateEndpoint(9, TestMembers.Status(9, 9, cluster: 0xbad)),
             ]);
 
-        Judged(report.Probes with { ClusterId = Told.ClusterId }).Select(o => o.State)
+        Evaluate(report.Probes with { ClusterId = TestMembers.ClusterId }).Select(o => o.State)
             .Should().Equal(EndpointState.Healthy, EndpointState.Foreign, EndpointState.Foreign);
-        Judged(report.Probes).Select(o => o.State).Should().Equal(EndpointState.Foreign, EndpointState.Healthy, EndpointState.Healthy);
+        Evaluate(report.Probes).Select(o => o.State).Should().Equal(EndpointState.Foreign, EndpointState.Healthy, EndpointState.Healthy);
     }
 
     [Fact]
-    public void A_late_silence_does_not_undo_a_newer_answer()
+    public void Late_member_list_timeout_does_not_override_a_newer_response()
     {
         var now = TimeSpan.FromSeconds(20);
-        var answered = MemberListSight.None.After([], isSilent: false, TimeSpan.FromSeconds(11), TimeSpan.FromSeconds(12));
+        var responded = MemberListResult.None.Update([], isUnresponsive: false, TimeSpan.FromSeconds(11), TimeSpan.FromSeconds(12));
 
-        answered.After(null, isSilent: true, TimeSpan.FromSeconds(10), now).Should().Be(answered);
-        answered.After(null, isSilent: true, TimeSpan.FromSeconds(13), now).Should()
-            .Be(new MemberListSight(null, TimeSpan.FromSeconds(12), TimeSpan.FromSeconds(13)));
+        responded.Update(null, isUnresponsive: true, TimeSpan.FromSeconds(10), now).Should().Be(responded);
+        responded.Update(null, isUnresponsive: true, TimeSpan.FromSeconds(13), now).Should()
+            .Be(new MemberListResult(null, TimeSpan.FromSeconds(12), TimeSpan.FromSeconds(13)));
     }
 
     [Theory]
     [InlineData(null, 1ul)]
     [InlineData(EndpointKind.Member, 1ul)]
     [InlineData(EndpointKind.Gateway, null)] // A gateway may route the next request to any member.
-    internal void Only_where_one_member_answers_the_last_one_is_the_one(EndpointKind? kind, ulong? member) =>
-        new EndpointVerdict(Reported.Endpoint(1, null) with { Kind = kind }, EndpointState.Unknown).LastMemberId.Should().Be(member);
+    internal void Last_member_id_is_null_only_for_a_gateway(EndpointKind? kind, ulong? member) =>
+        new EndpointHealth(TestClusters.CreateEndpoint(1, null) with { Kind = kind }, EndpointState.Unknown).LastMemberId.Should()
+            .Be(member);
 
-    private static IReadOnlyList<EndpointVerdict> Judged(ClusterSnapshot probes) =>
-        new JudgedEndpoints().Judge(probes, TimeSpan.FromSeconds(20));
+    private static IReadOnlyList<EndpointHealth> Evaluate(ClusterSnapshot probes) =>
+        new EndpointHealthSequence().Evaluate(probes, TimeSpan.FromSeconds(20));
 
-    private static ResponseFacts? Headers(FailureReason statusFailure)
+    private static ResponseMetadata? GetHeaders(FailureReason statusFailure)
     {
-        var endpoint = Reported.Endpoint(1, null, 3, (ProbeOperation.Status, statusFailure, "error"));
+        var endpoint = TestClusters.CreateEndpoint(1, null, 3, (ProbeOperation.Status, statusFailure, "error"));
         return (endpoint with
         {
             Operations =
             [
                 .. endpoint.Operations.Select(o => o.Operation == ProbeOperation.Get
-                    ? o with { Last = o.Last!.Value with { Answer = new ResponseFacts(Told.ClusterId, 1, 12, 7) } }
+                    ? o with { Last = o.Last!.Value with { Response = new ResponseMetadata(TestMembers.ClusterId, 1, 12, 7) } }
                     : o),
             ],
-        }).Headers;
+        }).FallbackMetadata;
     }
 }

@@ -1,7 +1,7 @@
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Probes;
 using EtcdProbeExporter.Verdicts;
-using static EtcdProbeExporter.Tests.Verdicts.ProbedEndpoint;
+using static EtcdProbeExporter.Tests.Verdicts.ProbeData;
 
 namespace EtcdProbeExporter.Tests.Verdicts;
 
@@ -30,21 +30,23 @@ public sealed class HangTests
     [InlineData("6-7x", "6-7x", "6-9!", "5-8!", "5 9", "the put and the read both failed")]
     [InlineData("10-13!", "-", "6-9!", "5-8!", "5 9 put", "the backend hang came before the put hang")]
     [InlineData("2-5!", "-", "6-9!", "5-8!", "2 5 put", "the put hang came before the backend hang")]
-    public void An_operation_that_ran_out_of_time_hangs_unless_others_say_otherwise(
+    public void Timeout_is_a_hang_unless_other_operations_contradict_it(
         string put, string get, string local, string status, string hang, string because)
     {
         (ProbeOperation Operation, string Times)[] operations =
             [(ProbeOperation.Put, put), (ProbeOperation.Get, get), (ProbeOperation.GetLocal, local), (ProbeOperation.Status, status)];
-        var endpoint = With([
-            .. operations.Where(o => o.Times != "-").Select(o => Parse(o.Operation, o.Times)), Ended(ProbeOperation.Watch, null, 20, 21)]);
+        var endpoint = EndpointWith([
+            .. operations.Where(o => o.Times != "-").Select(o => Parse(o.Operation, o.Times)),
+            CompletedOperation(ProbeOperation.Watch, null, 20, 21)]);
 
-        var found = Hang.Of(endpoint);
+        var found = Hang.Find(endpoint);
 
         (
             found is null
             ? ""
             : FormattableString.Invariant(
-                $"{found.Since.TotalSeconds} {found.NoticedAt.TotalSeconds}{(found.HoldsPut ? " put" : "")}")).Should().Be(hang, because);
+                $"{found.Since.TotalSeconds} {found.NoticedAt.TotalSeconds}{(found.IncludesPut ? " put" : "")}")).Should()
+                    .Be(hang, because);
     }
 
     [Theory]
@@ -56,14 +58,16 @@ public sealed class HangTests
     [InlineData("ssssssssss", "tttttttttt", false)]
     [InlineData("tttttttttt", "ssssssssss", true)]
     [InlineData(null, null, false)]
-    public void It_is_complete_when_none_of_the_last_ten_writes_or_else_reads_ended_well(string? put, string? get, bool complete)
+    public void All_ticks_are_missed_when_the_last_ten_puts_or_otherwise_reads_timed_out_or_were_skipped(
+        string? put, string? get, bool areAllMissed)
     {
         OperationSnapshot?[] operations =
         [
-            put is null ? null : Slots(ProbeOperation.Put, put), get is null ? null : Slots(ProbeOperation.Get, get),
+            put is null ? null : OperationWithTicks(ProbeOperation.Put, put),
+            get is null ? null : OperationWithTicks(ProbeOperation.Get, get),
         ];
 
-        Hang.IsComplete(With([.. operations.OfType<OperationSnapshot>()])).Should().Be(complete);
+        Hang.AreAllTicksMissed(EndpointWith([.. operations.OfType<OperationSnapshot>()])).Should().Be(areAllMissed);
     }
 
     [Theory]
@@ -78,34 +82,34 @@ public sealed class HangTests
     [InlineData("sttt", 0, true, 6, false, "two of the timeouts predate the hang")]
     [InlineData("ssstt", 0, false, 6, false, "the hang includes no put")]
     [InlineData(null, 0, true, 6, false, "puts are not probed")]
-    public void It_has_lasted_when_no_put_that_began_since_has_ended_well(
-        string? put, double inFlight, bool holdsPut, double now, bool lasted, string because)
+    public void Hang_has_persisted_after_the_grace_period_with_two_hung_puts_and_no_success(
+        string? put, double inFlight, bool includesPut, double now, bool hasPersisted, string because)
     {
-        var hang = new Hang(TimeSpan.FromSeconds(4), TimeSpan.FromSeconds(5), holdsPut);
+        var hang = new Hang(TimeSpan.FromSeconds(4), TimeSpan.FromSeconds(5), includesPut);
         OperationSnapshot[] operations = put is null
             ? []
-            : [Slots(ProbeOperation.Put, put) with { InFlight = TimeSpan.FromSeconds(inFlight) }];
+            : [OperationWithTicks(ProbeOperation.Put, put) with { InFlightDuration = TimeSpan.FromSeconds(inFlight) }];
 
-        hang.HasLasted(With(operations), TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(now)).Should().Be(lasted, because);
+        hang.HasPersisted(EndpointWith(operations), TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(now)).Should().Be(hasPersisted, because);
     }
 
     [Fact]
-    public void Status_hangs_when_it_ran_out_of_time_or_has_run_for_a_second()
+    public void Status_is_hung_after_a_timeout_or_one_second_in_flight()
     {
-        bool InStatus(FailureReason? failure, double inFlight) =>
-            Hang.InStatus(With(Ended(ProbeOperation.Status, failure, 5, 6, inFlight)));
+        bool IsStatusHung(FailureReason? failure, double inFlight) =>
+            Hang.IsStatusHung(EndpointWith(CompletedOperation(ProbeOperation.Status, failure, 5, 6, inFlight)));
 
-        (InStatus(FailureReason.Timeout, 0), InStatus(FailureReason.Timeout, 2)).Should().Be((true, true));
-        (InStatus(null, 0), InStatus(null, 0.99), InStatus(null, 1), InStatus(FailureReason.Connect, 0)).Should()
+        (IsStatusHung(FailureReason.Timeout, 0), IsStatusHung(FailureReason.Timeout, 2)).Should().Be((true, true));
+        (IsStatusHung(null, 0), IsStatusHung(null, 0.99), IsStatusHung(null, 1), IsStatusHung(FailureReason.Connect, 0)).Should()
             .Be((false, false, true, false));
-        Hang.InStatus(With(Ended(ProbeOperation.Put, FailureReason.Timeout, 5, 6))).Should().BeFalse();
+        Hang.IsStatusHung(EndpointWith(CompletedOperation(ProbeOperation.Put, FailureReason.Timeout, 5, 6))).Should().BeFalse();
     }
 
     private static OperationSnapshot Parse(ProbeOperation operation, string text)
     {
         var times = text.TrimEnd('!', 'x').Split('-').Select(t => double.Parse(t, System.Globalization.CultureInfo.InvariantCulture))
             .ToList();
-        return Ended(
+        return CompletedOperation(
             operation, text[^1] switch { '!' => FailureReason.Timeout, 'x' => FailureReason.Connect, _ => null }, times[0], times[1]);
     }
 }

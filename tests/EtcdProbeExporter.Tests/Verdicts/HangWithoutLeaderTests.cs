@@ -16,50 +16,53 @@ public sealed class HangWithoutLeaderTests
     [InlineData(0, 0, 15.3, "metrics")] // The member is partitioned.
     [InlineData(150, 0, 15.3, "metrics")] // Only a few vote requests arrived.
     [InlineData(2000, 1, 15.3, "metrics")] // The disk is only slow.
-    public void It_hangs_where_heartbeats_arrive_nothing_is_written_and_it_names_nobody_afterwards(
-        double received, double synced, double asked, string expected) => Judge(received, synced, asked).Should().Be(expected);
+    public void Wal_is_stalled_if_heartbeats_arrive_but_the_member_writes_nothing_and_reports_no_leader(
+        double received, double fsyncs, double statusSentAt, string expected) =>
+            Evaluate(received, fsyncs, statusSentAt).Should().Be(expected);
 
     [Fact]
-    public void What_was_found_stays_while_the_next_status_is_awaited_and_ends_with_a_sync()
+    public void Wal_stall_is_kept_until_the_next_status_and_cleared_by_an_fsync()
     {
-        Judge(2000, 0, asked: 14, wasFound: true).Should().Be("log");
-        Judge(2000, 1, asked: 14, wasFound: true).Should().Be("metrics");
+        Evaluate(2000, 0, statusSentAt: 14, wasWalStalled: true).Should().Be("log");
+        Evaluate(2000, 1, statusSentAt: 14, wasWalStalled: true).Should().Be("metrics");
     }
 
     [Fact]
-    public void Only_a_leader_that_is_named_now_counts()
+    public void Wal_stall_requires_a_current_leadership_claim()
     {
-        Judge(2000, 0, 15.3, named: 0).Should().Be("none");
-        Judge(2000, 0, 15.3, named: 3).Should().Be("metrics");
-        Judge(2000, 0, 15.3, namedAt: 9).Should().Be("undecided");
+        Evaluate(2000, 0, 15.3, leaderId: 0).Should().Be("none");
+        Evaluate(2000, 0, 15.3, leaderId: 3).Should().Be("metrics");
+        Evaluate(2000, 0, 15.3, reportedAt: 9).Should().Be("undecided");
     }
 
     /// <summary>Without pre-vote, a rejoining member forces the leader to step down, and the followers notice only seconds later.</summary>
     [Fact]
-    public void A_leader_whom_only_followers_still_name_does_not_count() => Judge(2000, 0, 15.3, namedBy: 3).Should().Be("metrics");
+    public void Leader_reported_only_by_followers_does_not_prove_a_wal_stall() =>
+        Evaluate(2000, 0, 15.3, reportedBy: 3).Should().Be("metrics");
 
-    private static string Judge(
-        double received, double synced, double asked, bool wasFound = false, ulong named = 2, double namedAt = 15.3, ulong namedBy = 2)
+    private static string Evaluate(
+        double received, double fsyncs, double statusSentAt, bool wasWalStalled = false, ulong leaderId = 2, double reportedAt = 15.3,
+        ulong reportedBy = 2)
     {
-        var endpoint = Reported.Endpoint(1, null) with
+        var endpoint = TestClusters.CreateEndpoint(1, null) with
         {
             Kind = EndpointKind.Member,
-            Sample = Sample(1, leader: 0, asked),
-            Storage = StorageSight.None.After(Reading(10, 0, 0)).After(Reading(15, received, synced)),
+            Sample = Sample(1, leader: 0, statusSentAt),
+            Storage = StorageSamples.None.WithSample(MetricsSample(10, 0, 0)).WithSample(MetricsSample(15, received, fsyncs)),
         };
-        var other = MemberProgress.After(null, Sample(namedBy, named, namedAt))!;
-        return StallEvidence.WithoutLeader(endpoint, [other], wasFound) switch
+        var other = MemberProgress.Update(null, Sample(reportedBy, leaderId, reportedAt))!;
+        return StallEvidence.EvaluateWithoutLeader(endpoint, [other], wasWalStalled) switch
         {
             null => "none",
-            { Site: StallSite.Log } => "log",
+            { Location: StallLocation.Log } => "log",
             { IsUndecided: true } => "undecided",
             _ => "metrics",
         };
     }
 
-    private static MemberReading Reading(double at, double received, double synced) =>
-        new(Seconds(at), false, 100 + synced) { ReceivedFromPeers = new Dictionary<ulong, double> { [2] = 5000 + received } };
+    private static MemberMetricsSample MetricsSample(double at, double received, double fsyncs) =>
+        new(Seconds(at), false, 100 + fsyncs) { ReceivedFromPeers = new Dictionary<ulong, double> { [2] = 5000 + received } };
 
-    private static MemberSample Sample(ulong member, ulong leader, double at) =>
-        new($"m{member}:2379", Told.Status(member, leader), Seconds(at), Seconds(at + 0.01));
+    private static StatusSample Sample(ulong member, ulong leader, double at) =>
+        new($"m{member}:2379", TestMembers.Status(member, leader), Seconds(at), Seconds(at + 0.01));
 }

@@ -4,10 +4,10 @@ using EtcdProbeExporter.Verdicts;
 namespace EtcdProbeExporter.Tests.Verdicts;
 
 /// <summary>Runs consecutive endpoint evaluations, passing each result to the next evaluation.</summary>
-internal sealed class JudgedEndpoints(StallPatience? patience = null)
+internal sealed class EndpointHealthSequence(StallGracePeriod? gracePeriod = null)
 {
-    public IReadOnlyList<EndpointVerdict> Newest { get; private set; } = [];
+    public IReadOnlyList<EndpointHealth> Latest { get; private set; } = [];
 
-    public IReadOnlyList<EndpointVerdict> Judge(ClusterSnapshot cluster, TimeSpan now) =>
-        Newest = new EndpointJudge(patience ?? StallPatience.Longest).After(Newest, cluster, now);
+    public IReadOnlyList<EndpointHealth> Evaluate(ClusterSnapshot cluster, TimeSpan now) =>
+        Latest = new EndpointHealthEvaluator(gracePeriod ?? StallGracePeriod.Max).Evaluate(Latest, cluster, now);
 }

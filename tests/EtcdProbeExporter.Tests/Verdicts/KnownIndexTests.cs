@@ -2,20 +2,22 @@ using EtcdProbeExporter.Verdicts;
 
 namespace EtcdProbeExporter.Tests.Verdicts;
 
-public sealed class KnownIndexTests
+public sealed class RaftIndexHistoryTests
 {
     [Fact]
-    public void It_tells_what_was_known_at_a_moment_as_far_back_as_it_is_kept()
+    public void Lookup_returns_the_index_known_at_that_time_within_the_capacity()
     {
-        KnownIndex? known = null;
-        for (var second = 1; second <= 5 * KnownIndex.Kept; second++)
+        RaftIndexHistory? history = null;
+        for (var second = 1; second <= 5 * RaftIndexHistory.Capacity; second++)
         {
-            known = KnownIndex.After(known, TimeSpan.FromSeconds(second), 10 * (ulong)second);
+            history = RaftIndexHistory.Append(history, TimeSpan.FromSeconds(second), 10 * (ulong)second);
 
-            for (var asked = 0; asked <= second + 1; asked++)
+            for (var queried = 0; queried <= second + 1; queried++)
             {
-                var expected = Math.Min(asked, second) is var at && at > Math.Max(0, second - KnownIndex.Kept) ? 10 * (ulong)at : 0;
-                known.At(TimeSpan.FromSeconds(asked + 0.5)).Should().Be(expected, $"the lookup is for {asked}.5 s at {second} s");
+                var expected = Math.Min(queried, second) is var at && at > Math.Max(0, second - RaftIndexHistory.Capacity)
+                    ? 10 * (ulong)at : 0;
+                history.GetIndexAt(TimeSpan.FromSeconds(queried + 0.5)).Should()
+                    .Be(expected, $"the lookup is for {queried}.5 s at {second} s");
             }
         }
     }

@@ -4,38 +4,44 @@ using EtcdProbeExporter.Probes;
 using EtcdProbeExporter.Tests.Verdicts.Consensus;
 using EtcdProbeExporter.Tests.Views;
 using EtcdProbeExporter.Verdicts;
-using static EtcdProbeExporter.Tests.Verdicts.ProbedEndpoint;
+using static EtcdProbeExporter.Tests.Verdicts.ProbeData;
 
 namespace EtcdProbeExporter.Tests.Verdicts;
 
 /// <summary>Tests lease problem detection from the ticks of keep-alives and puts. The first tick began at second 1.</summary>
-public sealed class LeaseTroublesTests
+public sealed class LeaseProblemDetectorTests
 {
     [Theory]
-    [InlineData("sfff", "ssss", LeaseTrouble.NotRenewed, "")]
-    [InlineData("sttt", "ssss", LeaseTrouble.NotRenewed, "")]
+    [InlineData("sfff", "ssss", LeaseProblem.NotRenewed, "")]
+    [InlineData("sttt", "ssss", LeaseProblem.NotRenewed, "")]
     [InlineData("sstt", "ssss", null, "an election can explain two failures")]
     [InlineData("sttts", "sssss", null, "the latest keep-alive succeeded")]
     [InlineData("sttt", "sttt", null, "puts fail too")]
     [InlineData("sttt", "ssts", null, "one put timed out too")]
     [InlineData("sttt", "s", null, "no put was attempted in that period")]
-    public void Keep_alives_that_fail_while_every_put_is_made(string keepAlives, string puts, object? trouble, string because) =>
-        LeaseTroubles.Of(With(Slots(ProbeOperation.Put, puts)) with { Lease = new(Slots(ProbeOperation.Lease, keepAlives), null, null) })
-            .Should().Be((LeaseTrouble?)trouble, because);
+    public void Three_failed_keep_alives_with_successful_puts_are_reported_as_not_renewed(
+        string keepAlives, string puts, object? problem, string because) =>
+        LeaseProblemDetector.Detect(EndpointWith(OperationWithTicks(ProbeOperation.Put, puts)) with
+        {
+            Lease = new(OperationWithTicks(ProbeOperation.Lease, keepAlives), null, null),
+        })
+            .Should().Be((LeaseProblem?)problem, because);
 
     [Theory]
-    [InlineData(599, null, LeaseTrouble.EndedEarly)]
+    [InlineData(599, null, LeaseProblem.EndedEarly)]
     [InlineData(600, null, null)]
-    [InlineData(600, 0, LeaseTrouble.NeverEnds)]
-    [InlineData(null, 0, LeaseTrouble.NeverEnds)]
-    public void Leases_that_end_too_early_or_not_at_all(int? endedEarly, int? overdue, object? trouble) =>
-        LeaseTroubles.Of(With(Slots(ProbeOperation.Put, "sss")) with
+    [InlineData(600, 0, LeaseProblem.NeverEnds)]
+    [InlineData(null, 0, LeaseProblem.NeverEnds)]
+    public void Early_expiry_is_reported_for_ten_minutes_and_an_overdue_lease_as_never_ending(
+        int? endedEarly, int? overdue, object? problem) =>
+        LeaseProblemDetector.Detect(EndpointWith(OperationWithTicks(ProbeOperation.Put, "sss")) with
         {
-            Lease = new(Slots(ProbeOperation.Lease, "sss"), Ago(endedEarly), Ago(overdue)),
-        }).Should().Be((LeaseTrouble?)trouble);
+            Lease = new(OperationWithTicks(ProbeOperation.Lease, "sss"), Ago(endedEarly), Ago(overdue)),
+        }).Should().Be((LeaseProblem?)problem);
 
     [Fact]
-    public void Without_a_lease_nothing_is_wrong_with_it() => LeaseTroubles.Of(With(Slots(ProbeOperation.Put, "sss"))).Should().BeNull();
+    public void No_problem_is_reported_without_a_lease() =>
+        LeaseProblemDetector.Detect(EndpointWith(OperationWithTicks(ProbeOperation.Put, "sss"))).Should().BeNull();
 
     /// <summary>The leader renews leases for all members, so the peer network is not the cause while the leader hangs.</summary>
     [Theory]
@@ -43,22 +49,28 @@ public sealed class LeaseTroublesTests
     [InlineData(false, "stss", "leader_hangs")] // A slow backend causes intermittent timeouts.
     [InlineData(false, "ssst", "leader_hangs", null)] // No late call has shown yet where the delay is.
     [InlineData(true, "tttt", "leader_hangs")]
-    public void While_the_leader_hangs_no_other_member_is_accused(bool hangs, string ownPuts, string cause, bool? isWaySlow = false)
+    public void Failed_keep_alives_are_attributed_to_the_leader_when_it_hangs(
+        bool hangs, string leaderPuts, string cause, bool? isNetworkSlow = false)
     {
-        var report = Reported.Cluster(
-            [.. Enumerable.Range(1, 3).Select(i => Reported.Endpoint(i, Told.Status((ulong)i, 1)))],
-            verdicts: hangs ? [(1, EndpointState.WriteStalled, StallSite.Backend)] : []);
-        var leader = report.Endpoints[0].Probes with { Operations = [Slots(ProbeOperation.Put, ownPuts)], IsWaySlow = isWaySlow };
+        var report = TestClusters.CreateState(
+            [.. Enumerable.Range(1, 3).Select(i => TestClusters.CreateEndpoint(i, TestMembers.Status((ulong)i, 1)))],
+            stateOverrides: hangs ? [(1, EndpointState.WriteStalled, StallLocation.Backend)] : []);
+        var leader = report.Endpoints[0].Probes with
+        {
+            Operations = [OperationWithTicks(ProbeOperation.Put, leaderPuts)],
+            IsNetworkSlow = isNetworkSlow,
+        };
         report = report with { Endpoints = [report.Endpoints[0] with { Probes = leader }, .. report.Endpoints.Skip(1)] };
-        var lost = Reported.Endpoint(2, null, 3, (ProbeOperation.Get, FailureReason.Timeout, "error")).Operation(ProbeOperation.Get)!.Last;
+        var timedOut = TestClusters.CreateEndpoint(2, null, 3, (ProbeOperation.Get, FailureReason.Timeout, "error"))
+            .FindOperation(ProbeOperation.Get)!.Last;
         var probes = report.Endpoints[1].Probes with
         {
-            Operations = [Slots(ProbeOperation.Put, "ssss")],
-            Lease = new(Slots(ProbeOperation.Lease, "sttt") with { Last = lost }, null, null),
+            Operations = [OperationWithTicks(ProbeOperation.Put, "ssss")],
+            Lease = new(OperationWithTicks(ProbeOperation.Lease, "sttt") with { Last = timedOut }, null, null),
         };
 
-        EndpointFindings.Leases(probes, report).Should().ContainSingle().Which.Cause!.Name.Should().Be(cause);
+        EndpointFindings.CheckLeases(probes, report).Should().ContainSingle().Which.Cause!.Name.Should().Be(cause);
     }
 
-    private static TimeSpan? Ago(int? seconds) => seconds is { } some ? TimeSpan.FromSeconds(some) : null;
+    private static TimeSpan? Ago(int? seconds) => seconds is { } value ? TimeSpan.FromSeconds(value) : null;
 }

@@ -1,11 +1,11 @@
 using EtcdProbeExporter.Probes;
 using EtcdProbeExporter.Verdicts;
-using static EtcdProbeExporter.Tests.Verdicts.ProbedEndpoint;
+using static EtcdProbeExporter.Tests.Verdicts.ProbeData;
 
 namespace EtcdProbeExporter.Tests.Verdicts;
 
 /// <summary>Tests how many missed ticks make an endpoint slow, and which ticks count. The first tick began at second 1.</summary>
-public sealed class LostSlotsTests
+public sealed class MissedTicksTests
 {
     [Theory]
     [InlineData("sst", "sss", 3, true, true, "one timeout is enough")]
@@ -18,12 +18,14 @@ public sealed class LostSlotsTests
     [InlineData("ttt", "ttt", 0, false, true, "an endpoint on which nothing succeeds is not slow")]
     [InlineData("ttt", "tts", 0, true, true, "one tick succeeded")]
     [InlineData("sff", "ssf", 0, false, false, "fast failures are not slowness")]
-    public void Slots_that_are_lost_while_others_succeed(string put, string get, double since, bool enough, bool any, string because)
+    public void Missed_ticks_indicate_slowness_only_if_other_ticks_succeed(
+        string put, string get, double since, bool isSlow, bool hasMissed, string because)
     {
-        var endpoint = With(Slots(ProbeOperation.Put, put), Slots(ProbeOperation.Get, get), Slots(ProbeOperation.Watch, "ttt"));
+        var endpoint = EndpointWith(OperationWithTicks(ProbeOperation.Put, put), OperationWithTicks(ProbeOperation.Get, get),
+            OperationWithTicks(ProbeOperation.Watch, "ttt"));
 
-        (LostSlots.Enough(endpoint, TimeSpan.FromSeconds(since)), LostSlots.Any(endpoint, TimeSpan.FromSeconds(since))).Should()
-            .Be((enough, any), because);
+        (MissedTicks.IsSlow(endpoint, TimeSpan.FromSeconds(since)), MissedTicks.HasAny(endpoint, TimeSpan.FromSeconds(since))).Should()
+            .Be((isSlow, hasMissed), because);
     }
 
     [Theory]
@@ -34,22 +36,25 @@ public sealed class LostSlotsTests
     [InlineData("tts", 0, false)]
     [InlineData("tst", 0, false)]
     [InlineData("t", 0, false)]
-    public void A_watch_is_silent_when_the_last_two_events_did_not_come(string events, double since, bool silent) =>
-        LostSlots.InWatch(With(Slots(ProbeOperation.Put, "ttt"), Slots(ProbeOperation.Watch, events)), TimeSpan.FromSeconds(since)).Should()
-            .Be(silent);
+    public void Watch_is_stalled_when_the_last_two_events_did_not_arrive(string events, double since, bool isStalled) =>
+        MissedTicks.IsWatchStalled(
+            EndpointWith(OperationWithTicks(ProbeOperation.Put, "ttt"), OperationWithTicks(ProbeOperation.Watch, events)),
+            TimeSpan.FromSeconds(since)).Should()
+            .Be(isStalled);
 
     // Ticks are ordered by completion, so an event that timed out may have been due before one that failed earlier.
     [Theory]
     [InlineData(2, true)]
     [InlineData(2.1, false)]
-    public void Both_must_have_been_due_since(double since, bool silent)
+    public void Watch_is_stalled_only_if_both_missed_events_were_due_after_the_cutoff(double since, bool isStalled)
     {
-        PastSlot[] slots = [new(SlotEnd.Failed, TimeSpan.FromSeconds(3)), new(SlotEnd.TimedOut, TimeSpan.FromSeconds(2))];
+        TickRecord[] ticks = [new(TickOutcome.Failed, TimeSpan.FromSeconds(3)), new(TickOutcome.TimedOut, TimeSpan.FromSeconds(2))];
 
-        LostSlots.InWatch(With(Slots(ProbeOperation.Watch, "") with { Slots = slots }), TimeSpan.FromSeconds(since)).Should().Be(silent);
+        MissedTicks.IsWatchStalled(EndpointWith(OperationWithTicks(ProbeOperation.Watch, "") with { RecentTicks = ticks }),
+            TimeSpan.FromSeconds(since)).Should().Be(isStalled);
     }
 
     [Fact]
-    public void Without_a_watch_nothing_is_silent() =>
-        LostSlots.InWatch(With(Slots(ProbeOperation.Put, "ttt")), TimeSpan.Zero).Should().BeFalse();
+    public void Watch_is_not_stalled_when_it_is_not_probed() =>
+        MissedTicks.IsWatchStalled(EndpointWith(OperationWithTicks(ProbeOperation.Put, "ttt")), TimeSpan.Zero).Should().BeFalse();
 }

@@ -3,7 +3,7 @@ using EtcdProbeExporter.Verdicts;
 namespace EtcdProbeExporter.Tests.Verdicts;
 
 /// <summary>Tests flap detection with one state per second.</summary>
-public sealed class OutagesTests
+public sealed class OutageHistoryTests
 {
     [Theory]
     [InlineData("a crash loop", 30, 12, 90, true)]
@@ -11,17 +11,18 @@ public sealed class OutagesTests
     [InlineData("a rolling restart of one member", 20, 600, 600, false)]
     [InlineData("an occasional election", 3, 60, 400, false)]
     [InlineData("one continuous outage", 1000, 0, 400, false)]
-    public void What_is_away_again_and_again_for_a_good_part_of_the_time_is_told(string what, int away, int well, int until, bool told) =>
-        After(away, well, until).ComeAndGo.Should().Be(told, what);
+    public void Endpoint_is_flapping_when_repeated_outages_cover_enough_of_the_time(
+        string scenario, int downSeconds, int upSeconds, int until, bool isFlapping) =>
+        Simulate(downSeconds, upSeconds, until).IsFlapping.Should().Be(isFlapping, scenario);
 
     [Fact]
-    public void It_is_told_until_it_has_been_well_for_a_while()
+    public void Flapping_ends_after_a_sustained_healthy_period()
     {
-        var outages = After(30, 12, 290);
+        var outages = Simulate(30, 12, 290);
         for (var second = 291; second <= 1000; second++)
         {
-            outages = outages.After(EndpointState.Healthy, TimeSpan.FromSeconds(second));
-            if (!outages.ComeAndGo)
+            outages = outages.Update(EndpointState.Healthy, TimeSpan.FromSeconds(second));
+            if (!outages.IsFlapping)
             {
                 second.Should().BeInRange(350, 600);
                 return;
@@ -32,21 +33,22 @@ public sealed class OutagesTests
     }
 
     [Fact]
-    public void It_says_how_often_and_how_much()
+    public void Description_gives_the_outage_count_and_downtime_percentage()
     {
-        var outages = After(30, 12, 290);
+        var outages = Simulate(30, 12, 290);
 
         (outages.ToString(), outages.LastState).Should()
             .Be(("7 outages in the last 5 minutes (72% of the time)", EndpointState.Unreachable));
     }
 
-    private static Outages After(int away, int well, int until)
+    private static OutageHistory Simulate(int downSeconds, int upSeconds, int until)
     {
-        var outages = Outages.None;
+        var outages = OutageHistory.None;
         for (var second = 0; second <= until; second++)
         {
-            outages = outages.After(
-                second % (away + well) < away ? EndpointState.Unreachable : EndpointState.Healthy, TimeSpan.FromSeconds(second));
+            outages = outages.Update(
+                second % (downSeconds + upSeconds) < downSeconds ? EndpointState.Unreachable : EndpointState.Healthy,
+                TimeSpan.FromSeconds(second));
         }
 
         return outages;

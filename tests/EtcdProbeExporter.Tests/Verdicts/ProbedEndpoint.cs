@@ -5,19 +5,19 @@ using EtcdProbeExporter.Tests.Views;
 namespace EtcdProbeExporter.Tests.Verdicts;
 
 /// <summary>Builds endpoint and operation snapshots for tests. Times are in seconds.</summary>
-internal static class ProbedEndpoint
+internal static class ProbeData
 {
-    public static EndpointSnapshot With(params OperationSnapshot[] operations) =>
-        Reported.Endpoint(1, null) with { Operations = operations };
+    public static EndpointSnapshot EndpointWith(params OperationSnapshot[] operations) =>
+        TestClusters.CreateEndpoint(1, null) with { Operations = operations };
 
-    public static OperationSnapshot Ended(
+    public static OperationSnapshot CompletedOperation(
         ProbeOperation operation, FailureReason? failure, double sent, double ended, double inFlight = 0) => new(
             operation,
             new ProbeResult
             {
                 Operation = operation,
-                Sent = TimeSpan.FromSeconds(sent),
-                EndedAt = default,
+                SentAt = TimeSpan.FromSeconds(sent),
+                EndedAtUtc = default,
                 Duration = TimeSpan.FromSeconds(ended) - TimeSpan.FromSeconds(sent),
                 Failure = failure,
                 Detail = "",
@@ -29,10 +29,11 @@ internal static class ProbedEndpoint
     /// Builds an operation from one letter per tick, oldest first: s (succeeded), t (timed out), k (skipped) or f (failed). The ticks begin
     /// at seconds 1, 2, and so on.
     /// </summary>
-    public static OperationSnapshot Slots(ProbeOperation operation, string ends) => new(operation, null, null, TimeSpan.Zero)
+    public static OperationSnapshot OperationWithTicks(ProbeOperation operation, string outcomes) =>
+        new(operation, null, null, TimeSpan.Zero)
     {
-        Slots = [.. ends.Select((e, i) => new PastSlot(
-            e switch { 's' => SlotEnd.Succeeded, 't' =>
-                SlotEnd.TimedOut, 'k' => SlotEnd.Skipped, _ => SlotEnd.Failed }, TimeSpan.FromSeconds(i + 1)))],
+        RecentTicks = [.. outcomes.Select((e, i) => new TickRecord(
+            e switch { 's' => TickOutcome.Succeeded, 't' =>
+                TickOutcome.TimedOut, 'k' => TickOutcome.Skipped, _ => TickOutcome.Failed }, TimeSpan.FromSeconds(i + 1)))],
     };
 }

@@ -6,51 +6,56 @@ using EtcdProbeExporter.Verdicts;
 namespace EtcdProbeExporter.Tests.Verdicts;
 
 /// <summary>Two members are sampled at seconds 10, 12 and 14. A put through the first member takes one second.</summary>
-public sealed class QuickDisksTests
+public sealed class HealthyFsyncWindowTests
 {
     [Theory]
     [InlineData(11, true)]
     [InlineData(9, false)] // The put predates the first sample.
     [InlineData(12, false)] // An fsync from that time may not have completed.
-    public void A_write_waited_for_no_disk_where_it_did_between_readings_without_a_slow_sync(int sent, bool isNoDisk) =>
-        Read(last => last).SawWriteWait(Endpoint(sent)).Should().Be(isNoDisk);
+    public void Disk_is_ruled_out_for_a_slow_put_between_samples_without_slow_fsyncs(int sent, bool isDiskRuledOut) =>
+        CreateWindow(last => last).ContainsSlowPut(Endpoint(sent)).Should().Be(isDiskRuledOut);
 
     [Fact]
-    public void One_slow_sync_of_any_member_may_be_what_it_waited_for() =>
-        Read(last => last with { SlowSyncs = 1 }).SawWriteWait(Endpoint(11)).Should().BeFalse();
+    public void Disk_is_not_ruled_out_after_a_slow_fsync_on_any_member() =>
+        CreateWindow(last => last with { SlowDiskOperations = 1 }).ContainsSlowPut(Endpoint(11)).Should().BeFalse();
 
     [Fact]
-    public void A_log_that_stands_still_may_be_in_a_sync_that_is_not_counted_yet() =>
-        Read(last => last with { LogSyncs = 12 }).SawWriteWait(Endpoint(11)).Should().BeFalse();
+    public void Disk_is_not_ruled_out_when_a_wal_stops_advancing() =>
+        CreateWindow(last => last with { WalFsyncs = 12 }).ContainsSlowPut(Endpoint(11)).Should().BeFalse();
 
     [Fact]
-    public void A_status_that_waits_may_wait_for_a_commit_that_is_not_counted_yet() =>
-        Read(last => last).SawWriteWait(Endpoint(11, statusWaits: 2)).Should().BeFalse();
+    public void Disk_is_not_ruled_out_while_status_is_blocked() =>
+        CreateWindow(last => last).ContainsSlowPut(Endpoint(11, statusInFlight: 2)).Should().BeFalse();
 
     /// <param name="change">Modifies the last sample of the second member.</param>
-    private static QuickDisks Read(Func<MemberReading, MemberReading> change)
+    private static HealthyFsyncWindow CreateWindow(Func<MemberMetricsSample, MemberMetricsSample> change)
     {
-        QuickDisks? disks = null;
+        HealthyFsyncWindow? window = null;
         for (var second = 10; second <= 14; second += 2)
         {
-            var reading = new MemberReading(TimeSpan.FromSeconds(second), false, LogSyncs: second);
-            var readings = new Dictionary<string, MemberReading> { ["m1"] = reading, ["m2"] = second == 14 ? change(reading) : reading };
-            disks = QuickDisks.After(disks, readings, reading.At);
+            var sample = new MemberMetricsSample(TimeSpan.FromSeconds(second), false, WalFsyncs: second);
+            var samples = new Dictionary<string, MemberMetricsSample> { ["m1"] = sample, ["m2"] = second == 14 ? change(sample) : sample };
+            window = HealthyFsyncWindow.Update(window, samples, sample.RequestedAt);
         }
 
-        return disks!;
+        return window!;
     }
 
-    private static EndpointSnapshot Endpoint(int sent, int statusWaits = 0)
+    private static EndpointSnapshot Endpoint(int sent, int statusInFlight = 0)
     {
         // After a minute of high peer RTT, the whole duration counts as baseline latency.
-        var put = new ProbeResult { Sent = TimeSpan.FromSeconds(sent), Duration = TimeSpan.FromSeconds(1), Way = TimeSpan.FromSeconds(1) };
-        return Reported.Healthy().Endpoints[0].Probes with
+        var put = new ProbeResult
+        {
+            SentAt = TimeSpan.FromSeconds(sent),
+            Duration = TimeSpan.FromSeconds(1),
+            BaselineLatency = TimeSpan.FromSeconds(1),
+        };
+        return TestClusters.Healthy().Endpoints[0].Probes with
         {
             Operations =
             [
-                new(ProbeOperation.Put, put, null, TimeSpan.Zero) { Recent = [put] },
-                new(ProbeOperation.Status, new ProbeResult(), null, TimeSpan.FromSeconds(statusWaits)),
+                new(ProbeOperation.Put, put, null, TimeSpan.Zero) { RecentResults = [put] },
+                new(ProbeOperation.Status, new ProbeResult(), null, TimeSpan.FromSeconds(statusInFlight)),
             ],
         };
     }

@@ -7,7 +7,7 @@ using EtcdProbeExporter.Verdicts;
 namespace EtcdProbeExporter.Tests.Verdicts;
 
 /// <summary>Tests which results remain valid evidence when requests time out or connections fail.</summary>
-public sealed class SilenceTests
+public sealed class OutdatedEvidenceTests
 {
     // The columns are times in seconds: the timed-out put was sent, a serializable read completed, MemberList responded, and a MemberList
     // request that got no response was sent.
@@ -18,15 +18,15 @@ public sealed class SilenceTests
     [InlineData(10, 9.9, 11.5, null, EndpointState.WriteStalled, "the backend hangs but MemberList responds")]
     [InlineData(10, 10.2, 9.8, 11.5, EndpointState.Unresponsive, "the member was paused just after the put was sent")]
     [InlineData(10, 12.0, 9.8, 11.5, EndpointState.WriteStalled, "the member resumed but no put has succeeded yet")]
-    internal void An_answer_from_before_the_silence_is_no_sign_of_life(
-        double putSent, double readEnded, double listed, double? askedInVain, EndpointState state, string because)
+    internal void Response_that_predates_the_timeouts_does_not_show_the_member_is_alive(
+        double putSent, double readEnded, double memberListAt, double? failedMemberListAt, EndpointState state, string because)
     {
-        var endpoint = Reported.Endpoint(1, Told.Status(1, 1));
+        var endpoint = TestClusters.CreateEndpoint(1, TestMembers.Status(1, 1));
         ProbeResult Result(ProbeOperation operation, FailureReason? failure, double sent, double ended) => new()
         {
             Operation = operation,
-            Sent = TimeSpan.FromSeconds(sent),
-            EndedAt = default,
+            SentAt = TimeSpan.FromSeconds(sent),
+            EndedAtUtc = default,
             Duration = TimeSpan.FromSeconds(ended) - TimeSpan.FromSeconds(sent),
             Failure = failure,
             Detail = "",
@@ -40,12 +40,13 @@ public sealed class SilenceTests
                 new OperationSnapshot(
                     ProbeOperation.GetLocal, Result(ProbeOperation.GetLocal, null, readEnded - 0.01, readEnded), null, TimeSpan.Zero),
             ],
-            Members = askedInVain is null ? [] : null,
-            MembersAnsweredAt = TimeSpan.FromSeconds(listed),
-            MembersSilentSince = askedInVain is { } s ? TimeSpan.FromSeconds(s) : null,
+            Members = failedMemberListAt is null ? [] : null,
+            MemberListReceivedAt = TimeSpan.FromSeconds(memberListAt),
+            MemberListUnresponsiveSince = failedMemberListAt is { } s ? TimeSpan.FromSeconds(s) : null,
         };
 
-        new JudgedEndpoints().Judge(Reported.Snapshot([endpoint]), TimeSpan.FromSeconds(20)).Single().State.Should().Be(state, because);
+        new EndpointHealthSequence().Evaluate(TestClusters.CreateSnapshot([endpoint]), TimeSpan.FromSeconds(20)).Single().State.Should()
+            .Be(state, because);
     }
 
     // The columns are times in seconds: a connection attempt failed, another operation completed, and MemberList responded.
@@ -61,35 +62,36 @@ public sealed class SilenceTests
         FailureReason.Unavailable, 10, 10.5, 10.4, EndpointState.Healthy, "connections are no longer being closed", true)]
     [InlineData(FailureReason.Unavailable, 10, 9.5, 9.4, EndpointState.Unreachable, "connections are now being closed", true)]
     [InlineData(FailureReason.Connect, 10, null, 11, EndpointState.Unreachable, "MemberList responded before the next probe")]
-    internal void Of_no_connection_and_an_answer_the_younger_counts(
-        FailureReason failure, double failed, double? answered, double listed, EndpointState state, string because, bool isLost = false)
+    internal void Newer_result_wins_between_a_connection_failure_and_a_response(
+        FailureReason failure, double failedAt, double? respondedAt, double memberListAt, EndpointState state, string because,
+        bool isConnectionLost = false)
     {
-        var lasts = Ended(
+        var snapshot = EndpointWithResults(
             [
-                (ProbeOperation.Put, failure, failed - 0.01, failed),
-                .. answered is { } at ? new[] { (ProbeOperation.GetLocal, (FailureReason?)null, at - 0.01, at) } : [],
+                (ProbeOperation.Put, failure, failedAt - 0.01, failedAt),
+                .. respondedAt is { } at ? new[] { (ProbeOperation.GetLocal, (FailureReason?)null, at - 0.01, at) } : [],
             ]);
-        var endpoint = lasts with
+        var endpoint = snapshot with
         {
-            Operations = [.. lasts.Operations.Select(o =>
-                o.Last is { Failure: not null } last ? o with { Last = last with { IsConnectionLost = isLost } } : o)],
+            Operations = [.. snapshot.Operations.Select(o =>
+                o.Last is { Failure: not null } last ? o with { Last = last with { IsConnectionLost = isConnectionLost } } : o)],
             Members = [],
-            MembersAnsweredAt = TimeSpan.FromSeconds(listed),
+            MemberListReceivedAt = TimeSpan.FromSeconds(memberListAt),
         };
 
-        EndpointStates.Of(EndpointEvidence.Of(endpoint, null)).Should().Be(state, because);
+        EndpointStateClassifier.Classify(EndpointEvidence.Create(endpoint, null)).Should().Be(state, because);
     }
 
     [Fact]
-    public void Nothing_is_doubted_while_no_call_runs_out_of_time()
+    public void All_results_are_kept_when_no_request_timed_out()
     {
-        var evidence = EndpointEvidence.Of(
-            Ended(
+        var evidence = EndpointEvidence.Create(
+            EndpointWithResults(
                 (ProbeOperation.Put, FailureReason.Unavailable, 10, 11),
                 (ProbeOperation.GetLocal, null, 1, 2)) with
-            { Members = [], MembersAnsweredAt = TimeSpan.Zero }, null);
+            { Members = [], MemberListReceivedAt = TimeSpan.Zero }, null);
 
-        (evidence.Put?.Failure, evidence.GetLocal?.Succeeded, evidence.MemberListAnswered).Should()
+        (evidence.Put?.Failure, evidence.GetLocal?.Succeeded, evidence.HasMemberListResponse).Should()
             .Be((FailureReason.Unavailable, true, true));
         (evidence.Get, evidence.Status).Should().Be((null, null));
     }
@@ -98,28 +100,28 @@ public sealed class SilenceTests
     [Theory]
     [InlineData(9, EndpointState.Unreachable)]
     [InlineData(11.5, EndpointState.Unknown)]
-    internal void Who_goes_right_after_a_hang_is_gone(double listed, EndpointState state)
+    internal void Member_that_disconnects_right_after_a_hang_is_unreachable(double memberListAt, EndpointState state)
     {
-        var lasts = Ended(
+        var snapshot = EndpointWithResults(
             (ProbeOperation.Put, null, 8.5, 10),
             (ProbeOperation.Get, FailureReason.Timeout, 7.5, 9.5),
             (ProbeOperation.Status, FailureReason.Unavailable, 10.9, 11));
-        var endpoint = lasts with
+        var endpoint = snapshot with
         {
-            Operations = [.. lasts.Operations.Select(o =>
+            Operations = [.. snapshot.Operations.Select(o =>
                 o.Operation == ProbeOperation.Status ? o with { Last = o.Last!.Value with { IsConnectionLost = true } } : o)],
             Members = [],
-            MembersAnsweredAt = TimeSpan.FromSeconds(listed),
+            MemberListReceivedAt = TimeSpan.FromSeconds(memberListAt),
         };
 
-        EndpointStates.Of(EndpointEvidence.Of(endpoint, null)).Should().Be(state);
+        EndpointStateClassifier.Classify(EndpointEvidence.Create(endpoint, null)).Should().Be(state);
     }
 
     [Fact]
-    public void In_a_silence_only_what_is_silent_is_evidence()
+    public void Only_failures_without_a_response_are_kept_while_the_member_is_unresponsive()
     {
-        var evidence = EndpointEvidence.Of(
-            Ended(
+        var evidence = EndpointEvidence.Create(
+            EndpointWithResults(
                 (ProbeOperation.Put, FailureReason.Timeout, 10, 13),
                 (ProbeOperation.Get, FailureReason.Connect, 11, 12),
                 (ProbeOperation.GetLocal, null, 8, 9),
@@ -128,63 +130,65 @@ public sealed class SilenceTests
 
         (evidence.Put?.Failure, evidence.Get?.Failure, evidence.GetLocal, evidence.Status).Should()
             .Be((FailureReason.Timeout, FailureReason.Connect, null, null));
-        evidence.MemberListAnswered.Should().BeFalse();
+        evidence.HasMemberListResponse.Should().BeFalse();
     }
 
     [Theory]
     [InlineData(9.99, false, "the response predates the first timed-out request")]
     [InlineData(10, true, "the response arrived when that request was sent")]
-    public void The_silence_begins_with_the_first_call_that_ran_out_of_time(double answered, bool alive, string because)
+    public void Unresponsive_period_starts_when_the_first_timed_out_request_was_sent(double respondedAt, bool alive, string because)
     {
-        var endpoint = Ended(
+        var endpoint = EndpointWithResults(
             (
                 ProbeOperation.Put,
                 FailureReason.Timeout,
                 12,
-                15), (ProbeOperation.Get, FailureReason.Timeout, 10, 13), (ProbeOperation.GetLocal, null, 9, answered));
+                15), (ProbeOperation.Get, FailureReason.Timeout, 10, 13), (ProbeOperation.GetLocal, null, 9, respondedAt));
 
-        (EndpointEvidence.Of(endpoint, null).GetLocal?.Succeeded).Should().Be(alive ? true : null, because);
+        (EndpointEvidence.Create(endpoint, null).GetLocal?.Succeeded).Should().Be(alive ? true : null, because);
     }
 
     [Theory]
     [InlineData(9.99, false)]
     [InlineData(10, true)]
-    public void A_member_list_of_that_time_or_later_is_a_sign_of_life(double listed, bool alive)
+    public void Member_list_response_during_the_timeouts_shows_the_member_is_alive(double memberListAt, bool alive)
     {
-        var endpoint = Ended((ProbeOperation.Put, FailureReason.Timeout, 10, 13)) with
+        var endpoint = EndpointWithResults((ProbeOperation.Put, FailureReason.Timeout, 10, 13)) with
         {
             Members = [],
-            MembersAnsweredAt = TimeSpan.FromSeconds(listed),
+            MemberListReceivedAt = TimeSpan.FromSeconds(memberListAt),
         };
 
-        EndpointEvidence.Of(endpoint, null).MemberListAnswered.Should().Be(alive);
-        EndpointEvidence.Of(endpoint with { MembersAnsweredAt = null }, null).MemberListAnswered.Should()
+        EndpointEvidence.Create(endpoint, null).HasMemberListResponse.Should().Be(alive);
+        EndpointEvidence.Create(endpoint with { MemberListReceivedAt = null }, null).HasMemberListResponse.Should()
             .BeTrue("the time of the response is unknown");
-        EndpointEvidence.Of(endpoint with { Members = null }, null).MemberListAnswered.Should().BeFalse();
+        EndpointEvidence.Create(endpoint with { Members = null }, null).HasMemberListResponse.Should().BeFalse();
     }
 
     [Theory]
     [InlineData(11, 10.5, false, "a later MemberList request got no response")]
     [InlineData(9, 10.5, true, "the failed MemberList request predates the put and the response")]
     [InlineData(11, 10.5, true, "responses take longer than the MemberList timeout (fault-injection seed 821, trial 35)", 8.9)]
-    public void A_list_that_was_asked_for_in_vain_moves_the_beginning_of_the_silence(
-        double askedInVain, double answered, bool alive, string because, double sent = 9)
+    public void Unanswered_member_list_request_moves_the_start_of_the_unresponsive_period(
+        double failedMemberListAt, double respondedAt, bool alive, string because, double sent = 9)
     {
-        var endpoint = Ended((ProbeOperation.Put, FailureReason.Timeout, 10, 13), (ProbeOperation.GetLocal, null, sent, answered)) with
+        var endpoint = EndpointWithResults(
+            (ProbeOperation.Put, FailureReason.Timeout, 10, 13), (ProbeOperation.GetLocal, null, sent, respondedAt)) with
         {
-            MembersSilentSince = TimeSpan.FromSeconds(askedInVain),
+            MemberListUnresponsiveSince = TimeSpan.FromSeconds(failedMemberListAt),
         };
 
-        (EndpointEvidence.Of(endpoint, null).GetLocal?.Succeeded).Should().Be(alive ? true : null, because);
+        (EndpointEvidence.Create(endpoint, null).GetLocal?.Succeeded).Should().Be(alive ? true : null, because);
     }
 
     [Fact]
-    public void A_watch_that_runs_out_of_time_is_no_silence_and_its_answers_are_no_life()
+    public void Watch_results_do_not_affect_whether_the_member_is_unresponsive()
     {
-        EndpointEvidence.Of(Ended((ProbeOperation.Watch, FailureReason.Timeout, 10, 13), (ProbeOperation.GetLocal, null, 8, 9)), null)
+        EndpointEvidence.Create(
+            EndpointWithResults((ProbeOperation.Watch, FailureReason.Timeout, 10, 13), (ProbeOperation.GetLocal, null, 8, 9)), null)
             .GetLocal!.Value.Succeeded.Should().BeTrue();
-        EndpointEvidence.Of(
-            Ended(
+        EndpointEvidence.Create(
+            EndpointWithResults(
                 (ProbeOperation.Put, FailureReason.Timeout, 10, 13),
                 (ProbeOperation.Watch, null, 10, 12),
                 (ProbeOperation.GetLocal, null, 8, 9)),
@@ -193,16 +197,17 @@ public sealed class SilenceTests
     }
 
     [Fact]
-    public void Of_two_results_that_exclude_each_other_and_ended_at_once_neither_is_from_before_the_other()
+    public void Contradictory_results_that_ended_at_the_same_time_are_both_kept()
     {
-        var evidence = EndpointEvidence.Of(
-            Ended((ProbeOperation.Put, FailureReason.Connect, 9, 10), (ProbeOperation.Get, null, 9.9, 10)), null);
+        var evidence = EndpointEvidence.Create(
+            EndpointWithResults((ProbeOperation.Put, FailureReason.Connect, 9, 10), (ProbeOperation.Get, null, 9.9, 10)), null);
 
         (evidence.Put?.Failure, evidence.Get?.Succeeded).Should().Be((FailureReason.Connect, true));
     }
 
-    private static EndpointSnapshot Ended(params (ProbeOperation Operation, FailureReason? Failure, double Sent, double Ended)[] results) =>
-        Reported.Endpoint(1, null) with
+    private static EndpointSnapshot EndpointWithResults(
+        params (ProbeOperation Operation, FailureReason? Failure, double Sent, double Ended)[] results) =>
+        TestClusters.CreateEndpoint(1, null) with
         {
             Operations =
             [
@@ -211,8 +216,8 @@ public sealed class SilenceTests
                     new ProbeResult
                     {
                         Operation = r.Operation,
-                        Sent = TimeSpan.FromSeconds(r.Sent),
-                        EndedAt = default,
+                        SentAt = TimeSpan.FromSeconds(r.Sent),
+                        EndedAtUtc = default,
                         Duration = TimeSpan.FromSeconds(r.Ended) - TimeSpan.FromSeconds(r.Sent),
                         Failure = r.Failure,
                         Detail = "",

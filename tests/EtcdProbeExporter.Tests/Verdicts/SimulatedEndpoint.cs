@@ -20,15 +20,15 @@ internal sealed class SimulatedEndpoint(int number, string fault, double from, d
 
     private readonly Dictionary<ProbeOperation, double> _running = [];
     private readonly Dictionary<ProbeOperation, ProbeResult> _last = [];
-    private readonly Dictionary<ProbeOperation, List<PastSlot>> _slots = Operations.ToDictionary(o => o, _ => new List<PastSlot>());
-    private StorageSight? _storage;
-    private MemberSample? _sample;
-    private double? _listed;
-    private double? _unlisted;
+    private readonly Dictionary<ProbeOperation, List<TickRecord>> _ticks = Operations.ToDictionary(o => o, _ => new List<TickRecord>());
+    private StorageSamples? _storage;
+    private StatusSample? _sample;
+    private double? _memberListRespondedAt;
+    private double? _memberListFailedAt;
 
     public string Label => $"m{number}:2379";
 
-    private bool Ill(double at) => at >= from && at < to;
+    private bool IsFaultActive(double at) => at >= from && at < to;
 
     /// <summary>Runs the ticks of one second.</summary>
     public void Step(double now)
@@ -37,24 +37,24 @@ internal sealed class SimulatedEndpoint(int number, string fault, double from, d
         {
             if (_running.TryGetValue(operation, out var sent))
             {
-                var ended = sent + Takes(operation, sent);
+                var ended = sent + GetLatency(operation, sent);
                 if (ended > now && now - sent < Timeout)
                 {
                     if (operation != ProbeOperation.Watch)
                     {
-                        Add(operation, new PastSlot(SlotEnd.Skipped, Seconds(now)));
+                        Add(operation, new TickRecord(TickOutcome.Skipped, Seconds(now)));
                     }
 
                     continue;
                 }
 
-                End(operation, sent, Math.Min(ended, sent + Timeout), ended - sent <= Timeout);
+                Complete(operation, sent, Math.Min(ended, sent + Timeout), ended - sent <= Timeout);
             }
 
-            var takes = Takes(operation, now);
-            if (takes < 0.5)
+            var latency = GetLatency(operation, now);
+            if (latency < 0.5)
             {
-                End(operation, now, now + takes, true);
+                Complete(operation, now, now + latency, true);
             }
             else
             {
@@ -62,54 +62,54 @@ internal sealed class SimulatedEndpoint(int number, string fault, double from, d
             }
         }
 
-        if (fault == "process" && Ill(now))
+        if (fault == "process" && IsFaultActive(now))
         {
-            _unlisted = now - 0.5;
+            _memberListFailedAt = now - 0.5;
         }
         else
         {
-            (_listed, _unlisted) = (now, null);
+            (_memberListRespondedAt, _memberListFailedAt) = (now, null);
         }
     }
 
     /// <summary>Sends a Status request outside the tick schedule.</summary>
-    public void Look(double at)
+    public void RefreshStatus(double at)
     {
-        if (Takes(ProbeOperation.Status, at) < 0.5)
+        if (GetLatency(ProbeOperation.Status, at) < 0.5)
         {
             _sample = SampleAt(at);
         }
     }
 
     /// <summary>Samples the member's own metrics.</summary>
-    public void AskMetrics(double at)
+    public void SampleMetrics(double at)
     {
-        var sight = _storage ?? StorageSight.None;
-        var syncs = 100 + ((fault == "disk" ? Math.Min(at, from) : at) * 4);
+        var storage = _storage ?? StorageSamples.None;
+        var fsyncs = 100 + ((fault == "disk" ? Math.Min(at, from) : at) * 4);
         _storage = fault == "backend"
-            ? sight.Without("connection refused")
-            : sight.After(new MemberReading(Seconds(at), fault == "defrag", syncs));
+            ? storage.WithError("connection refused")
+            : storage.WithSample(new MemberMetricsSample(Seconds(at), fault == "defrag", fsyncs));
     }
 
-    public EndpointSnapshot Snapshot(double now) => Reported.Endpoint(number, null) with
+    public EndpointSnapshot Snapshot(double now) => TestClusters.CreateEndpoint(number, null) with
     {
         Operations = [.. Operations.Select(o => new OperationSnapshot(
             o, _last.GetValueOrDefault(o), null, _running.TryGetValue(o, out var sent)
                 ? Seconds(now - sent)
-                : TimeSpan.Zero) { Slots = [.. _slots[o].TakeLast(10)] })],
+                : TimeSpan.Zero) { RecentTicks = [.. _ticks[o].TakeLast(10)] })],
         Sample = _sample,
-        Members = _unlisted is null ? Told.List(3) : null,
-        MembersAnsweredAt = _listed is { } listed ? Seconds(listed) : null,
-        MembersSilentSince = _unlisted is { } asked ? Seconds(asked) : null,
+        Members = _memberListFailedAt is null ? TestMembers.MemberList(3) : null,
+        MemberListReceivedAt = _memberListRespondedAt is { } respondedAt ? Seconds(respondedAt) : null,
+        MemberListUnresponsiveSince = _memberListFailedAt is { } failedAt ? Seconds(failedAt) : null,
         Storage = _storage,
     };
 
     public static TimeSpan Seconds(double seconds) => TimeSpan.FromSeconds(seconds);
 
     /// <summary>Returns the latency in seconds of a request that is sent at the given time.</summary>
-    private double Takes(ProbeOperation operation, double at)
+    private double GetLatency(ProbeOperation operation, double at)
     {
-        if (!Ill(at))
+        if (!IsFaultActive(at))
         {
             return 0.01;
         }
@@ -129,35 +129,36 @@ internal sealed class SimulatedEndpoint(int number, string fault, double from, d
             : 0.01;
     }
 
-    private void End(ProbeOperation operation, double sent, double ended, bool answered)
+    private void Complete(ProbeOperation operation, double sent, double ended, bool succeeded)
     {
         _running.Remove(operation);
         _last[operation] = new ProbeResult
         {
             Operation = operation,
-            Sent = Seconds(sent),
-            EndedAt = Reported.Now,
+            SentAt = Seconds(sent),
+            EndedAtUtc = TestClusters.Now,
             Duration = Seconds(ended) - Seconds(sent),
-            Failure = answered ? null : FailureReason.Timeout,
+            Failure = succeeded ? null : FailureReason.Timeout,
             Detail = "",
         };
-        Add(operation, new PastSlot(answered ? SlotEnd.Succeeded : SlotEnd.TimedOut, Seconds(sent)));
+        Add(operation, new TickRecord(succeeded ? TickOutcome.Succeeded : TickOutcome.TimedOut, Seconds(sent)));
         if (operation == ProbeOperation.Status)
         {
-            _sample = answered ? SampleAt(ended - 0.01) : null;
+            _sample = succeeded ? SampleAt(ended - 0.01) : null;
         }
     }
 
-    private MemberSample SampleAt(double at)
+    private StatusSample SampleAt(double at)
     {
-        var stands = Math.Min(at, Ill(at) ? from : at);
-        var commit = IndexAt(fault is "log" ? stands : at);
-        var applied = IndexAt(fault is "log" or "apply" ? stands : at);
-        return new MemberSample(Label, Told.Status((ulong)number, 3, commit: commit, applied: applied), Seconds(at), Seconds(at + 0.01));
+        var stalledAt = Math.Min(at, IsFaultActive(at) ? from : at);
+        var commit = IndexAt(fault is "log" ? stalledAt : at);
+        var applied = IndexAt(fault is "log" or "apply" ? stalledAt : at);
+        return new StatusSample(
+            Label, TestMembers.Status((ulong)number, 3, commit: commit, applied: applied), Seconds(at), Seconds(at + 0.01));
     }
 
     // The cluster commits four writes per second.
     private static ulong IndexAt(double at) => 100 + (ulong)(at * 4);
 
-    private void Add(ProbeOperation operation, PastSlot slot) => _slots[operation].Add(slot);
+    private void Add(ProbeOperation operation, TickRecord tick) => _ticks[operation].Add(tick);
 }

@@ -6,23 +6,24 @@ using EtcdProbeExporter.Views;
 namespace EtcdProbeExporter.Tests.Views;
 
 /// <summary>Tests the output of the <c>report</c> subcommand.</summary>
-public sealed class IncidentTextTests
+public sealed class IncidentReportFormatterTests
 {
-    private readonly WatchedRounds _rounds = new();
+    private readonly HistoryRecorder _recorder = new();
 
-    public IncidentTextTests()
+    public IncidentReportFormatterTests()
     {
-        _rounds.Watch(Reported.Healthy());
-        _rounds.Write(5, FailureReason.Timeout);
-        _rounds.Watch(Reported.HungLeader(), 20);
-        _rounds.Write(0.3);
-        _rounds.Watch(Reported.Healthy(), 11);
+        _recorder.Record(TestClusters.Healthy());
+        _recorder.ReportPut(5, FailureReason.Timeout);
+        _recorder.Record(TestClusters.HungLeader(), 20);
+        _recorder.ReportPut(0.3);
+        _recorder.Record(TestClusters.Healthy(), 11);
     }
 
     [Fact]
-    public void An_incident_reads_like_this()
+    public void Resolved_incident_matches_expected_text()
     {
-        IncidentText.Of(_rounds.History.Incidents, Reported.Now.AddMinutes(5), new Uri("http://exporter:10379/"), 100).Should().Be(
+        IncidentReportFormatter.FormatText(
+            _recorder.History.Incidents, TestClusters.Now.AddMinutes(5), new Uri("http://exporter:10379/"), 100).Should().Be(
             """
             prod: m1 could not write its WAL to disk. Writes through m1 failed for 26 s. The cluster remained
               writable.
@@ -54,23 +55,24 @@ public sealed class IncidentTextTests
     }
 
     [Fact]
-    public void A_member_that_is_well_again_is_not_to_be_stopped()
+    public void First_step_is_omitted_once_the_member_recovers()
     {
-        var rounds = new WatchedRounds();
-        rounds.Watch(Reported.Healthy());
-        rounds.Watch(Reported.HungLeader(), 20);
-        Text().Should().Contain(" ongoing as of ").And.Contain("  do now    Stop member m1");
+        var recorder = new HistoryRecorder();
+        recorder.Record(TestClusters.Healthy());
+        recorder.Record(TestClusters.HungLeader(), 20);
+        FormatReport().Should().Contain(" ongoing as of ").And.Contain("  do now    Stop member m1");
 
-        rounds.Watch(Reported.Healthy(), 2);
-        Text().Should().Contain(" recovering as of ").And.NotContain("do now");
+        recorder.Record(TestClusters.Healthy(), 2);
+        FormatReport().Should().Contain(" recovering as of ").And.NotContain("do now");
 
-        string Text() => IncidentText.Of([rounds.Newest], Reported.Now, null, 100);
+        string FormatReport() => IncidentReportFormatter.FormatText([recorder.LatestIncident], TestClusters.Now, null, 100);
     }
 
     [Fact]
-    public void Over_midnight_every_time_has_its_day()
+    public void Times_include_the_date_when_the_incident_crosses_midnight()
     {
-        var text = IncidentText.Of([_rounds.Newest with { Began = Reported.Now.AddHours(-4) }], Reported.Now, null, 100);
+        var text = IncidentReportFormatter.FormatText(
+            [_recorder.LatestIncident with { Began = TestClusters.Now.AddHours(-4) }], TestClusters.Now, null, 100);
 
         text.Should().Contain("\n    2026-03-01 03:00:02  m2 is the leader at term 12083")
             .And.Contain("  also      2026-03-01 02:59:55 m1:2379")
@@ -78,27 +80,29 @@ public sealed class IncidentTextTests
     }
 
     [Fact]
-    public void What_is_missing_in_the_middle_is_counted_there()
+    public void Omitted_events_are_counted_in_the_middle_of_the_timeline()
     {
-        var happened = _rounds.Newest.Timeline[0] with { Text = "event" };
-        var incident = _rounds.Newest with
+        var timelineEvent = _recorder.LatestIncident.Timeline[0] with { Text = "event" };
+        var incident = _recorder.LatestIncident with
         {
-            Timeline = [.. Enumerable.Repeat(happened, IncidentFold.MostEvents)],
+            Timeline = [.. Enumerable.Repeat(timelineEvent, IncidentTracker.MaxEvents)],
             EventsLeftOut = 7,
         };
 
-        var lines = IncidentText.Of([incident], Reported.Now, null, 100).Split('\n').SkipWhile(l => l != "  timeline").Skip(1).ToList();
+        var lines = IncidentReportFormatter.FormatText([incident], TestClusters.Now, null, 100).Split('\n')
+            .SkipWhile(l => l != "  timeline").Skip(1).ToList();
 
-        lines[IncidentFold.FirstEvents].Should().Be("    ...       7 events omitted");
-        IncidentText.Markdown([incident], Reported.Now, null).Should().Contain("| 7 events omitted |");
+        lines[IncidentTracker.LeadingEvents].Should().Be("    ...       7 events omitted");
+        IncidentReportFormatter.FormatMarkdown([incident], TestClusters.Now, null).Should().Contain("| 7 events omitted |");
     }
 
     [Fact]
-    public void Where_a_quorum_was_lost_its_runbook_comes_first()
+    public void Quorum_loss_runbook_is_listed_first()
     {
-        var lost = _rounds.Newest.Faults[0] with { Alert = "EtcdQuorumLost", Endpoint = null, State = null, Stall = null };
+        var quorumLost = _recorder.LatestIncident.Faults[0] with { Alert = "EtcdQuorumLost", Endpoint = null, State = null, Stall = null };
 
-        IncidentText.Of([_rounds.Newest with { Faults = [.. _rounds.Newest.Faults, lost] }], Reported.Now, new Uri("http://e/"), 100)
+        IncidentReportFormatter.FormatText([_recorder.LatestIncident with { Faults = [.. _recorder.LatestIncident.Faults, quorumLost] }],
+            TestClusters.Now, new Uri("http://e/"), 100)
             .Should().Contain(
                 "  runbook   http://e/runbooks/EtcdQuorumLost?cluster=prod\n"
                     + "  runbook   http://e/runbooks/EtcdEndpointWriteStalled?cluster=prod&endpoint=m1%3A2379\n");
@@ -107,22 +111,22 @@ public sealed class IncidentTextTests
     [Fact]
     public void Report_gives_the_runbook_command_when_the_exporter_address_is_unknown()
     {
-        IncidentText.Of([_rounds.Newest], Reported.Now, null, 100).Should()
+        IncidentReportFormatter.FormatText([_recorder.LatestIncident], TestClusters.Now, null, 100).Should()
             .Contain("\n  runbook   etcd-probe-exporter runbook EtcdEndpointWriteStalled\n");
-        IncidentText.Markdown([_rounds.Newest], Reported.Now, null).Should()
+        IncidentReportFormatter.FormatMarkdown([_recorder.LatestIncident], TestClusters.Now, null).Should()
             .Contain("| runbook | `etcd-probe-exporter runbook EtcdEndpointWriteStalled` |\n");
     }
 
     [Fact]
     public void Markdown_report_links_to_the_runbook_on_the_exporter() =>
-        IncidentText.Markdown([_rounds.Newest], Reported.Now, new Uri("http://e/")).Should()
+        IncidentReportFormatter.FormatMarkdown([_recorder.LatestIncident], TestClusters.Now, new Uri("http://e/")).Should()
             .Contain("| runbook | http://e/runbooks/EtcdEndpointWriteStalled?cluster=prod&endpoint=m1%3A2379 |\n");
 
     [Fact]
-    public void In_a_post_mortem_it_is_a_table_and_nothing_breaks_it()
+    public void Markdown_report_escapes_text_that_would_break_its_tables()
     {
-        var text = IncidentText.Markdown(
-            [_rounds.Newest with { EndedBy = "a|b <script>\nc" }], Reported.Now.AddMinutes(5), null);
+        var text = IncidentReportFormatter.FormatMarkdown(
+            [_recorder.LatestIncident with { EndedBy = "a|b <script>\nc" }], TestClusters.Now.AddMinutes(5), null);
 
         text.Should().StartWith("# etcd incidents\n\n## prod, 2026-03-01 02:59 UTC\n\nm1 could not write its WAL to disk. Writes ")
             .And.Contain("| ended by | a\\|b &lt;script> c |\n");
@@ -130,9 +134,9 @@ public sealed class IncidentTextTests
     }
 
     [Fact]
-    public void Without_incidents_it_says_so()
+    public void Empty_report_states_that_there_are_no_incidents()
     {
-        IncidentText.Of([], Reported.Now, null, 100).Should().Be("No incidents.\n");
-        IncidentText.Markdown([], Reported.Now, null).Should().EndWith("\nNone.\n");
+        IncidentReportFormatter.FormatText([], TestClusters.Now, null, 100).Should().Be("No incidents.\n");
+        IncidentReportFormatter.FormatMarkdown([], TestClusters.Now, null).Should().EndWith("\nNone.\n");
     }
 }

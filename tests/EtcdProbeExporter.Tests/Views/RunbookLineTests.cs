@@ -6,17 +6,17 @@ using EtcdProbeExporter.Views;
 namespace EtcdProbeExporter.Tests.Views;
 
 /// <summary>Tests the runbook command that <c>check</c> prints.</summary>
-public sealed class RunbookLineTests
+public sealed class RunbookCommandLineTests
 {
     private static readonly ClusterConfiguration Cluster = new() { Name = "prod", Endpoints = [] };
 
     [Fact]
-    public void It_has_the_endpoints_and_the_one_that_is_concerned() =>
-        Line("m1:2379", Cluster).Should().Be(
+    public void Command_includes_all_endpoints_and_the_affected_endpoint() =>
+        BuildCommandLine("m1:2379", Cluster).Should().Be(
             "etcd-probe-exporter runbook EtcdDiskStalled --endpoints m1:2379,m2:2379,m3:2379 --endpoint m1:2379");
 
     [Fact]
-    public void It_has_paths_of_credentials_and_no_password()
+    public void Command_includes_tls_paths_and_user_but_no_password()
     {
         var secured = Cluster with
         {
@@ -24,11 +24,11 @@ public sealed class RunbookLineTests
             Auth = new AuthConfiguration { Username = "root", Password = "secret" },
         };
 
-        Line(null, secured).Should().Be(
+        BuildCommandLine(null, secured).Should().Be(
             "etcd-probe-exporter runbook EtcdDiskStalled --endpoints http://m1:2379,http://m2:2379,http://m3:2379 --cacert 'my ca.crt' "
                 + "--cert c.crt --key c.key --user root --insecure-skip-tls-verify");
     }
 
-    private static string Line(string? endpoint, ClusterConfiguration cluster) =>
-        RunbookLine.Of(new Finding(Severity.Critical, endpoint, "", "EtcdDiskStalled"), Reported.HungLeader(), cluster);
+    private static string BuildCommandLine(string? endpoint, ClusterConfiguration cluster) =>
+        RunbookCommandLine.Build(new Finding(Severity.Critical, endpoint, "", "EtcdDiskStalled"), TestClusters.HungLeader(), cluster);
 }

@@ -20,15 +20,15 @@ public sealed class RunbookLinkTests
     public async Task Status_api_links_to_the_external_url_or_else_to_the_requested_host(string? externalUrl)
     {
         var web = new WebConfiguration { ExternalUrl = externalUrl is null ? null : new Uri(externalUrl) };
-        var errors = new InternalErrors(TimeProvider.System, new RecordingLogger<Routes>());
+        var errors = new InternalErrorReporter(TimeProvider.System, new RecordingLogger<Routes>());
         var metrics = new MetricsEndpoint(new MetricRegistry(TimeProvider.System), () => { }, errors);
         await using var server = await TestServer.StartAsync(
-            new Routes(web, new ShownExporter(), new History(TimeProvider.System, null), metrics, errors).Map);
+            new Routes(web, new FakeExporter(), new HistoryStore(TimeProvider.System, null), metrics, errors).Map);
         using var client = new HttpClient();
 
         var status = await client.GetStringAsync(new Uri(server.Address, "api/v1/status"));
 
-        FirstRunbookUrl(status).Should()
+        GetFirstRunbookUrl(status).Should()
             .Be($"{web.ExternalUrl ?? server.Address}runbooks/EtcdEndpointWriteStalled?cluster=prod&endpoint=m1%3A2379");
     }
 
@@ -47,13 +47,13 @@ public sealed class RunbookLinkTests
         var environment = new CliEnvironment(output, TextWriter.Null, _ => null, _ => throw new FileNotFoundException());
         string[] arguments = ["check", $"--endpoints={server.Address.Authority}", $"--exporter={server.Address}", "-o", "json"];
 
-        await CommandLine.RunAsync(arguments, ExporterHost.RunAsync, CheckRound.RunAsync, environment);
+        await CommandLine.RunAsync(arguments, ExporterHost.RunAsync, CheckRunner.RunAsync, environment);
 
-        FirstRunbookUrl(output.ToString()).Should()
+        GetFirstRunbookUrl(output.ToString()).Should()
             .StartWith(responds ? $"{server.Address}runbooks/Etcd" : "etcd-probe-exporter runbook Etcd");
     }
 
-    private static string? FirstRunbookUrl(string status)
+    private static string? GetFirstRunbookUrl(string status)
     {
         using var json = JsonDocument.Parse(status);
         return json.RootElement.GetProperty("clusters")[0].GetProperty("findings")[0].GetProperty("runbook_url").GetString();

@@ -5,12 +5,12 @@ using EtcdProbeExporter.Views;
 
 namespace EtcdProbeExporter.Tests.Views;
 
-public sealed class StatusJsonTests
+public sealed class StatusDocumentTests
 {
     [Fact]
-    public void It_says_what_the_table_says()
+    public void Document_reports_leader_endpoint_states_and_findings()
     {
-        using var json = JsonDocument.Parse(new StatusDocument([Diagnosis.Of(Reported.HungLeader())], _ => null).ToString());
+        using var json = JsonDocument.Parse(new StatusDocument([Diagnosis.Diagnose(TestClusters.HungLeader())], _ => null).ToString());
         var root = json.RootElement;
         var cluster = root.GetProperty("clusters")[0];
         var stalled = cluster.GetProperty("endpoints")[0];
@@ -27,15 +27,15 @@ public sealed class StatusJsonTests
     }
 
     [Fact]
-    public void It_says_since_when()
+    public void Open_incident_includes_start_time_and_summary()
     {
-        var incident = new OpenIncidentDocument("i", Reported.Now, 7, "m1 hangs");
-        using var json = JsonDocument.Parse(new StatusDocument([Diagnosis.Of(Reported.HungLeader())], _ => incident).ToString());
+        var incident = new OpenIncidentDocument("i", TestClusters.Now, 7, "m1 hangs");
+        using var json = JsonDocument.Parse(new StatusDocument([Diagnosis.Diagnose(TestClusters.HungLeader())], _ => incident).ToString());
 
-        var told = json.RootElement.GetProperty("clusters")[0].GetProperty("incident");
+        var incidentJson = json.RootElement.GetProperty("clusters")[0].GetProperty("incident");
 
-        told.GetProperty("began").GetDateTimeOffset().Should().Be(Reported.Now);
-        told.GetProperty("sentence").GetString().Should().Be("m1 hangs");
+        incidentJson.GetProperty("began").GetDateTimeOffset().Should().Be(TestClusters.Now);
+        incidentJson.GetProperty("sentence").GetString().Should().Be("m1 hangs");
     }
 
     /// <summary>
@@ -50,15 +50,15 @@ public sealed class StatusJsonTests
     [InlineData("a c x, b c m2:2379", "b", "the endpoint distinguishes clusters with the same ID")]
     [InlineData("a c x, prod c y", "prod", "the name distinguishes clusters with the same ID")]
     [InlineData("a c x, b c y", null, "the match is ambiguous")]
-    public void A_cluster_is_found_again_in_what_an_exporter_tells(string watched, string? found, string because)
+    public void Remote_cluster_is_matched_by_id_then_endpoint_then_name(string remoteClusters, string? expectedName, string because)
     {
-        var report = Reported.Healthy();
-        report = report with { View = report.View with { MainClusterId = 0xc } };
-        var json = new StatusDocument([Diagnosis.Of(report)], _ => null).ToString();
-        var cluster = JsonSerializer.Deserialize(json, StatusJsonContext.Default.ToldStatus)!.Clusters[0];
-        var told = new ToldStatus(
+        var state = TestClusters.Healthy();
+        state = state with { View = state.View with { MainClusterId = 0xc } };
+        var json = new StatusDocument([Diagnosis.Diagnose(state)], _ => null).ToString();
+        var cluster = JsonSerializer.Deserialize(json, StatusJsonContext.Default.RemoteStatus)!.Clusters[0];
+        var remoteStatus = new RemoteStatus(
         [
-            .. watched.Split(", ").Select(text => text.Split(' ')).Select(parts => cluster with
+            .. remoteClusters.Split(", ").Select(text => text.Split(' ')).Select(parts => cluster with
             {
                 Name = parts[0],
                 ClusterId = parts[1] == "-" ? null : new EtcdId(Convert.ToUInt64(parts[1], 16)),
@@ -66,26 +66,28 @@ public sealed class StatusJsonTests
             }),
         ]);
 
-        told.Of(report)?.Name.Should().Be(found, because);
-        (told.Of(report) is null).Should().Be(found is null, because);
+        remoteStatus.FindCluster(state)?.Name.Should().Be(expectedName, because);
+        (remoteStatus.FindCluster(state) is null).Should().Be(expectedName is null, because);
     }
 
     [Theory]
     [InlineData(null, "etcd-probe-exporter runbook EtcdEndpointWriteStalled")]
     [InlineData(
         "https://mon.example/probe/", "https://mon.example/probe/runbooks/EtcdEndpointWriteStalled?cluster=prod&endpoint=m1%3A2379")]
-    public void Runbooks_are_linked_where_they_can_be_had(string? exporter, string expected)
+    public void Runbook_url_is_a_link_if_the_exporter_is_known_and_a_command_otherwise(string? exporter, string expected)
     {
         using var json = JsonDocument.Parse(
-            new StatusDocument([Diagnosis.Of(Reported.HungLeader())], _ => null, exporter is null ? null : new Uri(exporter)).ToString());
+            new StatusDocument([Diagnosis.Diagnose(TestClusters.HungLeader())], _ => null, exporter is null ? null : new Uri(exporter))
+                .ToString());
 
         json.RootElement.GetProperty("clusters")[0].GetProperty("findings")[0].GetProperty("runbook_url").GetString().Should().Be(expected);
     }
 
     [Fact]
-    public void Ids_are_hexadecimal_text_and_are_read_again()
+    public void Ids_round_trip_as_hexadecimal_strings()
     {
-        var id = JsonSerializer.SerializeToUtf8Bytes(Reported.HungLeader().View.MainClusterId is { } known ? new EtcdId(known) : default);
+        var id = JsonSerializer.SerializeToUtf8Bytes(TestClusters.HungLeader().View.MainClusterId is { } clusterId
+            ? new EtcdId(clusterId) : default);
 
         JsonSerializer.Deserialize<EtcdId>(id).ToString().Should().Be(JsonDocument.Parse(id).RootElement.GetString());
         FluentActions.Invoking(() => JsonSerializer.Deserialize<EtcdId>("\"0x1\"")).Should().Throw<JsonException>();

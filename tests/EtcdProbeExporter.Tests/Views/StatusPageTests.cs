@@ -10,61 +10,62 @@ namespace EtcdProbeExporter.Tests.Views;
 public sealed class StatusPageTests
 {
     [Fact]
-    public void The_page_tells_what_the_table_tells()
+    public void Page_shows_leader_endpoint_states_findings_and_runbook_links()
     {
-        var report = Reported.HungLeader() with { LeaderSince = Reported.Now.AddHours(-29) };
-        var status = Diagnosis.Of(report with
+        var baseState = TestClusters.HungLeader() with { LeaderSince = TestClusters.Now.AddHours(-29) };
+        var state = Diagnosis.Diagnose(baseState with
         {
-            Endpoints = [.. report.Endpoints.Select(e => e with { Since = Reported.Now.AddSeconds(-533) })],
+            Endpoints = [.. baseState.Endpoints.Select(e => e with { Since = TestClusters.Now.AddSeconds(-533) })],
         });
-        var page = System.Net.WebUtility.HtmlDecode(Page(status));
+        var page = System.Net.WebUtility.HtmlDecode(RenderPage(state));
 
         page.Should().Contain("<title>PROBLEM").And.Contain("write_stalled").And.Contain("leader m2 (m2:2379) at term 12083");
-        page.Should().ContainAll(Diagnosis.Told(status).Select(told => told.Text));
+        page.Should().ContainAll(Diagnosis.FormatFindings(state).Select(entry => entry.Text));
         page.Should().Contain("leader since 2026-02-27 22:00 UTC").And.Contain("since 02:51:07");
-        page.Should().ContainAll(status.Findings.Select(f => $"href=\"runbooks/{f.Runbook}?cluster=prod"));
+        page.Should().ContainAll(state.Findings.Select(f => $"href=\"runbooks/{f.Runbook}?cluster=prod"));
         page.Should().Contain("?cluster=prod&endpoint=m1%3A2379\"").And.Contain("writes stalled</span>");
     }
 
     [Fact]
-    public void Nothing_that_comes_from_outside_can_become_markup()
+    public void Untrusted_text_is_html_encoded()
     {
-        const string Evil = "<script>alert('x')</script>\"'&";
-        var endpoint = Reported.Endpoint(
-            1, Told.Status(1, 1) with { Version = Evil, Errors = [Evil] }, 1, (ProbeOperation.Put, FailureReason.Other, Evil)) with
+        const string Malicious = "<script>alert('x')</script>\"'&";
+        var endpoint = TestClusters.CreateEndpoint(
+            1, TestMembers.Status(1, 1) with { Version = Malicious, Errors = [Malicious] }, 1,
+            (ProbeOperation.Put, FailureReason.Other, Malicious)) with
         {
-            Members = [new ClusterMember(1, Evil, ["http://m1:2379"], false)],
+            Members = [new ClusterMember(1, Malicious, ["http://m1:2379"], false)],
         };
 
-        var page = Page(Diagnosis.Of(Reported.Cluster([endpoint])), configuration: Evil);
+        var page = RenderPage(Diagnosis.Diagnose(TestClusters.CreateState([endpoint])), configuration: Malicious);
 
         page.Should().NotContain("<script>alert").And.Contain("&lt;script&gt;alert");
         page.Split("<script>").Should().HaveCount(2, "the page contains only its own script");
     }
 
     [Fact]
-    public void It_loads_nothing_and_refreshes_itself_without_a_script()
+    public void Page_has_no_external_assets_and_refreshes_without_javascript()
     {
-        var page = Page(Diagnosis.Of(Reported.Healthy()));
+        var page = RenderPage(Diagnosis.Diagnose(TestClusters.Healthy()));
 
         page.Should().NotContain("src=").And.NotContain("<link").And.NotContain(" style=").And.NotContain(" onclick=");
         page.Should().Contain("<noscript><meta http-equiv=\"refresh\" content=\"5\"></noscript>");
-        StatusPage.ContentSecurityPolicy.Should().NotContain("unsafe").And.Contain("default-src 'none'");
+        StatusPageRenderer.ContentSecurityPolicy.Should().NotContain("unsafe").And.Contain("default-src 'none'");
     }
 
     [Fact]
-    public void The_strip_has_a_bar_for_each_remembered_probe_and_says_how_many_failed()
+    public void Latency_strip_has_a_bar_per_recent_probe_and_counts_failures()
     {
-        var endpoint = Reported.Endpoint(1, Told.Status(1, 1), 1);
-        ProbeResult[] past =
+        var endpoint = TestClusters.CreateEndpoint(1, TestMembers.Status(1, 1), 1);
+        ProbeResult[] recent =
         [
-            Reported.Past(Reported.Now, TimeSpan.FromMilliseconds(2), null, ""),
-            Reported.Past(Reported.Now, TimeSpan.FromMilliseconds(120), null, ""),
-            Reported.Past(Reported.Now, TimeSpan.FromSeconds(5), FailureReason.Timeout, "no response"),
+            TestClusters.CreateResult(TestClusters.Now, TimeSpan.FromMilliseconds(2), null, ""),
+            TestClusters.CreateResult(TestClusters.Now, TimeSpan.FromMilliseconds(120), null, ""),
+            TestClusters.CreateResult(TestClusters.Now, TimeSpan.FromSeconds(5), FailureReason.Timeout, "no response"),
         ];
-        var page = Page(Diagnosis.Of(Reported.Cluster([endpoint with
+        var page = RenderPage(Diagnosis.Diagnose(TestClusters.CreateState([endpoint with
         {
-            Operations = [.. endpoint.Operations.Select(o => o with { Recent = past })],
+            Operations = [.. endpoint.Operations.Select(o => o with { RecentResults = recent })],
         }])));
 
         page.Should()
@@ -74,18 +75,19 @@ public sealed class StatusPageTests
 
     /// <summary>The fleet has 50 clusters: 49 healthy ones with five members each, and one that is unhealthy.</summary>
     [Fact]
-    public void Of_many_clusters_the_sick_come_first_and_the_healthy_are_folded()
+    public void Overview_shows_unhealthy_clusters_first_and_collapses_healthy_ones()
     {
-        var past = Enumerable.Range(0, 60).Select(_ => Reported.Past(Reported.Now, TimeSpan.FromMilliseconds(2), null, "")).ToList();
-        var healthy = Reported.Cluster(
-            [.. Enumerable.Range(1, 5).Select(i => Remembering(Reported.Endpoint(i, Told.Status((ulong)i, 1), 5)))]);
-        var rounds = new WatchedRounds();
-        rounds.Watch(Reported.Healthy());
-        rounds.Watch(Reported.HungLeader(), 20);
-        var stories = Enumerable.Range(1, 50).Select(
-            i => Named(i == 30 ? Reported.HungLeader() : healthy, $"c{i}", i == 30 ? rounds : null));
+        var recent = Enumerable.Range(0, 60)
+            .Select(_ => TestClusters.CreateResult(TestClusters.Now, TimeSpan.FromMilliseconds(2), null, "")).ToList();
+        var healthy = TestClusters.CreateState(
+            [.. Enumerable.Range(1, 5).Select(i => WithRecentProbes(TestClusters.CreateEndpoint(i, TestMembers.Status((ulong)i, 1), 5)))]);
+        var recorder = new HistoryRecorder();
+        recorder.Record(TestClusters.Healthy());
+        recorder.Record(TestClusters.HungLeader(), 20);
+        var states = Enumerable.Range(1, 50).Select(
+            i => WithName(i == 30 ? TestClusters.HungLeader() : healthy, $"c{i}", i == 30 ? recorder : null));
 
-        var page = new StatusPage("1.0.0", "/metrics").Of([.. stories], null, "")!;
+        var page = new StatusPageRenderer("1.0.0", "/metrics").Render([.. states], null, "")!;
 
         System.Text.Encoding.UTF8.GetByteCount(page).Should().BeLessThan(300_000);
         page.Should().Contain("<title>PROBLEM: c30 - ").And.Contain("49 of 50 clusters are healthy.");
@@ -95,46 +97,47 @@ public sealed class StatusPageTests
         page.Split("<section").Should().HaveCount(2, "only the unhealthy cluster is shown in full");
         page.Should().Contain("href=\"?cluster=c7\"");
 
-        EndpointSnapshot Remembering(EndpointSnapshot endpoint) =>
-            endpoint with { Operations = [.. endpoint.Operations.Select(o => o with { Recent = past })] };
+        EndpointSnapshot WithRecentProbes(EndpointSnapshot endpoint) =>
+            endpoint with { Operations = [.. endpoint.Operations.Select(o => o with { RecentResults = recent })] };
 
-        static Round Named(Round report, string name, WatchedRounds? rounds) =>
-            Diagnosis.Of(report with { Probes = report.Probes with { Name = name }, Incidents = rounds?.History.Incidents ?? [] });
+        static ClusterState WithName(ClusterState baseState, string name, HistoryRecorder? recorder) =>
+            Diagnosis.Diagnose(
+                baseState with { Probes = baseState.Probes with { Name = name }, Incidents = recorder?.History.Incidents ?? [] });
     }
 
     [Fact]
-    public void What_clients_feel_stands_before_its_cause_and_nothing_of_it_is_folded()
+    public void Findings_list_client_impact_before_its_cause_and_are_not_collapsed()
     {
-        var rounds = new WatchedRounds();
-        rounds.Watch(Reported.Healthy());
-        rounds.Watch(WatchedRounds.Down(leader: 0, 1, 2), 10);
-        var status = Diagnosis.Of(WatchedRounds.Down(leader: 0, 1, 2));
+        var recorder = new HistoryRecorder();
+        recorder.Record(TestClusters.Healthy());
+        recorder.Record(HistoryRecorder.CreateCluster(leader: 0, 1, 2), 10);
+        var state = Diagnosis.Diagnose(HistoryRecorder.CreateCluster(leader: 0, 1, 2));
 
-        var page = Page(status with { Incidents = rounds.History.Incidents });
+        var page = RenderPage(state with { Incidents = recorder.History.Incidents });
 
         var list = page[page.IndexOf("<ul class=\"findings", StringComparison.Ordinal)..page.IndexOf("</ul>", StringComparison.Ordinal)];
         list.Should().NotContain("<details");
         new[] { "writes fail on all endpoints", "quorum lost", "m1:2379 (m1) is down" }
-            .Select(what => list.IndexOf(what, StringComparison.Ordinal)).Should().BeInAscendingOrder().And.OnlyContain(at => at > 0);
+            .Select(text => list.IndexOf(text, StringComparison.Ordinal)).Should().BeInAscendingOrder().And.OnlyContain(at => at > 0);
         page.Should().Contain("<div class=\"drawing\"");
     }
 
     [Fact]
-    public void What_to_do_now_stands_right_under_its_finding()
+    public void Recommended_action_appears_directly_under_its_finding()
     {
-        var status = Diagnosis.Of(Reported.HungLeader());
-        var other = status.Findings[0] with { Step = status.FirstStep! with { Text = "check <m1>" } };
+        var state = Diagnosis.Diagnose(TestClusters.HungLeader());
+        var other = state.Findings[0] with { Step = state.FirstStep! with { Text = "check <m1>" } };
 
-        var page = System.Net.WebUtility.HtmlDecode(Page(status with { Findings = [other, .. status.Findings.Skip(1)] }));
+        var page = System.Net.WebUtility.HtmlDecode(RenderPage(state with { Findings = [other, .. state.Findings.Skip(1)] }));
 
-        page.Should().Contain($"<p class=\"now\"><strong>Do now:</strong> {status.FirstStep!.Text}</p>")
+        page.Should().Contain($"<p class=\"now\"><strong>Do now:</strong> {state.FirstStep!.Text}</p>")
             .And.Contain($"{other.Text}<p class=\"now\"><strong>Then:</strong> check <m1></p>");
     }
 
     [Fact]
-    public void Sick_endpoints_come_first_and_whole_and_healthy_ones_are_a_line_that_unfolds()
+    public void Unhealthy_endpoints_are_listed_first_and_expanded()
     {
-        var page = Page(Diagnosis.Of(WatchedRounds.Down(leader: 1, 3)));
+        var page = RenderPage(Diagnosis.Diagnose(HistoryRecorder.CreateCluster(leader: 1, 3)));
 
         page.Split("<details class=\"endpoint ").Skip(1).Select(card => card[..card.IndexOf('>', StringComparison.Ordinal)])
             .Should().Equal(
@@ -144,14 +147,14 @@ public sealed class StatusPageTests
 
     /// <summary>Two durations that differ by a few seconds would be confusing.</summary>
     [Fact]
-    public void For_how_long_is_said_once()
+    public void Page_shows_only_one_incident_duration()
     {
-        var rounds = new WatchedRounds();
-        rounds.Watch(Reported.Healthy(), 3);
-        rounds.Write(5, FailureReason.Timeout);
-        rounds.Watch(Reported.HungLeader(), 30);
+        var recorder = new HistoryRecorder();
+        recorder.Record(TestClusters.Healthy(), 3);
+        recorder.ReportPut(5, FailureReason.Timeout);
+        recorder.Record(TestClusters.HungLeader(), 30);
 
-        var page = Page(Diagnosis.Of(Reported.HungLeader()) with { Incidents = rounds.History.Incidents });
+        var page = RenderPage(Diagnosis.Diagnose(TestClusters.HungLeader()) with { Incidents = recorder.History.Incidents });
 
         page.Should().Contain("have failed for 38 s");
         System.Text.RegularExpressions.Regex.Matches(page, "for ([0-9]+ s)\\b").Select(m => m.Groups[1].Value).Distinct()
@@ -160,47 +163,49 @@ public sealed class StatusPageTests
     }
 
     [Fact]
-    public void The_bars_stand_on_an_axis_of_time()
+    public void Latency_strip_has_a_time_axis()
     {
-        var endpoint = Reported.Endpoint(1, Told.Status(1, 1), 1);
-        ProbeResult[] past =
+        var endpoint = TestClusters.CreateEndpoint(1, TestMembers.Status(1, 1), 1);
+        ProbeResult[] recent =
         [
-            .. Enumerable.Range(0, OperationState.Remembered)
-                .Select(i => Reported.Past(Reported.Now.AddSeconds(5 * i), TimeSpan.FromMilliseconds(2), null, "")),
+            .. Enumerable.Range(0, OperationState.MaxRecentResults)
+                .Select(i => TestClusters.CreateResult(TestClusters.Now.AddSeconds(5 * i), TimeSpan.FromMilliseconds(2), null, "")),
         ];
 
-        var page = Page(Diagnosis.Of(Reported.Cluster([endpoint with
+        var page = RenderPage(Diagnosis.Diagnose(TestClusters.CreateState([endpoint with
         {
-            Operations = [.. endpoint.Operations.Select(o => o with { Recent = past })],
+            Operations = [.. endpoint.Operations.Select(o => o with { RecentResults = recent })],
         }])));
 
         page.Should().Contain(">03:04:55</text>").And.Contain("<text x=\"48\" y=\"37\">03:01</text>").And.Contain(">03:03</text>");
     }
 
     [Fact]
-    public void A_state_has_the_colour_of_its_alert() =>
-        Page(Diagnosis.Of(WatchedRounds.Down(leader: 2, 1))).Should().Contain("<span class=\"badge warning\">unreachable</span>");
+    public void State_badge_has_the_color_of_its_alert_severity() =>
+        RenderPage(Diagnosis.Diagnose(HistoryRecorder.CreateCluster(leader: 2, 1))).Should()
+            .Contain("<span class=\"badge warning\">unreachable</span>");
 
     [Theory]
-    [InlineData(OperationState.Remembered, "03:00:00 or earlier")]
-    [InlineData(OperationState.Remembered - 1, "03:00:00")]
-    public void Of_failures_the_first_may_be_older_than_what_is_remembered(int failures, string first)
+    [InlineData(OperationState.MaxRecentResults, "03:00:00 or earlier")]
+    [InlineData(OperationState.MaxRecentResults - 1, "03:00:00")]
+    public void First_failure_is_marked_or_earlier_when_all_retained_probes_failed(int failures, string expectedFirst)
     {
-        var endpoint = Reported.Endpoint(1, Told.Status(1, 1), 1);
-        List<ProbeResult> past =
+        var endpoint = TestClusters.CreateEndpoint(1, TestMembers.Status(1, 1), 1);
+        List<ProbeResult> recent =
         [
             .. Enumerable.Range(0, failures)
-                .Select(i => Reported.Past(Reported.Now.AddSeconds(i), TimeSpan.FromSeconds(5), FailureReason.Timeout, "no response")),
+                .Select(i => TestClusters.CreateResult(
+                    TestClusters.Now.AddSeconds(i), TimeSpan.FromSeconds(5), FailureReason.Timeout, "no response")),
         ];
 
-        var page = Page(Diagnosis.Of(Reported.Cluster([endpoint with
+        var page = RenderPage(Diagnosis.Diagnose(TestClusters.CreateState([endpoint with
         {
-            Operations = [.. endpoint.Operations.Select(o => o with { Recent = past })],
+            Operations = [.. endpoint.Operations.Select(o => o with { RecentResults = recent })],
         }])));
 
-        page.Should().Contain($"<td data-of=\"First (UTC)\">{first}</td>");
+        page.Should().Contain($"<td data-of=\"First (UTC)\">{expectedFirst}</td>");
     }
 
-    private static string Page(Round status, string configuration = "clusters: []") =>
-        new StatusPage("1.0.0", "/metrics").Of([status], null, configuration)!;
+    private static string RenderPage(ClusterState state, string configuration = "clusters: []") =>
+        new StatusPageRenderer("1.0.0", "/metrics").Render([state], null, configuration)!;
 }

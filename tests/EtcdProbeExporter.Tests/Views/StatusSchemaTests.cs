@@ -28,7 +28,7 @@ public sealed class StatusSchemaTests
         ["events"] = ("Timeline events: output of GET /api/v1/events", typeof(EventsDocument), HistoryJsonContext.Default.Options),
     };
 
-    private static readonly Dictionary<Type, string> Named = new()
+    private static readonly Dictionary<Type, string> DefinitionNames = new()
     {
         [typeof(ClusterDocument)] = "cluster",
         [typeof(EndpointDocument)] = "endpoint",
@@ -42,7 +42,7 @@ public sealed class StatusSchemaTests
         [typeof(TimelineEvent)] = "event",
     };
 
-    private static readonly JsonSerializerOptions Readable = new()
+    private static readonly JsonSerializerOptions OutputOptions = new()
     {
         WriteIndented = true,
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
@@ -52,10 +52,10 @@ public sealed class StatusSchemaTests
     [InlineData("status")]
     [InlineData("incidents")]
     [InlineData("events")]
-    public void The_documented_schema_is_the_one_of_what_is_written(string document)
+    public void Documented_schema_matches_the_serialized_types(string document)
     {
         var path = Path.Combine(Repository.Root, "docs", $"{document}.schema.json");
-        var schema = Schema(document).ToJsonString(Readable) + "\n";
+        var schema = GenerateSchema(document).ToJsonString(OutputOptions) + "\n";
         if (Environment.GetEnvironmentVariable("UPDATE_REFERENCE") == "1")
         {
             File.WriteAllText(path, schema);
@@ -68,15 +68,15 @@ public sealed class StatusSchemaTests
     [InlineData("status")]
     [InlineData("incidents")]
     [InlineData("events")]
-    public void Everything_in_it_is_explained(string document) =>
-        Properties(Schema(document)).Where(p => p.Schema["description"] is null).Select(p => p.Name).Should().BeEmpty();
+    public void Every_schema_property_has_a_description(string document) =>
+        GetProperties(GenerateSchema(document)).Where(p => p.Schema["description"] is null).Select(p => p.Name).Should().BeEmpty();
 
-    private static JsonObject Schema(string document)
+    private static JsonObject GenerateSchema(string document)
     {
-        var (title, documented, options) = Documents[document];
+        var (title, documentType, options) = Documents[document];
         var definitions = new JsonObject();
         var root = options.GetJsonSchemaAsNode(
-            documented, new JsonSchemaExporterOptions
+            documentType, new JsonSchemaExporterOptions
             {
                 TreatNullObliviousAsNonNullable = true,
                 TransformSchemaNode = (context, node) => Transform(context, node, definitions),
@@ -106,40 +106,40 @@ public sealed class StatusSchemaTests
 
         // The schema exporter marks get-only properties as nullable even when they are not.
         if (context.PropertyInfo is { Set: null, IsGetNullable: false, DeclaringType.Namespace: "EtcdProbeExporter.Views" }
-            && node is JsonObject certain && certain["type"] is JsonArray types)
+            && node is JsonObject nonNullable && nonNullable["type"] is JsonArray types)
         {
-            certain["type"] = types[0]!.DeepClone();
+            nonNullable["type"] = types[0]!.DeepClone();
         }
 
         // Get-only properties cannot be declared required. The excluded ones stay optional because older releases lack them.
-        if (context.TypeInfo.Properties is [_, ..] all && all.All(p => p.Set is null) && node is JsonObject written)
+        if (context.TypeInfo.Properties is [_, ..] properties && properties.All(p => p.Set is null) && node is JsonObject getOnlyObject)
         {
-            var always = all.Select(p => p.Name).Except(["incident", "first_step", "upgrade"]);
-            written["required"] = new JsonArray([.. always.Select(required => (JsonNode)required)]);
+            var requiredNames = properties.Select(p => p.Name).Except(["incident", "first_step", "upgrade"]);
+            getOnlyObject["required"] = new JsonArray([.. requiredNames.Select(required => (JsonNode)required)]);
         }
 
-        if (Named.TryGetValue(type, out var name))
+        if (DefinitionNames.TryGetValue(type, out var name))
         {
-            if (node is JsonObject whole && whole.ContainsKey("properties"))
+            if (node is JsonObject definition && definition.ContainsKey("properties"))
             {
-                Describe(whole, DescriptionOf(type));
-                definitions[name] = whole.DeepClone();
+                AddDescription(definition, GetDescription(type));
+                definitions[name] = definition.DeepClone();
             }
 
             var reference = new JsonObject { ["$ref"] = $"#/$defs/{name}" };
-            Describe(reference, DescriptionOf(context.PropertyInfo?.AttributeProvider));
+            AddDescription(reference, GetDescription(context.PropertyInfo?.AttributeProvider));
             return reference;
         }
 
         if (node is JsonObject property)
         {
-            Describe(property, DescriptionOf(context.PropertyInfo?.AttributeProvider));
+            AddDescription(property, GetDescription(context.PropertyInfo?.AttributeProvider));
         }
 
         return node;
     }
 
-    private static void Describe(JsonObject schema, string? description)
+    private static void AddDescription(JsonObject schema, string? description)
     {
         if (description is not null && !schema.ContainsKey("description"))
         {
@@ -147,15 +147,15 @@ public sealed class StatusSchemaTests
         }
     }
 
-    private static string? DescriptionOf(ICustomAttributeProvider? described) =>
-        described?.GetCustomAttributes(typeof(DescriptionAttribute), false).Cast<DescriptionAttribute>().SingleOrDefault()?.Description;
+    private static string? GetDescription(ICustomAttributeProvider? provider) =>
+        provider?.GetCustomAttributes(typeof(DescriptionAttribute), false).Cast<DescriptionAttribute>().SingleOrDefault()?.Description;
 
-    private static IEnumerable<(string Name, JsonObject Schema)> Properties(JsonNode? node) => node switch
+    private static IEnumerable<(string Name, JsonObject Schema)> GetProperties(JsonNode? node) => node switch
     {
         JsonObject o =>
-            (o["properties"] is JsonObject own ? own.Select(p => (p.Key, p.Value!.AsObject())) : [])
-            .Concat(o.SelectMany(p => Properties(p.Value))),
-        JsonArray a => a.SelectMany(Properties),
+            (o["properties"] is JsonObject declared ? declared.Select(p => (p.Key, p.Value!.AsObject())) : [])
+            .Concat(o.SelectMany(p => GetProperties(p.Value))),
+        JsonArray a => a.SelectMany(GetProperties),
         _ => [],
     };
 }

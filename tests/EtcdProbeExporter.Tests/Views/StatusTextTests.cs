@@ -9,12 +9,12 @@ using EtcdProbeExporter.Views;
 
 namespace EtcdProbeExporter.Tests.Views;
 
-public sealed class StatusTextTests
+public sealed class StatusTextFormatterTests
 {
     [Fact]
-    public void A_hung_leader_reads_like_this()
+    public void Hung_leader_matches_expected_text()
     {
-        StatusText.Of(Diagnosis.Of(Reported.HungLeader()), colour: false).Should().Be(
+        StatusTextFormatter.Format(Diagnosis.Diagnose(TestClusters.HungLeader()), useColor: false).Should().Be(
             """
             prod: m1 cannot write its WAL to disk. Writes through m1 have failed for 5 s.
               The cluster is still writable.
@@ -53,38 +53,40 @@ public sealed class StatusTextTests
     /// their findings.
     /// </summary>
     [Fact]
-    public void A_first_step_that_spares_the_quorum_leads_to_the_runbook_of_its_finding()
+    public void First_step_that_protects_quorum_links_to_the_runbook_of_its_finding()
     {
-        var round = Diagnosis.Of(Reported.Cluster(
-            Reported.Healthy().Probes.Endpoints,
-            verdicts: [(2, EndpointState.WriteStalled, StallSite.Log), (3, EndpointState.WriteStalled, StallSite.Log)]));
+        var state = Diagnosis.Diagnose(TestClusters.CreateState(
+            TestClusters.Healthy().Probes.Endpoints,
+            stateOverrides: [(2, EndpointState.WriteStalled, StallLocation.Log), (3, EndpointState.WriteStalled, StallLocation.Log)]));
 
-        round.FirstStep!.Cause.Should().Be(EndpointCauses.CutFromClients);
-        StatusText.Of(round, colour: false).Should().Contain("runbook: etcd-probe-exporter runbook EtcdEndpointWriteStalled");
+        state.FirstStep!.Cause.Should().Be(EndpointCauses.PartitionedFromClients);
+        StatusTextFormatter.Format(state, useColor: false).Should()
+            .Contain("runbook: etcd-probe-exporter runbook EtcdEndpointWriteStalled");
     }
 
     /// <summary>Puts are rarely attempted during an alarm, so the last result is an outdated success.</summary>
     [Fact]
-    public void Under_an_alarm_no_latency_stands_where_writes_are_refused() =>
-        FactTable.OfProbes(Reported.Cluster([Reported.Endpoint(1, Told.Status(1, 1))], verdicts: (1, EndpointState.NoSpace, null)))
-            .Rows[0][3].Should().Be(new Fact("rejected", Severity.Critical));
+    public void Put_column_shows_rejected_during_an_alarm() =>
+        EndpointTable.CreateProbeTable(TestClusters.CreateState(
+            [TestClusters.CreateEndpoint(1, TestMembers.Status(1, 1))], stateOverrides: (1, EndpointState.NoSpace, null)))
+            .Rows[0][3].Should().Be(new TableCell("rejected", Severity.Critical));
 
     [Fact]
-    public void Colour_adds_nothing_but_escape_sequences()
+    public void Colored_output_differs_only_by_escape_sequences()
     {
-        var status = Diagnosis.Of(Reported.HungLeader());
-        var plain = StatusText.Of(status, colour: false);
-        var painted = StatusText.Of(status, colour: true);
+        var status = Diagnosis.Diagnose(TestClusters.HungLeader());
+        var plain = StatusTextFormatter.Format(status, useColor: false);
+        var colored = StatusTextFormatter.Format(status, useColor: true);
 
-        painted.Should().Contain("\e[31mwrite_stalled\e[0m");
-        System.Text.RegularExpressions.Regex.Replace(painted, "\e\\[[0-9]+m", "").Should().Be(plain);
+        colored.Should().Contain("\e[31mwrite_stalled\e[0m");
+        System.Text.RegularExpressions.Regex.Replace(colored, "\e\\[[0-9]+m", "").Should().Be(plain);
         plain.Should().NotContain("\e");
     }
 
     [Fact]
-    public void A_state_has_the_colour_of_its_alert()
+    public void State_has_the_color_of_its_alert_severity()
     {
-        var text = StatusText.Of(Diagnosis.Of(WatchedRounds.Down(leader: 2, 1)), colour: true);
+        var text = StatusTextFormatter.Format(Diagnosis.Diagnose(HistoryRecorder.CreateCluster(leader: 2, 1)), useColor: true);
 
         text.Should().Contain("\e[33munreachable\e[0m").And.Contain("\e[33mWARNING \e[0m  m1:2379 (m1) is down");
     }
@@ -93,12 +95,12 @@ public sealed class StatusTextTests
     [InlineData("10.90.4.97:2379")]
     [InlineData("[2001:db8:85a3:1234:5678:8a2e:370:7334]:2379")]
     [InlineData("etcd-0.etcd-headless.a-namespace-with-a-long-name.svc.cluster.example.com:2379")]
-    public void Its_tables_fit_eighty_columns_whatever_the_names_are(string address)
+    public void Tables_fit_80_columns_with_long_addresses(string address)
     {
-        var report = Reported.HungLeader();
-        report = report with { Endpoints = [.. report.Endpoints.Select(e => e with { Probes = Real(e.Probes, address) })] };
+        var state = TestClusters.HungLeader();
+        state = state with { Endpoints = [.. state.Endpoints.Select(e => e with { Probes = WithRealisticValues(e.Probes, address) })] };
 
-        var text = StatusText.Of(Diagnosis.Of(report), colour: false);
+        var text = StatusTextFormatter.Format(Diagnosis.Diagnose(state), useColor: false);
         var tables = text[text.IndexOf("ENDPOINT", StringComparison.Ordinal)..];
 
         tables.Split('\n').Should().OnlyContain(line => line.Length <= 80);
@@ -107,9 +109,9 @@ public sealed class StatusTextTests
         string.Concat(tables.Split('\n').Select(line => line.Split(' ')[0])).Should().Contain(address, "addresses are not truncated");
     }
 
-    private static EndpointSnapshot Real(EndpointSnapshot endpoint, string address)
+    private static EndpointSnapshot WithRealisticValues(EndpointSnapshot endpoint, string address)
     {
-        var real = EndpointAddress.Parse(address, false).Address;
+        var parsedAddress = EndpointAddress.Parse(address, false).Address;
         var status = endpoint.Status! with
         {
             MemberId = ulong.MaxValue,
@@ -119,7 +121,7 @@ public sealed class StatusTextTests
             Term = 12083,
             Errors = ["memberID:1 alarm:NOSPACE"],
         };
-        return endpoint with { Address = real!, Sample = endpoint.Sample! with { Status = status } };
+        return endpoint with { Address = parsedAddress!, Sample = endpoint.Sample! with { Status = status } };
     }
 
     [Theory]
@@ -127,13 +129,13 @@ public sealed class StatusTextTests
     [InlineData(0.00951, "9.5 ms")]
     [InlineData(0.0421, "42 ms")]
     [InlineData(2.0449, "2.04 s")]
-    public void Latencies_carry_the_digits_that_matter(double seconds, string text) =>
-        Wording.Of(TimeSpan.FromSeconds(seconds)).Should().Be(text);
+    public void Latency_precision_depends_on_magnitude(double seconds, string text) =>
+        DisplayFormat.FormatLatency(TimeSpan.FromSeconds(seconds)).Should().Be(text);
 
     [Theory]
     [InlineData(0, "0 B")]
     [InlineData(999, "999 B")]
     [InlineData(20_480, "20 kB")]
     [InlineData(2_147_483_648, "2.1 GB")]
-    public void Sizes_are_written_as_etcdctl_writes_them(long bytes, string text) => Wording.OfBytes(bytes).Should().Be(text);
+    public void Sizes_are_formatted_like_etcdctl(long bytes, string text) => DisplayFormat.FormatBytes(bytes).Should().Be(text);
 }

@@ -3,38 +3,38 @@ using System.Text.RegularExpressions;
 namespace EtcdProbeExporter.Tests.Views;
 
 /// <summary>Checks that a page's elements are properly nested and closed, and extracts its text.</summary>
-internal static partial class WellFormed
+internal static partial class HtmlInspector
 {
-    private static readonly string[] Empty = ["meta", "br", "!doctype"];
+    private static readonly string[] VoidElements = ["meta", "br", "!doctype"];
 
-    public static void Check(string html)
+    public static void EnsureWellFormed(string html)
     {
-        var open = new Stack<string>();
-        foreach (Match tag in Tag().Matches(Code().Replace(html, "")))
+        var openElements = new Stack<string>();
+        foreach (Match tag in TagRegex().Matches(StyleOrScriptRegex().Replace(html, "")))
         {
-            var (isEnd, name) = (tag.Groups[1].Length > 0, tag.Groups[2].Value);
-            if (isEnd && (open.Count == 0 || open.Pop() != name))
+            var (isEndTag, name) = (tag.Groups[1].Length > 0, tag.Groups[2].Value);
+            if (isEndTag && (openElements.Count == 0 || openElements.Pop() != name))
             {
                 throw new InvalidOperationException($"</{name}> has no matching start tag: {html}");
             }
 
-            if (!isEnd && !Empty.Contains(name))
+            if (!isEndTag && !VoidElements.Contains(name))
             {
-                open.Push(name);
+                openElements.Push(name);
             }
         }
 
-        if (open.Count > 0)
+        if (openElements.Count > 0)
         {
-            throw new InvalidOperationException($"<{open.Peek()}> is not closed: {html}");
+            throw new InvalidOperationException($"<{openElements.Peek()}> is not closed: {html}");
         }
     }
 
-    public static string Text(string html) => Tag().Replace(Code().Replace(html, ""), "");
+    public static string ExtractText(string html) => TagRegex().Replace(StyleOrScriptRegex().Replace(html, ""), "");
 
     [GeneratedRegex("(?s)<(style|script)>.*?</\\1>")]
-    private static partial Regex Code();
+    private static partial Regex StyleOrScriptRegex();
 
     [GeneratedRegex("<(/?)([a-z0-9!]+)[^>]*>")]
-    private static partial Regex Tag();
+    private static partial Regex TagRegex();
 }

@@ -36,7 +36,7 @@ public sealed class ExpositionFormatTests
     [InlineData("application/openmetrics-text;version=2.0.0,text/plain;version=0.0.4;q=0.1", Text)]
     [InlineData("application/openmetrics-text;version=1.0.0;q=0,text/plain;q=0.1", Text)]
     [InlineData("application/openmetrics-text;version=1.0.0;escaping=\"x\\\"y\"", OpenMetrics)]
-    public void The_supported_format_with_the_highest_weight_wins(string accept, string contentType)
+    public void Supported_format_with_the_highest_quality_is_selected(string accept, string contentType)
     {
         var parsed = MediaTypeHeaderValue.TryParseList([accept], out var list) ? list : [];
 

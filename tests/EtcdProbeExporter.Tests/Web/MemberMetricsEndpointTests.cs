@@ -14,7 +14,7 @@ namespace EtcdProbeExporter.Tests.Web;
 public sealed class MemberMetricsEndpointTests
 {
     [Fact]
-    public async Task Body_and_content_type_pass_unchanged_and_the_wish_for_a_format_reaches_the_member()
+    public async Task Accept_header_is_forwarded_and_the_response_is_relayed_unchanged()
     {
         string? accept = null;
         await using var member = await StartAsync(async context =>
@@ -24,11 +24,11 @@ public sealed class MemberMetricsEndpointTests
             await context.Response.WriteAsync("a 1\n# EOF\n");
         });
 
-        using var answer = await AskAsync(member, headers: [("Accept", "application/openmetrics-text;q=1")]);
+        using var response = await ScrapeAsync(member, headers: [("Accept", "application/openmetrics-text;q=1")]);
 
-        answer.StatusCode.Should().Be(HttpStatusCode.OK);
-        (await answer.Content.ReadAsStringAsync()).Should().Be("a 1\n# EOF\n");
-        answer.Content.Headers.ContentType!.ToString().Should().Be("application/openmetrics-text; version=1.0.0");
+        response.StatusCode.Should().Be(HttpStatusCode.OK);
+        (await response.Content.ReadAsStringAsync()).Should().Be("a 1\n# EOF\n");
+        response.Content.Headers.ContentType!.ToString().Should().Be("application/openmetrics-text; version=1.0.0");
         accept.Should().Be("application/openmetrics-text;q=1");
     }
 
@@ -37,23 +37,23 @@ public sealed class MemberMetricsEndpointTests
     [InlineData("?cluster=other&endpoint=E")]
     [InlineData("?endpoint=E")]
     [InlineData("")]
-    public async Task Whoever_is_not_probed_cannot_be_asked(string query)
+    public async Task Unknown_cluster_or_endpoint_returns_404_without_a_fetch(string query)
     {
-        var asked = false;
+        var wasRequested = false;
         await using var member = await StartAsync(_ =>
         {
-            asked = true;
+            wasRequested = true;
             return Task.CompletedTask;
         });
 
-        using var answer = await AskAsync(member, query);
+        using var response = await ScrapeAsync(member, query);
 
-        answer.StatusCode.Should().Be(HttpStatusCode.NotFound);
-        asked.Should().BeFalse();
+        response.StatusCode.Should().Be(HttpStatusCode.NotFound);
+        wasRequested.Should().BeFalse();
     }
 
     [Fact]
-    public async Task A_redirect_is_not_followed()
+    public async Task Redirect_is_not_followed()
     {
         var followed = false;
         await using var target = await TestServer.StartAsync(_ =>
@@ -67,10 +67,10 @@ public sealed class MemberMetricsEndpointTests
             return Task.CompletedTask;
         });
 
-        using var answer = await AskAsync(member);
+        using var response = await ScrapeAsync(member);
 
-        answer.StatusCode.Should().Be(HttpStatusCode.BadGateway);
-        (await answer.Content.ReadAsStringAsync()).Should().Contain("returned HTTP 302");
+        response.StatusCode.Should().Be(HttpStatusCode.BadGateway);
+        (await response.Content.ReadAsStringAsync()).Should().Contain("returned HTTP 302");
         followed.Should().BeFalse();
     }
 
@@ -82,22 +82,22 @@ public sealed class MemberMetricsEndpointTests
     [InlineData(
         "application/vnd.google.protobuf; proto=io.prometheus.client.MetricFamily; encoding=delimited",
         "application/vnd.google.protobuf; proto=io.prometheus.client.MetricFamily; encoding=delimited")]
-    public async Task Only_a_type_of_metrics_is_passed_on(string said, string passedOn)
+    public async Task Non_metrics_content_type_is_replaced_with_plain_text(string memberContentType, string expected)
     {
         await using var member = await StartAsync(async context =>
         {
-            context.Response.ContentType = said;
+            context.Response.ContentType = memberContentType;
             await context.Response.WriteAsync("<script>alert(1)</script>");
         });
 
-        using var answer = await AskAsync(member);
+        using var response = await ScrapeAsync(member);
 
-        answer.StatusCode.Should().Be(HttpStatusCode.OK);
-        answer.Content.Headers.NonValidated["Content-Type"].ToString().Should().Be(passedOn);
+        response.StatusCode.Should().Be(HttpStatusCode.OK);
+        response.Content.Headers.NonValidated["Content-Type"].ToString().Should().Be(expected);
     }
 
     [Fact]
-    public async Task No_trace_context_reaches_the_member_and_no_encoding_is_asked_for_but_one_that_comes_is_told()
+    public async Task Fetch_sends_no_trace_or_encoding_headers_and_relays_the_content_encoding()
     {
         IHeaderDictionary? sent = null;
         await using var member = await StartAsync(async context =>
@@ -108,43 +108,43 @@ public sealed class MemberMetricsEndpointTests
         });
 
         using var activity = new System.Diagnostics.Activity("scrape").Start();
-        using var answer = await AskAsync(member);
+        using var response = await ScrapeAsync(member);
 
         sent.Should().NotContainKeys("traceparent", "Request-Id", "Accept-Encoding");
-        answer.Content.Headers.ContentEncoding.Should().Equal("gzip");
-        (await answer.Content.ReadAsByteArrayAsync()).Should().Equal(0x1f, 0x8b);
+        response.Content.Headers.ContentEncoding.Should().Equal("gzip");
+        (await response.Content.ReadAsByteArrayAsync()).Should().Equal(0x1f, 0x8b);
     }
 
     [Fact]
-    public async Task A_body_of_many_blocks_arrives_whole()
+    public async Task Large_body_is_relayed_completely()
     {
         var body = new byte[3_000_001];
         new Random(1).NextBytes(body);
         await using var member = await StartAsync(context => context.Response.Body.WriteAsync(body).AsTask());
 
-        using var answer = await AskAsync(member);
+        using var response = await ScrapeAsync(member);
 
-        (await answer.Content.ReadAsByteArrayAsync()).Should().Equal(body);
+        (await response.Content.ReadAsByteArrayAsync()).Should().Equal(body);
     }
 
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public async Task Too_much_never_looks_like_a_whole_body(bool told)
+    public async Task Oversized_body_fails_the_scrape(bool hasContentLength)
     {
         await using var member = await StartAsync(async context =>
         {
-            context.Response.ContentLength = told ? 20 << 20 : null;
+            context.Response.ContentLength = hasContentLength ? 20 << 20 : null;
             await FloodAsync(context, 20);
         });
 
-        await FailsAsync(member, toldByStatus: told);
+        await AssertScrapeFailsAsync(member, expectErrorStatus: hasContentLength);
     }
 
     [Theory]
     [InlineData(4, true)]
     [InlineData(1 << 20, false)]
-    public async Task A_body_that_breaks_off_never_looks_like_a_whole_one(int sent, bool toldByStatus)
+    public async Task Truncated_body_fails_the_scrape(int sent, bool expectErrorStatus)
     {
         await using var member = await StartAsync(async context =>
         {
@@ -154,11 +154,11 @@ public sealed class MemberMetricsEndpointTests
             context.Abort();
         });
 
-        await FailsAsync(member, toldByStatus);
+        await AssertScrapeFailsAsync(member, expectErrorStatus);
     }
 
     [Fact]
-    public async Task A_body_that_stands_still_never_looks_like_a_whole_one()
+    public async Task Stalled_body_aborts_the_connection()
     {
         var hang = new TaskCompletionSource();
         await using var member = await StartAsync(async context =>
@@ -167,7 +167,7 @@ public sealed class MemberMetricsEndpointTests
             await hang.Task;
         });
 
-        await FailsAsync(member, toldByStatus: false, ("X-Prometheus-Scrape-Timeout-Seconds", "1"));
+        await AssertScrapeFailsAsync(member, expectErrorStatus: false, ("X-Prometheus-Scrape-Timeout-Seconds", "1"));
         hang.SetResult();
     }
 
@@ -176,28 +176,30 @@ public sealed class MemberMetricsEndpointTests
     /// member's response.
     /// </summary>
     [Fact]
-    public async Task A_block_that_the_scraper_takes_too_slowly_is_followed_by_no_other_answer()
+    public async Task Timeout_while_writing_to_a_slow_scraper_aborts_the_connection()
     {
         await using var member = await StartAsync(context => context.Response.WriteAsync("a 1\n"));
 
-        await FailsAsync(member, toldByStatus: false, static way => new HeldUp(way), ("X-Prometheus-Scrape-Timeout-Seconds", "1"));
+        await AssertScrapeFailsAsync(member, expectErrorStatus: false, static wrapBody =>
+            new BlockingStream(wrapBody), ("X-Prometheus-Scrape-Timeout-Seconds", "1"));
     }
 
-    private static Task FailsAsync(WebApplication member, bool toldByStatus, params (string Name, string Value)[] headers) =>
-        FailsAsync(member, toldByStatus, static way => way, headers);
+    private static Task AssertScrapeFailsAsync(
+        WebApplication member, bool expectErrorStatus, params (string Name, string Value)[] headers) =>
+        AssertScrapeFailsAsync(member, expectErrorStatus, static wrapBody => wrapBody, headers);
 
-    private static async Task FailsAsync(
-        WebApplication member, bool toldByStatus, Func<Stream, Stream> way, params (string Name, string Value)[] headers)
+    private static async Task AssertScrapeFailsAsync(
+        WebApplication member, bool expectErrorStatus, Func<Stream, Stream> wrapBody, params (string Name, string Value)[] headers)
     {
-        var asking = () => AskAsync(member, way: way, headers: headers);
-        if (toldByStatus)
+        var scrape = () => ScrapeAsync(member, wrapBody: wrapBody, headers: headers);
+        if (expectErrorStatus)
         {
-            using var answer = await asking();
-            answer.StatusCode.Should().Be(HttpStatusCode.BadGateway);
+            using var response = await scrape();
+            response.StatusCode.Should().Be(HttpStatusCode.BadGateway);
         }
         else
         {
-            await asking.Should().ThrowAsync<HttpRequestException>("the connection is aborted in the middle of the body");
+            await scrape.Should().ThrowAsync<HttpRequestException>("the connection is aborted in the middle of the body");
         }
     }
 
@@ -218,16 +220,16 @@ public sealed class MemberMetricsEndpointTests
     }
 
     [Fact]
-    public async Task A_member_that_hangs_is_given_up_before_the_scraper_gives_up()
+    public async Task Hung_member_returns_504_before_the_scrape_timeout()
     {
         var hang = new TaskCompletionSource();
         await using var member = await StartAsync(_ => hang.Task);
 
-        using var answer = await AskAsync(member, headers: [("X-Prometheus-Scrape-Timeout-Seconds", "1")]);
+        using var response = await ScrapeAsync(member, headers: [("X-Prometheus-Scrape-Timeout-Seconds", "1")]);
 
         hang.SetResult();
-        answer.StatusCode.Should().Be(HttpStatusCode.GatewayTimeout);
-        (await answer.Content.ReadAsStringAsync()).Should().Contain("timed out after 0.75 s");
+        response.StatusCode.Should().Be(HttpStatusCode.GatewayTimeout);
+        (await response.Content.ReadAsStringAsync()).Should().Contain("timed out after 0.75 s");
     }
 
     [Theory]
@@ -238,22 +240,22 @@ public sealed class MemberMetricsEndpointTests
     [InlineData("x", 10)]
     [InlineData("1e9", 10)]
     [InlineData("3599", 120)]
-    public void The_scrapers_timeout_bounds_ours(string header, double seconds) =>
-        MemberMetricsEndpoint.TimeoutOf(header).Should().Be(TimeSpan.FromSeconds(seconds));
+    public void Fetch_timeout_is_derived_from_the_scrape_timeout_header(string header, double seconds) =>
+        MemberMetricsEndpoint.GetTimeout(header).Should().Be(TimeSpan.FromSeconds(seconds));
 
-    private static async Task<HttpResponseMessage> AskAsync(
+    private static async Task<HttpResponseMessage> ScrapeAsync(
         WebApplication member,
         string query = "?cluster=c&endpoint=E",
-        Func<Stream, Stream>? way = null,
+        Func<Stream, Stream>? wrapBody = null,
         params (string Name, string Value)[] headers)
     {
         var address = new Uri(member.Services.GetRequiredService<IServer>().Features.Get<IServerAddressesFeature>()!.Addresses.First());
         var endpoint = new EndpointAddress("http", address.Host, address.Port);
         var cluster = new ClusterConfiguration { Name = "c", Endpoints = [endpoint] };
-        var sut = new MemberMetricsEndpoint(ShownExporter.Probing(cluster));
+        var sut = new MemberMetricsEndpoint(FakeExporter.ForCluster(cluster));
         await using var exporter = await StartAsync(context =>
         {
-            context.Response.Body = way?.Invoke(context.Response.Body) ?? context.Response.Body;
+            context.Response.Body = wrapBody?.Invoke(context.Response.Body) ?? context.Response.Body;
             return sut.HandleAsync(context);
         });
         using var http = new HttpClient
@@ -282,15 +284,15 @@ public sealed class MemberMetricsEndpointTests
     }
 
     /// <summary>A stream whose first write blocks until it is canceled.</summary>
-    private sealed class HeldUp(Stream inner) : MemoryStream
+    private sealed class BlockingStream(Stream inner) : MemoryStream
     {
-        private bool _wasHeld;
+        private bool _hasBlocked;
 
         public override async ValueTask WriteAsync(ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken = default)
         {
-            if (!_wasHeld)
+            if (!_hasBlocked)
             {
-                _wasHeld = true;
+                _hasBlocked = true;
                 await Task.Delay(Timeout.Infinite, cancellationToken);
             }
 

@@ -26,16 +26,16 @@ public sealed class MetricsEndpointTests : IAsyncLifetime, IDisposable
         var table = new MetricTable<int>()
             .Counter("requests_total", "Help with a ü.", ["n"], count => Enumerable.Range(0, count).Select(n => new Sample(0, $"{n}")))
             .Histogram("latency_seconds", "Help.", [0.5, 1, 25], ["role"], _ => [new Sample(0.7, "5")]);
-        new SubjectSeries<int>(_registry.Add(table)).Count(3000);
+        new SeriesSet<int>(_registry.Register(table)).Record(3000);
     }
 
     public async Task InitializeAsync()
     {
-        var errors = new InternalErrors(TimeProvider.System, _log);
-        var history = new History(TimeProvider.System, null);
+        var errors = new InternalErrorReporter(TimeProvider.System, _log);
+        var history = new HistoryStore(TimeProvider.System, null);
         var metrics = new MetricsEndpoint(_registry, () => _refresh(), errors);
         _server = await TestServer.StartAsync(app =>
-            new Routes(new WebConfiguration(), new ShownExporter(), history, metrics, errors).Map(app));
+            new Routes(new WebConfiguration(), new FakeExporter(), history, metrics, errors).Map(app));
         _client.BaseAddress = _server.Address;
     }
 
@@ -44,13 +44,13 @@ public sealed class MetricsEndpointTests : IAsyncLifetime, IDisposable
     public void Dispose() => _client.Dispose();
 
     [Fact]
-    public async Task A_scrape_is_text_and_comes_in_blocks()
+    public async Task Default_scrape_returns_chunked_plain_text()
     {
         using var response = await _client.GetAsync("/metrics");
 
         response.StatusCode.Should().Be(HttpStatusCode.OK);
-        Header(response, "Content-Type").Should().Be("text/plain; version=0.0.4; charset=utf-8");
-        Header(response, "Vary").Should().Be("Accept, Accept-Encoding");
+        GetHeader(response, "Content-Type").Should().Be("text/plain; version=0.0.4; charset=utf-8");
+        GetHeader(response, "Vary").Should().Be("Accept, Accept-Encoding");
         response.Content.Headers.ContentEncoding.Should().BeEmpty();
         var body = await response.Content.ReadAsByteArrayAsync();
         response.Headers.TransferEncodingChunked.Should().BeTrue();
@@ -58,20 +58,20 @@ public sealed class MetricsEndpointTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
-    public async Task Gzip_is_sent_to_those_who_ask_and_holds_the_same_body()
+    public async Task Gzip_response_decompresses_to_the_plain_body()
     {
         var plain = await _client.GetByteArrayAsync("/metrics");
 
         using var response = await SendAsync(HttpMethod.Get, ("Accept-Encoding", "gzip"));
 
         response.Content.Headers.ContentEncoding.Should().Equal("gzip");
-        Header(response, "Content-Type").Should().Be("text/plain; version=0.0.4; charset=utf-8");
-        Header(response, "Vary").Should().Be("Accept, Accept-Encoding");
+        GetHeader(response, "Content-Type").Should().Be("text/plain; version=0.0.4; charset=utf-8");
+        GetHeader(response, "Vary").Should().Be("Accept, Accept-Encoding");
         var compressed = await response.Content.ReadAsByteArrayAsync();
         compressed.Length.Should().BeLessThan(plain.Length / 4);
-        var unpacked = new MemoryStream();
-        await new GZipStream(new MemoryStream(compressed), CompressionMode.Decompress).CopyToAsync(unpacked);
-        unpacked.ToArray().Should().Equal(plain);
+        var decompressed = new MemoryStream();
+        await new GZipStream(new MemoryStream(compressed), CompressionMode.Decompress).CopyToAsync(decompressed);
+        decompressed.ToArray().Should().Equal(plain);
     }
 
     /// <summary>The cases follow RFC 9110, section 12.5.3.</summary>
@@ -89,7 +89,7 @@ public sealed class MetricsEndpointTests : IAsyncLifetime, IDisposable
     [InlineData("*;q=0", false)]
     [InlineData("gzip;q=0.5, identity", false)]
     [InlineData("gzip, identity;q=0.5", true)]
-    public async Task Gzip_is_sent_when_it_is_asked_for(string accepted, bool expected)
+    public async Task Gzip_is_negotiated_from_Accept_Encoding(string accepted, bool expected)
     {
         using var response = await SendAsync(HttpMethod.Get, ("Accept-Encoding", accepted));
 
@@ -99,18 +99,18 @@ public sealed class MetricsEndpointTests : IAsyncLifetime, IDisposable
     [Theory]
     [InlineData("application/openmetrics-text; version=1.0.0")]
     [InlineData("application/vnd.google.protobuf; proto=io.prometheus.client.MetricFamily; encoding=delimited")]
-    public async Task Every_format_is_packed(string accepted)
+    public async Task OpenMetrics_and_protobuf_are_compressed(string accepted)
     {
         using var response = await SendAsync(HttpMethod.Get, ("Accept", accepted), ("Accept-Encoding", "gzip"));
 
-        Header(response, "Content-Type").Should().StartWith(accepted.Split(';')[0]);
+        GetHeader(response, "Content-Type").Should().StartWith(accepted.Split(';')[0]);
         response.Content.Headers.ContentEncoding.Should().Equal("gzip");
     }
 
     [Theory]
     [InlineData("text/plain")]
     [InlineData("application/openmetrics-text")]
-    public async Task A_bucket_has_the_same_label_in_both_texts(string accepted)
+    public async Task Bucket_bounds_are_identical_in_both_text_formats(string accepted)
     {
         using var response = await SendAsync(HttpMethod.Get, ("Accept", accepted));
 
@@ -121,16 +121,16 @@ public sealed class MetricsEndpointTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
-    public async Task Only_the_header_chooses_the_format()
+    public async Task Query_parameter_does_not_select_the_format()
     {
         using var response = await _client.GetAsync("/metrics?accept=application/openmetrics-text");
 
-        Header(response, "Content-Type").Should().Be("text/plain; version=0.0.4; charset=utf-8");
+        GetHeader(response, "Content-Type").Should().Be("text/plain; version=0.0.4; charset=utf-8");
         (await response.Content.ReadAsStringAsync()).Should().NotContain("# EOF");
     }
 
     [Fact]
-    public async Task Who_reads_slowly_or_not_at_all_holds_up_nobody()
+    public async Task Slow_client_does_not_block_updates_or_other_scrapes()
     {
         using var slow = new TcpClient { ReceiveBufferSize = 4096 };
         await slow.ConnectAsync(IPAddress.Loopback, _server.Address.Port);
@@ -142,21 +142,21 @@ public sealed class MetricsEndpointTests : IAsyncLifetime, IDisposable
 
         await slow.GetStream().ReadExactlyAsync(new byte[1]); // Waits until the first response has started.
         var changed = new TaskCompletionSource();
-        _registry.Changes.Post(changed.SetResult);
+        _registry.Updates.Post(changed.SetResult);
         (await _client.GetAsync("/metrics")).StatusCode.Should().Be(HttpStatusCode.OK);
 
         await changed.Task;
     }
 
     [Fact]
-    public async Task A_failure_to_collect_makes_an_error_without_metrics_and_a_log_entry()
+    public async Task Collection_failure_returns_500_and_is_logged()
     {
         _refresh = () => throw new InvalidOperationException("the secret reason");
 
         using var response = await SendAsync(HttpMethod.Get);
 
         response.StatusCode.Should().Be(HttpStatusCode.InternalServerError);
-        Header(response, "Content-Type").Should().Be("text/plain; charset=utf-8");
+        GetHeader(response, "Content-Type").Should().Be("text/plain; charset=utf-8");
         (await response.Content.ReadAsStringAsync()).Should().Be("failed to collect metrics; see the exporter's log output\n");
         var entry = _log.Entries.Should().ContainSingle().Subject;
         entry.Level.Should().Be(LogLevel.Error);
@@ -164,7 +164,7 @@ public sealed class MetricsEndpointTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
-    public async Task A_scrape_after_a_failed_one_works()
+    public async Task Scrape_succeeds_after_a_failed_scrape()
     {
         var isBroken = true;
         _refresh = () =>
@@ -182,12 +182,12 @@ public sealed class MetricsEndpointTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
-    public async Task Head_gives_the_headers_of_a_scrape_and_no_body()
+    public async Task Head_returns_headers_without_a_body()
     {
         using var response = await SendAsync(HttpMethod.Head);
 
         response.StatusCode.Should().Be(HttpStatusCode.OK);
-        Header(response, "Content-Type").Should().Be("text/plain; version=0.0.4; charset=utf-8");
+        GetHeader(response, "Content-Type").Should().Be("text/plain; version=0.0.4; charset=utf-8");
         (await response.Content.ReadAsByteArrayAsync()).Should().BeEmpty();
     }
 
@@ -195,7 +195,7 @@ public sealed class MetricsEndpointTests : IAsyncLifetime, IDisposable
     [InlineData("POST")]
     [InlineData("PUT")]
     [InlineData("DELETE")]
-    public async Task Other_methods_are_not_allowed(string method)
+    public async Task Unsupported_method_returns_405(string method)
     {
         using var response = await SendAsync(new HttpMethod(method));
 
@@ -205,7 +205,7 @@ public sealed class MetricsEndpointTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
-    public async Task Overlapping_scrapes_are_each_complete()
+    public async Task Concurrent_scrapes_are_each_complete()
     {
         var bodies = await Task.WhenAll(Enumerable.Range(0, 16).Select(_ => _client.GetStringAsync("/metrics")));
 
@@ -215,7 +215,7 @@ public sealed class MetricsEndpointTests : IAsyncLifetime, IDisposable
         }
     }
 
-    private static string Header(HttpResponseMessage response, string name) =>
+    private static string GetHeader(HttpResponseMessage response, string name) =>
         response.Headers.NonValidated.TryGetValues(name, out var values)
         || response.Content.Headers.NonValidated.TryGetValues(name, out values)
             ? values.ToString()

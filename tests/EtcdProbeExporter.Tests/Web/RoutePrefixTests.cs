@@ -25,24 +25,24 @@ public sealed class RoutePrefixTests
     [InlineData("/probe", 302, "/probe/")]
     [InlineData("/probe?cluster=a%20b", 302, "/probe/?cluster=a%20b")]
     [InlineData("/", 302, "/probe/")]
-    public async Task Everything_is_below_the_prefix(string path, int status, string content)
+    public async Task Routes_are_served_under_the_prefix(string path, int status, string content)
     {
-        var errors = new InternalErrors(TimeProvider.System, new RecordingLogger<Routes>());
+        var errors = new InternalErrorReporter(TimeProvider.System, new RecordingLogger<Routes>());
         var registry = new MetricRegistry(TimeProvider.System);
-        registry.Add(new MetricTable<int>().Gauge("a", "Help.", _ => 1));
+        registry.Register(new MetricTable<int>().Gauge("a", "Help.", _ => 1));
         await using var server = await TestServer.StartAsync(app =>
         {
-            app.Use(new RoutePrefix("/probe").AnswerAsync);
+            app.Use(new RoutePrefixMiddleware("/probe").InvokeAsync);
             new Routes(
-                new WebConfiguration(), new ShownExporter(), new History(TimeProvider.System, null),
+                new WebConfiguration(), new FakeExporter(), new HistoryStore(TimeProvider.System, null),
                 new MetricsEndpoint(registry, () => { }, errors), errors).Map(app);
         });
         using var client = new HttpClient(new HttpClientHandler { AllowAutoRedirect = false }) { BaseAddress = server.Address };
 
-        using var answer = await client.GetAsync(path);
+        using var response = await client.GetAsync(path);
 
-        ((int)answer.StatusCode).Should().Be(status);
-        (answer.Headers.Location?.OriginalString ?? await answer.Content.ReadAsStringAsync()).Should().Contain(content);
-        answer.Headers.GetValues("X-Content-Type-Options").Should().Equal("nosniff");
+        ((int)response.StatusCode).Should().Be(status);
+        (response.Headers.Location?.OriginalString ?? await response.Content.ReadAsStringAsync()).Should().Contain(content);
+        response.Headers.GetValues("X-Content-Type-Options").Should().Equal("nosniff");
     }
 }

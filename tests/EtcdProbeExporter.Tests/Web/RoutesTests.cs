@@ -14,14 +14,14 @@ namespace EtcdProbeExporter.Tests.Web;
 public sealed class RoutesTests : IAsyncDisposable
 {
     private readonly RecordingLoggerFactory _log = new();
-    private readonly InternalErrors _errors;
-    private readonly ShownExporter _exporter = new();
+    private readonly InternalErrorReporter _errors;
+    private readonly FakeExporter _exporter = new();
     private TestServer? _server;
     private Uri? _externalUrl;
 
     public RoutesTests()
     {
-        _errors = new InternalErrors(TimeProvider.System, _log.CreateLogger("InternalErrors"));
+        _errors = new InternalErrorReporter(TimeProvider.System, _log.CreateLogger("InternalErrors"));
     }
 
     public async ValueTask DisposeAsync()
@@ -69,13 +69,13 @@ public sealed class RoutesTests : IAsyncDisposable
     [InlineData("GET", "/runbooks/..%2Falertmanager.yml", 404)]
     [InlineData("GET", "/runbooks/EtcdQuorumLost/more", 404)]
     [InlineData("GET", "/elsewhere", 404)]
-    public async Task No_answer_is_kept_or_taken_for_something_else(string method, string path, int status)
+    public async Task Route_returns_the_expected_status_with_no_store_and_nosniff(string method, string path, int status)
     {
-        using var answer = await SendAsync(method, path);
+        using var response = await SendAsync(method, path);
 
-        ((int)answer.StatusCode).Should().Be(status);
-        answer.Headers.GetValues("X-Content-Type-Options").Should().Equal("nosniff");
-        answer.Headers.CacheControl!.NoStore.Should().BeTrue();
+        ((int)response.StatusCode).Should().Be(status);
+        response.Headers.GetValues("X-Content-Type-Options").Should().Equal("nosniff");
+        response.Headers.CacheControl!.NoStore.Should().BeTrue();
     }
 
     /// <summary>Load balancers, container runtimes and uptime monitors may use any of these three methods.</summary>
@@ -87,13 +87,13 @@ public sealed class RoutesTests : IAsyncDisposable
     [InlineData("/api/v1/health", 200)]
     [InlineData("/api/v1/health?endpoint=m1:2379", 503)]
     [InlineData("/api/v1/health?endpoint=m9:2379", 404)]
-    public async Task A_check_gets_the_same_status_by_each_method(string path, int status)
+    public async Task Get_head_and_options_return_the_same_status(string path, int status)
     {
         foreach (var method in new[] { "GET", "HEAD", "OPTIONS" })
         {
-            using var answer = await SendAsync(method, path);
+            using var response = await SendAsync(method, path);
 
-            ((int)answer.StatusCode).Should().Be(status, method);
+            ((int)response.StatusCode).Should().Be(status, method);
         }
     }
 
@@ -102,21 +102,21 @@ public sealed class RoutesTests : IAsyncDisposable
     [InlineData("OPTIONS / HTTP/1.0\r\n\r\n")]
     [InlineData("OPTIONS * HTTP/1.1\r\nHost: www\r\nConnection: close\r\n\r\n")]
     [InlineData("OPTIONS /api/v1/health HTTP/1.0\r\n\r\n")]
-    public async Task A_load_balancer_need_not_name_a_method_or_a_host(string request) =>
-        (await ExchangeAsync(request)).Should().StartWith("HTTP/1.1 200");
+    public async Task HAProxy_options_check_returns_200(string request) =>
+        (await SendRawAsync(request)).Should().StartWith("HTTP/1.1 200");
 
     [Fact]
-    public async Task A_page_is_packed_for_those_who_ask_and_headed_without_a_body()
+    public async Task Status_page_supports_gzip_and_head()
     {
         using var plain = await SendAsync("GET", "/");
-        using var packed = await SendAsync("GET", "/", ("Accept-Encoding", "gzip"));
-        using var headed = await SendAsync("HEAD", "/");
+        using var compressed = await SendAsync("GET", "/", ("Accept-Encoding", "gzip"));
+        using var head = await SendAsync("HEAD", "/");
 
-        packed.Content.Headers.ContentEncoding.Should().Equal("gzip");
+        compressed.Content.Headers.ContentEncoding.Should().Equal("gzip");
         var length = (await plain.Content.ReadAsByteArrayAsync()).Length;
-        (await packed.Content.ReadAsByteArrayAsync()).Length.Should().BeLessThan(length / 2);
-        headed.Content.Headers.ContentLength.Should().Be(length);
-        (await headed.Content.ReadAsByteArrayAsync()).Should().BeEmpty();
+        (await compressed.Content.ReadAsByteArrayAsync()).Length.Should().BeLessThan(length / 2);
+        head.Content.Headers.ContentLength.Should().Be(length);
+        (await head.Content.ReadAsByteArrayAsync()).Should().BeEmpty();
     }
 
     [Theory]
@@ -124,12 +124,12 @@ public sealed class RoutesTests : IAsyncDisposable
     [InlineData("/runbooks/EtcdDiskStalled.md", "# EtcdDiskStalled\n")]
     [InlineData("/runbooks", "EtcdAlarmCorrupt  ")]
     [InlineData("/runbooks/README.md", "# Runbooks\n")]
-    public async Task A_runbook_is_text_that_a_browser_shows(string path, string begin)
+    public async Task Runbook_is_served_as_plain_text_by_default(string path, string expectedStart)
     {
-        using var answer = await SendAsync("GET", path);
+        using var response = await SendAsync("GET", path);
 
-        answer.Content.Headers.ContentType!.ToString().Should().Be("text/plain; charset=utf-8");
-        (await answer.Content.ReadAsStringAsync()).Should().StartWith(begin);
+        response.Content.Headers.ContentType!.ToString().Should().Be("text/plain; charset=utf-8");
+        (await response.Content.ReadAsStringAsync()).Should().StartWith(expectedStart);
     }
 
     /// <summary>A phone's browser gets a page that loads no external resources and contains the cluster's addresses.</summary>
@@ -142,14 +142,14 @@ public sealed class RoutesTests : IAsyncDisposable
     [InlineData("/runbooks", "<a href=\"runbooks/EtcdDiskStalled\">")]
     [InlineData("/runbooks/?cluster=prod", "<a href=\"EtcdDiskStalled?cluster=prod\">")]
     [InlineData("/runbooks/EtcdDiskStalled?cluster=%22%3E%3Cscript%3E", "?cluster=%22%3E%3Cscript%3E")]
-    public async Task A_browser_gets_a_page(string path, string content)
+    public async Task Runbook_is_served_as_HTML_to_browsers(string path, string content)
     {
-        using var answer = await SendAsync("GET", path, ("Accept", "text/html,application/xhtml+xml,application/xml;q=0.9,*/*;q=0.8"));
+        using var response = await SendAsync("GET", path, ("Accept", "text/html,application/xhtml+xml,application/xml;q=0.9,*/*;q=0.8"));
 
-        answer.Content.Headers.ContentType!.ToString().Should().Be("text/html; charset=utf-8");
-        answer.Headers.GetValues("Content-Security-Policy").Single().Should().StartWith("default-src 'none'; ").And.NotContain("unsafe");
-        answer.Headers.Vary.Should().Contain("Accept");
-        (await answer.Content.ReadAsStringAsync()).Should().Contain(content).And.NotContain("><script>\"");
+        response.Content.Headers.ContentType!.ToString().Should().Be("text/html; charset=utf-8");
+        response.Headers.GetValues("Content-Security-Policy").Single().Should().StartWith("default-src 'none'; ").And.NotContain("unsafe");
+        response.Headers.Vary.Should().Contain("Accept");
+        (await response.Content.ReadAsStringAsync()).Should().Contain(content).And.NotContain("><script>\"");
     }
 
     [Theory]
@@ -157,22 +157,23 @@ public sealed class RoutesTests : IAsyncDisposable
     [InlineData("/runbooks/EtcdDiskStalled", "*/*")]
     [InlineData("/runbooks/EtcdDiskStalled", "text/html;q=0.5, text/plain")]
     [InlineData("/runbooks/EtcdDiskStalled", "text/;;q=,")]
-    public async Task Others_get_text_with_the_same_addresses(string path, string accept)
+    public async Task Plain_text_runbook_contains_the_cluster_addresses(string path, string accept)
     {
-        using var answer = await SendAsync("GET", path + "?cluster=prod&endpoint=m1:2379", ("Accept", accept));
+        using var response = await SendAsync("GET", path + "?cluster=prod&endpoint=m1:2379", ("Accept", accept));
 
-        answer.Content.Headers.ContentType!.ToString().Should().Be("text/plain; charset=utf-8");
-        (await answer.Content.ReadAsStringAsync()).Should().StartWith("EtcdDiskStalled\n")
+        response.Content.Headers.ContentType!.ToString().Should().Be("text/plain; charset=utf-8");
+        (await response.Content.ReadAsStringAsync()).Should().StartWith("EtcdDiskStalled\n")
             .And.Contain("Stop member m1 on node m1").And.Contain("    export ETCDCTL_ENDPOINTS=m1:2379,m2:2379,m3:2379\n")
             .And.NotContain("{member}");
     }
 
     [Fact]
-    public async Task Without_a_name_of_a_cluster_that_it_has_it_says_which_there_are()
+    public async Task Runbook_for_an_unknown_cluster_lists_the_available_clusters()
     {
-        using var answer = await SendAsync("GET", "/runbooks/EtcdDiskStalled?cluster=unknown");
+        using var response = await SendAsync("GET", "/runbooks/EtcdDiskStalled?cluster=unknown");
 
-        (await answer.Content.ReadAsStringAsync()).Should().Contain("?cluster=NAME to the URL to fill in the endpoints (available: prod).")
+        (await response.Content.ReadAsStringAsync()).Should()
+            .Contain("?cluster=NAME to the URL to fill in the endpoints (available: prod).")
             .And.Contain("    # export ETCDCTL_ENDPOINTS=10.0.0.1:2379,").And.NotContain("\n    export ETCDCTL_ENDPOINTS=");
     }
 
@@ -180,8 +181,8 @@ public sealed class RoutesTests : IAsyncDisposable
     [InlineData("exporter:10379")]
     [InlineData("10.0.0.1")]
     [InlineData("[::1]:10379")]
-    public async Task A_proper_host_becomes_the_target(string host) =>
-        (await RawAsync("/sd/etcd", host)).Should().StartWith("HTTP/1.1 200").And.Contain($"\"targets\":[\"{host}\"]");
+    public async Task Valid_host_header_becomes_the_discovery_target(string host) =>
+        (await GetWithHostAsync("/sd/etcd", host)).Should().StartWith("HTTP/1.1 200").And.Contain($"\"targets\":[\"{host}\"]");
 
     [Theory]
     [InlineData("")]
@@ -191,22 +192,22 @@ public sealed class RoutesTests : IAsyncDisposable
     [InlineData("a%zz")]
     [InlineData("[::1]179")]
     [InlineData("[::1")]
-    public async Task Any_other_host_is_refused(string host) =>
-        (await RawAsync("/sd/etcd", host)).Should().StartWith("HTTP/1.1 400").And.NotContain("targets\":");
+    public async Task Invalid_host_header_returns_400(string host) =>
+        (await GetWithHostAsync("/sd/etcd", host)).Should().StartWith("HTTP/1.1 400").And.NotContain("targets\":");
 
     [Fact]
-    public async Task The_refusal_says_what_to_do_and_direct_targets_need_no_host()
+    public async Task Empty_host_header_suggests_the_external_URL_but_allows_direct_targets()
     {
-        (await RawAsync("/sd/etcd", "")).Should().Contain("set --web.external-url");
-        (await RawAsync("/sd/etcd?direct=true", "")).Should().StartWith("HTTP/1.1 200").And.Contain("\"targets\":[\"m1:2379\"]");
+        (await GetWithHostAsync("/sd/etcd", "")).Should().Contain("set --web.external-url");
+        (await GetWithHostAsync("/sd/etcd?direct=true", "")).Should().StartWith("HTTP/1.1 200").And.Contain("\"targets\":[\"m1:2379\"]");
     }
 
     [Fact]
-    public async Task An_external_address_beats_the_host()
+    public async Task External_URL_overrides_the_host_header()
     {
         _externalUrl = new Uri("https://mon.example/probe/");
 
-        (await RawAsync("/sd/etcd", "")).Should().Contain("\"targets\":[\"mon.example\"]")
+        (await GetWithHostAsync("/sd/etcd", "")).Should().Contain("\"targets\":[\"mon.example\"]")
             .And.Contain("\"__scheme__\":\"https\"").And.Contain("\"__metrics_path__\":\"/probe/etcd/metrics\"");
     }
 
@@ -216,12 +217,12 @@ public sealed class RoutesTests : IAsyncDisposable
     [InlineData("Origin", "http://127.0.0.1:1")]
     [InlineData("Sec-Fetch-Site", "cross-site")]
     [InlineData("Sec-Fetch-Site", "same-site")]
-    public async Task A_page_of_another_origin_cannot_reload(string header, string value)
+    public async Task Cross_origin_reload_is_rejected(string header, string value)
     {
-        using var answer = await SendAsync("POST", "/-/reload", (header, value));
+        using var response = await SendAsync("POST", "/-/reload", (header, value));
 
-        answer.StatusCode.Should().Be(HttpStatusCode.Forbidden);
-        _exporter.Reloads.Should().Be(0);
+        response.StatusCode.Should().Be(HttpStatusCode.Forbidden);
+        _exporter.ReloadCount.Should().Be(0);
     }
 
     [Theory]
@@ -229,45 +230,45 @@ public sealed class RoutesTests : IAsyncDisposable
     [InlineData("Origin", "https://mon.example")]
     [InlineData("Sec-Fetch-Site", "same-origin")]
     [InlineData("Sec-Fetch-Site", "none")]
-    public async Task Programs_people_and_our_own_page_can(string header, string value)
+    public async Task Same_origin_reload_is_allowed(string header, string value)
     {
         _externalUrl = new Uri("https://mon.example/probe");
 
-        using var answer = await SendAsync(
-            "POST", "/-/reload", (header, value == "own" ? $"http://{(await ServerAsync()).Address.Authority}" : value));
+        using var response = await SendAsync(
+            "POST", "/-/reload", (header, value == "own" ? $"http://{(await GetServerAsync()).Address.Authority}" : value));
 
-        answer.StatusCode.Should().Be(HttpStatusCode.OK);
-        _exporter.Reloads.Should().Be(1);
+        response.StatusCode.Should().Be(HttpStatusCode.OK);
+        _exporter.ReloadCount.Should().Be(1);
     }
 
     [Fact]
-    public async Task A_defect_in_one_request_is_told_and_counted_and_no_other_request_notices()
+    public async Task Handler_exception_is_logged_and_counted_without_affecting_other_requests()
     {
-        _exporter.Defect = new InvalidOperationException("the secret reason");
+        _exporter.ExceptionToThrow = new InvalidOperationException("the secret reason");
 
-        using var answer = await SendAsync("GET", "/");
+        using var response = await SendAsync("GET", "/");
         using var status = await SendAsync("GET", "/api/v1/status");
         using var healthy = await SendAsync("GET", "/-/healthy");
 
-        answer.StatusCode.Should().Be(HttpStatusCode.InternalServerError);
-        answer.Content.Headers.ContentType!.ToString().Should().Be("text/plain; charset=utf-8");
-        answer.Headers.GetValues("X-Content-Type-Options").Should().Equal("nosniff");
-        (await answer.Content.ReadAsStringAsync()).Should().Be("internal error; see the exporter's log output\n");
+        response.StatusCode.Should().Be(HttpStatusCode.InternalServerError);
+        response.Content.Headers.ContentType!.ToString().Should().Be("text/plain; charset=utf-8");
+        response.Headers.GetValues("X-Content-Type-Options").Should().Equal("nosniff");
+        (await response.Content.ReadAsStringAsync()).Should().Be("internal error; see the exporter's log output\n");
         status.StatusCode.Should().Be(HttpStatusCode.InternalServerError);
         healthy.StatusCode.Should().Be(HttpStatusCode.OK);
-        _errors.Count(ExporterPart.Page).Should().Be(2);
+        _errors.GetCount(ExporterComponent.Page).Should().Be(2);
         _log.Lines.Should().ContainMatch("*where=page what=/ err=\"InvalidOperationException*");
     }
 
-    private Routes Routes() => new(
+    private Routes CreateRoutes() => new(
         new WebConfiguration { ExternalUrl = _externalUrl, EnableLifecycle = true },
         _exporter,
-        new History(TimeProvider.System, null),
+        new HistoryStore(TimeProvider.System, null),
         new MetricsEndpoint(new MetricRegistry(TimeProvider.System), () => { }, _errors),
         _errors);
 
     // The server starts on the first request, so that a test can change its settings first.
-    private async Task<TestServer> ServerAsync() => _server ??= await TestServer.StartAsync(app => Routes().Map(app));
+    private async Task<TestServer> GetServerAsync() => _server ??= await TestServer.StartAsync(app => CreateRoutes().Map(app));
 
     private async Task<HttpResponseMessage> SendAsync(string method, string path, params (string Name, string Value)[] headers)
     {
@@ -277,17 +278,17 @@ public sealed class RoutesTests : IAsyncDisposable
             request.Headers.TryAddWithoutValidation(name, value);
         }
 
-        return await (await ServerAsync()).Client.SendAsync(request);
+        return await (await GetServerAsync()).Client.SendAsync(request);
     }
 
     /// <summary>Sends a handwritten request, because HTTP clients do not send invalid Host headers.</summary>
-    private Task<string> RawAsync(string path, string host) =>
-        ExchangeAsync($"GET {path} HTTP/1.1\r\nHost: {host}\r\nConnection: close\r\n\r\n");
+    private Task<string> GetWithHostAsync(string path, string host) =>
+        SendRawAsync($"GET {path} HTTP/1.1\r\nHost: {host}\r\nConnection: close\r\n\r\n");
 
-    private async Task<string> ExchangeAsync(string request)
+    private async Task<string> SendRawAsync(string request)
     {
         using var socket = new TcpClient();
-        var address = (await ServerAsync()).Address;
+        var address = (await GetServerAsync()).Address;
         await socket.ConnectAsync(address.Host, address.Port);
         await using var stream = socket.GetStream();
         await stream.WriteAsync(Encoding.ASCII.GetBytes(request));

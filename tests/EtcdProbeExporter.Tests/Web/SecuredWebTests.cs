@@ -28,7 +28,7 @@ public sealed class SecuredWebTests : IAsyncDisposable
     private readonly RecordingLoggerFactory _log = new();
     private TestServer? _server;
 
-    private string Path => System.IO.Path.Combine(_certificates.Folder, "web.yml");
+    private string Path => System.IO.Path.Combine(_certificates.DirectoryPath, "web.yml");
 
     [Theory]
     [InlineData("alice:secret", 200)]
@@ -37,22 +37,22 @@ public sealed class SecuredWebTests : IAsyncDisposable
     [InlineData("unknown:secret", 401)]
     [InlineData("alice", 401)]
     [InlineData(null, 401)]
-    public async Task Passwords_are_asked_for_everywhere(string? user, int status)
+    public async Task Basic_auth_is_required_on_all_routes_except_health_checks(string? user, int status)
     {
         await StartAsync($"basic_auth_users: {{ alice: {Hash} }}");
 
         for (var i = 0; i < 2; i++) // The second request is served from the cache.
         {
-            using var answer = await GetAsync("metrics", user);
+            using var response = await GetAsync("metrics", user);
 
-            ((int)answer.StatusCode).Should().Be(status);
-            answer.Headers.WwwAuthenticate.ToString().Should().Be(status == 401 ? "Basic" : "");
+            ((int)response.StatusCode).Should().Be(status);
+            response.Headers.WwwAuthenticate.ToString().Should().Be(status == 401 ? "Basic" : "");
         }
 
         foreach (var path in new[] { "", "-/healthy/", "-/reload", "api/v1/status", "nowhere" })
         {
-            using var answer = await GetAsync(path, "alice:wrong");
-            answer.StatusCode.Should().Be(HttpStatusCode.Unauthorized, path);
+            using var response = await GetAsync(path, "alice:wrong");
+            response.StatusCode.Should().Be(HttpStatusCode.Unauthorized, path);
         }
     }
 
@@ -61,7 +61,7 @@ public sealed class SecuredWebTests : IAsyncDisposable
     [InlineData($"basic_auth_users: {{ alice: {Hash} }}")]
     [InlineData($"{Tls} }}\nbasic_auth_users: {{ alice: {Hash} }}")]
     [InlineData($"{Tls}, client_auth_type: RequireAndVerifyClientCert, client_ca_file: ca.pem }}")]
-    public async Task Healthcheck_needs_neither_flags_nor_passwords_nor_certificates(string config)
+    public async Task Healthcheck_succeeds_without_a_password_or_client_certificate(string config)
     {
         await StartAsync(config);
         using var error = new StringWriter();
@@ -69,7 +69,7 @@ public sealed class SecuredWebTests : IAsyncDisposable
         var code = await CommandLine.RunAsync(
             ["healthcheck", $"--web.listen-address={_server!.Address.Authority}"],
             ExporterHost.RunAsync,
-            CheckRound.RunAsync,
+            CheckRunner.RunAsync,
             new CliEnvironment(TextWriter.Null, error, _ => null, _ => ""));
 
         (code, error.ToString()).Should().Be((ExitCode.Success, ""));
@@ -86,66 +86,66 @@ public sealed class SecuredWebTests : IAsyncDisposable
     [InlineData(null, "RequestClientCert", "", 200)]
     [InlineData(null, "RequireAnyClientCert", "", 403)] // A local client may connect, but only for health checks.
     [InlineData(null, "RequireAndVerifyClientCert", "", 403)]
-    public async Task Clients_show_the_certificate_that_is_asked_for(string? client, string type, string more, int? status)
+    public async Task Client_certificate_is_checked_according_to_client_auth_type(string? client, string type, string extra, int? status)
     {
         using var others = new TestCertificates();
-        await StartAsync($"{Tls}, client_auth_type: {type}, client_ca_file: ca.pem{more} }}");
+        await StartAsync($"{Tls}, client_auth_type: {type}, client_ca_file: ca.pem{extra} }}");
         using var certificate = client is null ? null : (client == "client" ? _certificates : others).Sign(client).Certificate;
 
-        var asking = async () =>
+        var sendRequest = async () =>
         {
-            using var answer = await GetAsync("metrics", null, certificate);
-            return (int)answer.StatusCode;
+            using var response = await GetAsync("metrics", null, certificate);
+            return (int)response.StatusCode;
         };
 
         if (status is { } expected)
         {
-            (await asking()).Should().Be(expected);
+            (await sendRequest()).Should().Be(expected);
         }
         else
         {
-            await asking.Should().ThrowAsync<HttpRequestException>();
+            await sendRequest.Should().ThrowAsync<HttpRequestException>();
         }
     }
 
     /// <summary>Runs the whole exporter from the command line. Its endpoint is a local port that never accepts a connection.</summary>
     [Fact]
-    public async Task The_exporter_serves_as_the_file_says_and_a_broken_one_ends_it_with_exit_code_2()
+    public async Task Exporter_applies_the_web_config_and_exits_with_2_if_it_is_invalid()
     {
         _certificates.Sign("server").Certificate.Dispose();
         await File.WriteAllTextAsync(Path, $"{Tls} }}\nbasic_auth_users: {{ alice: {Hash} }}");
-        using var silent = new TcpListener(IPAddress.Loopback, 0);
+        using var unresponsive = new TcpListener(IPAddress.Loopback, 0);
         using var free = new TcpListener(IPAddress.Loopback, 0);
-        silent.Start();
+        unresponsive.Start();
         free.Start();
         var address = $"{free.LocalEndpoint}";
         free.Stop();
         using var stopping = new CancellationTokenSource();
-        using var log = new LogUntilListening();
+        using var log = new ListeningSignalWriter();
         var environment = new CliEnvironment(TextWriter.Null, log, _ => null, RegularFile.ReadAllText);
-        string[] arguments = ["--endpoints", $"{silent.LocalEndpoint}", "--web.config.file", Path, "--web.listen-address", address];
+        string[] arguments = ["--endpoints", $"{unresponsive.LocalEndpoint}", "--web.config.file", Path, "--web.listen-address", address];
 
-        var running = CommandLine.RunAsync(arguments, ExporterHost.RunAsync, CheckRound.RunAsync, environment, stopping.Token);
+        var running = CommandLine.RunAsync(arguments, ExporterHost.RunAsync, CheckRunner.RunAsync, environment, stopping.Token);
         await log.Listening.WaitAsync(TimeSpan.FromSeconds(30));
-        using var handler = Handler(_ => { });
+        using var handler = CreateHandler(_ => { });
         using var client = new HttpClient(handler);
-        using var answer = await client.GetAsync(new Uri($"https://{address}/metrics"));
+        using var response = await client.GetAsync(new Uri($"https://{address}/metrics"));
         await stopping.CancelAsync();
 
-        answer.StatusCode.Should().Be(HttpStatusCode.Unauthorized);
+        response.StatusCode.Should().Be(HttpStatusCode.Unauthorized);
         (await running).Should().Be(ExitCode.Success);
         await File.WriteAllTextAsync(Path, "tls: {}");
-        (await CommandLine.RunAsync(arguments, ExporterHost.RunAsync, CheckRound.RunAsync, environment)).Should().Be(ExitCode.Usage);
+        (await CommandLine.RunAsync(arguments, ExporterHost.RunAsync, CheckRunner.RunAsync, environment)).Should().Be(ExitCode.Usage);
     }
 
     /// <summary>A client is local only if its address equals the server's. Other loopback addresses do not count.</summary>
     [Theory]
     [InlineData("127.0.0.1", true)]
     [InlineData("127.0.0.2", false)]
-    public async Task Only_from_this_machine_health_can_be_asked_for_without_a_certificate(string from, bool isAnswered)
+    public async Task Health_check_without_a_certificate_is_allowed_only_locally(string from, bool isAllowed)
     {
         await StartAsync($"{Tls}, client_auth_type: RequireAndVerifyClientCert, client_ca_file: ca.pem }}");
-        using var handler = Handler(_ => { });
+        using var handler = CreateHandler(_ => { });
         handler.ConnectCallback = async (context, cancellationToken) =>
         {
             var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
@@ -155,38 +155,38 @@ public sealed class SecuredWebTests : IAsyncDisposable
         };
         using var client = new HttpClient(handler);
 
-        var asking = () => client.GetStringAsync(new Uri(_server!.Address, "-/healthy"));
+        var sendRequest = () => client.GetStringAsync(new Uri(_server!.Address, "-/healthy"));
 
-        await (isAnswered ? asking.Should().NotThrowAsync() : (Task)asking.Should().ThrowAsync<HttpRequestException>());
+        await (isAllowed ? sendRequest.Should().NotThrowAsync() : (Task)sendRequest.Should().ThrowAsync<HttpRequestException>());
     }
 
     /// <summary>SslStream requests the options twice if the client's first key share is unsuitable.</summary>
     [Fact]
-    public async Task A_client_that_says_hello_twice_meets_the_same_options()
+    public async Task Second_ClientHello_gets_the_same_TLS_options()
     {
         _certificates.Sign("server").Certificate.Dispose();
         await File.WriteAllTextAsync(Path, $"{Tls}, client_auth_type: RequireAnyClientCert }}");
-        var config = new WebConfigWatch(Path, RegularFile.ReadAllText, _log.CreateLogger("Web"));
+        var config = new WebConfigMonitor(Path, RegularFile.ReadAllText, _log.CreateLogger("Web"));
         await using var connection = new DefaultConnectionContext();
 
-        var first = ServerHandshake.Options(config, connection);
+        var first = ServerTlsOptions.GetOrCreate(config, connection);
         await File.AppendAllTextAsync(Path, "\n");
 
         first.RemoteCertificateValidationCallback.Should().NotBeNull();
-        ServerHandshake.Options(config, connection).Should().BeSameAs(first);
+        ServerTlsOptions.GetOrCreate(config, connection).Should().BeSameAs(first);
     }
 
     [Fact]
-    public async Task A_renewed_certificate_is_shown_at_the_next_handshake_and_a_broken_one_never()
+    public async Task Renewed_certificate_is_used_at_the_next_handshake_and_an_invalid_one_is_ignored()
     {
         await StartAsync($"{Tls} }}");
-        var first = await ShownAsync();
+        var first = await GetServerCertificateSerialAsync();
 
         _certificates.Sign("server").Certificate.Dispose(); // Overwrites the same files.
-        var second = await ShownAsync();
-        await File.WriteAllTextAsync(System.IO.Path.Combine(_certificates.Folder, "server.pem"), "-----BEGIN CERTIFICATE-----\nMII");
-        var third = await ShownAsync();
-        await ShownAsync();
+        var second = await GetServerCertificateSerialAsync();
+        await File.WriteAllTextAsync(System.IO.Path.Combine(_certificates.DirectoryPath, "server.pem"), "-----BEGIN CERTIFICATE-----\nMII");
+        var third = await GetServerCertificateSerialAsync();
+        await GetServerCertificateSerialAsync();
 
         second.Should().NotBe(first);
         third.Should().Be(second);
@@ -195,56 +195,56 @@ public sealed class SecuredWebTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task A_changed_file_takes_effect_at_the_next_request_and_TLS_at_a_restart()
+    public async Task Web_config_changes_apply_at_the_next_request_except_enabling_TLS()
     {
         await StartAsync("");
-        (await StatusAsync()).Should().Be(HttpStatusCode.OK);
+        (await GetStatusAsync()).Should().Be(HttpStatusCode.OK);
 
         await File.WriteAllTextAsync(Path, $"basic_auth_users: {{ alice: {Hash} }}");
-        (await StatusAsync()).Should().Be(HttpStatusCode.Unauthorized);
+        (await GetStatusAsync()).Should().Be(HttpStatusCode.Unauthorized);
         await File.WriteAllTextAsync(Path, $"{Tls} }}");
-        (await StatusAsync()).Should().Be(HttpStatusCode.Unauthorized);
+        (await GetStatusAsync()).Should().Be(HttpStatusCode.Unauthorized);
         File.Delete(Path);
-        (await StatusAsync()).Should().Be(HttpStatusCode.Unauthorized);
+        (await GetStatusAsync()).Should().Be(HttpStatusCode.Unauthorized);
         await File.WriteAllTextAsync(Path, "http_server_config: { headers: { X-Frame-Options: deny, X-Content-Type-Options: nosniff } }");
-        using var answer = await GetAsync("");
+        using var response = await GetAsync("");
 
-        answer.StatusCode.Should().Be(HttpStatusCode.OK);
-        answer.Headers.GetValues("X-Frame-Options").Should().Equal("deny");
-        answer.Headers.GetValues("X-Content-Type-Options").Should().Equal("nosniff");
+        response.StatusCode.Should().Be(HttpStatusCode.OK);
+        response.Headers.GetValues("X-Frame-Options").Should().Equal("deny");
+        response.Headers.GetValues("X-Content-Type-Options").Should().Equal("nosniff");
         LoggedMessages().Should().Equal(
             "web config reloaded",
             $"web config reload failed; keeping the previous config: {Path}: enabling or disabling TLS requires a restart",
             $"web config reload failed; keeping the previous config: --web.config.file \"{Path}\": no such file",
             "web config reloaded");
 
-        async Task<HttpStatusCode> StatusAsync()
+        async Task<HttpStatusCode> GetStatusAsync()
         {
-            using var answer = await GetAsync("metrics");
-            return answer.StatusCode;
+            using var response = await GetAsync("metrics");
+            return response.StatusCode;
         }
     }
 
     [Theory]
     [InlineData("true", 2)]
     [InlineData("false", 1)]
-    public async Task HTTP_2_is_offered_unless_it_is_turned_off(string http2, int version)
+    public async Task HTTP2_is_offered_unless_disabled(string http2, int version)
     {
         await StartAsync($"{Tls} }}\nhttp_server_config: {{ http2: {http2} }}");
 
-        using var answer = await GetAsync("sd/etcd");
+        using var response = await GetAsync("sd/etcd");
 
-        answer.Version.Major.Should().Be(version);
-        (await answer.Content.ReadAsStringAsync()).Should().Contain("\"__scheme__\":\"https\"");
+        response.Version.Major.Should().Be(version);
+        (await response.Content.ReadAsStringAsync()).Should().Contain("\"__scheme__\":\"https\"");
     }
 
     [Fact]
-    public async Task It_listens_on_several_addresses_IPv6_among_them()
+    public async Task Server_listens_on_multiple_addresses_including_IPv6()
     {
         var web = new WebConfiguration { ListenAddresses = [new(IPAddress.Loopback, 0), new(IPAddress.IPv6Loopback, 0)] };
 
         await using var server = await TestServer.StartAsync(
-            app => app.MapGet("/", () => "here"), kestrel => Listeners.Add(kestrel, web, null));
+            app => app.MapGet("/", () => "here"), kestrel => Listeners.Configure(kestrel, web, null));
 
         server.Addresses.Select(address => address.Host).Should().Equal("127.0.0.1", "[::1]");
         foreach (var address in server.Addresses)
@@ -254,11 +254,11 @@ public sealed class SecuredWebTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task Report_asks_with_the_file_that_promtool_takes()
+    public async Task Report_authenticates_with_the_HTTP_config_file()
     {
         await StartAsync($"{Tls} }}\nbasic_auth_users: {{ alice: {Hash} }}");
-        var client = System.IO.Path.Combine(_certificates.Folder, "http.yml");
-        await File.WriteAllTextAsync(System.IO.Path.Combine(_certificates.Folder, "password"), "secret\n");
+        var client = System.IO.Path.Combine(_certificates.DirectoryPath, "http.yml");
+        await File.WriteAllTextAsync(System.IO.Path.Combine(_certificates.DirectoryPath, "password"), "secret\n");
         await File.WriteAllTextAsync(
             client, "basic_auth: { username: alice, password_file: password }\ntls_config: { ca_file: ca.pem }\n");
 
@@ -271,7 +271,7 @@ public sealed class SecuredWebTests : IAsyncDisposable
 
     /// <summary>The report subcommand must accept the TLS and user flags that its error messages mention.</summary>
     [Fact]
-    public async Task Report_takes_the_flags_that_check_takes()
+    public async Task Report_accepts_the_TLS_and_user_flags_of_check()
     {
         await StartAsync(
             $"{Tls}, client_auth_type: RequireAndVerifyClientCert, client_ca_file: ca.pem }}\nbasic_auth_users: {{ alice: {Hash} }}");
@@ -290,7 +290,7 @@ public sealed class SecuredWebTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task Whoever_asks_the_wrong_way_is_told_the_right_one()
+    public async Task Scheme_mismatch_error_suggests_the_correct_URL()
     {
         await StartAsync($"{Tls} }}");
         var port = _server!.Address.Port;
@@ -306,7 +306,7 @@ public sealed class SecuredWebTests : IAsyncDisposable
 
     /// <summary>The exporter is verified with etcd's CA, because organizations often use one CA for both.</summary>
     [Fact]
-    public async Task The_certificates_of_etcd_are_good_for_the_exporter_and_the_password_is_not_sent()
+    public async Task Runbook_trusts_the_etcd_CA_but_does_not_send_the_etcd_password()
     {
         await StartAsync($"{Tls} }}\nbasic_auth_users: {{ root: {Hash} }}");
         using var etcd = new ClosedPort();
@@ -318,7 +318,7 @@ public sealed class SecuredWebTests : IAsyncDisposable
         using var error = new StringWriter() { NewLine = "\n" };
         var environment = new CliEnvironment(TextWriter.Null, error, _ => null, RegularFile.ReadAllText);
 
-        (await CommandLine.RunAsync(line, ExporterHost.RunAsync, CheckRound.RunAsync, environment)).Should().Be(ExitCode.Success);
+        (await CommandLine.RunAsync(line, ExporterHost.RunAsync, CheckRunner.RunAsync, environment)).Should().Be(ExitCode.Success);
         error.ToString().Should().EndWith(" returned HTTP 401; set the username and password in --http.config.file\n");
     }
 
@@ -339,34 +339,35 @@ public sealed class SecuredWebTests : IAsyncDisposable
     {
         _certificates.Sign("server").Certificate.Dispose();
         await File.WriteAllTextAsync(Path, config);
-        var webConfig = new WebConfigWatch(Path, RegularFile.ReadAllText, _log.CreateLogger("Web"));
-        webConfig.AtStart.Should().BeEmpty();
-        var errors = new InternalErrors(TimeProvider.System, _log.CreateLogger("Web"));
+        var webConfig = new WebConfigMonitor(Path, RegularFile.ReadAllText, _log.CreateLogger("Web"));
+        webConfig.StartupErrors.Should().BeEmpty();
+        var errors = new InternalErrorReporter(TimeProvider.System, _log.CreateLogger("Web"));
         var scrapes = new MetricsEndpoint(new MetricRegistry(TimeProvider.System), () => { }, errors);
         _server = await TestServer.StartAsync(
             app =>
             {
-                app.Use(new Admission(webConfig).AnswerAsync);
-                new Routes(new WebConfiguration(), new ShownExporter(), new History(TimeProvider.System, null), scrapes, errors).Map(app);
+                app.Use(new AuthenticationMiddleware(webConfig).InvokeAsync);
+                new Routes(new WebConfiguration(), new FakeExporter(), new HistoryStore(TimeProvider.System, null), scrapes, errors)
+                    .Map(app);
             },
-            kestrel => Listeners.Add(
+            kestrel => Listeners.Configure(
                 kestrel, new WebConfiguration { ListenAddresses = [new ListenAddress(IPAddress.Loopback, 0)] }, webConfig));
     }
 
-    private async Task<(int Code, string Error)> ReportAsync(string more, Uri? url = null)
+    private async Task<(int Code, string Error)> ReportAsync(string extra, Uri? url = null)
     {
         using var error = new StringWriter() { NewLine = "\n" };
         var environment = new CliEnvironment(TextWriter.Null, error, _ => null, RegularFile.ReadAllText);
         var code = await CommandLine.RunAsync(
-            [.. $"report --url {url ?? _server!.Address} {more}".Split(' ', StringSplitOptions.RemoveEmptyEntries)],
-            ExporterHost.RunAsync, CheckRound.RunAsync, environment);
+            [.. $"report --url {url ?? _server!.Address} {extra}".Split(' ', StringSplitOptions.RemoveEmptyEntries)],
+            ExporterHost.RunAsync, CheckRunner.RunAsync, environment);
         return (code, error.ToString());
     }
 
     /// <summary>Sends a GET request on a new connection.</summary>
     private async Task<HttpResponseMessage> GetAsync(string path, string? user = null, X509Certificate2? certificate = null)
     {
-        using var handler = Handler(_ => { });
+        using var handler = CreateHandler(_ => { });
         if (certificate is not null)
         {
             handler.SslOptions.ClientCertificateContext = SslStreamCertificateContext.Create(certificate, null, offline: true);
@@ -383,30 +384,30 @@ public sealed class SecuredWebTests : IAsyncDisposable
         return await client.SendAsync(request);
     }
 
-    private async Task<string> ShownAsync()
+    private async Task<string> GetServerCertificateSerialAsync()
     {
         string? serial = null;
-        using var handler = Handler(certificate => serial = certificate.GetSerialNumberString());
+        using var handler = CreateHandler(certificate => serial = certificate.GetSerialNumberString());
         using var client = new HttpClient(handler);
         await client.GetStringAsync(new Uri(_server!.Address, "-/healthy"));
         return serial!;
     }
 
     /// <summary>Creates a handler that trusts the test CA.</summary>
-    private SocketsHttpHandler Handler(Action<X509Certificate> seen) => new()
+    private SocketsHttpHandler CreateHandler(Action<X509Certificate> onCertificate) => new()
     {
         SslOptions =
         {
-            CertificateChainPolicy = new TrustAnchors([_certificates.Root]).ChainPolicy(),
+            CertificateChainPolicy = new TrustAnchors([_certificates.Root]).CreateChainPolicy(),
             RemoteCertificateValidationCallback = (_, certificate, _, errors) =>
             {
-                seen(certificate!);
+                onCertificate(certificate!);
                 return errors == SslPolicyErrors.None;
             },
         },
     };
 
-    private sealed class LogUntilListening : StringWriter
+    private sealed class ListeningSignalWriter : StringWriter
     {
         private readonly TaskCompletionSource _listening = new(TaskCreationOptions.RunContinuationsAsynchronously);
 

@@ -18,16 +18,17 @@ public sealed class ServiceDiscoveryTests
     private static readonly ScrapeAddress Exporter = new("http", "exporter:10379", "");
 
     [Fact]
-    public void Scheme_and_path_of_an_external_address_stand_in_the_target() =>
+    public void Target_uses_the_scheme_and_path_of_the_external_URL() =>
         Encoding.UTF8.GetString(
-            ServiceDiscovery.Write(Probing(Cluster, 1), new ScrapeAddress("https", "mon.example", "/probe"), direct: false)).Should()
+            ServiceDiscovery.Serialize(CreateExporter(Cluster, 1), new ScrapeAddress("https", "mon.example", "/probe"), direct: false))
+                .Should()
             .Contain("\"targets\":[\"mon.example\"]").And.Contain("\"__scheme__\":\"https\"").And.Contain(
                 "\"__metrics_path__\":\"/probe/etcd/metrics\"");
 
     [Fact]
-    public void A_target_is_the_exporter_with_the_member_as_parameters()
+    public void Default_target_is_the_exporter_with_cluster_and_endpoint_parameters()
     {
-        var body = ServiceDiscovery.Write(Probing(Cluster, 1), Exporter, direct: false);
+        var body = ServiceDiscovery.Serialize(CreateExporter(Cluster, 1), Exporter, direct: false);
 
         Encoding.UTF8.GetString(body).Should().Be(
             """
@@ -36,8 +37,8 @@ public sealed class ServiceDiscoveryTests
     }
 
     [Fact]
-    public void Asked_for_direct_targets_it_names_the_members_own_address() =>
-        Encoding.UTF8.GetString(ServiceDiscovery.Write(Probing(Cluster, 1), Exporter, direct: true)).Should()
+    public void Direct_target_is_the_members_metrics_address() =>
+        Encoding.UTF8.GetString(ServiceDiscovery.Serialize(CreateExporter(Cluster, 1), Exporter, direct: true)).Should()
             .Contain("\"targets\":[\"m1:2381\"]").And.Contain("\"__scheme__\":\"http\"").And.Contain(
                 "\"__metrics_path__\":\"/metrics\"").And.NotContain("__param");
 
@@ -45,19 +46,19 @@ public sealed class ServiceDiscoveryTests
     /// Prometheus takes query parameters only from labels, and Prometheus 2 rejects a response with an invalid label name.
     /// </summary>
     [Fact]
-    public void The_query_of_a_metrics_url_goes_along()
+    public void Metrics_URL_query_becomes_param_labels()
     {
         var cluster = Cluster with { MetricsUrl = "https://proxy/metrics?target={host}:2381&module=a%20b&collect[]=x" };
 
-        Encoding.UTF8.GetString(ServiceDiscovery.Write(Probing(cluster, 1), Exporter, direct: true)).Should()
+        Encoding.UTF8.GetString(ServiceDiscovery.Serialize(CreateExporter(cluster, 1), Exporter, direct: true)).Should()
             .Contain("\"targets\":[\"proxy\"]").And.Contain("\"__metrics_path__\":\"/metrics\"")
             .And.Contain("\"__param_target\":\"m1:2381\",\"__param_module\":\"a b\"").And.NotContain("collect");
     }
 
     [Fact]
-    public void A_member_behind_two_endpoints_is_one_target()
+    public void Member_with_two_endpoints_yields_one_target()
     {
-        var body = Encoding.UTF8.GetString(ServiceDiscovery.Write(Probing(Cluster, 1, 2, 3, 3), Exporter, direct: false));
+        var body = Encoding.UTF8.GetString(ServiceDiscovery.Serialize(CreateExporter(Cluster, 1, 2, 3, 3), Exporter, direct: false));
         body.Split("\"targets\"").Should().HaveCount(4);
         body.Should().NotContain("m4:2379");
     }
@@ -67,21 +68,22 @@ public sealed class ServiceDiscoveryTests
     [InlineData("http://{host}:2381", null, "http://m1:2381/metrics")]
     [InlineData("http://{host}:2381/own", null, "http://m1:2381/own")]
     [InlineData("http://{host}:2381", "http://elsewhere:1/m", "http://elsewhere:1/m")]
-    public void The_nearest_setting_says_where_the_metrics_are(string? ofCluster, string? ofEndpoint, string url)
+    public void Most_specific_metrics_URL_setting_takes_precedence(string? clusterUrl, string? endpointUrl, string url)
     {
-        var endpoint = Cluster.Endpoints[0] with { MetricsUrl = ofEndpoint is null ? null : new Uri(ofEndpoint) };
+        var endpoint = Cluster.Endpoints[0] with { MetricsUrl = endpointUrl is null ? null : new Uri(endpointUrl) };
 
-        MetricsUrlTemplate.Resolve(Cluster with { MetricsUrl = ofCluster }, endpoint).Should().Be(new Uri(url));
+        MetricsUrlTemplate.Resolve(Cluster with { MetricsUrl = clusterUrl }, endpoint).Should().Be(new Uri(url));
     }
 
     [Fact]
-    public void An_IPv6_host_stays_in_its_brackets() =>
+    public void IPv6_host_keeps_its_brackets() =>
         MetricsUrlTemplate.Resolve(Cluster, new EndpointAddress("http", "::1", 2379)).Should().Be(new Uri("http://[::1]:2381/metrics"));
 
     /// <summary>Creates an exporter with one endpoint for each given member ID.</summary>
-    private static ShownExporter Probing(ClusterConfiguration cluster, params ulong[] members) => new()
+    private static FakeExporter CreateExporter(ClusterConfiguration cluster, params ulong[] members) => new()
     {
         Cluster = cluster,
-        Round = Reported.Cluster([.. members.Select((member, i) => Reported.Endpoint(i + 1, Told.Status(member, 1)))]),
+        State =
+            TestClusters.CreateState([.. members.Select((member, i) => TestClusters.CreateEndpoint(i + 1, TestMembers.Status(member, 1)))]),
     };
 }

@@ -3,36 +3,36 @@ using EtcdProbeExporter.Web;
 
 namespace EtcdProbeExporter.Tests.Web;
 
-public sealed class TurnsAtMembersTests : IDisposable
+public sealed class MemberMetricsLimiterTests : IDisposable
 {
-    private readonly PartitionedRateLimiter<(string, string)> _turns = MemberMetricsEndpoint.TurnsAtMembers();
+    private readonly PartitionedRateLimiter<(string, string)> _limiter = MemberMetricsEndpoint.CreateLimiter();
 
     [Fact]
-    public async Task A_member_is_asked_by_one_at_a_time_and_a_few_wait()
+    public async Task Limiter_allows_one_fetch_per_member_with_a_bounded_queue()
     {
-        var first = await TakeAsync("a");
-        var waiting = Enumerable.Range(0, MemberMetricsEndpoint.MostWaiting).Select(_ => TakeAsync("a")).ToList();
+        var first = await AcquireAsync("a");
+        var waiting = Enumerable.Range(0, MemberMetricsEndpoint.MaxQueuedRequests).Select(_ => AcquireAsync("a")).ToList();
 
-        waiting.Should().OnlyContain(turn => !turn.IsCompleted);
-        (await TakeAsync("a")).IsAcquired.Should().BeFalse("the queue is full");
+        waiting.Should().OnlyContain(lease => !lease.IsCompleted);
+        (await AcquireAsync("a")).IsAcquired.Should().BeFalse("the queue is full");
         first.Dispose();
-        foreach (var turn in waiting)
+        foreach (var lease in waiting)
         {
-            using var next = await turn;
+            using var next = await lease;
             next.IsAcquired.Should().BeTrue();
         }
     }
 
     [Fact]
-    public async Task Members_do_not_wait_for_each_other()
+    public async Task Fetches_for_different_members_do_not_block_each_other()
     {
-        using var first = await TakeAsync("a");
-        using var other = await TakeAsync("b");
+        using var first = await AcquireAsync("a");
+        using var other = await AcquireAsync("b");
 
         other.IsAcquired.Should().BeTrue();
     }
 
-    public void Dispose() => _turns.Dispose();
+    public void Dispose() => _limiter.Dispose();
 
-    private Task<RateLimitLease> TakeAsync(string member) => _turns.AcquireAsync(("c", member)).AsTask();
+    private Task<RateLimitLease> AcquireAsync(string member) => _limiter.AcquireAsync(("c", member)).AsTask();
 }

@@ -9,27 +9,27 @@ namespace EtcdProbeExporter.Etcd.Connection;
 /// garbage collector, and that delay must not count as etcd latency. .NET has no API for receive timestamps, so this class calls recvmsg,
 /// which returns the timestamp of the last packet read (socket(7), SO_TIMESTAMPNS; net/ipv4/tcp.c, tcp_recvmsg_locked).
 /// </summary>
-internal partial class ArrivalStream : NetworkStream
+internal partial class TimestampedNetworkStream : NetworkStream
 {
     // These values are the same on x86-64 and arm64 (include/uapi/asm-generic/socket.h).
-    private const int SocketLevel = 1;
-    private const int Timestamps = 35;
-    private const int DoNotWait = 0x40;
+    private const int SolSocket = 1;
+    private const int SoTimestampNs = 35;
+    private const int MsgDontWait = 0x40;
 
     /// <summary>
     /// Older timestamps are ignored. A longer delay in the exporter counts as a process pause. Otherwise, the data waited for an earlier
     /// packet to be retransmitted, or the wall clock was adjusted after the timestamp was taken.
     /// </summary>
-    private static readonly TimeSpan LongestWait = Pauses.Tolerated;
+    private static readonly TimeSpan MaxTimestampAge = PauseDetector.MaxHeartbeatDelay;
 
     private readonly TimeProvider _time;
-    private readonly bool _isStamped;
+    private readonly bool _hasTimestamps;
 
-    public ArrivalStream(Socket socket, TimeProvider time)
+    public TimestampedNetworkStream(Socket socket, TimeProvider time)
         : base(socket, ownsSocket: true)
     {
         _time = time;
-        _isStamped = OperatingSystem.IsLinux() && nint.Size == 8 && AskForStamps(socket);
+        _hasTimestamps = OperatingSystem.IsLinux() && nint.Size == 8 && TryEnableTimestamps(socket);
     }
 
     /// <summary>The monotonic time at which the data of the last read arrived, or null if it is unknown.</summary>
@@ -42,16 +42,16 @@ internal partial class ArrivalStream : NetworkStream
     public override ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
     {
         ArrivedAt = null;
-        return _isStamped && !buffer.IsEmpty && ReadWhatIsThere(buffer.Span) is > 0 and var read
+        return _hasTimestamps && !buffer.IsEmpty && ReadAvailable(buffer.Span) is > 0 and var read
             ? ValueTask.FromResult(read)
             : base.ReadAsync(buffer, cancellationToken);
     }
 
-    private static bool AskForStamps(Socket socket)
+    private static bool TryEnableTimestamps(Socket socket)
     {
         try
         {
-            socket.SetRawSocketOption(SocketLevel, Timestamps, BitConverter.GetBytes(1));
+            socket.SetRawSocketOption(SolSocket, SoTimestampNs, BitConverter.GetBytes(1));
             return true;
         }
         catch (SocketException)
@@ -60,18 +60,25 @@ internal partial class ArrivalStream : NetworkStream
         }
     }
 
-    private unsafe int ReadWhatIsThere(Span<byte> buffer)
+    private unsafe int ReadAvailable(Span<byte> buffer)
     {
         fixed (byte* bytes = buffer)
         {
-            var (piece, stamp) = (new Piece((nint)bytes, buffer.Length), default(Stamp));
-            var message = new Message { Piece = &piece, Pieces = 1, Stamp = &stamp, StampLength = sizeof(Stamp) };
-            var read = (int)Receive(Socket.SafeHandle, &message, DoNotWait);
-            if (stamp is { Level: SocketLevel, Type: Timestamps })
+            var (vector, control) = (new IoVector((nint)bytes, buffer.Length), default(TimestampControlMessage));
+            var message = new MessageHeader
             {
-                var arrived = DateTimeOffset.FromUnixTimeSeconds(stamp.Seconds).AddTicks(stamp.Nanoseconds / TimeSpan.NanosecondsPerTick);
-                var waited = _time.GetUtcNow() - arrived;
-                ArrivedAt = waited >= TimeSpan.Zero && waited < LongestWait ? _time.Now() - waited : null;
+                Vectors = &vector,
+                VectorCount = 1,
+                Control = &control,
+                ControlLength = sizeof(TimestampControlMessage),
+            };
+            var read = (int)ReceiveMessage(Socket.SafeHandle, &message, MsgDontWait);
+            if (control is { Level: SolSocket, Type: SoTimestampNs })
+            {
+                var arrivedAt = DateTimeOffset.FromUnixTimeSeconds(control.Seconds)
+                    .AddTicks(control.Nanoseconds / TimeSpan.NanosecondsPerTick);
+                var age = _time.GetUtcNow() - arrivedAt;
+                ArrivedAt = age >= TimeSpan.Zero && age < MaxTimestampAge ? _time.Now() - age : null;
             }
 
             return read;
@@ -80,22 +87,22 @@ internal partial class ArrivalStream : NetworkStream
 
     [LibraryImport("libc", EntryPoint = "recvmsg")]
     [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
-    private static unsafe partial nint Receive(SafeSocketHandle socket, Message* message, int flags);
+    private static unsafe partial nint ReceiveMessage(SafeSocketHandle socket, MessageHeader* message, int flags);
 
     // These structs are the 64-bit layouts of iovec, cmsghdr followed by a timespec, and msghdr (recvmsg(2), cmsg(3)).
-    private readonly record struct Piece(nint Bytes, nint Length);
+    private readonly record struct IoVector(nint Bytes, nint Length);
 
-    private readonly record struct Stamp(nint Length, int Level, int Type, long Seconds, long Nanoseconds);
+    private readonly record struct TimestampControlMessage(nint Length, int Level, int Type, long Seconds, long Nanoseconds);
 
     [StructLayout(LayoutKind.Sequential)]
-    private unsafe struct Message
+    private unsafe struct MessageHeader
     {
         public nint Name;
         public int NameLength;
-        public Piece* Piece;
-        public nint Pieces;
-        public Stamp* Stamp;
-        public nint StampLength;
+        public IoVector* Vectors;
+        public nint VectorCount;
+        public TimestampControlMessage* Control;
+        public nint ControlLength;
         public int Flags;
     }
 }

@@ -12,49 +12,50 @@ namespace EtcdProbeExporter.Etcd.Connection;
 /// which depends on which call notices the failure first. Any other exception is a bug in the exporter and is rethrown, so the probe fails
 /// with reason <c>internal</c>.
 /// </summary>
-internal static class CallExceptions
+internal static class CallExceptionClassifier
 {
     private const string StatusHeader = "grpc-status";
 
-    private static readonly GrpcFailure Closed =
+    private static readonly GrpcFailure ClosedLocally =
         GrpcFailure.Unreachable(GrpcFailureKind.ConnectionLost, "the exporter closed the connection");
 
     /// <param name="exception">The exception from the call. It must not be the result of cancellation by the caller.</param>
-    /// <param name="answer">The HTTP response, or null if no headers were received.</param>
+    /// <param name="response">The HTTP response, or null if no headers were received.</param>
     /// <param name="connection">The connection that carried the call, or null if there was none.</param>
-    public static GrpcFailure ToFailure(Exception exception, HttpResponseMessage? answer, ConnectionTrace? connection)
+    public static GrpcFailure ToFailure(Exception exception, HttpResponseMessage? response, ConnectionTrace? connection)
     {
         if (exception is not RpcException { Status: var status })
         {
-            return exception is ObjectDisposedException ? Closed : FromHttp(exception, connection);
+            return exception is ObjectDisposedException ? ClosedLocally : FromHttpException(exception, connection);
         }
 
         // Grpc.Net.Client reports every failure as a status. Only the headers show whether the server sent that status.
-        var said = StatusSaidIn(answer);
-        if (said is not null && !int.TryParse(said, out _))
+        var statusHeader = GetStatusHeader(response);
+        if (statusHeader is not null && !int.TryParse(statusHeader, out _))
         {
-            return GrpcFailure.Answered(StatusCode.Unknown, $"grpc-status is not a number: {said}");
+            return GrpcFailure.FromStatus(StatusCode.Unknown, $"grpc-status is not a number: {statusHeader}");
         }
 
         return status.DebugException switch
         {
-            null when answer is null => Closed,
-            null when said is null or "0" => GrpcFailure.Protocol(status.StatusCode, status.Detail),
-            null => GrpcFailure.Answered(status.StatusCode, status.Detail),
+            null when response is null => ClosedLocally,
+            null when statusHeader is null or "0" => GrpcFailure.Protocol(status.StatusCode, status.Detail),
+            null => GrpcFailure.FromStatus(status.StatusCode, status.Detail),
             // A non-network exception while reading means that the response is invalid, such as a malformed message or header name.
-            { } cause when answer is not null && (Find<InvalidProtocolBufferException>(cause) is not null || !IsOfTheNetwork(cause)) =>
+            { } cause
+                when response is not null && (Find<InvalidProtocolBufferException>(cause) is not null || !IsNetworkException(cause)) =>
                 GrpcFailure.Protocol(StatusCode.Internal, "failed to read the response: " + cause.GetBaseException().Message),
-            { } cause => FromHttp(cause, connection),
+            { } cause => FromHttpException(cause, connection),
         };
     }
 
-    private static string? StatusSaidIn(HttpResponseMessage? answer) =>
-        answer is null ? null
-        : answer.TrailingHeaders.NonValidated.TryGetValues(StatusHeader, out var last) ? last.ToString()
-        : answer.Headers.NonValidated.TryGetValues(StatusHeader, out var first) ? first.ToString()
+    private static string? GetStatusHeader(HttpResponseMessage? response) =>
+        response is null ? null
+        : response.TrailingHeaders.NonValidated.TryGetValues(StatusHeader, out var trailer) ? trailer.ToString()
+        : response.Headers.NonValidated.TryGetValues(StatusHeader, out var header) ? header.ToString()
         : null;
 
-    private static GrpcFailure FromHttp(Exception exception, ConnectionTrace? connection)
+    private static GrpcFailure FromHttpException(Exception exception, ConnectionTrace? connection)
     {
         if (Find<ConnectionEndedException>(exception) is { } ended)
         {
@@ -63,15 +64,15 @@ internal static class CallExceptions
 
         if (Find<HiddenRetryException>(exception) is { } retry)
         {
-            return connection?.GoAwayFailure() ?? GrpcFailure.Unreachable(GrpcFailureKind.ConnectionLost, retry.Message);
+            return connection?.GetGoAwayFailure() ?? GrpcFailure.Unreachable(GrpcFailureKind.ConnectionLost, retry.Message);
         }
 
         if (Find<HttpProtocolException>(exception) is { } protocol)
         {
-            return FromHttp2(protocol, connection);
+            return FromHttp2Error(protocol, connection);
         }
 
-        if (TlsAlert.TextOf(exception) is { } alert)
+        if (TlsAlert.FindMessage(exception) is { } alert)
         {
             return GrpcFailure.Unreachable(GrpcFailureKind.Tls, alert);
         }
@@ -87,19 +88,20 @@ internal static class CallExceptions
                     StatusCode.Internal, "invalid HTTP/2 response: " + exception.GetBaseException().Message);
         }
 
-        if (!IsOfTheNetwork(exception))
+        if (!IsNetworkException(exception))
         {
             ExceptionDispatchInfo.Throw(exception); // Neither the server nor the network caused this, so it is a bug in the exporter.
         }
 
-        return connection?.LastWord() ?? GrpcFailure.Unreachable(GrpcFailureKind.ConnectionLost, exception.GetBaseException().Message);
+        return connection?.GetFinalFailure()
+            ?? GrpcFailure.Unreachable(GrpcFailureKind.ConnectionLost, exception.GetBaseException().Message);
     }
 
     // ObjectDisposedException: the handler disposed the stream during a read and reported the cause to another call.
     // OperationCanceledException without caller cancellation: the handler canceled the request body because the response failed.
     // HPack: undecodable headers close the connection, and a call that is being sent gets the unwrapped exception (observed on .NET 10 in
     // Http2Connection.SendHeadersAsync). The exception type is internal.
-    private static bool IsOfTheNetwork(Exception exception) =>
+    private static bool IsNetworkException(Exception exception) =>
         Find<IOException>(exception) is not null
         || Find<SocketException>(exception) is not null
         || Find<HttpRequestException>(exception) is not null
@@ -107,15 +109,15 @@ internal static class CallExceptions
         || Find<OperationCanceledException>(exception) is not null
         || exception.GetType().Namespace == "System.Net.Http.HPack";
 
-    private static GrpcFailure FromHttp2(HttpProtocolException e, ConnectionTrace? connection)
+    private static GrpcFailure FromHttp2Error(HttpProtocolException e, ConnectionTrace? connection)
     {
-        if (connection?.GoAwayFailure() is { } goAway)
+        if (connection?.GetGoAwayFailure() is { } goAway)
         {
             return goAway;
         }
 
         // The handler reports "the server closed the connection" even when the handler itself detected the protocol violation.
-        return connection is { Meter.AnyReset: false }
+        return connection is { Meter.HasStreamReset: false }
             ? GrpcFailure.Protocol(StatusCode.Internal, $"the server violated the HTTP/2 protocol (error {e.ErrorCode})")
             : GrpcFailure.Reset(e.ErrorCode, e.Message);
     }
@@ -143,7 +145,7 @@ internal static class TlsAlert
     public const string NoHttp2 = "the server does not offer HTTP/2 (ALPN h2); this may not be an etcd client port";
 
     /// <summary>Returns the message of the TLS error, or null if the chain contains none.</summary>
-    public static string? TextOf(Exception exception)
+    public static string? FindMessage(Exception exception)
     {
         string? text = null;
         for (var e = exception; e is not null; e = e.InnerException)

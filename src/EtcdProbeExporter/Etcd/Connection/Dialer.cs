@@ -17,18 +17,19 @@ internal sealed class Dialer(Uri address, TlsCredentials? tls, TimeSpan timeout,
     // about 15 minutes.
     private const int TcpLevel = 6;
     private const int TcpUserTimeout = 18;
-    private const double UserTimeoutShare = 2.5; // The connect timeout is 80% of the call timeout, so this gives two call timeouts.
+    private const double UserTimeoutFactor = 2.5; // The connect timeout is 80% of the call timeout, so this gives two call timeouts.
 
-    private volatile Progress? _underWay;
+    private volatile DialProgress? _currentAttempt;
 
     /// <summary>
     /// The timeout failure for the DNS or TCP phase in progress, or null if neither is running. A call that times out while it waits for a
     /// connection uses this, because the handler reports a connect failure to only one of the waiting calls.
     /// </summary>
-    public GrpcFailure? Awaited => _underWay?.Running is { } phase and not ConnectPhase.Tls ? FailureIn(phase, null) : null;
+    public GrpcFailure? PendingPhaseFailure =>
+        _currentAttempt?.RunningPhase is { } phase and not ConnectPhase.Tls ? CreatePhaseFailure(phase, null) : null;
 
     /// <summary>Resolves host names to IP addresses.</summary>
-    public NameLookup Lookup { get; set; } = NameLookups.OfTheMachine.LookUpAsync;
+    public HostResolver Resolver { get; set; } = DnsResolver.Default.ResolveAsync;
 
     /// <summary>Opens a connection.</summary>
     /// <returns>The stream to read and write, and the underlying socket stream.</returns>
@@ -38,14 +39,14 @@ internal sealed class Dialer(Uri address, TlsCredentials? tls, TimeSpan timeout,
     {
         using var deadline = new CancellationTokenSource(timeout, time);
         using var linked = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
-        var progress = _underWay = new Progress(time);
+        var progress = _currentAttempt = new DialProgress(time);
         Socket? socket = null;
         try
         {
             socket = await ConnectAsync(await ResolveAsync(progress, linked.Token), progress, linked.Token);
             var plain = progress.Transport = new GuardedSocketStream(socket, time);
             Stream stream = tls is null ? plain : await AuthenticateAsync(plain, tls, progress, linked.Token);
-            onAttempt(progress.End(isFailed: false));
+            onAttempt(progress.EndPhase(isFailed: false));
             return (stream, plain);
         }
         catch (Exception e)
@@ -53,15 +54,15 @@ internal sealed class Dialer(Uri address, TlsCredentials? tls, TimeSpan timeout,
             socket?.Dispose();
             if (cancellationToken.IsCancellationRequested && !deadline.IsCancellationRequested)
             {
-                _underWay = null;
+                _currentAttempt = null;
                 throw; // The caller canceled, so the attempt says nothing about the server.
             }
 
-            throw new ConnectionEndedException(Failed(e, progress, deadline.IsCancellationRequested), e);
+            throw new ConnectionEndedException(OnDialFailed(e, progress, deadline.IsCancellationRequested), e);
         }
     }
 
-    private GrpcFailure Failed(Exception e, Progress progress, bool timedOut)
+    private GrpcFailure OnDialFailed(Exception e, DialProgress progress, bool timedOut)
     {
         // A server that accepts and immediately resets can do so before the connect result is checked. The connect then fails with a reset
         // or "not connected". Treat that as accepted, or the reason would flap between "connect" and "unavailable". A port without a
@@ -70,14 +71,14 @@ internal sealed class Dialer(Uri address, TlsCredentials? tls, TimeSpan timeout,
         var error = (cause as SocketException)?.SocketErrorCode;
         var wasAccepted = phase == ConnectPhase.Connect
             && error is SocketError.ConnectionReset or SocketError.Shutdown or SocketError.NotConnected;
-        onAttempt(progress.End(isFailed: !wasAccepted));
-        return wasAccepted ? ConnectionTrace.Wordless(tls is not null)
-            : timedOut ? FailureIn(phase, null)
-            : (phase == ConnectPhase.Tls ? InHandshake(progress, e) : null) ?? FailureIn(phase, cause);
+        onAttempt(progress.EndPhase(isFailed: !wasAccepted));
+        return wasAccepted ? ConnectionTrace.ClosedWithoutResponse(tls is not null)
+            : timedOut ? CreatePhaseFailure(phase, null)
+            : (phase == ConnectPhase.Tls ? ClassifyHandshakeFailure(progress, e) : null) ?? CreatePhaseFailure(phase, cause);
     }
 
     /// <param name="cause">The exception, or null if the phase timed out.</param>
-    private static GrpcFailure FailureIn(ConnectPhase phase, Exception? cause)
+    private static GrpcFailure CreatePhaseFailure(ConnectPhase phase, Exception? cause)
     {
         var (prefix, timedOut) = phase switch
         {
@@ -93,9 +94,10 @@ internal sealed class Dialer(Uri address, TlsCredentials? tls, TimeSpan timeout,
             ConnectPhase.Dns => GrpcFailure.Unreachable(
                 GrpcFailureKind.Dns,
                 text,
-                cause is null || error == SocketError.TryAgain ? Obstacle.NameServerSilent : Obstacle.NameUnknown),
+                cause is null || error == SocketError.TryAgain ? ConnectionProblem.DnsUnresponsive : ConnectionProblem.HostNotFound),
             ConnectPhase.Connect => GrpcFailure.Unreachable(
-                GrpcFailureKind.Connect, text, error == SocketError.ConnectionRefused ? Obstacle.Refused : Obstacle.Unanswered),
+                GrpcFailureKind.Connect, text,
+                error == SocketError.ConnectionRefused ? ConnectionProblem.ConnectionRefused : ConnectionProblem.HostUnreachable),
 
             // A handshake timeout is not a certificate problem. A frozen process behaves this way, because its kernel still accepts TCP
             // connections.
@@ -104,33 +106,33 @@ internal sealed class Dialer(Uri address, TlsCredentials? tls, TimeSpan timeout,
     }
 
     /// <summary>Classifies a failed handshake by the server's first bytes or the TLS error. Returns null if neither explains it.</summary>
-    private static GrpcFailure? InHandshake(Progress progress, Exception e)
+    private static GrpcFailure? ClassifyHandshakeFailure(DialProgress progress, Exception e)
     {
-        var first = progress.Transport!.First;
-        if (first.IsEmpty && (e is IOException || e.GetBaseException() is SocketException))
+        var firstBytes = progress.Transport!.FirstBytes;
+        if (firstBytes.IsEmpty && (e is IOException || e.GetBaseException() is SocketException))
         {
-            return ConnectionTrace.Wordless(askedInTls: true);
+            return ConnectionTrace.ClosedWithoutResponse(usesTls: true);
         }
 
-        var notTls = PeerOpening.NotTls(first);
-        var text = notTls is var (objection, _) ? "TLS: " + objection : TlsAlert.TextOf(e);
-        return text is null ? null : GrpcFailure.Unreachable(GrpcFailureKind.Tls, text, notTls?.Obstacle ?? progress.Refused);
+        var mismatch = ProtocolSniffer.CheckTls(firstBytes);
+        var text = mismatch is var (reason, _) ? "TLS: " + reason : TlsAlert.FindMessage(e);
+        return text is null ? null : GrpcFailure.Unreachable(GrpcFailureKind.Tls, text, mismatch?.Problem ?? progress.CertificateProblem);
     }
 
-    private async Task<IPAddress[]> ResolveAsync(Progress progress, CancellationToken cancellationToken)
+    private async Task<IPAddress[]> ResolveAsync(DialProgress progress, CancellationToken cancellationToken)
     {
         if (IPAddress.TryParse(address.DnsSafeHost, out var literal))
         {
             return [literal];
         }
 
-        progress.Enter(ConnectPhase.Dns);
-        return await Lookup(address.DnsSafeHost, cancellationToken);
+        progress.StartPhase(ConnectPhase.Dns);
+        return await Resolver(address.DnsSafeHost, cancellationToken);
     }
 
-    private async Task<Socket> ConnectAsync(IPAddress[] addresses, Progress progress, CancellationToken cancellationToken)
+    private async Task<Socket> ConnectAsync(IPAddress[] addresses, DialProgress progress, CancellationToken cancellationToken)
     {
-        progress.Enter(ConnectPhase.Connect);
+        progress.StartPhase(ConnectPhase.Connect);
         for (var i = 0; ; i++)
         {
 #pragma warning disable RS0030 // This is the only place that opens gRPC connections to etcd.
@@ -141,7 +143,7 @@ internal sealed class Dialer(Uri address, TlsCredentials? tls, TimeSpan timeout,
                 // TCP keepalive releases the socket if the server disappears. HTTP/2 pings cannot be used on idle connections, because etcd
                 // responds with GOAWAY too_many_pings (embed/etcd.go, PermitWithoutStream=false).
                 socket.SetSocketOption(SocketOptionLevel.Socket, SocketOptionName.KeepAlive, true);
-                LimitSilence(socket);
+                SetTcpUserTimeout(socket);
                 await socket.ConnectAsync(addresses[i], address.Port, cancellationToken);
                 return socket;
             }
@@ -157,34 +159,35 @@ internal sealed class Dialer(Uri address, TlsCredentials? tls, TimeSpan timeout,
         }
     }
 
-    private void LimitSilence(Socket socket)
+    private void SetTcpUserTimeout(Socket socket)
     {
         if (OperatingSystem.IsLinux())
         {
-            var milliseconds = (int)Math.Clamp(timeout.TotalMilliseconds * UserTimeoutShare, 2_000, 30_000);
+            var milliseconds = (int)Math.Clamp(timeout.TotalMilliseconds * UserTimeoutFactor, 2_000, 30_000);
             socket.SetRawSocketOption(TcpLevel, TcpUserTimeout, BitConverter.GetBytes(milliseconds));
         }
     }
 
     private async Task<GuardedSslStream> AuthenticateAsync(
-        Stream transport, TlsCredentials credentials, Progress progress, CancellationToken cancellationToken)
+        Stream transport, TlsCredentials credentials, DialProgress progress, CancellationToken cancellationToken)
     {
-        progress.Enter(ConnectPhase.Tls);
+        progress.StartPhase(ConnectPhase.Tls);
         var stream = new GuardedSslStream(transport);
-        var options = credentials.ToOptions(address.DnsSafeHost);
-        var judge = options.RemoteCertificateValidationCallback!;
+        var options = credentials.CreateClientOptions(address.DnsSafeHost);
+        var validate = options.RemoteCertificateValidationCallback!;
         options.RemoteCertificateValidationCallback = (sender, certificate, chain, errors) =>
         {
             // Record the certificate even if the handshake fails, because it may have expired. The chain is available only during the
             // handshake.
-            progress.Certificate = certificate is X509Certificate2 peer ? ShownCertificate.Of(peer, chain) : null;
+            progress.Certificate = certificate is X509Certificate2 serverCertificate
+                ? CertificateValidity.FromCertificate(serverCertificate, chain) : null;
             try
             {
-                return judge(sender, certificate, chain, errors);
+                return validate(sender, certificate, chain, errors);
             }
-            catch (CertificateRefusedException refused)
+            catch (CertificateRejectedException rejection)
             {
-                progress.Refused = refused.Obstacle; // The handshake preserves only the exception message.
+                progress.CertificateProblem = rejection.Problem; // The handshake preserves only the exception message.
                 throw;
             }
         };
@@ -199,36 +202,36 @@ internal sealed class Dialer(Uri address, TlsCredentials? tls, TimeSpan timeout,
     }
 
     /// <summary>Tracks the current phase of a connection attempt and the durations of the completed phases.</summary>
-    private sealed class Progress(TimeProvider time)
+    private sealed class DialProgress(TimeProvider time)
     {
         private readonly TimeSpan?[] _durations = new TimeSpan?[3];
-        private TimeSpan _entered;
+        private TimeSpan _phaseStartedAt;
         private volatile bool _isRunning;
 
         /// <summary>The most recently started phase.</summary>
         public ConnectPhase Phase { get; private set; }
 
-        public ConnectPhase? Running => _isRunning ? Phase : null;
+        public ConnectPhase? RunningPhase => _isRunning ? Phase : null;
 
-        public ShownCertificate? Certificate { get; set; }
+        public CertificateValidity? Certificate { get; set; }
 
         /// <summary>The reason why the server certificate was rejected, or null if it was not rejected.</summary>
-        public Obstacle? Refused { get; set; }
+        public ConnectionProblem? CertificateProblem { get; set; }
 
         /// <summary>The stream that carries the TLS handshake, or null until TCP is connected.</summary>
         public GuardedSocketStream? Transport { get; set; }
 
-        public void Enter(ConnectPhase phase)
+        public void StartPhase(ConnectPhase phase)
         {
-            End(isFailed: false);
-            (Phase, _entered, _isRunning) = (phase, time.Now(), true);
+            EndPhase(isFailed: false);
+            (Phase, _phaseStartedAt, _isRunning) = (phase, time.Now(), true);
         }
 
-        public ConnectAttempt End(bool isFailed)
+        public ConnectAttempt EndPhase(bool isFailed)
         {
             if (_isRunning && !isFailed) // A failed phase has no duration.
             {
-                _durations[(int)Phase] = time.Now() - _entered;
+                _durations[(int)Phase] = time.Now() - _phaseStartedAt;
             }
 
             _isRunning = false;
@@ -241,39 +244,40 @@ internal sealed class Dialer(Uri address, TlsCredentials? tls, TimeSpan timeout,
 /// Limits how often a failing server is redialed. Every call needs a connection, and SocketsHttpHandler redials up to three times per call
 /// when a connection cannot accept the request. During the delay, calls fail immediately with the last known failure.
 /// </summary>
-internal sealed class DialPacing(TimeProvider time)
+internal sealed class DialThrottle(TimeProvider time)
 {
     /// <summary>The delay after a connection that closed without a response. It is well below the probe interval.</summary>
-    public static readonly TimeSpan AfterNoAnswer = TimeSpan.FromMilliseconds(250);
+    public static readonly TimeSpan DelayAfterNoResponse = TimeSpan.FromMilliseconds(250);
 
     /// <summary>The delay after a connection that was aborted because the server sent invalid or excessive data.</summary>
-    public static readonly TimeSpan AfterCutOff = TimeSpan.FromSeconds(1);
+    public static readonly TimeSpan DelayAfterAbort = TimeSpan.FromSeconds(1);
 
-    private ConnectionTrace? _last;
-    private int _established;
+    private ConnectionTrace? _latest;
+    private int _count;
 
     /// <summary>The most recently established connection, or null if there has been none.</summary>
-    public ConnectionTrace? Last => Volatile.Read(ref _last);
+    public ConnectionTrace? Latest => Volatile.Read(ref _latest);
 
     /// <summary>The number of connections established, which is also the 1-based number of the latest one.</summary>
-    public int Count => Volatile.Read(ref _established);
+    public int Count => Volatile.Read(ref _count);
 
-    public void Established(ConnectionTrace trace)
+    public void OnConnected(ConnectionTrace trace)
     {
-        Volatile.Write(ref _last, trace);
-        Interlocked.Increment(ref _established);
+        Volatile.Write(ref _latest, trace);
+        Interlocked.Increment(ref _count);
     }
 
     /// <summary>Returns the failure to report instead of dialing, or null if dialing is allowed.</summary>
-    public GrpcFailure? Refusal()
+    public GrpcFailure? GetThrottledFailure()
     {
-        if (Last is not { } last)
+        if (Latest is not { } latest)
         {
             return null;
         }
 
-        var pause = last.WasCutOff || last.IsGivenUp ? AfterCutOff : last.Answered ? TimeSpan.Zero : AfterNoAnswer;
-        return time.GetElapsedTime(last.DialedAt) < pause ? last.LastWord() : null;
+        var delay = latest.WasAborted || latest.WasAbandonedByHandler ? DelayAfterAbort : latest.HasResponded
+            ? TimeSpan.Zero : DelayAfterNoResponse;
+        return time.GetElapsedTime(latest.DialedAt) < delay ? latest.GetFinalFailure() : null;
     }
 }
 
@@ -296,10 +300,10 @@ internal sealed record ConnectAttempt(
     TimeSpan? Connect,
     TimeSpan? Tls,
     ConnectPhase? FailedPhase,
-    ShownCertificate? Certificate);
+    CertificateValidity? Certificate);
 
 /// <summary>The validity period of a server or client certificate, and the earliest expiration in its chain.</summary>
-internal sealed record ShownCertificate(DateTimeOffset NotBefore, DateTimeOffset NotAfter, DateTimeOffset ChainNotAfter)
+internal sealed record CertificateValidity(DateTimeOffset NotBefore, DateTimeOffset NotAfter, DateTimeOffset ChainNotAfter)
 {
     /// <summary>The sanitized subject name.</summary>
     public string Subject { get; init; } = "";
@@ -307,14 +311,14 @@ internal sealed record ShownCertificate(DateTimeOffset NotBefore, DateTimeOffset
     /// <summary>The sanitized issuer name.</summary>
     public string Issuer { get; init; } = "";
 
-    public static ShownCertificate Of(X509Certificate2 certificate, X509Chain? chain)
+    public static CertificateValidity FromCertificate(X509Certificate2 certificate, X509Chain? chain)
     {
-        var ends = chain?.ChainElements.Select(element => element.Certificate.NotAfter.ToUniversalTime()) ?? [];
-        var end = certificate.NotAfter.ToUniversalTime();
-        return new ShownCertificate(certificate.NotBefore.ToUniversalTime(), end, ends.Append(end).Min())
+        var chainExpirations = chain?.ChainElements.Select(element => element.Certificate.NotAfter.ToUniversalTime()) ?? [];
+        var notAfter = certificate.NotAfter.ToUniversalTime();
+        return new CertificateValidity(certificate.NotBefore.ToUniversalTime(), notAfter, chainExpirations.Append(notAfter).Min())
         {
-            Subject = PeerText.Clean(certificate.Subject, PeerText.LongestName),
-            Issuer = PeerText.Clean(certificate.Issuer, PeerText.LongestName),
+            Subject = UntrustedText.Sanitize(certificate.Subject, UntrustedText.MaxNameLength),
+            Issuer = UntrustedText.Sanitize(certificate.Issuer, UntrustedText.MaxNameLength),
         };
     }
 }

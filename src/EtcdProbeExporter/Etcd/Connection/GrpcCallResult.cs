@@ -21,7 +21,7 @@ internal readonly record struct GrpcCallResult<TResponse>
     /// The monotonic times at which the request was passed to the HTTP handler and at which the call completed or was abandoned. The value
     /// is null if the request never reached the handler.
     /// </summary>
-    public (TimeSpan Sent, TimeSpan Ended)? Span { get; init; }
+    public (TimeSpan SentAt, TimeSpan EndedAt)? Timing { get; init; }
 
     [MemberNotNullWhen(true, nameof(Message))]
     [MemberNotNullWhen(false, nameof(Failure))]
@@ -37,18 +37,18 @@ internal readonly record struct GrpcCallResult<TResponse>
 /// </summary>
 internal sealed record GrpcFailure(GrpcFailureKind Kind, StatusCode Code, string Detail)
 {
-    /// <summary>The message, truncated and sanitized by <see cref="PeerText"/>.</summary>
-    public string Detail { get; } = PeerText.Clean(Detail);
+    /// <summary>The message, truncated and sanitized by <see cref="UntrustedText"/>.</summary>
+    public string Detail { get; } = UntrustedText.Sanitize(Detail);
 
     /// <summary>The specific connection problem, or null if none was identified.</summary>
-    public Obstacle? Obstacle { get => field ?? ObstacleOf(Kind, Code); init; }
+    public ConnectionProblem? Problem { get => field ?? InferProblem(Kind, Code); init; }
 
-    public static GrpcFailure Answered(StatusCode code, string message) => new(GrpcFailureKind.Status, code, message);
+    public static GrpcFailure FromStatus(StatusCode code, string message) => new(GrpcFailureKind.Status, code, message);
 
     public static GrpcFailure Protocol(StatusCode code, string detail) => new(GrpcFailureKind.Protocol, code, detail);
 
-    public static GrpcFailure Unreachable(GrpcFailureKind kind, string detail, Obstacle? obstacle = null) =>
-        new(kind, StatusCode.Unavailable, detail) { Obstacle = obstacle };
+    public static GrpcFailure Unreachable(GrpcFailureKind kind, string detail, ConnectionProblem? problem = null) =>
+        new(kind, StatusCode.Unavailable, detail) { Problem = problem };
 
     public static GrpcFailure DeadlineExceeded(string detail) => new(GrpcFailureKind.Deadline, StatusCode.DeadlineExceeded, detail);
 
@@ -65,41 +65,41 @@ internal sealed record GrpcFailure(GrpcFailureKind Kind, StatusCode Code, string
     }, detail);
 
     // HTTP 502, 503 or 504 means that a proxy has no member available. Any other HTTP response means that the server is not etcd.
-    private static Obstacle? ObstacleOf(GrpcFailureKind kind, StatusCode code) =>
+    private static ConnectionProblem? InferProblem(GrpcFailureKind kind, StatusCode code) =>
         kind != GrpcFailureKind.Protocol ? null
-        : code == StatusCode.Unavailable ? Connection.Obstacle.NoBackend
-        : Connection.Obstacle.NotEtcd;
+        : code == StatusCode.Unavailable ? Connection.ConnectionProblem.NoBackend
+        : Connection.ConnectionProblem.NotEtcd;
 }
 
 /// <summary>
 /// A problem between a client and etcd that is evident from the connection itself. A failure reason identifies the step that failed. This
 /// value identifies what needs to be fixed, and on which side.
 /// </summary>
-internal enum Obstacle : byte
+internal enum ConnectionProblem : byte
 {
     /// <summary>The host name does not exist or has no address.</summary>
-    NameUnknown,
+    HostNotFound,
 
     /// <summary>No DNS server responded.</summary>
-    NameServerSilent,
+    DnsUnresponsive,
 
     /// <summary>The host is reachable, but nothing is listening on the port.</summary>
-    Refused,
+    ConnectionRefused,
 
     /// <summary>The TCP connection timed out, or there is no route to the address.</summary>
-    Unanswered,
+    HostUnreachable,
 
     /// <summary>
     /// The connection was accepted and closed without a response. Either a load balancer has no backend, or the client and server disagree
     /// about using TLS.
     /// </summary>
-    Wordless,
+    ClosedWithoutResponse,
 
     /// <summary>The client used plaintext, but the port requires TLS.</summary>
-    NeedsTls,
+    TlsRequired,
 
     /// <summary>The client used TLS, but the port serves plaintext.</summary>
-    NeedsPlainText,
+    PlaintextRequired,
 
     /// <summary>The port serves something other than etcd.</summary>
     NotEtcd,
@@ -114,13 +114,13 @@ internal enum Obstacle : byte
     ClientCertificateExpired,
 
     /// <summary>The server rejected the client certificate for another reason.</summary>
-    ClientCertificateRefused,
+    ClientCertificateRejected,
 
     /// <summary>The server certificate, or a certificate in its chain, has expired or is not yet valid.</summary>
     CertificateExpired,
 
     /// <summary>The server certificate does not match the host name.</summary>
-    CertificateOfAnotherName,
+    CertificateNameMismatch,
 
     /// <summary>The server certificate does not chain to a trusted CA.</summary>
     CertificateUntrusted,

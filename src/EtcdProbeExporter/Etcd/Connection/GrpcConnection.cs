@@ -19,27 +19,27 @@ internal sealed class GrpcConnection : IDisposable
     /// <summary>
     /// The default gRPC limit for a received message, in bytes. It is checked before memory is allocated for the message.
     /// </summary>
-    public const int LongestMessage = 4 * 1024 * 1024;
+    public const int MaxMessageSize = 4 * 1024 * 1024;
 
     /// <summary>
     /// The client shared by all connections. Every call registers with its HttpClient, which creates gen2-to-gen0 references. One
     /// long-lived client costs the garbage collector less than a thousand would.
     /// </summary>
 #pragma warning disable RS0030 // Every default that affects probing is overridden.
-    private static readonly HttpClient Client = new(new Sending.Handler()) { Timeout = Timeout.InfiniteTimeSpan };
+    private static readonly HttpClient SharedClient = new(new GrpcCallContext.Handler()) { Timeout = Timeout.InfiniteTimeSpan };
 #pragma warning restore RS0030
 
     private readonly TimeProvider _time;
     private readonly SocketsHttpHandler _handler;
-    private readonly HttpMessageInvoker _connections;
+    private readonly HttpMessageInvoker _httpInvoker;
     private readonly GrpcChannel _channel;
-    private readonly bool _secured;
-    private readonly Func<(string Why, Obstacle Obstacle)>? _whyRefused;
+    private readonly bool _usesTls;
+    private readonly Func<(string Reason, ConnectionProblem Problem)>? _explainRejection;
     private readonly Dialer _dialer;
-    private readonly DialPacing _pacing;
-    private readonly TrafficAllowance _allowance = new(LongestMessage);
-    private readonly Silence _silence;
-    private volatile string? _whyGivenUp;
+    private readonly DialThrottle _throttle;
+    private readonly TrafficAllowance _allowance = new(MaxMessageSize);
+    private readonly IdleTimer _idleTimer;
+    private volatile string? _abortReason;
 
     /// <param name="address">The scheme, host and port. The scheme is <c>http</c> (HTTP/2 with prior knowledge) or <c>https</c>.</param>
     /// <param name="tls">Required for <c>https</c> and ignored otherwise. The caller retains ownership.</param>
@@ -54,16 +54,16 @@ internal sealed class GrpcConnection : IDisposable
         TimeProvider time)
     {
         _time = time;
-        _pacing = new DialPacing(time);
-        _silence = new Silence(time);
-        _secured = address.Scheme == Uri.UriSchemeHttps;
-        _whyRefused = _secured && tls is not null ? () => tls.WhyRefused(time.GetUtcNow()) : null;
-        if (_secured && tls is null)
+        _throttle = new DialThrottle(time);
+        _idleTimer = new IdleTimer(time);
+        _usesTls = address.Scheme == Uri.UriSchemeHttps;
+        _explainRejection = _usesTls && tls is not null ? () => tls.ExplainRejection(time.GetUtcNow()) : null;
+        if (_usesTls && tls is null)
         {
             throw new ArgumentException("an https address requires TLS credentials", nameof(tls));
         }
 
-        _dialer = new Dialer(address, _secured ? tls : null, connectTimeout, time, onConnectAttempt);
+        _dialer = new Dialer(address, _usesTls ? tls : null, connectTimeout, time, onConnectAttempt);
 #pragma warning disable RS0030 // Every default that affects probing is overridden.
         _handler = new SocketsHttpHandler
         {
@@ -79,18 +79,18 @@ internal sealed class GrpcConnection : IDisposable
             PooledConnectionIdleTimeout = Timeout.InfiniteTimeSpan,
             // etcd disconnects a client that pings without an open stream. A member with a hung disk would still respond to pings.
             KeepAlivePingDelay = Timeout.InfiniteTimeSpan,
-            RequestHeaderEncodingSelector = Sending.RefuseSecond,
+            RequestHeaderEncodingSelector = GrpcCallContext.PreventResend,
             ConnectCallback = (_, cancellationToken) => ConnectAsync(cancellationToken),
         };
         _channel = GrpcChannel.ForAddress(address, new GrpcChannelOptions
         {
             // A handler passed as HttpHandler would be wrapped in the channel's load balancer, which has its own state and backoff.
-            HttpClient = Client,
-            MaxReceiveMessageSize = LongestMessage,
+            HttpClient = SharedClient,
+            MaxReceiveMessageSize = MaxMessageSize,
             CompressionProviders = [], // Without compression, a response cannot be larger than the bytes received.
         });
 #pragma warning restore RS0030
-        _connections = new HttpMessageInvoker(_handler);
+        _httpInvoker = new HttpMessageInvoker(_handler);
         Invoker = _channel.CreateCallInvoker();
     }
 
@@ -98,9 +98,9 @@ internal sealed class GrpcConnection : IDisposable
     /// Raises the HTTP/2 stream window from 64 KiB to the maximum message size, so that the server can send a whole response without
     /// waiting. Go clients also grow their window on a fast network (grpc-go internal/transport/bdp_estimator.go).
     /// </summary>
-    public bool TakesLargeAnswers
+    public bool UseLargeWindow
     {
-        init => _handler.InitialHttp2StreamWindowSize = value ? LongestMessage : _handler.InitialHttp2StreamWindowSize;
+        init => _handler.InitialHttp2StreamWindowSize = value ? MaxMessageSize : _handler.InitialHttp2StreamWindowSize;
     }
 
     /// <summary>
@@ -108,26 +108,26 @@ internal sealed class GrpcConnection : IDisposable
     /// </summary>
     public CallInvoker Invoker { get; }
 
-    /// <summary>See <see cref="Dialer.Lookup"/>.</summary>
-    public NameLookup Lookup
+    /// <summary>See <see cref="Dialer.Resolver"/>.</summary>
+    public HostResolver Resolver
     {
-        get => _dialer.Lookup;
-        set => _dialer.Lookup = value;
+        get => _dialer.Resolver;
+        set => _dialer.Resolver = value;
     }
 
-    /// <summary>See <see cref="Silence.Since"/>. The idle period continues across reconnects.</summary>
-    public TimeSpan? SilentSince => _silence.Since;
+    /// <summary>See <see cref="IdleTimer.IdleSince"/>. The idle period continues across reconnects.</summary>
+    public TimeSpan? IdleSince => _idleTimer.IdleSince;
 
-    /// <summary>See <see cref="Silence.HeardAt"/>.</summary>
-    public TimeSpan? HeardAt => _silence.HeardAt;
+    /// <summary>See <see cref="IdleTimer.LastReceivedAt"/>.</summary>
+    public TimeSpan? LastReceivedAt => _idleTimer.LastReceivedAt;
 
     /// <summary>The number of connections opened so far, which is also the 1-based number of the current one.</summary>
-    public int Connections => _pacing.Count;
+    public int ConnectionCount => _throttle.Count;
 
     /// <summary>Closes the connection and fails all pending calls as timeouts with the given message.</summary>
-    public void GiveUp(string why)
+    public void AbortAsTimedOut(string reason)
     {
-        _whyGivenUp = why;
+        _abortReason = reason;
         Dispose();
     }
 
@@ -141,7 +141,7 @@ internal sealed class GrpcConnection : IDisposable
         TimeSpan timeout,
         Metadata? headers,
         CancellationToken cancellationToken,
-        int? onlyOn = null)
+        int? requiredConnection = null)
         where TResponse : class
     {
         if (timeout <= TimeSpan.Zero)
@@ -149,20 +149,24 @@ internal sealed class GrpcConnection : IDisposable
             return GrpcFailure.DeadlineExceeded("the timeout expired before the request was sent");
         }
 
-        var sending = new Sending(_connections, _pacing, _time) { OnlyOn = onlyOn, Timeout = timeout };
+        var callContext = new GrpcCallContext(_httpInvoker, _throttle, _time)
+        {
+            RequiredConnection = requiredConnection,
+            Timeout = timeout,
+        };
         AsyncUnaryCall<TResponse>? call = null;
         GrpcCallResult<TResponse> result;
-        _allowance.CallBegins();
-        _silence.CallBegins();
+        _allowance.OnCallStarted();
+        _idleTimer.OnCallStarted();
         try
         {
-            sending.Begin();
+            callContext.AttachToCurrentThread();
             call = method(message, new CallOptions(headers));
             result = await call.ResponseAsync.WaitAsync(timeout, _time, cancellationToken);
         }
         catch (Exception e) when (!cancellationToken.IsCancellationRequested)
         {
-            result = FailureOf(e, sending, timeout);
+            result = ToFailure(e, callContext, timeout);
         }
         catch (Exception e) when (e is not OperationCanceledException)
         {
@@ -171,22 +175,24 @@ internal sealed class GrpcConnection : IDisposable
         finally
         {
             call?.Dispose(); // Disposing an incomplete call resets its stream, so that the server stops processing it.
-            _allowance.CallEnds();
+            _allowance.OnCallEnded();
         }
 
-        return sending.HandedOver is { } sent ? result with { Span = (sent, result.IsOk ? AnsweredAt(sent) : _time.Now()) } : result;
+        return callContext.SentAt is { } sentAt
+            ? result with { Timing = (sentAt, result.IsOk ? GetResponseArrivalTime(sentAt) : _time.Now()) } : result;
     }
 
     /// <summary>
     /// Returns when the response that was just decoded arrived, using the time of the last bytes received as an upper bound. Any later
     /// delay occurred in the exporter and is not server latency.
     /// </summary>
-    private TimeSpan AnsweredAt(TimeSpan sent) => HeardAt is { } heard && heard > sent ? heard : _time.Now();
+    private TimeSpan GetResponseArrivalTime(TimeSpan sentAt) =>
+        LastReceivedAt is { } receivedAt && receivedAt > sentAt ? receivedAt : _time.Now();
 
     /// <summary>
-    /// Opens a bidirectional stream, sends <paramref name="message"/>, and then sends the items of <paramref name="more"/> as they become
-    /// available. The response headers must arrive within <paramref name="openTimeout"/>, but the stream itself has no deadline. Exceptions
-    /// are the same as for <see cref="UnaryAsync"/>.
+    /// Opens a bidirectional stream, sends <paramref name="message"/>, and then sends the items of <paramref name="additionalRequests"/> as
+    /// they become available. The response headers must arrive within <paramref name="openTimeout"/>, but the stream itself has no
+    /// deadline. Exceptions are the same as for <see cref="UnaryAsync"/>.
     /// </summary>
     public async Task<GrpcCallResult<GrpcStream<TResponse>>> OpenStreamAsync<TRequest, TResponse>(
         Func<CallOptions, AsyncDuplexStreamingCall<TRequest, TResponse>> method,
@@ -194,7 +200,7 @@ internal sealed class GrpcConnection : IDisposable
         TimeSpan openTimeout,
         Metadata? headers,
         CancellationToken cancellationToken,
-        IAsyncEnumerable<TRequest>? more = null)
+        IAsyncEnumerable<TRequest>? additionalRequests = null)
         where TResponse : class
     {
         if (openTimeout <= TimeSpan.Zero)
@@ -202,23 +208,23 @@ internal sealed class GrpcConnection : IDisposable
             return GrpcFailure.DeadlineExceeded("the timeout expired before the request was sent");
         }
 
-        var sending = new Sending(_connections, _pacing, _time);
+        var callContext = new GrpcCallContext(_httpInvoker, _throttle, _time);
         GrpcStream<TResponse>? stream = null;
         try
         {
-            sending.Begin();
+            callContext.AttachToCurrentThread();
             var call = method(new CallOptions(headers));
-            stream = new GrpcStream<TResponse>(call.ResponseStream, call, sending, _allowance);
-            _ = WriteAsync(call.RequestStream, message, more);
+            stream = new GrpcStream<TResponse>(call.ResponseStream, call, callContext, _allowance);
+            _ = WriteRequestsAsync(call.RequestStream, message, additionalRequests);
             await call.ResponseHeadersAsync.WaitAsync(openTimeout, _time, cancellationToken);
-            _ = stream.LeaveWithAsync(sending.Connection!.GoingAway);
+            _ = stream.CloseOnGoAwayAsync(callContext.Connection!.GoAwayReceived);
             return stream;
         }
         catch (Exception e)
         {
             stream?.Dispose();
             return !cancellationToken.IsCancellationRequested
-                ? FailureOf(e, sending, openTimeout)
+                ? ToFailure(e, callContext, openTimeout)
                 : throw new OperationCanceledException("the stream was canceled", e, cancellationToken);
         }
     }
@@ -227,51 +233,52 @@ internal sealed class GrpcConnection : IDisposable
     public void Dispose()
     {
         _channel.Dispose();
-        _connections.Dispose();
+        _httpInvoker.Dispose();
     }
 
     // Write errors are ignored, because they also fail the call and the response side reports the reason.
-    private static async Task WriteAsync<TRequest>(IClientStreamWriter<TRequest> requests, TRequest first, IAsyncEnumerable<TRequest>? more)
+    private static async Task WriteRequestsAsync<TRequest>(
+        IClientStreamWriter<TRequest> requests, TRequest first, IAsyncEnumerable<TRequest>? additionalRequests)
     {
         await WriteAllAsync().ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
         async Task WriteAllAsync()
         {
             await requests.WriteAsync(first);
-            await foreach (var next in more ?? AsyncEnumerable.Empty<TRequest>())
+            await foreach (var next in additionalRequests ?? AsyncEnumerable.Empty<TRequest>())
             {
                 await requests.WriteAsync(next);
             }
         }
     }
 
-    private GrpcFailure FailureOf(Exception e, Sending sending, TimeSpan timeout)
+    private GrpcFailure ToFailure(Exception e, GrpcCallContext callContext, TimeSpan timeout)
     {
         // A reset or CANCELLED status that arrives after the deadline is also a timeout.
-        var isLate = e is TimeoutException
-            || (e is RpcException { StatusCode: StatusCode.Cancelled } && sending.HandedOver is { } sent
-                && _time.Now() - sent >= timeout);
-        return isLate && sending.Connection is null && _dialer.Awaited is { } awaited ? awaited
-            : isLate ? GrpcFailure.DeadlineExceeded($"no response within {timeout.TotalSeconds:0.###}s")
-            : _whyGivenUp is { } why ? GrpcFailure.DeadlineExceeded(why)
+        var isTimeout = e is TimeoutException
+            || (e is RpcException { StatusCode: StatusCode.Cancelled } && callContext.SentAt is { } sentAt
+                && _time.Now() - sentAt >= timeout);
+        return isTimeout && callContext.Connection is null && _dialer.PendingPhaseFailure is { } connectFailure ? connectFailure
+            : isTimeout ? GrpcFailure.DeadlineExceeded($"no response within {timeout.TotalSeconds:0.###}s")
+            : _abortReason is { } reason ? GrpcFailure.DeadlineExceeded(reason)
             // A request that was still waiting when the connection failed has no connection of its own, so use the latest one.
-            : CallExceptions.ToFailure(e, sending.Answer, sending.Connection ?? _pacing.Last);
+            : CallExceptionClassifier.ToFailure(e, callContext.Response, callContext.Connection ?? _throttle.Latest);
     }
 
     private async ValueTask<Stream> ConnectAsync(CancellationToken cancellationToken)
     {
-        if (_pacing.Refusal() is { } refusal)
+        if (_throttle.GetThrottledFailure() is { } throttled)
         {
-            throw new ConnectionEndedException(refusal, null);
+            throw new ConnectionEndedException(throttled, null);
         }
 
         var (stream, socket) = await _dialer.DialAsync(cancellationToken);
-        var trace = new ConnectionTrace(_secured, _time.GetTimestamp()) { WhyRefused = _whyRefused };
-        _pacing.Established(trace);
-        var guard = new ConnectionGuard(trace, _allowance, _silence, _time) { Socket = socket };
-        if (stream is GuardedSslStream secured)
+        var trace = new ConnectionTrace(_usesTls, _time.GetTimestamp()) { ExplainRejection = _explainRejection };
+        _throttle.OnConnected(trace);
+        var guard = new ConnectionGuard(trace, _allowance, _idleTimer, _time) { Socket = socket };
+        if (stream is GuardedSslStream tlsStream)
         {
-            secured.Guard = guard;
+            tlsStream.Guard = guard;
         }
         else
         {

@@ -10,32 +10,32 @@ namespace EtcdProbeExporter.Etcd.Connection;
 internal sealed class GrpcStream<TResponse> : IDisposable
     where TResponse : class
 {
-    private static readonly GrpcFailure Left =
+    private static readonly GrpcFailure ClosedOnGoAway =
         GrpcFailure.Unreachable(GrpcFailureKind.ConnectionLost, "the stream was closed because the server sent GOAWAY");
 
-    private readonly IAsyncStreamReader<TResponse> _answers;
+    private readonly IAsyncStreamReader<TResponse> _responses;
     private readonly IDisposable _call;
-    private readonly Sending _sending;
+    private readonly GrpcCallContext _callContext;
     private readonly TrafficAllowance _allowance;
     private int _disposed;
-    private volatile bool _left;
+    private volatile bool _wasClosedOnGoAway;
 
     /// <param name="call">The call, which resets the stream when disposed.</param>
     /// <param name="allowance">The connection's traffic allowance, which is raised while the stream is open.</param>
-    public GrpcStream(IAsyncStreamReader<TResponse> answers, IDisposable call, Sending sending, TrafficAllowance allowance)
+    public GrpcStream(IAsyncStreamReader<TResponse> responses, IDisposable call, GrpcCallContext callContext, TrafficAllowance allowance)
     {
-        (_answers, _call, _sending, _allowance) = (answers, call, sending, allowance);
-        allowance.CallBegins(TrafficAllowance.Stream);
+        (_responses, _call, _callContext, _allowance) = (responses, call, callContext, allowance);
+        allowance.OnCallStarted(TrafficAllowance.StreamWeight);
     }
 
     /// <summary>
     /// Closes the stream when the server sends GOAWAY. A member that is shutting down waits up to seven seconds for open streams before it
     /// transfers leadership (etcd server/embed/etcd.go, stopServers; observed on 3.5 and 3.6).
     /// </summary>
-    public async Task LeaveWithAsync(Task goingAway)
+    public async Task CloseOnGoAwayAsync(Task goAwayReceived)
     {
-        await goingAway;
-        _left = true;
+        await goAwayReceived;
+        _wasClosedOnGoAway = true;
         Dispose();
     }
 
@@ -48,13 +48,14 @@ internal sealed class GrpcStream<TResponse> : IDisposable
     {
         try
         {
-            return await _answers.MoveNext(cancellationToken)
-                ? _answers.Current
-                : GrpcFailure.Answered(StatusCode.OK, "the server ended the stream");
+            return await _responses.MoveNext(cancellationToken)
+                ? _responses.Current
+                : GrpcFailure.FromStatus(StatusCode.OK, "the server ended the stream");
         }
         catch (Exception e) when (!cancellationToken.IsCancellationRequested)
         {
-            return _left ? Left : CallExceptions.ToFailure(e, _sending.Answer, _sending.Connection);
+            return _wasClosedOnGoAway
+                ? ClosedOnGoAway : CallExceptionClassifier.ToFailure(e, _callContext.Response, _callContext.Connection);
         }
         catch (Exception e) when (e is not OperationCanceledException)
         {
@@ -66,7 +67,7 @@ internal sealed class GrpcStream<TResponse> : IDisposable
     {
         if (Interlocked.Exchange(ref _disposed, 1) == 0)
         {
-            _allowance.CallEnds(TrafficAllowance.Stream);
+            _allowance.OnCallEnded(TrafficAllowance.StreamWeight);
             _call.Dispose(); // This resets the stream. A half-close alone does not end a watch (observed on 3.4 and 3.5).
         }
     }

@@ -7,11 +7,11 @@ namespace EtcdProbeExporter.Etcd.Connection;
 /// A socket stream that passes I/O through a <see cref="ConnectionGuard"/>. When it is the transport for TLS, it has no guard and records
 /// the first bytes instead.
 /// </summary>
-internal sealed class GuardedSocketStream : ArrivalStream
+internal sealed class GuardedSocketStream : TimestampedNetworkStream
 {
-    private readonly ConnectionGuard.Reading _read;
-    private readonly ConnectionGuard.Writing _write;
-    private byte[] _first = [];
+    private readonly ConnectionGuard.ReadCallback _read;
+    private readonly ConnectionGuard.WriteCallback _write;
+    private byte[] _firstBytes = [];
 
     public GuardedSocketStream(Socket socket, TimeProvider time)
         : base(socket, time)
@@ -27,25 +27,26 @@ internal sealed class GuardedSocketStream : ArrivalStream
     public ConnectionGuard? Guard { get; set; }
 
     /// <summary>The first bytes received without a guard, or an empty span if there were none.</summary>
-    public ReadOnlySpan<byte> First => _first;
+    public ReadOnlySpan<byte> FirstBytes => _firstBytes;
 
     public override ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default) =>
         Guard?.ReadAsync(_read, buffer, cancellationToken)
-        ?? (_first.Length < PeerOpening.Length ? ReadFirstAsync(buffer, cancellationToken) : _read(buffer, cancellationToken));
+        ?? (_firstBytes.Length < ProtocolSniffer.MaxLength
+            ? ReadAndRecordAsync(buffer, cancellationToken) : _read(buffer, cancellationToken));
 
     public override ValueTask WriteAsync(ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken = default) =>
         Guard?.WriteAsync(_write, buffer, cancellationToken) ?? _write(buffer, cancellationToken);
 
     protected override void Dispose(bool disposing)
     {
-        Guard?.Closes();
+        Guard?.OnClosing();
         base.Dispose(disposing);
     }
 
-    private async ValueTask<int> ReadFirstAsync(Memory<byte> buffer, CancellationToken cancellationToken)
+    private async ValueTask<int> ReadAndRecordAsync(Memory<byte> buffer, CancellationToken cancellationToken)
     {
         var read = await _read(buffer, cancellationToken);
-        _first = PeerOpening.With(_first, buffer.Span[..read]);
+        _firstBytes = ProtocolSniffer.Append(_firstBytes, buffer.Span[..read]);
         return read;
     }
 }
@@ -57,8 +58,8 @@ internal sealed class GuardedSocketStream : ArrivalStream
 /// </summary>
 internal sealed class GuardedSslStream : SslStream
 {
-    private readonly ConnectionGuard.Reading _read;
-    private readonly ConnectionGuard.Writing _write;
+    private readonly ConnectionGuard.ReadCallback _read;
+    private readonly ConnectionGuard.WriteCallback _write;
 
     public GuardedSslStream(Stream transport)
         : base(transport) => (_read, _write) = (base.ReadAsync, base.WriteAsync);
@@ -74,7 +75,7 @@ internal sealed class GuardedSslStream : SslStream
 
     protected override void Dispose(bool disposing)
     {
-        Guard?.Closes();
+        Guard?.OnClosing();
         base.Dispose(disposing);
     }
 }

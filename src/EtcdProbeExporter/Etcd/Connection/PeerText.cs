@@ -5,7 +5,7 @@ namespace EtcdProbeExporter.Etcd.Connection;
 /// on receipt. etcd stays well within these limits, but another server at the same address may not. A single 1 MB label makes Prometheus
 /// drop the whole scrape.
 /// </summary>
-internal static class PeerText
+internal static class UntrustedText
 {
     /// <summary>The maximum length of a message.</summary>
     public const int MaxLength = 300;
@@ -13,38 +13,38 @@ internal static class PeerText
     /// <summary>
     /// The maximum length of a name or version. A name is usually a host name, whose first label has at most 63 characters.
     /// </summary>
-    public const int LongestName = 128;
+    public const int MaxNameLength = 128;
 
     /// <summary>
     /// The maximum length of a URL, which allows for a scheme, a 253-character host name and a port. Longer URLs are dropped, because a
     /// truncated URL would be a different address.
     /// </summary>
-    public const int LongestUrl = 300;
+    public const int MaxUrlLength = 300;
 
-    private const char Cut = '…';
+    private const char Ellipsis = '…';
 
     /// <summary>
     /// Replaces control characters, line separators and unpaired surrogates with spaces. Text over the maximum length is truncated, and the
     /// ellipsis counts toward that length.
     /// </summary>
-    public static string Clean(string text, int longest = MaxLength)
+    public static string Sanitize(string text, int maxLength = MaxLength)
     {
-        var end = longest - 1;
-        var clean = text.Length <= longest ? text : text[..(char.IsHighSurrogate(text[end - 1]) ? end - 1 : end)] + Cut;
-        return clean.AsSpan().ContainsAnyExceptInRange(' ', '~')
-            ? string.Concat(clean.Select((c, i) => IsUnfit(clean, i) ? ' ' : c))
-            : clean;
+        var end = maxLength - 1;
+        var truncated = text.Length <= maxLength ? text : text[..(char.IsHighSurrogate(text[end - 1]) ? end - 1 : end)] + Ellipsis;
+        return truncated.AsSpan().ContainsAnyExceptInRange(' ', '~')
+            ? string.Concat(truncated.Select((c, i) => IsUnsafe(truncated, i) ? ' ' : c))
+            : truncated;
     }
 
     /// <summary>Formats the first line of unexpected data as printable ASCII.</summary>
-    public static string Quote(ReadOnlySpan<byte> bytes)
+    public static string FormatFirstLine(ReadOnlySpan<byte> bytes)
     {
         var end = bytes.IndexOfAny((byte)'\r', (byte)'\n');
         return string.Concat(bytes[..(end < 0 ? bytes.Length : end)].ToArray()
             .Select(b => b is >= 0x20 and < 0x7F and not (byte)'"' ? (char)b : '.'));
     }
 
-    private static bool IsUnfit(string text, int i)
+    private static bool IsUnsafe(string text, int i)
     {
         var c = text[i];
         return char.IsControl(c) || c is '\u2028' or '\u2029'

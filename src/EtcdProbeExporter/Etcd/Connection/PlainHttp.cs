@@ -7,10 +7,10 @@ namespace EtcdProbeExporter.Etcd.Connection;
 #pragma warning disable RS0030 // This is the only place that creates non-gRPC clients, and it overrides every relevant default.
 
 /// <summary>Creates HTTP clients for non-gRPC requests, such as fetching a member's metrics or querying a running exporter.</summary>
-internal static class PlainHttp
+internal static class HttpClientFactory
 {
     /// <param name="tls">The TLS options, or null if the address does not use https.</param>
-    public static HttpClient Client(SslClientAuthenticationOptions? tls, TimeSpan timeout)
+    public static HttpClient Create(SslClientAuthenticationOptions? tls, TimeSpan timeout)
     {
         var handler = new SocketsHttpHandler
         {
@@ -31,7 +31,7 @@ internal static class PlainHttp
         var (host, port) = (context.DnsEndPoint.Host, context.DnsEndPoint.Port);
         var addresses = IPAddress.TryParse(host, out var literal)
             ? [literal]
-            : await NameLookups.OfTheMachine.LookUpAsync(host, cancellationToken);
+            : await DnsResolver.Default.ResolveAsync(host, cancellationToken);
         var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
         try
         {

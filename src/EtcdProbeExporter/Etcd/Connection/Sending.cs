@@ -7,28 +7,28 @@ namespace EtcdProbeExporter.Etcd.Connection;
 /// Holds the HTTP-level state of one gRPC call, which the gRPC client does not expose: when the request was sent, which connection carried
 /// it, and the response headers.
 /// </summary>
-internal sealed class Sending(HttpMessageInvoker connections, DialPacing pacing, TimeProvider time)
+internal sealed class GrpcCallContext(HttpMessageInvoker httpInvoker, DialThrottle throttle, TimeProvider time)
 {
     /// <summary>
     /// The amount by which the server's deadline exceeds the client's. Equal deadlines would race and report one cause in two ways, because
     /// etcd can return UNAVAILABLE "etcdserver: request timed out" just before the client's timer fires.
     /// </summary>
-    private static readonly TimeSpan Slack = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan ServerDeadlineMargin = TimeSpan.FromSeconds(1);
 
-    private const string OncePerSending = "te";
+    private const string MarkerHeader = "te";
 
-    private const long MostMilliseconds = 99_999_999; // The value is limited to eight digits (PROTOCOL-HTTP2.md, "Timeout").
+    private const long MaxTimeoutMilliseconds = 99_999_999; // The value is limited to eight digits (PROTOCOL-HTTP2.md, "Timeout").
 
-    private static readonly HttpRequestOptionsKey<Sending> Note = new("sending");
+    private static readonly HttpRequestOptionsKey<GrpcCallContext> ContextKey = new("sending");
 
     [ThreadStatic]
-    private static Sending? _beginning;
+    private static GrpcCallContext? _startingCall;
 
-    private int _count;
+    private int _sendCount;
     private ConnectionTrace? _connection;
 
     /// <summary>The number of the only connection that may carry the call, or null to allow any connection.</summary>
-    public int? OnlyOn { get; init; }
+    public int? RequiredConnection { get; init; }
 
     /// <summary>
     /// The call timeout, or null if there is none. This class sets the grpc-timeout header itself, because a deadline in CallOptions would
@@ -37,7 +37,7 @@ internal sealed class Sending(HttpMessageInvoker connections, DialPacing pacing,
     public TimeSpan? Timeout { get; init; }
 
     /// <summary>The monotonic time at which the request was passed to the HTTP handler, or null if that has not happened yet.</summary>
-    public TimeSpan? HandedOver { get; private set; }
+    public TimeSpan? SentAt { get; private set; }
 
     /// <summary>The connection that the request was written to, or null if it has not been written.</summary>
     public ConnectionTrace? Connection => Volatile.Read(ref _connection);
@@ -45,63 +45,63 @@ internal sealed class Sending(HttpMessageInvoker connections, DialPacing pacing,
     /// <summary>
     /// The response, or null until its headers arrive. It is disposed when the call ends, but its headers and trailers remain readable.
     /// </summary>
-    public HttpResponseMessage? Answer { get; private set; }
+    public HttpResponseMessage? Response { get; private set; }
 
     /// <summary>
     /// Associates the next HTTP request on this thread with this call. The gRPC client passes the request to its <see cref="HttpClient"/>
     /// before the method that starts the call returns (Grpc.Net.Client GrpcCall.cs, RunCall). Only call credentials could delay that, and
     /// they are not used.
     /// </summary>
-    public void Begin() => _beginning = this;
+    public void AttachToCurrentThread() => _startingCall = this;
 
     /// <summary>
     /// Prevents SocketsHttpHandler from resending a request, which it does up to three times after REFUSED_STREAM or GOAWAY. A prober must
     /// observe those faults, and a put must not be repeated silently. The header encoding selector is the only hook that sees a resend,
     /// because the handler calls it for every header that it writes. Throwing here stops the retry and leaves the connection intact.
     /// </summary>
-    public static Encoding? RefuseSecond(string header, HttpRequestMessage request)
+    public static Encoding? PreventResend(string header, HttpRequestMessage request)
     {
-        if (header.Equals(OncePerSending, StringComparison.OrdinalIgnoreCase) && request.Options.TryGetValue(Note, out var sending))
+        if (header.Equals(MarkerHeader, StringComparison.OrdinalIgnoreCase) && request.Options.TryGetValue(ContextKey, out var callContext))
         {
-            sending.IsWritten();
+            callContext.OnWritingHeaders();
         }
 
         return null; // Use the default encoding.
     }
 
-    private void HandOver(HttpRequestMessage request)
+    private void PrepareRequest(HttpRequestMessage request)
     {
-        request.Options.Set(Note, this);
+        request.Options.Set(ContextKey, this);
         if (Timeout is { } timeout)
         {
-            var milliseconds = Math.Min((long)Math.Ceiling((timeout + Slack).TotalMilliseconds), MostMilliseconds);
+            var milliseconds = Math.Min((long)Math.Ceiling((timeout + ServerDeadlineMargin).TotalMilliseconds), MaxTimeoutMilliseconds);
             request.Headers.TryAddWithoutValidation("grpc-timeout", $"{milliseconds}m");
         }
 
-        HandedOver = time.Now();
+        SentAt = time.Now();
     }
 
     private async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
     {
-        HandOver(request);
-        Answer = await connections.SendAsync(request, cancellationToken);
-        Connection?.MarkAnswered();
-        return Answer;
+        PrepareRequest(request);
+        Response = await httpInvoker.SendAsync(request, cancellationToken);
+        Connection?.MarkResponded();
+        return Response;
     }
 
-    private void IsWritten()
+    private void OnWritingHeaders()
     {
-        if (Interlocked.Increment(ref _count) > 1)
+        if (Interlocked.Increment(ref _sendCount) > 1)
         {
             throw new HiddenRetryException();
         }
 
-        if (OnlyOn is { } number && number != pacing.Count)
+        if (RequiredConnection is { } number && number != throttle.Count)
         {
             throw new ConnectionEndedException(GrpcConnection.NotSent, null);
         }
 
-        Volatile.Write(ref _connection, pacing.Last); // The handler uses one connection at a time, which is always the latest.
+        Volatile.Write(ref _connection, throttle.Latest); // The handler uses one connection at a time, which is always the latest.
     }
 
     /// <summary>Routes each request to the connection of the call that it belongs to.</summary>
@@ -109,9 +109,9 @@ internal sealed class Sending(HttpMessageInvoker connections, DialPacing pacing,
     {
         protected override Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
         {
-            var sending = _beginning ?? throw new InvalidOperationException("the HTTP request is not associated with a gRPC call");
-            _beginning = null;
-            return sending.SendAsync(request, cancellationToken);
+            var callContext = _startingCall ?? throw new InvalidOperationException("the HTTP request is not associated with a gRPC call");
+            _startingCall = null;
+            return callContext.SendAsync(request, cancellationToken);
         }
     }
 }

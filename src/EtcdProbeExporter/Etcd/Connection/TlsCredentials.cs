@@ -12,46 +12,48 @@ namespace EtcdProbeExporter.Etcd.Connection;
 /// </summary>
 internal sealed class TlsCredentials(TlsMaterial material, PemIdentity identity)
 {
-    private const string ClientAuthentication = "1.3.6.1.5.5.7.3.2"; // RFC 5280 section 4.2.1.12
-    private const string AnyUsage = "2.5.29.37.0";
+    private const string ClientAuthOid = "1.3.6.1.5.5.7.3.2"; // RFC 5280 section 4.2.1.12
+    private const string AnyUsageOid = "2.5.29.37.0";
 
     private readonly TrustAnchors _anchors = new(identity.Roots);
-    private readonly SslStreamCertificateContext? _context = identity.Context();
+    private readonly SslStreamCertificateContext? _context = identity.CreateCertificateContext();
 
     /// <summary>The client certificate, or null if none is configured.</summary>
-    public ShownCertificate? Certificate { get; } = identity.Certificate is { } own ? ShownCertificate.Of(own, chain: null) : null;
+    public CertificateValidity? Certificate { get; } = identity.Certificate is { } clientCertificate
+        ? CertificateValidity.FromCertificate(clientCertificate, chain: null) : null;
 
     /// <summary>The files and settings that these credentials were created from.</summary>
     public TlsMaterial Material => material;
 
     /// <summary>Creates credentials from PEM text, or returns an error. The error names the file but never includes its contents.</summary>
-    public static (TlsCredentials? Credentials, string? Objection) Create(TlsMaterial material)
+    public static (TlsCredentials? Credentials, string? Error) Create(TlsMaterial material)
     {
-        var (identity, objections) = PemText.Identity(material.Ca, material.Certificate, material.Key);
-        return objections.Count > 0
-            ? (null, string.Join("; ", objections.Select(objection => objection.Text)))
+        var (identity, errors) = PemParser.ParseIdentity(material.Ca, material.Certificate, material.Key);
+        return errors.Count > 0
+            ? (null, string.Join("; ", errors.Select(error => error.Text)))
             : (new TlsCredentials(material, identity), null);
     }
 
     /// <summary>
     /// Explains why a server likely rejected the client. The server itself gives no reason, or reports only a bad certificate.
     /// </summary>
-    public (string Why, Obstacle Obstacle) WhyRefused(DateTimeOffset now) => identity.Certificate is not { } own
-        ? ("no client certificate is configured; set --cert and --key, or cert_file and key_file", Obstacle.NoClientCertificate)
-        : own.NotBefore.ToUniversalTime() > now || own.NotAfter.ToUniversalTime() < now
+    public (string Reason, ConnectionProblem Problem) ExplainRejection(DateTimeOffset now) =>
+        identity.Certificate is not { } clientCertificate
+        ? ("no client certificate is configured; set --cert and --key, or cert_file and key_file", ConnectionProblem.NoClientCertificate)
+        : clientCertificate.NotBefore.ToUniversalTime() > now || clientCertificate.NotAfter.ToUniversalTime() < now
             ? ($"the client certificate {material.Certificate} has expired or is not yet valid; its validity period is "
-                + $"{own.NotBefore.ToUniversalTime():yyyy-MM-dd HH:mm} to "
-                + $"{own.NotAfter.ToUniversalTime():yyyy-MM-dd HH:mm} UTC", Obstacle.ClientCertificateExpired)
-        : own.Extensions.OfType<X509EnhancedKeyUsageExtension>().FirstOrDefault() is { } usage
-            && !usage.EnhancedKeyUsages.Cast<Oid>().Any(use => use.Value is ClientAuthentication or AnyUsage)
+                + $"{clientCertificate.NotBefore.ToUniversalTime():yyyy-MM-dd HH:mm} to "
+                + $"{clientCertificate.NotAfter.ToUniversalTime():yyyy-MM-dd HH:mm} UTC", ConnectionProblem.ClientCertificateExpired)
+        : clientCertificate.Extensions.OfType<X509EnhancedKeyUsageExtension>().FirstOrDefault() is { } usage
+            && !usage.EnhancedKeyUsages.Cast<Oid>().Any(use => use.Value is ClientAuthOid or AnyUsageOid)
             ? ($"the client certificate {material.Certificate} lacks the clientAuth extended key usage",
-                Obstacle.ClientCertificateRefused)
-        : ($"the server likely rejected the client certificate {material.Certificate}", Obstacle.ClientCertificateRefused);
+                ConnectionProblem.ClientCertificateRejected)
+        : ($"the server likely rejected the client certificate {material.Certificate}", ConnectionProblem.ClientCertificateRejected);
 
     /// <summary>
     /// Creates the options for one handshake. ALPN offers only h2, so that a port without HTTP/2 is detected during the handshake.
     /// </summary>
-    public SslClientAuthenticationOptions ToOptions(string host)
+    public SslClientAuthenticationOptions CreateClientOptions(string host)
     {
         var name = material.ServerName ?? host;
         var options = new SslClientAuthenticationOptions
@@ -60,7 +62,7 @@ internal sealed class TlsCredentials(TlsMaterial material, PemIdentity identity)
             ApplicationProtocols = [SslApplicationProtocol.Http2],
             EnabledSslProtocols = SslProtocols.Tls12 | SslProtocols.Tls13, // etcd supports nothing older than TLS 1.2.
             ClientCertificateContext = _context,
-            CertificateChainPolicy = _anchors.ChainPolicy(),
+            CertificateChainPolicy = _anchors.CreateChainPolicy(),
         };
         if (material.InsecureSkipVerify)
         {
@@ -70,7 +72,7 @@ internal sealed class TlsCredentials(TlsMaterial material, PemIdentity identity)
         }
         else
         {
-            options.RemoteCertificateValidationCallback = new ServerIdentity(name, material.Ca?.Path, _anchors).Accept;
+            options.RemoteCertificateValidationCallback = new ServerCertificateValidator(name, material.Ca?.Path, _anchors).Validate;
         }
 
         return options;

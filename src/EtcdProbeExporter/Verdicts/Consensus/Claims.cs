@@ -3,42 +3,42 @@ using EtcdProbeExporter.Etcd;
 namespace EtcdProbeExporter.Verdicts.Consensus;
 
 /// <summary>Tracks which members claim leadership across evaluations, and which pairs of claims definitely overlap in time.</summary>
-/// <param name="memory">How long to keep the claim of a member that stops responding. It must exceed the sampling interval.</param>
-internal sealed class Claims(TimeSpan memory)
+/// <param name="claimRetention">How long to keep the claim of a member that stops responding. It must exceed the sampling interval.</param>
+internal sealed class LeaderClaimTracker(TimeSpan claimRetention)
 {
     private readonly Dictionary<ulong, ClaimSpan> _spans = [];
-    private readonly Dictionary<(ulong, ulong), Rivalry> _rivalries = [];
+    private readonly Dictionary<(ulong, ulong), LeaderConflict> _conflicts = [];
 
     public IReadOnlyCollection<ClaimSpan> Spans => _spans.Values;
 
     /// <summary>The pairs of claims that overlap.</summary>
-    public IReadOnlyCollection<Rivalry> Rivalries => _rivalries.Values;
+    public IReadOnlyCollection<LeaderConflict> Conflicts => _conflicts.Values;
 
     /// <summary>Returns the member's current claim, or null if it does not claim leadership.</summary>
-    public ClaimSpan? Of(ulong memberId) => _spans.GetValueOrDefault(memberId);
+    public ClaimSpan? Find(ulong memberId) => _spans.GetValueOrDefault(memberId);
 
     public void Clear()
     {
         _spans.Clear();
-        _rivalries.Clear();
+        _conflicts.Clear();
     }
 
-    public void Follow(ClusterView view, TimeSpan now)
+    public void Update(ClusterView view, TimeSpan now)
     {
-        FollowSpans(view, now);
-        FollowRivalries(now);
+        UpdateSpans(view, now);
+        UpdateConflicts(now);
     }
 
-    private void FollowSpans(ClusterView view, TimeSpan now)
+    private void UpdateSpans(ClusterView view, TimeSpan now)
     {
         foreach (var (id, span) in _spans.ToList())
         {
-            var answer = view.Members.FirstOrDefault(m => m.Status.MemberId == id);
-            if (answer is { Status.ClaimsLeadership: false } || now - span.Last.Received > memory)
+            var response = view.Members.FirstOrDefault(m => m.Status.MemberId == id);
+            if (response is { Status.ClaimsLeadership: false } || now - span.LatestSample.ReceivedAt > claimRetention)
             {
                 _spans.Remove(id);
             }
-            else if (answer is null)
+            else if (response is null)
             {
                 span.Interrupt(); // A missing response does not end the claim, because a stalled disk makes Status hang intermittently.
             }
@@ -55,49 +55,49 @@ internal sealed class Claims(TimeSpan memory)
             {
                 _spans[sample.Status.MemberId] = new ClaimSpan(sample);
             }
-            else if (sample.Sent > span.Last.Sent)
+            else if (sample.SentAt > span.LatestSample.SentAt)
             {
                 span.Extend(sample);
             }
         }
     }
 
-    private void FollowRivalries(TimeSpan now)
+    private void UpdateConflicts(TimeSpan now)
     {
-        foreach (var (pair, rivalry) in _rivalries.ToList())
+        foreach (var (pair, conflict) in _conflicts.ToList())
         {
-            if (_spans.GetValueOrDefault(pair.Item1) != rivalry.A || _spans.GetValueOrDefault(pair.Item2) != rivalry.B)
+            if (_spans.GetValueOrDefault(pair.Item1) != conflict.A || _spans.GetValueOrDefault(pair.Item2) != conflict.B)
             {
-                _rivalries.Remove(pair);
+                _conflicts.Remove(pair);
             }
         }
 
-        foreach (var (a, spanOfA) in _spans)
+        foreach (var (a, spanA) in _spans)
         {
-            foreach (var (b, spanOfB) in _spans)
+            foreach (var (b, spanB) in _spans)
             {
-                if (a < b && !_rivalries.ContainsKey((a, b)) && ClaimSpan.SurelyOverlap(spanOfA, spanOfB))
+                if (a < b && !_conflicts.ContainsKey((a, b)) && ClaimSpan.DefinitelyOverlap(spanA, spanB))
                 {
-                    _rivalries[(a, b)] = new Rivalry(spanOfA, spanOfB, now);
+                    _conflicts[(a, b)] = new LeaderConflict(spanA, spanB, now);
                 }
             }
         }
 
-        foreach (var rivalry in _rivalries.Values)
+        foreach (var conflict in _conflicts.Values)
         {
-            rivalry.Observe(now);
+            conflict.Update(now);
         }
     }
 }
 
 /// <summary>Two members that definitely claimed leadership at the same instant, and that both still claim it.</summary>
-internal sealed class Rivalry(ClaimSpan a, ClaimSpan b, TimeSpan since)
+internal sealed class LeaderConflict(ClaimSpan a, ClaimSpan b, TimeSpan since)
 {
-    private readonly int _risesOfA = a.CommitRises;
-    private readonly int _risesOfB = b.CommitRises;
-    private int _seenRisesOfA = a.CommitRises;
-    private int _seenRisesOfB = b.CommitRises;
-    private ClaimSpan? _lastToRise;
+    private readonly int _initialAdvancesA = a.CommitAdvances;
+    private readonly int _initialAdvancesB = b.CommitAdvances;
+    private int _seenAdvancesA = a.CommitAdvances;
+    private int _seenAdvancesB = b.CommitAdvances;
+    private ClaimSpan? _lastToCommit;
     private TimeSpan? _sameTermSince;
 
     public ClaimSpan A { get; } = a;
@@ -106,90 +106,90 @@ internal sealed class Rivalry(ClaimSpan a, ClaimSpan b, TimeSpan since)
 
     public TimeSpan Since { get; } = since;
 
-    public bool SameTerm => A.Term == B.Term;
+    public bool IsSameTerm => A.Term == B.Term;
 
     public ulong Term => Math.Max(A.Term, B.Term);
 
     /// <summary>The claim with the higher term, or <see cref="B"/> if the terms are equal.</summary>
-    public ClaimSpan Higher => A.Term > B.Term ? A : B;
+    public ClaimSpan HigherTermClaim => A.Term > B.Term ? A : B;
 
     /// <summary>The claims that were repeated in response to a request sent after the conflict was detected.</summary>
-    public IEnumerable<ClaimSpan> SeenAgain => new[] { A, B }.Where(c => c.Last.Sent > Since);
+    public IEnumerable<ClaimSpan> RepeatedClaims => new[] { A, B }.Where(c => c.LatestSample.SentAt > Since);
 
     /// <summary>Returns how long both members have continuously reported the same term.</summary>
-    public TimeSpan SameTermFor(TimeSpan now) => _sameTermSince is { } start ? now - start : TimeSpan.Zero;
+    public TimeSpan GetSameTermDuration(TimeSpan now) => _sameTermSince is { } start ? now - start : TimeSpan.Zero;
 
     /// <summary>Returns how many times the given claimant's commit index has advanced since the conflict was detected.</summary>
-    public int CommitRisesOf(ClaimSpan span) => span == A ? A.CommitRises - _risesOfA : B.CommitRises - _risesOfB;
+    public int GetCommitAdvances(ClaimSpan span) => span == A ? A.CommitAdvances - _initialAdvancesA : B.CommitAdvances - _initialAdvancesB;
 
     /// <summary>
     /// How many times the commit index of one claimant advanced after that of the other, including the very first advance. The count resets
     /// when the terms differ.
     /// </summary>
-    public int Turns { get; private set; }
+    public int CommitAlternations { get; private set; }
 
     /// <summary>Updates the conflict from the latest samples of both claimants.</summary>
-    public void Observe(TimeSpan now)
+    public void Update(TimeSpan now)
     {
-        _sameTermSince = SameTerm ? _sameTermSince ?? now : null;
-        if (!SameTerm)
+        _sameTermSince = IsSameTerm ? _sameTermSince ?? now : null;
+        if (!IsSameTerm)
         {
-            Turns = 0;
+            CommitAlternations = 0;
         }
 
-        Turn(A, ref _seenRisesOfA);
-        Turn(B, ref _seenRisesOfB);
+        CountAlternation(A, ref _seenAdvancesA);
+        CountAlternation(B, ref _seenAdvancesB);
     }
 
-    private void Turn(ClaimSpan span, ref int seen)
+    private void CountAlternation(ClaimSpan span, ref int seenAdvances)
     {
-        if (span.CommitRises > seen && _lastToRise != span)
+        if (span.CommitAdvances > seenAdvances && _lastToCommit != span)
         {
-            _lastToRise = span;
-            Turns++;
+            _lastToCommit = span;
+            CommitAlternations++;
         }
 
-        seen = span.CommitRises;
+        seenAdvances = span.CommitAdvances;
     }
 }
 
 /// <summary>
 /// An unbroken sequence of samples in which one member claims leadership. Each sample was true at some unknown instant between its request
-/// and its response. The member therefore definitely claimed leadership from <see cref="FirstReceived"/> to <see cref="LastSent"/>, and at
-/// some instant during each of the first and last samples.
+/// and its response. The member therefore definitely claimed leadership from <see cref="FirstReceivedAt"/> to <see cref="LastSentAt"/>, and
+/// at some instant during each of the first and last samples.
 /// </summary>
-internal sealed class ClaimSpan(MemberSample first)
+internal sealed class ClaimSpan(StatusSample first)
 {
-    private readonly MemberSample _first = first;
+    private readonly StatusSample _first = first;
 
     private bool _interrupted;
 
-    public MemberSample Last { get; private set; } = first;
+    public StatusSample LatestSample { get; private set; } = first;
 
     /// <summary>How many times the commit index advanced between two consecutive responses during the claim.</summary>
-    public int CommitRises { get; private set; }
+    public int CommitAdvances { get; private set; }
 
     /// <summary>When the first sample of the claim was requested.</summary>
-    public TimeSpan FirstSent => _first.Sent;
+    public TimeSpan FirstSentAt => _first.SentAt;
 
     public ulong MemberId => _first.Status.MemberId;
 
-    public ulong Term => Last.Status.Term;
+    public ulong Term => LatestSample.Status.Term;
 
-    private TimeSpan FirstReceived => _first.Received;
+    private TimeSpan FirstReceivedAt => _first.ReceivedAt;
 
-    private TimeSpan LastSent => Last.Sent;
+    private TimeSpan LastSentAt => LatestSample.SentAt;
 
-    public void Extend(MemberSample sample)
+    public void Extend(StatusSample sample)
     {
         // An advance across a missed response proves nothing, because the member may have lost and regained leadership in between.
-        if (sample.Status.RaftIndex > Last.Status.RaftIndex && !_interrupted)
+        if (sample.Status.RaftIndex > LatestSample.Status.RaftIndex && !_interrupted)
         {
-            CommitRises++;
+            CommitAdvances++;
         }
 
         _interrupted = false;
-        Last = sample;
+        LatestSample = sample;
     }
 
     /// <summary>Records that the member did not respond to the latest request.</summary>
@@ -199,11 +199,13 @@ internal sealed class ClaimSpan(MemberSample first)
     /// Returns whether both members definitely claimed leadership at the same instant. That is the case if the intervals in which each
     /// definitely claimed it intersect, or if a whole sample of one member lies within that interval of the other.
     /// </summary>
-    public static bool SurelyOverlap(ClaimSpan a, ClaimSpan b) =>
-        (a.FirstReceived <= a.LastSent && b.FirstReceived <= b.LastSent && a.FirstReceived <= b.LastSent && b.FirstReceived <= a.LastSent)
-        || a.SurelyContains(b._first) || a.SurelyContains(b.Last) || b.SurelyContains(a._first) || b.SurelyContains(a.Last);
+    public static bool DefinitelyOverlap(ClaimSpan a, ClaimSpan b) =>
+        (a.FirstReceivedAt <= a.LastSentAt && b.FirstReceivedAt <= b.LastSentAt && a.FirstReceivedAt <= b.LastSentAt
+            && b.FirstReceivedAt <= a.LastSentAt)
+        || a.DefinitelyContains(b._first) || a.DefinitelyContains(b.LatestSample) || b.DefinitelyContains(a._first)
+        || b.DefinitelyContains(a.LatestSample);
 
-    private bool SurelyContains(MemberSample sample) => FirstReceived <= sample.Sent && sample.Received <= LastSent;
+    private bool DefinitelyContains(StatusSample sample) => FirstReceivedAt <= sample.SentAt && sample.ReceivedAt <= LastSentAt;
 }
 
 /// <summary>A member that is the leader according to itself or to a quorum.</summary>

@@ -5,7 +5,7 @@ namespace EtcdProbeExporter.Verdicts.Consensus;
 
 /// <summary>
 /// The cluster as its members report it at one moment, before any debouncing. Every property except <see cref="ClusterIds"/> and
-/// <see cref="Mismatch"/> describes only the main cluster. That is the cluster identified by <see cref="ViewContext.ClusterId"/>, or
+/// <see cref="Mismatch"/> describes only the main cluster. That is the cluster identified by <see cref="ClusterViewContext.ClusterId"/>, or
 /// otherwise the one that most members report.
 /// </summary>
 internal sealed record ClusterView
@@ -17,7 +17,7 @@ internal sealed record ClusterView
     public required ulong? MainClusterId { get; init; }
 
     /// <summary>The latest sample of each distinct member of the main cluster.</summary>
-    public required IReadOnlyList<MemberSample> Members { get; init; }
+    public required IReadOnlyList<StatusSample> Members { get; init; }
 
     /// <summary>
     /// The member list that most endpoints report, or the last known list if none reports one. Null if no list has ever been reported.
@@ -25,7 +25,7 @@ internal sealed record ClusterView
     public required IReadOnlyList<ClusterMember>? MemberList { get; init; }
 
     /// <summary>The number of distinct member lists, compared by IDs, roles and client URLs.</summary>
-    public required int MemberListViews { get; init; }
+    public required int DistinctMemberListCount { get; init; }
 
     /// <summary>The leader that a quorum agrees on, or null if there is none.</summary>
     public required LeaderClaim? Leader { get; init; }
@@ -40,7 +40,7 @@ internal sealed record ClusterView
     /// Whether there is a leader. Either a quorum agrees on one, or too few members report their status to identify it but writes are
     /// acknowledged.
     /// </summary>
-    public required bool IsLed { get; init; }
+    public required bool HasEffectiveLeader { get; init; }
 
     /// <summary>The members that claim leadership, ordered by member ID.</summary>
     public required IReadOnlyList<LeaderClaim> Claims { get; init; }
@@ -48,7 +48,7 @@ internal sealed record ClusterView
     /// <summary>
     /// The number of distinct leaders that members report, including themselves. Members that report no leader are not counted.
     /// </summary>
-    public required int LeaderViews { get; init; }
+    public required int DistinctLeaderCount { get; init; }
 
     /// <summary>The highest reported term, or null if no member responds.</summary>
     public required ulong? MaxTerm { get; init; }
@@ -63,7 +63,7 @@ internal sealed record ClusterView
     public required IReadOnlyList<Voter>? Voters { get; init; }
 
     /// <summary>The number of learners, or null if no member list is known.</summary>
-    public required int? Learners { get; init; }
+    public required int? LearnerCount { get; init; }
 
     public required MemberMismatch Mismatch { get; init; }
 
@@ -74,10 +74,10 @@ internal sealed record ClusterView
     public required int? FailureTolerance { get; init; }
 
     /// <summary>The number of voting members with a healthy endpoint, or null if no member list is known.</summary>
-    public int? HealthyVoters => Voters?.Count(v => v.Endpoint is { IsHealthy: true });
+    public int? HealthyVoterCount => Voters?.Count(v => v.Endpoint is { IsHealthy: true });
 
     /// <summary>The number of voting members that respond at all, or null if no member list is known.</summary>
-    public int? AnsweringVoters => Voters?.Count(v => v.Answers);
+    public int? RespondingVoterCount => Voters?.Count(v => v.IsResponding);
 
     /// <summary>The number of voting members in a quorum, or null if no member list is known.</summary>
     public int? QuorumSize => Voters is { Count: var voters } ? (voters / 2) + 1 : null;
@@ -88,16 +88,16 @@ internal sealed record ClusterView
     /// Finds the member behind an endpoint: the one that responds there, last responded there, or advertises the address. Returns null if
     /// the member is unknown or the endpoint does not represent a single member. The name is empty if the member list does not provide one.
     /// </summary>
-    public (ulong Id, string Name)? MemberAt(EndpointSnapshot endpoint)
+    public (ulong Id, string Name)? FindMember(EndpointSnapshot endpoint)
     {
-        if (!endpoint.Kind.SpeaksForAMember())
+        if (!endpoint.Kind.RepresentsMember())
         {
             return null;
         }
 
-        if ((endpoint.Facts?.MemberId ?? endpoint.LastMemberId) is { } id)
+        if ((endpoint.Metadata?.MemberId ?? endpoint.LastMemberId) is { } id)
         {
-            return (id, NameOf(MemberList, id));
+            return (id, GetMemberName(MemberList, id));
         }
 
         var address = "://" + endpoint.Address.Authority;
@@ -107,74 +107,75 @@ internal sealed record ClusterView
     }
 
     /// <summary>Builds a view. The result depends only on the arguments.</summary>
-    public static ClusterView Of(IReadOnlyList<EndpointVerdict> endpoints, ViewContext? context = null)
+    public static ClusterView Create(IReadOnlyList<EndpointHealth> endpoints, ClusterViewContext? context = null)
     {
-        context ??= ViewContext.None;
-        var answering = endpoints.Where(e => e.Facts is not null).ToList();
-        var main = context.ClusterId ?? ResponseFacts.MostShown(answering.Select(e => e.Facts!));
-        var native = answering.Where(e => e.Facts!.ClusterId == main).ToList();
-        var facts = native.Select(e => e.Facts!).ToList();
-        var members = native.Select(e => e.Probes.Sample).OfType<MemberSample>()
+        context ??= ClusterViewContext.None;
+        var responding = endpoints.Where(e => e.Metadata is not null).ToList();
+        var mainClusterId = context.ClusterId ?? ResponseMetadata.FindMostCommonClusterId(responding.Select(e => e.Metadata!));
+        var mainEndpoints = responding.Where(e => e.Metadata!.ClusterId == mainClusterId).ToList();
+        var metadata = mainEndpoints.Select(e => e.Metadata!).ToList();
+        var members = mainEndpoints.Select(e => e.Probes.Sample).OfType<StatusSample>()
             .GroupBy(s => s.Status.MemberId)
-            .Select(g => g.MaxBy(s => s.Received)!)
+            .Select(g => g.MaxBy(s => s.ReceivedAt)!)
             .ToList();
-        var (seen, listViews) = CommonList(native, context);
-        var list = seen ?? context.MemberList;
-        var voters = list is null ? null : Voter.AllOf(list, endpoints, main);
-        var voting = members.Where(s => !s.Status.IsLearner).ToList();
-        var leader = Agreed(members, voting, list, voters, endpoints, context);
+        var (reportedList, distinctListCount) = FindMostCommonMemberList(mainEndpoints, context);
+        var list = reportedList ?? context.MemberList;
+        var voters = list is null ? null : Voter.MatchToEndpoints(list, endpoints, mainClusterId);
+        var voterSamples = members.Where(s => !s.Status.IsLearner).ToList();
+        var leader = FindAgreedLeader(members, voterSamples, list, voters, endpoints, context);
         bool? hasLeader = leader is not null ? true
-            : CouldLead(voting, voters, context) || ProvedBy(voting, voters, context) ? null
+            : CouldHaveQuorum(voterSamples, voters, context) || IsLeaderImpliedByWrites(voterSamples, voters, context) ? null
             : false;
-        var isLed = hasLeader ?? context.Writable == true;
+        var hasEffectiveLeader = hasLeader ?? context.IsWritable == true;
         return new ClusterView
         {
-            ClusterIds = [.. answering.Select(e => e.Facts!.ClusterId).Distinct()],
-            MainClusterId = main,
+            ClusterIds = [.. responding.Select(e => e.Metadata!.ClusterId).Distinct()],
+            MainClusterId = mainClusterId,
             Members = members,
             MemberList = list,
-            MemberListViews = listViews,
+            DistinctMemberListCount = distinctListCount,
             Leader = leader,
             HasLeader = hasLeader,
-            IsLed = isLed,
+            HasEffectiveLeader = hasEffectiveLeader,
             Claims =
             [
                 .. members.Where(s => s.Status.ClaimsLeadership)
                     .OrderBy(s => s.Status.MemberId)
-                    .Select(s => new LeaderClaim(s.Status.MemberId, NameOf(list, s.Status.MemberId), s.Endpoint, s.Status.Term)),
+                    .Select(s => new LeaderClaim(s.Status.MemberId, GetMemberName(list, s.Status.MemberId), s.Endpoint, s.Status.Term)),
             ],
-            LeaderViews = members.Where(s => s.Status.HasLeader).Select(s => s.Status.Leader).Distinct().Count(),
-            MaxTerm = facts.Count > 0 ? facts.Max(f => f.Term) : null,
-            MinTerm = facts.Count > 0 ? facts.Min(f => f.Term) : null,
-            MaxRevision = facts.Count > 0 ? facts.Max(f => f.Revision) : null,
-            MinRevision = facts.Count > 0 ? facts.Min(f => f.Revision) : null,
+            DistinctLeaderCount = members.Where(s => s.Status.HasLeader).Select(s => s.Status.Leader).Distinct().Count(),
+            MaxTerm = metadata.Count > 0 ? metadata.Max(f => f.Term) : null,
+            MinTerm = metadata.Count > 0 ? metadata.Min(f => f.Term) : null,
+            MaxRevision = metadata.Count > 0 ? metadata.Max(f => f.Revision) : null,
+            MinRevision = metadata.Count > 0 ? metadata.Min(f => f.Revision) : null,
             Voters = voters,
-            Learners = list?.Count(m => m.IsLearner),
-            FailureTolerance = Tolerance(voters, isLed, context.Writable),
-            Mismatch = MemberMismatch.Of(endpoints, main, list, voters),
+            LearnerCount = list?.Count(m => m.IsLearner),
+            FailureTolerance = GetFailureTolerance(voters, hasEffectiveLeader, context.IsWritable),
+            Mismatch = MemberMismatch.Create(endpoints, mainClusterId, list, voters),
         };
     }
 
-    public static string NameOf(IReadOnlyList<ClusterMember>? list, ulong memberId) =>
+    public static string GetMemberName(IReadOnlyList<ClusterMember>? list, ulong memberId) =>
         list?.FirstOrDefault(m => m.Id == memberId)?.Name ?? "";
 
     /// <summary>Returns whether both lists have the same members in the same roles, ignoring addresses.</summary>
-    public static bool AreSame(IReadOnlyList<ClusterMember> one, IReadOnlyList<ClusterMember> other) =>
+    public static bool HaveSameMembers(IReadOnlyList<ClusterMember> one, IReadOnlyList<ClusterMember> other) =>
         one.Count == other.Count && one.All(m => other.Any(o => o.Id == m.Id && o.IsLearner == m.IsLearner));
 
-    private static (IReadOnlyList<ClusterMember>? List, int Views) CommonList(
-        IReadOnlyList<EndpointVerdict> native, ViewContext context)
+    private static (IReadOnlyList<ClusterMember>? List, int DistinctCount) FindMostCommonMemberList(
+        IReadOnlyList<EndpointHealth> mainEndpoints, ClusterViewContext context)
     {
-        var listed = native.Where(e => e.Probes.Members is { Count: > 0 }).ToList();
-        if (context.Superseded.Count == 0 && listed.Count > 0 && listed[0].Probes.Members is var first
-            && listed.All(e => ReferenceEquals(e.Probes.Members, first)))
+        var endpointsWithList = mainEndpoints.Where(e => e.Probes.Members is { Count: > 0 }).ToList();
+        if (context.SupersededMemberLists.Count == 0 && endpointsWithList.Count > 0 && endpointsWithList[0].Probes.Members is var first
+            && endpointsWithList.All(e => ReferenceEquals(e.Probes.Members, first)))
         {
             return (first, 1);
         }
 
-        var lists = listed.GroupBy(e => e.Probes.Members!, SameMembership.Instance).ToList();
+        var lists = endpointsWithList.GroupBy(e => e.Probes.Members!, MemberListComparer.Instance).ToList();
         var common = lists
-            .Where(g => !context.Superseded.Any(old => AreSame(old, g.Key)) || g.Any(e => context.KnowMemberList.Contains(e.Label)))
+            .Where(g => !context.SupersededMemberLists.Any(old => HaveSameMembers(old, g.Key))
+                || g.Any(e => context.UpToDateEndpoints.Contains(e.Label)))
             .OrderByDescending(g => g.Count())
             // On a tie, prefer the list from the member that has applied the most entries.
             .ThenByDescending(g => g.Max(e => e.Probes.Sample?.Status.RaftAppliedIndex ?? 0))
@@ -182,62 +183,66 @@ internal sealed record ClusterView
         return (common?.First().Probes.Members, lists.Count);
     }
 
-    private static LeaderClaim? Agreed(
-        List<MemberSample> members,
-        List<MemberSample> voting,
+    private static LeaderClaim? FindAgreedLeader(
+        List<StatusSample> members,
+        List<StatusSample> voterSamples,
         IReadOnlyList<ClusterMember>? list,
         IReadOnlyList<Voter>? voters,
-        IReadOnlyList<EndpointVerdict> endpoints,
-        ViewContext context)
+        IReadOnlyList<EndpointHealth> endpoints,
+        ClusterViewContext context)
     {
-        if (LeaderVotes.Count(voting, Needed(voting, voters), context.ClaimedSince) is not { } named)
+        if (LeaderVotes.FindLeader(voterSamples, GetRequiredVotes(voterSamples, voters), context.ClaimedSince) is not { } agreed)
         {
             return null;
         }
 
         // The followers identify the leader. If the leader has no current sample, use the endpoint at which it last responded or that it
         // advertises.
-        var endpoint = members.FirstOrDefault(s => s.Status.MemberId == named.Leader)?.Endpoint
-            ?? voters?.FirstOrDefault(v => v.Member.Id == named.Leader)?.Endpoint?.Label
-            ?? endpoints.FirstOrDefault(e => e.LastMemberId == named.Leader)?.Label;
-        return new LeaderClaim(named.Leader, NameOf(list, named.Leader), endpoint ?? "", named.Term);
+        var endpoint = members.FirstOrDefault(s => s.Status.MemberId == agreed.Leader)?.Endpoint
+            ?? voters?.FirstOrDefault(v => v.Member.Id == agreed.Leader)?.Endpoint?.Label
+            ?? endpoints.FirstOrDefault(e => e.LastMemberId == agreed.Leader)?.Label;
+        return new LeaderClaim(agreed.Leader, GetMemberName(list, agreed.Leader), endpoint ?? "", agreed.Term);
     }
 
     // If fewer voting members are probed than form a quorum, all probed members must agree. No stronger evidence is available.
-    private static int Needed(List<MemberSample> voting, IReadOnlyList<Voter>? voters)
+    private static int GetRequiredVotes(List<StatusSample> voterSamples, IReadOnlyList<Voter>? voters)
     {
-        var all = voters?.Count ?? voting.Count;
-        return Math.Min((all / 2) + 1, Math.Max(1, all - (voters?.Count(v => v.Endpoint is null) ?? 0)));
+        var voterCount = voters?.Count ?? voterSamples.Count;
+        return Math.Min((voterCount / 2) + 1, Math.Max(1, voterCount - (voters?.Count(v => v.Endpoint is null) ?? 0)));
     }
 
     /// <summary>
     /// Returns whether voting members that respond without reporting their status could supply the votes that are missing for a quorum.
     /// </summary>
-    private static bool CouldLead(List<MemberSample> voting, IReadOnlyList<Voter>? voters, ViewContext context) =>
-        LeaderVotes.Most(voting, context.ClaimedSince) + WithoutStatus(voting, voters) >= Needed(voting, voters);
+    private static bool CouldHaveQuorum(List<StatusSample> voterSamples, IReadOnlyList<Voter>? voters, ClusterViewContext context) =>
+        LeaderVotes.GetMaxVoteCount(voterSamples, context.ClaimedSince)
+            + CountVotersWithoutStatus(voterSamples, voters) >= GetRequiredVotes(voterSamples, voters);
 
     // Writes are not acknowledged without a leader. The unresponsive members may be following the reported leader, or the leader of a
     // member that does not report its status.
-    private static bool ProvedBy(List<MemberSample> voting, IReadOnlyList<Voter>? voters, ViewContext context) =>
-        context.Writable == true && LeaderVotes.Most(voting, context.ClaimedSince) + WithoutStatus(voting, voters) > 0;
+    private static bool IsLeaderImpliedByWrites(
+        List<StatusSample> voterSamples, IReadOnlyList<Voter>? voters, ClusterViewContext context) =>
+        context.IsWritable == true
+            && LeaderVotes.GetMaxVoteCount(voterSamples, context.ClaimedSince) + CountVotersWithoutStatus(voterSamples, voters) > 0;
 
     /// <summary>Counts the voting members that respond but do not report their status.</summary>
-    private static int WithoutStatus(List<MemberSample> voting, IReadOnlyList<Voter>? voters) =>
-        voters?.Count(v => v.Answers && voting.TrueForAll(s => s.Status.MemberId != v.Member.Id)) ?? (voting.Count == 0 ? 1 : 0);
+    private static int CountVotersWithoutStatus(List<StatusSample> voterSamples, IReadOnlyList<Voter>? voters) =>
+        voters?.Count(v => v.IsResponding && voterSamples.TrueForAll(s => s.Status.MemberId != v.Member.Id))
+            ?? (voterSamples.Count == 0 ? 1 : 0);
 
     /// <summary>
     /// Returns the number of participating voting members minus the quorum size, or null if some voting member is not probed. Acknowledged
     /// writes prove that a quorum exists, so the result is then at least zero, however the members look to the exporter.
     /// </summary>
-    private static int? Tolerance(IReadOnlyList<Voter>? voters, bool isLed, bool? writable)
+    private static int? GetFailureTolerance(IReadOnlyList<Voter>? voters, bool hasEffectiveLeader, bool? isWritable)
     {
         if (voters is null || voters.Any(v => !v.IsKnown))
         {
             return null;
         }
 
-        var tolerance = voters.Count(v => v.TakesPart(isLed)) - ((voters.Count / 2) + 1);
-        return writable == true ? Math.Max(0, tolerance) : tolerance;
+        var tolerance = voters.Count(v => v.ParticipatesInQuorum(hasEffectiveLeader)) - ((voters.Count / 2) + 1);
+        return isWritable == true ? Math.Max(0, tolerance) : tolerance;
     }
 }
 
@@ -245,9 +250,9 @@ internal sealed record ClusterView
 /// The state that a cluster view needs from earlier evaluations: the cluster ID, the membership, and when each leadership claim began. The
 /// ID and the membership change only by a quorum decision, so their last known values remain valid while no member responds.
 /// </summary>
-internal sealed record ViewContext
+internal sealed record ClusterViewContext
 {
-    public static readonly ViewContext None = new();
+    public static readonly ClusterViewContext None = new();
 
     /// <summary>
     /// The ID of the monitored cluster, or null if it is not known yet. If null, the ID that most members report is used.
@@ -261,10 +266,10 @@ internal sealed record ViewContext
     /// Earlier member lists. An endpoint that reports one of them is lagging, unless it has already reported <see cref="MemberList"/>. In
     /// that case the membership really changed back, because an added member was removed again.
     /// </summary>
-    public IReadOnlyList<IReadOnlyList<ClusterMember>> Superseded { get; init; } = [];
+    public IReadOnlyList<IReadOnlyList<ClusterMember>> SupersededMemberLists { get; init; } = [];
 
     /// <summary>The endpoints that have reported <see cref="MemberList"/> since it took effect.</summary>
-    public IReadOnlySet<string> KnowMemberList { get; init; } = new HashSet<string>();
+    public IReadOnlySet<string> UpToDateEndpoints { get; init; } = new HashSet<string>();
 
     /// <summary>
     /// When the first sample of each current leadership claim was requested, keyed by member ID. See <see cref="LeaderVotes"/>.
@@ -272,16 +277,16 @@ internal sealed record ViewContext
     public IReadOnlyDictionary<ulong, TimeSpan> ClaimedSince { get; init; } = new Dictionary<ulong, TimeSpan>();
 
     /// <summary>Whether writes are acknowledged, or null if that is unknown.</summary>
-    public bool? Writable { get; init; }
+    public bool? IsWritable { get; init; }
 }
 
 /// <summary>
 /// Compares member lists by IDs, roles and client URLs, in any order. Names are ignored, because a newly added member has no name until it
 /// starts, and getting one is not a membership change.
 /// </summary>
-internal sealed class SameMembership : IEqualityComparer<IReadOnlyList<ClusterMember>>
+internal sealed class MemberListComparer : IEqualityComparer<IReadOnlyList<ClusterMember>>
 {
-    public static readonly SameMembership Instance = new();
+    public static readonly MemberListComparer Instance = new();
 
     public bool Equals(IReadOnlyList<ClusterMember>? x, IReadOnlyList<ClusterMember>? y)
     {

@@ -9,7 +9,7 @@ namespace EtcdProbeExporter.Verdicts.Consensus;
 /// so it is ignored. All checks compare revisions, never values. Several exporters can therefore write the same keys without false
 /// positives, because another writer only increases revisions. This class is not thread-safe.
 /// <para>A suspected violation is held back until the members have been sampled again. If the whole cluster has regressed, it was restored
-/// from a snapshot (see <see cref="MemberHistory"/>) and all earlier acknowledgments are discarded. The same happens if the cluster ID
+/// from a snapshot (see <see cref="RegressionDetector"/>) and all earlier acknowledgments are discarded. The same happens if the cluster ID
 /// changes.</para>
 /// </summary>
 internal sealed class ConsistencyChecker
@@ -19,136 +19,137 @@ internal sealed class ConsistencyChecker
     /// enough, because Status does not read the revision and the index atomically (etcd server/etcdserver/api/v3rpc/maintenance.go,
     /// Status).
     /// </summary>
-    private const int AnswersThatProveDivergence = 3;
+    private const int DivergenceThreshold = 3;
 
     /// <summary>
     /// After this many evaluations without any Status response, pending violations are reported anyway. Otherwise an etcd user without
     /// permission for Status would never see a violation.
     /// </summary>
-    private const int RoundsThatProveSilence = 10;
+    private const int MaxEvaluationsWithoutStatus = 10;
 
-    private readonly Dictionary<string, AcknowledgedWrites> _keys = new(StringComparer.Ordinal);
-    private readonly MemberHistory _history = new();
-    private readonly Dictionary<(ulong, ulong), (long Offset, int Answers, TimeSpan Until)> _offsets = [];
-    private readonly List<Suspicion> _suspicions = [];
+    private readonly Dictionary<string, AcknowledgedWrites> _writesByKey = new(StringComparer.Ordinal);
+    private readonly RegressionDetector _regressionDetector = new();
+    private readonly Dictionary<(ulong, ulong), (long Offset, int Count, TimeSpan Until)> _revisionOffsets = [];
+    private readonly List<PendingViolation> _pendingViolations = [];
     private AcknowledgedWrites _writes = new();
     private ulong? _clusterId;
-    private int _roundsWithoutStatus;
+    private int _evaluationsWithoutStatus;
 
-    /// <param name="answer">The response header, which identifies the member and the revision.</param>
+    /// <param name="response">The response header, which identifies the member and the revision.</param>
     /// <param name="key">The key that was written, or null if the request wrote no key (commit mode).</param>
     /// <param name="at">When the acknowledgment was received.</param>
-    public void Acknowledged(ResponseFacts answer, string? key, TimeSpan at)
+    public void OnWriteAcknowledged(ResponseMetadata response, string? key, TimeSpan at)
     {
-        if (!IsThisCluster(answer.ClusterId))
+        if (!IsThisCluster(response.ClusterId))
         {
             return;
         }
 
-        _writes.Add(at, answer.Revision);
+        _writes.Add(at, response.Revision);
         if (key is not null)
         {
-            if (!_keys.TryGetValue(key, out var writes))
+            if (!_writesByKey.TryGetValue(key, out var writes))
             {
-                _keys[key] = writes = new AcknowledgedWrites();
+                _writesByKey[key] = writes = new AcknowledgedWrites();
             }
 
-            writes.Add(at, answer.Revision);
+            writes.Add(at, response.Revision);
         }
     }
 
-    /// <param name="answer">The response header, which identifies the member and the revision.</param>
+    /// <param name="response">The response header, which identifies the member and the revision.</param>
     /// <param name="modRevision">The key's mod revision, or null if the key does not exist. A missing key is not a violation, because a
     /// user may have deleted it.</param>
-    /// <param name="started">When the read was sent.</param>
-    /// <param name="ended">When the response was received.</param>
-    public void LinearizableRead(ResponseFacts answer, string key, long? modRevision, TimeSpan started, TimeSpan ended)
+    /// <param name="sentAt">When the read was sent.</param>
+    /// <param name="receivedAt">When the response was received.</param>
+    public void OnLinearizableRead(ResponseMetadata response, string key, long? modRevision, TimeSpan sentAt, TimeSpan receivedAt)
     {
-        if (!IsThisCluster(answer.ClusterId))
+        if (!IsThisCluster(response.ClusterId))
         {
             return;
         }
 
-        var acknowledged = _writes.NewestAt(started);
-        if (answer.Revision < acknowledged)
+        var acknowledged = _writes.GetHighestRevisionAt(sentAt);
+        if (response.Revision < acknowledged)
         {
-            Suspect(new Violation(
+            AddPending(new ConsistencyViolation(
                 ViolationKind.StaleLinearizableRead,
-                $"a linearizable read through member {EtcdId.Format(answer.MemberId)} returned revision {answer.Revision}, but "
+                $"a linearizable read through member {EtcdId.Format(response.MemberId)} returned revision {response.Revision}, but "
                 + $"revision {acknowledged} had been acknowledged before the read began"));
             return;
         }
 
-        var written = _keys.TryGetValue(key, out var writes) ? writes.NewestAt(started) : 0;
-        if (modRevision < written)
+        var writtenRevision = _writesByKey.TryGetValue(key, out var writes) ? writes.GetHighestRevisionAt(sentAt) : 0;
+        if (modRevision < writtenRevision)
         {
-            Suspect(new Violation(
+            AddPending(new ConsistencyViolation(
                 ViolationKind.LostWrite,
-                $"member {EtcdId.Format(answer.MemberId)} returned {key} with mod revision {modRevision} at store revision "
-                + $"{answer.Revision}, but a write to that key had been acknowledged at revision {written}"));
+                $"member {EtcdId.Format(response.MemberId)} returned {key} with mod revision {modRevision} at store revision "
+                + $"{response.Revision}, but a write to that key had been acknowledged at revision {writtenRevision}"));
         }
 
-        void Suspect(Violation violation) => _suspicions.Add(new Suspicion(violation, ended));
+        void AddPending(ConsistencyViolation violation) => _pendingViolations.Add(new PendingViolation(violation, receivedAt));
     }
 
     /// <summary>Processes the samples of one evaluation and returns the violations or the restore that they confirm.</summary>
-    public ConsistencyFindings Observe(ClusterView view)
+    public ConsistencyResult Evaluate(ClusterView view)
     {
-        if (view.MainClusterId is not { } cluster)
+        if (view.MainClusterId is not { } clusterId)
         {
-            return ConsistencyFindings.None;
+            return ConsistencyResult.None;
         }
 
-        if (_clusterId != cluster)
+        if (_clusterId != clusterId)
         {
-            Restart(view, cluster);
-            return ConsistencyFindings.None;
+            Reset(view, clusterId);
+            return ConsistencyResult.None;
         }
 
-        var (restored, violations) = _history.Observe(view);
-        if (restored is not null)
+        var (restore, violations) = _regressionDetector.Evaluate(view);
+        if (restore is not null)
         {
-            Restart(view, cluster);
-            return new ConsistencyFindings([], restored);
+            Reset(view, clusterId);
+            return new ConsistencyResult([], restore);
         }
 
-        return _history.Undecided
-            ? new ConsistencyFindings(violations, null)
-            : new ConsistencyFindings([.. violations, .. Divergences(view), .. Settled(view)], null);
+        return _regressionDetector.IsUndecided
+            ? new ConsistencyResult(violations, null)
+            : new ConsistencyResult([.. violations, .. FindDivergences(view), .. TakeConfirmedViolations(view)], null);
     }
 
-    private void Restart(ClusterView view, ulong cluster)
+    private void Reset(ClusterView view, ulong clusterId)
     {
-        _clusterId = cluster;
+        _clusterId = clusterId;
         _writes = new AcknowledgedWrites();
-        _keys.Clear();
-        _offsets.Clear();
-        _suspicions.Clear();
-        _history.Restart(view);
+        _writesByKey.Clear();
+        _revisionOffsets.Clear();
+        _pendingViolations.Clear();
+        _regressionDetector.Reset(view);
     }
 
-    private IEnumerable<Violation> Divergences(ClusterView view)
+    private IEnumerable<ConsistencyViolation> FindDivergences(ClusterView view)
     {
-        var voters = view.Members.OrderBy(s => s.Status.MemberId).ToList();
-        for (var i = 0; i < voters.Count; i++)
+        var samples = view.Members.OrderBy(s => s.Status.MemberId).ToList();
+        for (var i = 0; i < samples.Count; i++)
         {
-            for (var j = i + 1; j < voters.Count; j++)
+            for (var j = i + 1; j < samples.Count; j++)
             {
-                var (a, b) = (voters[i].Status, voters[j].Status);
+                var (a, b) = (samples[i].Status, samples[j].Status);
                 var pair = (a.MemberId, b.MemberId);
-                var (known, answers, until) = _offsets.GetValueOrDefault(pair);
-                var isCounted = answers > 0 && (voters[i].Sent <= until || voters[j].Sent <= until); // A sample can be seen again.
-                if (isCounted || a.RaftAppliedIndex != b.RaftAppliedIndex || IsApplying(a) || IsApplying(b))
+                var (previousOffset, count, until) = _revisionOffsets.GetValueOrDefault(pair);
+                // A sample can be seen again.
+                var isAlreadyCounted = count > 0 && (samples[i].SentAt <= until || samples[j].SentAt <= until);
+                if (isAlreadyCounted || a.RaftAppliedIndex != b.RaftAppliedIndex || IsApplying(a) || IsApplying(b))
                 {
                     continue; // This pair is inconclusive, but earlier observations still count.
                 }
 
                 var offset = a.Revision - b.Revision;
-                answers = offset != 0 && offset == known ? answers + 1 : 1;
-                _offsets[pair] = (offset, answers, voters[i].Sent.AtLeast(voters[j].Sent));
-                if (answers == AnswersThatProveDivergence)
+                count = offset != 0 && offset == previousOffset ? count + 1 : 1;
+                _revisionOffsets[pair] = (offset, count, samples[i].SentAt.AtLeast(samples[j].SentAt));
+                if (count == DivergenceThreshold)
                 {
-                    yield return new Violation(
+                    yield return new ConsistencyViolation(
                         ViolationKind.RevisionDivergence,
                         $"members {EtcdId.Format(a.MemberId)} and {EtcdId.Format(b.MemberId)} have both applied entry {a.RaftAppliedIndex} "
                         + $"but are at revisions {a.Revision} and {b.Revision}");
@@ -166,28 +167,29 @@ internal sealed class ConsistencyChecker
     /// restored. If Status has never been available, they are confirmed immediately. If it was available before, the members may only be
     /// down, as they all are during a snapshot restore, so confirmation waits for a limited time.
     /// </summary>
-    private List<Violation> Settled(ClusterView view)
+    private List<ConsistencyViolation> TakeConfirmedViolations(ClusterView view)
     {
-        _roundsWithoutStatus = view.Members.Count == 0 ? _roundsWithoutStatus + 1 : 0;
-        var nobodyTells = view.Members.Count == 0 && (_history.KnowsNobody || _roundsWithoutStatus >= RoundsThatProveSilence);
-        var settled = _suspicions.Where(s => nobodyTells || view.Members.Any(m => m.Sent >= s.At)).ToList();
-        settled.ForEach(s => _suspicions.Remove(s));
-        return [.. settled.Select(s => s.Violation)];
+        _evaluationsWithoutStatus = view.Members.Count == 0 ? _evaluationsWithoutStatus + 1 : 0;
+        var isStatusUnavailable = view.Members.Count == 0
+            && (_regressionDetector.IsEmpty || _evaluationsWithoutStatus >= MaxEvaluationsWithoutStatus);
+        var confirmed = _pendingViolations.Where(s => isStatusUnavailable || view.Members.Any(m => m.SentAt >= s.DetectedAt)).ToList();
+        confirmed.ForEach(s => _pendingViolations.Remove(s));
+        return [.. confirmed.Select(s => s.Violation)];
     }
 
     private bool IsThisCluster(ulong clusterId) => (_clusterId ??= clusterId) == clusterId;
 
-    private sealed record Suspicion(Violation Violation, TimeSpan At);
+    private sealed record PendingViolation(ConsistencyViolation Violation, TimeSpan DetectedAt);
 }
 
 /// <summary>What one evaluation confirmed: consistency violations, or a restore from a snapshot.</summary>
-internal sealed record ConsistencyFindings(IReadOnlyList<Violation> Violations, Restoration? Restored)
+internal sealed record ConsistencyResult(IReadOnlyList<ConsistencyViolation> Violations, SnapshotRestore? Restore)
 {
-    public static readonly ConsistencyFindings None = new([], null);
+    public static readonly ConsistencyResult None = new([], null);
 }
 
 /// <summary>A violated guarantee, with a description of the expected and the observed values.</summary>
-internal sealed record Violation(ViolationKind Kind, string What)
+internal sealed record ConsistencyViolation(ViolationKind Kind, string Description)
 {
     /// <summary>Whether the violation proves that reads or writes were served from two different histories.</summary>
     public bool BreaksLinearizability => Kind is ViolationKind.StaleLinearizableRead or ViolationKind.LostWrite;
@@ -218,53 +220,56 @@ internal enum ViolationKind
 /// <summary>
 /// A restore of the whole cluster from a snapshot. The terms and revisions are the highest ones seen before and after the restore.
 /// </summary>
-internal sealed record Restoration(ulong TermBefore, ulong TermAfter, long RevisionBefore, long RevisionAfter)
+internal sealed record SnapshotRestore(ulong TermBefore, ulong TermAfter, long RevisionBefore, long RevisionAfter)
 {
     /// <summary>
     /// A lower bound on the number of lost revisions, because writes continue after the restore. Null if the revision did not decrease, as
     /// when the restore bumps it.
     /// </summary>
-    public long? Lost => RevisionAfter < RevisionBefore ? RevisionBefore - RevisionAfter : null;
+    public long? LostRevisions => RevisionAfter < RevisionBefore ? RevisionBefore - RevisionAfter : null;
 
     /// <summary>Formats the restore for display, as in <c>term 7 → 2, revision 270 → 36, at least 234 revisions lost</c>.</summary>
     public override string ToString() => $"term {TermBefore} → {TermAfter}, revision {RevisionBefore} → "
-        + $"{RevisionAfter}{(Lost is { } lost ? $", at least {lost} revisions lost" : "")}";
+        + $"{RevisionAfter}{(LostRevisions is { } lost ? $", at least {lost} revisions lost" : "")}";
 }
 
 /// <summary>
 /// The result of comparing the members' data hashes at one revision. The majority is taken to be correct, because it holds the committed
 /// data.
 /// </summary>
-/// <param name="Members">The number of members whose hashes were comparable.</param>
-/// <param name="Differing">The endpoints whose hash differs from the majority. Empty if all hashes match or there is no majority.</param>
-/// <param name="AreSame">Whether all compared hashes match.</param>
-internal sealed record DataComparison(int Members, IReadOnlyList<string> Differing, bool AreSame)
+/// <param name="MemberCount">The number of members whose hashes were comparable.</param>
+/// <param name="DifferingEndpoints">The endpoints whose hash differs from the majority. Empty if all hashes match or there is no
+/// majority.</param>
+/// <param name="AllMatch">Whether all compared hashes match.</param>
+internal sealed record HashComparisonResult(int MemberCount, IReadOnlyList<string> DifferingEndpoints, bool AllMatch)
 {
     /// <summary>Compares the hashes. Returns null if fewer than two are comparable.</summary>
-    public static DataComparison? Of(IReadOnlyList<MemberHash> hashes)
+    public static HashComparisonResult? Compare(IReadOnlyList<MemberHash> hashes)
     {
-        var comparable = Comparable(hashes);
+        var comparable = GetComparableHashes(hashes);
         if (comparable.Count < 2)
         {
             return null;
         }
 
-        var most = comparable.GroupBy(h => h.Hash).MaxBy(g => g.Count())!;
-        var isMajority = most.Count() > comparable.Count / 2;
-        return new DataComparison(
+        var largestGroup = comparable.GroupBy(h => h.Hash).MaxBy(g => g.Count())!;
+        var isMajority = largestGroup.Count() > comparable.Count / 2;
+        return new HashComparisonResult(
             comparable.Count,
-            isMajority ? [.. comparable.Where(h => h.Hash != most.Key).Select(h => h.Endpoint)] : [],
-            most.Count() == comparable.Count);
+            isMajority ? [.. comparable.Where(h => h.Hash != largestGroup.Key).Select(h => h.Endpoint)] : [],
+            largestGroup.Count() == comparable.Count);
     }
 
     /// <summary>Returns a violation if the comparable hashes at the revision differ, or null otherwise.</summary>
-    public static Violation? Mismatch(long revision, IReadOnlyList<MemberHash> hashes) => Of(hashes) is { AreSame: false }
-        ? new Violation(
+    public static ConsistencyViolation? FindMismatch(long revision, IReadOnlyList<MemberHash> hashes) =>
+        Compare(hashes) is { AllMatch: false }
+        ? new ConsistencyViolation(
             ViolationKind.HashMismatch,
-            $"data hashes differ at revision {revision}: {string.Join(", ", Comparable(hashes).Select(h => $"{h.Endpoint} {h.Hash:x8}"))}")
+            $"data hashes differ at revision {revision}: "
+                + $"{string.Join(", ", GetComparableHashes(hashes).Select(h => $"{h.Endpoint} {h.Hash:x8}"))}")
         : null;
 
     // Compaction changes the hash, so only hashes with the most common compact revision are compared.
-    private static List<MemberHash> Comparable(IReadOnlyList<MemberHash> hashes) =>
+    private static List<MemberHash> GetComparableHashes(IReadOnlyList<MemberHash> hashes) =>
         hashes.GroupBy(h => h.CompactRevision).MaxBy(g => g.Count())?.ToList() ?? [];
 }

@@ -11,89 +11,94 @@ namespace EtcdProbeExporter.Verdicts.Consensus;
 /// </summary>
 internal static class LeaderVotes
 {
-    /// <param name="voting">The latest sample of each voting member.</param>
-    /// <param name="needed">The number of members that must report the same leader.</param>
-    /// <param name="claimedSince">See <see cref="ViewContext.ClaimedSince"/>.</param>
+    /// <param name="voterSamples">The latest sample of each voting member.</param>
+    /// <param name="requiredVotes">The number of members that must report the same leader.</param>
+    /// <param name="claimedSince">See <see cref="ClusterViewContext.ClaimedSince"/>.</param>
     /// <returns>The leader and the highest term among the samples that report it, or null if no leader has enough votes.</returns>
-    public static (ulong Leader, ulong Term)? Count(
-        IReadOnlyList<MemberSample> voting, int needed, IReadOnlyDictionary<ulong, TimeSpan> claimedSince)
+    public static (ulong Leader, ulong Term)? FindLeader(
+        IReadOnlyList<StatusSample> voterSamples, int requiredVotes, IReadOnlyDictionary<ulong, TimeSpan> claimedSince)
     {
-        var named = MostNamed(voting, claimedSince);
-        return named?.Count() >= needed ? (named.Key, named.Max(s => s.Status.Term)) : null;
+        var votes = GetLargestVoteGroup(voterSamples, claimedSince);
+        return votes?.Count() >= requiredVotes ? (votes.Key, votes.Max(s => s.Status.Term)) : null;
     }
 
-    /// <summary>Returns the number of votes for the most reported leader. The parameters are the same as for <see cref="Count"/>.</summary>
-    public static int Most(IReadOnlyList<MemberSample> voting, IReadOnlyDictionary<ulong, TimeSpan> claimedSince) =>
-        MostNamed(voting, claimedSince)?.Count() ?? 0;
+    /// <summary>
+    /// Returns the number of votes for the most reported leader. The parameters are the same as for <see cref="FindLeader"/>.
+    /// </summary>
+    public static int GetMaxVoteCount(IReadOnlyList<StatusSample> voterSamples, IReadOnlyDictionary<ulong, TimeSpan> claimedSince) =>
+        GetLargestVoteGroup(voterSamples, claimedSince)?.Count() ?? 0;
 
-    private static IGrouping<ulong, MemberSample>? MostNamed(
-        IReadOnlyList<MemberSample> voting, IReadOnlyDictionary<ulong, TimeSpan> claimedSince)
+    private static IGrouping<ulong, StatusSample>? GetLargestVoteGroup(
+        IReadOnlyList<StatusSample> voterSamples, IReadOnlyDictionary<ulong, TimeSpan> claimedSince)
     {
-        var claims = voting.Where(s => s.Status.ClaimsLeadership).ToList();
-        return voting.Where(s => s.Status.HasLeader && claims.TrueForAll(c => !Outdates(c, s, claimedSince)))
+        var claims = voterSamples.Where(s => s.Status.ClaimsLeadership).ToList();
+        return voterSamples.Where(s => s.Status.HasLeader && claims.TrueForAll(c => !Supersedes(c, s, claimedSince)))
             .GroupBy(s => s.Status.Leader)
             .MaxBy(g => g.Count());
     }
 
-    private static bool Outdates(MemberSample claim, MemberSample vote, IReadOnlyDictionary<ulong, TimeSpan> claimedSince)
+    private static bool Supersedes(StatusSample claim, StatusSample vote, IReadOnlyDictionary<ulong, TimeSpan> claimedSince)
     {
         var rival = claim.Status;
-        var since = claimedSince.TryGetValue(rival.MemberId, out var first) ? first : claim.Sent;
-        return rival.MemberId != vote.Status.Leader && rival.Term >= vote.Status.Term && vote.Sent < since;
+        var since = claimedSince.TryGetValue(rival.MemberId, out var first) ? first : claim.SentAt;
+        return rival.MemberId != vote.Status.Leader && rival.Term >= vote.Status.Term && vote.SentAt < since;
     }
 }
 
 /// <summary>Tracks what a single cluster view cannot show: the previous leader, term increases, and time without a leader.</summary>
-internal sealed class LeadershipLedger
+internal sealed class LeadershipTracker
 {
     private readonly Dictionary<string, (ulong MemberId, ulong Term)> _terms = new(StringComparer.Ordinal);
     private ulong? _maxTerm;
-    private TimeSpan? _previous;
+    private TimeSpan? _lastUpdatedAt;
 
     /// <summary>The most recent leader that a quorum agreed on and when it was first seen, or null if there has been none.</summary>
-    public (LeaderClaim Leader, DateTimeOffset Since)? Reign { get; private set; }
+    public (LeaderClaim Leader, DateTimeOffset Since)? LastLeader { get; private set; }
 
-    /// <summary>The leader before <see cref="Reign"/>, or null if there was none.</summary>
-    public LeaderClaim? Predecessor { get; private set; }
+    /// <summary>The leader before <see cref="LastLeader"/>, or null if there was none.</summary>
+    public LeaderClaim? PreviousLeader { get; private set; }
 
     /// <summary>Processes the next cluster view and returns the changes since the previous one.</summary>
-    public LeadershipChanges Observe(ClusterView view, TimeSpan now, DateTimeOffset at = default)
+    public LeadershipChanges Update(ClusterView view, TimeSpan now, DateTimeOffset at = default)
     {
         var leaderChanged = false;
-        if (view.Leader is { } leader && leader.MemberId != Reign?.Leader.MemberId) // Re-election after a gap is not a change.
+        if (view.Leader is { } leader && leader.MemberId != LastLeader?.Leader.MemberId) // Re-election after a gap is not a change.
         {
-            (leaderChanged, Predecessor, Reign) = (Reign is not null, Reign?.Leader, (leader, at));
+            (leaderChanged, PreviousLeader, LastLeader) = (LastLeader is not null, LastLeader?.Leader, (leader, at));
         }
-        var termRose = view.MaxTerm > _maxTerm;
+        var termIncreased = view.MaxTerm > _maxTerm;
         _maxTerm = view.MaxTerm is { } term && (_maxTerm is not { } known || term > known) ? term : _maxTerm;
 
         // Time counts as leaderless only while members respond, because a lack of responses says nothing about the leader.
-        var leaderless = view.HasLeader == false && view.Members.Count > 0 && _previous is { } last ? now - last : TimeSpan.Zero;
-        _previous = now;
-        return new LeadershipChanges(leaderChanged, termRose, leaderless, [.. view.Members.Where(TermRose).Select(s => s.Endpoint)]);
+        var leaderlessDuration = view.HasLeader == false && view.Members.Count > 0 && _lastUpdatedAt is { } last
+            ? now - last : TimeSpan.Zero;
+        _lastUpdatedAt = now;
+        return new LeadershipChanges(
+            leaderChanged, termIncreased, leaderlessDuration, [.. view.Members.Where(RecordTermAndCheckIncrease).Select(s => s.Endpoint)]);
     }
 
     /// <summary>Forgets all leaders and terms. Call this after the cluster is restored or replaced, because its terms start over.</summary>
-    public void Restart()
+    public void Reset()
     {
         _terms.Clear();
-        (Reign, Predecessor, _maxTerm) = (null, null, null);
+        (LastLeader, PreviousLeader, _maxTerm) = (null, null, null);
     }
 
-    private bool TermRose(MemberSample sample)
+    private bool RecordTermAndCheckIncrease(StatusSample sample)
     {
         var (member, term) = (sample.Status.MemberId, sample.Status.Term);
-        var rose = _terms.TryGetValue(sample.Endpoint, out var known) && known.MemberId == member && term > known.Term;
+        var increased = _terms.TryGetValue(sample.Endpoint, out var known) && known.MemberId == member && term > known.Term;
         _terms[sample.Endpoint] = (member, term);
-        return rose;
+        return increased;
     }
 }
 
 /// <summary>
-/// The leadership changes between two evaluations. <paramref name="TermRoseOn"/> lists the endpoints whose member reports a higher term
-/// than before.
+/// The leadership changes between two evaluations. <paramref name="TermIncreasedEndpoints"/> lists the endpoints whose member reports a
+/// higher term than before.
 /// </summary>
-internal sealed record LeadershipChanges(bool LeaderChanged, bool TermRose, TimeSpan Leaderless, IReadOnlyList<string> TermRoseOn)
+internal sealed record LeadershipChanges(
+    bool LeaderChanged, bool TermIncreased, TimeSpan LeaderlessDuration, IReadOnlyList<string> TermIncreasedEndpoints)
 {
     public static readonly LeadershipChanges None = new(false, false, TimeSpan.Zero, []);
 }

@@ -16,71 +16,71 @@ namespace EtcdProbeExporter.Verdicts.Consensus;
 /// </list>
 /// This class is not thread-safe.
 /// </summary>
-internal sealed class MemberHistory
+internal sealed class RegressionDetector
 {
     /// <summary>
     /// If the revision grows by this much more than the applied index, a restore bumped it. The usual bump is one billion (etcdutl snapshot
     /// restore).
     /// </summary>
-    private const long BumpedBy = 1_000_000;
+    private const long RevisionBumpThreshold = 1_000_000;
 
-    private readonly Dictionary<ulong, MemberSample> _known = [];
-    private readonly Dictionary<ulong, MemberSample> _back = [];
+    private readonly Dictionary<ulong, StatusSample> _baselines = [];
+    private readonly Dictionary<ulong, StatusSample> _regressed = [];
 
     /// <summary>Responses to requests sent before this time predate the restore and are ignored.</summary>
     private TimeSpan _restoredAt = TimeSpan.MinValue;
 
     /// <summary>Whether some member has a different log and it is not yet known whether the whole cluster was restored.</summary>
-    public bool Undecided => _back.Count > 0;
+    public bool IsUndecided => _regressed.Count > 0;
 
     /// <summary>Whether no member has reported a revision since the last reset.</summary>
-    public bool KnowsNobody => _known.Count == 0;
+    public bool IsEmpty => _baselines.Count == 0;
 
     /// <summary>Processes the samples of one evaluation and returns the restore or the violations that they prove.</summary>
-    public (Restoration? Restored, IReadOnlyList<Violation> Violations) Observe(ClusterView view)
+    public (SnapshotRestore? Restore, IReadOnlyList<ConsistencyViolation> Violations) Evaluate(ClusterView view)
     {
-        var violations = new List<Violation>();
-        var advanced = new List<MemberSample>();
-        foreach (var sample in view.Members.Where(s => s.Sent >= _restoredAt))
+        var violations = new List<ConsistencyViolation>();
+        var advanced = new List<StatusSample>();
+        foreach (var sample in view.Members.Where(s => s.SentAt >= _restoredAt))
         {
             var id = sample.Status.MemberId;
-            if (!_known.TryGetValue(id, out var known))
+            if (!_baselines.TryGetValue(id, out var baseline))
             {
-                _known[id] = sample;
+                _baselines[id] = sample;
                 continue;
             }
 
-            if (sample.Sent < known.Received)
+            if (sample.SentAt < baseline.ReceivedAt)
             {
                 continue; // The member may have served two concurrent requests in either order.
             }
 
-            if (IsAnotherLog(known.Status, sample.Status))
+            if (IsDifferentRaftLog(baseline.Status, sample.Status))
             {
-                _back[id] = sample;
+                _regressed[id] = sample;
                 continue;
             }
 
-            _back.Remove(id);
+            _regressed.Remove(id);
             advanced.Add(sample);
-            violations.AddRange(Regressions(known.Status, sample.Status));
-            _known[id] = sample;
+            violations.AddRange(FindRegressions(baseline.Status, sample.Status));
+            _baselines[id] = sample;
         }
 
         // A response received before the first sample of a different log was requested may predate the restore.
-        if (_back.Count > 0 && advanced.Exists(s => s.Received > _back.Values.Min(b => b.Sent)))
+        if (_regressed.Count > 0 && advanced.Exists(s => s.ReceivedAt > _regressed.Values.Min(b => b.SentAt)))
         {
-            foreach (var (id, sample) in _back)
+            foreach (var (id, sample) in _regressed)
             {
-                violations.AddRange(Regressions(_known[id].Status, sample.Status));
-                _known[id] = sample;
+                violations.AddRange(FindRegressions(_baselines[id].Status, sample.Status));
+                _baselines[id] = sample;
             }
 
-            _back.Clear();
+            _regressed.Clear();
         }
-        else if (_back.Count >= (view.QuorumSize ?? (_known.Count / 2) + 1))
+        else if (_regressed.Count >= (view.QuorumSize ?? (_baselines.Count / 2) + 1))
         {
-            return (Restored(), violations);
+            return (CreateRestore(), violations);
         }
 
         return (null, violations);
@@ -90,50 +90,51 @@ internal sealed class MemberHistory
     /// Discards the history and uses the current samples as the baseline. Samples older than the first sample of a different log are
     /// skipped, because those members have not been sampled since the restore.
     /// </summary>
-    public void Restart(ClusterView view)
+    public void Reset(ClusterView view)
     {
-        _restoredAt = _back.Count > 0 ? _back.Values.Min(b => b.Sent) : TimeSpan.MinValue;
-        _known.Clear();
-        _back.Clear();
-        foreach (var sample in view.Members.Where(s => s.Sent >= _restoredAt))
+        _restoredAt = _regressed.Count > 0 ? _regressed.Values.Min(b => b.SentAt) : TimeSpan.MinValue;
+        _baselines.Clear();
+        _regressed.Clear();
+        foreach (var sample in view.Members.Where(s => s.SentAt >= _restoredAt))
         {
-            _known[sample.Status.MemberId] = sample;
+            _baselines[sample.Status.MemberId] = sample;
         }
     }
 
-    internal static bool IsAnotherLog(MemberStatus before, MemberStatus now)
+    internal static bool IsDifferentRaftLog(MemberStatus previous, MemberStatus current)
     {
-        if (now.Term < before.Term)
+        if (current.Term < previous.Term)
         {
             return true;
         }
 
-        var entries = (long)now.RaftAppliedIndex - (long)before.RaftAppliedIndex;
-        var revisions = now.Revision - before.Revision;
-        return entries < 0
-            ? -entries > (long)before.RaftAppliedIndex / 2 || -revisions < -entries / 2
-            : revisions - entries > BumpedBy;
+        var indexDelta = (long)current.RaftAppliedIndex - (long)previous.RaftAppliedIndex;
+        var revisionDelta = current.Revision - previous.Revision;
+        return indexDelta < 0
+            ? -indexDelta > (long)previous.RaftAppliedIndex / 2 || -revisionDelta < -indexDelta / 2
+            : revisionDelta - indexDelta > RevisionBumpThreshold;
     }
 
-    private Restoration Restored() => new(
-        _known.Values.Max(s => s.Status.Term),
-        _back.Values.Max(s => s.Status.Term),
-        _known.Values.Max(s => s.Status.Revision),
-        _back.Values.Max(s => s.Status.Revision));
+    private SnapshotRestore CreateRestore() => new(
+        _baselines.Values.Max(s => s.Status.Term),
+        _regressed.Values.Max(s => s.Status.Term),
+        _baselines.Values.Max(s => s.Status.Revision),
+        _regressed.Values.Max(s => s.Status.Revision));
 
-    private static IEnumerable<Violation> Regressions(MemberStatus before, MemberStatus now)
+    private static IEnumerable<ConsistencyViolation> FindRegressions(MemberStatus previous, MemberStatus current)
     {
-        var member = EtcdId.Format(now.MemberId);
-        if (now.Revision < before.Revision)
+        var member = EtcdId.Format(current.MemberId);
+        if (current.Revision < previous.Revision)
         {
-            yield return new Violation(
-                ViolationKind.RevisionRegression, $"the revision of member {member} decreased from {before.Revision} to {now.Revision}");
+            yield return new ConsistencyViolation(
+                ViolationKind.RevisionRegression,
+                $"the revision of member {member} decreased from {previous.Revision} to {current.Revision}");
         }
 
-        if (now.Term < before.Term)
+        if (current.Term < previous.Term)
         {
-            yield return new Violation(
-                ViolationKind.TermRegression, $"the applied term of member {member} decreased from {before.Term} to {now.Term}");
+            yield return new ConsistencyViolation(
+                ViolationKind.TermRegression, $"the applied term of member {member} decreased from {previous.Term} to {current.Term}");
         }
     }
 }
@@ -145,36 +146,36 @@ internal sealed class MemberHistory
 /// </summary>
 internal sealed class AcknowledgedWrites
 {
-    private static readonly TimeSpan Kept = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan Retention = TimeSpan.FromMinutes(1);
 
     private readonly List<(TimeSpan At, long Revision)> _recent = []; // Times and revisions both ascend.
     private int _first; // Entries before this index have expired.
-    private long _before;
+    private long _expiredRevision;
 
     public void Add(TimeSpan at, long revision)
     {
         // Acknowledgments come from many threads and are occasionally out of order.
-        var place = _recent.Count;
-        while (place > _first && _recent[place - 1].At > at)
+        var index = _recent.Count;
+        while (index > _first && _recent[index - 1].At > at)
         {
-            place--;
+            index--;
         }
 
-        if (revision > RevisionBefore(place))
+        if (revision > GetRevisionBefore(index))
         {
-            var next = place;
+            var next = index;
             while (next < _recent.Count && _recent[next].Revision <= revision)
             {
                 next++;
             }
 
-            _recent.RemoveRange(place, next - place);
-            _recent.Insert(place, (at, revision));
+            _recent.RemoveRange(index, next - index);
+            _recent.Insert(index, (at, revision));
         }
 
-        while (_first < _recent.Count && at - _recent[_first].At > Kept)
+        while (_first < _recent.Count && at - _recent[_first].At > Retention)
         {
-            _before = _recent[_first++].Revision;
+            _expiredRevision = _recent[_first++].Revision;
         }
 
         if (_first > _recent.Count / 2)
@@ -185,7 +186,7 @@ internal sealed class AcknowledgedWrites
     }
 
     /// <summary>Returns the highest revision acknowledged at or before <paramref name="time"/>, or 0 if there is none.</summary>
-    public long NewestAt(TimeSpan time)
+    public long GetHighestRevisionAt(TimeSpan time)
     {
         var (low, high) = (_first, _recent.Count);
         while (low < high)
@@ -194,8 +195,8 @@ internal sealed class AcknowledgedWrites
             (low, high) = _recent[middle].At <= time ? (middle + 1, high) : (low, middle);
         }
 
-        return RevisionBefore(low);
+        return GetRevisionBefore(low);
     }
 
-    private long RevisionBefore(int place) => place > _first ? _recent[place - 1].Revision : _before;
+    private long GetRevisionBefore(int index) => index > _first ? _recent[index - 1].Revision : _expiredRevision;
 }

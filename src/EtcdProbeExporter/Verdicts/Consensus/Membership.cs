@@ -40,40 +40,40 @@ internal sealed record MemberMismatch
     ];
 
     /// <summary>Compares the endpoints with the member list.</summary>
-    public static MemberMismatch Of(
-        IReadOnlyList<EndpointVerdict> endpoints, ulong? main, IReadOnlyList<ClusterMember>? list, IReadOnlyList<Voter>? voters)
+    public static MemberMismatch Create(
+        IReadOnlyList<EndpointHealth> endpoints, ulong? mainClusterId, IReadOnlyList<ClusterMember>? list, IReadOnlyList<Voter>? voters)
     {
-        var answering = endpoints.Where(e => e.Facts is not null).ToList();
-        var native = answering.Where(e => e.Facts!.ClusterId == main).ToList();
+        var responding = endpoints.Where(e => e.Metadata is not null).ToList();
+        var mainEndpoints = responding.Where(e => e.Metadata!.ClusterId == mainClusterId).ToList();
         return new MemberMismatch
         {
-            ForeignCluster = [.. answering.Where(e => e.Facts!.ClusterId != main).Select(e => e.Label)],
+            ForeignCluster = [.. responding.Where(e => e.Metadata!.ClusterId != mainClusterId).Select(e => e.Label)],
             DuplicateMember =
             [
-                .. native.Where(e => e.Probes.Kind != EndpointKind.Gateway)
-                    .GroupBy(e => e.Facts!.MemberId)
+                .. mainEndpoints.Where(e => e.Probes.Kind != EndpointKind.Gateway)
+                    .GroupBy(e => e.Metadata!.MemberId)
                     .SelectMany(g => g.Skip(1))
                     .Select(e => e.Label),
             ],
-            NotInMemberList = list is null ? [] : [.. endpoints.Where(e => IsOutside(e, main, list)).Select(e => e.Label)],
+            NotInMemberList = list is null ? [] : [.. endpoints.Where(e => IsMissingFromList(e, mainClusterId, list)).Select(e => e.Label)],
             NotProbed = [.. (voters ?? []).Where(v => !v.IsKnown).Select(v => v.DisplayName)],
             LearnerNotProbed =
             [
-                .. (list ?? []).Where(m => m.IsLearner && !m.NeverStarted && !endpoints.Any(e => e.LeadsTo(m)))
-                    .Select(m => MemberNames.Of(m.Id, list)),
+                .. (list ?? []).Where(m => m.IsLearner && !m.NeverStarted && !endpoints.Any(e => e.PointsTo(m)))
+                    .Select(m => MemberNames.Format(m.Id, list)),
             ],
-            NeverStarted = [.. (list ?? []).Where(m => m.NeverStarted).Select(m => MemberNames.Of(m.Id, list))],
-            LearnerDisagrees = [.. native.Where(e => DisagreesOnLearner(e, list)).Select(e => e.Label)],
+            NeverStarted = [.. (list ?? []).Where(m => m.NeverStarted).Select(m => MemberNames.Format(m.Id, list))],
+            LearnerDisagrees = [.. mainEndpoints.Where(e => DisagreesOnLearner(e, list)).Select(e => e.Label)],
         };
     }
 
     // A removed member shuts down within seconds, so use the ID of the member that last responded at the endpoint.
-    private static bool IsOutside(EndpointVerdict endpoint, ulong? main, IReadOnlyList<ClusterMember> list) =>
-        (endpoint.Facts is not { } facts || facts.ClusterId == main)
-        && (endpoint.Facts?.MemberId ?? endpoint.LastMemberId) is { } id
+    private static bool IsMissingFromList(EndpointHealth endpoint, ulong? mainClusterId, IReadOnlyList<ClusterMember> list) =>
+        (endpoint.Metadata is not { } metadata || metadata.ClusterId == mainClusterId)
+        && (endpoint.Metadata?.MemberId ?? endpoint.LastMemberId) is { } id
         && list.All(m => m.Id != id);
 
-    private static bool DisagreesOnLearner(EndpointVerdict endpoint, IReadOnlyList<ClusterMember>? list) =>
+    private static bool DisagreesOnLearner(EndpointHealth endpoint, IReadOnlyList<ClusterMember>? list) =>
         endpoint.Probes.Sample is { Status: var status }
         && list?.FirstOrDefault(m => m.Id == status.MemberId) is { } member
         && member.IsLearner != status.IsLearner;
@@ -85,15 +85,15 @@ internal sealed record MemberMismatch
 /// </summary>
 internal static class MemberNames
 {
-    public static string Of(ulong id, IReadOnlyList<ClusterMember>? list) =>
+    public static string Format(ulong id, IReadOnlyList<ClusterMember>? list) =>
         list?.FirstOrDefault(m => m.Id == id) is { } member
-            ? Of(member.Name, id, IsShared(member.Name, list) ? AddressOf(member, list) : null, list)
+            ? Format(member.Name, id, IsShared(member.Name, list) ? FindUniqueAddress(member, list) : null, list)
             : EtcdId.Format(id);
 
-    public static string Of(LeaderClaim leader, IReadOnlyList<ClusterMember>? list) =>
-        Of(leader.MemberName, leader.MemberId, leader.Endpoint, list);
+    public static string Format(LeaderClaim leader, IReadOnlyList<ClusterMember>? list) =>
+        Format(leader.MemberName, leader.MemberId, leader.Endpoint, list);
 
-    public static string Of(string name, ulong id, string? endpoint, IReadOnlyList<ClusterMember>? list) =>
+    public static string Format(string name, ulong id, string? endpoint, IReadOnlyList<ClusterMember>? list) =>
         name.Length > 0 && !IsShared(name, list) ? name
         : name.Length > 0 && endpoint is { Length: > 0 } ? endpoint
         : EtcdId.Format(id);
@@ -101,21 +101,21 @@ internal static class MemberNames
     public static bool IsShared(string name, IReadOnlyList<ClusterMember>? list) => list?.Count(m => m.Name == name) > 1;
 
     // Only a URL that is unique in the list identifies a member. Several members may advertise localhost.
-    private static string? AddressOf(ClusterMember member, IReadOnlyList<ClusterMember> list) =>
-        member.ClientUrls.FirstOrDefault(url => list.Count(m => m.ClientUrls.Contains(url)) == 1) is { } own
-            && Uri.TryCreate(own, UriKind.Absolute, out var uri) ? uri.Authority : null;
+    private static string? FindUniqueAddress(ClusterMember member, IReadOnlyList<ClusterMember> list) =>
+        member.ClientUrls.FirstOrDefault(url => list.Count(m => m.ClientUrls.Contains(url)) == 1) is { } uniqueUrl
+            && Uri.TryCreate(uniqueUrl, UriKind.Absolute, out var uri) ? uri.Authority : null;
 }
 
 /// <summary>
 /// A voting member and the endpoint that points to it. Without an endpoint, the member's health is unknown, unless the member was added and
 /// never started. Such a member has no address to probe and is known to be down.
 /// </summary>
-internal sealed record Voter(ClusterMember Member, EndpointVerdict? Endpoint, bool Answers)
+internal sealed record Voter(ClusterMember Member, EndpointHealth? Endpoint, bool IsResponding)
 {
     public bool IsKnown => Endpoint is not null || Member.NeverStarted;
 
     /// <summary>The name to show to users. See <see cref="MemberNames"/>.</summary>
-    public string DisplayName { get => field ?? MemberNames.Of(Member.Name, Member.Id, null, null); init; }
+    public string DisplayName { get => field ?? MemberNames.Format(Member.Name, Member.Id, null, null); init; }
 
     /// <summary>
     /// Returns whether the member counts toward quorum. A member still participates in raft if writes through it fail because of its data
@@ -123,11 +123,12 @@ internal sealed record Voter(ClusterMember Member, EndpointVerdict? Endpoint, bo
     /// stalls after writing its WAL (measured with etcd's failpoints). While there is no leader, every voting member that responds may be
     /// part of the next quorum.
     /// </summary>
-    public bool TakesPart(bool isLed) => Endpoint is not null && (Endpoint.Stall?.SavesLog() == true || Endpoint.Traits.Vote switch
+    public bool ParticipatesInQuorum(bool hasLeader) =>
+        Endpoint is not null && (Endpoint.Stall?.CanWriteWal() == true || Endpoint.Traits.Participation switch
     {
-        Vote.Counts => true,
-        Vote.WhileNobodyLeads => !isLed && Answers,
-        Vote.IfItAnswers => Answers,
+        QuorumParticipation.Always => true,
+        QuorumParticipation.WhileLeaderless => !hasLeader && IsResponding,
+        QuorumParticipation.IfResponding => IsResponding,
         _ => false,
     });
 
@@ -135,26 +136,30 @@ internal sealed record Voter(ClusterMember Member, EndpointVerdict? Endpoint, bo
     /// Matches each voting member to an endpoint. An endpoint that is not responding is matched by the member that last responded there, or
     /// by its address. An endpoint that has never responded, at an address that no member advertises, is matched to any remaining member.
     /// </summary>
-    public static IReadOnlyList<Voter> AllOf(IReadOnlyList<ClusterMember> list, IReadOnlyList<EndpointVerdict> endpoints, ulong? main)
+    public static IReadOnlyList<Voter> MatchToEndpoints(
+        IReadOnlyList<ClusterMember> list, IReadOnlyList<EndpointHealth> endpoints, ulong? mainClusterId)
     {
-        var native = endpoints.Where(e => e.Facts is not { } f || f.ClusterId == main).ToList();
-        var strangers = new Queue<EndpointVerdict>(native.Where(e => IsStranger(e, list)));
+        var mainEndpoints = endpoints.Where(e => e.Metadata is not { } f || f.ClusterId == mainClusterId).ToList();
+        var unidentified = new Queue<EndpointHealth>(mainEndpoints.Where(e => IsUnidentified(e, list)));
         var voters = new List<Voter>();
         foreach (var member in list.Where(m => !m.IsLearner))
         {
-            var leading = native.Where(e => e.LeadsTo(member)).ToList();
-            var best = leading.Find(e => e.IsHealthy) ?? leading.Find(e => e.Answers) ?? leading.FirstOrDefault();
-            voters.Add(From(member, best, list));
+            var matching = mainEndpoints.Where(e => e.PointsTo(member)).ToList();
+            var best = matching.Find(e => e.IsHealthy) ?? matching.Find(e => e.IsResponding) ?? matching.FirstOrDefault();
+            voters.Add(Create(member, best, list));
         }
 
         // Unidentified endpoints are assigned last, after every match by ID or address has been made.
-        return [.. voters.Select(v => v.IsKnown || !strangers.TryDequeue(out var stranger) ? v : From(v.Member, stranger, list))];
+        return [.. voters.Select(v => v.IsKnown || !unidentified.TryDequeue(out var candidate) ? v : Create(v.Member, candidate, list))];
     }
 
-    private static Voter From(ClusterMember member, EndpointVerdict? endpoint, IReadOnlyList<ClusterMember> list) =>
-        new(member, endpoint, endpoint?.Answers == true) { DisplayName = MemberNames.Of(member.Name, member.Id, endpoint?.Label, list) };
+    private static Voter Create(ClusterMember member, EndpointHealth? endpoint, IReadOnlyList<ClusterMember> list) =>
+        new(member, endpoint, endpoint?.IsResponding == true)
+        {
+            DisplayName = MemberNames.Format(member.Name, member.Id, endpoint?.Label, list),
+        };
 
-    private static bool IsStranger(EndpointVerdict endpoint, IReadOnlyList<ClusterMember> list) =>
-        endpoint is { Facts: null, LastMemberId: null, Probes.Kind: not EndpointKind.Gateway }
+    private static bool IsUnidentified(EndpointHealth endpoint, IReadOnlyList<ClusterMember> list) =>
+        endpoint is { Metadata: null, LastMemberId: null, Probes.Kind: not EndpointKind.Gateway }
             && !list.Any(m => m.Advertises(endpoint.Probes.Address.Authority));
 }

@@ -17,89 +17,90 @@ namespace EtcdProbeExporter.Verdicts.Consensus;
 /// <item>A paused leader still responds as the leader when it resumes, until it learns of its successor. An overlap therefore shows a stale
 /// leader only if the member repeats its claim in response to a later request.</item>
 /// <item>Samples are not simultaneous, so one evaluation can contain a claim that has ended and another that began afterward. Two claims
-/// are known to overlap only if one was seen both before and after the other (<see cref="ClaimSpan.SurelyOverlap"/>).</item>
+/// are known to overlap only if one was seen both before and after the other (<see cref="ClaimSpan.DefinitelyOverlap"/>).</item>
 /// </list>
 /// <para>In none of these cases can the old leader keep committing. A commit needs acknowledgments from a quorum, and a quorum that has
 /// elected another leader no longer sends them. Acknowledgments that were in flight arrive together when a paused process resumes, which
 /// advances its commit index once or twice. Two claimants in one term therefore count as a split brain only if their commit indexes have
-/// advanced alternately <see cref="TurnsThatProve"/> times and they have shared the term for at least <see cref="ProofTime"/>. That is five
-/// times the longest default check-quorum delay.</para>
+/// advanced alternately <see cref="MinCommitAlternations"/> times and they have shared the term for at least
+/// <see cref="MinProofDuration"/>. That is five times the longest default check-quorum delay.</para>
 /// <para>Simulated histories show that advances without alternation are not proof. Two members that lag in applying can lose and regain
 /// leadership between samples, at terms that are never reported. Each alternation would require one such leader change.</para>
 /// <list type="bullet">
 /// <item><c>confirmed</c>: several cluster IDs are each seen again after the second ID first appeared, two claimants in the highest term
 /// commit as described above, or a linearizable read missed an acknowledged write.</item>
-/// <item><c>suspected</c>: two claimants share a term for <see cref="SuspicionTime"/> and no quorum resolves the conflict, or their terms
-/// differ and the one that the cluster does not follow keeps committing.</item>
+/// <item><c>suspected</c>: two claimants share a term for <see cref="MinSuspicionDuration"/> and no quorum resolves the conflict, or their
+/// terms differ and the one that the cluster does not follow keeps committing.</item>
 /// <item><c>stale_leader</c>: overlapping claims are seen twice and the terms or a quorum identify the stale one, or one member claims
-/// leadership while a quorum reports another leader, in two evaluations at least <see cref="ContradictionTime"/> apart.</item>
+/// leadership while a quorum reports another leader, in two evaluations at least <see cref="MinContradictionDuration"/> apart.</item>
 /// </list>
 /// <para>A quorum identifies the stale claimant only if no claimant reports a higher term than the quorum does. Otherwise the quorum's
 /// samples predate that claimant's election. The claimant with the highest term is therefore never reported as stale.</para>
 /// </summary>
-/// <param name="memory">How long to keep the claim of a member that stops responding. It must exceed the sampling interval.</param>
-internal sealed class SplitBrainJudge(TimeSpan memory)
+/// <param name="claimRetention">How long to keep the claim of a member that stops responding. It must exceed the sampling interval.</param>
+internal sealed class SplitBrainDetector(TimeSpan claimRetention)
 {
-    public static readonly TimeSpan ProofTime = TimeSpan.FromSeconds(10);
-    public static readonly TimeSpan SuspicionTime = TimeSpan.FromSeconds(5);
-    public static readonly TimeSpan ContradictionTime = TimeSpan.FromMilliseconds(200);
+    public static readonly TimeSpan MinProofDuration = TimeSpan.FromSeconds(10);
+    public static readonly TimeSpan MinSuspicionDuration = TimeSpan.FromSeconds(5);
+    public static readonly TimeSpan MinContradictionDuration = TimeSpan.FromMilliseconds(200);
 
     /// <summary>How long a linearizability violation keeps the state at confirmed, so that operators have time to notice it.</summary>
-    public static readonly TimeSpan ViolationTime = TimeSpan.FromMinutes(5);
+    public static readonly TimeSpan ViolationRetention = TimeSpan.FromMinutes(5);
 
     /// <summary>The number of commit index advances that in-flight acknowledgments can no longer explain.</summary>
-    public const int RisesThatProve = 3;
+    public const int MinCommitAdvances = 3;
 
     /// <summary>How many times two claimants must alternate in committing to confirm a split brain.</summary>
-    public const int TurnsThatProve = 2 * RisesThatProve;
+    public const int MinCommitAlternations = 2 * MinCommitAdvances;
 
-    private readonly Claims _claims = new(memory);
+    private readonly LeaderClaimTracker _claims = new(claimRetention);
     private TimeSpan? _secondClusterSince;
     private (ulong Claimant, ulong Leader, TimeSpan Since)? _contradiction;
-    private (TimeSpan At, string What)? _violation;
+    private (TimeSpan At, string Description)? _violation;
 
-    public SplitBrainVerdict Verdict { get; private set; } = SplitBrainVerdict.None;
+    public SplitBrainStatus Status { get; private set; } = SplitBrainStatus.None;
 
-    /// <summary>The value of <see cref="ViewContext.ClaimedSince"/> for the next cluster view.</summary>
-    public IReadOnlyDictionary<ulong, TimeSpan> ClaimedSince => _claims.Spans.ToDictionary(c => c.MemberId, c => c.FirstSent);
+    /// <summary>The value of <see cref="ClusterViewContext.ClaimedSince"/> for the next cluster view.</summary>
+    public IReadOnlyDictionary<ulong, TimeSpan> ClaimedSince => _claims.Spans.ToDictionary(c => c.MemberId, c => c.FirstSentAt);
 
     /// <summary>Whether the latest evaluation found a conflict that calls for sampling the members again immediately.</summary>
-    public bool WantsAnotherLook { get; private set; }
+    public bool NeedsStatusRefresh { get; private set; }
 
     /// <summary>Records that a linearizable read missed a write that was acknowledged before the read began.</summary>
-    public void LinearizabilityBroken(TimeSpan now, string what) => _violation = (now, what);
+    public void OnLinearizabilityViolation(TimeSpan now, string description) => _violation = (now, description);
 
     /// <summary>Forgets all claims. Call this after the cluster is restored or replaced, because earlier claims no longer apply.</summary>
-    public void Restart()
+    public void Reset()
     {
         _claims.Clear();
         _contradiction = null;
         _secondClusterSince = null;
     }
 
-    public SplitBrainVerdict Judge(IReadOnlyList<EndpointVerdict> endpoints, ClusterView view, TimeSpan now)
+    public SplitBrainStatus Evaluate(IReadOnlyList<EndpointHealth> endpoints, ClusterView view, TimeSpan now)
     {
-        _claims.Follow(view, now);
-        var twoClusters = FollowClusterIds(endpoints, view, now);
-        var claimant = QuorumCounts(view) ? _claims.Spans.FirstOrDefault(c => c.MemberId != view.Leader!.MemberId) : null;
-        var contradicted = FollowContradiction(claimant, view, now);
-        WantsAnotherLook = _claims.Spans.Count > 1 || view.ClusterIds.Count > 1 || claimant is not null;
+        _claims.Update(view, now);
+        var hasMultipleClusters = TrackClusterIds(endpoints, view, now);
+        var claimant = IsQuorumCurrent(view) ? _claims.Spans.FirstOrDefault(c => c.MemberId != view.Leader!.MemberId) : null;
+        var contradicted = TrackContradiction(claimant, view, now);
+        NeedsStatusRefresh = _claims.Spans.Count > 1 || view.ClusterIds.Count > 1 || claimant is not null;
 
-        var found = Proof(view, now, twoClusters) ?? Suspicion(view, now) ?? Stale(view, now, contradicted);
+        var found = DetectConfirmed(view, now, hasMultipleClusters) ?? DetectSuspected(view, now)
+            ?? DetectStaleLeader(view, now, contradicted);
         if (found is null)
         {
-            Verdict = Verdict.State == SplitBrainState.None ? Verdict : SplitBrainVerdict.None with { Since = now };
+            Status = Status.State == SplitBrainState.None ? Status : SplitBrainStatus.None with { Since = now };
         }
         else
         {
-            Verdict = found.State == Verdict.State ? found with { Since = Verdict.Since } : found;
+            Status = found.State == Status.State ? found with { Since = Status.Since } : found;
         }
 
-        return Verdict;
+        return Status;
     }
 
     /// <summary>Returns true if there are several cluster IDs and each was seen again after the second one first appeared.</summary>
-    private bool FollowClusterIds(IReadOnlyList<EndpointVerdict> endpoints, ClusterView view, TimeSpan now)
+    private bool TrackClusterIds(IReadOnlyList<EndpointHealth> endpoints, ClusterView view, TimeSpan now)
     {
         if (view.ClusterIds.Count < 2)
         {
@@ -113,11 +114,11 @@ internal sealed class SplitBrainJudge(TimeSpan memory)
             return false;
         }
 
-        return view.ClusterIds.All(id => endpoints.Any(e => e.Probes.Sample is { } s && s.Status.ClusterId == id && s.Sent > since));
+        return view.ClusterIds.All(id => endpoints.Any(e => e.Probes.Sample is { } s && s.Status.ClusterId == id && s.SentAt > since));
     }
 
     /// <summary>Returns the claimant once a quorum has been seen twice to report the same other leader, or null until then.</summary>
-    private ClaimSpan? FollowContradiction(ClaimSpan? claimant, ClusterView view, TimeSpan now)
+    private ClaimSpan? TrackContradiction(ClaimSpan? claimant, ClusterView view, TimeSpan now)
     {
         if (claimant is null)
         {
@@ -125,148 +126,157 @@ internal sealed class SplitBrainJudge(TimeSpan memory)
             return null;
         }
 
-        var (id, named) = (claimant.MemberId, view.Leader!.MemberId);
-        if (_contradiction is not { } known || known.Claimant != id || known.Leader != named)
+        var (id, leaderId) = (claimant.MemberId, view.Leader!.MemberId);
+        if (_contradiction is not { } known || known.Claimant != id || known.Leader != leaderId)
         {
             // A claim that was last seen before the other members reported the new leader is not a contradiction.
-            var followedSince = view.Members.Where(m => m.Status.Leader == named).Min(m => m.Sent);
-            _contradiction = claimant.Last.Received >= followedSince ? (id, named, now) : null;
+            var followedSince = view.Members.Where(m => m.Status.Leader == leaderId).Min(m => m.SentAt);
+            _contradiction = claimant.LatestSample.ReceivedAt >= followedSince ? (id, leaderId, now) : null;
             return null;
         }
 
-        return now - known.Since >= ContradictionTime && claimant.Last.Sent > known.Since ? claimant : null;
+        return now - known.Since >= MinContradictionDuration && claimant.LatestSample.SentAt > known.Since ? claimant : null;
     }
 
-    private SplitBrainVerdict? Proof(ClusterView view, TimeSpan now, bool twoClusters)
+    private SplitBrainStatus? DetectConfirmed(ClusterView view, TimeSpan now, bool hasMultipleClusters)
     {
-        if (twoClusters)
+        if (hasMultipleClusters)
         {
             var ids = string.Join(", ", view.ClusterIds.Select(EtcdId.Format));
             return Confirmed($"the endpoints of one configured cluster report {view.ClusterIds.Count} cluster IDs: {ids}");
         }
 
-        if (_violation is { } violation && now - violation.At < ViolationTime)
+        if (_violation is { } violation && now - violation.At < ViolationRetention)
         {
-            return Confirmed(violation.What);
+            return Confirmed(violation.Description);
         }
 
-        var proven = _claims.Rivalries.FirstOrDefault(r => r.SameTerm && r.Term == view.MaxTerm && r.SameTermFor(now) >= ProofTime
-            && r.Turns >= TurnsThatProve);
+        var proven =
+            _claims.Conflicts.FirstOrDefault(r => r.IsSameTerm && r.Term == view.MaxTerm && r.GetSameTermDuration(now) >= MinProofDuration
+            && r.CommitAlternations >= MinCommitAlternations);
         return proven is null
             ? null
-            : Confirmed($"{Name(proven.A, view)} and {Name(proven.B, view)} both commit entries as leader at term {proven.Term}");
+            : Confirmed(
+                $"{FormatClaimant(proven.A, view)} and {FormatClaimant(proven.B, view)} both commit entries as leader at term "
+                    + $"{proven.Term}");
 
-        SplitBrainVerdict Confirmed(string evidence) => new(SplitBrainState.Confirmed, now, evidence, [], null);
+        SplitBrainStatus Confirmed(string evidence) => new(SplitBrainState.Confirmed, now, evidence, [], null);
     }
 
-    private SplitBrainVerdict? Suspicion(ClusterView view, TimeSpan now)
+    private SplitBrainStatus? DetectSuspected(ClusterView view, TimeSpan now)
     {
-        foreach (var rivalry in _claims.Rivalries)
+        foreach (var conflict in _claims.Conflicts)
         {
-            if (rivalry.SameTerm && rivalry.SameTermFor(now) >= SuspicionTime && !QuorumTells(rivalry, view))
+            if (conflict.IsSameTerm && conflict.GetSameTermDuration(now) >= MinSuspicionDuration && !IsResolvedByQuorum(conflict, view))
             {
                 return Suspected(
-                    $"{Name(rivalry.A, view)} and {Name(rivalry.B, view)} both claim leadership at term {rivalry.Term}, and no quorum "
+                    $"{FormatClaimant(conflict.A, view)} and {FormatClaimant(conflict.B, view)} both claim leadership at term "
+                        + $"{conflict.Term}, and no quorum "
                         + "agrees on either");
             }
 
             // Only the claimant that the quorum follows may commit. Without a quorum for either, only the one with the higher term may.
-            var leads = rivalry.A.MemberId == view.Leader?.MemberId ? rivalry.A
-                : rivalry.B.MemberId == view.Leader?.MemberId ? rivalry.B
-                : rivalry.Higher;
-            var other = leads == rivalry.A ? rivalry.B : rivalry.A;
-            if (!rivalry.SameTerm && now - rivalry.Since >= ProofTime && rivalry.CommitRisesOf(other) >= RisesThatProve)
+            var followed = conflict.A.MemberId == view.Leader?.MemberId ? conflict.A
+                : conflict.B.MemberId == view.Leader?.MemberId ? conflict.B
+                : conflict.HigherTermClaim;
+            var other = followed == conflict.A ? conflict.B : conflict.A;
+            if (!conflict.IsSameTerm && now - conflict.Since >= MinProofDuration && conflict.GetCommitAdvances(other) >= MinCommitAdvances)
             {
                 return Suspected(
-                    $"{Name(other, view)} is still committing at term {other.Term} "
-                    + $"while the cluster follows {Name(leads, view)} at term {leads.Term}");
+                    $"{FormatClaimant(other, view)} is still committing at term {other.Term} "
+                    + $"while the cluster follows {FormatClaimant(followed, view)} at term {followed.Term}");
             }
         }
 
         return null;
 
-        SplitBrainVerdict Suspected(string evidence) => new(SplitBrainState.Suspected, now, evidence, [], null);
+        SplitBrainStatus Suspected(string evidence) => new(SplitBrainState.Suspected, now, evidence, [], null);
     }
 
-    private SplitBrainVerdict? Stale(ClusterView view, TimeSpan now, ClaimSpan? contradicted)
+    private SplitBrainStatus? DetectStaleLeader(ClusterView view, TimeSpan now, ClaimSpan? contradicted)
     {
         // A current quorum decides who the leader is. Without one, the highest term decides, and equal terms are inconclusive.
-        var counts = QuorumCounts(view);
-        var rivals = _claims.Rivalries.Where(r => !r.SameTerm || (counts && QuorumTells(r, view))).ToList();
-        var leader = counts ? _claims.Of(view.Leader!.MemberId) : rivals.MaxBy(r => r.Term)?.Higher;
-        ClaimSpan?[] claimants = [.. rivals.SelectMany(r => r.SeenAgain), contradicted];
-        var stale = claimants.OfType<ClaimSpan>().Where(c => c != leader && !IsAhead(c, leader)).Distinct().Select(c => Claim(c, view))
+        var isQuorumCurrent = IsQuorumCurrent(view);
+        var conflicts = _claims.Conflicts.Where(r => !r.IsSameTerm || (isQuorumCurrent && IsResolvedByQuorum(r, view))).ToList();
+        var leader = isQuorumCurrent ? _claims.Find(view.Leader!.MemberId) : conflicts.MaxBy(r => r.Term)?.HigherTermClaim;
+        ClaimSpan?[] claimants = [.. conflicts.SelectMany(r => r.RepeatedClaims), contradicted];
+        var stale = claimants.OfType<ClaimSpan>().Where(c => c != leader && !IsAhead(c, leader)).Distinct()
+            .Select(c => ToLeaderClaim(c, view))
             .ToList();
         if (stale.Count == 0)
         {
             return null;
         }
 
-        var names = string.Join(", ", stale.Select(c => $"{Name(c)} at term {c.Term}"));
-        var follows = leader is not null
-            ? $"{Name(leader, view)} at term {leader.Term}"
-            : MemberNames.Of(view.Leader!, view.MemberList);
-        return new SplitBrainVerdict(
+        var names = string.Join(", ", stale.Select(c => $"{FormatClaimant(c)} at term {c.Term}"));
+        var leaderName = leader is not null
+            ? $"{FormatClaimant(leader, view)} at term {leader.Term}"
+            : MemberNames.Format(view.Leader!, view.MemberList);
+        return new SplitBrainStatus(
             SplitBrainState.StaleLeader,
             now,
-            $"stale leader: {names}; the cluster follows {follows}",
+            $"stale leader: {names}; the cluster follows {leaderName}",
             stale,
-            leader is null ? null : Claim(leader, view));
+            leader is null ? null : ToLeaderClaim(leader, view));
     }
 
     /// <summary>
     /// Returns whether a quorum reports one of the claimants or a third member as leader, and no other claimant has kept committing. The
     /// other claimants are then merely stale.
     /// </summary>
-    private static bool QuorumTells(Rivalry rivalry, ClusterView view)
+    private static bool IsResolvedByQuorum(LeaderConflict conflict, ClusterView view)
     {
-        if (view.Leader is not { } leader || leader.Term < rivalry.Term)
+        if (view.Leader is not { } leader || leader.Term < conflict.Term)
         {
             return false;
         }
 
-        return new[] { rivalry.A, rivalry.B }.All(c => c.MemberId == leader.MemberId || rivalry.CommitRisesOf(c) < RisesThatProve);
+        return new[] { conflict.A, conflict.B }.All(
+            c => c.MemberId == leader.MemberId || conflict.GetCommitAdvances(c) < MinCommitAdvances);
     }
 
     // A new leader has every entry that an older leader committed. A claimant with a higher commit index than the leader is therefore not
     // stale. It reports an old term only because it is slow to apply.
     private static bool IsAhead(ClaimSpan claimant, ClaimSpan? leader) =>
-        leader is not null && claimant.Last.Status.RaftIndex > leader.Last.Status.RaftIndex;
+        leader is not null && claimant.LatestSample.Status.RaftIndex > leader.LatestSample.Status.RaftIndex;
 
     /// <summary>
     /// Returns whether a quorum agrees on a leader and no other member claims leadership at a higher term than that quorum or its leader
     /// reports.
     /// </summary>
-    private bool QuorumCounts(ClusterView view)
+    private bool IsQuorumCurrent(ClusterView view)
     {
         if (view.Leader is not { } leader)
         {
             return false;
         }
 
-        var term = Math.Max(leader.Term, _claims.Of(leader.MemberId)?.Term ?? 0);
+        var term = Math.Max(leader.Term, _claims.Find(leader.MemberId)?.Term ?? 0);
         return _claims.Spans.All(c => c.MemberId == leader.MemberId || c.Term <= term);
     }
 
-    private static LeaderClaim Claim(ClaimSpan span, ClusterView view) => new(
-        span.MemberId, ClusterView.NameOf(view.MemberList, span.MemberId), span.Last.Endpoint, span.Term);
+    private static LeaderClaim ToLeaderClaim(ClaimSpan span, ClusterView view) => new(
+        span.MemberId, ClusterView.GetMemberName(view.MemberList, span.MemberId), span.LatestSample.Endpoint, span.Term);
 
-    private static string Name(ClaimSpan span, ClusterView view) => Name(Claim(span, view));
+    private static string FormatClaimant(ClaimSpan span, ClusterView view) => FormatClaimant(ToLeaderClaim(span, view));
 
-    private static string Name(LeaderClaim claim) => $"{MemberNames.Of(claim.MemberName, claim.MemberId, null, null)} ({claim.Endpoint})";
+    private static string FormatClaimant(LeaderClaim claim) =>
+        $"{MemberNames.Format(claim.MemberName, claim.MemberId, null, null)} ({claim.Endpoint})";
 }
 
 /// <summary>
 /// The split-brain state, when it began on the monotonic clock, and a human-readable description of the evidence. <see cref="StaleClaims"/>
-/// and <see cref="TrueLeader"/> are set only if the evidence identifies those members.
+/// and <see cref="ActualLeader"/> are set only if the evidence identifies those members.
 /// </summary>
-internal sealed record SplitBrainVerdict(
-    SplitBrainState State, TimeSpan Since, string Evidence, IReadOnlyList<LeaderClaim> StaleClaims, LeaderClaim? TrueLeader)
+internal sealed record SplitBrainStatus(
+    SplitBrainState State, TimeSpan Since, string Evidence, IReadOnlyList<LeaderClaim> StaleClaims, LeaderClaim? ActualLeader)
 {
-    public static readonly SplitBrainVerdict None = new(SplitBrainState.None, TimeSpan.Zero, "", [], null);
+    public static readonly SplitBrainStatus None = new(SplitBrainState.None, TimeSpan.Zero, "", [], null);
 }
 
-/// <summary>The debounced split-brain state. <see cref="SplitBrainJudge"/> defines the conditions and durations for each value.</summary>
+/// <summary>
+/// The debounced split-brain state. <see cref="SplitBrainDetector"/> defines the conditions and durations for each value.
+/// </summary>
 internal enum SplitBrainState
 {
     /// <summary>There is no evidence of more than one leader.</summary>

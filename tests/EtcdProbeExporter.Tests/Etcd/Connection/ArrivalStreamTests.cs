@@ -7,52 +7,52 @@ using EtcdProbeExporter.Tests.Metrics;
 namespace EtcdProbeExporter.Tests.Etcd.Connection;
 
 /// <summary>These tests use real sockets and check only the order of timestamps.</summary>
-public sealed class ArrivalStreamTests : IDisposable
+public sealed class TimestampedNetworkStreamTests : IDisposable
 {
     private static readonly TimeProvider Time = TimeProvider.System;
 
-    private readonly Socket _ours = new(SocketType.Stream, ProtocolType.Tcp);
-    private readonly Socket _peer;
+    private readonly Socket _client = new(SocketType.Stream, ProtocolType.Tcp);
+    private readonly Socket _server;
 
-    public ArrivalStreamTests()
+    public TimestampedNetworkStreamTests()
     {
         using var listener = new TcpListener(IPAddress.Loopback, 0);
         listener.Start();
-        _ours.Connect(listener.LocalEndpoint);
-        _peer = listener.AcceptSocket();
-        _peer.NoDelay = true;
+        _client.Connect(listener.LocalEndpoint);
+        _server = listener.AcceptSocket();
+        _server.NoDelay = true;
     }
 
     /// <summary>
     /// The test retries, because Linux enables timestamps with a short delay and a busy machine can delay the read for too long.
     /// </summary>
     [Fact]
-    public async Task Bytes_have_arrived_when_the_last_of_them_did_and_not_when_they_are_read()
+    public async Task Arrival_time_is_when_the_last_byte_arrived_not_when_it_was_read()
     {
-        await using var stream = new ArrivalStream(_ours, Time);
-        var tries = 0;
-        TimeSpan between, here;
+        await using var stream = new TimestampedNetworkStream(_client, Time);
+        var attempts = 0;
+        TimeSpan firstArrivedAt, secondArrivedAt;
         do
         {
             await SendAsync(1);
-            between = Time.Now();
+            firstArrivedAt = Time.Now();
             await SendAsync(2);
-            here = Time.Now();
+            secondArrivedAt = Time.Now();
 
             var read = new byte[8];
             read[..await stream.ReadAsync(read)].Should().Equal(1, 2);
         }
-        while (!(stream.ArrivedAt > between && stream.ArrivedAt < here) && ++tries < 10_000);
+        while (!(stream.ArrivedAt > firstArrivedAt && stream.ArrivedAt < secondArrivedAt) && ++attempts < 10_000);
 
-        stream.ArrivedAt.Should().BeGreaterThan(between).And.BeLessThan(here);
+        stream.ArrivedAt.Should().BeGreaterThan(firstArrivedAt).And.BeLessThan(secondArrivedAt);
     }
 
     [Theory]
     [InlineData(2)]
     [InlineData(-2)]
-    public async Task When_they_arrived_is_not_known_by_a_clock_that_was_set(int hours)
+    public async Task Arrival_time_is_unknown_after_a_wall_clock_change(int hours)
     {
-        await using var stream = new ArrivalStream(_ours, new FixedTime(Time.GetUtcNow().AddHours(hours)));
+        await using var stream = new TimestampedNetworkStream(_client, new SettableTimeProvider(Time.GetUtcNow().AddHours(hours)));
         await SendAsync(1);
 
         (await stream.ReadAsync(new byte[8])).Should().Be(1);
@@ -61,14 +61,14 @@ public sealed class ArrivalStreamTests : IDisposable
     }
 
     [Fact]
-    public async Task What_is_not_there_yet_is_waited_for_and_the_end_is_told()
+    public async Task Read_waits_for_data_and_returns_zero_at_end_of_stream()
     {
-        await using var stream = new ArrivalStream(_ours, Time);
+        await using var stream = new TimestampedNetworkStream(_client, Time);
         var reading = stream.ReadAsync(new byte[8]).AsTask();
         reading.IsCompleted.Should().BeFalse();
 
-        await _peer.SendAsync(new byte[3]);
-        _peer.Shutdown(SocketShutdown.Send);
+        await _server.SendAsync(new byte[3]);
+        _server.Shutdown(SocketShutdown.Send);
 
         (await reading).Should().Be(3);
         (await stream.ReadAsync(new byte[8])).Should().Be(0);
@@ -76,14 +76,14 @@ public sealed class ArrivalStreamTests : IDisposable
 
     public void Dispose()
     {
-        _ours.Dispose();
-        _peer.Dispose();
+        _client.Dispose();
+        _server.Dispose();
     }
 
     /// <summary>Sends one byte and waits until it is available, unread, in the client socket.</summary>
     private async Task SendAsync(byte number)
     {
-        await _peer.SendAsync(new[] { number });
-        await Condition.EventuallyAsync(() => _ours.Available == number, "the byte has arrived");
+        await _server.SendAsync(new[] { number });
+        await Condition.EventuallyAsync(() => _client.Available == number, "the byte has arrived");
     }
 }

@@ -2,35 +2,35 @@ using EtcdProbeExporter.Etcd.Connection;
 
 namespace EtcdProbeExporter.Tests.Etcd.Connection;
 
-public sealed class CallExceptionsTests
+public sealed class CallExceptionClassifierTests
 {
     [Fact]
-    public void A_defect_of_ours_is_not_told_as_the_peers_protocol()
+    public void Unexpected_exception_is_rethrown_instead_of_classified_as_a_protocol_failure()
     {
-        var act = () => CallExceptions.ToFailure(new InvalidOperationException("bug"), answer: null, connection: null);
+        var act = () => CallExceptionClassifier.ToFailure(new InvalidOperationException("bug"), response: null, connection: null);
 
         act.Should().Throw<InvalidOperationException>().WithMessage("bug");
     }
 
     [Fact]
-    public void What_a_torn_down_connection_throws_is_a_lost_connection()
+    public void Exceptions_from_a_closed_connection_are_classified_as_connection_lost()
     {
         Exception[] thrown = [new IOException("a"), new HttpRequestException("b", new IOException("c")), new ObjectDisposedException("d")];
         foreach (var exception in thrown)
         {
-            CallExceptions.ToFailure(exception, answer: null, connection: null).Kind.Should().Be(GrpcFailureKind.ConnectionLost);
+            CallExceptionClassifier.ToFailure(exception, response: null, connection: null).Kind.Should().Be(GrpcFailureKind.ConnectionLost);
         }
     }
 
     [Theory]
     [InlineData("HPackDecodingException")]
     [InlineData("HuffmanDecodingException")]
-    public void Headers_that_cannot_be_decoded_are_the_peers_protocol_in_whichever_call_they_are_noticed(string type)
+    public void Unwrapped_hpack_exception_is_classified_as_a_protocol_failure(string type)
     {
         var thrown = (Exception)Activator.CreateInstance(
             typeof(HttpClient).Assembly.GetType("System.Net.Http.HPack." + type, throwOnError: true)!, "incomplete")!;
 
-        CallExceptions.ToFailure(thrown, answer: null, new ConnectionTrace(secured: false, dialedAt: 0))
+        CallExceptionClassifier.ToFailure(thrown, response: null, new ConnectionTrace(usesTls: false, dialedAt: 0))
             .Kind.Should().Be(GrpcFailureKind.Protocol);
     }
 }

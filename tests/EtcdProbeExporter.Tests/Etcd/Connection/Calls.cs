@@ -5,7 +5,7 @@ using Grpc.Core;
 namespace EtcdProbeExporter.Tests.Etcd.Connection;
 
 /// <summary>A unary call and a streaming call for tests in which the method does not matter.</summary>
-internal static class Calls
+internal static class GrpcConnectionTestExtensions
 {
     public static Task<GrpcCallResult<StatusResponse>> StatusAsync(
         this GrpcConnection connection, TimeSpan timeout, Metadata? headers = null, CancellationToken cancellationToken = default) =>

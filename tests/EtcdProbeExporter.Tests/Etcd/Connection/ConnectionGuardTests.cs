@@ -8,7 +8,7 @@ public sealed class ConnectionGuardTests
     private static readonly byte[] Settings = [0, 0, 0, 4, 0, 0, 0, 0, 0];
 
     private readonly ConnectionGuard _guard = new(
-        new ConnectionTrace(secured: false, 0), new TrafficAllowance(1000), new Silence(TimeProvider.System), TimeProvider.System);
+        new ConnectionTrace(usesTls: false, 0), new TrafficAllowance(1000), new IdleTimer(TimeProvider.System), TimeProvider.System);
 
     /// <summary>When a socket is shut down and then closed, a race decides whether its pending read returns 0 or throws.</summary>
     [Theory]
@@ -16,7 +16,8 @@ public sealed class ConnectionGuardTests
     [InlineData(true, false, "the server violated the HTTP/2 protocol")]
     [InlineData(false, true, "the server closed the connection before the response was complete")]
     [InlineData(false, false, "the server closed the connection before the response was complete")]
-    public async Task What_the_handler_closed_the_peer_did_not(bool byUs, bool withoutBytes, string why)
+    public async Task Failure_detail_depends_on_whether_the_handler_or_the_server_closed_the_connection(
+        bool isClosedByHandler, bool returnsZero, string expectedDetail)
     {
         await _guard.ReadAsync(
             (buffer, _) =>
@@ -26,31 +27,31 @@ public sealed class ConnectionGuardTests
             },
             new byte[100],
             CancellationToken.None);
-        if (byUs)
+        if (isClosedByHandler)
         {
-            _guard.Closes();
+            _guard.OnClosing();
         }
 
         var reading = async () => await _guard.ReadAsync(
-            (_, _) => withoutBytes ? ValueTask.FromResult(0) : throw new IOException("aborted"), new byte[100], CancellationToken.None);
+            (_, _) => returnsZero ? ValueTask.FromResult(0) : throw new IOException("aborted"), new byte[100], CancellationToken.None);
 
-        (await reading.Should().ThrowAsync<ConnectionEndedException>()).Which.Failure.Detail.Should().Be(why);
+        (await reading.Should().ThrowAsync<ConnectionEndedException>()).Which.Failure.Detail.Should().Be(expectedDetail);
     }
 
     /// <summary>The handler waits for data with a zero-byte read and then reads into a buffer.</summary>
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public async Task Only_a_peer_that_keeps_it_busy_costs_a_thread_its_turn(bool isBusy)
+    public async Task Guard_yields_the_thread_only_when_reads_keep_completing_synchronously(bool isBusy)
     {
-        var turns = new Turns();
+        var context = new YieldCountingContext();
         for (var i = 0; i < 8; i++)
         {
-            var comes = new TaskCompletionSource<int>();
-            var waiting = _guard.ReadAsync((_, _) => isBusy ? new(0) : new(comes.Task), Memory<byte>.Empty, CancellationToken.None);
-            comes.SetResult(0);
+            var dataAvailable = new TaskCompletionSource<int>();
+            var waiting = _guard.ReadAsync((_, _) => isBusy ? new(0) : new(dataAvailable.Task), Memory<byte>.Empty, CancellationToken.None);
+            dataAvailable.SetResult(0);
             await waiting;
-            await turns.CountAsync(() => _guard.ReadAsync(
+            await context.RunAsync(() => _guard.ReadAsync(
                 static (buffer, _) =>
                 {
                     Settings.CopyTo(buffer);
@@ -60,23 +61,23 @@ public sealed class ConnectionGuardTests
                 CancellationToken.None));
         }
 
-        (turns.GivenUp > 0).Should().Be(isBusy);
+        (context.YieldCount > 0).Should().Be(isBusy);
     }
 
     /// <summary>Counts the continuations that are posted instead of running inline.</summary>
-    private sealed class Turns : SynchronizationContext
+    private sealed class YieldCountingContext : SynchronizationContext
     {
-        public int GivenUp { get; private set; }
+        public int YieldCount { get; private set; }
 
         public override void Post(SendOrPostCallback d, object? state)
         {
-            GivenUp++;
+            YieldCount++;
             base.Post(d, state);
         }
 
-        public ValueTask<int> CountAsync(Func<ValueTask<int>> read)
+        public ValueTask<int> RunAsync(Func<ValueTask<int>> read)
         {
-            var before = Current;
+            var previous = Current;
             SetSynchronizationContext(this);
             try
             {
@@ -84,7 +85,7 @@ public sealed class ConnectionGuardTests
             }
             finally
             {
-                SetSynchronizationContext(before);
+                SetSynchronizationContext(previous);
             }
         }
     }

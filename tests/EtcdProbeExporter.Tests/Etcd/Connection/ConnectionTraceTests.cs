@@ -17,30 +17,30 @@ public sealed class ConnectionTraceTests
     [InlineData(false, "000000040000000000" + "0000080700000000000000000000000000", "unavailable")] // GOAWAY, no error
     [InlineData(false, "000000040000000000" + "000008070000000000000000000000000b", "too_many_requests")] // ENHANCE_YOUR_CALM
     [InlineData(false, "000000040000000000" + "0000080700000000000000000000000002", "protocol")] // INTERNAL_ERROR
-    public void What_came_first_decides_whatever_breaks(bool secured, string hex, string reason)
+    public void Received_bytes_determine_the_failure_reason_regardless_of_the_exception(bool usesTls, string hex, string reason)
     {
         foreach (var cause in new Exception?[] { null, new IOException("reset"), new ObjectDisposedException("stream") })
         {
-            var trace = new ConnectionTrace(secured, dialedAt: 0);
-            trace.Received(Convert.FromHexString(hex));
+            var trace = new ConnectionTrace(usesTls, dialedAt: 0);
+            trace.OnDataReceived(Convert.FromHexString(hex));
 
-            FailureReasons.Classify(trace.Ended(cause)).Label().Should().Be(reason);
-            trace.LastWord().Should().BeSameAs(trace.Verdict, "the first recorded failure is kept");
+            FailureReasons.Classify(trace.OnClosed(cause)).Label().Should().Be(reason);
+            trace.GetFinalFailure().Should().BeSameAs(trace.Failure, "the first recorded failure is kept");
         }
     }
 
     [Fact]
-    public void A_connection_that_answered_may_say_GOAWAY_and_go_on()
+    public void Goaway_after_a_response_does_not_fail_the_connection()
     {
-        var trace = new ConnectionTrace(secured: false, dialedAt: 0);
-        trace.MarkAnswered();
+        var trace = new ConnectionTrace(usesTls: false, dialedAt: 0);
+        trace.MarkResponded();
 
-        trace.Received([.. RawFrames.EmptySettings, .. RawFrames.Leave(1, 0)]).Should().BeNull();
-        trace.Verdict.Should().BeNull();
+        trace.OnDataReceived([.. RawFrames.EmptySettings, .. RawFrames.GoAwayFrame(1, 0)]).Should().BeNull();
+        trace.Failure.Should().BeNull();
     }
 
     [Fact]
-    public void Calls_explain_traffic()
+    public void Calls_raise_the_traffic_allowance_for_the_current_window()
     {
         var allowance = new TrafficAllowance(maxMessageSize: 1000);
         var meter = new Http2FrameMeter();
@@ -49,11 +49,11 @@ public sealed class ConnectionTraceTests
             meter.Feed(RawFrames.Frame(RawFrames.Ping, payload: new byte[8]));
         }
 
-        allowance.IsExceeded(meter, allowance.CallsSince(0)).Should().BeTrue();
-        allowance.CallBegins();
-        allowance.IsExceeded(meter, allowance.CallsSince(0)).Should().BeFalse("a call is in progress");
-        allowance.CallEnds();
-        allowance.IsExceeded(meter, allowance.CallsSince(0)).Should().BeFalse("a call started in this window");
-        allowance.IsExceeded(meter, allowance.CallsSince(allowance.Begun)).Should().BeTrue("the next window has no calls");
+        allowance.IsExceeded(meter, allowance.CountCallsSince(0)).Should().BeTrue();
+        allowance.OnCallStarted();
+        allowance.IsExceeded(meter, allowance.CountCallsSince(0)).Should().BeFalse("a call is in progress");
+        allowance.OnCallEnded();
+        allowance.IsExceeded(meter, allowance.CountCallsSince(0)).Should().BeFalse("a call started in this window");
+        allowance.IsExceeded(meter, allowance.CountCallsSince(allowance.TotalStarted)).Should().BeTrue("the next window has no calls");
     }
 }

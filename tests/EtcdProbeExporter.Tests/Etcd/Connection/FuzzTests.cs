@@ -18,120 +18,121 @@ public sealed class FuzzTests
     private const int Seed = 20_261_121;
     private const int MaxMessage = 4096;
 
-    private static readonly TimeSpan Long = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan LongTimeout = TimeSpan.FromSeconds(20);
 
     /// <summary>Every response must produce either a message or a sanitized failure that is attributed to the server.</summary>
     [Fact]
-    public async Task Any_answer_to_a_call()
+    public async Task Random_responses_produce_a_message_or_a_sanitized_failure()
     {
         var random = new Random(Seed);
         byte[] headers = [], body = [], trailers = [];
-        using var peer = new RawPeer(connection => connection.Serve(stream => connection.Send(
+        using var server = new RawServer(connection => connection.Serve(stream => connection.Send(
             RawFrames.Frame(RawFrames.Headers, RawFrames.EndHeaders, stream, headers),
             RawFrames.Frame(RawFrames.Data, 0, stream, body),
             RawFrames.Frame(RawFrames.Headers, RawFrames.EndHeaders | RawFrames.EndStream, stream, trailers))));
-        using var connection = new GrpcConnection(peer.Address, null, Long, _ => { }, TimeProvider.System);
+        using var connection = new GrpcConnection(server.Address, null, LongTimeout, _ => { }, TimeProvider.System);
         var messages = 0;
         for (var i = 0; i < 10_000; i++)
         {
-            headers = RawFrames.Literals([
+            headers = RawFrames.EncodeHeaders([
                 (":status", random.Next(10) == 0 ? $"{random.Next(200, 600)}" : "200"),
                 ("content-type", random.Next(10) == 0 ? "text/html" : "application/grpc"),
-                .. random.Next(3) == 0 ? Fields(random) : []]);
-            body = Body(random);
-            trailers = RawFrames.Literals([("x", "y"), .. random.Next(3) == 0 ? Fields(random) : [("grpc-status", "0")]]);
+                .. random.Next(3) == 0 ? RandomHeaders(random) : []]);
+            body = RandomBody(random);
+            trailers = RawFrames.EncodeHeaders([("x", "y"), .. random.Next(3) == 0 ? RandomHeaders(random) : [("grpc-status", "0")]]);
 
-            var result = await connection.StatusAsync(Long);
+            var result = await connection.StatusAsync(LongTimeout);
 
             messages += result.IsOk ? 1 : 0;
             if (result.Failure is { } failure)
             {
                 failure.Kind.Should().BeOneOf([GrpcFailureKind.Status, GrpcFailureKind.Protocol], "seed {0}, case {1}", Seed, i);
-                IsPlain(failure.Detail).Should().BeTrue("seed {0}, case {1}: {2}", Seed, i, failure);
+                IsSanitized(failure.Detail).Should().BeTrue("seed {0}, case {1}: {2}", Seed, i, failure);
             }
         }
 
         messages.Should().BeGreaterThan(100, "some of the responses are valid");
-        peer.Accepted.Should().Be(1, "no response closes the connection");
+        server.AcceptedCount.Should().Be(1, "no response closes the connection");
     }
 
     [Fact]
-    public void Messages_that_are_garbage()
+    public void Parsing_mutated_messages_throws_only_protobuf_exceptions()
     {
         var random = new Random(Seed);
         for (var i = 0; i < 60_000; i++)
         {
-            var bytes = Mutated(random, new StatusResponse { Header = new ResponseHeader { MemberId = 7 }, Version = "3.5.0", Leader = 7 });
-            var text = Record.Exception(() => StatusResponse.Parser.ParseFrom(bytes));
-            text?.Should().BeOfType<Google.Protobuf.InvalidProtocolBufferException>("seed {0}, case {1}", Seed, i);
+            var bytes = Mutate(random, new StatusResponse { Header = new ResponseHeader { MemberId = 7 }, Version = "3.5.0", Leader = 7 });
+            var exception = Record.Exception(() => StatusResponse.Parser.ParseFrom(bytes));
+            exception?.Should().BeOfType<Google.Protobuf.InvalidProtocolBufferException>("seed {0}, case {1}", Seed, i);
         }
     }
 
     [Fact]
-    public void Any_status_and_any_text() =>
-        Run(100_000, ArbMap.Default.ArbFor<(int Code, NonNull<string> Text)>(), given =>
+    public void Any_status_code_and_message_is_classified_and_sanitized() =>
+        CheckProperty(100_000, ArbMap.Default.ArbFor<(int Code, NonNull<string> Text)>(), input =>
         {
-            var failure = GrpcFailure.Answered((StatusCode)given.Code, given.Text.Get);
+            var failure = GrpcFailure.FromStatus((StatusCode)input.Code, input.Text.Get);
             _ = FailureReasons.Classify(failure).Label();
-            return IsPlain(failure.Detail);
+            return IsSanitized(failure.Detail);
         });
 
     [Fact]
-    public void Any_bytes_as_the_opening_and_the_frames_of_a_connection()
+    public void Random_initial_bytes_and_frames_produce_sanitized_failures()
     {
-        Run(30_000, ArbMap.Default.ArbFor<byte[]>(), bytes =>
+        CheckProperty(30_000, ArbMap.Default.ArbFor<byte[]>(), bytes =>
         {
-            var (opening, tls) = (PeerOpening.NotHttp2(bytes, ended: true)?.Detail ?? "", PeerOpening.NotTls(bytes)?.Why ?? "");
-            return IsPlain(opening) && IsPlain(tls);
+            var (http2Error, tlsError) =
+                (ProtocolSniffer.CheckHttp2(bytes, isClosed: true)?.Detail ?? "", ProtocolSniffer.CheckTls(bytes)?.Reason ?? "");
+            return IsSanitized(http2Error) && IsSanitized(tlsError);
         });
         var random = new Random(Seed);
         for (var i = 0; i < 30_000; i++)
         {
-            var trace = new ConnectionTrace(secured: false, dialedAt: 0);
-            var bytes = Frames(random);
-            for (var at = 0; at < bytes.Length;)
+            var trace = new ConnectionTrace(usesTls: false, dialedAt: 0);
+            var bytes = RandomFrames(random);
+            for (var offset = 0; offset < bytes.Length;)
             {
-                var piece = Math.Min(random.Next(1, 40), bytes.Length - at);
-                trace.Received(bytes.AsSpan(at, piece));
-                at += piece;
+                var chunkSize = Math.Min(random.Next(1, 40), bytes.Length - offset);
+                trace.OnDataReceived(bytes.AsSpan(offset, chunkSize));
+                offset += chunkSize;
             }
 
             trace.Meter.Bytes.Should().BeLessThanOrEqualTo(bytes.Length, "seed {0}, case {1}", Seed, i);
-            IsPlain(trace.Ended(null).Detail).Should().BeTrue("seed {0}, case {1}", Seed, i);
+            IsSanitized(trace.OnClosed(null).Detail).Should().BeTrue("seed {0}, case {1}", Seed, i);
         }
     }
 
-    private static void Run<T>(int cases, Arbitrary<T> arbitrary, Func<T, bool> holds) =>
+    private static void CheckProperty<T>(int cases, Arbitrary<T> arbitrary, Func<T, bool> predicate) =>
         Check.One(
-            Config.QuickThrowOnFailure.WithMaxTest(Thorough.Cases(cases)).WithReplay(Seed, 1),
-            Prop.ForAll(arbitrary, holds));
+            Config.QuickThrowOnFailure.WithMaxTest(TestEffort.GetCaseCount(cases)).WithReplay(Seed, 1),
+            Prop.ForAll(arbitrary, predicate));
 
-    private static bool IsPlain(string text) => text.Length <= PeerText.MaxLength && !text.Any(char.IsControl);
+    private static bool IsSanitized(string text) => text.Length <= UntrustedText.MaxLength && !text.Any(char.IsControl);
 
-    private static byte[] Body(Random random)
+    private static byte[] RandomBody(Random random)
     {
         var body = new List<byte>();
         for (var n = random.Next(4); n > 0; n--)
         {
             var message = random.Next(3) == 0
-                ? Bytes(random, 60)
-                : Mutated(random, new StatusResponse { Header = new ResponseHeader { MemberId = 7 }, Leader = 7, Errors = { "e" } });
+                ? RandomBytes(random, 60)
+                : Mutate(random, new StatusResponse { Header = new ResponseHeader { MemberId = 7 }, Leader = 7, Errors = { "e" } });
             body.AddRange(
                 RawFrames.Message(
-                    message, (byte)(random.Next(20) == 0 ? random.Next(256) : 0), random.Next(6) == 0 ? Length(random) : null));
+                    message, (byte)(random.Next(20) == 0 ? random.Next(256) : 0), random.Next(6) == 0 ? RandomLength(random) : null));
         }
 
         return [.. random.Next(4) == 0 ? body.Take(random.Next(body.Count + 1)) : body];
     }
 
-    private static uint Length(Random random) => random.Next(3) switch
+    private static uint RandomLength(Random random) => random.Next(3) switch
     {
         0 => uint.MaxValue - (uint)random.Next(10),
         1 => (uint)random.Next(MaxMessage - 5, MaxMessage + 5),
         _ => (uint)random.Next(100),
     };
 
-    private static byte[] Mutated(Random random, Google.Protobuf.IMessage message)
+    private static byte[] Mutate(Random random, Google.Protobuf.IMessage message)
     {
         var bytes = Google.Protobuf.MessageExtensions.ToByteArray(message);
         for (var n = random.Next(4); n > 0; n--)
@@ -142,14 +143,14 @@ public sealed class FuzzTests
         return bytes;
     }
 
-    private static byte[] Bytes(Random random, int most)
+    private static byte[] RandomBytes(Random random, int maxLength)
     {
-        var bytes = new byte[random.Next(most)];
+        var bytes = new byte[random.Next(maxLength)];
         random.NextBytes(bytes);
         return bytes;
     }
 
-    private static byte[] Frames(Random random)
+    private static byte[] RandomFrames(Random random)
     {
         var bytes = new List<byte>(RawFrames.EmptySettings);
         for (var n = random.Next(6); n > 0; n--)
@@ -159,28 +160,29 @@ public sealed class FuzzTests
                     (byte)random.Next(12),
                     (byte)random.Next(256),
                     random.Next(),
-                    Bytes(random, 30),
+                    RandomBytes(random, 30),
                     random.Next(8) == 0 ? random.Next(1 << 24) : null));
         }
 
         return [.. bytes];
     }
 
-    private static IEnumerable<(string Name, string Value)> Fields(Random random) =>
+    private static IEnumerable<(string Name, string Value)> RandomHeaders(Random random) =>
         Enumerable.Range(0, random.Next(4)).Select(_ => random.Next(7) switch
         {
             0 => ("grpc-status", $"{random.Next(-3, 20)}"),
-            1 => ("grpc-status", Short(random)),
+            1 => ("grpc-status", RandomHeaderValue(random)),
             2 => ("grpc-encoding", random.Next(2) == 0 ? "gzip" : "identity"),
-            3 => ("x-bin", Short(random)), // The value of a -bin header must be base64.
+            3 => ("x-bin", RandomHeaderValue(random)), // The value of a -bin header must be base64.
             4 => ("x$y", "the name is not a valid metadata key"),
-            _ => ("grpc-message", Short(random)),
+            _ => ("grpc-message", RandomHeaderValue(random)),
         });
 
     // Limit the length so that several values fit in one frame.
-    private static string Short(Random random) => EncodedText(random) is var text && text.Length > 4_000 ? text[..4_000] : text;
+    private static string RandomHeaderValue(Random random) =>
+        RandomEncodedText(random) is var text && text.Length > 4_000 ? text[..4_000] : text;
 
-    private static string EncodedText(Random random) =>
+    private static string RandomEncodedText(Random random) =>
         string.Concat(Enumerable.Range(0, random.Next(10) == 0 ? 3_000 : random.Next(20)).Select(_ => random.Next(6) switch
     {
         0 => $"%{random.Next(256):X2}",

@@ -13,18 +13,18 @@ using Microsoft.AspNetCore.Http.Features;
 namespace EtcdProbeExporter.Tests.Etcd.Connection;
 
 /// <summary>Tests how each kind of server response is converted to a message, a status or a failure.</summary>
-public sealed class GrpcAnswerTests
+public sealed class GrpcResponseTests
 {
     [Fact]
-    public async Task A_message_split_over_many_data_frames_is_put_together()
+    public async Task Message_split_across_data_frames_is_reassembled()
     {
         var big = new StatusResponse { Version = new string('v', 300_000) };
         var result = await GrpcTestServer.CallAsync(async context =>
         {
             context.Response.ContentType = "application/grpc+proto";
-            foreach (var part in GrpcTestServer.Frame(big).Chunk(7001))
+            foreach (var chunk in GrpcTestServer.EncodeMessage(big).Chunk(7001))
             {
-                await context.Response.Body.WriteAsync(part);
+                await context.Response.Body.WriteAsync(chunk);
                 await context.Response.Body.FlushAsync();
             }
 
@@ -35,7 +35,7 @@ public sealed class GrpcAnswerTests
     }
 
     [Fact]
-    public async Task An_error_in_the_response_headers_is_read()
+    public async Task Error_status_in_response_headers_is_returned()
     {
         var result = await GrpcTestServer.CallAsync(context =>
         {
@@ -45,11 +45,11 @@ public sealed class GrpcAnswerTests
             return Task.CompletedTask;
         });
 
-        result.Failure.Should().Be(GrpcFailure.Answered(StatusCode.Unavailable, "etcdserver: no leader"));
+        result.Failure.Should().Be(GrpcFailure.FromStatus(StatusCode.Unavailable, "etcdserver: no leader"));
     }
 
     [Fact]
-    public async Task An_error_in_trailers_behind_plain_headers_is_read()
+    public async Task Error_status_in_trailers_is_returned()
     {
         var result = await GrpcTestServer.CallAsync(async context =>
         {
@@ -65,7 +65,7 @@ public sealed class GrpcAnswerTests
     }
 
     [Fact]
-    public async Task A_status_among_the_headers_wins_over_the_http_status()
+    public async Task Grpc_status_header_takes_precedence_over_the_http_status()
     {
         var result = await GrpcTestServer.CallAsync(context =>
         {
@@ -82,7 +82,7 @@ public sealed class GrpcAnswerTests
     [InlineData(404, "text/html", StatusCode.Unimplemented)]
     [InlineData(200, "text/html", StatusCode.Cancelled)]
     [InlineData(200, "application/grpcx", StatusCode.Cancelled)]
-    internal async Task An_answer_of_something_that_is_not_grpc_is_a_protocol_failure(int http, string contentType, StatusCode code)
+    internal async Task Non_grpc_response_is_a_protocol_failure(int http, string contentType, StatusCode code)
     {
         var result = await GrpcTestServer.CallAsync(context =>
         {
@@ -96,7 +96,7 @@ public sealed class GrpcAnswerTests
     }
 
     [Fact]
-    public async Task Headers_over_our_limit_are_a_protocol_failure()
+    public async Task Oversized_headers_are_a_protocol_failure()
     {
         var result = await GrpcTestServer.CallAsync(context =>
         {
@@ -109,7 +109,7 @@ public sealed class GrpcAnswerTests
     }
 
     [Fact]
-    public async Task The_text_of_a_peer_is_cut_and_is_one_line()
+    public async Task Server_error_message_is_truncated_and_reduced_to_one_line()
     {
         var result = await GrpcTestServer.CallAsync(context =>
         {
@@ -119,16 +119,16 @@ public sealed class GrpcAnswerTests
             return Task.CompletedTask;
         });
 
-        result.Failure!.Detail.Should().StartWith(" [31mred lines\u00e9").And.HaveLength(PeerText.MaxLength).And.EndWith("\u00e9…");
+        result.Failure!.Detail.Should().StartWith(" [31mred lines\u00e9").And.HaveLength(UntrustedText.MaxLength).And.EndWith("\u00e9…");
     }
 
     [Fact]
-    public async Task A_missing_status_fails_a_call_that_had_its_message()
+    public async Task Message_without_a_grpc_status_is_a_protocol_failure()
     {
         var result = await GrpcTestServer.CallAsync(async context =>
         {
             context.Response.ContentType = "application/grpc";
-            await context.Response.Body.WriteAsync(GrpcTestServer.Frame(new StatusResponse()));
+            await context.Response.Body.WriteAsync(GrpcTestServer.EncodeMessage(new StatusResponse()));
         });
 
         result.Failure!.Kind.Should().Be(GrpcFailureKind.Protocol);
@@ -140,7 +140,7 @@ public sealed class GrpcAnswerTests
     [InlineData(new byte[] { 0, 0, 0, 0, 1, 0xFF })]
     [InlineData(new byte[] { 0, 0, 0, 0, 0, 0, 0, 0, 0, 0 })]
     [InlineData(new byte[] { })]
-    public async Task A_broken_body_is_a_protocol_failure(byte[] body)
+    public async Task Malformed_body_is_a_protocol_failure(byte[] body)
     {
         var result = await GrpcTestServer.CallAsync(async context =>
         {
@@ -154,13 +154,13 @@ public sealed class GrpcAnswerTests
     }
 
     [Fact]
-    public async Task A_huge_length_is_refused_before_memory_is_taken_for_it()
+    public async Task Oversized_message_length_is_rejected_before_allocation()
     {
         var before = GC.GetTotalAllocatedBytes(precise: true);
         var result = await GrpcTestServer.CallAsync(async context =>
         {
             context.Response.ContentType = "application/grpc";
-            var header = new byte[GrpcTestServer.FrameHeader];
+            var header = new byte[GrpcTestServer.MessagePrefixSize];
             BinaryPrimitives.WriteUInt32BigEndian(header.AsSpan(1), 1_500_000_000);
             await context.Response.Body.WriteAsync(header);
         });
@@ -171,10 +171,10 @@ public sealed class GrpcAnswerTests
 
     /// <summary>A few kilobytes can decompress to gigabytes, and the message size limit would apply only to the compressed size.</summary>
     [Fact]
-    public async Task A_compressed_answer_is_refused_and_not_unpacked()
+    public async Task Compressed_response_is_rejected_without_decompression()
     {
-        using var packed = new MemoryStream();
-        await using (var gzip = new GZipStream(packed, CompressionLevel.Optimal, leaveOpen: true))
+        using var compressed = new MemoryStream();
+        await using (var gzip = new GZipStream(compressed, CompressionLevel.Optimal, leaveOpen: true))
         {
             await gzip.WriteAsync(new StatusResponse { Version = new string('v', 100_000) }.ToByteArray());
         }
@@ -183,7 +183,7 @@ public sealed class GrpcAnswerTests
         {
             context.Response.ContentType = "application/grpc";
             context.Response.Headers["grpc-encoding"] = "gzip";
-            await context.Response.Body.WriteAsync(RawFrames.Message(packed.ToArray(), flag: 1));
+            await context.Response.Body.WriteAsync(RawFrames.Message(compressed.ToArray(), flag: 1));
             context.Response.AppendTrailer("grpc-status", "0");
         });
 
@@ -196,7 +196,7 @@ public sealed class GrpcAnswerTests
     [InlineData(8, "unavailable")]
     [InlineData(11, "too_many_requests")]
     [InlineData(2, "protocol")]
-    public async Task A_reset_without_status_is_told_once_and_never_repeated(int errorCode, string reason)
+    public async Task Stream_reset_without_a_status_is_reported_and_not_retried(int errorCode, string reason)
     {
         var calls = 0;
         var result = await GrpcTestServer.CallAsync(context =>
@@ -211,12 +211,12 @@ public sealed class GrpcAnswerTests
     }
 
     [Fact]
-    public async Task A_reset_after_the_message_fails_the_call_although_data_arrived()
+    public async Task Stream_reset_after_the_message_fails_the_call()
     {
         var result = await GrpcTestServer.CallAsync(async context =>
         {
             context.Response.ContentType = "application/grpc";
-            await context.Response.Body.WriteAsync(GrpcTestServer.Frame(new StatusResponse()));
+            await context.Response.Body.WriteAsync(GrpcTestServer.EncodeMessage(new StatusResponse()));
             await context.Response.Body.FlushAsync();
             context.Features.Get<IHttpResetFeature>()!.Reset(0);
         });

@@ -8,25 +8,25 @@ namespace EtcdProbeExporter.Tests.Etcd.Connection;
 /// <summary>Tests streaming calls, using a watch.</summary>
 public sealed class GrpcStreamTests
 {
-    private static readonly TimeSpan Long = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan LongTimeout = TimeSpan.FromSeconds(20);
 
     [Fact]
-    public async Task A_stream_gives_message_after_message_and_then_the_status()
+    public async Task Stream_returns_messages_in_order_and_then_the_final_status()
     {
         await using var server = await GrpcTestServer.StartAsync(async context =>
         {
             context.Response.ContentType = "application/grpc";
             for (var i = 1; i <= 3; i++)
             {
-                await context.Response.Body.WriteAsync(GrpcTestServer.Frame(new WatchResponse { WatchId = i }));
+                await context.Response.Body.WriteAsync(GrpcTestServer.EncodeMessage(new WatchResponse { WatchId = i }));
                 await context.Response.Body.FlushAsync();
             }
 
             context.Response.AppendTrailer("grpc-status", "14");
             context.Response.AppendTrailer("grpc-message", "etcdserver: no leader");
         });
-        using var connection = new GrpcConnection(server.Address, null, Long, _ => { }, TimeProvider.System);
-        var opened = await connection.WatchAsync(Long);
+        using var connection = new GrpcConnection(server.Address, null, LongTimeout, _ => { }, TimeProvider.System);
+        var opened = await connection.WatchAsync(LongTimeout);
         using var stream = opened.Message!;
 
         var ids = new List<long>();
@@ -43,13 +43,13 @@ public sealed class GrpcStreamTests
 
     /// <summary>Simulates a watch on a key that is written at etcd's maximum rate.</summary>
     [Fact]
-    public async Task A_busy_watch_is_not_cut_off()
+    public async Task Busy_watch_does_not_exceed_the_traffic_allowance()
     {
         const int Events = 5_000;
         await using var server = await GrpcTestServer.StartAsync(async context =>
         {
             context.Response.ContentType = "application/grpc";
-            var message = GrpcTestServer.Frame(new WatchResponse { CancelReason = new string('e', 250) });
+            var message = GrpcTestServer.EncodeMessage(new WatchResponse { CancelReason = new string('e', 250) });
             for (var i = 0; i < Events; i++)
             {
                 await context.Response.Body.WriteAsync(message);
@@ -58,8 +58,8 @@ public sealed class GrpcStreamTests
 
             context.Response.AppendTrailer("grpc-status", "0");
         });
-        using var connection = new GrpcConnection(server.Address, null, Long, _ => { }, TimeProvider.System);
-        var opened = await connection.WatchAsync(Long);
+        using var connection = new GrpcConnection(server.Address, null, LongTimeout, _ => { }, TimeProvider.System);
+        var opened = await connection.WatchAsync(LongTimeout);
         using var stream = opened.Message!;
         var read = 0;
         GrpcCallResult<WatchResponse> last;
@@ -75,10 +75,10 @@ public sealed class GrpcStreamTests
     [Theory]
     [InlineData(0)]
     [InlineData(-1)]
-    public async Task A_stream_for_which_no_time_is_left_fails_as_a_call_does(int milliseconds)
+    public async Task Opening_a_stream_with_an_expired_timeout_fails_without_sending(int milliseconds)
     {
         using var port = new ClosedPort();
-        using var connection = new GrpcConnection(new Uri($"http://{port.Address}"), null, Long, _ => { }, TimeProvider.System);
+        using var connection = new GrpcConnection(new Uri($"http://{port.Address}"), null, LongTimeout, _ => { }, TimeProvider.System);
 
         var opened = await connection.WatchAsync(TimeSpan.FromMilliseconds(milliseconds));
 
@@ -86,11 +86,11 @@ public sealed class GrpcStreamTests
     }
 
     [Fact]
-    public async Task A_stream_that_nobody_answers_fails_at_its_opening_deadline()
+    public async Task Opening_a_stream_times_out_if_the_server_sends_no_headers()
     {
         await using var server = await GrpcTestServer.StartAsync(context =>
             Task.Delay(Timeout.Infinite, context.RequestAborted).ContinueWith(_ => { }, TaskScheduler.Default));
-        using var connection = new GrpcConnection(server.Address, null, Long, _ => { }, TimeProvider.System);
+        using var connection = new GrpcConnection(server.Address, null, LongTimeout, _ => { }, TimeProvider.System);
 
         var opened = await connection.WatchAsync(TimeSpan.FromMilliseconds(300));
 

@@ -31,11 +31,11 @@ internal sealed class GrpcTestServer : IAsyncDisposable
     /// <summary>
     /// The size of a gRPC message prefix, which holds a flag and the length (PROTOCOL-HTTP2.md, "Length-Prefixed-Message").
     /// </summary>
-    public const int FrameHeader = 5;
+    public const int MessagePrefixSize = 5;
 
     public Uri Address { get; }
 
-    public static byte[] Frame(IMessage message) => RawFrames.Message(message.ToByteArray());
+    public static byte[] EncodeMessage(IMessage message) => RawFrames.Message(message.ToByteArray());
 
     public static async Task<GrpcTestServer> StartAsync(
         RequestDelegate handler,
@@ -81,18 +81,18 @@ internal sealed class GrpcTestServer : IAsyncDisposable
     }
 
     /// <summary>Writes a valid gRPC response.</summary>
-    public static async Task AnswerAsync(HttpContext context, IMessage message)
+    public static async Task RespondAsync(HttpContext context, IMessage message)
     {
         context.Response.ContentType = "application/grpc";
-        await context.Response.Body.WriteAsync(Frame(message));
+        await context.Response.Body.WriteAsync(EncodeMessage(message));
         context.Response.AppendTrailer("grpc-status", "0");
     }
 
     public async ValueTask DisposeAsync()
     {
-        using var now = new CancellationTokenSource();
-        await now.CancelAsync();
-        await _app.StopAsync(now.Token); // A hung request must not delay the next test.
+        using var canceled = new CancellationTokenSource();
+        await canceled.CancelAsync();
+        await _app.StopAsync(canceled.Token); // A hung request must not delay the next test.
         await _app.DisposeAsync();
     }
 }

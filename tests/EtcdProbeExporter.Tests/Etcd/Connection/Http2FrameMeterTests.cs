@@ -7,12 +7,12 @@ public sealed class Http2FrameMeterTests
 {
     private static readonly byte[] Traffic =
     [
-        .. RawFrames.Setting(3, 100),
+        .. RawFrames.SettingsFrame(3, 100),
         .. RawFrames.Frame(RawFrames.Headers, RawFrames.EndHeaders, 1, RawFrames.OkHeaders),
         .. RawFrames.Frame(RawFrames.Data, 0, 1, new byte[1000]),
         .. RawFrames.Frame(RawFrames.Data, 0, 1, new byte[3]),
         .. RawFrames.Frame(RawFrames.Data, RawFrames.EndStream, 1),
-        .. RawFrames.Frame(RawFrames.GoAway, 0, 0, [.. RawFrames.Number(1, 11), .. "calm down"u8]),
+        .. RawFrames.Frame(RawFrames.GoAway, 0, 0, [.. RawFrames.EncodeUInt32(1, 11), .. "calm down"u8]),
         .. RawFrames.Frame(0xBA, 0, 0, [7]),
     ];
 
@@ -22,28 +22,28 @@ public sealed class Http2FrameMeterTests
     [InlineData(7)]
     [InlineData(10)]
     [InlineData(5000)]
-    public void Counts_are_the_same_however_the_bytes_are_cut(int size)
+    public void Counts_are_independent_of_chunk_size(int size)
     {
         var meter = new Http2FrameMeter();
-        foreach (var piece in Traffic.Chunk(size))
+        foreach (var chunk in Traffic.Chunk(size))
         {
-            meter.Feed(piece);
+            meter.Feed(chunk);
         }
 
         meter.Frames.Should().Be(6, "a DATA frame with a large payload is not counted");
         meter.DataBytes.Should().Be(1003);
         meter.Bytes.Should().Be(Traffic.Length);
         meter.GoAwayCode.Should().Be(11);
-        meter.AnyReset.Should().BeFalse();
+        meter.HasStreamReset.Should().BeFalse();
         meter.Describe().Should().Be("3 DATA, 1 HEADERS, 1 SETTINGS");
     }
 
     [Fact]
-    public void A_restart_forgets_the_counts_and_not_the_GOAWAY()
+    public void Resetting_counters_keeps_the_goaway_code()
     {
         var meter = new Http2FrameMeter();
         meter.Feed(Traffic);
-        meter.Restart();
+        meter.ResetCounters();
 
         meter.Frames.Should().Be(0);
         meter.Bytes.Should().Be(0);
@@ -51,7 +51,7 @@ public sealed class Http2FrameMeterTests
     }
 
     [Fact]
-    public void A_GOAWAY_that_is_too_short_is_none()
+    public void Truncated_goaway_has_no_error_code()
     {
         var meter = new Http2FrameMeter();
         meter.Feed([.. RawFrames.Frame(RawFrames.GoAway, 0, 0, [1, 2]), .. RawFrames.EmptySettings]);

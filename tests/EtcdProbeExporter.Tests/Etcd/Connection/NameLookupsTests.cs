@@ -5,71 +5,72 @@ using EtcdProbeExporter.Etcd.Connection;
 namespace EtcdProbeExporter.Tests.Etcd.Connection;
 
 /// <summary>An unresponsive DNS server must block only one dedicated thread per name.</summary>
-public sealed class NameLookupsTests : IDisposable
+public sealed class DnsResolverTests : IDisposable
 {
-    private readonly ManualResetEventSlim _answer = new();
-    private int _asked;
+    private readonly ManualResetEventSlim _canRespond = new();
+    private int _lookupCount;
 
     [Fact]
-    public async Task No_thread_of_the_pool_waits()
+    public async Task Lookup_does_not_run_on_a_thread_pool_thread()
     {
-        var isOfThePool = true;
-        using var lookups = new NameLookups(_ =>
+        var isThreadPoolThread = true;
+        using var resolver = new DnsResolver(_ =>
         {
-            isOfThePool = Thread.CurrentThread.IsThreadPoolThread;
+            isThreadPoolThread = Thread.CurrentThread.IsThreadPoolThread;
             return [IPAddress.Loopback];
         });
 
-        (await lookups.LookUpAsync("a", CancellationToken.None)).Should().Equal(IPAddress.Loopback);
+        (await resolver.ResolveAsync("a", CancellationToken.None)).Should().Equal(IPAddress.Loopback);
 
-        isOfThePool.Should().BeFalse();
+        isThreadPoolThread.Should().BeFalse();
     }
 
     [Fact]
-    public async Task Who_asks_for_the_same_name_meanwhile_shares_the_answer_and_the_next_asks_anew()
+    public async Task Concurrent_lookups_of_one_name_share_a_query_and_the_result_is_not_cached()
     {
-        using var lookups = new NameLookups(host =>
+        using var resolver = new DnsResolver(host =>
         {
-            var addresses = AskSilent(host);
-            return _asked == 1 ? throw new SocketException((int)SocketError.TryAgain) : addresses;
+            var addresses = ResolveWhenReleased(host);
+            return _lookupCount == 1 ? throw new SocketException((int)SocketError.TryAgain) : addresses;
         });
 
-        Task[] both = [lookups.LookUpAsync("a", CancellationToken.None), lookups.LookUpAsync("A", CancellationToken.None)];
-        _answer.Set();
-        foreach (var one in both)
+        Task[] both = [resolver.ResolveAsync("a", CancellationToken.None), resolver.ResolveAsync("A", CancellationToken.None)];
+        _canRespond.Set();
+        foreach (var lookup in both)
         {
-            await one.Awaiting(t => t).Should().ThrowAsync<SocketException>();
+            await lookup.Awaiting(t => t).Should().ThrowAsync<SocketException>();
         }
 
-        _asked.Should().Be(1);
-        (await lookups.LookUpAsync("a", CancellationToken.None)).Should().Equal(IPAddress.Loopback);
+        _lookupCount.Should().Be(1);
+        (await resolver.ResolveAsync("a", CancellationToken.None)).Should().Equal(IPAddress.Loopback);
     }
 
     [Fact]
-    public async Task Silent_names_take_so_many_threads_and_whoever_gives_up_waits_for_none()
+    public async Task Blocked_lookups_are_limited_in_number_and_can_be_canceled()
     {
-        using var lookups = new NameLookups(AskSilent);
-        using var patience = new CancellationTokenSource();
+        using var resolver = new DnsResolver(ResolveWhenReleased);
+        using var cancellation = new CancellationTokenSource();
 
-        var impatient = lookups.LookUpAsync("0", patience.Token);
-        var others = Enumerable.Range(1, NameLookups.AtOnce).Select(i => lookups.LookUpAsync($"{i}", CancellationToken.None)).ToList();
-        await Condition.EventuallyAsync(() => _asked == NameLookups.AtOnce, "all lookups but one have started");
-        await patience.CancelAsync();
+        var canceledLookup = resolver.ResolveAsync("0", cancellation.Token);
+        var others = Enumerable.Range(1, DnsResolver.MaxConcurrency).Select(i => resolver.ResolveAsync($"{i}", CancellationToken.None))
+            .ToList();
+        await Condition.EventuallyAsync(() => _lookupCount == DnsResolver.MaxConcurrency, "all lookups but one have started");
+        await cancellation.CancelAsync();
 
-        await impatient.Awaiting(t => t).Should().ThrowAsync<OperationCanceledException>();
+        await canceledLookup.Awaiting(t => t).Should().ThrowAsync<OperationCanceledException>();
         others.Should().OnlyContain(o => !o.IsCompleted);
-        _answer.Set();
-        (await Task.WhenAll(others)).Should().HaveCount(NameLookups.AtOnce);
-        _asked.Should().Be(NameLookups.AtOnce + 1);
+        _canRespond.Set();
+        (await Task.WhenAll(others)).Should().HaveCount(DnsResolver.MaxConcurrency);
+        _lookupCount.Should().Be(DnsResolver.MaxConcurrency + 1);
     }
 
-    public void Dispose() => _answer.Dispose();
+    public void Dispose() => _canRespond.Dispose();
 
     /// <summary>Simulates a DNS server that responds only when the test releases it.</summary>
-    private IPAddress[] AskSilent(string host)
+    private IPAddress[] ResolveWhenReleased(string host)
     {
-        Interlocked.Increment(ref _asked);
-        _answer.Wait();
+        Interlocked.Increment(ref _lookupCount);
+        _canRespond.Wait();
         return [IPAddress.Loopback];
     }
 }

@@ -12,31 +12,31 @@ internal sealed class TestCertificates : IDisposable
     private readonly X509Certificate2 _ca;
     private int _serial;
 
-    /// <param name="isIssuedByAnother">
+    /// <param name="useIntermediateCa">
     /// True to sign with an intermediate CA. <see cref="CaFile"/> then contains only the intermediate certificate, which is how many
     /// companies distribute it.
     /// </param>
-    public TestCertificates(bool isIssuedByAnother = false)
+    public TestCertificates(bool useIntermediateCa = false)
     {
-        Folder = Directory.CreateTempSubdirectory("etcd-probe-tls-").FullName;
+        DirectoryPath = Directory.CreateTempSubdirectory("etcd-probe-tls-").FullName;
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         var request = new CertificateRequest("CN=test CA", key, HashAlgorithmName.SHA256);
         request.CertificateExtensions.Add(new X509BasicConstraintsExtension(true, false, 0, true));
         Root = _ca = request.CreateSelfSigned(DateTimeOffset.UtcNow.AddDays(-100), DateTimeOffset.UtcNow.AddDays(30));
-        if (isIssuedByAnother)
+        if (useIntermediateCa)
         {
-            using var own = ECDsa.Create(ECCurve.NamedCurves.nistP256);
-            var issuing = new CertificateRequest("CN=test issuing CA", own, HashAlgorithmName.SHA256);
+            using var intermediateKey = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+            var issuing = new CertificateRequest("CN=test issuing CA", intermediateKey, HashAlgorithmName.SHA256);
             issuing.CertificateExtensions.Add(new X509BasicConstraintsExtension(true, false, 0, true));
-            using var bare = issuing.Create(Root, DateTimeOffset.UtcNow.AddDays(-90), DateTimeOffset.UtcNow.AddDays(29), [2]);
-            _ca = bare.CopyWithPrivateKey(own);
+            using var withoutKey = issuing.Create(Root, DateTimeOffset.UtcNow.AddDays(-90), DateTimeOffset.UtcNow.AddDays(29), [2]);
+            _ca = withoutKey.CopyWithPrivateKey(intermediateKey);
         }
 
-        CaFile = Path.Combine(Folder, "ca.pem");
+        CaFile = Path.Combine(DirectoryPath, "ca.pem");
         File.WriteAllText(CaFile, _ca.ExportCertificatePem());
     }
 
-    public string Folder { get; }
+    public string DirectoryPath { get; }
 
     /// <summary>The root certificate of every chain.</summary>
     public X509Certificate2 Root { get; }
@@ -60,11 +60,11 @@ internal sealed class TestCertificates : IDisposable
 
         request.CertificateExtensions.Add(new X509EnhancedKeyUsageExtension(
             [new Oid("1.3.6.1.5.5.7.3.1"), new Oid("1.3.6.1.5.5.7.3.2")], critical: false));
-        var end = notAfter ?? DateTimeOffset.UtcNow.AddDays(10);
-        using var bare = request.Create(_ca, end.AddDays(-11), end, [1, (byte)++_serial]);
-        using var signed = bare.CopyWithPrivateKey(key);
-        var certFile = Path.Combine(Folder, name + ".pem");
-        var keyFile = Path.Combine(Folder, name + "-key.pem");
+        var expiresAt = notAfter ?? DateTimeOffset.UtcNow.AddDays(10);
+        using var withoutKey = request.Create(_ca, expiresAt.AddDays(-11), expiresAt, [1, (byte)++_serial]);
+        using var signed = withoutKey.CopyWithPrivateKey(key);
+        var certFile = Path.Combine(DirectoryPath, name + ".pem");
+        var keyFile = Path.Combine(DirectoryPath, name + "-key.pem");
         File.WriteAllText(certFile, signed.ExportCertificatePem());
         File.WriteAllText(keyFile, key.ExportPkcs8PrivateKeyPem());
         return (X509CertificateLoader.LoadPkcs12(signed.Export(X509ContentType.Pkcs12), null), certFile, keyFile);
@@ -74,6 +74,6 @@ internal sealed class TestCertificates : IDisposable
     {
         _ca.Dispose();
         Root.Dispose();
-        Directory.Delete(Folder, recursive: true);
+        Directory.Delete(DirectoryPath, recursive: true);
     }
 }

@@ -20,35 +20,35 @@ public sealed class TrustedCertificatesTests
     [InlineData("issuing", null)]
     [InlineData("server", null)]
     [InlineData("other", "server certificate signed by unknown authority: CN=server (issuer CN=issuing* does not chain to a CA in ca.crt*")]
-    public async Task Any_certificate_of_the_chain_can_be_trusted(string trusted, string? objection)
+    public async Task Any_certificate_in_the_chain_can_be_a_trust_anchor(string trusted, string? error)
     {
         using var root = Sign("root", null);
         using var issuing = Sign("issuing", root);
         using var server = Sign("server", issuing);
         using var other = Sign("other", null);
         var ca = new[] { root, issuing, server, other }.Single(c => c.Subject == $"CN={trusted}");
-        var (credentials, wrong) = TlsCredentials.Create(new TlsMaterial { Ca = new PemFile("ca.crt", ca.ExportCertificatePem()) });
-        wrong.Should().BeNull();
+        var (credentials, loadError) = TlsCredentials.Create(new TlsMaterial { Ca = new PemFile("ca.crt", ca.ExportCertificatePem()) });
+        loadError.Should().BeNull();
 
-        var why = await HandshakeAsync(credentials!, SslStreamCertificateContext.Create(server, [issuing], offline: true));
+        var handshakeError = await HandshakeAsync(credentials!, SslStreamCertificateContext.Create(server, [issuing], offline: true));
 
-        (why is null).Should().Be(objection is null, why);
-        why?.Should().Match(objection);
+        (handshakeError is null).Should().Be(error is null, handshakeError);
+        handshakeError?.Should().Match(error);
     }
 
     [Fact]
-    public void A_key_of_another_kind_is_said_to_belong_to_another_certificate()
+    public void Key_with_a_different_algorithm_is_reported_as_a_mismatch()
     {
-        using var own = Sign("own", null);
+        using var certificate = Sign("own", null);
         using var rsa = RSA.Create(2048);
 
-        var (_, objection) = TlsCredentials.Create(new TlsMaterial
+        var (_, error) = TlsCredentials.Create(new TlsMaterial
         {
-            Certificate = new PemFile("tls.crt", own.ExportCertificatePem()),
+            Certificate = new PemFile("tls.crt", certificate.ExportCertificatePem()),
             Key = new PemFile("tls.key", rsa.ExportPkcs8PrivateKeyPem()),
         });
 
-        objection.Should().Be("tls.key: the private key does not match the certificate in tls.crt (different key type)");
+        error.Should().Be("tls.key: the private key does not match the certificate in tls.crt (different key type)");
     }
 
     private static X509Certificate2 Sign(string name, X509Certificate2? issuer)
@@ -65,8 +65,8 @@ public sealed class TrustedCertificatesTests
             return request.CreateSelfSigned(now.AddDays(-1), now.AddDays(1));
         }
 
-        using var bare = request.Create(issuer, now.AddHours(-1), issuer.NotAfter, RandomNumberGenerator.GetBytes(8));
-        using var signed = bare.CopyWithPrivateKey(key);
+        using var withoutKey = request.Create(issuer, now.AddHours(-1), issuer.NotAfter, RandomNumberGenerator.GetBytes(8));
+        using var signed = withoutKey.CopyWithPrivateKey(key);
         return X509CertificateLoader.LoadPkcs12(signed.Export(X509ContentType.Pkcs12), null, X509KeyStorageFlags.Exportable);
     }
 
@@ -78,17 +78,17 @@ public sealed class TrustedCertificatesTests
         using var client = new TcpClient();
         await client.ConnectAsync((IPEndPoint)listener.LocalEndpoint);
         using var accepted = await listener.AcceptTcpClientAsync();
-        await using var serving = new SslStream(accepted.GetStream());
-        await using var asking = new SslStream(client.GetStream());
-        var served = serving.AuthenticateAsServerAsync(new SslServerAuthenticationOptions
+        await using var serverStream = new SslStream(accepted.GetStream());
+        await using var clientStream = new SslStream(client.GetStream());
+        var serverHandshake = serverStream.AuthenticateAsServerAsync(new SslServerAuthenticationOptions
         {
             ServerCertificateContext = server,
             ApplicationProtocols = [SslApplicationProtocol.Http2],
         });
         try
         {
-            await asking.AuthenticateAsClientAsync(credentials.ToOptions("127.0.0.1"));
-            await served;
+            await clientStream.AuthenticateAsClientAsync(credentials.CreateClientOptions("127.0.0.1"));
+            await serverHandshake;
             return null;
         }
         catch (AuthenticationException e)

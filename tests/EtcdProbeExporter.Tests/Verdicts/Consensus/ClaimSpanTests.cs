@@ -22,38 +22,39 @@ public sealed class ClaimSpanTests
     [InlineData("0 1, 5 6", "2 3, 2.5 7", true, "only the first sample lies within the other claim")]
     [InlineData("0 5, 3 9", "1 2, 6 7", false, "the first member may have claimed only at 1 and at 8")]
     [InlineData("0 2, 2 4", "1 2, 3 4", true, "both claimed at 2")]
-    public void Two_claims_overlap_only_where_nothing_else_is_possible(string one, string other, bool overlap, string because)
+    public void Claims_overlap_only_if_the_sample_times_allow_no_other_order(string one, string other, bool overlap, string because)
     {
-        ClaimSpan.SurelyOverlap(Span(one), Span(other)).Should().Be(overlap, because);
-        ClaimSpan.SurelyOverlap(Span(other), Span(one)).Should().Be(overlap, because);
+        ClaimSpan.DefinitelyOverlap(Span(one), Span(other)).Should().Be(overlap, because);
+        ClaimSpan.DefinitelyOverlap(Span(other), Span(one)).Should().Be(overlap, because);
     }
 
     [Fact]
-    public void A_rise_of_the_commit_index_counts_only_between_two_answers_in_a_row()
+    public void Commit_advance_counts_only_between_consecutive_responses()
     {
         var span = new ClaimSpan(Sample("0 1", commit: 10));
 
         span.Extend(Sample("1 2", commit: 10));
-        span.CommitRises.Should().Be(0);
+        span.CommitAdvances.Should().Be(0);
         span.Extend(Sample("2 3", commit: 11));
-        span.CommitRises.Should().Be(1);
+        span.CommitAdvances.Should().Be(1);
         span.Extend(Sample("3 4", commit: 9));
-        span.CommitRises.Should().Be(1);
+        span.CommitAdvances.Should().Be(1);
 
         span.Interrupt();
         span.Extend(Sample("5 6", commit: 20));
-        span.CommitRises.Should().Be(1, "the member may have lost and regained leadership");
+        span.CommitAdvances.Should().Be(1, "the member may have lost and regained leadership");
         span.Extend(Sample("6 7", commit: 21));
-        span.CommitRises.Should().Be(2);
+        span.CommitAdvances.Should().Be(2);
     }
 
     [Fact]
-    public void It_has_the_term_of_its_last_sample_and_the_beginning_of_its_first()
+    public void Span_has_the_term_of_its_last_sample_and_the_start_of_its_first()
     {
         var span = new ClaimSpan(Sample("1 2", term: 5));
         span.Extend(Sample("3 4", term: 6));
 
-        (span.MemberId, span.Term, span.FirstSent, span.Last.Sent).Should().Be((1, 6, TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(3)));
+        (span.MemberId, span.Term, span.FirstSentAt, span.LatestSample.SentAt).Should()
+            .Be((1, 6, TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(3)));
     }
 
     private static ClaimSpan Span(string samples)
@@ -68,10 +69,10 @@ public sealed class ClaimSpanTests
         return span;
     }
 
-    private static MemberSample Sample(string sentAndReceived, ulong term = 2, ulong commit = 10)
+    private static StatusSample Sample(string sentAndReceived, ulong term = 2, ulong commit = 10)
     {
         var times = sentAndReceived.Split(' ')
             .Select(t => TimeSpan.FromSeconds(double.Parse(t, System.Globalization.CultureInfo.InvariantCulture))).ToList();
-        return new MemberSample("m1:2379", Told.Status(1, leader: 1, term: term, commit: commit), times[0], times[1]);
+        return new StatusSample("m1:2379", TestMembers.Status(1, leader: 1, term: term, commit: commit), times[0], times[1]);
     }
 }

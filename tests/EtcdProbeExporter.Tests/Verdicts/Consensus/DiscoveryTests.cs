@@ -6,68 +6,69 @@ using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Tests.Verdicts.Consensus;
 
-public sealed class DiscoveryTests
+public sealed class MemberDiscoveryTests
 {
     private readonly List<EndpointSnapshot> _probed = [Probed("http://m1:2379", EndpointSource.Configured)];
 
     [Fact]
-    public void Members_that_no_endpoint_leads_to_are_found()
+    public void Members_without_an_endpoint_are_added()
     {
-        Follow(New(), Told.List(3)).Found.Select(a => a.ToString()).Should().Equal("http://m2:2379", "http://m3:2379");
+        Update(CreateDiscovery(), TestMembers.MemberList(3)).Added.Select(a => a.ToString()).Should()
+            .Equal("http://m2:2379", "http://m3:2379");
     }
 
     [Fact]
-    public void A_member_that_answers_behind_another_address_is_known()
+    public void Member_that_responds_at_another_address_is_not_added()
     {
         _probed.Add(Probed("http://balancer:2379", EndpointSource.Configured, member: 2));
 
-        Follow(New(), Told.List(3)).Found.Select(a => a.Label).Should().Equal("m3:2379");
+        Update(CreateDiscovery(), TestMembers.MemberList(3)).Added.Select(a => a.Label).Should().Equal("m3:2379");
     }
 
     [Fact]
-    public void A_member_that_has_not_started_has_no_address_to_probe()
+    public void Unstarted_member_is_not_added()
     {
-        Follow(New(), [.. Told.List(1), new ClusterMember(9, "", [], false)]).Found.Should().BeEmpty();
+        Update(CreateDiscovery(), [.. TestMembers.MemberList(1), new ClusterMember(9, "", [], false)]).Added.Should().BeEmpty();
     }
 
     [Fact]
-    public void A_discovered_endpoint_goes_after_five_rounds_without_it_and_a_configured_one_never()
+    public void Discovered_endpoint_is_removed_after_five_absences_but_a_configured_endpoint_is_kept()
     {
         _probed.Add(Probed("http://m2:2379", EndpointSource.Discovered));
-        var discovery = New();
+        var discovery = CreateDiscovery();
         IReadOnlyList<ClusterMember> others = [new(7, "m7", ["http://m7:2379"], false)];
 
-        for (var round = 1; round < Discovery.RoundsUntilGone; round++)
+        for (var evaluation = 1; evaluation < MemberDiscovery.RemovalThreshold; evaluation++)
         {
-            Follow(discovery, others).Gone.Should().BeEmpty();
+            Update(discovery, others).Removed.Should().BeEmpty();
         }
 
-        Follow(discovery, others).Gone.Select(a => a.Label).Should().Equal("m2:2379");
+        Update(discovery, others).Removed.Select(a => a.Label).Should().Equal("m2:2379");
     }
 
     [Fact]
-    public void One_round_with_it_starts_the_count_anew()
+    public void Reappearing_in_the_member_list_resets_the_absence_count()
     {
         _probed.Add(Probed("http://m2:2379", EndpointSource.Discovered));
-        var discovery = New();
-        for (var round = 0; round < 20; round++)
+        var discovery = CreateDiscovery();
+        for (var evaluation = 0; evaluation < 20; evaluation++)
         {
-            Follow(discovery, round % 4 == 3 ? Told.List(2) : Told.List(1)).Gone.Should().BeEmpty();
+            Update(discovery, evaluation % 4 == 3 ? TestMembers.MemberList(2) : TestMembers.MemberList(1)).Removed.Should().BeEmpty();
         }
     }
 
     [Fact]
-    public void A_cluster_with_tls_is_never_followed_to_plain_text()
+    public void Plaintext_addresses_are_ignored_for_a_tls_cluster()
     {
-        var discovery = New("https://m1:2379");
+        var discovery = CreateDiscovery("https://m1:2379");
 
-        Follow(
+        Update(
             discovery,
             [
                 new ClusterMember(2, "m2", ["http://m2:2379", "https://m2:2380"], false),
                 new ClusterMember(3, "m3", ["http://m3:2379"], false),
             ])
-            .Found.Select(a => a.ToString()).Should().Equal("https://m2:2380");
+            .Added.Select(a => a.ToString()).Should().Equal("https://m2:2380");
     }
 
     [Theory]
@@ -75,130 +76,140 @@ public sealed class DiscoveryTests
     [InlineData("http://127.0.0.1:2379")]
     [InlineData("http://0.0.0.0:2379")]
     [InlineData("http://[::]:2379")]
-    public void An_address_that_leads_back_is_followed_from_the_members_own_machine_only(string advertised)
+    public void Loopback_address_is_added_only_if_a_configured_endpoint_is_local(string advertised)
     {
-        IReadOnlyList<ClusterMember> list = [.. Told.List(1), new ClusterMember(2, "m2", [advertised], false)];
+        IReadOnlyList<ClusterMember> list = [.. TestMembers.MemberList(1), new ClusterMember(2, "m2", [advertised], false)];
 
-        Follow(New(), list).Found.Should().BeEmpty();
+        Update(CreateDiscovery(), list).Added.Should().BeEmpty();
 
         _probed[0] = Probed("http://127.0.0.1:1", EndpointSource.Configured, member: 1);
-        Follow(New("http://127.0.0.1:1"), list).Found.Should().ContainSingle();
+        Update(CreateDiscovery("http://127.0.0.1:1"), list).Added.Should().ContainSingle();
     }
 
     [Fact]
-    public void A_member_that_is_down_at_the_start_and_configured_by_another_address_is_probed_once()
+    public void Member_that_is_down_at_startup_and_configured_under_another_address_is_probed_once()
     {
         _probed.Add(Probed("http://10.0.0.2:2379", EndpointSource.Configured));
 
-        Follow(New(), Told.List(2)).Found.Should().BeEmpty("the unidentified endpoint may point to m2");
-        Follow(New(), Told.List(3)).Found.Should().HaveCount(2, "the unidentified endpoint cannot be both members");
+        Update(CreateDiscovery(), TestMembers.MemberList(2)).Added.Should().BeEmpty("the unidentified endpoint may point to m2");
+        Update(CreateDiscovery(), TestMembers.MemberList(3)).Added.Should()
+            .HaveCount(2, "the unidentified endpoint cannot be both members");
         _probed.Add(Probed("http://m2:2379", EndpointSource.Discovered, member: 2));
         _probed.Add(Probed("http://m3:2379", EndpointSource.Discovered, member: 3));
         _probed[1] = Probed("http://10.0.0.2:2379", EndpointSource.Configured, member: 2);
 
-        var changes = Follow(New(), Told.List(3));
-        (changes.Gone, changes.Doubled).Should().BeEquivalentTo((new[] { Address("http://m2:2379") }, new[] { Address("http://m2:2379") }));
+        var changes = Update(CreateDiscovery(), TestMembers.MemberList(3));
+        (changes.Removed, changes.Duplicates).Should()
+            .BeEquivalentTo((new[] { Address("http://m2:2379") }, new[] { Address("http://m2:2379") }));
     }
 
     [Fact]
-    public void One_secured_endpoint_makes_a_secured_cluster()
+    public void One_tls_endpoint_restricts_discovery_to_tls_addresses()
     {
-        var discovery = new Discovery(
+        var discovery = new MemberDiscovery(
             new ClusterConfiguration { Name = "a", Endpoints = [Address("http://m1:2379"), Address("https://m1:2380")] });
 
-        Follow(discovery, [.. Told.List(2), new ClusterMember(3, "m3", ["https://m3:2379"], false)]).Found.Select(a => a.ToString())
+        Update(discovery, [.. TestMembers.MemberList(2), new ClusterMember(3, "m3", ["https://m3:2379"], false)])
+            .Added.Select(a => a.ToString())
             .Should().Equal("https://m3:2379");
     }
 
     [Fact]
-    public void Without_a_list_nothing_changes()
+    public void Nothing_changes_without_a_member_list()
     {
-        New().Follow(ClusterView.Of([Told.Endpoint("m1:2379", null)]), _probed).Should().BeEquivalentTo(new DiscoveryChanges([], [], 0));
+        CreateDiscovery().Update(ClusterView.Create([TestMembers.Endpoint("m1:2379", null)]), _probed).Should()
+            .BeEquivalentTo(new DiscoveryChanges([], [], 0));
     }
 
     [Fact]
-    public void Of_a_list_of_thousands_a_few_are_probed_and_the_rest_is_counted()
+    public void Members_beyond_the_discovery_limit_are_counted_as_skipped()
     {
-        var discovery = New();
-        var list = Told.List(2000);
+        var discovery = CreateDiscovery();
+        var list = TestMembers.MemberList(2000);
 
-        var first = Follow(discovery, list);
-        (first.Found.Count, first.Left).Should().Be((Discovery.MostDiscovered, 2000 - 1 - Discovery.MostDiscovered));
+        var first = Update(discovery, list);
+        (first.Added.Count, first.SkippedCount).Should()
+            .Be((MemberDiscovery.MaxDiscoveredEndpoints, 2000 - 1 - MemberDiscovery.MaxDiscoveredEndpoints));
 
-        _probed.AddRange(first.Found.Select(a => Probed(a.ToString(), EndpointSource.Discovered)));
-        var second = Follow(discovery, list);
-        (second.Found.Count, second.Gone.Count, second.Left, discovery.Left).Should().Be((0, 0, first.Left, first.Left));
+        _probed.AddRange(first.Added.Select(a => Probed(a.ToString(), EndpointSource.Discovered)));
+        var second = Update(discovery, list);
+        (second.Added.Count, second.Removed.Count, second.SkippedCount, discovery.SkippedCount).Should()
+            .Be((0, 0, first.SkippedCount, first.SkippedCount));
 
-        Follow(discovery, Told.List(1 + Discovery.MostDiscovered));
-        discovery.Left.Should().Be(0, "the shorter list fits within the limit");
+        Update(discovery, TestMembers.MemberList(1 + MemberDiscovery.MaxDiscoveredEndpoints));
+        discovery.SkippedCount.Should().Be(0, "the shorter list fits within the limit");
     }
 
     [Fact]
-    public void A_member_is_found_once_under_its_first_address_that_can_be_probed()
+    public void Member_is_added_once_under_its_first_usable_address()
     {
-        Follow(
-            New(),
+        Update(
+            CreateDiscovery(),
             [
-                .. Told.List(1), new ClusterMember(2, "m2", ["unix://m2", "http://m2:1", "http://m2:2"], false),
+                .. TestMembers.MemberList(1), new ClusterMember(2, "m2", ["unix://m2", "http://m2:1", "http://m2:2"], false),
                 new ClusterMember(3, "m3", ["http://m2:1"], false),
             ])
-            .Found.Select(a => a.ToString()).Should().Equal("http://m2:1");
+            .Added.Select(a => a.ToString()).Should().Equal("http://m2:1");
     }
 
     [Fact]
-    public void A_cluster_without_tls_is_not_followed_to_it_and_has_no_credentials_for_it()
+    public void Tls_addresses_are_ignored_for_a_plaintext_cluster()
     {
-        Follow(New(), [.. Told.List(1), new ClusterMember(2, "m2", ["https://m2:2379"], false)]).Found.Should().BeEmpty();
+        Update(CreateDiscovery(), [.. TestMembers.MemberList(1), new ClusterMember(2, "m2", ["https://m2:2379"], false)]).Added.Should()
+            .BeEmpty();
     }
 
     [Fact]
-    public void Any_of_its_addresses_makes_a_member_known()
+    public void Member_probed_at_its_second_address_causes_no_changes()
     {
         _probed.Add(Probed("http://m2:2", EndpointSource.Discovered));
-        var discovery = New();
+        var discovery = CreateDiscovery();
 
-        for (var round = 0; round < 2 * Discovery.RoundsUntilGone; round++)
+        for (var evaluation = 0; evaluation < 2 * MemberDiscovery.RemovalThreshold; evaluation++)
         {
-            Follow(discovery, [.. Told.List(1), new ClusterMember(2, "m2", ["http://m2:1", "http://m2:2"], false)]).Should()
+            Update(discovery, [.. TestMembers.MemberList(1), new ClusterMember(2, "m2", ["http://m2:1", "http://m2:2"], false)]).Should()
                 .BeEquivalentTo(new DiscoveryChanges([], [], 0));
         }
     }
 
     [Fact]
-    public void An_address_that_is_probed_already_is_not_probed_again_for_another_member()
+    public void Address_that_is_already_probed_is_not_added_for_another_member()
     {
         _probed.Add(Probed("http://m2:2", EndpointSource.Configured, member: 7));
 
-        Follow(New(), [.. Told.List(1), new ClusterMember(2, "m2", ["http://m2:1", "http://m2:2"], false)]).Found.Should().BeEmpty();
+        Update(CreateDiscovery(), [.. TestMembers.MemberList(1), new ClusterMember(2, "m2", ["http://m2:1", "http://m2:2"], false)])
+            .Added.Should().BeEmpty();
     }
 
     [Fact]
-    public void An_endpoint_that_is_gone_and_comes_again_has_its_rounds_anew()
+    public void Absence_count_restarts_after_an_endpoint_is_removed()
     {
         _probed.Add(Probed("http://m2:2379", EndpointSource.Discovered));
-        var discovery = New();
-        int Rounds() => Enumerable.Range(1, 20).First(_ => Follow(discovery, Told.List(1)).Gone.Count > 0);
+        var discovery = CreateDiscovery();
+        int CountUpdatesUntilRemoval() =>
+            Enumerable.Range(1, 20).First(_ => Update(discovery, TestMembers.MemberList(1)).Removed.Count > 0);
 
-        (Rounds(), Rounds()).Should().Be((Discovery.RoundsUntilGone, Discovery.RoundsUntilGone));
+        (CountUpdatesUntilRemoval(), CountUpdatesUntilRemoval()).Should()
+            .Be((MemberDiscovery.RemovalThreshold, MemberDiscovery.RemovalThreshold));
     }
 
     [Fact]
-    public void What_is_discovered_already_takes_up_room_and_what_is_configured_does_not()
+    public void Only_discovered_endpoints_count_toward_the_discovery_limit()
     {
         _probed.AddRange(Enumerable.Range(100, 30).Select(i => Probed($"http://m{i}:2379", EndpointSource.Discovered)));
         _probed.Add(Probed("http://m200:2379", EndpointSource.Configured));
 
-        var changes = Follow(New(), Told.List(5));
+        var changes = Update(CreateDiscovery(), TestMembers.MemberList(5));
 
-        (changes.Found.Count, changes.Left).Should().Be((2, 2));
-        changes.Found.Select(a => a.Label).Should().Equal("m2:2379", "m3:2379");
+        (changes.Added.Count, changes.SkippedCount).Should().Be((2, 2));
+        changes.Added.Select(a => a.Label).Should().Equal("m2:2379", "m3:2379");
     }
 
-    private static Discovery New(string endpoint = "http://m1:2379") =>
+    private static MemberDiscovery CreateDiscovery(string endpoint = "http://m1:2379") =>
         new(new ClusterConfiguration { Name = "a", Endpoints = [Address(endpoint)] });
 
-    private DiscoveryChanges Follow(Discovery discovery, IReadOnlyList<ClusterMember> list) =>
-        discovery.Follow(ClusterView.Of([Told.Endpoint("m1:2379", Told.Status(1, leader: 1), members: list)]), _probed);
+    private DiscoveryChanges Update(MemberDiscovery discovery, IReadOnlyList<ClusterMember> list) =>
+        discovery.Update(ClusterView.Create([TestMembers.Endpoint("m1:2379", TestMembers.Status(1, leader: 1), members: list)]), _probed);
 
     private static EndpointAddress Address(string text) =>
         EndpointAddress.Parse(text, false).Address ?? throw new ArgumentException(text);

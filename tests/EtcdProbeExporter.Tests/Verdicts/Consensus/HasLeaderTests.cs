@@ -30,15 +30,15 @@ public sealed class HasLeaderTests
     [InlineData("1", true)]
     [InlineData("w", null)]
     [InlineData("d", false)]
-    public void It_is_unknown_where_those_that_do_not_tell_could_make_up_a_quorum(string members, bool? expected)
+    public void Leader_is_unknown_when_members_without_status_could_complete_a_quorum(string members, bool? expected)
     {
-        var list = Told.List(members.Length);
+        var list = TestMembers.MemberList(members.Length);
 
-        var view = ClusterView.Of(
-            [.. members.Select((told, i) => Observe(i + 1, told, list))], ViewContext.None with
+        var view = ClusterView.Create(
+            [.. members.Select((code, i) => CreateEndpoint(i + 1, code, list))], ClusterViewContext.None with
             {
                 MemberList = list,
-                ClusterId = Told.ClusterId,
+                ClusterId = TestMembers.ClusterId,
             });
 
         view.HasLeader.Should().Be(expected);
@@ -55,27 +55,27 @@ public sealed class HasLeaderTests
     [InlineData("0dd", true, false)] // The member would report a leader if there were one.
     [InlineData("wdd", true, null)]
     [InlineData("wdd", false, false)]
-    public void Writes_that_are_acknowledged_prove_the_one_that_is_named(string members, bool writable, bool? expected)
+    public void Acknowledged_writes_make_the_leader_unknown_instead_of_absent(string members, bool writable, bool? expected)
     {
-        var list = Told.List(members.Length);
+        var list = TestMembers.MemberList(members.Length);
 
-        var context = ViewContext.None with { MemberList = list, ClusterId = Told.ClusterId, Writable = writable };
+        var context = ClusterViewContext.None with { MemberList = list, ClusterId = TestMembers.ClusterId, IsWritable = writable };
 
-        ClusterView.Of([.. members.Select((told, i) => Observe(i + 1, told, list))], context).HasLeader.Should().Be(expected);
+        ClusterView.Create([.. members.Select((code, i) => CreateEndpoint(i + 1, code, list))], context).HasLeader.Should().Be(expected);
     }
 
     [Fact]
-    public void Before_anybody_answered_it_is_unknown() =>
-        ClusterView.Of([Observe(1, 'd', null), Observe(2, 'd', null)]).HasLeader.Should().BeNull();
+    public void Leader_is_unknown_before_any_member_responds() =>
+        ClusterView.Create([CreateEndpoint(1, 'd', null), CreateEndpoint(2, 'd', null)]).HasLeader.Should().BeNull();
 
-    private static EndpointVerdict Observe(int number, char told, IReadOnlyList<ClusterMember>? list)
+    private static EndpointHealth CreateEndpoint(int number, char code, IReadOnlyList<ClusterMember>? list)
     {
         var (endpoint, member) = ($"m{number}:2379", (ulong)number);
-        return told switch
+        return code switch
         {
-            'd' => Told.Endpoint(endpoint, null, state: EndpointState.Unreachable, lastMember: list is null ? null : member),
-            'w' => Told.Endpoint(endpoint, null, state: EndpointState.Unauthorized, lastMember: list is null ? null : member),
-            _ => Told.Endpoint(endpoint, Told.Status(member, (ulong)(told - '0')), members: list),
+            'd' => TestMembers.Endpoint(endpoint, null, state: EndpointState.Unreachable, lastMember: list is null ? null : member),
+            'w' => TestMembers.Endpoint(endpoint, null, state: EndpointState.Unauthorized, lastMember: list is null ? null : member),
+            _ => TestMembers.Endpoint(endpoint, TestMembers.Status(member, (ulong)(code - '0')), members: list),
         };
     }
 }

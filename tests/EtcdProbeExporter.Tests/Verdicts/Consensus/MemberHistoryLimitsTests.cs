@@ -6,9 +6,9 @@ namespace EtcdProbeExporter.Tests.Verdicts.Consensus;
 /// <summary>
 /// Tests the boundary between a lost log tail and a different raft log, and which samples distinguish a restore from a violation.
 /// </summary>
-public sealed class MemberHistoryLimitsTests
+public sealed class RegressionDetectorEdgeCaseTests
 {
-    private readonly MemberHistory _history = new();
+    private readonly RegressionDetector _detector = new();
 
     [Theory]
     [InlineData(100, 1000, 50, 950, false, "exactly half of the log is lost")]
@@ -18,99 +18,101 @@ public sealed class MemberHistoryLimitsTests
     [InlineData(100, 1000, 100, 999, false, "no entry is lost")]
     [InlineData(100, 1000, 110, 1_001_010, false, "the revision increase is exactly at the bump threshold")]
     [InlineData(100, 1000, 110, 1_001_011, true, "the revision was bumped")]
-    public void Index_and_revision_tell_a_lost_tail_from_another_log(
-        ulong appliedBefore, long revisionBefore, ulong applied, long revision, bool another, string because) =>
-        MemberHistory.IsAnotherLog(
-            Told.Status(
+    public void Index_and_revision_thresholds_distinguish_a_lost_tail_from_a_different_log(
+        ulong appliedBefore, long revisionBefore, ulong applied, long revision, bool isDifferent, string because) =>
+        RegressionDetector.IsDifferentRaftLog(
+            TestMembers.Status(
                 1,
                 1,
                 2,
                 appliedBefore,
-                revision: revisionBefore), Told.Status(1, 1, 2, applied, revision: revision)).Should().Be(another, because);
+                revision: revisionBefore), TestMembers.Status(1, 1, 2, applied, revision: revision)).Should().Be(isDifferent, because);
 
     [Fact]
-    public void Each_regression_has_its_sentence()
+    public void Each_regression_is_described_and_reported_once()
     {
         Observe(5, (0xab, 7, 270, 250), (2, 7, 270, 250));
         Observe(10, (0xab, 6, 100, 90)).Violations.Should().BeEmpty("the cluster may have been restored");
 
-        Observe(15, (0xab, 6, 100, 90), (2, 7, 271, 251)).Violations.Select(v => $"{v.Kind}: {v.What}").Should().Equal(
+        Observe(15, (0xab, 6, 100, 90), (2, 7, 271, 251)).Violations.Select(v => $"{v.Kind}: {v.Description}").Should().Equal(
             "RevisionRegression: the revision of member ab decreased from 250 to 90",
             "TermRegression: the applied term of member ab decreased from 7 to 6");
         Observe(20, (0xab, 6, 101, 91), (2, 7, 272, 252)).Violations.Should().BeEmpty("a regression is reported once");
     }
 
     [Fact]
-    public void A_member_that_went_back_and_came_again_with_its_old_log_was_not_restored()
+    public void Member_that_returns_with_its_old_log_is_neither_a_restore_nor_a_violation()
     {
         Observe(5, (1, 7, 270, 250), (2, 7, 270, 250), (3, 7, 270, 250));
         Observe(10, (1, 7, 10, 9));
-        _history.Undecided.Should().BeTrue();
+        _detector.IsUndecided.Should().BeTrue();
 
         var (restored, violations) = Observe(15, (1, 7, 280, 260));
 
         (restored, violations.Count).Should().Be((null, 0), "a different process responded in between");
-        _history.Undecided.Should().BeFalse();
+        _detector.IsUndecided.Should().BeFalse();
     }
 
     [Fact]
-    public void Without_a_list_a_majority_of_the_members_that_are_known_makes_a_quorum()
+    public void Restore_needs_a_majority_of_known_members_without_a_member_list()
     {
         Observe(5, (1, 7, 270, 250), (2, 7, 270, 250), (3, 7, 270, 250), (4, 7, 270, 250));
 
         Observe(10, (1, 2, 9, 36), (2, 2, 9, 36)).Restored.Should().BeNull();
-        Observe(15, (3, 2, 9, 37)).Restored.Should().Be(new Restoration(7, 2, 250, 37));
+        Observe(15, (3, 2, 9, 37)).Restored.Should().Be(new SnapshotRestore(7, 2, 250, 37));
     }
 
     [Fact]
-    public void Terms_and_revisions_of_a_restoration_are_the_highest_before_and_after()
+    public void Restore_reports_the_highest_term_and_revision_before_and_after()
     {
         Observe(5, (1, 7, 270, 250), (2, 6, 260, 240), (3, 7, 265, 255));
 
-        Observe(10, (1, 3, 9, 36), (2, 2, 9, 38), (3, 2, 9, 37)).Restored.Should().Be(new Restoration(7, 3, 255, 38));
+        Observe(10, (1, 3, 9, 36), (2, 2, 9, 38), (3, 2, 9, 37)).Restored.Should().Be(new SnapshotRestore(7, 3, 255, 38));
     }
 
     [Fact]
-    public void An_answer_from_before_the_first_of_another_log_does_not_go_on_with_the_old_one()
+    public void Sample_that_predates_the_different_log_does_not_rule_out_a_restore()
     {
         Observe(5, (1, 7, 270, 250), (2, 7, 270, 250), (3, 7, 270, 250));
 
-        var view = ClusterView.Of(
-            [.. Endpoints(10, (1, 2, 9, 36)), .. Endpoints(9.99, (2, 7, 280, 260))], new ViewContext { MemberList = Told.List(3) });
-        _history.Observe(view).Violations.Should().BeEmpty("the sample may predate the restore");
-        _history.Undecided.Should().BeTrue();
-        _history.Observe(ClusterView.Of(
-            [.. Endpoints(10, (1, 2, 9, 36)), .. Endpoints(10.5, (2, 7, 280, 260))], new ViewContext
+        var view = ClusterView.Create(
+            [.. Endpoints(10, (1, 2, 9, 36)), .. Endpoints(9.99, (2, 7, 280, 260))],
+            new ClusterViewContext { MemberList = TestMembers.MemberList(3) });
+        _detector.Evaluate(view).Violations.Should().BeEmpty("the sample may predate the restore");
+        _detector.IsUndecided.Should().BeTrue();
+        _detector.Evaluate(ClusterView.Create(
+            [.. Endpoints(10, (1, 2, 9, 36)), .. Endpoints(10.5, (2, 7, 280, 260))], new ClusterViewContext
             {
-                MemberList = Told.List(3),
+                MemberList = TestMembers.MemberList(3),
             })).Violations.Should().HaveCount(2);
     }
 
     [Fact]
-    public void The_first_answer_of_another_log_is_the_one_that_counts()
+    public void Old_log_seen_after_the_earliest_different_log_rules_out_a_restore()
     {
         Observe(5, (1, 7, 270, 250), (2, 7, 270, 250), (3, 7, 270, 250), (4, 7, 270, 250), (5, 7, 270, 250));
 
-        var view = ClusterView.Of([.. Endpoints(10, (1, 2, 9, 36)), .. Endpoints(14, (2, 2, 9, 36)), .. Endpoints(12, (3, 7, 280, 260))]);
+        var view =
+            ClusterView.Create([.. Endpoints(10, (1, 2, 9, 36)), .. Endpoints(14, (2, 2, 9, 36)), .. Endpoints(12, (3, 7, 280, 260))]);
 
-        _history.Observe(view).Violations.Should().HaveCount(4, "the third member kept the old log after the first had regressed");
+        _detector.Evaluate(view).Violations.Should().HaveCount(4, "the third member kept the old log after the first had regressed");
     }
 
     [Fact]
-    public void With_a_list_a_quorum_is_of_its_voters_whoever_was_seen()
+    public void Restore_needs_a_quorum_of_all_voters_in_the_member_list()
     {
         ClusterView View(double at, params (ulong Member, ulong Term, ulong Applied, long Revision)[] samples) =>
-            ClusterView.Of([.. Endpoints(at, samples)], new ViewContext { MemberList = Told.List(5) });
-        _history.Observe(View(5, (1, 7, 270, 250), (2, 7, 270, 250), (3, 7, 270, 250)));
+            ClusterView.Create([.. Endpoints(at, samples)], new ClusterViewContext { MemberList = TestMembers.MemberList(5) });
+        _detector.Evaluate(View(5, (1, 7, 270, 250), (2, 7, 270, 250), (3, 7, 270, 250)));
 
-        _history.Observe(View(10, (1, 2, 9, 36), (2, 2, 9, 36))).Restored.Should().BeNull("two of five members are not a quorum");
-        _history.Observe(View(15, (3, 2, 9, 36))).Restored.Should().NotBeNull();
+        _detector.Evaluate(View(10, (1, 2, 9, 36), (2, 2, 9, 36))).Restore.Should().BeNull("two of five members are not a quorum");
+        _detector.Evaluate(View(15, (3, 2, 9, 36))).Restore.Should().NotBeNull();
     }
 
     [Theory]
     [InlineData(5.005, 0)]
     [InlineData(5.01, 2)]
-    public void An_answer_that_was_asked_for_before_the_last_one_came_proves_nothing(double at, int violations)
+    public void Sample_requested_before_the_previous_response_arrived_is_ignored(double at, int violations)
     {
         Observe(5, (1, 7, 270, 250), (2, 7, 270, 250));
 
@@ -118,27 +120,29 @@ public sealed class MemberHistoryLimitsTests
     }
 
     [Fact]
-    public void After_a_restart_members_begin_with_what_they_have_shown_since_the_first_of_another_log()
+    public void Reset_uses_only_samples_taken_since_the_restore_as_the_baseline()
     {
         Observe(5, (1, 7, 270, 250), (2, 7, 270, 250), (3, 7, 270, 250));
         Observe(10, (1, 2, 9, 36));
         Observe(12, (2, 2, 9, 36));
-        var view = ClusterView.Of([.. Endpoints(10, (1, 2, 9, 36)), .. Endpoints(12, (2, 2, 9, 36)), .. Endpoints(9, (3, 7, 280, 260))]);
+        var view =
+            ClusterView.Create([.. Endpoints(10, (1, 2, 9, 36)), .. Endpoints(12, (2, 2, 9, 36)), .. Endpoints(9, (3, 7, 280, 260))]);
 
-        _history.Restart(view);
+        _detector.Reset(view);
 
-        _history.Undecided.Should().BeFalse();
+        _detector.IsUndecided.Should().BeFalse();
         Observe(15, (1, 2, 8, 35), (2, 2, 8, 35), (3, 2, 8, 35)).Violations.Should().HaveCount(2, "the third member has no baseline yet");
     }
 
-    private (Restoration? Restored, IReadOnlyList<Violation> Violations) Observe(
+    private (SnapshotRestore? Restored, IReadOnlyList<ConsistencyViolation> Violations) Observe(
         double at, params (
             ulong Member,
             ulong Term,
             ulong Applied,
-            long Revision)[] samples) => _history.Observe(ClusterView.Of([.. Endpoints(at, samples)]));
+            long Revision)[] samples) => _detector.Evaluate(ClusterView.Create([.. Endpoints(at, samples)]));
 
-    private static IEnumerable<EndpointVerdict> Endpoints(
+    private static IEnumerable<EndpointHealth> Endpoints(
         double at, params (ulong Member, ulong Term, ulong Applied, long Revision)[] samples) =>
-        samples.Select(s => Told.Endpoint($"m{s.Member}:2379", Told.Status(s.Member, 1, s.Term, s.Applied, revision: s.Revision), at));
+        samples.Select(
+            s => TestMembers.Endpoint($"m{s.Member}:2379", TestMembers.Status(s.Member, 1, s.Term, s.Applied, revision: s.Revision), at));
 }

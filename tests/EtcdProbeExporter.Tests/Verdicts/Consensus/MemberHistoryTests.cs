@@ -2,9 +2,9 @@ using EtcdProbeExporter.Verdicts.Consensus;
 
 namespace EtcdProbeExporter.Tests.Verdicts.Consensus;
 
-public sealed class MemberHistoryTests
+public sealed class RegressionDetectorTests
 {
-    private readonly MemberHistory _history = new();
+    private readonly RegressionDetector _detector = new();
     private double _now;
     private int _members;
 
@@ -18,39 +18,40 @@ public sealed class MemberHistoryTests
     [InlineData(2, 270, 250, 3, 255, 236, false, "an election followed the lost tail")]
     [InlineData(2, 270, 250, 2, 270, 250, false, "nothing changed")]
     [InlineData(2, 270, 250, 3, 9_270, 9_250, false, "the member made normal progress")]
-    public void Another_log_is_told_from_a_lost_tail(
-        ulong termBefore, ulong appliedBefore, long revisionBefore, ulong term, ulong applied, long revision, bool another, string why) =>
-        MemberHistory.IsAnotherLog(
-            Told.Status(
+    public void Different_raft_log_is_distinguished_from_a_lost_tail(
+        ulong termBefore, ulong appliedBefore, long revisionBefore, ulong term, ulong applied, long revision, bool isDifferent,
+        string because) =>
+        RegressionDetector.IsDifferentRaftLog(
+            TestMembers.Status(
                 1,
                 1,
                 termBefore,
                 appliedBefore,
-                revision: revisionBefore), Told.Status(1, 1, term, applied, revision: revision)).Should().Be(another, why);
+                revision: revisionBefore), TestMembers.Status(1, 1, term, applied, revision: revision)).Should().Be(isDifferent, because);
 
     [Fact]
-    public void A_quorum_with_another_log_is_a_restore_and_less_than_that_is_undecided()
+    public void Different_log_on_a_quorum_is_a_restore_and_on_fewer_members_is_undecided()
     {
         Observe((1, 7, 270, 250), (2, 7, 270, 250), (3, 7, 270, 250));
 
         Observe((1, 2, 9, 36)).Should().Be((null, 0));
-        _history.Undecided.Should().BeTrue();
+        _detector.IsUndecided.Should().BeTrue();
         Observe((1, 2, 10, 37), (2, 2, 10, 37)).Restored!.ToString().Should()
             .Be("term 7 → 2, revision 250 → 37, at least 213 revisions lost");
     }
 
     [Fact]
-    public void When_others_go_on_the_one_that_went_back_broke_its_promise()
+    public void Regressed_member_is_a_violation_when_others_continue_with_the_old_log()
     {
         Observe((1, 7, 270, 250), (2, 7, 270, 250), (3, 7, 270, 250));
 
         Observe((1, 6, 100, 90)).Should().Be((null, 0));
         Observe((1, 6, 100, 90), (2, 7, 280, 260)).Should().Be((null, 2), "both the term and the revision decreased");
-        _history.Undecided.Should().BeFalse();
+        _detector.IsUndecided.Should().BeFalse();
     }
 
     [Fact]
-    public void A_lost_tail_is_a_regression_at_once_on_all_members()
+    public void Lost_tail_on_all_members_is_reported_immediately()
     {
         Observe((1, 7, 270, 250), (2, 7, 270, 250));
 
@@ -58,27 +59,27 @@ public sealed class MemberHistoryTests
     }
 
     [Fact]
-    public void A_member_that_was_last_asked_before_the_restore_is_not_accused_when_it_is_asked_again()
+    public void Member_last_sampled_before_the_restore_is_not_a_violation_when_sampled_again()
     {
         Observe((1, 2, 27, 17), (2, 2, 27, 17), (3, 2, 27, 17));
-        var old = Told.Endpoint("m3:2379", Told.Status(3, 1, 2, 27, revision: 17), _now);
+        var old = TestMembers.Endpoint("m3:2379", TestMembers.Status(3, 1, 2, 27, revision: 17), _now);
         _now += 5;
-        var view = ClusterView.Of(
+        var view = ClusterView.Create(
             [
-                Told.Endpoint("m1:2379", Told.Status(1, 1, 2, 10, revision: 10), _now),
-                Told.Endpoint("m2:2379", Told.Status(2, 1, 2, 10, revision: 10), _now), old,
+                TestMembers.Endpoint("m1:2379", TestMembers.Status(1, 1, 2, 10, revision: 10), _now),
+                TestMembers.Endpoint("m2:2379", TestMembers.Status(2, 1, 2, 10, revision: 10), _now), old,
             ],
-            new ViewContext { MemberList = Told.List(3) });
+            new ClusterViewContext { MemberList = TestMembers.MemberList(3) });
 
-        _history.Observe(view).Restored!.ToString().Should().Be("term 2 → 2, revision 17 → 10, at least 7 revisions lost");
-        _history.Restart(view);
+        _detector.Evaluate(view).Restore!.ToString().Should().Be("term 2 → 2, revision 17 → 10, at least 7 revisions lost");
+        _detector.Reset(view);
 
-        _history.Observe(view).Violations.Should().BeEmpty("the latest sample of m3 predates the restore");
+        _detector.Evaluate(view).Violations.Should().BeEmpty("the latest sample of m3 predates the restore");
         Observe((1, 2, 14, 14), (2, 2, 14, 14), (3, 2, 20, 14)).Should().Be((null, 0));
     }
 
     [Fact]
-    public void A_single_member_is_its_own_quorum()
+    public void Different_log_on_a_single_member_cluster_is_a_restore()
     {
         Observe((1, 3, 500, 400));
 
@@ -86,22 +87,23 @@ public sealed class MemberHistoryTests
     }
 
     [Fact]
-    public void A_member_that_joins_with_an_empty_disk_says_nothing()
+    public void New_member_with_an_empty_disk_is_not_a_regression()
     {
         Observe((1, 7, 270, 250), (2, 7, 270, 250));
 
         Observe((1, 7, 271, 251), (9, 0, 0, 1)).Should().Be((null, 0));
         Observe((9, 7, 271, 251)).Should().Be((null, 0));
-        _history.Undecided.Should().BeFalse();
+        _detector.IsUndecided.Should().BeFalse();
     }
 
-    private (Restoration? Restored, int Violations) Observe(params (ulong Member, ulong Term, ulong Applied, long Revision)[] samples)
+    private (SnapshotRestore? Restored, int Violations) Observe(params (ulong Member, ulong Term, ulong Applied, long Revision)[] samples)
     {
         _now += 5;
-        var observations = samples.Select(s => Told.Endpoint(
-            $"m{s.Member}:2379", Told.Status(s.Member, 1, s.Term, s.Applied, revision: s.Revision), _now)).ToList();
+        var endpoints = samples.Select(s => TestMembers.Endpoint(
+            $"m{s.Member}:2379", TestMembers.Status(s.Member, 1, s.Term, s.Applied, revision: s.Revision), _now)).ToList();
         _members = Math.Max(_members, samples.Length);
-        var (restored, violations) = _history.Observe(ClusterView.Of(observations, new ViewContext { MemberList = Told.List(_members) }));
+        var (restored, violations) =
+            _detector.Evaluate(ClusterView.Create(endpoints, new ClusterViewContext { MemberList = TestMembers.MemberList(_members) }));
         return (restored, violations.Count);
     }
 }

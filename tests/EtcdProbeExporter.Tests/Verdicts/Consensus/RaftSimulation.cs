@@ -18,10 +18,10 @@ internal sealed class RaftSimulation
     private readonly List<SimulatedMember> _members;
     private readonly List<ulong> _terms = [1]; // This holds the term of each entry in the committed log.
     private readonly IReadOnlyList<ClusterMember> _list;
-    private readonly EndpointVerdict[] _observations;
+    private readonly EndpointHealth[] _endpoints;
     private ulong _term = 1;
     private (ulong Id, TimeSpan At) _elected;
-    private int _leaderless;
+    private int _leaderlessSteps;
     private int _now;
 
     public RaftSimulation(int seed)
@@ -30,12 +30,12 @@ internal sealed class RaftSimulation
         var size = _random.Next(2) == 0 ? 3 : 5;
         _members = [.. Enumerable.Range(1, size).Select(i => new SimulatedMember((ulong)i))];
         _list = [.. _members.Select(m => new ClusterMember(m.Id, $"m{m.Id}", [$"http://m{m.Id}:2379"], false))];
-        _observations = [.. _members.Select(m => Told.Endpoint($"m{m.Id}:2379", null, state: EndpointState.Unknown))];
+        _endpoints = [.. _members.Select(m => TestMembers.Endpoint($"m{m.Id}:2379", null, state: EndpointState.Unknown))];
         Elect();
     }
 
     /// <summary>Whether random faults are turned off.</summary>
-    public bool Calm { get; set; }
+    public bool AreFaultsDisabled { get; set; }
 
     public TimeSpan Now => Step * _now;
 
@@ -46,21 +46,21 @@ internal sealed class RaftSimulation
 
     public bool RogueShowsSameTerm { get; private set; }
 
-    public IReadOnlyList<EndpointVerdict> Observations => _observations;
+    public IReadOnlyList<EndpointHealth> Endpoints => _endpoints;
 
     public void Advance()
     {
         _now++;
-        Misfortune();
+        InjectRandomFault();
         foreach (var member in _members)
         {
-            Live(member);
+            StepMember(member);
         }
 
-        var leader = Leader();
+        var leader = FindLeader();
         if (leader is null)
         {
-            if (++_leaderless > 10 + _random.Next(10))
+            if (++_leaderlessSteps > 10 + _random.Next(10))
             {
                 Elect();
             }
@@ -68,22 +68,22 @@ internal sealed class RaftSimulation
             return;
         }
 
-        _leaderless = 0;
+        _leaderlessSteps = 0;
         Append(leader, _random.Next(4));
     }
 
     /// <summary>Violates raft by making a follower claim leadership and commit on its own.</summary>
     public void AddRogueLeader(bool sameTerm)
     {
-        RogueLeader = _members.First(m => !m.Leads);
-        RogueLeader.Leads = true;
-        RogueLeader.Follows = RogueLeader.Id;
+        RogueLeader = _members.First(m => !m.IsLeader);
+        RogueLeader.IsLeader = true;
+        RogueLeader.LeaderId = RogueLeader.Id;
         RogueShowsSameTerm = sameTerm;
     }
 
     /// <summary>Returns when the member was elected, or null unless it is the latest elected leader and has a quorum.</summary>
-    public TimeSpan? LeadsSince(ulong id) =>
-        _elected.Id == id && _members.Find(m => m.Id == id) is { Leads: true } leader && HasQuorum(leader) ? _elected.At : null;
+    public TimeSpan? GetLeaderSince(ulong id) =>
+        _elected.Id == id && _members.Find(m => m.Id == id) is { IsLeader: true } leader && HasQuorum(leader) ? _elected.At : null;
 
     /// <summary>
     /// Samples one member as a Status probe would. The sample is true at one step between request and response, or there is no response.
@@ -91,20 +91,20 @@ internal sealed class RaftSimulation
     public void Sample(int index)
     {
         var member = _members[index];
-        var answers = member.Up && !(member.Stalled && _random.Next(3) == 0) && _random.Next(50) != 0;
+        var responds = member.IsUp && !(member.IsStalled && _random.Next(3) == 0) && _random.Next(50) != 0;
         var early = Step * _random.NextDouble() * 0.9;
         var late = Step * _random.NextDouble() * 0.9;
-        var before = _observations[index];
+        var before = _endpoints[index];
         var probes = before.Probes with
         {
-            Sample = answers ? new MemberSample(before.Label, Status(member), Now - early, Now + late) : null,
-            Members = answers ? _list : null,
+            Sample = responds ? new StatusSample(before.Label, CreateStatus(member), Now - early, Now + late) : null,
+            Members = responds ? _list : null,
             LastMemberId = member.Id,
         };
-        _observations[index] = before with
+        _endpoints[index] = before with
         {
             Probes = probes,
-            State = answers && member.TakesPart ? EndpointState.Healthy : EndpointState.WriteStalled,
+            State = responds && member.ParticipatesInQuorum ? EndpointState.Healthy : EndpointState.WriteStalled,
         };
     }
 
@@ -118,115 +118,116 @@ internal sealed class RaftSimulation
 
     public int Size => _members.Count;
 
-    private void Misfortune()
+    private void InjectRandomFault()
     {
-        if (Calm || _random.Next(8) != 0)
+        if (AreFaultsDisabled || _random.Next(8) != 0)
         {
             return;
         }
 
         var member = _members[_random.Next(_members.Count)];
-        member = _random.Next(3) == 0 ? _members.Find(m => m.Leads) ?? member : member; // Faults on leaders are more interesting.
+        member = _random.Next(3) == 0 ? _members.Find(m => m.IsLeader) ?? member : member; // Faults on leaders are more interesting.
         switch (_random.Next(6))
         {
             case 0:
-                member.Stalled = !member.Stalled;
+                member.IsStalled = !member.IsStalled;
                 break;
             case 1:
-                member.CutOff = !member.CutOff;
+                member.IsPartitioned = !member.IsPartitioned;
                 break;
-            case 2 when member.Up && member != RogueLeader:
-                member.Up = false;
-                member.Leads = false;
-                member.Follows = 0;
+            case 2 when member.IsUp && member != RogueLeader:
+                member.IsUp = false;
+                member.IsLeader = false;
+                member.LeaderId = 0;
                 break;
             case 2 or 3:
-                member.Up = true;
+                member.IsUp = true;
                 break;
             case 4:
                 member.ApplyRate = _random.Next(2) == 0 ? 1 : 50;
                 break;
             default:
-                member.Stalled = member.CutOff = false;
+                member.IsStalled = member.IsPartitioned = false;
                 break;
         }
     }
 
     /// <summary>Runs one step of a member: applying entries, timing out, and learning of a newer leader.</summary>
-    private void Live(SimulatedMember member)
+    private void StepMember(SimulatedMember member)
     {
-        if (!member.Up)
+        if (!member.IsUp)
         {
             return;
         }
 
-        member.Applied = Math.Min(member.Commit, member.Applied + (ulong)member.ApplyRate);
-        if (member.Stalled || member == RogueLeader)
+        member.AppliedIndex = Math.Min(member.CommitIndex, member.AppliedIndex + (ulong)member.ApplyRate);
+        if (member.IsStalled || member == RogueLeader)
         {
             if (member == RogueLeader)
             {
-                member.Commit += (ulong)_random.Next(3);
+                member.CommitIndex += (ulong)_random.Next(3);
             }
 
             return;
         }
 
         // A leader from an older term that resumes learns of the newer term from the first member that it reaches.
-        if (member.Leads && member.Id != _elected.Id && member.TakesPart && _members.Any(m => m != member && m.TakesPart))
+        if (member.IsLeader && member.Id != _elected.Id && member.ParticipatesInQuorum
+            && _members.Any(m => m != member && m.ParticipatesInQuorum))
         {
-            member.Leads = false;
-            member.Follows = 0;
+            member.IsLeader = false;
+            member.LeaderId = 0;
         }
 
-        var leader = Leader();
-        if (leader is not null && leader != member && !member.CutOff)
+        var leader = FindLeader();
+        if (leader is not null && leader != member && !member.IsPartitioned)
         {
-            if (member.Leads && _random.Next(2) == 0)
+            if (member.IsLeader && _random.Next(2) == 0)
             {
                 // Acknowledgments that were in flight when the leader hung arrive before it learns of its successor.
-                member.Commit = Math.Min(member.Commit + 1, (ulong)_terms.Count);
+                member.CommitIndex = Math.Min(member.CommitIndex + 1, (ulong)_terms.Count);
             }
 
-            member.Leads = false;
-            member.Follows = leader.Id;
-            member.Commit = Math.Max(member.Commit, leader.Commit);
-            member.Alone = 0;
+            member.IsLeader = false;
+            member.LeaderId = leader.Id;
+            member.CommitIndex = Math.Max(member.CommitIndex, leader.CommitIndex);
+            member.IsolatedSteps = 0;
         }
         else if (leader == member)
         {
-            member.Alone = 0;
+            member.IsolatedSteps = 0;
         }
-        else if (++member.Alone > 10 + _random.Next(10))
+        else if (++member.IsolatedSteps > 10 + _random.Next(10))
         {
-            member.Leads = false;
-            member.Follows = 0;
+            member.IsLeader = false;
+            member.LeaderId = 0;
         }
     }
 
     // Only the most recently elected member can be the leader, because a quorum has voted at its term.
-    private SimulatedMember? Leader() =>
-        _members.Find(m => m.Id == _elected.Id && m.Leads && m != RogueLeader && m.TakesPart && HasQuorum(m));
+    private SimulatedMember? FindLeader() =>
+        _members.Find(m => m.Id == _elected.Id && m.IsLeader && m != RogueLeader && m.ParticipatesInQuorum && HasQuorum(m));
 
     private bool HasQuorum(SimulatedMember leader) =>
-        leader.TakesPart && _members.Count(m => m.TakesPart) > _members.Count / 2;
+        leader.ParticipatesInQuorum && _members.Count(m => m.ParticipatesInQuorum) > _members.Count / 2;
 
     private void Elect()
     {
-        var electorate = _members.Where(m => m.TakesPart && m != RogueLeader).ToList();
-        if (_members.Count(m => m.TakesPart) <= _members.Count / 2 || electorate.Count == 0)
+        var electorate = _members.Where(m => m.ParticipatesInQuorum && m != RogueLeader).ToList();
+        if (_members.Count(m => m.ParticipatesInQuorum) <= _members.Count / 2 || electorate.Count == 0)
         {
             return;
         }
 
         _term++;
-        _leaderless = 0;
+        _leaderlessSteps = 0;
         var winner = electorate[_random.Next(electorate.Count)];
         _elected = (winner.Id, Now);
         foreach (var voter in electorate)
         {
-            voter.Leads = voter == winner;
-            voter.Follows = winner.Id;
-            voter.Alone = 0;
+            voter.IsLeader = voter == winner;
+            voter.LeaderId = winner.Id;
+            voter.IsolatedSteps = 0;
         }
 
         Append(winner, 1); // A new leader starts with an empty entry at its own term.
@@ -239,27 +240,28 @@ internal sealed class RaftSimulation
             _terms.Add(_term);
         }
 
-        leader.Commit = (ulong)_terms.Count;
+        leader.CommitIndex = (ulong)_terms.Count;
     }
 
-    private MemberStatus Status(SimulatedMember member)
+    private MemberStatus CreateStatus(SimulatedMember member)
     {
-        var term = member.Applied == 0 ? 1 : _terms[(int)Math.Min(member.Applied, (ulong)_terms.Count) - 1];
+        var term = member.AppliedIndex == 0 ? 1 : _terms[(int)Math.Min(member.AppliedIndex, (ulong)_terms.Count) - 1];
         if (member == RogueLeader)
         {
-            term = RogueShowsSameTerm ? _members.Max(m => m == RogueLeader || m.Applied == 0 ? 1 : _terms[(int)m.Applied - 1]) : _term + 7;
+            term = RogueShowsSameTerm
+                ? _members.Max(m => m == RogueLeader || m.AppliedIndex == 0 ? 1 : _terms[(int)m.AppliedIndex - 1]) : _term + 7;
         }
 
         return new MemberStatus
         {
             ClusterId = 0xc1,
             MemberId = member.Id,
-            Revision = (long)member.Applied,
+            Revision = (long)member.AppliedIndex,
             Version = "3.5.0",
-            Leader = member.Follows,
+            Leader = member.LeaderId,
             Term = term,
-            RaftIndex = member.Commit,
-            RaftAppliedIndex = member.Applied,
+            RaftIndex = member.CommitIndex,
+            RaftAppliedIndex = member.AppliedIndex,
             DbSize = 1,
             DbSizeInUse = 1,
             DbSizeQuota = null,

@@ -4,7 +4,7 @@ using EtcdProbeExporter.Verdicts.Consensus;
 namespace EtcdProbeExporter.Tests.Verdicts.Consensus;
 
 /// <summary>Tests two simultaneous leadership claims: which has the higher term, and which claimant has committed since.</summary>
-public sealed class RivalryTests
+public sealed class LeaderConflictTests
 {
     private readonly ClaimSpan _a = new(Sample(1, 7, 10, 0));
     private readonly ClaimSpan _b = new(Sample(2, 7, 10, 0));
@@ -14,80 +14,80 @@ public sealed class RivalryTests
     [InlineData(7, 8, false, 8, 2)]
     [InlineData(8, 7, false, 8, 1)]
     [InlineData(7, 7, true, 7, 2)]
-    public void The_newest_terms_tell_which_is_the_higher(ulong termOfA, ulong termOfB, bool same, ulong term, ulong higher)
+    public void Latest_terms_determine_the_higher_claim(ulong termA, ulong termB, bool same, ulong term, ulong higher)
     {
-        var rivalry = New();
-        _a.Extend(Sample(1, termOfA, 10, 1));
-        _b.Extend(Sample(2, termOfB, 10, 1));
+        var conflict = CreateConflict();
+        _a.Extend(Sample(1, termA, 10, 1));
+        _b.Extend(Sample(2, termB, 10, 1));
 
-        (rivalry.SameTerm, rivalry.Term, rivalry.Higher.MemberId).Should().Be((same, term, higher));
+        (conflict.IsSameTerm, conflict.Term, conflict.HigherTermClaim.MemberId).Should().Be((same, term, higher));
     }
 
     [Fact]
-    public void Commits_count_from_the_beginning_of_the_rivalry_for_each_by_itself()
+    public void Commit_advances_are_counted_per_claimant_from_the_start_of_the_conflict()
     {
         Commit(_a, 11);
         Commit(_a, 12);
         Commit(_b, 11);
-        var rivalry = New();
-        (rivalry.CommitRisesOf(_a), rivalry.CommitRisesOf(_b)).Should().Be((0, 0));
+        var conflict = CreateConflict();
+        (conflict.GetCommitAdvances(_a), conflict.GetCommitAdvances(_b)).Should().Be((0, 0));
 
         Commit(_a, 13);
         Commit(_b, 12);
         Commit(_b, 13);
-        (rivalry.CommitRisesOf(_a), rivalry.CommitRisesOf(_b)).Should().Be((1, 2));
+        (conflict.GetCommitAdvances(_a), conflict.GetCommitAdvances(_b)).Should().Be((1, 2));
     }
 
     [Fact]
-    public void The_time_in_one_term_begins_anew_after_a_break()
+    public void Same_term_duration_restarts_after_the_terms_differ()
     {
-        var rivalry = New();
-        At(rivalry, 10);
-        At(rivalry, 12);
-        rivalry.SameTermFor(TimeSpan.FromSeconds(13)).Should().Be(TimeSpan.FromSeconds(3));
+        var conflict = CreateConflict();
+        UpdateAt(conflict, 10);
+        UpdateAt(conflict, 12);
+        conflict.GetSameTermDuration(TimeSpan.FromSeconds(13)).Should().Be(TimeSpan.FromSeconds(3));
 
         _a.Extend(Sample(1, 8, 10, 14));
-        At(rivalry, 14);
-        rivalry.SameTermFor(TimeSpan.FromSeconds(15)).Should().Be(TimeSpan.Zero);
+        UpdateAt(conflict, 14);
+        conflict.GetSameTermDuration(TimeSpan.FromSeconds(15)).Should().Be(TimeSpan.Zero);
 
         _b.Extend(Sample(2, 8, 10, 16));
-        At(rivalry, 16);
-        rivalry.SameTermFor(TimeSpan.FromSeconds(17)).Should().Be(TimeSpan.FromSeconds(1));
+        UpdateAt(conflict, 16);
+        conflict.GetSameTermDuration(TimeSpan.FromSeconds(17)).Should().Be(TimeSpan.FromSeconds(1));
     }
 
     [Fact]
-    public void A_turn_is_when_the_other_commits_and_terms_that_differ_end_the_count()
+    public void Alternations_count_changes_of_committer_and_reset_when_terms_differ()
     {
-        var rivalry = New();
+        var conflict = CreateConflict();
         Commit(_a, 11);
-        At(rivalry, 1);
+        UpdateAt(conflict, 1);
         Commit(_a, 12);
-        At(rivalry, 2);
-        rivalry.Turns.Should().Be(1, "repeated commits by one claimant count once");
-        At(rivalry, 3);
+        UpdateAt(conflict, 2);
+        conflict.CommitAlternations.Should().Be(1, "repeated commits by one claimant count once");
+        UpdateAt(conflict, 3);
         Commit(_b, 11);
-        At(rivalry, 4);
-        rivalry.Turns.Should().Be(2);
-        At(rivalry, 5);
+        UpdateAt(conflict, 4);
+        conflict.CommitAlternations.Should().Be(2);
+        UpdateAt(conflict, 5);
         Commit(_a, 13);
-        At(rivalry, 6);
-        rivalry.Turns.Should().Be(3);
+        UpdateAt(conflict, 6);
+        conflict.CommitAlternations.Should().Be(3);
 
         _b.Extend(Sample(2, 8, 11, 7));
-        At(rivalry, 7);
-        rivalry.Turns.Should().Be(0);
+        UpdateAt(conflict, 7);
+        conflict.CommitAlternations.Should().Be(0);
     }
 
-    private Rivalry New() => new(_a, _b, TimeSpan.Zero);
+    private LeaderConflict CreateConflict() => new(_a, _b, TimeSpan.Zero);
 
     private void Commit(ClaimSpan span, ulong index) => span.Extend(Sample(span.MemberId, span.Term, index, ++_now));
 
-    private static void At(Rivalry rivalry, double now) => rivalry.Observe(TimeSpan.FromSeconds(now));
+    private static void UpdateAt(LeaderConflict conflict, double now) => conflict.Update(TimeSpan.FromSeconds(now));
 
-    private static MemberSample Sample(ulong member, ulong term, ulong commit, double at) =>
+    private static StatusSample Sample(ulong member, ulong term, ulong commit, double at) =>
         new(
             $"m{member}:2379",
-            Told.Status(member, leader: member, term: term, commit: commit),
+            TestMembers.Status(member, leader: member, term: term, commit: commit),
             TimeSpan.FromSeconds(at),
             TimeSpan.FromSeconds(at + 0.01));
 }

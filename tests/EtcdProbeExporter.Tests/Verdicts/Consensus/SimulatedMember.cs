@@ -6,28 +6,28 @@ internal sealed class SimulatedMember(ulong id)
     public ulong Id { get; } = id;
 
     /// <summary>Whether the process is running.</summary>
-    public bool Up { get; set; } = true;
+    public bool IsUp { get; set; } = true;
 
     /// <summary>Whether the raft loop is blocked in fdatasync. The member still responds, but it cannot change roles or commit.</summary>
-    public bool Stalled { get; set; }
+    public bool IsStalled { get; set; }
 
     /// <summary>Whether the member is partitioned from its peers. The exporter can still reach it.</summary>
-    public bool CutOff { get; set; }
+    public bool IsPartitioned { get; set; }
 
-    public bool Leads { get; set; }
+    public bool IsLeader { get; set; }
 
     /// <summary>The leader that the member reports: its own ID if it is the leader, or 0 if it knows of none.</summary>
-    public ulong Follows { get; set; }
+    public ulong LeaderId { get; set; }
 
-    public ulong Commit { get; set; }
+    public ulong CommitIndex { get; set; }
 
-    public ulong Applied { get; set; }
+    public ulong AppliedIndex { get; set; }
 
     /// <summary>The number of entries applied per step. A member that applies slowly reports an old term for a long time.</summary>
     public int ApplyRate { get; set; } = 50;
 
     /// <summary>The number of steps since the member last heard from a leader or, as the leader, from a quorum.</summary>
-    public int Alone { get; set; }
+    public int IsolatedSteps { get; set; }
 
-    public bool TakesPart => Up && !Stalled && !CutOff;
+    public bool ParticipatesInQuorum => IsUp && !IsStalled && !IsPartitioned;
 }

@@ -6,7 +6,7 @@ using EtcdProbeExporter.Verdicts;
 namespace EtcdProbeExporter.Tests.Verdicts.Consensus;
 
 /// <summary>Builds member statuses, member lists and evaluated endpoints for tests.</summary>
-internal static class Told
+internal static class TestMembers
 {
     public const ulong ClusterId = 0xc1;
 
@@ -31,12 +31,12 @@ internal static class Told
         };
 
     /// <summary>Creates a list of members m1 to mN with client addresses m1:2379 and so on. The given IDs are learners.</summary>
-    public static IReadOnlyList<ClusterMember> List(int members, params ulong[] learners) =>
+    public static IReadOnlyList<ClusterMember> MemberList(int members, params ulong[] learners) =>
         [.. Enumerable.Range(1, members).Select(i =>
             new ClusterMember((ulong)i, $"m{i}", [$"http://m{i}:2379"], learners.Contains((ulong)i)))];
 
     /// <summary>Creates an endpoint that has only the given data and no probe results.</summary>
-    public static EndpointVerdict Endpoint(
+    public static EndpointHealth Endpoint(
         string endpoint,
         MemberStatus? status,
         double atSeconds = 0,
@@ -45,7 +45,7 @@ internal static class Told
         ulong? lastMember = null)
     {
         var address = EndpointAddress.Parse(endpoint, false).Address;
-        return new EndpointVerdict(
+        return new EndpointHealth(
             new EndpointSnapshot
             {
                 Address = address!,
@@ -53,7 +53,7 @@ internal static class Told
                 Operations = [],
                 Sample = status is null
                     ? null
-                    : new MemberSample(endpoint, status, TimeSpan.FromSeconds(atSeconds), TimeSpan.FromSeconds(atSeconds + 0.01)),
+                    : new StatusSample(endpoint, status, TimeSpan.FromSeconds(atSeconds), TimeSpan.FromSeconds(atSeconds + 0.01)),
                 Members = status is null ? null : members,
                 LastMemberId = status?.MemberId ?? lastMember,
             },
@@ -62,12 +62,12 @@ internal static class Told
 
     /// <summary>Returns a copy of the endpoint with the given values replaced.</summary>
     /// <param name="headers">The response headers of an endpoint that denies Status.</param>
-    public static EndpointVerdict But(
-        this EndpointVerdict endpoint,
+    public static EndpointHealth WithProbes(
+        this EndpointHealth endpoint,
         string? label = null,
         ulong? lastMember = null,
         IReadOnlyList<ClusterMember>? members = null,
-        ResponseFacts? headers = null)
+        ResponseMetadata? headers = null)
     {
         var probes = endpoint.Probes;
         return endpoint with
@@ -79,11 +79,12 @@ internal static class Told
                 Members = members ?? probes.Members,
                 Operations = headers is null
                     ? probes.Operations
-                    : [Ended(ProbeOperation.Status, FailureReason.PermissionDenied, null), Ended(ProbeOperation.Get, null, headers)],
+                    : [CreateOperation(ProbeOperation.Status, FailureReason.PermissionDenied, null),
+                        CreateOperation(ProbeOperation.Get, null, headers)],
             },
         };
 
-        static OperationSnapshot Ended(ProbeOperation operation, FailureReason? failure, ResponseFacts? answer) =>
-            new(operation, new ProbeResult { Operation = operation, Failure = failure, Answer = answer }, null, TimeSpan.Zero);
+        static OperationSnapshot CreateOperation(ProbeOperation operation, FailureReason? failure, ResponseMetadata? response) =>
+            new(operation, new ProbeResult { Operation = operation, Failure = failure, Response = response }, null, TimeSpan.Zero);
     }
 }

@@ -5,9 +5,9 @@ using EtcdProbeExporter.Verdicts.Consensus;
 namespace EtcdProbeExporter.Tests.Verdicts.Consensus;
 
 /// <summary>Tests how endpoints are matched to voting members, and which members count toward quorum.</summary>
-public sealed class VotersTests
+public sealed class VoterTests
 {
-    private static readonly ResponseFacts Facts = new(Told.ClusterId, 1, 10, 2);
+    private static readonly ResponseMetadata Metadata = new(TestMembers.ClusterId, 1, 10, 2);
 
     [Theory]
     [InlineData(EndpointState.Unresponsive, true, false)]
@@ -17,8 +17,9 @@ public sealed class VotersTests
     [InlineData(EndpointState.TlsError, false, true)]
     [InlineData(EndpointState.WriteStalled, false, true)]
     [InlineData(EndpointState.Healthy, false, true)]
-    internal void A_process_answers_unless_it_is_silent_or_nothing_is_known(EndpointState state, bool facts, bool answers) =>
-        Observed("m1:2379", state).But(headers: facts ? Facts : null).Answers.Should().Be(answers);
+    internal void Endpoint_is_responding_unless_it_is_unresponsive_unreachable_or_unknown_without_metadata(
+        EndpointState state, bool hasMetadata, bool isResponding) =>
+        CreateEndpoint("m1:2379", state).WithProbes(headers: hasMetadata ? Metadata : null).IsResponding.Should().Be(isResponding);
 
     [Theory]
     [InlineData(EndpointState.Healthy, true, true)]
@@ -29,22 +30,26 @@ public sealed class VotersTests
     [InlineData(EndpointState.Learner, true, true)]
     [InlineData(EndpointState.Foreign, false, false)]
     [InlineData(null, false, false)]
-    internal void Whose_vote_counts_while_somebody_leads_and_while_nobody_does(EndpointState? state, bool led, bool leaderless)
+    internal void Quorum_participation_depends_on_the_state_and_on_whether_there_is_a_leader(
+        EndpointState? state, bool withLeader, bool withoutLeader)
     {
-        var voter = new Voter(Told.List(1)[0], state is { } known ? Observed("m1:2379", known) : null, Answers: true);
+        var voter =
+            new Voter(TestMembers.MemberList(1)[0], state is { } known ? CreateEndpoint("m1:2379", known) : null, IsResponding: true);
 
-        (voter.TakesPart(isLed: true), voter.TakesPart(isLed: false)).Should().Be((led, leaderless));
+        (voter.ParticipatesInQuorum(hasLeader: true), voter.ParticipatesInQuorum(hasLeader: false)).Should()
+            .Be((withLeader, withoutLeader));
     }
 
     [Theory]
     [InlineData(EndpointState.NoLeader)]
     [InlineData(EndpointState.WriteStalled)]
     [InlineData(EndpointState.Unknown)]
-    internal void Who_does_not_answer_is_no_part_of_the_next_quorum(EndpointState state) =>
-        new Voter(Told.List(1)[0], Observed("m1:2379", state), Answers: false).TakesPart(isLed: false).Should().BeFalse();
+    internal void Voter_that_is_not_responding_does_not_count_toward_the_next_quorum(EndpointState state) =>
+        new Voter(TestMembers.MemberList(1)[0], CreateEndpoint("m1:2379", state), IsResponding: false)
+            .ParticipatesInQuorum(hasLeader: false).Should().BeFalse();
 
     [Fact]
-    public void Members_that_share_a_name_are_called_by_their_address_or_else_by_their_id()
+    public void Members_that_share_a_name_are_displayed_by_unique_address_or_by_id()
     {
         IReadOnlyList<ClusterMember> list =
         [
@@ -53,18 +58,20 @@ public sealed class VotersTests
             new(0xc, "m3", [], false), new(0xd, "", [], false),
         ];
 
-        list.Select(m => MemberNames.Of(m.Id, list)).Should().Equal("10.0.0.1:2379", "b", "m3", "d");
+        list.Select(m => MemberNames.Format(m.Id, list)).Should().Equal("10.0.0.1:2379", "b", "m3", "d");
     }
 
     [Fact]
-    public void A_voter_is_named_by_its_name_or_else_by_its_id_and_is_new_while_it_has_neither_name_nor_address()
+    public void Voter_is_displayed_by_name_or_id_and_is_known_if_it_is_probed_or_never_started()
     {
-        Voter Of(string name, params string[] urls) => new(new ClusterMember(0xab, name, urls, false), null, false);
+        Voter CreateVoter(string name, params string[] urls) => new(new ClusterMember(0xab, name, urls, false), null, false);
 
-        (Of("m1").DisplayName, Of("").DisplayName).Should().Be(("m1", "ab"));
-        (Of("").Member.NeverStarted, Of("m1").Member.NeverStarted, Of("", "http://m1:2379").Member.NeverStarted).Should()
+        (CreateVoter("m1").DisplayName, CreateVoter("").DisplayName).Should().Be(("m1", "ab"));
+        (CreateVoter("").Member.NeverStarted, CreateVoter("m1").Member.NeverStarted, CreateVoter("", "http://m1:2379").Member.NeverStarted)
+            .Should()
             .Be((true, false, false));
-        (Of("").IsKnown, Of("m1").IsKnown, (Of("m1") with { Endpoint = Observed("m1:2379", EndpointState.Unknown) }).IsKnown).Should()
+        (CreateVoter("").IsKnown, CreateVoter("m1")
+            .IsKnown, (CreateVoter("m1") with { Endpoint = CreateEndpoint("m1:2379", EndpointState.Unknown) }).IsKnown).Should()
             .Be((true, false, true));
     }
 
@@ -75,54 +82,55 @@ public sealed class VotersTests
     [InlineData(null, 2, "m1:2379", false, "the last member ID overrides the address")]
     [InlineData(null, null, "M1:2379", true, "host names are case-insensitive")]
     [InlineData(null, null, "m1:2380", false, "the port differs")]
-    internal void An_endpoint_leads_to_the_member_that_answers_or_answered_or_has_its_address(
-        int? now, int? last, string endpoint, bool leads, string because)
+    internal void Endpoint_is_matched_by_current_id_then_last_id_then_address(
+        int? now, int? last, string endpoint, bool pointsTo, string because)
     {
-        var observation = Observed(endpoint).But(
-            headers: now is { } id ? Facts with { MemberId = (ulong)id } : null, lastMember: (ulong?)last);
+        var health = CreateEndpoint(endpoint).WithProbes(
+            headers: now is { } id ? Metadata with { MemberId = (ulong)id } : null, lastMember: (ulong?)last);
 
-        observation.LeadsTo(new ClusterMember(1, "m1", ["nonsense", "http://m1:2379"], false)).Should().Be(leads, because);
+        health.PointsTo(new ClusterMember(1, "m1", ["nonsense", "http://m1:2379"], false)).Should().Be(pointsTo, because);
     }
 
     [Fact]
-    public void Of_several_endpoints_of_a_member_the_healthy_one_counts_or_else_one_that_answers()
+    public void Voter_prefers_a_healthy_endpoint_and_then_a_responding_one()
     {
-        var (dead, alive, well) = (
-            Observed("dead:2379", EndpointState.Unreachable).But(lastMember: 1),
-            Observed("alive:2379", EndpointState.WriteStalled).But(lastMember: 1),
-            Observed("healthy:2379", EndpointState.Healthy).But(lastMember: 1));
+        var (dead, alive, healthy) = (
+            CreateEndpoint("dead:2379", EndpointState.Unreachable).WithProbes(lastMember: 1),
+            CreateEndpoint("alive:2379", EndpointState.WriteStalled).WithProbes(lastMember: 1),
+            CreateEndpoint("healthy:2379", EndpointState.Healthy).WithProbes(lastMember: 1));
 
-        Endpoints(1, dead, alive, well).Should().Equal("healthy:2379");
-        Endpoints(1, dead, alive).Should().Equal("alive:2379");
-        Endpoints(1, dead).Should().Equal("dead:2379");
-        Voter.AllOf(Told.List(1), [dead, alive], Told.ClusterId)[0].Should()
-            .Match<Voter>(v => v.Endpoint!.State == EndpointState.WriteStalled && v.Answers);
-        Voter.AllOf(Told.List(1), [dead], Told.ClusterId)[0].Answers.Should().BeFalse();
+        MatchEndpoints(1, dead, alive, healthy).Should().Equal("healthy:2379");
+        MatchEndpoints(1, dead, alive).Should().Equal("alive:2379");
+        MatchEndpoints(1, dead).Should().Equal("dead:2379");
+        Voter.MatchToEndpoints(TestMembers.MemberList(1), [dead, alive], TestMembers.ClusterId)[0].Should()
+            .Match<Voter>(v => v.Endpoint!.State == EndpointState.WriteStalled && v.IsResponding);
+        Voter.MatchToEndpoints(TestMembers.MemberList(1), [dead], TestMembers.ClusterId)[0].IsResponding.Should().BeFalse();
     }
 
     [Fact]
-    public void Strangers_stand_for_the_voters_that_are_left_over_each_for_one()
+    public void Unidentified_endpoints_are_matched_to_remaining_voters()
     {
-        var (a, b) = (Observed("10.0.0.1:2379", EndpointState.Unreachable), Observed("10.0.0.2:2379", EndpointState.Unresponsive));
-        var second = Observed("m2:2379");
+        var (a, b) =
+            (CreateEndpoint("10.0.0.1:2379", EndpointState.Unreachable), CreateEndpoint("10.0.0.2:2379", EndpointState.Unresponsive));
+        var second = CreateEndpoint("m2:2379");
 
-        Endpoints(3, a, second).Should().Equal("10.0.0.1:2379", "m2:2379", null);
-        Endpoints(3, a, second, b).Should().Equal("10.0.0.1:2379", "m2:2379", "10.0.0.2:2379");
-        Endpoints(2, a.But(lastMember: 9), second).Should().Equal(null, "m2:2379");
-        Endpoints(2, a.But(headers: Facts with { MemberId = 9 }), second).Should().Equal(null, "m2:2379");
+        MatchEndpoints(3, a, second).Should().Equal("10.0.0.1:2379", "m2:2379", null);
+        MatchEndpoints(3, a, second, b).Should().Equal("10.0.0.1:2379", "m2:2379", "10.0.0.2:2379");
+        MatchEndpoints(2, a.WithProbes(lastMember: 9), second).Should().Equal(null, "m2:2379");
+        MatchEndpoints(2, a.WithProbes(headers: Metadata with { MemberId = 9 }), second).Should().Equal(null, "m2:2379");
     }
 
     [Fact]
-    public void Endpoints_of_another_cluster_lead_to_nobody_here()
+    public void Foreign_endpoint_is_not_matched_to_a_voter()
     {
-        var foreign = Observed("m1:2379").But(headers: Facts with { ClusterId = 0xbad });
+        var foreign = CreateEndpoint("m1:2379").WithProbes(headers: Metadata with { ClusterId = 0xbad });
 
-        Endpoints(1, foreign).Should().Equal([null]);
+        MatchEndpoints(1, foreign).Should().Equal([null]);
     }
 
-    private static IEnumerable<string?> Endpoints(int members, params EndpointVerdict[] observations) =>
-        Voter.AllOf(Told.List(members), observations, Told.ClusterId).Select(v => v.Endpoint?.Label);
+    private static IEnumerable<string?> MatchEndpoints(int members, params EndpointHealth[] endpoints) =>
+        Voter.MatchToEndpoints(TestMembers.MemberList(members), endpoints, TestMembers.ClusterId).Select(v => v.Endpoint?.Label);
 
-    private static EndpointVerdict Observed(string endpoint, EndpointState state = EndpointState.Healthy) =>
-        Told.Endpoint(endpoint, null, state: state);
+    private static EndpointHealth CreateEndpoint(string endpoint, EndpointState state = EndpointState.Healthy) =>
+        TestMembers.Endpoint(endpoint, null, state: state);
 }

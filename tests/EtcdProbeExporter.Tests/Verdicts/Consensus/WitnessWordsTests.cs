@@ -6,36 +6,36 @@ using EtcdProbeExporter.Verdicts.Consensus;
 namespace EtcdProbeExporter.Tests.Verdicts.Consensus;
 
 /// <summary>Tests the description of each consistency violation, and situations that must not be reported as one.</summary>
-public sealed class WitnessWordsTests
+public sealed class ConsistencyViolationReportingTests
 {
-    private readonly ConsistencyChecker _witness = new();
+    private readonly ConsistencyChecker _checker = new();
     private double _now;
 
-    public WitnessWordsTests() => Observe(1, 2);
+    public ConsistencyViolationReportingTests() => Observe(1, 2);
 
     [Fact]
-    public void A_stale_read_is_told_with_both_revisions_and_who_gave_it()
+    public void Stale_read_description_gives_the_member_and_both_revisions()
     {
         Acknowledge(20);
         Read(19, null);
 
-        Observe(1, 2).Single().What.Should()
+        Observe(1, 2).Single().Description.Should()
             .Be("a linearizable read through member ab returned revision 19, but revision 20 had been acknowledged before the read began");
     }
 
     [Fact]
-    public void A_lost_write_is_told_with_its_key()
+    public void Lost_write_description_gives_the_key()
     {
         Acknowledge(20);
         Read(30, 15);
 
-        Observe(1, 2).Single().What.Should()
+        Observe(1, 2).Single().Description.Should()
             .Be("member ab returned k with mod revision 15 at store revision 30, but a write to that key had been acknowledged at "
                 + "revision 20");
     }
 
     [Fact]
-    public void A_read_that_is_stale_is_not_a_lost_write_as_well()
+    public void Stale_read_is_not_also_reported_as_a_lost_write()
     {
         Acknowledge(20);
         Read(19, 15);
@@ -44,7 +44,7 @@ public sealed class WitnessWordsTests
     }
 
     [Fact]
-    public void A_key_is_bound_by_its_own_writes_only()
+    public void Key_is_checked_only_against_its_own_writes()
     {
         Acknowledge(20);
         Acknowledge(25, key: "other");
@@ -55,20 +55,20 @@ public sealed class WitnessWordsTests
     }
 
     [Fact]
-    public void Divergence_is_told_of_each_pair_with_the_entry_and_both_revisions()
+    public void Divergence_is_described_per_pair_with_the_applied_index_and_both_revisions()
     {
         for (var i = 0; i < 2; i++)
         {
             Observe((1, 100, 50), (2, 101, 50), (3, 100, 50)).Should().BeEmpty();
         }
 
-        Observe((1, 100, 50), (2, 101, 50), (3, 100, 50)).Select(v => v.What).Should().Equal(
+        Observe((1, 100, 50), (2, 101, 50), (3, 100, 50)).Select(v => v.Description).Should().Equal(
             "members 1 and 2 have both applied entry 50 but are at revisions 100 and 101",
             "members 2 and 3 have both applied entry 50 but are at revisions 101 and 100");
     }
 
     [Fact]
-    public void A_round_at_different_entries_does_not_undo_what_was_seen_of_a_pair()
+    public void Samples_at_different_applied_indexes_do_not_reset_the_divergence_count()
     {
         Observe((1, 100, 50), (2, 101, 50));
         Observe((1, 100, 50), (2, 101, 50));
@@ -78,7 +78,7 @@ public sealed class WitnessWordsTests
     }
 
     [Fact]
-    public void Equal_revisions_for_one_round_begin_the_count_anew()
+    public void Equal_revisions_reset_the_divergence_count()
     {
         Observe((1, 100, 50), (2, 101, 50));
         Observe((1, 100, 50), (2, 101, 50));
@@ -89,7 +89,7 @@ public sealed class WitnessWordsTests
     }
 
     [Fact]
-    public void Members_that_agree_all_the_time_have_not_diverged()
+    public void Members_with_equal_revisions_have_not_diverged()
     {
         for (var i = 0; i < 5; i++)
         {
@@ -98,7 +98,7 @@ public sealed class WitnessWordsTests
     }
 
     [Fact]
-    public void Answers_of_another_cluster_bind_nobody_and_accuse_nobody()
+    public void Responses_from_another_cluster_are_ignored()
     {
         Acknowledge(500, cluster: 0xbad);
         Read(20, 20);
@@ -111,84 +111,86 @@ public sealed class WitnessWordsTests
     }
 
     [Fact]
-    public void What_was_acknowledged_before_anything_is_known_of_the_cluster_is_of_the_cluster_that_answered()
+    public void First_acknowledgment_establishes_the_cluster_id()
     {
-        var fresh = new ConsistencyChecker();
-        fresh.Acknowledged(new ResponseFacts(Told.ClusterId, 1, 20, 2), "k", TimeSpan.FromSeconds(1));
-        fresh.LinearizableRead(new ResponseFacts(Told.ClusterId, 1, 19, 2), "k", 19, TimeSpan.FromSeconds(2), TimeSpan.FromSeconds(3));
+        var checker = new ConsistencyChecker();
+        checker.OnWriteAcknowledged(new ResponseMetadata(TestMembers.ClusterId, 1, 20, 2), "k", TimeSpan.FromSeconds(1));
+        checker.OnLinearizableRead(
+            new ResponseMetadata(TestMembers.ClusterId, 1, 19, 2), "k", 19, TimeSpan.FromSeconds(2), TimeSpan.FromSeconds(3));
 
-        fresh.Observe(View(5, (1, 20, 20))).Violations.Should().HaveCount(1);
+        checker.Evaluate(View(5, (1, 20, 20))).Violations.Should().HaveCount(1);
     }
 
     [Fact]
-    public void A_round_in_which_nobody_answers_settles_nothing()
+    public void Violation_stays_pending_while_no_member_responds()
     {
         Acknowledge(20);
         Read(19, null);
 
-        _witness.Observe(ClusterView.Of([Told.Endpoint("m1:2379", null)])).Should().Be(ConsistencyFindings.None);
+        _checker.Evaluate(ClusterView.Create([TestMembers.Endpoint("m1:2379", null)])).Should().Be(ConsistencyResult.None);
         Observe(1, 2).Should().HaveCount(1);
     }
 
-    private static readonly EndpointVerdict Withheld =
-        Told.Endpoint("m1:2379", null).But(headers: new ResponseFacts(Told.ClusterId, 1, 20, 2));
+    private static readonly EndpointHealth WithoutStatus =
+        TestMembers.Endpoint("m1:2379", null).WithProbes(headers: new ResponseMetadata(TestMembers.ClusterId, 1, 20, 2));
 
     [Fact]
-    public void Where_status_is_withheld_nobody_can_be_asked_and_the_next_round_tells()
+    public void Violation_is_reported_at_the_next_evaluation_if_status_was_never_available()
     {
-        var witness = new ConsistencyChecker();
-        witness.Acknowledged(new ResponseFacts(Told.ClusterId, 1, 20, 2), "k", TimeSpan.FromSeconds(1));
-        witness.LinearizableRead(new ResponseFacts(Told.ClusterId, 1, 19, 2), "k", 19, TimeSpan.FromSeconds(2), TimeSpan.FromSeconds(3));
+        var checker = new ConsistencyChecker();
+        checker.OnWriteAcknowledged(new ResponseMetadata(TestMembers.ClusterId, 1, 20, 2), "k", TimeSpan.FromSeconds(1));
+        checker.OnLinearizableRead(
+            new ResponseMetadata(TestMembers.ClusterId, 1, 19, 2), "k", 19, TimeSpan.FromSeconds(2), TimeSpan.FromSeconds(3));
 
-        witness.Observe(ClusterView.Of([Withheld])).Violations.Should().HaveCount(1);
+        checker.Evaluate(ClusterView.Create([WithoutStatus])).Violations.Should().HaveCount(1);
     }
 
     /// <summary>With a long interval, reads resume before the next Status sample, and only Status can reveal a restore.</summary>
     [Fact]
-    public void While_members_that_told_before_are_silent_nothing_is_said_and_a_restore_that_they_tell_of_then_clears_it()
+    public void Violation_pending_while_status_is_unavailable_is_cleared_by_a_restore()
     {
         Observe((1, 100, 50), (2, 100, 50));
         Acknowledge(100);
         Read(20, null);
 
-        _witness.Observe(ClusterView.Of([Withheld])).Violations.Should().BeEmpty();
+        _checker.Evaluate(ClusterView.Create([WithoutStatus])).Violations.Should().BeEmpty();
         Observe((1, 20, 5), (2, 20, 5)).Should().BeEmpty();
         Observe((1, 21, 6), (2, 21, 6)).Should().BeEmpty();
     }
 
     [Fact]
-    public void Silence_of_all_members_hides_a_broken_promise_for_ten_rounds_at_most()
+    public void Violation_is_reported_after_ten_evaluations_without_status()
     {
         Acknowledge(20);
         Read(19, null);
 
-        for (var round = 1; round < 10; round++)
+        for (var evaluation = 1; evaluation < 10; evaluation++)
         {
-            _witness.Observe(ClusterView.Of([Withheld])).Violations.Should().BeEmpty();
+            _checker.Evaluate(ClusterView.Create([WithoutStatus])).Violations.Should().BeEmpty();
         }
 
-        _witness.Observe(ClusterView.Of([Withheld])).Violations.Should().HaveCount(1);
+        _checker.Evaluate(ClusterView.Create([WithoutStatus])).Violations.Should().HaveCount(1);
     }
 
     [Theory]
     [InlineData(12.99, 0)]
     [InlineData(13, 1)]
-    public void One_member_that_was_asked_since_settles_it(double asked, int violations)
+    public void One_member_sampled_after_the_read_confirms_the_violation(double sampledAt, int violations)
     {
         Acknowledge(20);
         Read(19, null); // The response arrives at second 13.
 
-        var view = ClusterView.Of(
+        var view = ClusterView.Create(
             [
-                Told.Endpoint("m1:2379", Told.Status(1, leader: 1, commit: 21, revision: 20), asked),
-                Told.Endpoint("m2:2379", Told.Status(2, leader: 1, commit: 22, revision: 20), 11),
+                TestMembers.Endpoint("m1:2379", TestMembers.Status(1, leader: 1, commit: 21, revision: 20), sampledAt),
+                TestMembers.Endpoint("m2:2379", TestMembers.Status(2, leader: 1, commit: 22, revision: 20), 11),
             ]);
 
-        _witness.Observe(view).Violations.Should().HaveCount(violations);
+        _checker.Evaluate(view).Violations.Should().HaveCount(violations);
     }
 
     [Fact]
-    public void While_it_is_open_whether_the_cluster_was_restored_nothing_is_said()
+    public void Violations_are_held_back_while_a_restore_is_undecided()
     {
         Observe((1, 100, 50), (2, 100, 50));
         Acknowledge(100);
@@ -200,7 +202,7 @@ public sealed class WitnessWordsTests
     }
 
     [Fact]
-    public void After_a_restore_what_was_seen_before_counts_no_more()
+    public void Restore_discards_earlier_writes_and_divergence_counts()
     {
         Observe((1, 100, 50), (2, 101, 50));
         Observe((1, 100, 50), (2, 101, 50));
@@ -215,37 +217,38 @@ public sealed class WitnessWordsTests
     }
 
     [Fact]
-    public void Different_hashes_are_told_with_their_endpoints_of_the_members_that_can_be_compared()
+    public void Hash_mismatch_description_lists_only_comparable_endpoints()
     {
-        DataComparison.Mismatch(7, [new("a:1", 1, 0xab, 3), new("b:1", 2, 0xcd, 3), new("c:1", 3, 9, 6)])!.What
+        HashComparisonResult.FindMismatch(7, [new("a:1", 1, 0xab, 3), new("b:1", 2, 0xcd, 3), new("c:1", 3, 9, 6)])!.Description
             .Should().Be("data hashes differ at revision 7: a:1 000000ab, b:1 000000cd");
     }
 
     [Fact]
-    public void Two_kinds_break_linearizability_and_the_others_do_not()
+    public void Only_stale_reads_and_lost_writes_break_linearizability()
     {
-        EnumLabels.All<ViolationKind>().Where(k => new Violation(k, "").BreaksLinearizability).Should()
+        EnumLabels.All<ViolationKind>().Where(k => new ConsistencyViolation(k, "").BreaksLinearizability).Should()
             .Equal(ViolationKind.StaleLinearizableRead, ViolationKind.LostWrite);
     }
 
     [Fact]
-    public void The_labels_of_the_split_brain_verdict_are_the_published_set()
+    public void Split_brain_state_labels_match_the_published_values()
     {
         EnumLabels.All<SplitBrainState>().Select(s => s.Label()).Should().Equal("none", "stale_leader", "suspected", "confirmed");
     }
 
-    private void Acknowledge(long revision, string key = "k", ulong cluster = Told.ClusterId) =>
-        _witness.Acknowledged(new ResponseFacts(cluster, 1, revision, 2), key, TimeSpan.FromSeconds(_now + 1));
+    private void Acknowledge(long revision, string key = "k", ulong cluster = TestMembers.ClusterId) =>
+        _checker.OnWriteAcknowledged(new ResponseMetadata(cluster, 1, revision, 2), key, TimeSpan.FromSeconds(_now + 1));
 
-    private void Read(long revision, long? modRevision, string key = "k", ulong cluster = Told.ClusterId) => _witness.LinearizableRead(
-        new ResponseFacts(cluster, 0xab, revision, 2), key, modRevision, TimeSpan.FromSeconds(_now + 2), TimeSpan.FromSeconds(_now + 3));
+    private void Read(long revision, long? modRevision, string key = "k", ulong cluster = TestMembers.ClusterId) =>
+        _checker.OnLinearizableRead(
+        new ResponseMetadata(cluster, 0xab, revision, 2), key, modRevision, TimeSpan.FromSeconds(_now + 2), TimeSpan.FromSeconds(_now + 3));
 
-    private IReadOnlyList<Violation> Observe(params ulong[] members) => Observe([.. members.Select(m => (m, 20L, 20 + m))]);
+    private IReadOnlyList<ConsistencyViolation> Observe(params ulong[] members) => Observe([.. members.Select(m => (m, 20L, 20 + m))]);
 
-    private IReadOnlyList<Violation> Observe(params (ulong Member, long Revision, ulong Applied)[] samples) =>
-        _witness.Observe(View(_now += 10, samples)).Violations;
+    private IReadOnlyList<ConsistencyViolation> Observe(params (ulong Member, long Revision, ulong Applied)[] samples) =>
+        _checker.Evaluate(View(_now += 10, samples)).Violations;
 
     private static ClusterView View(double now, params (ulong Member, long Revision, ulong Applied)[] samples) =>
-        ClusterView.Of([.. samples.Select(s =>
-        Told.Endpoint($"m{s.Member}:2379", Told.Status(s.Member, leader: 1, commit: s.Applied, revision: s.Revision), now))]);
+        ClusterView.Create([.. samples.Select(s =>
+        TestMembers.Endpoint($"m{s.Member}:2379", TestMembers.Status(s.Member, leader: 1, commit: s.Applied, revision: s.Revision), now))]);
 }

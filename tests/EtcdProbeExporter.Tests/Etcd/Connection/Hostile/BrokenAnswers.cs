@@ -4,128 +4,131 @@ using static EtcdProbeExporter.Tests.Etcd.Connection.Hostile.RawFrames;
 namespace EtcdProbeExporter.Tests.Etcd.Connection.Hostile;
 
 /// <summary>Servers that send invalid, partial or no responses, or that use a different protocol.</summary>
-internal static class BrokenAnswers
+internal static class BrokenServers
 {
-    public static IEnumerable<HostilePeer> All => [.. Leaving, .. Strangers, .. Silent, .. Wrong];
+    public static IEnumerable<HostileServer> All => [.. Disconnecting, .. OtherProtocols, .. Unresponsive, .. InvalidResponses];
 
-    private static IEnumerable<HostilePeer> Leaving =>
+    private static IEnumerable<HostileServer> Disconnecting =>
     [
-        new("resets at once", ["unavailable"], peer => peer.Reset()),
+        new("resets at once", ["unavailable"], server => server.Reset()),
         new("closes at once", ["unavailable"], _ => { }),
-        new("closes after the preface", ["unavailable"], peer => peer.ReadPreface()),
-        new("closes after its SETTINGS", ["unavailable"], peer => peer.Send(EmptySettings)),
-        new("resets after its SETTINGS", ["unavailable"], peer =>
+        new("closes after the preface", ["unavailable"], server => server.ReadPreface()),
+        new("closes after its SETTINGS", ["unavailable"], server => server.Send(EmptySettings)),
+        new("resets after its SETTINGS", ["unavailable"], server =>
         {
-            peer.Open();
-            peer.Reset();
+            server.AcceptFirstRequest();
+            server.Reset();
         }),
-        new("closes inside its first frame", ["unavailable"], peer => peer.Send([0, 0, 6, 4])),
-        new("sends GOAWAY with its SETTINGS", ["unavailable"], peer => peer.Send(EmptySettings, Leave(0, 0))),
-        new("sends GOAWAY with its SETTINGS and stays open", ["unavailable"], peer =>
+        new("closes inside its first frame", ["unavailable"], server => server.Send([0, 0, 6, 4])),
+        new("sends GOAWAY with its SETTINGS", ["unavailable"], server => server.Send(EmptySettings, GoAwayFrame(0, 0))),
+        new("sends GOAWAY with its SETTINGS and stays open", ["unavailable"], server =>
         {
-            peer.Send(EmptySettings, Leave(0, 0));
-            peer.Hang();
+            server.Send(EmptySettings, GoAwayFrame(0, 0));
+            server.Hang();
         }),
-        new("responds to every request with GOAWAY", ["unavailable"], peer => peer.Serve(_ => peer.Send(Leave(0, 0)))),
-        new("responds with GOAWAY and an error", ["protocol"], peer => peer.Serve(_ => peer.Send(Leave(0, 2)))),
-        new("closes inside its headers", ["unavailable"], peer => peer.Send([.. Frame(Headers, EndHeaders, peer.Open(), OkHeaders)[..15]])),
-        new("closes inside its data", ["unavailable"], peer =>
+        new("responds to every request with GOAWAY", ["unavailable"], server => server.Serve(_ => server.Send(GoAwayFrame(0, 0)))),
+        new("responds with GOAWAY and an error", ["protocol"], server => server.Serve(_ => server.Send(GoAwayFrame(0, 2)))),
+        new("closes inside its headers", ["unavailable"], server =>
+            server.Send([.. Frame(Headers, EndHeaders, server.AcceptFirstRequest(), OkHeaders)[..15]])),
+        new("closes inside its data", ["unavailable"], server =>
         {
-            var stream = peer.Open();
-            peer.Send(Frame(Headers, EndHeaders, stream, OkHeaders), Frame(Data, 0, stream, Message([1], length: 100)));
+            var stream = server.AcceptFirstRequest();
+            server.Send(Frame(Headers, EndHeaders, stream, OkHeaders), Frame(Data, 0, stream, Message([1], length: 100)));
         }),
-        new("closes before its trailers", ["unavailable"], peer =>
+        new("closes before its trailers", ["unavailable"], server =>
         {
-            var stream = peer.Open();
-            peer.Send(Frame(Headers, EndHeaders, stream, OkHeaders), Frame(Data, 0, stream, Message([])));
+            var stream = server.AcceptFirstRequest();
+            server.Send(Frame(Headers, EndHeaders, stream, OkHeaders), Frame(Data, 0, stream, Message([])));
         }),
-        new("refuses every stream", ["unavailable"], peer => peer.Serve(stream => peer.Send(Reset(stream, 7)))),
-        new("resets every stream", ["protocol"], peer => peer.Serve(stream => peer.Send(Reset(stream, 2)))),
+        new("refuses every stream", ["unavailable"], server => server.Serve(stream => server.Send(ResetFrame(stream, 7)))),
+        new("resets every stream", ["protocol"], server => server.Serve(stream => server.Send(ResetFrame(stream, 2)))),
     ];
 
-    private static IEnumerable<HostilePeer> Strangers =>
+    private static IEnumerable<HostileServer> OtherProtocols =>
     [
-        Banner("an SSH server", "SSH-2.0-OpenSSH_9.6\r\n"),
-        Banner("a mail server", "220 mail.example ESMTP\r\n"),
-        Banner("an HTTP/1.1 server", "HTTP/1.1 400 Bad Request\r\nContent-Length: 0\r\n\r\n"),
-        new("an SSH server that stays open", ["protocol"], peer =>
+        SendsBanner("an SSH server", "SSH-2.0-OpenSSH_9.6\r\n"),
+        SendsBanner("a mail server", "220 mail.example ESMTP\r\n"),
+        SendsBanner("an HTTP/1.1 server", "HTTP/1.1 400 Bad Request\r\nContent-Length: 0\r\n\r\n"),
+        new("an SSH server that stays open", ["protocol"], server =>
         {
-            peer.Send(Encoding.ASCII.GetBytes("SSH-2.0-OpenSSH_9.6\r\n"));
-            peer.Hang();
+            server.Send(Encoding.ASCII.GetBytes("SSH-2.0-OpenSSH_9.6\r\n"));
+            server.Hang();
         }),
-        new("a flood of text", ["protocol"], peer => peer.Storm(Encoding.ASCII.GetBytes("hello, world\r\n"))),
-        new("a TLS port that sends an alert", ["tls"], peer => peer.Send([0x15, 3, 1, 0, 2, 2, 70])),
-        new("TLS junk", ["tls"], peer => peer.Send([0x16, 3, 3, 0x40, 0, 1, 2, 3, 4, 5]), "https"),
-        new("a TLS junk flood", ["tls"], peer => peer.Storm([0x17, 3, 3, 0, 1, 0]), "https"),
-        new("an SSH server instead of TLS", ["tls"], peer => peer.Send(Encoding.ASCII.GetBytes("SSH-2.0-OpenSSH_9.6\r\n")), "https"),
+        new("a flood of text", ["protocol"], server => server.Flood(Encoding.ASCII.GetBytes("hello, world\r\n"))),
+        new("a TLS port that sends an alert", ["tls"], server => server.Send([0x15, 3, 1, 0, 2, 2, 70])),
+        new("TLS junk", ["tls"], server => server.Send([0x16, 3, 3, 0x40, 0, 1, 2, 3, 4, 5]), "https"),
+        new("a TLS junk flood", ["tls"], server => server.Flood([0x17, 3, 3, 0, 1, 0]), "https"),
+        new("an SSH server instead of TLS", ["tls"], server => server.Send(Encoding.ASCII.GetBytes("SSH-2.0-OpenSSH_9.6\r\n")), "https"),
         new("closes instead of TLS", ["unavailable"], _ => { }, "https"),
     ];
 
-    private static IEnumerable<HostilePeer> Silent =>
+    private static IEnumerable<HostileServer> Unresponsive =>
     [
-        new("sends nothing", ["timeout"], peer => peer.Hang()),
-        new("reads but sends nothing", ["timeout"], peer => peer.Serve(_ => { })),
-        new("drips its SETTINGS", ["timeout"], peer => peer.Drip(Setting(3, 100))),
-        new("drips its headers", ["timeout", "unavailable"], peer => peer.Drip(Frame(Headers, EndHeaders, peer.Open(), OkHeaders))),
-        new("drips its data", ["timeout", "unavailable"], peer =>
+        new("sends nothing", ["timeout"], server => server.Hang()),
+        new("reads but sends nothing", ["timeout"], server => server.Serve(_ => { })),
+        new("drips its SETTINGS", ["timeout"], server => server.SendSlowly(SettingsFrame(3, 100))),
+        new("drips its headers", ["timeout", "unavailable"], server =>
+            server.SendSlowly(Frame(Headers, EndHeaders, server.AcceptFirstRequest(), OkHeaders))),
+        new("drips its data", ["timeout", "unavailable"], server =>
         {
-            var stream = peer.Open();
-            peer.Send(Frame(Headers, EndHeaders, stream, OkHeaders));
-            peer.Drip(Frame(Data, 0, stream, Message(new byte[50])));
+            var stream = server.AcceptFirstRequest();
+            server.Send(Frame(Headers, EndHeaders, stream, OkHeaders));
+            server.SendSlowly(Frame(Data, 0, stream, Message(new byte[50])));
         }),
-        new("opens no window", ["timeout"], peer =>
+        new("opens no window", ["timeout"], server =>
         {
-            peer.Send(Setting(4, 0));
-            peer.Serve(_ => { });
+            server.Send(SettingsFrame(4, 0));
+            server.Serve(_ => { });
         }),
         // A race in SocketsHttpHandler decides whether it waits for a stream or abandons the connection and dials again.
-        new("allows no streams", ["timeout", "protocol"], peer =>
+        new("allows no streams", ["timeout", "protocol"], server =>
         {
-            peer.Send(Setting(3, 0));
-            peer.Hang();
+            server.Send(SettingsFrame(3, 0));
+            server.Hang();
         }),
     ];
 
-    private static IEnumerable<HostilePeer> Wrong =>
+    private static IEnumerable<HostileServer> InvalidResponses =>
     [
-        Answers("a frame that is too long", _ => [Frame(0xBA, length: 0xFFFFFF)]),
-        Answers("an unopened stream", _ => [Frame(Headers, EndHeaders, 9999, OkHeaders)]),
-        Answers("a server-initiated stream", _ => [Frame(Headers, EndHeaders, 2, OkHeaders)], "timeout"), // The handler ignores it.
-        Answers("headers on stream 0", _ => [Frame(Headers, EndHeaders, 0, OkHeaders)]),
-        Answers("invalid HPACK", stream => [Frame(Headers, EndHeaders, stream, [0xFF, 0xFF, 0xFF, 0xFF, 0xFF])]),
-        Answers("headers over the limit", stream =>
+        RespondsWith("a frame that is too long", _ => [Frame(0xBA, length: 0xFFFFFF)]),
+        RespondsWith("an unopened stream", _ => [Frame(Headers, EndHeaders, 9999, OkHeaders)]),
+        RespondsWith("a server-initiated stream", _ => [Frame(Headers, EndHeaders, 2, OkHeaders)], "timeout"), // The handler ignores it.
+        RespondsWith("headers on stream 0", _ => [Frame(Headers, EndHeaders, 0, OkHeaders)]),
+        RespondsWith("invalid HPACK", stream => [Frame(Headers, EndHeaders, stream, [0xFF, 0xFF, 0xFF, 0xFF, 0xFF])]),
+        RespondsWith("headers over the limit", stream =>
             [Frame(Headers, 0, stream, OkHeaders), .. Enumerable.Range(0, 8).Select(i =>
-                Frame(Continuation, (byte)(i == 7 ? EndHeaders : 0), stream, Literals(("x", new string('y', 16_000)))))]),
-        Answers("malformed SETTINGS", _ => [Frame(RawFrames.Settings, payload: [1, 2, 3])]),
-        Answers("SETTINGS with an oversized window", _ => [Setting(4, uint.MaxValue)]),
-        Answers("no status", stream => Unary(stream, [])),
-        Answers("a non-numeric status", stream => Unary(stream, Message([]), ("grpc-status", "abc")), "other"),
-        Answers("an unknown status", stream => Unary(stream, Message([]), ("grpc-status", "4711")), "other"),
-        Answers(
+                Frame(Continuation, (byte)(i == 7 ? EndHeaders : 0), stream, EncodeHeaders(("x", new string('y', 16_000)))))]),
+        RespondsWith("malformed SETTINGS", _ => [Frame(RawFrames.Settings, payload: [1, 2, 3])]),
+        RespondsWith("SETTINGS with an oversized window", _ => [SettingsFrame(4, uint.MaxValue)]),
+        RespondsWith("no status", stream => UnaryResponse(stream, [])),
+        RespondsWith("a non-numeric status", stream => UnaryResponse(stream, Message([]), ("grpc-status", "abc")), "other"),
+        RespondsWith("an unknown status", stream => UnaryResponse(stream, Message([]), ("grpc-status", "4711")), "other"),
+        RespondsWith(
             "a very long status message",
-            stream => Unary(stream, [], ("grpc-status", "14"), ("grpc-message", new string('x', 15_000))),
+            stream => UnaryResponse(stream, [], ("grpc-status", "14"), ("grpc-message", new string('x', 15_000))),
             "unavailable"),
-        Answers("status OK alone", stream => [Frame(Headers, EndHeaders | EndStream, stream, [.. OkHeaders, .. OkTrailers])]),
-        Answers("a message of 4 GB", stream => Unary(stream, Message([1], length: uint.MaxValue), ("grpc-status", "0"))),
-        Answers("a message that does not parse", stream => Unary(stream, Message([0xFF, 0xFF, 0xFF]), ("grpc-status", "0"))),
-        Answers("a compressed message", stream => Unary(stream, Message([1], flag: 1), ("grpc-status", "0"))),
-        Answers("two messages", stream => Unary(stream, [.. Message([]), .. Message([])], ("grpc-status", "0"))),
-        Answers("HTTP 503", stream => [Frame(Headers, EndHeaders | EndStream, stream, Literals((":status", "503")))], "unavailable"),
-        Answers(
+        RespondsWith("status OK alone", stream => [Frame(Headers, EndHeaders | EndStream, stream, [.. OkHeaders, .. OkTrailers])]),
+        RespondsWith("a message of 4 GB", stream => UnaryResponse(stream, Message([1], length: uint.MaxValue), ("grpc-status", "0"))),
+        RespondsWith("a message that does not parse", stream => UnaryResponse(stream, Message([0xFF, 0xFF, 0xFF]), ("grpc-status", "0"))),
+        RespondsWith("a compressed message", stream => UnaryResponse(stream, Message([1], flag: 1), ("grpc-status", "0"))),
+        RespondsWith("two messages", stream => UnaryResponse(stream, [.. Message([]), .. Message([])], ("grpc-status", "0"))),
+        RespondsWith(
+            "HTTP 503", stream => [Frame(Headers, EndHeaders | EndStream, stream, EncodeHeaders((":status", "503")))], "unavailable"),
+        RespondsWith(
             "a web page",
-            stream => [Frame(Headers, EndHeaders | EndStream, stream, Literals((":status", "200"), ("content-type", "text/html")))]),
+            stream => [Frame(Headers, EndHeaders | EndStream, stream, EncodeHeaders((":status", "200"), ("content-type", "text/html")))]),
     ];
 
-    private static HostilePeer Banner(string name, string banner) =>
-        new(name, ["protocol"], peer => peer.Send(Encoding.ASCII.GetBytes(banner)));
+    private static HostileServer SendsBanner(string name, string banner) =>
+        new(name, ["protocol"], server => server.Send(Encoding.ASCII.GetBytes(banner)));
 
-    private static HostilePeer Answers(string what, Func<int, byte[][]> answer, string reason = "protocol") =>
-        new($"responds with {what}", [reason], peer => peer.Serve(stream => peer.Send(answer(stream))));
+    private static HostileServer RespondsWith(string description, Func<int, byte[][]> createFrames, string reason = "protocol") =>
+        new($"responds with {description}", [reason], server => server.Serve(stream => server.Send(createFrames(stream))));
 
-    private static byte[][] Unary(int stream, byte[] body, params (string Name, string Value)[] trailers) =>
+    private static byte[][] UnaryResponse(int stream, byte[] body, params (string Name, string Value)[] trailers) =>
     [
         Frame(Headers, EndHeaders, stream, OkHeaders),
         Frame(Data, 0, stream, body),
-        Frame(Headers, EndHeaders | EndStream, stream, trailers.Length > 0 ? Literals(trailers) : Literals(("x", "y"))),
+        Frame(Headers, EndHeaders | EndStream, stream, trailers.Length > 0 ? EncodeHeaders(trailers) : EncodeHeaders(("x", "y"))),
     ];
 }

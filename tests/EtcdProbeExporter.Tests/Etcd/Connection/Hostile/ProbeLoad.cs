@@ -5,38 +5,38 @@ using EtcdProbeExporter.Etcd.Connection;
 namespace EtcdProbeExporter.Tests.Etcd.Connection.Hostile;
 
 /// <summary>Runs calls and a watch on one connection, like the probes of one endpoint but at a shorter interval.</summary>
-internal sealed class ProbeLoad(Uri address, TlsCredentials? tls, TimeSpan interval, TimeSpan timeout) : IDisposable
+internal sealed class ProbeTrafficGenerator(Uri address, TlsCredentials? tls, TimeSpan interval, TimeSpan timeout) : IDisposable
 {
     private const int Operations = 3;
 
     private readonly GrpcConnection _connection = new(address, tls, timeout * 0.8, _ => { }, TimeProvider.System);
 
-    public ConcurrentQueue<(GrpcFailure? Failure, TimeSpan Took)> Results { get; } = [];
+    public ConcurrentQueue<(GrpcFailure? Failure, TimeSpan Duration)> Results { get; } = [];
 
     /// <summary>Runs until stopped and propagates any exception from a call.</summary>
     public Task RunAsync(CancellationToken stop) =>
-        Task.WhenAll([WatchAsync(stop), .. Enumerable.Range(0, Operations).Select(_ => CallAsync(stop))]);
+        Task.WhenAll([RunWatchesAsync(stop), .. Enumerable.Range(0, Operations).Select(_ => RunCallsAsync(stop))]);
 
     public void Dispose() => _connection.Dispose();
 
-    private async Task CallAsync(CancellationToken stop)
+    private async Task RunCallsAsync(CancellationToken stop)
     {
         using var timer = new PeriodicTimer(interval);
         while (!stop.IsCancellationRequested)
         {
-            var started = Stopwatch.GetTimestamp();
+            var startedAt = Stopwatch.GetTimestamp();
             var result = await _connection.StatusAsync(timeout, cancellationToken: CancellationToken.None);
-            Results.Enqueue((result.Failure, Stopwatch.GetElapsedTime(started)));
+            Results.Enqueue((result.Failure, Stopwatch.GetElapsedTime(startedAt)));
             await timer.WaitForNextTickAsync(CancellationToken.None);
         }
     }
 
-    private async Task WatchAsync(CancellationToken stop)
+    private async Task RunWatchesAsync(CancellationToken stop)
     {
         using var timer = new PeriodicTimer(interval);
         while (!stop.IsCancellationRequested)
         {
-            var started = Stopwatch.GetTimestamp();
+            var startedAt = Stopwatch.GetTimestamp();
             var opened = await _connection.WatchAsync(timeout);
             if (opened.IsOk)
             {
@@ -54,7 +54,7 @@ internal sealed class ProbeLoad(Uri address, TlsCredentials? tls, TimeSpan inter
             }
             else
             {
-                Results.Enqueue((opened.Failure, Stopwatch.GetElapsedTime(started)));
+                Results.Enqueue((opened.Failure, Stopwatch.GetElapsedTime(startedAt)));
             }
 
             await timer.WaitForNextTickAsync(CancellationToken.None);

@@ -25,9 +25,9 @@ internal sealed class RawConnection(Socket socket, CancellationToken stop)
     }
 
     /// <summary>Sends the same data repeatedly, as fast as the client reads it.</summary>
-    public void Storm(byte[] unit)
+    public void Flood(byte[] data)
     {
-        var block = Enumerable.Repeat(unit, Math.Max(1, 32_768 / unit.Length)).SelectMany(b => b).ToArray();
+        var block = Enumerable.Repeat(data, Math.Max(1, 32_768 / data.Length)).SelectMany(b => b).ToArray();
         while (true)
         {
             Send(block);
@@ -35,7 +35,7 @@ internal sealed class RawConnection(Socket socket, CancellationToken stop)
     }
 
     /// <summary>Sends one byte every 100 ms.</summary>
-    public void Drip(byte[] bytes)
+    public void SendSlowly(byte[] bytes)
     {
         foreach (var b in bytes)
         {
@@ -57,7 +57,7 @@ internal sealed class RawConnection(Socket socket, CancellationToken stop)
     public void ReadPreface() => ReadExactly(PrefaceLength);
 
     /// <summary>Reads frames until a request starts, and returns its stream ID.</summary>
-    public int AwaitRequest()
+    public int WaitForRequest()
     {
         while (true)
         {
@@ -77,19 +77,19 @@ internal sealed class RawConnection(Socket socket, CancellationToken stop)
     }
 
     /// <summary>Performs the server's HTTP/2 handshake, waits for the first request and returns its stream ID.</summary>
-    public int Open()
+    public int AcceptFirstRequest()
     {
         ReadPreface();
         Send(RawFrames.EmptySettings, RawFrames.Frame(RawFrames.Settings, RawFrames.Ack));
-        return AwaitRequest();
+        return WaitForRequest();
     }
 
     /// <summary>Performs the HTTP/2 handshake and calls the handler for every request.</summary>
-    public void Serve(Action<int> answer)
+    public void Serve(Action<int> respond)
     {
-        for (var stream = Open(); ; stream = AwaitRequest())
+        for (var stream = AcceptFirstRequest(); ; stream = WaitForRequest())
         {
-            answer(stream);
+            respond(stream);
         }
     }
 
@@ -98,8 +98,8 @@ internal sealed class RawConnection(Socket socket, CancellationToken stop)
         var bytes = new byte[count];
         for (var read = 0; read < count;)
         {
-            var got = socket.Receive(bytes, read, count - read, SocketFlags.None);
-            read += got > 0 ? got : throw new EndOfStreamException();
+            var received = socket.Receive(bytes, read, count - read, SocketFlags.None);
+            read += received > 0 ? received : throw new EndOfStreamException();
         }
 
         return bytes;

@@ -14,9 +14,9 @@ internal static class RawFrames
 
     public static readonly byte[] EmptySettings = Frame(Settings);
 
-    public static readonly byte[] OkHeaders = Literals((":status", "200"), ("content-type", "application/grpc"));
+    public static readonly byte[] OkHeaders = EncodeHeaders((":status", "200"), ("content-type", "application/grpc"));
 
-    public static readonly byte[] OkTrailers = Literals(("grpc-status", "0"));
+    public static readonly byte[] OkTrailers = EncodeHeaders(("grpc-status", "0"));
 
     public static byte[] Frame(byte type, byte flags = 0, int stream = 0, byte[]? payload = null, int? length = null)
     {
@@ -30,7 +30,7 @@ internal static class RawFrames
         return frame;
     }
 
-    public static byte[] Number(params uint[] values)
+    public static byte[] EncodeUInt32(params uint[] values)
     {
         var bytes = new byte[values.Length * 4];
         for (var i = 0; i < values.Length; i++)
@@ -41,21 +41,22 @@ internal static class RawFrames
         return bytes;
     }
 
-    public static byte[] Setting(ushort id, uint value) => Frame(Settings, payload: [(byte)(id >> 8), (byte)id, .. Number(value)]);
+    public static byte[] SettingsFrame(ushort id, uint value) =>
+        Frame(Settings, payload: [(byte)(id >> 8), (byte)id, .. EncodeUInt32(value)]);
 
-    public static byte[] Reset(int stream, uint code) => Frame(RstStream, 0, stream, Number(code));
+    public static byte[] ResetFrame(int stream, uint code) => Frame(RstStream, 0, stream, EncodeUInt32(code));
 
-    public static byte[] Leave(uint lastStream, uint code) => Frame(GoAway, payload: Number(lastStream, code));
+    public static byte[] GoAwayFrame(uint lastStream, uint code) => Frame(GoAway, payload: EncodeUInt32(lastStream, code));
 
     /// <summary>Encodes header fields as literals with new names and without indexing (RFC 7541 section 6.2.2).</summary>
-    public static byte[] Literals(params (string Name, string Value)[] fields)
+    public static byte[] EncodeHeaders(params (string Name, string Value)[] fields)
     {
         var block = new List<byte>();
         foreach (var (name, value) in fields)
         {
             block.Add(0);
-            Text(block, name);
-            Text(block, value);
+            AppendString(block, name);
+            AppendString(block, value);
         }
 
         return [.. block];
@@ -67,16 +68,16 @@ internal static class RawFrames
     public static byte[] HpackBomb()
     {
         var block = new List<byte>(OkHeaders) { 0x40 };
-        Text(block, "x-bomb");
-        Text(block, new string('b', 3900));
+        AppendString(block, "x-bomb");
+        AppendString(block, new string('b', 3900));
         block.AddRange(Enumerable.Repeat((byte)0xBE, 12_000));
         return [.. block];
     }
 
     public static byte[] Message(byte[] body, byte flag = 0, uint? length = null) =>
-        [flag, .. Number(length ?? (uint)body.Length), .. body];
+        [flag, .. EncodeUInt32(length ?? (uint)body.Length), .. body];
 
-    private static void Text(List<byte> block, string text)
+    private static void AppendString(List<byte> block, string text)
     {
         if (text.Length < 127)
         {

@@ -9,7 +9,7 @@ namespace EtcdProbeExporter.Tests.Etcd.Connection.Hostile;
 /// A TCP server that runs a script for each connection. It uses dedicated threads, so that it does not compete with the code under test for
 /// the thread pool, and it records their CPU time.
 /// </summary>
-internal sealed class RawPeer : IDisposable
+internal sealed class RawServer : IDisposable
 {
     private const int ThreadCpuTime = 3; // CLOCK_THREAD_CPUTIME_ID
 
@@ -18,27 +18,27 @@ internal sealed class RawPeer : IDisposable
     private readonly ConcurrentBag<Socket> _sockets = [];
     private readonly ConcurrentBag<Thread> _threads = [];
     private readonly Action<RawConnection> _script;
-    private readonly Thread _accepting;
+    private readonly Thread _acceptThread;
     private int _accepted;
     private Exception? _failure;
     private long _cpuNanoseconds;
 
-    public RawPeer(Action<RawConnection> script, string scheme = "http")
+    public RawServer(Action<RawConnection> script, string scheme = "http")
     {
         _script = script;
         _listener.Bind(new IPEndPoint(IPAddress.Loopback, 0));
         _listener.Listen(128);
         Address = new Uri($"{scheme}://127.0.0.1:{((IPEndPoint)_listener.LocalEndPoint!).Port}");
-        _accepting = Start(Accept);
+        _acceptThread = StartThread(Accept);
     }
 
     public Uri Address { get; }
 
     /// <summary>The number of connections accepted.</summary>
-    public int Accepted => Volatile.Read(ref _accepted);
+    public int AcceptedCount => Volatile.Read(ref _accepted);
 
     /// <summary>The CPU time of the server's threads. The value is final after disposal.</summary>
-    public TimeSpan Cpu => TimeSpan.FromMicroseconds(Volatile.Read(ref _cpuNanoseconds) / 1000.0);
+    public TimeSpan CpuTime => TimeSpan.FromMicroseconds(Volatile.Read(ref _cpuNanoseconds) / 1000.0);
 
     /// <summary>Closes all connections and throws if a script failed unexpectedly.</summary>
     public void Dispose()
@@ -50,7 +50,7 @@ internal sealed class RawPeer : IDisposable
 
         _stop.Cancel();
         _listener.Dispose();
-        _accepting.Join(); // No connections or threads are added after this point.
+        _acceptThread.Join(); // No connections or threads are added after this point.
         foreach (var socket in _sockets)
         {
             socket.Dispose();
@@ -75,7 +75,7 @@ internal sealed class RawPeer : IDisposable
             socket.NoDelay = true; // Data delayed by Nagle's algorithm is lost if the script ends with client data unread.
             Interlocked.Increment(ref _accepted);
             _sockets.Add(socket);
-            _threads.Add(Start(() =>
+            _threads.Add(StartThread(() =>
             {
                 using (socket)
                 {
@@ -85,7 +85,7 @@ internal sealed class RawPeer : IDisposable
         }
     }
 
-    private Thread Start(Action body)
+    private Thread StartThread(Action body)
     {
         var thread = new Thread(() => Run(body), maxStackSize: 1024 * 1024) { IsBackground = true };
         thread.Start();

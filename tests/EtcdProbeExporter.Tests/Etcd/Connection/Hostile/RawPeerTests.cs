@@ -4,37 +4,37 @@ using System.Net.Sockets;
 namespace EtcdProbeExporter.Tests.Etcd.Connection.Hostile;
 
 /// <summary>Tests the raw server itself, because a hang during its disposal would block all other tests.</summary>
-public sealed class RawPeerTests
+public sealed class RawServerTests
 {
     [Fact]
-    public async Task It_ends_though_clients_still_come_and_stay()
+    public async Task Dispose_completes_while_clients_are_still_connecting()
     {
         for (var i = 0; i < 200; i++)
         {
-            var peer = new RawPeer(connection => connection.ReadPreface());
+            var server = new RawServer(connection => connection.ReadPreface());
             var clients = new List<Socket>();
-            var coming = Task.Run(() => Come(peer.Address.Port, clients));
+            var connecting = Task.Run(() => ConnectClients(server.Address.Port, clients));
             await Task.Yield();
 
-            await Task.Run(peer.Dispose).WaitAsync(TimeSpan.FromSeconds(20));
+            await Task.Run(server.Dispose).WaitAsync(TimeSpan.FromSeconds(20));
 
-            await coming;
+            await connecting;
             clients.ForEach(c => c.Dispose());
         }
     }
 
     [Fact]
-    public void What_its_script_throws_is_told_at_its_end()
+    public void Script_exception_is_rethrown_on_dispose()
     {
-        var peer = new RawPeer(_ => throw new InvalidDataException("no such frame"));
+        var server = new RawServer(_ => throw new InvalidDataException("no such frame"));
         using var client = new Socket(SocketType.Stream, ProtocolType.Tcp);
-        client.Connect(IPAddress.Loopback, peer.Address.Port);
+        client.Connect(IPAddress.Loopback, server.Address.Port);
         client.Receive(new byte[1]).Should().Be(0);
 
-        peer.Invoking(p => p.Dispose()).Should().Throw<InvalidOperationException>().WithInnerException<InvalidDataException>();
+        server.Invoking(p => p.Dispose()).Should().Throw<InvalidOperationException>().WithInnerException<InvalidDataException>();
     }
 
-    private static void Come(int port, List<Socket> clients)
+    private static void ConnectClients(int port, List<Socket> clients)
     {
         for (var i = 0; i < 20; i++)
         {

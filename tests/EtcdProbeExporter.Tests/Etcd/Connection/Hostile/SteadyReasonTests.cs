@@ -11,68 +11,68 @@ namespace EtcdProbeExporter.Tests.Etcd.Connection.Hostile;
 /// reason would add log lines and time series.
 /// </summary>
 [Collection(nameof(RunsAlone))]
-public sealed class SteadyReasonTests
+public sealed class StableFailureReasonTests
 {
-    private static readonly TimeSpan Long = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan LongTimeout = TimeSpan.FromSeconds(20);
 
-    private static readonly Dictionary<string, (Action<RawConnection> Script, string Reason, string Text)> Peers = new()
+    private static readonly Dictionary<string, (Action<RawConnection> Script, string Reason, string Text)> Servers = new()
     {
-        ["resets at once"] = (peer => peer.Reset(), "unavailable", "closed without a response"),
+        ["resets at once"] = (server => server.Reset(), "unavailable", "closed without a response"),
         ["closes at once"] = (_ => { }, "unavailable", "closed without a response"),
-        ["closes after the preface"] = (peer => peer.ReadPreface(), "unavailable", "closed without a response"),
-        ["resets after the preface"] = (peer =>
+        ["closes after the preface"] = (server => server.ReadPreface(), "unavailable", "closed without a response"),
+        ["resets after the preface"] = (server =>
             {
-                peer.ReadPreface();
-                peer.Reset();
+                server.ReadPreface();
+                server.Reset();
             },
             "unavailable",
             "closed without a response"),
-        ["closes after its SETTINGS"] = (peer => peer.Send(EmptySettings), "unavailable", "closed the connection"),
-        ["closes after a request"] = (peer => peer.Open(), "unavailable", "closed the connection"),
-        ["sends GOAWAY and closes"] = (peer => peer.Send(EmptySettings, Leave(0, 0)), "unavailable", "GOAWAY"),
-        ["sends GOAWAY and stays open"] = (peer =>
+        ["closes after its SETTINGS"] = (server => server.Send(EmptySettings), "unavailable", "closed the connection"),
+        ["closes after a request"] = (server => server.AcceptFirstRequest(), "unavailable", "closed the connection"),
+        ["sends GOAWAY and closes"] = (server => server.Send(EmptySettings, GoAwayFrame(0, 0)), "unavailable", "GOAWAY"),
+        ["sends GOAWAY and stays open"] = (server =>
             {
-                peer.Send(EmptySettings, Leave(0, 0));
-                peer.Hang();
+                server.Send(EmptySettings, GoAwayFrame(0, 0));
+                server.Hang();
             },
             "unavailable",
             "GOAWAY"),
-        ["SSH, closed"] = (peer => peer.Send(Encoding.ASCII.GetBytes("SSH-2.0-OpenSSH_9.6\r\n")), "protocol", "SSH banner"),
-        ["SSH, open"] = (peer =>
+        ["SSH, closed"] = (server => server.Send(Encoding.ASCII.GetBytes("SSH-2.0-OpenSSH_9.6\r\n")), "protocol", "SSH banner"),
+        ["SSH, open"] = (server =>
             {
-                peer.Send(Encoding.ASCII.GetBytes("SSH-2.0-OpenSSH_9.6\r\n"));
-                peer.Hang();
+                server.Send(Encoding.ASCII.GetBytes("SSH-2.0-OpenSSH_9.6\r\n"));
+                server.Hang();
             },
             "protocol",
             "SSH banner"),
-        ["HTTP/1.1"] = (peer =>
+        ["HTTP/1.1"] = (server =>
             {
-                peer.ReadPreface();
-                peer.Send(Encoding.ASCII.GetBytes("HTTP/1.1 400 Bad Request\r\nConnection: close\r\n\r\n"));
+                server.ReadPreface();
+                server.Send(Encoding.ASCII.GetBytes("HTTP/1.1 400 Bad Request\r\nConnection: close\r\n\r\n"));
             },
             "protocol",
             "HTTP/1"),
-        ["a TLS port"] = (peer => peer.Send([0x15, 3, 1, 0, 2, 2, 70]), "tls", "use https"),
-        ["broken frames"] = (peer =>
+        ["a TLS port"] = (server => server.Send([0x15, 3, 1, 0, 2, 2, 70]), "tls", "use https"),
+        ["broken frames"] = (server =>
             {
-                peer.Open();
-                peer.Send(Frame(RawFrames.Settings, payload: [1, 2, 3]));
+                server.AcceptFirstRequest();
+                server.Send(Frame(RawFrames.Settings, payload: [1, 2, 3]));
             },
             "protocol",
             "violated the HTTP/2 protocol"),
     };
 
-    public static TheoryData<string> Names => [.. Peers.Keys];
+    public static TheoryData<string> Names => [.. Servers.Keys];
 
     [Theory]
     [MemberData(nameof(Names))]
-    public async Task A_peer_always_has_the_same_reason(string name)
+    public async Task Same_server_behavior_always_produces_the_same_failure_reason(string name)
     {
-        var (script, reason, text) = Peers[name];
-        using var peer = new RawPeer(script);
+        var (script, reason, text) = Servers[name];
+        using var server = new RawServer(script);
         var failures = new List<GrpcFailure>();
 
-        using (var shared = Connect(peer))
+        using (var shared = Connect(server))
         {
             failures.AddRange(await Task.WhenAll(Enumerable.Range(0, 50).Select(_ => CallAsync(shared))));
             for (var i = 0; i < 50; i++)
@@ -83,7 +83,7 @@ public sealed class SteadyReasonTests
 
         for (var i = 0; i < 50; i++)
         {
-            using var fresh = Connect(peer);
+            using var fresh = Connect(server);
             failures.AddRange(await Task.WhenAll(CallAsync(fresh), CallAsync(fresh), WatchAsync(fresh)));
         }
 
@@ -93,29 +93,29 @@ public sealed class SteadyReasonTests
 
     /// <summary>By default, the handler's pool redials up to three times per call when a connection does not accept the request.</summary>
     [Fact]
-    public async Task A_peer_that_says_GOAWAY_first_is_dialed_once_for_a_call()
+    public async Task Server_that_sends_goaway_immediately_is_dialed_only_once()
     {
-        using var peer = new RawPeer(connection =>
+        using var server = new RawServer(connection =>
         {
-            connection.Send(EmptySettings, Leave(0, 0));
+            connection.Send(EmptySettings, GoAwayFrame(0, 0));
             connection.Hang();
         });
-        using var connection = Connect(peer);
+        using var connection = Connect(server);
 
         var failure = await CallAsync(connection, TimeSpan.FromSeconds(2));
-        var again = await CallAsync(connection, TimeSpan.FromSeconds(2));
+        var secondFailure = await CallAsync(connection, TimeSpan.FromSeconds(2));
 
         failure.Kind.Should().Be(GrpcFailureKind.ConnectionLost);
-        again.Detail.Should().Be(failure.Detail, "the second call fails immediately with the known failure");
-        peer.Accepted.Should().Be(1);
+        secondFailure.Detail.Should().Be(failure.Detail, "the second call fails immediately with the known failure");
+        server.AcceptedCount.Should().Be(1);
     }
 
-    private static GrpcConnection Connect(RawPeer peer) => new(peer.Address, null, Long, _ => { }, TimeProvider.System);
+    private static GrpcConnection Connect(RawServer server) => new(server.Address, null, LongTimeout, _ => { }, TimeProvider.System);
 
     private static async Task<GrpcFailure> CallAsync(GrpcConnection connection, TimeSpan? timeout = null) =>
         (
-            await connection.StatusAsync(timeout ?? Long)).Failure!;
+            await connection.StatusAsync(timeout ?? LongTimeout)).Failure!;
 
     private static async Task<GrpcFailure> WatchAsync(GrpcConnection connection) =>
-        (await connection.WatchAsync(Long)).Failure!;
+        (await connection.WatchAsync(LongTimeout)).Failure!;
 }
