@@ -22,10 +22,10 @@ done
 [ $# -gt 0 ] || { sed -n '2,8s/^# //p' "$0" >&2; exit 2; }
 
 require_dotnet
-runner=$root/tests/EtcdProbeExporter.Campaign/bin/Release/net10.0/EtcdProbeExporter.Campaign.dll
+runner=$root/tests/EtcdProbeExporter.FaultInjection/bin/Release/net10.0/EtcdProbeExporter.FaultInjection.dll
 if [ -z "${FAULT_INJECTION_SKIP_BUILD:-}" ]; then
   "$root/eng/install-test-tools.sh" >&2
   log_step "building" >&2
-  dotnet build "$root/tests/EtcdProbeExporter.Campaign" -c Release -v quiet >&2
+  dotnet build "$root/tests/EtcdProbeExporter.FaultInjection" -c Release -v quiet >&2
 fi
 exec dotnet "$runner" "$@"

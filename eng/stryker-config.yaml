@@ -4,8 +4,8 @@ stryker-config:
   configuration: Debug
   mutate:
     - Verdicts/**/*.cs
-    - Findings/RoundJudge.cs
-    - Findings/RoundLog.cs
+    - Health/ClusterEvaluator.cs
+    - Monitoring/ClusterStateLogger.cs
     - Etcd/*.cs
   # Runs the tests of the mutated code and of its consumers. Tests that take seconds, measure time or start processes (simulations,
   # fuzzing, misbehaving peers, scheduling) are excluded because they would run once per mutant. The split-brain simulation is also

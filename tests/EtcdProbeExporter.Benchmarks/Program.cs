@@ -1,7 +1,7 @@
 using System.Globalization;
 using BenchmarkDotNet.Running;
 using EtcdProbeExporter.Benchmarks;
-using EtcdProbeExporter.Settings;
+using EtcdProbeExporter.Configuration;
 
 // "parts" runs the microbenchmarks. "whole" runs the exporter against real etcd, along with the Go prober and the baselines if they are
 // specified.
@@ -16,7 +16,7 @@ switch (args)
         await using (var fleet = await BenchmarkCluster.StartAsync(count))
         {
             await new ComparisonBenchmark(fleet, probeInterval)
-                .RunAsync(exporters, GetPathVariable("ETCD_PROBE_PEER"), GetPathVariable("BENCHMARK_FLOOR"));
+                .RunAsync(exporters, GetPathVariable("ETCD_PROBE_PEER"), GetPathVariable("BENCHMARK_BASELINE"));
         }
 
         return 0;

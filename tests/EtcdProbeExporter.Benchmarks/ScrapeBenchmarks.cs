@@ -1,9 +1,9 @@
 using System.Text;
 using BenchmarkDotNet.Attributes;
 using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Metrics;
-using EtcdProbeExporter.Probes;
-using EtcdProbeExporter.Settings;
+using EtcdProbeExporter.Probing;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace EtcdProbeExporter.Benchmarks;

@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using EtcdProbeExporter.Harness;
+using EtcdProbeExporter.Tests.Alerting;
 using EtcdProbeExporter.Tests.Grafana;
-using EtcdProbeExporter.Tests.Rules;
 
 namespace EtcdProbeExporter.IntegrationTests;
 

@@ -1,5 +1,5 @@
 using EtcdProbeExporter.Harness;
-using EtcdProbeExporter.Tests.Rules;
+using EtcdProbeExporter.Tests.Alerting;
 
 namespace EtcdProbeExporter.IntegrationTests;
 

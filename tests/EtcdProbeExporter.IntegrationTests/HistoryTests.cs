@@ -1,7 +1,7 @@
 using System.Globalization;
 using EtcdProbeExporter.Common;
-using EtcdProbeExporter.Findings;
 using EtcdProbeExporter.Harness;
+using EtcdProbeExporter.Incidents;
 
 namespace EtcdProbeExporter.IntegrationTests;
 

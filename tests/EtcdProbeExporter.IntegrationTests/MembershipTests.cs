@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
-using EtcdProbeExporter.Findings;
 using EtcdProbeExporter.Harness;
+using EtcdProbeExporter.Incidents;
 
 namespace EtcdProbeExporter.IntegrationTests;
 

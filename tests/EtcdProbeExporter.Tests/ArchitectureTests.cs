@@ -109,12 +109,13 @@ public sealed partial class ArchitectureTests
             .Select(f => f + ".cs");
 
         byName.Should().BeEquivalentTo(
-            "Common/AppendFile.cs", "Common/CpuThrottling.cs", "Common/MatchingFiles.cs", "Common/OutputFolder.cs",
+            "Common/RotatingFile.cs", "Common/CpuThrottlingTracker.cs", "Common/FileGlob.cs", "Common/OutputDirectory.cs",
             "Common/PreciseTimeProvider.cs", "Common/RegularFile.cs", "Common/SyncedFile.cs",
-            "Commands/CliEnvironment.cs", "Commands/ProcessStart.cs",
-            "Etcd/Connection/NameLookups.cs", "Metrics/ProcessMetrics.cs");
+            "Cli/CliEnvironment.cs", "Cli/ProcessSetup.cs",
+            "Etcd/Connection/DnsResolver.cs", "Metrics/ProcessMetrics.cs");
         byPragma.Should().BeEquivalentTo(
-            "Etcd/Connection/Dialer.cs", "Etcd/Connection/GrpcConnection.cs", "Etcd/Connection/PlainHttp.cs", "Host/ExporterHost.cs");
+            "Etcd/Connection/Dialer.cs", "Etcd/Connection/GrpcConnection.cs", "Etcd/Connection/HttpClientFactory.cs",
+            "Hosting/ExporterHost.cs");
     }
 
     /// <summary>Before a row of a table, an item of a list, and after an empty line.</summary>

@@ -1,6 +1,6 @@
 using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Etcd.Connection;
-using EtcdProbeExporter.Settings;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace EtcdProbeExporter.Etcd;

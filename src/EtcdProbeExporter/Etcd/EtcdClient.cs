@@ -1,10 +1,10 @@
 using System.Runtime.CompilerServices;
+using dotnet_etcd.interfaces;
 using EtcdProbeExporter.Etcd.Connection;
 using Etcdserverpb;
 using Google.Protobuf;
 using Grpc.Core;
 using Empty = Google.Protobuf.WellKnownTypes.Empty;
-using dotnet_etcd.interfaces;
 
 namespace EtcdProbeExporter.Etcd;
 

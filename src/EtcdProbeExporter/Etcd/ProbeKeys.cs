@@ -1,4 +1,4 @@
-using EtcdProbeExporter.Settings;
+using EtcdProbeExporter.Configuration;
 using Google.Protobuf;
 
 namespace EtcdProbeExporter.Etcd;

@@ -1,6 +1,6 @@
-using EtcdProbeExporter.Findings;
-using EtcdProbeExporter.Probes;
-using EtcdProbeExporter.Settings;
+using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Probing;
 
 namespace EtcdProbeExporter.Metrics;
 

@@ -1,9 +1,9 @@
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Etcd.Connection;
-using EtcdProbeExporter.Findings;
-using EtcdProbeExporter.Probes;
-using EtcdProbeExporter.Verdicts.Consensus;
+using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Health.Consensus;
+using EtcdProbeExporter.Probing;
 using static EtcdProbeExporter.Metrics.GaugeValue;
 
 namespace EtcdProbeExporter.Metrics;

@@ -1,4 +1,4 @@
-using EtcdProbeExporter.Probes;
+using EtcdProbeExporter.Probing.Optional;
 
 namespace EtcdProbeExporter.Metrics;
 

@@ -1,8 +1,7 @@
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
-using EtcdProbeExporter.Findings;
-using EtcdProbeExporter.Probes;
-using EtcdProbeExporter.Verdicts;
+using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Probing;
 using static EtcdProbeExporter.Metrics.GaugeValue;
 
 namespace EtcdProbeExporter.Metrics;

@@ -1,5 +1,5 @@
 using EtcdProbeExporter.Common;
-using EtcdProbeExporter.Probes;
+using EtcdProbeExporter.Probing;
 using static EtcdProbeExporter.Metrics.GaugeValue;
 
 namespace EtcdProbeExporter.Metrics;

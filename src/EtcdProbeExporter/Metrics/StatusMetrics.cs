@@ -1,5 +1,5 @@
 using EtcdProbeExporter.Etcd;
-using EtcdProbeExporter.Verdicts.Consensus;
+using EtcdProbeExporter.Health.Consensus;
 using static EtcdProbeExporter.Metrics.GaugeValue;
 
 namespace EtcdProbeExporter.Metrics;

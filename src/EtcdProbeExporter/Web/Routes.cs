@@ -1,9 +1,9 @@
 using System.Text;
 using EtcdProbeExporter.Common;
-using EtcdProbeExporter.Etcd;
-using EtcdProbeExporter.Findings;
-using EtcdProbeExporter.Settings;
-using EtcdProbeExporter.Views;
+using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Incidents;
+using EtcdProbeExporter.Reports;
+using EtcdProbeExporter.StatusPage;
 using Microsoft.AspNetCore.ResponseCompression;
 
 namespace EtcdProbeExporter.Web;
@@ -176,87 +176,5 @@ internal sealed class Routes(
         HttpResponseExtensions.SetCommonHeaders(context.Response);
         await HttpResponseExtensions.SendAsync(
             context, StatusCodes.Status500InternalServerError, "internal error; see the exporter's log output\n");
-    }
-}
-
-/// <summary>Provides helpers for reading query parameters and checking the origin of a request.</summary>
-internal static class HttpRequestExtensions
-{
-    /// <summary>Returns a query parameter, or null if it is missing or empty.</summary>
-    public static string? GetQueryValue(this HttpRequest request, string name) =>
-        request.Query[name].ToString() is { Length: > 0 } value ? value : null;
-
-    /// <summary>
-    /// Returns whether a browser sent the request on behalf of another site. Other clients send neither Sec-Fetch-Site nor Origin. The
-    /// origin may match either the Host header or, behind a proxy that rewrites that header, the external URL.
-    /// </summary>
-    public static bool IsCrossOrigin(HttpRequest request, Uri? externalUrl)
-    {
-        // "none" means that the user navigated directly, for example by typing the URL (https://www.w3.org/TR/fetch-metadata/).
-        if (request.Headers["Sec-Fetch-Site"].ToString() is not ("" or "same-origin" or "none"))
-        {
-            return true;
-        }
-
-        var origin = request.Headers.Origin.ToString();
-        return origin.Length > 0
-            && !(Uri.TryCreate(origin, UriKind.Absolute, out var originUri)
-                && (IsSameAuthority(originUri.Authority, request.Host.Value)
-                    || IsSameAuthority(originUri.Authority, externalUrl?.Authority)));
-    }
-
-    private static bool IsSameAuthority(string authority, string? host) =>
-        authority.Length > 0 && authority.Equals(host, StringComparison.OrdinalIgnoreCase);
-}
-
-/// <summary>Exposes the parts of the running exporter that the HTTP routes need.</summary>
-internal interface IExporterStatus
-{
-    /// <summary>The version of this build.</summary>
-    string Version { get; }
-
-    /// <summary>The effective configuration as text, with secrets redacted.</summary>
-    string Configuration { get; }
-
-    /// <summary>Whether every cluster has been evaluated at least once.</summary>
-    bool IsReady { get; }
-
-    /// <summary>Returns the latest state of each cluster, in configuration order.</summary>
-    IReadOnlyList<ClusterState> GetClusterStates();
-
-    /// <summary>Returns the connection context of a cluster, or null if no cluster with that name is currently configured.</summary>
-    ClusterContext? FindClusterContext(string cluster);
-
-    /// <summary>Reloads the configuration. Returns all errors that prevented the reload, or an empty list on success.</summary>
-    Task<IReadOnlyList<string>> ReloadAsync();
-}
-
-/// <summary>Provides helpers for writing HTTP responses.</summary>
-internal static class HttpResponseExtensions
-{
-    public const string PlainText = "text/plain; charset=utf-8";
-
-    public const string Json = "application/json";
-
-    /// <summary>
-    /// Sets the headers that every response must have. Responses describe the current state, so they must not be cached. They can contain
-    /// text from a member, which a browser must never interpret as HTML.
-    /// </summary>
-    public static void SetCommonHeaders(HttpResponse response)
-    {
-        response.Headers.CacheControl = "no-store";
-        response.Headers.XContentTypeOptions = "nosniff";
-    }
-
-    public static Task SendAsync(HttpContext context, int status, string text) =>
-        SendAsync(context, status, PlainText, Encoding.UTF8.GetBytes(text));
-
-    /// <summary>Sends a complete response. For a HEAD request, Kestrel omits the body and keeps the Content-Length header.</summary>
-    public static Task SendAsync(HttpContext context, int status, string contentType, ReadOnlyMemory<byte> body)
-    {
-        context.Response.StatusCode = status;
-        context.Response.ContentType = contentType;
-        context.Response.ContentLength = body.Length;
-        return context.Response.Body.WriteAsync(body, context.RequestAborted).AsTask();
     }
 }

@@ -1,8 +1,9 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using EtcdProbeExporter.Findings;
-using EtcdProbeExporter.Probes;
-using EtcdProbeExporter.Settings;
+using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Probing;
 using Microsoft.AspNetCore.WebUtilities;
 
 namespace EtcdProbeExporter.Web;

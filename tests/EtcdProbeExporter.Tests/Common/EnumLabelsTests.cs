@@ -1,9 +1,9 @@
+using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
-using EtcdProbeExporter.Probes;
-using EtcdProbeExporter.Rules;
-using EtcdProbeExporter.Verdicts;
-using EtcdProbeExporter.Verdicts.Consensus;
+using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Health.Consensus;
+using EtcdProbeExporter.Probing;
 
 namespace EtcdProbeExporter.Tests.Common;
 

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
-using EtcdProbeExporter.Settings;
-using EtcdProbeExporter.Tests.Settings;
+using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Tests.Configuration;
 
 namespace EtcdProbeExporter.Tests.Deploy;
 

@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using EtcdProbeExporter.Tests.Rules;
+using EtcdProbeExporter.Tests.Alerting;
 using YamlDotNet.RepresentationModel;
 
 namespace EtcdProbeExporter.Tests.Deploy;

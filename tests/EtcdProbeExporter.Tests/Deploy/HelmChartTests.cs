@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using EtcdProbeExporter.Settings;
-using EtcdProbeExporter.Tests.Settings;
+using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Tests.Configuration;
 
 namespace EtcdProbeExporter.Tests.Deploy;
 

@@ -1,8 +1,9 @@
 using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Common.Logging;
+using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Etcd;
-using EtcdProbeExporter.Settings;
+using EtcdProbeExporter.Tests.Configuration;
 using EtcdProbeExporter.Tests.Etcd.Connection;
-using EtcdProbeExporter.Tests.Settings;
 
 namespace EtcdProbeExporter.Tests.Etcd;
 

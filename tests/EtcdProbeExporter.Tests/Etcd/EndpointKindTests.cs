@@ -1,6 +1,6 @@
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
-using EtcdProbeExporter.Verdicts;
+using EtcdProbeExporter.Health;
 
 namespace EtcdProbeExporter.Tests.Etcd;
 

@@ -1,5 +1,5 @@
-using EtcdProbeExporter.Settings;
-using EtcdProbeExporter.Tests.Settings;
+using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Tests.Configuration;
 
 namespace EtcdProbeExporter.Tests.Fuzzing;
 

@@ -1,6 +1,6 @@
 using System.Text;
 using System.Text.Json;
-using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Common.Logging;
 
 namespace EtcdProbeExporter.Tests.Fuzzing;
 

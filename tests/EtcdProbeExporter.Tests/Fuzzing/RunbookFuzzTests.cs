@@ -1,6 +1,7 @@
-using EtcdProbeExporter.Rules;
-using EtcdProbeExporter.Tests.Views;
-using EtcdProbeExporter.Views;
+using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Reports;
+using EtcdProbeExporter.Runbooks;
+using EtcdProbeExporter.Tests.StatusPage;
 
 namespace EtcdProbeExporter.Tests.Fuzzing;
 

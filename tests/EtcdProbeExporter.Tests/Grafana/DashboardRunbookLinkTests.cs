@@ -1,6 +1,6 @@
 using System.Text.Json;
-using EtcdProbeExporter.Commands;
-using EtcdProbeExporter.Rules;
+using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Cli;
 
 namespace EtcdProbeExporter.Tests.Grafana;
 

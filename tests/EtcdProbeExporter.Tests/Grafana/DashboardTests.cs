@@ -1,8 +1,8 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Metrics;
-using EtcdProbeExporter.Verdicts;
 
 namespace EtcdProbeExporter.Tests.Grafana;
 
@@ -95,8 +95,10 @@ public sealed class DashboardTests
         {
             var position = panel.GetProperty("gridPos");
             int GetCoordinate(string name) => position.GetProperty(name).GetInt32();
-            return from x in Enumerable.Range(GetCoordinate("x"), GetCoordinate("w")) from y in Enumerable.Range(
-                GetCoordinate("y"), GetCoordinate("h")) select (x, y);
+            return from x in Enumerable.Range(GetCoordinate("x"), GetCoordinate("w"))
+                   from y in Enumerable.Range(
+                GetCoordinate("y"), GetCoordinate("h"))
+                   select (x, y);
         }
     }
 

@@ -1,13 +1,13 @@
 using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Etcd.Connection;
-using EtcdProbeExporter.Findings;
+using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Health.Consensus;
 using EtcdProbeExporter.Metrics;
-using EtcdProbeExporter.Probes;
-using EtcdProbeExporter.Settings;
+using EtcdProbeExporter.Probing;
 using EtcdProbeExporter.Tests.Common;
-using EtcdProbeExporter.Tests.Views;
-using EtcdProbeExporter.Verdicts.Consensus;
+using EtcdProbeExporter.Tests.Reports;
 
 namespace EtcdProbeExporter.Tests.Metrics;
 

@@ -1,5 +1,5 @@
 using System.Net;
-using EtcdProbeExporter.Settings;
+using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Web;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;

@@ -1,7 +1,7 @@
 using EtcdProbeExporter.Common;
-using EtcdProbeExporter.Findings;
+using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Incidents;
 using EtcdProbeExporter.Metrics;
-using EtcdProbeExporter.Settings;
 using EtcdProbeExporter.Web;
 using Microsoft.AspNetCore.Builder;
 

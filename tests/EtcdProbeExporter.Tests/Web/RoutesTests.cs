@@ -2,9 +2,9 @@ using System.Net;
 using System.Net.Sockets;
 using System.Text;
 using EtcdProbeExporter.Common;
-using EtcdProbeExporter.Findings;
+using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Incidents;
 using EtcdProbeExporter.Metrics;
-using EtcdProbeExporter.Settings;
 using EtcdProbeExporter.Tests.Common;
 using EtcdProbeExporter.Web;
 

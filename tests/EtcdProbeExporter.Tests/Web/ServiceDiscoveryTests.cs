@@ -1,7 +1,7 @@
 using System.Text;
-using EtcdProbeExporter.Settings;
-using EtcdProbeExporter.Tests.Verdicts.Consensus;
-using EtcdProbeExporter.Tests.Views;
+using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Tests.Health.Consensus;
+using EtcdProbeExporter.Tests.Reports;
 using EtcdProbeExporter.Web;
 
 namespace EtcdProbeExporter.Tests.Web;

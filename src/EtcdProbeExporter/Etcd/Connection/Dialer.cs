@@ -241,47 +241,6 @@ internal sealed class Dialer(Uri address, TlsCredentials? tls, TimeSpan timeout,
 }
 
 /// <summary>
-/// Limits how often a failing server is redialed. Every call needs a connection, and SocketsHttpHandler redials up to three times per call
-/// when a connection cannot accept the request. During the delay, calls fail immediately with the last known failure.
-/// </summary>
-internal sealed class DialThrottle(TimeProvider time)
-{
-    /// <summary>The delay after a connection that closed without a response. It is well below the probe interval.</summary>
-    public static readonly TimeSpan DelayAfterNoResponse = TimeSpan.FromMilliseconds(250);
-
-    /// <summary>The delay after a connection that was aborted because the server sent invalid or excessive data.</summary>
-    public static readonly TimeSpan DelayAfterAbort = TimeSpan.FromSeconds(1);
-
-    private ConnectionTrace? _latest;
-    private int _count;
-
-    /// <summary>The most recently established connection, or null if there has been none.</summary>
-    public ConnectionTrace? Latest => Volatile.Read(ref _latest);
-
-    /// <summary>The number of connections established, which is also the 1-based number of the latest one.</summary>
-    public int Count => Volatile.Read(ref _count);
-
-    public void OnConnected(ConnectionTrace trace)
-    {
-        Volatile.Write(ref _latest, trace);
-        Interlocked.Increment(ref _count);
-    }
-
-    /// <summary>Returns the failure to report instead of dialing, or null if dialing is allowed.</summary>
-    public GrpcFailure? GetThrottledFailure()
-    {
-        if (Latest is not { } latest)
-        {
-            return null;
-        }
-
-        var delay = latest.WasAborted || latest.WasAbandonedByHandler ? DelayAfterAbort : latest.HasResponded
-            ? TimeSpan.Zero : DelayAfterNoResponse;
-        return time.GetElapsedTime(latest.DialedAt) < delay ? latest.GetFinalFailure() : null;
-    }
-}
-
-/// <summary>
 /// The phases of opening a connection, in order. An IP address skips <see cref="Dns"/>, and a plaintext connection skips <see cref="Tls"/>.
 /// </summary>
 internal enum ConnectPhase
@@ -301,24 +260,3 @@ internal sealed record ConnectAttempt(
     TimeSpan? Tls,
     ConnectPhase? FailedPhase,
     CertificateValidity? Certificate);
-
-/// <summary>The validity period of a server or client certificate, and the earliest expiration in its chain.</summary>
-internal sealed record CertificateValidity(DateTimeOffset NotBefore, DateTimeOffset NotAfter, DateTimeOffset ChainNotAfter)
-{
-    /// <summary>The sanitized subject name.</summary>
-    public string Subject { get; init; } = "";
-
-    /// <summary>The sanitized issuer name.</summary>
-    public string Issuer { get; init; } = "";
-
-    public static CertificateValidity FromCertificate(X509Certificate2 certificate, X509Chain? chain)
-    {
-        var chainExpirations = chain?.ChainElements.Select(element => element.Certificate.NotAfter.ToUniversalTime()) ?? [];
-        var notAfter = certificate.NotAfter.ToUniversalTime();
-        return new CertificateValidity(certificate.NotBefore.ToUniversalTime(), notAfter, chainExpirations.Append(notAfter).Min())
-        {
-            Subject = UntrustedText.Sanitize(certificate.Subject, UntrustedText.MaxNameLength),
-            Issuer = UntrustedText.Sanitize(certificate.Issuer, UntrustedText.MaxNameLength),
-        };
-    }
-}

@@ -1,0 +1,89 @@
+using System.Text.RegularExpressions;
+
+namespace EtcdProbeExporter.Alerting;
+
+/// <summary>
+/// The catalog of all alerts. It is parsed from the embedded rule templates, which are the only definition of the alerts.
+/// </summary>
+internal static partial class AlertCatalog
+{
+    /// <summary>The rule templates, each with the name of the file that is generated from it in the <c>rules</c> directory.</summary>
+    public static IReadOnlyList<(string Name, string Template)> Files { get; } =
+    [
+        .. new[] { "etcd-probe-exporter.rules.yml", "etcd-probe.rules.yml", "etcd-server.rules.yml" }
+            .Select(name => (name, ShippedFiles.ReadTemplate(name))),
+    ];
+
+    public static IReadOnlyList<Alert> All { get; } =
+    [
+        .. Files.SelectMany(file => RuleRegex().Matches(file.Template)).Select(rule => rule.Value)
+            .Where(rule => rule.Contains("- alert: ", StringComparison.Ordinal)).Select(rule => new Alert(rule)),
+    ];
+
+    /// <summary>The general and per-alert settings that <c>--set</c> accepts.</summary>
+    public static IReadOnlyList<RuleSetting> Settings { get; } =
+        [.. RuleSettings.General, .. All.SelectMany(alert => alert.Settings).Distinct()];
+
+    // Findings refer to these alerts.
+    public static readonly Alert ClusterWritesFailing = Get("EtcdClusterWritesFailing");
+    public static readonly Alert ClusterReadsFailing = Get("EtcdClusterReadsFailing");
+    public static readonly Alert QuorumLost = Get("EtcdQuorumLost");
+    public static readonly Alert FaultToleranceExhausted = Get("EtcdFaultToleranceExhausted");
+    public static readonly Alert EndpointWriteStalled = Get("EtcdEndpointWriteStalled");
+    public static readonly Alert EndpointReadStalled = Get("EtcdEndpointReadStalled");
+    public static readonly Alert WatchStalled = Get("EtcdWatchStalled");
+    public static readonly Alert LeaseFailingPage = Get("EtcdLeaseFailing", "page");
+    public static readonly Alert LeaseFailingTicket = Get("EtcdLeaseFailing", "ticket");
+    public static readonly Alert LargePacketsLost = Get("EtcdLargePacketsLost");
+    public static readonly Alert WatchStarved = Get("EtcdWatchStarved");
+    public static readonly Alert EndpointDown = Get("EtcdEndpointDown");
+    public static readonly Alert ProbeSlowWrites = Get("EtcdProbeSlowWrites");
+    public static readonly Alert SplitBrainPage = Get("EtcdSplitBrain", "page");
+    public static readonly Alert SplitBrainTicket = Get("EtcdSplitBrain", "ticket");
+    public static readonly Alert StaleLeader = Get("EtcdStaleLeader");
+    public static readonly Alert NoLeader = Get("EtcdNoLeader");
+    public static readonly Alert TermDivergence = Get("EtcdTermDivergence");
+    public static readonly Alert ConsistencyViolation = Get("EtcdConsistencyViolation");
+    public static readonly Alert AlarmNoSpace = Get("EtcdAlarmNoSpace");
+    public static readonly Alert AlarmCorrupt = Get("EtcdAlarmCorrupt");
+    public static readonly Alert MemberListMismatch = Get("EtcdMemberListMismatch");
+    public static readonly Alert LearnerLagging = Get("EtcdLearnerLagging");
+    public static readonly Alert VersionsDiffer = Get("EtcdVersionsDiffer");
+    public static readonly Alert DatabaseFillingUp = Get("EtcdDatabaseFillingUp", "page");
+    public static readonly Alert DatabaseQuotaLow = Get("EtcdDatabaseQuotaLow");
+    public static readonly Alert CertificateExpiringPage = Get("EtcdCertificateExpiring", "page");
+    public static readonly Alert CertificateExpiringTicket = Get("EtcdCertificateExpiring", "ticket");
+    public static readonly Alert BackupOld = Get("EtcdBackupOld");
+    public static readonly Alert BackupSmall = Get("EtcdBackupSmall");
+    public static readonly Alert WalFsyncSlowTicket = Get("EtcdWalFsyncSlow", "ticket");
+    public static readonly Alert DiskStalled = Get("EtcdDiskStalled", "fsyncs");
+    public static readonly Alert ProbeStale = Get("EtcdProbeStale");
+    public static readonly Alert ProbeInternalError = Get("EtcdProbeInternalError");
+    public static readonly Alert ConfigRefused = Get("EtcdProbeConfigRefused");
+
+    /// <summary>Returns the alert with the given name. If several rules share the name, the role selects the rule.</summary>
+    public static Alert Get(string name, string role = "") => All.First(alert => alert.Name == name && alert.Role == role);
+
+    /// <summary>Matches an alerting or recording rule, including the comment that precedes it.</summary>
+    [GeneratedRegex(@"^(?: {6}#.*\n)* {6}- (?:alert|record): .*\n(?: {8}.*\n)*", RegexOptions.Multiline)]
+    public static partial Regex RuleRegex();
+}
+
+/// <summary>The severity of an alert and of the corresponding findings. The values are ordered from most to least severe.</summary>
+internal enum Severity
+{
+    /// <summary>The alert pages. Clients of the cluster are affected, or its data is at risk.</summary>
+    Critical,
+
+    /// <summary>The alert opens a ticket. The cluster works, but with a reduced safety margin.</summary>
+    Warning,
+
+    /// <summary>The alert is informational and is not routed. <c>check</c> still reports the cluster as healthy.</summary>
+    Info,
+
+    /// <summary>
+    /// The alert always fires, for a dead man's switch. It cannot use <c>info</c>, because kube-prometheus-stack inhibits info alerts that
+    /// fire on their own.
+    /// </summary>
+    None,
+}

@@ -1,0 +1,105 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Configuration;
+
+namespace EtcdProbeExporter.Alerting;
+
+/// <summary>Parses and validates the values of one kind of rule setting. <see cref="ByKind"/> contains the parser for each kind.</summary>
+/// <param name="Parse">Returns the numeric value of a text, or an error. Durations are in seconds. Non-numeric kinds return 0.</param>
+/// <param name="Limits">Describes the values that the kind allows, or null if no description is needed.</param>
+internal sealed partial record RuleValueParser(Func<string, (double Number, string? Error)> Parse, string? Limits = null)
+{
+    /// <summary>
+    /// The bucket bounds of the exporter's histograms that can be used as latency thresholds, in seconds. Whole seconds are excluded,
+    /// because their <c>le</c> label is <c>1</c> in some Prometheus versions and <c>1.0</c> in others.
+    /// </summary>
+    public static readonly IReadOnlyList<double> BucketBounds = [0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 2.5];
+
+    /// <summary>The labels that the rules use to distinguish members, endpoints and alerts.</summary>
+    private static readonly string[] ReservedLabels =
+    [
+        "job", "instance", "etcd_endpoint", "etcd_member", "node", "alarm_member_id", "member_id", "member_name", "state", "operation",
+        "reason", "side", "kind", "where", "le", "To", "severity", "alertname", "version", "cause", "source",
+    ];
+
+    private static readonly string BucketBoundsDescription =
+        $"a histogram bucket boundary: "
+            + $"{string.Join(", ", BucketBounds.Select(bound => PrometheusDuration.Format(TimeSpan.FromSeconds(bound))))}";
+
+    public static IReadOnlyDictionary<string, RuleValueParser> ByKind { get; } = new Dictionary<string, RuleValueParser>
+    {
+        ["duration"] = new(ParseDuration),
+        ["edge"] = new(
+            text => ParseDuration(text) is var (value, error) && (error is not null || BucketBounds.Contains(value)) ? (value, error)
+                : (0, $"must be {BucketBoundsDescription}"),
+            BucketBoundsDescription),
+        ["share"] = new(ParseRatio),
+        ["number"] = new(text => ParseDecimal(text) is { } value ? (value, null) : (0, "expected a number")),
+        ["switch"] = FromValidator(text => bool.TryParse(text, out _) ? null : "expected true or false"),
+        ["severity"] = FromValidator(text => EnumLabels.Find<Severity>(text.ToLowerInvariant()) is not null ? null
+            : $"expected one of {string.Join(", ", EnumLabels.All<Severity>().Select(severity => severity.Label()))}"),
+        ["word"] = FromValidator(text => WordRegex().IsMatch(text) ? null : "must contain only letters, digits, - and _"),
+        ["matchers"] = FromValidator(text => MatchersRegex().IsMatch(text) ? null
+            : "expected PromQL label matchers, such as job=\"etcd\",env!=\"test\""),
+        ["cluster_labels"] = FromValidator(
+            text => !LabelNamesRegex().IsMatch(text) ? "expected a comma-separated list of label names"
+                : !SelectorRewriter.SplitList(text).Contains("etcd_cluster") ? "must include etcd_cluster"
+                : SelectorRewriter.SplitList(text).Intersect(ReservedLabels).FirstOrDefault() is { } reserved
+                    ? $"{reserved} is reserved by the rules and cannot identify a cluster"
+                : null,
+            "no reserved labels, such as instance or node"),
+        ["label"] = FromValidator(_ => null),
+        ["object_labels"] = FromValidator(text => KubernetesLabelsRegex().IsMatch(text) ? null
+            : "expected Kubernetes labels, such as release=prometheus,team=infra"),
+        ["url"] = FromValidator(ValidateUrl),
+        ["runbook_url"] = FromValidator(
+            text => ValidateUrl(text) ?? (text.Length == 0 || text.Contains("{name}", StringComparison.Ordinal) ? null
+                : "must contain {name} as a placeholder for the alert name"),
+            "must contain {name}"),
+    };
+
+    /// <summary>Returns an error if the name cannot be used for a custom label on every alert, or null if the name is valid.</summary>
+    public static string? ValidateLabelName(string name) => !LabelNamesRegex().IsMatch(name) || name.Contains(',') ? "invalid label name"
+        : name == "etcd_cluster" || ReservedLabels.Contains(name) ? $"{name} is reserved by the rules"
+        : null;
+
+    private static RuleValueParser FromValidator(Func<string, string?> validate, string? limits = null) =>
+        new(text => (0, validate(text)), limits);
+
+    private static (double Number, string? Error) ParseDuration(string text)
+    {
+        var (duration, error) = PrometheusDuration.Parse(text);
+        return (duration.TotalSeconds, error);
+    }
+
+    // Rounding makes 14.4% parse as 0.144 instead of 0.14400000000000002.
+    private static (double Number, string? Error) ParseRatio(string text) =>
+        (text.EndsWith('%') ? ParseDecimal(text[..^1]) / 100 : ParseDecimal(text)) is >= 0 and <= 1 and var ratio
+            ? (Math.Round(ratio, 9), null) : (0, "expected a value from 0% to 100%, such as 80% or 0.8");
+
+    private static double? ParseDecimal(string text) =>
+        double.TryParse(text, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var value) && double.IsFinite(value)
+            ? value : null;
+
+    /// <summary>Returns an error unless the text is empty or an HTTP or HTTPS URL.</summary>
+    private static string? ValidateUrl(string text) =>
+        UrlRegex().IsMatch(text) ? null : "expected an http:// or https:// URL without spaces or quotes";
+
+    [GeneratedRegex("""^(?:\s*[a-zA-Z_]\w*\s*(?:=~|!~|!=|=)\s*"(?:[^"\\\n]|\\.)*"\s*(?:,(?=.)|$))*$""")]
+    private static partial Regex MatchersRegex();
+
+    [GeneratedRegex(@"^[a-zA-Z_]\w*(?:,\s*[a-zA-Z_]\w*)*$")]
+    private static partial Regex LabelNamesRegex();
+
+    // See https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/#syntax-and-character-set. Values must also start with a
+    // letter here, because they are written without quotes and Kubernetes rejects a value that YAML parses as a number.
+    [GeneratedRegex(@"^(?:(?:[a-z0-9.-]+/)?[a-zA-Z0-9](?:[\w.-]*[a-zA-Z0-9])?=[a-zA-Z](?:[\w.-]*[a-zA-Z0-9])?(?:,(?=.)|$))*$")]
+    private static partial Regex KubernetesLabelsRegex();
+
+    [GeneratedRegex("^[a-zA-Z0-9_-]+$")]
+    private static partial Regex WordRegex();
+
+    [GeneratedRegex(@"^(?:https?://[^\s""'<>\\]+)?$")]
+    private static partial Regex UrlRegex();
+}

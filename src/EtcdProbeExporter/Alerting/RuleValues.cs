@@ -1,0 +1,81 @@
+using EtcdProbeExporter.Configuration;
+
+namespace EtcdProbeExporter.Alerting;
+
+/// <summary>
+/// The effective values of the rule settings for one deployment: the user's overrides by key, and otherwise the defaults.
+/// </summary>
+internal sealed class RuleValues(IReadOnlyDictionary<string, string> overrides)
+{
+    /// <summary>The prefix of the keys that define custom labels.</summary>
+    public const string LabelPrefix = "labels.";
+
+    /// <summary>The default values. The rules in the repository, the status page and <c>check</c> use them.</summary>
+    public static RuleValues Default { get; } = new(new Dictionary<string, string>());
+
+    /// <summary>Returns the unparsed override or default.</summary>
+    public string GetText(RuleSetting setting) => overrides.GetValueOrDefault(setting.Key, setting.Default);
+
+    public string GetText(string key) => GetText(RuleSettings.Get(key));
+
+    /// <summary>The custom labels to add to every alert.</summary>
+    public IEnumerable<(string Name, string Value)> Labels =>
+        from pair in overrides
+        where pair.Key.StartsWith(LabelPrefix, StringComparison.Ordinal) && pair.Value.Length > 0
+        select (pair.Key[LabelPrefix.Length..], pair.Value);
+
+    /// <summary>Returns the numeric value. Durations are in seconds, and percentages are ratios from 0 to 1.</summary>
+    public double GetNumber(RuleSetting setting) => setting.Parser.Parse(GetText(setting)).Number
+        * (setting.ScalesWithKey is { } factorKey && !overrides.ContainsKey(setting.Key) ? GetNumber(factorKey) : 1);
+
+    public double GetNumber(string key) => GetNumber(RuleSettings.Get(key));
+
+    /// <summary>Formats a value in the syntax that <c>--set</c> accepts.</summary>
+    public string Format(RuleSetting setting) =>
+        setting.Kind is "duration" or "edge" ? PrometheusDuration.Format(TimeSpan.FromSeconds(GetNumber(setting))) : GetText(setting);
+
+    /// <summary>Formats a value as a PromQL number.</summary>
+    public string FormatNumber(RuleSetting setting) => GetNumber(setting).ToString("0.#########");
+
+    /// <summary>
+    /// Extends a range for <c>rate()</c> and similar functions to at least four scrape intervals, as the etcd mixin does. The range then
+    /// contains enough samples even if a scrape is late or fails.
+    /// </summary>
+    public string ClampRange(string range) =>
+        ParseDuration(range) >= ScrapeInterval * 4 ? range : PrometheusDuration.Format(ScrapeInterval * 4);
+
+    /// <summary>
+    /// Returns the alert's <c>for</c> duration. A nonzero duration is extended to at least 4/3 of the scrape interval. A sample remains
+    /// current until the next scrape, so a shorter duration would let a single scrape fire the alert.
+    /// </summary>
+    public string GetForDuration(Alert alert)
+    {
+        var (span, minDuration) = (ParseDuration(alert.ForSetting is null ? "0s" : GetText(alert.ForSetting)), ScrapeInterval * 4 / 3);
+        return PrometheusDuration.Format(span == TimeSpan.Zero || span > minDuration ? span : minDuration);
+    }
+
+    /// <summary>Formats a value for a description: <c>25ms</c>, <c>80%</c>, <c>5000</c>.</summary>
+    public string FormatForDescription(RuleSetting setting) => setting.Kind switch
+    {
+        "duration" or "edge" => FormatForDescription(Format(setting)),
+        "share" => $"{GetNumber(setting) * 100:0.###}%",
+        _ => FormatNumber(setting),
+    };
+
+    /// <summary>Formats a duration for a description: <c>5 minutes</c>.</summary>
+    public static string FormatForDescription(string duration) => ParseDuration(duration) switch
+    {
+        { TotalSeconds: < 1 } span => $"{span.TotalMilliseconds:0.##}ms",
+        { TotalSeconds: < 60 } span => $"{span.TotalSeconds:0.##}s",
+        { TotalMinutes: < 60 } span => Pluralize(span.TotalMinutes, "minute", "minutes"),
+        { TotalHours: < 48 } span => Pluralize(span.TotalHours, "hour", "hours"),
+        var span => Pluralize(span.TotalDays, "day", "days"),
+    };
+
+    private TimeSpan ScrapeInterval => TimeSpan.FromSeconds(GetNumber("scrape_interval"));
+
+    private static TimeSpan ParseDuration(string duration) =>
+        PrometheusDuration.Parse(duration) is (var span, null) ? span : throw new FormatException($"invalid duration: {duration}");
+
+    private static string Pluralize(double count, string singular, string plural) => $"{count:0.##} {(count == 1 ? singular : plural)}";
+}

@@ -1,0 +1,53 @@
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Configuration;
+
+namespace EtcdProbeExporter.Cli.Check;
+
+/// <summary>The <c>check</c> subcommand. It announces the writes that it will make, and the host then runs the probes.</summary>
+internal sealed class CheckCommand() : CliCommand("check", [.. CheckSettings.Group.All])
+{
+    protected override string Usage => """
+        Usage: etcd-probe-exporter check [flags] [-o json]
+
+        Runs one round of probes against every endpoint and each cluster. Prints a
+        table like etcdctl endpoint status, with latencies and findings.
+
+        By default, check writes one small key per endpoint under /etcd-probe/. Use
+        --write none for a read-only check.
+
+        Exit codes: 0 healthy, 1 problems found, 2 invalid usage or configuration.
+
+        """;
+
+    public override Task<int> RunAsync(CommandContext context, CancellationToken cancellationToken) => context.RunHostedAsync(
+        (loaded, environment, token) =>
+        {
+            context.Warn(loaded.Warnings);
+            if (environment.ErrorIsTerminal || loaded.Configuration.Check is { IsOutputExplicit: true, Output: CheckOutput.Table })
+            {
+                environment.Error.Write(FormatWriteNotice(loaded.Configuration.Clusters));
+            }
+
+            return context.Check(
+                loaded with { CommandLineUser = AuthSettings.FromFlags(context.Flags, context.Errors) }, environment, token);
+        },
+        cancellationToken);
+
+    protected override bool UsesSetting(Setting setting) =>
+        setting is Setting<ClusterConfiguration> || setting.IsCheckOnly || setting == ConfigurationFile.Location;
+
+    /// <summary>
+    /// Returns one line for each distinct kind of write that the check will make, as a warning for users who run it against a production
+    /// cluster. The result is empty if the check is read-only.
+    /// </summary>
+    public static string FormatWriteNotice(IEnumerable<ClusterConfiguration> clusters) => string.Concat(
+        clusters.Select(cluster => DescribeWrites(cluster.Probe)).OfType<string>().Distinct()
+            .Select(description => TextWrapper.Wrap($"{description} (read-only: --write none)", 0, "  ", HelpText.Width)));
+
+    private static string? DescribeWrites(ProbeConfiguration probe) => probe.Write switch
+    {
+        WriteMode.Put => $"writing one small key per endpoint under {QuotedText.QuoteIfNeeded(probe.KeyPrefix)}",
+        WriteMode.Commit => "sending a no-op transaction through each endpoint",
+        _ => null,
+    };
+}

@@ -1,0 +1,170 @@
+using System.Collections.Concurrent;
+using System.Security.Cryptography;
+using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Cli.Upgrade;
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Monitoring;
+using EtcdProbeExporter.Reports;
+using Microsoft.Extensions.Logging.Abstractions;
+
+namespace EtcdProbeExporter.Cli.Check;
+
+/// <summary>
+/// Implements the <c>check</c> subcommand, which runs one probe round against every cluster and prints the result as a table or as JSON.
+/// </summary>
+internal static class CheckRunner
+{
+    private static readonly TimeSpan ExporterTimeout = TimeSpan.FromSeconds(3);
+
+    /// <returns>
+    /// The exit code: 0 if healthy, 1 if a finding reaches the --fail-on level or a requested check fails, or 2 if the credential files or
+    /// the upgrade target are invalid.
+    /// </returns>
+    public static async Task<int> RunAsync(LoadedConfiguration loaded, CliEnvironment environment, CancellationToken cancellationToken)
+    {
+        var configuration = loaded.Configuration;
+        var clusters = new List<ClusterContext>();
+        foreach (var cluster in configuration.Clusters)
+        {
+            var (credentials, error) = ClusterCredentials.Load(cluster, NullLogger.Instance);
+            if (credentials is null)
+            {
+                await environment.Error.WriteLineAsync($"error: cluster {cluster.Name}: {error}");
+                return ExitCode.Usage;
+            }
+
+            // The watch and lease probes need to run continuously, so a single round omits them.
+            var probe = cluster.Probe with { Watch = false, Lease = false, ConnectTimeout = configuration.Check.DialTimeout };
+            clusters.Add(CreateContext(cluster with { Probe = probe }, credentials, environment.Time));
+        }
+
+        var startedAt = environment.Time.GetTimestamp();
+        var pendingEndpoints = new ConcurrentDictionary<string, bool>(
+            configuration.Clusters.SelectMany(c => c.Endpoints).DistinctBy(e => e.Label).Select(e => KeyValuePair.Create(e.Label, true)));
+        var probing = Task.WhenAll(clusters.Select(c =>
+            CheckClusterAsync(
+                c, configuration.Check.Hash, endpoint => pendingEndpoints.TryRemove(endpoint.Label, out _), cancellationToken)));
+        await ProgressIndicator.ShowAsync(
+            probing, () => FormatProgress(pendingEndpoints.Keys, environment.Time.GetElapsedTime(startedAt)), environment);
+        var checks = await probing;
+        foreach (var hashError in checks.Select(check => check.HashError).OfType<string>())
+        {
+            await environment.Error.WriteLineAsync($"error: {hashError}");
+        }
+
+        ClusterState[] states = [.. checks.Select(check => check.State)];
+
+        if (configuration.Check.UpgradeTo is { } release)
+        {
+            var upgradeErrors = states.Select(state => (state.Name, Reason: UpgradeCheck.ValidateTarget(state, release)))
+                .Where(item => item.Reason is not null).ToList();
+            foreach (var (name, reason) in upgradeErrors)
+            {
+                await environment.Error.WriteLineAsync($"error: {CheckSettings.UpgradeTo.Flag} {release}: cluster {name}: {reason}");
+            }
+
+            if (upgradeErrors.Count > 0)
+            {
+                return ExitCode.Usage;
+            }
+
+            states =
+                [.. states.Zip(configuration.Clusters, (r, c) => r with { Upgrade = UpgradeCheck.CreatePlan(r, release, HasAuth(c)) })];
+        }
+
+        var remoteStatus = await FetchExporterStatusAsync(loaded, environment, cancellationToken);
+        await environment.Output.WriteAsync(configuration.Check.Output == CheckOutput.Json
+            ? $"{new StatusDocument(states, FindIncident, remoteStatus is null ? null : configuration.Check.Exporter)}\n"
+            : string.Join('\n', states.Zip(configuration.Clusters, (state, cluster) =>
+                StatusTextFormatter.Format(
+                    state, environment.OutputSupportsColor, environment.OutputWidth, FindIncident(state), cluster))));
+        return checks.Any(check => check.HashError is not null) ? ExitCode.Failure : GetExitCode(states, configuration.Check.FailOn);
+
+        OpenIncidentDocument? FindIncident(ClusterState state) => remoteStatus?.FindCluster(state)?.Incident;
+    }
+
+    private static string FormatProgress(ICollection<string> endpoints, TimeSpan elapsed)
+    {
+        var target = endpoints.Count switch { 0 => "the cluster", <= 2 => string.Join(" and ", endpoints), var n => $"{n} endpoints" };
+        return $"waiting for {target}, {elapsed.TotalSeconds:0.0}s";
+    }
+
+    // A client certificate's common name may identify an etcd user, so with only a certificate it is unknown whether auth is enabled.
+    private static bool? HasAuth(ClusterConfiguration cluster) =>
+        cluster.Auth is not null ? true : cluster.Tls.CertFile is not null ? null : false;
+
+    /// <summary>
+    /// Returns a failure code if any finding reaches the given level or, for an upgrade check, if any cluster is not ready.
+    /// </summary>
+    public static int GetExitCode(IReadOnlyList<ClusterState> states, FailOn failOn)
+    {
+        if (states.Any(state => state.Upgrade is not null))
+        {
+            return states.Any(state => state.Upgrade is { IsReady: false }) ? ExitCode.Failure : ExitCode.Success;
+        }
+
+        var threshold = failOn == FailOn.Critical ? Severity.Critical : Severity.Warning;
+        return states.SelectMany(state => state.Findings).Any(f => f.Level <= threshold) ? ExitCode.Failure : ExitCode.Success;
+    }
+
+    /// <summary>
+    /// Fetches the status of a running exporter, which knows when an incident started. A failure prints a warning and does not affect the
+    /// exit code.
+    /// </summary>
+    private static async Task<RemoteStatus?> FetchExporterStatusAsync(
+        LoadedConfiguration loaded, CliEnvironment environment, CancellationToken cancellationToken)
+    {
+        var check = loaded.Configuration.Check;
+        if (check.Exporter is not { } exporter)
+        {
+            return null;
+        }
+
+        var etcdTls = loaded.Configuration.Clusters is [var only] ? only.Tls : null;
+        var errors = new ConfigurationErrors(); // Expected to stay empty, because the files were just validated.
+        var client = ExporterClient.LoadClientConfiguration(check.HttpConfigFile, etcdTls, environment.ReadFile, errors) with
+        {
+            FallbackUser = loaded.CommandLineUser,
+        };
+        var (remoteStatus, error) = await ExporterClient.GetJsonAsync(
+            exporter, client, "api/v1/status", StatusJsonContext.Default.RemoteStatus, ExporterTimeout, cancellationToken);
+        if (error is not null)
+        {
+            await environment.Error.WriteLineAsync($"warning: {error}");
+        }
+
+        return remoteStatus;
+    }
+
+    private static ClusterContext CreateContext(ClusterConfiguration cluster, ClusterCredentials credentials, TimeProvider time) => new()
+    {
+        Configuration = cluster,
+        Credentials = credentials,
+        ExporterId = BitConverter.ToUInt32(RandomNumberGenerator.GetBytes(sizeof(uint))),
+        Time = time,
+        LoggerFactory = NullLoggerFactory.Instance, // The findings report the same events.
+        Errors = new InternalErrorReporter(time, NullLogger.Instance),
+    };
+
+    /// <returns>The cluster state, and an error if a requested hash comparison was incomplete.</returns>
+    private static async Task<(ClusterState State, string? HashError)> CheckClusterAsync(
+        ClusterContext cluster, bool compareHashes, Action<EndpointAddress> onEndpointCompleted, CancellationToken cancellationToken)
+    {
+        using var monitor = new ClusterMonitor(cluster, static state => Diagnosis.Diagnose(state));
+        var state = await monitor.CheckAsync(onEndpointCompleted, cancellationToken);
+        if (!compareHashes)
+        {
+            return (state, null);
+        }
+
+        (state, var hashCount) = await monitor.CheckHashesAsync(cancellationToken);
+        var memberCount = state.View.Voters?.Count(voter => voter.IsResponding) ?? 0; // Learners do not serve HashKV.
+        return (state, hashCount >= memberCount && memberCount > 0 ? null
+            : $"{CheckSettings.Hash.Flag}: cluster {cluster.Name}: only {hashCount} of {memberCount} members returned a data hash. "
+                + "When authentication is enabled, HashKV requires the root role");
+    }
+}

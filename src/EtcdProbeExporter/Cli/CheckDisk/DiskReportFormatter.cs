@@ -1,0 +1,73 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Diagnostics;
+
+namespace EtcdProbeExporter.Cli.CheckDisk;
+
+/// <summary>Formats the output of <c>check-disk</c>.</summary>
+internal static class DiskReportFormatter
+{
+    private static readonly JsonSerializerOptions Indented = new() { WriteIndented = true };
+
+    /// <summary>Formats the warning that is printed before the test starts.</summary>
+    public static string FormatNotice(string directory) => Wrap(
+        $"Writing up to {DisplayFormat.FormatBytes(DiskBenchmark.MaxFileSize)} to the temporary file "
+            + $"{QuotedText.QuoteIfNeeded(Path.Combine(directory, DiskBenchmark.FileName))}. The test takes up to "
+            + $"{DisplayFormat.FormatDuration(DiskBenchmark.MaxDuration)} and slows down any etcd member on this disk.",
+        HelpText.Width);
+
+    /// <summary>Formats the progress line.</summary>
+    public static string FormatProgress(double progress, int writes, TimeSpan pendingDuration) =>
+        $"{progress:0%}, {writes} writes"
+        + (pendingDuration > TimeSpan.FromSeconds(1) ? $", current write pending for {DisplayFormat.FormatDuration(pendingDuration)}" : "");
+
+    /// <summary>Formats the result as a summary sentence followed by the measurements.</summary>
+    public static string FormatText(string directory, DiskAssessment assessment, DiskMeasurement measurement, int width)
+    {
+        var (name, p99) = (QuotedText.QuoteIfNeeded(directory), DisplayFormat.FormatLatency(assessment.P99));
+        var limit = $"etcd recommends less than {DisplayFormat.FormatLatency(SyncedFile.RecommendedMaxP99)}";
+        var space = measurement.Space;
+        return Wrap(
+            assessment.IsFastEnough
+                ? $"The disk that holds {name} is fast enough for etcd: p99 fdatasync latency is {p99} ({limit})."
+                : $"The disk that holds {name} is too slow for etcd: p99 fdatasync latency is {p99} ({limit}). Check for other I/O "
+                    + "with iostat -x 1. If there is any, stop it and rerun the test. Otherwise, move etcd to a local SSD.",
+            width) + $"""
+
+            p50     {DisplayFormat.FormatLatency(assessment.Median)}
+            p99     {p99}
+            max     {DisplayFormat.FormatLatency(assessment.Max)}
+            writes  {measurement.FsyncDurations.Count / measurement.Duration.TotalSeconds:0} per second (sequential)
+            space   {DisplayFormat.FormatBytes(space.FreeBytes)} of {DisplayFormat.FormatBytes(space.TotalBytes)} free
+
+            """ + (space.Inodes is var (free, all) ? $"inodes  {free} of {all} free\n" : "");
+    }
+
+    /// <summary>Formats the message that replaces the result if a write hangs.</summary>
+    public static string FormatHang(string directory, bool isDeleted, int width) => Wrap(
+        $"The disk that holds {QuotedText.QuoteIfNeeded(directory)} is hung: a write did not complete. etcd cannot run on this disk. Check "
+            + "dmesg and the underlying storage. This process may be unable to exit until the disk recovers."
+            + (isDeleted ? "" : $" The test file {DiskBenchmark.FileName} could not be deleted. Delete it after the disk recovers."),
+        width);
+
+    private static string Wrap(string sentence, int width) => TextWrapper.Wrap(sentence, 0, "", width);
+
+    /// <summary>Formats the result as JSON.</summary>
+    public static string FormatJson(string directory, DiskAssessment assessment, DiskMeasurement measurement) => new JsonObject
+    {
+        ["folder"] = directory,
+        ["fit"] = assessment.IsFastEnough,
+        ["p50_seconds"] = assessment.Median.TotalSeconds,
+        ["p99_seconds"] = assessment.P99.TotalSeconds,
+        ["max_seconds"] = assessment.Max.TotalSeconds,
+        ["recommended_seconds"] = SyncedFile.RecommendedMaxP99.TotalSeconds,
+        ["writes"] = measurement.FsyncDurations.Count,
+        ["writes_per_second"] = Math.Round(measurement.FsyncDurations.Count / measurement.Duration.TotalSeconds, 1),
+        ["free_bytes"] = measurement.Space.FreeBytes,
+        ["size_bytes"] = measurement.Space.TotalBytes,
+        ["free_inodes"] = measurement.Space.Inodes?.Free, // Null if the file system has no inode limit or does not report it.
+        ["inodes"] = measurement.Space.Inodes?.Total,
+    }.ToJsonString(Indented) + "\n";
+}

@@ -1,0 +1,134 @@
+using System.Globalization;
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Etcd.Connection;
+using EtcdProbeExporter.Metrics;
+using Microsoft.Win32.SafeHandles;
+
+namespace EtcdProbeExporter.Cli;
+
+/// <summary>
+/// Abstracts the process environment (standard streams, variables, files and clock), so that tests can run the CLI in-process.
+/// </summary>
+internal sealed record CliEnvironment(
+    TextWriter Output, TextWriter Error, Func<string, string?> GetVariable, Func<string, string> ReadFile)
+{
+    // These handles stay open for the lifetime of the process.
+    private static readonly List<SafeFileHandle> ReservedHandles = [];
+
+    /// <summary>The clock that is shared by every component in the process.</summary>
+    public TimeProvider Time { get; init; } = PreciseTimeProvider.Instance;
+
+    /// <summary>Resolves the SRV records for --discovery-srv.</summary>
+    public SrvLookup ResolveSrv { get; init; } = SrvResolver.ResolveAsync;
+
+    /// <summary>The names of all environment variables.</summary>
+    public IReadOnlyList<string> VariableNames { get; init; } = [];
+
+    /// <summary>Lists the command lines of all visible processes in PID order. In a container, the first one is the exporter.</summary>
+    public Func<IEnumerable<IReadOnlyList<string>>> GetCommandLines { get; init; } = () => [];
+
+    public bool OutputIsTerminal { get; init; }
+
+    public bool ErrorIsTerminal { get; init; }
+
+    /// <summary>The line width of standard output, in columns.</summary>
+    public int OutputWidth { get; init; } = 80;
+
+    /// <summary>The number of CPUs available to the process. .NET takes a container's CPU limit into account and rounds it up.</summary>
+    public int ProcessorCount { get; init; } = Environment.ProcessorCount;
+
+    /// <summary>
+    /// Whether systemd passed sockets to this process (sd_listen_fds(3)). Kestrel makes the same check, and would not listen anywhere if
+    /// there are none.
+    /// </summary>
+    public bool HasSystemdSockets =>
+        GetVariable("LISTEN_PID") == Environment.ProcessId.ToString()
+        && int.TryParse(GetVariable("LISTEN_FDS"), CultureInfo.InvariantCulture, out var sockets) && sockets > 0;
+
+    /// <summary>The value of RLIMIT_NOFILE, or null if it is unknown.</summary>
+    public double? OpenFileLimit { get; init; }
+
+    /// <summary>
+    /// Whether to use color. Color requires a capable terminal, and any non-empty NO_COLOR disables it (https://no-color.org).
+    /// </summary>
+    public bool OutputSupportsColor =>
+        OutputIsTerminal && string.IsNullOrEmpty(GetVariable("NO_COLOR")) && GetVariable("TERM") is not (null or "dumb");
+
+    /// <summary>Creates the environment of the current process. Call this once, before any file or socket is opened.</summary>
+    public static CliEnvironment FromCurrentProcess()
+    {
+        ReserveStandardDescriptors();
+        var (output, error) = (IsInherited(1), IsInherited(2));
+        return new CliEnvironment(
+            TextWriter.Synchronized(new StandardStreamWriter(output ? Console.OpenStandardOutput() : null, throwOnFailure: true)),
+            TextWriter.Synchronized(new StandardStreamWriter(error ? Console.OpenStandardError() : null, throwOnFailure: false)),
+            Environment.GetEnvironmentVariable,
+            RegularFile.ReadAllText)
+        {
+            VariableNames = [.. Environment.GetEnvironmentVariables().Keys.Cast<string>()],
+            GetCommandLines = ReadCommandLines,
+            OutputIsTerminal = output && !Console.IsOutputRedirected,
+            OutputWidth = GetOutputWidth(
+                Environment.GetEnvironmentVariable("COLUMNS"), output && !Console.IsOutputRedirected ? GetTerminalWidth() : null),
+            ErrorIsTerminal = error && !Console.IsErrorRedirected,
+            OpenFileLimit = RegularFile.ReadTextOrNull("/proc/self/limits") is { } limits ? ProcFileParser.ParseMaxOpenFiles(limits) : null,
+        };
+    }
+
+    /// <summary>
+    /// Returns the output width from COLUMNS or the terminal, clamped to a usable range. If neither is available, the width is unlimited.
+    /// Redirected output is usually searched line by line, so it must not be wrapped or split.
+    /// </summary>
+    public static int GetOutputWidth(string? columns, int? terminal) =>
+        (ValueParsers.ParseWholeNumber(columns) is > 0 and var requested ? requested : terminal) is { } width
+            ? Math.Clamp(width, 60, 200) : int.MaxValue;
+
+    /// <summary>
+    /// Opens /dev/null on any of the descriptors 0 to 2 that are free. A new descriptor always gets the lowest free number (open(2)), so a
+    /// socket could otherwise receive what the runtime and the C library write to the standard streams.
+    /// </summary>
+    private static void ReserveStandardDescriptors()
+    {
+        try
+        {
+            while (ReservedHandles.Count < 3)
+            {
+                var handle = File.OpenHandle("/dev/null", FileMode.Open, FileAccess.ReadWrite, FileShare.ReadWrite);
+                if (handle.DangerousGetHandle() > 2)
+                {
+                    handle.Dispose();
+                    return;
+                }
+
+                ReservedHandles.Add(handle);
+            }
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            // Without /dev/null, the descriptors cannot be reserved.
+        }
+    }
+
+    private static int GetTerminalWidth()
+    {
+        try
+        {
+            return Console.WindowWidth is > 0 and var width ? width : 80; // The width is 0 if the terminal size is not set.
+        }
+        catch (IOException)
+        {
+            return 80;
+        }
+    }
+
+    private static bool IsInherited(int descriptor) =>
+        !Directory.Exists("/proc/self/fdinfo")
+        || (RegularFile.ReadTextOrNull($"/proc/self/fdinfo/{descriptor}") is { } info && InheritedDescriptor.IsWritable(info));
+
+    private static IEnumerable<IReadOnlyList<string>> ReadCommandLines() =>
+        (Directory.Exists("/proc") ? Directory.EnumerateDirectories("/proc").Select(Path.GetFileName) : [])
+            .Select(ValueParsers.ParseWholeNumber).Where(id => id > 0).Order()
+            .Select(id => RegularFile.ReadTextOrNull($"/proc/{id}/cmdline")).OfType<string>()
+            .Select(line => line.TrimEnd('\0').Split('\0'));
+}

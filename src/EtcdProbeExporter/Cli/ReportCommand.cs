@@ -1,0 +1,103 @@
+using System.Text.Json;
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Incidents;
+
+namespace EtcdProbeExporter.Cli;
+
+/// <summary>The <c>report</c> subcommand, which lists the incidents from a running exporter or a journal file.</summary>
+internal sealed class ReportCommand() : CliCommand("report", Url, HttpConfigFile, JournalFile, Since, Cluster, Output)
+{
+    private const string DefaultExporterUrl = "http://127.0.0.1:10379";
+
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(10);
+
+    private static readonly CommandFlag<Uri?> Url = new(
+        "--url", ValueParsers.ExporterUrl, $"exporter to query [default {DefaultExporterUrl}]");
+
+    private static readonly CommandFlag<string?> HttpConfigFile = new(
+        "--http.config.file", ValueParsers.File,
+        "HTTP client configuration for the exporter (basic_auth, tls_config), as in promtool; --cacert, --cert, --key, --user and "
+            + "--password override it");
+
+    private static readonly CommandFlag<string?> JournalFile = new(
+        "--journal", ValueParsers.File, "read incidents from this journal file instead of querying an exporter");
+
+    private static readonly CommandFlag<TimeSpan> Since = new(
+        "--since", ValueParsers.Duration, "show only incidents that are open or ended within this duration, such as 2h");
+
+    private static readonly CommandFlag<string?> Cluster =
+        new("--cluster", ValueParsers.Text("name"), "show only incidents in this cluster");
+
+    private static readonly CommandFlag<ReportFormat> Output = new(
+        "--output -o", ValueParsers.OneOf<ReportFormat>("format"), "text, markdown or json [default text]");
+
+    protected override string Usage => """
+        Usage: etcd-probe-exporter report [flags]
+
+        Lists the incidents recorded by a running exporter or in a journal file, with
+        their cause, duration and impact.
+
+        Exit codes: 0 success, 1 the exporter or journal could not be read, 2 invalid
+        usage.
+
+        """;
+
+    public override async Task<int> RunAsync(CommandContext context, CancellationToken cancellationToken)
+    {
+        var exporter = context.ReadFlag(Url) ?? new Uri(DefaultExporterUrl);
+        var client = HttpClientConfiguration.Read(context.GetRawValue(HttpConfigFile), context.Files)
+            .WithFlags(context.Flags, context.Files);
+        var (since, cluster, format) = (context.ReadFlag(Since), context.ReadFlag(Cluster), context.ReadFlag(Output));
+        var journal = context.ReadFlag(JournalFile);
+        if (context.Errors.HasErrors)
+        {
+            return context.ReportErrors();
+        }
+
+        var now = context.Environment.Time.GetUtcNow();
+        if (journal is not null)
+        {
+            // Report as of the last journal entry, because the exporter may have stopped and nothing later is known.
+            var (content, readError) = ReadJournal(journal);
+            return content?.LastSeen is { } observedAt ? Print(content.Incidents, observedAt, link: null) : context.Fail(readError);
+        }
+
+        var (document, error) = await ExporterClient.GetJsonAsync(
+            exporter, client, "api/v1/incidents", HistoryJson.Compact.IncidentsDocument, Timeout, cancellationToken);
+        return document?.Incidents is { } fetched ? Print(fetched, now, exporter) : context.Fail(error);
+
+        int Print(IEnumerable<Incident> found, DateTimeOffset observedAt, Uri? link)
+        {
+            var incidents = found.Where(i => cluster is null || i.Cluster == cluster)
+                .Where(i => since == TimeSpan.Zero || i.Ended is null || i.Ended >= now - since).ToList();
+            return context.WriteResult(format switch
+            {
+                ReportFormat.Json => JsonSerializer.Serialize(
+                    new IncidentsDocument { Incidents = incidents }, HistoryJson.Indented.IncidentsDocument) + "\n",
+                ReportFormat.Markdown => IncidentReportFormatter.FormatMarkdown(incidents, observedAt, link),
+                _ => IncidentReportFormatter.FormatText(incidents, observedAt, link, context.Environment.OutputWidth),
+            });
+        }
+    }
+
+    private static (JournalContent? Content, string? Error) ReadJournal(string path)
+    {
+        try
+        {
+            var content = JournalContent.Parse(RotatingFile.ReadLines(path));
+            return content.LastSeen is null ? (null, $"journal {path} does not exist or has no entries") : (content, null);
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            return (null, $"cannot read journal {path}: {RegularFile.DescribeError(e)}");
+        }
+    }
+}
+
+internal enum ReportFormat
+{
+    Text,
+    Markdown,
+    Json,
+}

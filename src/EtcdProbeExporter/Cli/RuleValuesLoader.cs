@@ -1,0 +1,108 @@
+using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Configuration;
+
+namespace EtcdProbeExporter.Cli;
+
+/// <summary>
+/// Builds the effective rule settings from a profile, the <c>--values</c> file and the <c>--set</c> flags, in increasing order of
+/// precedence. All errors are reported together.
+/// </summary>
+internal static class RuleValuesLoader
+{
+    private const string ProfileKey = "profile";
+
+    /// <summary>The placeholder key that represents any custom label in the list of settings.</summary>
+    private const string CustomLabelKey = RuleValues.LabelPrefix + "NAME";
+
+    /// <summary>The presets for <c>--profile</c>. Each entry uses the syntax of <c>--set</c>.</summary>
+    public static IReadOnlyDictionary<string, string[]> Profiles { get; } = new Dictionary<string, string[]>
+    {
+        ["default"] = [],
+
+        // This profile is for cloud network disks with vendor-tuned timings. OpenShift's "Slower" hardware speed sets a 500 ms heartbeat
+        // interval and a 2.5 s election timeout. Thresholds that derive from the election timeout adjust automatically.
+        ["slow-disk"] =
+        [
+            "election_timeout=2s500ms", "EtcdWalFsyncSlow.ticket=100ms", "EtcdBackendCommitSlow.ticket=100ms",
+            "EtcdProbeSlowWrites.slow=250ms",
+        ],
+    };
+
+    /// <param name="sets">The values of --set.</param>
+    /// <param name="profile">The value of --profile, or null to use the profile named in the file.</param>
+    /// <param name="file">The name and contents of the --values file, or null if there is none.</param>
+    /// <param name="errors">Receives any errors. The result is not valid if an error is added.</param>
+    public static RuleValues Load(IReadOnlyList<string> sets, string? profile, (string Name, string Text)? file, ConfigurationErrors errors)
+    {
+        List<(string Key, RawSetting Value)> entries =
+            [.. file is var (name, text) ? ParseFile(text, name, errors) : [], .. ParseSetFlags(sets, errors)];
+        var profileName = profile is not null ? new RawSetting(profile, new SettingOrigin("--profile"))
+            : entries.LastOrDefault(entry => entry.Key == ProfileKey).Value;
+        if (profileName is not null && !Profiles.ContainsKey(profileName.Text))
+        {
+            errors.Add(profileName, $"unknown profile; expected one of {string.Join(", ", Profiles.Keys)}");
+        }
+
+        var accepted = new Dictionary<string, RawSetting>();
+        foreach (var (key, value) in ParseSetFlags(Profiles.GetValueOrDefault(profileName?.Text ?? "", []), errors)
+            .Concat(entries.Where(entry => entry.Key != ProfileKey)))
+        {
+            var label = key.StartsWith(RuleValues.LabelPrefix, StringComparison.Ordinal) ? key[RuleValues.LabelPrefix.Length..] : null;
+            if (AlertCatalog.Settings.FirstOrDefault(setting => setting.Key == (label is null ? key : CustomLabelKey)) is not { } setting)
+            {
+                errors.Add(value.Origin, $"unknown key; {GetKeyHint(key)}");
+            }
+            else if (!errors.Add(value, (label is null ? null : RuleValueParser.ValidateLabelName(label)) ?? setting.Validate(value.Text)))
+            {
+                accepted[key] = value;
+            }
+        }
+
+        var ruleValues = new RuleValues(accepted.ToDictionary(raw => raw.Key, raw => raw.Value.Text));
+        foreach (var setting in RuleSettings.All.Where(setting => setting.LessThanKey is not null))
+        {
+            if (RuleSettings.Get(setting.LessThanKey!) is var bound && ruleValues.GetNumber(setting) >= ruleValues.GetNumber(bound))
+            {
+                var raw = accepted.GetValueOrDefault(setting.Key)
+                    ?? new RawSetting(ruleValues.Format(setting), new SettingOrigin(setting.Key));
+                errors.Add(raw, $"must be less than {bound.Key} ({ruleValues.Format(bound)})");
+            }
+        }
+
+        return ruleValues;
+    }
+
+    // If the alert exists, its own keys are better suggestions than the closest match among all keys.
+    private static string GetKeyHint(string key)
+    {
+        var alert = key[..(key.IndexOf('.', StringComparison.Ordinal) + 1)];
+        List<string> alertKeys = [
+            .. AlertCatalog.Settings.Select(setting => setting.Key)
+                .Where(known => alert.Length > 0 && known.StartsWith(alert, StringComparison.Ordinal))];
+        return alertKeys.Count > 0
+            && NameSuggester.Suggest(key[alert.Length..], alertKeys.Select(known => known[alert.Length..])) is { } suffix
+            ? $"did you mean {alert}{suffix}?"
+            : alertKeys.Count > 0 ? $"expected one of {string.Join(", ", alertKeys)}"
+            : NameSuggester.Suggest(key, AlertCatalog.Settings.Select(setting => setting.Key)) is { } nearest ? $"did you mean {nearest}?"
+            : "run 'etcd-probe-exporter rules --help' to list all keys";
+    }
+
+    /// <summary>Reads the values in a YAML file. Keys can be dotted, as in <c>EtcdWalFsyncSlow.page: 1s</c>, or nested.</summary>
+    private static IEnumerable<(string Key, RawSetting Value)> ParseFile(string text, string file, ConfigurationErrors errors) =>
+        new YamlFile(file, ["*", "*.*", "*.*.*"], errors).Read(text).Scalars.Select(pair => (pair.Key, pair.Value));
+
+    private static IEnumerable<(string Key, RawSetting Value)> ParseSetFlags(IEnumerable<string> sets, ConfigurationErrors errors)
+    {
+        foreach (var set in sets)
+        {
+            if (set.Split('=', 2) is [{ Length: > 0 } key, var value])
+            {
+                yield return (key, new RawSetting(value, new SettingOrigin($"--set {key}")));
+            }
+            else
+            {
+                errors.Add(new ConfigurationError("--set", set, "expected KEY=VALUE, such as EtcdWalFsyncSlow.page=1s"));
+            }
+        }
+    }
+}

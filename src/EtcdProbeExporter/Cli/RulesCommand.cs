@@ -1,0 +1,79 @@
+using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Configuration;
+
+namespace EtcdProbeExporter.Cli;
+
+/// <summary>The <c>rules</c> subcommand, which prints the Prometheus rules or writes them and the related files to a directory.</summary>
+internal sealed class RulesCommand() : CliCommand("rules", Output, Set, Profile, Values)
+{
+    private static readonly CommandFlag<string?> Output = new(
+        "--output -o", ValueParsers.Text("directory"), "write all files to this directory instead of printing the rules");
+
+    private static readonly CommandFlag<string?> Set =
+        new("--set", ValueParsers.Text("key=value"), "set a threshold, duration or selector; may be repeated") { IsRepeatable = true };
+
+    private static readonly CommandFlag<string?> Profile = new(
+        "--profile", ValueParsers.Text("name"),
+        $"apply a preset group of values: {string.Join(", ", RuleValuesLoader.Profiles.Keys.Where(name => name != "default"))}");
+
+    private static readonly CommandFlag<string?> Values = new(
+        "--values", ValueParsers.File, "YAML file with the same keys as --set; --set takes precedence");
+
+    public override string Help => base.Help
+        + "\nKeys that apply to all rules:\n"
+        + string.Concat(RuleSettings.General.Select(setting => HelpText.FormatEntry(setting.Key, GetDescriptionWords(setting))))
+        + "\nPer-alert keys and their defaults (every alert also has ALERT.enabled and\nALERT.severity):\n"
+        + string.Concat(
+            AlertCatalog.All.SelectMany(alert => alert.Settings.Except([alert.EnabledSetting, alert.SeveritySetting])).Distinct()
+            .Select(setting => $"  {setting.Key}={setting.Default}\n"));
+
+    protected override string Usage => """
+        Usage: etcd-probe-exporter rules [flags]
+
+        Prints the Prometheus rules. With --output, writes the rules, runbooks, Grafana
+        dashboards and an example Alertmanager configuration to a directory.
+
+        Exit codes: 0 success, 2 invalid usage or the files could not be written.
+
+        """;
+
+    public override Task<int> RunAsync(CommandContext context, CancellationToken cancellationToken) => Task.FromResult(Run(context));
+
+    private static int Run(CommandContext context)
+    {
+        var (values, directory) = (context.GetRawValue(Values), context.GetRawValue(Output));
+        var ruleValues = RuleValuesLoader.Load(
+            [.. context.Arguments.GetValues(Set).Select(FlagValueCleaner.Clean)],
+            context.ReadFlag(Profile),
+            context.Files.Read(values) is { } text ? (values.Text, text) : null,
+            context.Errors);
+        if (!context.Errors.HasErrors && !directory.IsEmptyFlag)
+        {
+            context.Errors.Add(directory, OutputDirectory.Write(directory.Text, ShippedFiles.Generate(ruleValues)));
+        }
+
+        return context.Errors.HasErrors ? context.ReportErrors()
+            : directory.IsEmptyFlag ? context.WriteResult("groups:\n" + RuleGenerator.GenerateGroups(ruleValues))
+            : context.WriteResult(
+                $"wrote {ShippedFiles.Generate(ruleValues).Count} files to {directory.Text}\n{FormatUrlHint(ruleValues)}");
+    }
+
+    private static IEnumerable<string> GetDescriptionWords(RuleSetting setting) => setting.Help.Split(' ')
+        .Concat(setting.Default.Length is 0 or > HelpText.Width - HelpText.DescriptionColumn ? [] : [$"[default {setting.Default}]"]);
+
+    /// <summary>
+    /// Returns a hint to set the dashboard and runbook URLs. Only the user knows them, and a broken link is usually not noticed until an
+    /// incident.
+    /// </summary>
+    private static string FormatUrlHint(RuleValues ruleValues)
+    {
+        string[] suggestions =
+        [
+            .. ruleValues.GetText("dashboard_url").Length > 0 ? Array.Empty<string>() : ["--set dashboard_url=https://GRAFANA"],
+            .. ruleValues.GetText("runbook_url").Length > 0 ? Array.Empty<string>() : ["--set runbook_url=https://RUNBOOKS/{name}"],
+        ];
+        return suggestions.Length == 0 ? ""
+            : $"alerts link to pages served by the exporter; to link to your own, use {string.Join(" and ", suggestions)}\n";
+    }
+}

@@ -1,0 +1,119 @@
+using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Runbooks;
+
+namespace EtcdProbeExporter.Cli;
+
+/// <summary>
+/// Determines which cluster a runbook is for, and collects the values to fill in. They come from flags, environment variables and the
+/// configuration file, as for <c>check</c>, and from a running exporter if one is specified. A source that fails only causes a warning, so
+/// the runbook is still printed.
+/// </summary>
+internal sealed class RunbookContextResolver(
+    CommandContext context, string? clusterName, string? endpoint, Uri? exporter, string? httpConfigFile)
+{
+    private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(5);
+
+    /// <summary>The settings that locate etcd. If none of them is set, the endpoints are unknown.</summary>
+    private static readonly Setting[] EndpointSettings =
+        [ClusterSettings.Endpoints, ClusterSettings.DiscoverySrv, ConfigurationFile.Location];
+
+    /// <summary>The certificate settings. These are local paths, so they apply even if the endpoints come from an exporter.</summary>
+    private static readonly Setting[] CertificateSettings = [TlsSettings.CaFile, TlsSettings.CertFile, TlsSettings.KeyFile];
+
+    /// <summary>The settings that are not loaded. They are never printed, and etcdctl can prompt for the password.</summary>
+    private static readonly Setting[] SecretSettings = [AuthSettings.Username, AuthSettings.Password];
+
+    /// <summary>Resolves the context for a runbook. The result is valid only if no command-line errors were recorded.</summary>
+    public async Task<RunbookContext> ResolveAsync(string runbook, CancellationToken cancellationToken)
+    {
+        var clusters = await LoadClustersAsync(cancellationToken);
+        var (address, error) = endpoint is not null && FindEndpoint(clusters) is null
+            ? EndpointAddress.Parse(endpoint, clusters.Any(c => c.Endpoints.Any(e => e.IsTls)))
+            : default;
+        if (error is not null)
+        {
+            context.Errors.Add(new ConfigurationError("--endpoint", endpoint, error));
+        }
+
+        var matches =
+            clusters.Where(c => clusterName is not null ? c.Name == clusterName : endpoint is null || FindEndpoint([c]) is not null)
+            .ToList();
+        var local = matches is [var match] ? match : clusters is [var only] && (clusterName is null || exporter is not null) ? only : null;
+        if (exporter is not null && await FetchFromExporterAsync(runbook, address, local?.Tls, cancellationToken) is { } remote)
+        {
+            return local?.Tls is { } tls && (tls.CaFile ?? tls.CertFile) is not null ? remote.WithCredentials(local) : remote;
+        }
+
+        if (local is null && clusters.Any(c => c.Name.Length > 0) && !context.Errors.HasErrors)
+        {
+            context.Warn("cannot fill in the endpoints; select a cluster with --cluster "
+                + $"(available: {RunbookContext.FormatChoices([.. clusters.Select(c => c.Name)])})");
+        }
+
+        return RunbookContext.FromConfiguration(
+            local ?? new ClusterConfiguration { Name = "", Endpoints = [] }, FindEndpoint(clusters) ?? address);
+    }
+
+    private EndpointAddress? FindEndpoint(IEnumerable<ClusterConfiguration> clusters) =>
+        clusters.SelectMany(c => c.Endpoints).FirstOrDefault(e => e.Label == endpoint || e.Authority == endpoint);
+
+    /// <summary>
+    /// Returns the locally configured clusters. The list is empty if nothing is configured. If only certificates are configured, it
+    /// contains one cluster without endpoints.
+    /// </summary>
+    private async Task<IReadOnlyList<ClusterConfiguration>> LoadClustersAsync(CancellationToken cancellationToken)
+    {
+        var hasEndpoints = EndpointSettings.Any(IsSet);
+        if (!hasEndpoints && !CertificateSettings.Any(IsSet))
+        {
+            return [];
+        }
+
+        var flags = context.Flags.Where(flag => !SecretSettings.Any(secret => secret.Flag == flag.Key)).ToDictionary();
+        var loader = new ConfigurationLoader(
+            flags,
+            name => SecretSettings.Any(secret => secret.Variables.Contains(name)) ? null : context.Environment.GetVariable(name),
+            context.Environment.ReadFile)
+        {
+            SkipsPem = true,
+        };
+        var loaded = await new SrvDiscovery(context.Environment.ResolveSrv).AddEndpointsAsync(loader.Reload(), cancellationToken);
+        context.Errors.Add(loaded.Errors.Where(error => context.Flags.ContainsKey(error.Key)));
+        context.Warn(loaded.Errors.Where(error => !context.Flags.ContainsKey(error.Key)).Select(error => error.ToString()));
+        return loaded.Configuration?.Clusters
+            .Select(cluster => WithUser(hasEndpoints ? cluster : cluster with { Name = "", Endpoints = [] })).ToList() ?? [];
+    }
+
+    private ClusterConfiguration WithUser(ClusterConfiguration cluster) =>
+        cluster.Auth is null && IsSet(AuthSettings.Username) ? cluster with { Auth = new AuthConfiguration { Username = "" } } : cluster;
+
+    private bool IsSet(Setting setting) => CommandLineSettings.GetValues(setting, context.Flags, context.Environment.GetVariable).Any();
+
+    /// <summary>Fetches the context from the exporter. Returns null if the request fails or no single cluster matches.</summary>
+    private async Task<RunbookContext?> FetchFromExporterAsync(
+        string runbook, EndpointAddress? address, TlsConfiguration? tls, CancellationToken cancellationToken)
+    {
+        var client = ExporterClient.LoadClientConfiguration(httpConfigFile, tls, context.Environment.ReadFile, context.Errors);
+        if (context.Errors.HasErrors)
+        {
+            return null;
+        }
+
+        var label = endpoint?.Contains("://", StringComparison.Ordinal) == true ? address?.Authority : endpoint; // Labels have no scheme.
+        var query = string.Join('&', new[] { ("cluster", clusterName), ("endpoint", label) }
+            .Where(parameter => parameter.Item2 is not null)
+            .Select(parameter => $"{parameter.Item1}={Uri.EscapeDataString(parameter.Item2!)}"));
+        var (runbookContext, error) = await ExporterClient.GetJsonAsync(
+            exporter!, client, $"runbooks/{runbook}.json?{query}", RunbookJsonContext.Default.RunbookContext, RequestTimeout,
+            cancellationToken);
+        if (runbookContext?.Cluster is not null)
+        {
+            return runbookContext;
+        }
+
+        context.Warn(error ?? $"the exporter at {exporter} found no unique matching cluster; select one with --cluster "
+            + $"(available: {RunbookContext.FormatChoices(runbookContext!.Choices)})");
+        return null;
+    }
+}

@@ -1,0 +1,23 @@
+using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Diagnostics;
+
+namespace EtcdProbeExporter.Cli.Upgrade;
+
+/// <summary>A single upgrade, either to the next minor version or to a later patch release of the current one.</summary>
+/// <param name="From">The oldest minor version that any member runs.</param>
+/// <param name="To">The minor version of the release to install.</param>
+/// <param name="ReleaseToInstall">The release to install: the requested one, or the earliest recommended one.</param>
+internal sealed record UpgradeStep(Version From, Version To, Version ReleaseToInstall)
+{
+    public bool IsNewMinor => To > From;
+
+    public static UpgradeStep Create(RunningReleases running, Version target)
+    {
+        var last = UpgradeTarget.ToMinorVersion(target);
+        var from = running.Members.Count > 0 ? UpgradeTarget.ToMinorVersion(running.Lowest)
+            // If no member reports its version, assume the one before the target.
+            : UpgradeTarget.SupportedVersions.LastOrDefault(minor => minor < last) ?? last;
+        var to = UpgradeTarget.SupportedVersions.FirstOrDefault(minor => minor > from && minor <= last) ?? last;
+        return new UpgradeStep(from, to, to == last && target.Build >= 0 ? target : EtcdReleaseNotes.GetRecommendedRelease(to));
+    }
+}

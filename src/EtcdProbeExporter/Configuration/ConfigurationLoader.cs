@@ -1,0 +1,108 @@
+namespace EtcdProbeExporter.Configuration;
+
+/// <summary>
+/// Builds the configuration from flags, environment variables and the configuration file, in that order of precedence.
+/// <see cref="Reload"/> rereads the file. Flags and environment variables keep the values that they had at startup.
+/// </summary>
+/// <param name="flags">The values of each flag in command-line order, keyed by the flag's name in <see cref="SettingCatalog"/>.</param>
+/// <param name="getVariable">Returns the value of an environment variable, or null if it is not set.</param>
+/// <param name="readFile">Reads a file, and throws the same exceptions as File.ReadAllText.</param>
+internal sealed class ConfigurationLoader(
+    IReadOnlyDictionary<string, IReadOnlyList<string>> flags, Func<string, string?> getVariable, Func<string, string> readFile)
+{
+    private volatile Tuple<ConfigurationResult, SettingFileReader>? _lastValid;
+
+    /// <summary>The names of all environment variables. They are used to report unsupported <c>ETCDCTL_</c> variables.</summary>
+    public IEnumerable<string> VariableNames { get; init; } = [];
+
+    /// <inheritdoc cref="SettingFileReader.SkipsPem"/>
+    public bool SkipsPem { get; init; }
+
+    public ConfigurationResult Load() => Load(SettingCatalog.Global, includeFile: true);
+
+    /// <summary>
+    /// Reloads the configuration of a running exporter. The web configuration file is skipped because the web server reloads it separately,
+    /// and an error in it must not block changes to the clusters. If no file has changed, the previous result is returned, because parsing
+    /// the files of a large fleet delays its probes.
+    /// </summary>
+    public ConfigurationResult Reload() =>
+        _lastValid is var (result, files) && files.AreUnchanged() ? result : Load(SettingsWithoutWebFile, includeFile: true);
+
+    /// <summary>
+    /// Loads only the exporter settings from flags and environment variables, for subcommands that query a running exporter. That exporter
+    /// keeps working while its files are invalid or partially renewed, so a container health check must not fail on them.
+    /// </summary>
+    public ConfigurationResult LoadFlagsOnly() => Load(SettingsWithoutWebFile, includeFile: false);
+
+    private static IEnumerable<Setting<ExporterConfiguration>> SettingsWithoutWebFile =>
+        SettingCatalog.Global.Where(setting => setting != WebSettings.ConfigFile);
+
+    private ConfigurationResult Load(IEnumerable<Setting<ExporterConfiguration>> settings, bool includeFile)
+    {
+        var errors = new ConfigurationErrors();
+        var files = new SettingFileReader(readFile, errors) { SkipsPem = SkipsPem };
+        var commandLine = CommandLineSettings.Read(SettingCatalog.All, flags, getVariable, errors);
+        EtcdctlVariables.Validate(VariableNames, getVariable, commandLine, errors);
+        var file = includeFile && commandLine[ConfigurationFile.Location] is { } path && files.Read(path) is { } text
+            ? ConfigurationFile.Read(text, path.Text, requireEndpoints: !ClusterSettings.SpecifiesEndpoints(commandLine), errors)
+            : new RawSettings();
+        var exporter = settings.Aggregate(
+            ExporterConfiguration.Default, (configuration, setting) => setting.Apply(configuration, commandLine.MergeOver(file), files));
+
+        List<RawSettings> rawClusters = includeFile ? MergeClusters(commandLine, file, errors) : [];
+        List<ClusterConfiguration> clusters = [.. rawClusters.Select(values => ClusterSettings.Build(values, files))];
+        RejectDuplicateNames(rawClusters, clusters, errors);
+        var result = new ConfigurationResult
+        {
+            Configuration = errors.HasErrors ? null : exporter with { Clusters = clusters },
+            Errors = errors.Errors,
+            Warnings = errors.Warnings,
+        };
+        _lastValid = includeFile && result.IsValid ? new(result, files) : null;
+        return result;
+    }
+
+    /// <summary>Gets the merged values of each cluster. If the file has no clusters, flags and environment variables define one.</summary>
+    private static List<RawSettings> MergeClusters(RawSettings commandLine, RawSettings file, ConfigurationErrors errors)
+    {
+        List<RawSettings> clusters = [.. file.GetItemKeys(ConfigurationFile.ClustersKey).Select(file.GetSection)];
+        if (clusters.Count > 1)
+        {
+            var singleClusterSettings =
+                SettingCatalog.PerCluster.Where(setting => !setting.AppliesToAllClusters && commandLine.GetValues(setting).Any()).ToList();
+            foreach (var origin in singleClusterSettings.Select(setting => commandLine.GetValues(setting).First().Origin).Distinct())
+            {
+                errors.Add(origin,
+                    $"ambiguous because the configuration file defines {clusters.Count} clusters; set it per cluster in the file");
+            }
+
+            singleClusterSettings.ForEach(commandLine.Discard);
+        }
+
+        return clusters.Count == 0 ? [commandLine] : clusters.ConvertAll(cluster =>
+        {
+            var merged = commandLine.MergeOver(cluster.DiscardInvalid(SettingCatalog.PerCluster, errors));
+            if (!ClusterSettings.SpecifiesEndpoints(merged))
+            {
+                errors.Add(cluster.GetOrigin(ClusterSettings.Endpoints.Name), "at least one endpoint is required");
+            }
+
+            return merged;
+        });
+    }
+
+    private static void RejectDuplicateNames(List<RawSettings> rawClusters, List<ClusterConfiguration> clusters, ConfigurationErrors errors)
+    {
+        for (var i = 1; i < clusters.Count; i++)
+        {
+            var first = clusters.FindIndex(cluster => cluster.Name == clusters[i].Name);
+            if (first < i)
+            {
+                var message = $"is already used by {rawClusters[first].GetOrigin("").Key}; each cluster needs a unique etcd_cluster label";
+                var name = rawClusters[i][ClusterSettings.Name];
+                errors.Add(new ConfigurationError(rawClusters[i].GetOrigin(ClusterSettings.Name.Name), name?.DisplayText,
+                    name is null ? $"the default name \"{clusters[i].Name}\" {message}" : $"the name {message}"));
+            }
+        }
+    }
+}

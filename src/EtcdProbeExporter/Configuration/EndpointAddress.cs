@@ -1,0 +1,71 @@
+using System.Net;
+
+namespace EtcdProbeExporter.Configuration;
+
+/// <summary>One etcd client address in its canonical form.</summary>
+/// <param name="Scheme"><c>http</c> or <c>https</c>.</param>
+/// <param name="Host">The host in lowercase. An IPv6 address has no brackets.</param>
+/// <param name="Port">The port, from 1 to 65535.</param>
+internal sealed record EndpointAddress(string Scheme, string Host, int Port)
+{
+    public const int DefaultPort = 2379;
+
+    /// <summary>The URL of the member's own metrics, or null if none is configured for this endpoint.</summary>
+    public Uri? MetricsUrl { get; init; }
+
+    /// <summary>
+    /// The configured name, or null if there is none. A name distinguishes endpoints when several exporters each reach their member at the
+    /// same address.
+    /// </summary>
+    public string? Name { get; init; }
+
+    /// <summary>The value of the <c>etcd_endpoint</c> label: the name if there is one, and otherwise host:port.</summary>
+    public string Label => Name ?? Authority;
+
+    /// <summary>The address as host:port, with an IPv6 address in brackets.</summary>
+    public string Authority { get; } = $"{HostName.FormatForUrl(Host)}:{Port}";
+
+    public bool IsTls => Scheme == "https";
+
+    /// <summary>Whether this is a loopback address, which does not identify the member to other machines.</summary>
+    public bool IsLoopback => IsLoopbackHost(Host);
+
+    public Uri Uri => new($"{Scheme}://{Authority}/");
+
+    public override string ToString() => $"{Scheme}://{Authority}";
+
+    /// <summary>
+    /// Returns whether a client URL from the member list is a loopback address. Such a URL has a scheme, host and port, but no path (etcd
+    /// pkg/types/urls.go).
+    /// </summary>
+    public static bool IsLoopbackUrl(string url)
+    {
+        var authority = url.AsSpan(url.IndexOf("://", StringComparison.Ordinal) is >= 0 and var scheme ? scheme + 3 : 0);
+        var port = authority.LastIndexOf(':');
+        return IsLoopbackHost(authority[..(port < 0 ? authority.Length : port)].Trim("[]"));
+    }
+
+    // Connections to 0.0.0.0 and [::] also go to the local machine.
+    private static bool IsLoopbackHost(ReadOnlySpan<char> host) => host is "localhost"
+        || (IPAddress.TryParse(host, out var ip) && (IPAddress.IsLoopback(ip) || ip.Equals(IPAddress.Any) || ip.Equals(IPAddress.IPv6Any)));
+
+    /// <summary>
+    /// Parses <c>host</c>, <c>host:port</c> or an http(s) URL without a path. As in etcdctl, the default scheme is http, or https if the
+    /// cluster has a TLS option. The error never includes text that may contain a password.
+    /// </summary>
+    public static (EndpointAddress? Address, string? Error) Parse(string text, bool tlsByDefault)
+    {
+        var parts = text.Split("://", 2);
+        var scheme = parts.Length == 2 ? parts[0].ToLowerInvariant() : tlsByDefault ? "https" : "http";
+
+        // Other tools print endpoints with a trailing slash, which is ignored.
+        var authority = parts[^1].EndsWith('/') ? parts[^1][..^1] : parts[^1];
+        var (host, port, authorityError) = HostAndPort.Parse(authority);
+        var error = scheme is not ("http" or "https") ? "unsupported scheme; use http:// or https://"
+            : authority.Contains('@') ? "an endpoint must not contain credentials; use --user or auth.username"
+            : authority.IndexOfAny(['/', '?', '#', '\\']) >= 0 ? "an endpoint must not contain a path or query"
+            : authority.Any(c => char.IsWhiteSpace(c) || char.IsControl(c)) ? "an endpoint must not contain whitespace"
+            : authorityError;
+        return (error is null ? new EndpointAddress(scheme, host, port) : null, error);
+    }
+}

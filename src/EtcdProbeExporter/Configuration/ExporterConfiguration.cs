@@ -1,0 +1,43 @@
+using EtcdProbeExporter.Common.Logging;
+
+namespace EtcdProbeExporter.Configuration;
+
+/// <summary>The complete, validated configuration with defaults applied. It is immutable, and a reload creates a new instance.</summary>
+internal sealed record ExporterConfiguration
+{
+    public static readonly ExporterConfiguration Default = new() { Clusters = [] };
+
+    public required IReadOnlyList<ClusterConfiguration> Clusters { get; init; }
+
+    public WebConfiguration Web { get; init; } = new();
+
+    public JournalConfiguration Journal { get; init; } = new();
+
+    public DiskConfiguration Disk { get; init; } = new();
+
+    public LogConfiguration Log { get; init; } = new();
+
+    /// <summary>How often to check the configuration file for changes, or zero to reload only on request.</summary>
+    public TimeSpan AutoReloadInterval { get; init; } = TimeSpan.FromSeconds(30);
+
+    public CheckConfiguration Check { get; init; } = new();
+}
+
+/// <summary>The settings of the disk probe, which measures the write latency of a local disk.</summary>
+internal sealed record DiskConfiguration
+{
+    /// <summary>A directory on the disk, or null if the disk probe is disabled.</summary>
+    public string? Path { get; init; }
+
+    public TimeSpan Interval { get; init; } = TimeSpan.FromSeconds(10);
+}
+
+/// <summary>The settings of the journal, which persists events and incidents across restarts.</summary>
+internal sealed record JournalConfiguration
+{
+    /// <summary>The path of the journal, or null to keep events and incidents only in memory.</summary>
+    public string? File { get; init; }
+
+    /// <summary>The maximum combined size of the file and its rotated copy, in bytes.</summary>
+    public long MaxSize { get; init; } = 64 << 20;
+}

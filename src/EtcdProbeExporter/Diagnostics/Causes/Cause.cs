@@ -1,0 +1,86 @@
+using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Health;
+
+namespace EtcdProbeExporter.Diagnostics.Causes;
+
+/// <summary>
+/// The definition of one failure mode, declared in <see cref="EndpointCauses"/> or <see cref="ClusterCauses"/>. Each evaluation selects a
+/// cause once, from the evidence. The status page, the JSON API, <c>check</c>, <c>report</c>, alerts and runbooks all use that cause.
+/// </summary>
+/// <param name="Name">The public name. It is a metric label value, and it selects the step in the "Do now" section of the runbook.</param>
+/// <param name="Alert">The corresponding alert, which provides the severity and the runbook.</param>
+/// <param name="Action">The action of the first step. The text of the step is in the runbook.</param>
+/// <param name="Target">The target of the action.</param>
+internal sealed record Cause(string Name, Alert Alert, RemediationAction Action, RemediationTarget Target = RemediationTarget.Nothing)
+{
+    /// <summary>
+    /// The predicate of a sentence about the ongoing fault, such as <c>is unresponsive</c>. Empty if the cause is not a fault.
+    /// </summary>
+    public string PresentTense { get; init; } = "";
+
+    /// <summary>The same predicate for a resolved fault, such as <c>was unresponsive</c>.</summary>
+    public string PastTense { get; init; } = "";
+
+    /// <summary>A short form for lists of members, such as <c>down</c>. If null, the name of the endpoint state is used.</summary>
+    public string? ShortText { get; init; }
+
+    /// <summary>The endpoint state to which the cause applies. Null if it applies to a healthy endpoint or to the cluster.</summary>
+    public EndpointState? State { get; init; }
+
+    /// <summary>The stall locations to which the cause applies. If empty, it applies to any location.</summary>
+    public IReadOnlyList<StallLocation> StallLocations { get; init; } = [];
+
+    /// <summary>The additional evidence that the cause requires, or null if it is the fallback for its state.</summary>
+    public Func<EndpointHealth, ClusterState, bool>? Condition { get; init; }
+
+    /// <summary>How well the cause explains other faults.</summary>
+    public Specificity Specificity { get; init; }
+
+    /// <summary>
+    /// Whether the problem is in the exporter's configuration, credentials or environment. Other etcd clients may be unaffected.
+    /// </summary>
+    public bool IsExporterSide { get; init; }
+
+    /// <summary>Whether the cause implies that the whole cluster accepts no writes, regardless of the latest probe result.</summary>
+    public bool StopsWrites { get; init; }
+
+    /// <summary>Whether the endpoint cannot be connected to. This also applies to a member that is restarted for another reason.</summary>
+    public bool IsConnectionFailure => State is { } state && EndpointStateTraits.Get(state).IsDisconnected;
+
+    public Severity Level => Alert.Severity;
+
+    public bool Matches(EndpointState state, StallLocation? location) =>
+        State == state && (StallLocations.Count == 0 || (location is { } knownLocation && StallLocations.Contains(knownLocation)));
+
+    /// <summary>The first step from the runbook, with its placeholders not yet filled in.</summary>
+    public string StepTemplate => RunbookSteps.ForAlert(Alert.Name).GetText([Name]);
+
+    /// <summary>Returns the definition that matches a recorded fault.</summary>
+    /// <param name="name">The name of the cause, or null if the fault was recorded by a release that did not name causes.</param>
+    /// <param name="alert">The alert name that was recorded with the fault.</param>
+    /// <param name="state">The state of the endpoint, or null for a cluster-wide fault.</param>
+    public static Cause FromRecordedFault(string? name, string alert, EndpointState? state, StallLocation? location) =>
+        FindByName(name, alert)
+            ?? (state is { } knownState
+                ? EndpointCauses.All.LastOrDefault(definition => definition.Matches(knownState, location) && definition.Alert.Name == alert)
+                    ?? EndpointCauses.All.FirstOrDefault(
+                        definition => definition.State is null && definition.Alert.Name == alert
+                            && EndpointStateTraits.Get(knownState).IsNormal)
+                    ?? EndpointCauses.All.LastOrDefault(definition => definition.Matches(knownState, location))
+                    ?? EndpointCauses.Unknown
+                : ClusterCauses.All.FirstOrDefault(definition => definition.Alert.Name == alert) ?? ClusterCauses.WritesFailing);
+
+    private static Cause? FindByName(string? name, string alert) => name is null ? null
+        : EndpointCauses.All.Concat(ClusterCauses.All).Where(definition => definition.Name == name)
+            .OrderBy(definition => definition.Alert.Name != alert).FirstOrDefault();
+}
+
+/// <summary>How well a fault explains other faults, best first.</summary>
+internal enum Specificity
+{
+    Specific,
+    Vague,
+
+    /// <summary>The fault is always the result of another fault.</summary>
+    Consequence,
+}

@@ -1,0 +1,84 @@
+using EtcdProbeExporter.Alerting;
+
+namespace EtcdProbeExporter.Diagnostics.Causes;
+
+/// <summary>The causes that apply to a whole cluster. Most of them are consequences of member failures.</summary>
+internal static class ClusterCauses
+{
+    public static readonly Cause QuorumLost = new("quorum_lost", AlertCatalog.QuorumLost, RemediationAction.Look)
+    {
+        PresentTense = "has lost quorum",
+        PastTense = "lost quorum",
+        Specificity = Specificity.Consequence,
+        StopsWrites = true,
+    };
+
+    public static readonly Cause NoLeader = new("nobody_leads", AlertCatalog.NoLeader, RemediationAction.Repair, RemediationTarget.Network)
+    {
+        PresentTense = "has no leader",
+        PastTense = "had no leader",
+        Specificity = Specificity.Consequence,
+        StopsWrites = true,
+    };
+
+    public static readonly Cause WritesFailing = new("writes_fail", AlertCatalog.ClusterWritesFailing, RemediationAction.Look)
+    {
+        PresentTense = "is not accepting writes",
+        PastTense = "did not accept writes",
+        Specificity = Specificity.Consequence,
+        StopsWrites = true,
+    };
+
+    public static readonly Cause ReadsFailing = new("reads_fail", AlertCatalog.ClusterReadsFailing, RemediationAction.Look)
+    {
+        PresentTense = "is not serving reads",
+        PastTense = "did not serve reads",
+        Specificity = Specificity.Consequence,
+    };
+
+    public static readonly Cause FailureToleranceExhausted = new("no_reserve", AlertCatalog.FaultToleranceExhausted, RemediationAction.Look)
+    {
+        PresentTense = "cannot tolerate another member failure",
+        PastTense = "could not tolerate another member failure",
+        Specificity = Specificity.Consequence,
+    };
+
+    public static readonly Cause ApplyStalled = new("nothing_applied", AlertCatalog.EndpointWriteStalled, RemediationAction.Wait)
+    {
+        PresentTense = "is not applying entries",
+        PastTense = "did not apply entries",
+    };
+
+    // A leader with a stalled disk loses its leadership. If all members respond and the leader stays, peer messages are not arriving.
+    public static readonly Cause CommitStalled =
+        new("nothing_committed", AlertCatalog.EndpointWriteStalled, RemediationAction.Repair, RemediationTarget.Network)
+        {
+            PresentTense = "responds but is not completing writes",
+            PastTense = "responded but did not complete writes",
+            StopsWrites = true,
+        };
+
+    public static readonly Cause SplitBrain = new("split_brain", AlertCatalog.SplitBrainPage, RemediationAction.Look)
+    {
+        PresentTense = "has a split brain",
+        PastTense = "had a split brain",
+    };
+
+    public static readonly Cause SplitBrainSuspected = new("suspected", AlertCatalog.SplitBrainTicket, RemediationAction.Wait)
+    {
+        PresentTense = "shows signs of a split brain",
+        PastTense = "showed signs of a split brain",
+    };
+
+    public static readonly Cause ConsistencyViolated = new("inconsistent", AlertCatalog.ConsistencyViolation, RemediationAction.Look)
+    {
+        PresentTense = "violated a consistency guarantee",
+        PastTense = "violated a consistency guarantee",
+    };
+
+    public static IReadOnlyList<Cause> All { get; } =
+    [
+        QuorumLost, NoLeader, WritesFailing, ReadsFailing, FailureToleranceExhausted, ApplyStalled, CommitStalled, SplitBrain,
+        SplitBrainSuspected, ConsistencyViolated,
+    ];
+}

@@ -1,0 +1,46 @@
+namespace EtcdProbeExporter.Diagnostics.Causes;
+
+/// <summary>The target of a remediation action. The member names are public JSON values and must not change.</summary>
+internal enum RemediationTarget
+{
+    Nothing,
+
+    /// <summary>The member's process.</summary>
+    Member,
+
+    /// <summary>The process that reads the member's log output.</summary>
+    LogReader,
+
+    /// <summary>The network path from clients to the endpoint.</summary>
+    Way,
+
+    /// <summary>The network between this member and its peers.</summary>
+    Network,
+
+    /// <summary>DNS resolution.</summary>
+    Names,
+
+    /// <summary>The certificate that the endpoint presents to clients.</summary>
+    Certificate,
+
+    /// <summary>The certificate that the member presents to its peers.</summary>
+    PeerCertificate,
+
+    /// <summary>The exporter's client certificate.</summary>
+    ClientCertificate,
+
+    /// <summary>The exporter's endpoint addresses and connection settings.</summary>
+    Configuration,
+
+    /// <summary>The exporter's user, password, certificate or CA.</summary>
+    Credentials,
+
+    /// <summary>Space in the backend database.</summary>
+    Space,
+
+    /// <summary>An alarm that etcd has raised.</summary>
+    Alarm,
+
+    /// <summary>The disk of the member's node.</summary>
+    Disk,
+}

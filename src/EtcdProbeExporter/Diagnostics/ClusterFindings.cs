@@ -1,0 +1,276 @@
+using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Health.Consensus;
+using EtcdProbeExporter.Probing;
+using EtcdProbeExporter.Probing.Optional;
+
+namespace EtcdProbeExporter.Diagnostics;
+
+/// <summary>Produces the findings that concern a whole cluster.</summary>
+internal static class ClusterFindings
+{
+    /// <summary>
+    /// How long a violation or a restore is reported. Its effects remain, but the status page must show the current state.
+    /// </summary>
+    private static readonly TimeSpan ReportingDuration = TimeSpan.FromHours(1);
+
+    /// <summary>The lowest throttled ratio that is reported. Startup alone stays below it.</summary>
+    private const double MinThrottledRatio = 0.01;
+
+    private const int MaxListedNames = 12;
+
+    private static readonly TimeSpan MaxBackupAge = TimeSpan.FromSeconds(RuleValues.Default.GetNumber("EtcdBackupOld.older_than"));
+
+    private static readonly double MinBackupSizeRatio = RuleValues.Default.GetNumber("EtcdBackupSmall.less_than");
+
+    public static IEnumerable<Finding> Evaluate(ClusterState state)
+    {
+        var view = state.View;
+        return
+        [
+            .. CheckSplitBrain(state), .. CheckViolations(state), .. CheckAvailability(state),
+            .. QuorumMessages.CheckFailureTolerance(state), .. CheckRestores(state),
+            .. CheckMembership(view), .. CheckDiscoveryLimit(state), .. CheckTermsAndVersions(state), .. CheckKnownBugs(state),
+            .. CheckCredentials(state),
+            .. CheckBackups(state), .. CheckThrottling(state),
+        ];
+    }
+
+    // This is only a note, because throttling does not affect etcd. Throttled probes are excluded, so latency alerts have fewer samples.
+    private static IEnumerable<Finding> CheckThrottling(ClusterState state) => state.ThrottledRatio < MinThrottledRatio ? [] :
+    [
+        CreateNote(
+            AlertCatalog.ProbeStale,
+            $"the exporter's CPU limit is too low: the exporter was throttled for {state.ThrottledRatio:0%} of the last few minutes. "
+            + "Throttled probes are excluded from the latency metrics. Remove the limit or at least double it. On Kubernetes, check "
+            + "resources.limits.cpu and any LimitRange, which sets a default limit"),
+    ];
+
+    // This is not a fault yet. The previously loaded credentials work until etcd stops accepting them.
+    private static IEnumerable<Finding> CheckCredentials(ClusterState state) => state.CredentialErrors.Select(error => Finding.Create(
+        LatentCauses.CredentialsUnusable, null,
+        "the credential files are unusable, so the previously loaded credentials remain in use", error));
+
+    /// <summary>Reports missing, old or truncated backups, using the thresholds of the alerts.</summary>
+    private static IEnumerable<Finding> CheckBackups(ClusterState state) =>
+        state.Backups.SelectMany(backup => CheckBackup(backup, state.TakenAt));
+
+    private static IEnumerable<Finding> CheckBackup(BackupState backup, DateTimeOffset now)
+    {
+        if (backup.Error is { } error)
+        {
+            yield return CreateFinding(LatentCauses.BackupListingFailed, $"cannot list the backups matching {backup.Pattern}", error);
+        }
+        else if (backup.Latest is not { } latest)
+        {
+            yield return CreateFinding(LatentCauses.BackupOld, "no backup found", $"no complete file matches {backup.Pattern}");
+        }
+        else
+        {
+            if (now - latest.ModifiedAt > MaxBackupAge)
+            {
+                yield return CreateFinding(
+                    LatentCauses.BackupOld, $"the newest backup is {DisplayFormat.FormatDuration(now - latest.ModifiedAt)} old",
+                    latest.Path);
+            }
+
+            if (backup.MedianSize is { } usualSize && latest.Size < MinBackupSizeRatio * usualSize)
+            {
+                yield return CreateFinding(
+                    LatentCauses.BackupSmall,
+                    $"the newest backup is only {DisplayFormat.FormatBytes(latest.Size)}, compared with "
+                        + $"{DisplayFormat.FormatBytes(usualSize)} for earlier backups",
+                    latest.Path);
+            }
+        }
+    }
+
+    private static IEnumerable<Finding> CheckSplitBrain(ClusterState state)
+    {
+        var (splitBrain, view) = (state.SplitBrain, state.View);
+        switch (splitBrain.State)
+        {
+            case SplitBrainState.Confirmed:
+                yield return CreateFault(ClusterCauses.SplitBrain, $"split brain confirmed: {splitBrain.Evidence}");
+                break;
+            case SplitBrainState.Suspected:
+                yield return CreateFault(ClusterCauses.SplitBrainSuspected, $"split brain suspected: {splitBrain.Evidence}");
+                break;
+            case SplitBrainState.StaleLeader:
+                foreach (var claim in splitBrain.StaleClaims)
+                {
+                    var trueLeader = splitBrain.ActualLeader is { } leader
+                        ? $"{leader.Endpoint} ({leader.MemberName}) at term {leader.Term}"
+                        : view.Leader is { } agreedLeader ? $"{agreedLeader.Endpoint} ({agreedLeader.MemberName})" : "another member";
+                    yield return Finding.CreateFault(
+                        EndpointCauses.StaleLeader,
+                        claim.Endpoint,
+                        $"{claim.Endpoint} ({claim.MemberName}) is a stale leader at term {claim.Term}, and the cluster follows "
+                            + $"{trueLeader}",
+                        DescribeStaleLeaderCause(state, claim));
+                }
+
+                break;
+        }
+    }
+
+    // A partitioned leader steps down within two election timeouts. A leader that cannot write its WAL cannot step down.
+    private static string DescribeStaleLeaderCause(ClusterState state, LeaderClaim claim) =>
+        state.FindEndpoint(claim.Endpoint)?.Stall is StallLocation.Log or StallLocation.Disk
+            ? "its disk is likely stalled"
+            : "it is likely stalled or partitioned from its peers";
+
+    private static IEnumerable<Finding> CheckViolations(ClusterState state) =>
+        state.Violations.Where(v => state.TakenAt - v.At < ReportingDuration).Select(v => CreateFinding(
+            ClusterCauses.ConsistencyViolated,
+            $"a consistency guarantee was violated at {v.At.UtcDateTime:yyyy-MM-dd HH:mm:ss} UTC ({v.Violation.Kind.Label()})",
+            v.Violation.Description));
+
+    private static IEnumerable<Finding> CheckAvailability(ClusterState state)
+    {
+        var view = state.View;
+        var (put, get) = (state.Probes.GetLastResult(ProbeOperation.Put), state.Probes.GetLastResult(ProbeOperation.Get));
+        if (view.FailureTolerance < 0)
+        {
+            yield return CreateFault(ClusterCauses.QuorumLost, "quorum lost", QuorumMessages.DescribeQuorumLoss(state));
+        }
+
+        if (StallMessages.DescribeClusterApplyStall(state) is { } nothingApplied)
+        {
+            yield return CreateFault(ClusterCauses.ApplyStalled, nothingApplied);
+        }
+
+        if (StallMessages.DescribeClusterCommitStall(state) is { } nothingCommitted)
+        {
+            yield return CreateFault(ClusterCauses.CommitStalled, nothingCommitted);
+        }
+
+        if (put is { Succeeded: false } write)
+        {
+            yield return CreateFault(ClusterCauses.WritesFailing, "writes fail on all endpoints", DisplayFormat.FormatFailure(write));
+        }
+
+        if (get is { Succeeded: false } read)
+        {
+            yield return CreateFault(
+                ClusterCauses.ReadsFailing, "linearizable reads fail on all endpoints", DisplayFormat.FormatFailure(read));
+        }
+
+        if (view.Members.Count > 0 && view.HasLeader == false)
+        {
+            yield return CreateFault(ClusterCauses.NoLeader, "the cluster has no leader", "no quorum of members agrees on one");
+        }
+    }
+
+    // A restore is not a fault. The note explains why terms and revisions are lower than before.
+    private static IEnumerable<Finding> CheckRestores(ClusterState state) =>
+        state.Restores.Where(r => state.TakenAt - r.At < ReportingDuration).Select(r => CreateNote(
+            AlertCatalog.ConsistencyViolation, $"the cluster was restored at {r.At.UtcDateTime:yyyy-MM-dd HH:mm:ss} UTC: {r.Restore}"));
+
+    private static IEnumerable<Finding> CheckMembership(ClusterView view)
+    {
+        var mismatch = view.Mismatch;
+        foreach (var endpoint in mismatch.NotInMemberList)
+        {
+            yield return CreateFinding(LatentCauses.NotInMemberList,
+                $"{endpoint} points to a member that is not in the member list", "the member was removed or belongs to another cluster");
+        }
+
+        foreach (var name in mismatch.NeverStarted)
+        {
+            yield return CreateFinding(LatentCauses.NeverStarted,
+                $"member {name} was added but has never started", "it counts toward the quorum size but cannot vote until it starts");
+        }
+
+        foreach (var endpoint in mismatch.LearnerDisagrees)
+        {
+            yield return CreateFinding(LatentCauses.LearnerStatusMismatch,
+                $"the member at {endpoint} and the member list disagree on whether it is a learner");
+        }
+
+        foreach (var endpoint in mismatch.DuplicateMember)
+        {
+            yield return CreateFinding(LatentCauses.DuplicateMember, $"{endpoint} points to the same member as another endpoint");
+        }
+
+        if (view.DistinctMemberListCount > 1)
+        {
+            yield return CreateFinding(LatentCauses.MemberListsDiffer,
+                $"members disagree on the cluster membership: they report {view.DistinctMemberListCount} different member lists");
+        }
+
+        if (mismatch.NotProbed.Count > 0)
+        {
+            yield return CreateNote(AlertCatalog.MemberListMismatch,
+                $"members that are in the member list but are not probed: {FormatNames(mismatch.NotProbed)}");
+        }
+
+        if (mismatch.LearnerNotProbed.Count > 0)
+        {
+            yield return CreateNote(
+                AlertCatalog.MemberListMismatch, $"learners that are not probed: {FormatNames(mismatch.LearnerNotProbed)}");
+        }
+    }
+
+    private static IEnumerable<Finding> CheckDiscoveryLimit(ClusterState state)
+    {
+        if (state.MembersOverDiscoveryLimit is > 0 and var unprobed)
+        {
+            yield return CreateFinding(
+                LatentCauses.MemberListsDiffer,
+                $"the member list exceeds the discovery limit: {MemberDiscovery.MaxDiscoveredEndpoints} discovered members are probed and "
+                    + $"{unprobed} are "
+                + "not");
+        }
+    }
+
+    // The list is truncated so that a long member list still fits on a line of the status page.
+    private static string FormatNames(IReadOnlyList<string> names) =>
+        names.Count <= MaxListedNames
+            ? string.Join(", ", names)
+            : $"{string.Join(", ", names.Take(MaxListedNames))} and {names.Count - MaxListedNames} more";
+
+    private static IEnumerable<Finding> CheckTermsAndVersions(ClusterState state)
+    {
+        var view = state.View;
+        if (view.MaxTerm != view.MinTerm && state.SplitBrain.State == SplitBrainState.None)
+        {
+            var behind = view.Members.Where(m => m.Status.Term < view.MaxTerm).Select(m => $"{m.Endpoint} is at term {m.Status.Term}");
+            yield return CreateNote(
+                AlertCatalog.TermDivergence, $"raft terms differ: {string.Join(", ", behind)}. The highest term is {view.MaxTerm}");
+        }
+
+        foreach (var target in view.Members.Select(m => m.Status.DowngradeTarget).OfType<string>().Distinct())
+        {
+            yield return CreateNote(AlertCatalog.MemberListMismatch, $"a downgrade to etcd {target} is in progress");
+        }
+
+        var versions = view.Members.Select(m => m.Status.Version).Distinct().Order(StringComparer.Ordinal).ToList();
+        if (versions.Count > 1)
+        {
+            yield return CreateNote(AlertCatalog.VersionsDiffer, $"members run different versions: {string.Join(", ", versions)}");
+        }
+    }
+
+    // Such releases stay in use for years, and operators get no other warning before data is lost.
+    private static IEnumerable<Finding> CheckKnownBugs(ClusterState state) =>
+        state.View.Members.All(member => !EtcdReleaseNotes.MayLoseData(member.Status.Version)) ? [] : // The common case.
+        from release in RunningReleases.FromState(state).Groups
+        let notes = EtcdReleaseNotes.Find(release.Key, ReleaseNoteKind.DataLoss).OrderBy(note => note.IsRare).ToList()
+        where notes.Count > 0
+        let summary = $"{RunningReleases.FormatGroup(release)}, which has known data loss or inconsistency bugs"
+        let evidence = $"{string.Join("; ", notes.Select(note => note.Description))}. Fixed in {notes.Max(note => note.FixedIn)}"
+        select notes.TrueForAll(note => note.IsRare)
+            ? CreateNote(AlertCatalog.VersionsDiffer, summary) with { Evidence = evidence }
+            : CreateFinding(LatentCauses.DataLossBug, summary, evidence);
+
+    private static Finding CreateFault(Cause cause, string summary, string evidence = "") =>
+        Finding.CreateFault(cause, null, summary, evidence);
+
+    private static Finding CreateFinding(Cause cause, string summary, string evidence = "") =>
+        Finding.Create(cause, null, summary, evidence);
+
+    private static Finding CreateNote(Alert alert, string text) => Finding.CreateNote(alert, null, text);
+}

@@ -1,0 +1,288 @@
+using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Health.Consensus;
+using EtcdProbeExporter.Probing;
+using EtcdProbeExporter.Probing.Optional;
+
+namespace EtcdProbeExporter.Diagnostics;
+
+/// <summary>Produces the findings that concern one endpoint.</summary>
+internal static class EndpointFindings
+{
+    /// <summary>The write latency, in excess of the baseline, at which a note is reported.</summary>
+    public static readonly TimeSpan SlowWriteNoteThreshold = TimeSpan.FromSeconds(RuleValues.Default.GetNumber("EtcdProbeSlowWrites.slow"));
+
+    /// <summary>The excess write latency at which a warning is reported. A disk this slow causes leader elections.</summary>
+    public static readonly TimeSpan SlowWriteWarningThreshold = TimeSpan.FromSeconds(RuleValues.Default.GetNumber("EtcdWalFsyncSlow.page"));
+
+    private static readonly double QuotaLowRatio = RuleValues.Default.GetNumber("EtcdDatabaseQuotaLow.ticket");
+
+    private static readonly double QuotaFullRatio = RuleValues.Default.GetNumber("EtcdDatabaseFillingUp.page");
+
+    public static IEnumerable<Finding> Evaluate(EndpointHealth endpoint, ClusterState state) =>
+    [
+        .. CheckKind(endpoint, state),
+        .. CheckState(endpoint, state),
+        .. CheckHash(endpoint, state),
+        .. CheckWriteLatency(endpoint, state),
+        .. CheckLargeValues(endpoint, state),
+        .. CheckWatchDelay(endpoint.Probes, state),
+        .. CheckLeases(endpoint.Probes, state),
+        .. CertificateFindings.Evaluate(endpoint.Probes, state),
+        .. CheckQuota(endpoint.Probes, state),
+    ];
+
+    /// <summary>
+    /// Returns a warning for an unnamed loopback endpoint whose member advertises another address, or null. Exporters that run next to
+    /// their members would all report different members under the same endpoint label.
+    /// </summary>
+    public static string? GetLoopbackWarning(EndpointSnapshot endpoint, ClusterView view)
+    {
+        if (endpoint.Address is not { IsLoopback: true, Name: null } || view.FindMember(endpoint) is not { } member)
+        {
+            return null;
+        }
+
+        var advertised = view.MemberList?.FirstOrDefault(m => m.Id == member.Id)?.ClientUrls ?? [];
+        var isNamed = member.Name.Length > 0 && !MemberNames.IsShared(member.Name, view.MemberList);
+        return advertised.Count == 0
+            || advertised.Any(EndpointAddress.IsLoopbackUrl)
+            ? null
+            : $"a loopback address, but its member {member.Name} advertises {advertised[0]}. Alerts from different nodes would look "
+                + $"the same. Use the node's address, or name the endpoint: {(isNamed ? member.Name : "NAME")}={endpoint.Address}";
+    }
+
+    // These are not problems, but the kind of an endpoint limits what can be reported about it.
+    private static IEnumerable<Finding> CheckKind(EndpointHealth endpoint, ClusterState state)
+    {
+        if (endpoint.Probes.Kind is { } kind && kind.Describe() is { Length: > 0 } explanation)
+        {
+            yield return Finding.CreateNote(
+                AlertCatalog.MemberListMismatch, endpoint.Label,
+                $"{DisplayFormat.FormatEndpoint(endpoint.Probes, state.View)} {explanation}");
+        }
+
+        foreach (var missing in endpoint.Probes.Unsupported)
+        {
+            yield return Finding.CreateNote(
+                AlertCatalog.MemberListMismatch, endpoint.Label,
+                $"{DisplayFormat.FormatEndpoint(endpoint.Probes, state.View)} {missing.Describe()}");
+        }
+
+        if (GetLoopbackWarning(endpoint.Probes, state.View) is { } warning)
+        {
+            yield return Finding.CreateNote(AlertCatalog.MemberListMismatch, endpoint.Label, $"{endpoint.Label} is {warning}");
+        }
+    }
+
+    private static IEnumerable<Finding> CheckState(EndpointHealth endpoint, ClusterState state)
+    {
+        var (probes, endpointName) = (endpoint.Probes, DisplayFormat.FormatEndpoint(endpoint.Probes, state.View));
+        var label = probes.Address.Label;
+        if (endpoint.Traits.IsUsable && endpoint.Outages is { IsFlapping: true, LastState: var last } outages)
+        {
+            yield return Finding.CreateFault(
+                EndpointCauses.Flapping, label, $"{endpointName} is flapping", $"{outages}. Its last failure state was {last.Label()}");
+        }
+        else if (EndpointCauses.Find(endpoint, state) is { } cause)
+        {
+            // Reported once, for the cluster.
+            if (cause != EndpointCauses.ApplyStalled || !StallMessages.IsApplyStalledOnAllVoters(state))
+            {
+                var (summary, evidence) = Describe(cause, endpoint, state);
+                yield return Finding.CreateFault(cause, label, summary, evidence);
+            }
+        }
+        else if (endpoint.State == EndpointState.Learner)
+        {
+            yield return Finding.CreateNote(
+                AlertCatalog.LearnerLagging, label, $"{endpointName} is a learner{DescribeLearnerLag(probes, state.View)}");
+        }
+        else if (probes.FindOperation(ProbeOperation.Status)?.Last is { Failure: { } reason } status)
+        {
+            yield return Finding.CreateNote(AlertCatalog.EndpointDown, label, ((FailureReason?)reason).IsStatusDenied()
+                ? $"{endpointName} denied the status request ({DisplayFormat.FormatFailure(status)}). This etcd release requires the root "
+                    + $"role for it, so "
+                    + "the leader, database size and alarms are unknown for this endpoint"
+                : $"the status request to {endpointName} failed ({DisplayFormat.FormatFailure(status)})");
+        }
+    }
+
+    /// <summary>Returns the summary and the evidence for the cause of an endpoint's state.</summary>
+    private static (string Summary, string Evidence) Describe(Cause cause, EndpointHealth endpoint, ClusterState state)
+    {
+        var (probes, endpointName) = (endpoint.Probes, DisplayFormat.FormatEndpoint(endpoint.Probes, state.View));
+        var failures = probes.NewConnectionError is { } error ? error.Detail : StallMessages.FormatFailures(probes);
+        var description = ($"{endpointName} {cause.PresentTense}", failures);
+        return endpoint.State switch
+        {
+            _ when cause.Name == EndpointCauses.ProxyPartlyUnresponsive.Name || cause.Name == EndpointCauses.StaleNoSpaceAlarm.Name =>
+                description,
+            _ when cause == EndpointCauses.WritesTimeOutOnPeerNetwork || cause == EndpointCauses.ProlongedApplyStall
+                || cause == EndpointCauses.Rejoining => description,
+            _ when cause == EndpointCauses.SlowPeerNetwork && StallMessages.DescribeSlowEndpoint(endpoint, state) is var slow =>
+                (slow.Summary, $"{slow.Evidence}. The members' metrics show no slow disk"),
+            _ when endpoint.Traits.HasStallLocation => StallMessages.DescribeWriteStall(endpoint, state),
+            EndpointState.Slow => StallMessages.DescribeSlowEndpoint(endpoint, state),
+            EndpointState.ReadStalled => StallMessages.DescribeReadStall(endpoint, state),
+            EndpointState.WatchStalled => StallMessages.DescribeWatchStall(endpoint, state),
+            EndpointState.NoSpace => (
+                $"{endpointName} has a NOSPACE alarm ({DescribeAlarm(probes, AlarmKind.NoSpace, state)})",
+                "etcd rejects writes until space is freed and the alarm is disarmed"),
+            EndpointState.Corrupt => (
+                $"{endpointName} has a CORRUPT alarm ({DescribeAlarm(probes, AlarmKind.Corrupt, state)})",
+                "etcd reported inconsistent data between members. Read the runbook before you restart or defragment a member"),
+            EndpointState.Foreign => (
+                $"{endpointName} {cause.PresentTense}",
+                $"its cluster ID is {FormatClusterId(probes.Status?.ClusterId)}, and that of the other endpoints is "
+                + FormatClusterId(state.View.MainClusterId)),
+            _ => description,
+        };
+    }
+
+    private static string DescribeAlarm(EndpointSnapshot probes, AlarmKind kind, ClusterState state)
+    {
+        var members = probes.Status?.Alarms.Where(a => a.Kind == kind)
+            .Select(a => MemberNames.Format(a.MemberId, state.View.MemberList)).Distinct().ToList() ?? [];
+        return members.Count > 0 ? $"raised for {string.Join(", ", members)}" : "reported by a rejected write";
+    }
+
+    private static string FormatClusterId(ulong? id) => id is { } known ? EtcdId.Format(known) : "unknown";
+
+    private static string DescribeLearnerLag(EndpointSnapshot probes, ClusterView view)
+    {
+        if (probes.Status is not { } learner || view.Members.Count == 0)
+        {
+            return "";
+        }
+
+        var maxAppliedIndex = view.Members.Max(m => m.Status.RaftAppliedIndex);
+        return maxAppliedIndex > learner.RaftAppliedIndex
+            ? $", {maxAppliedIndex - learner.RaftAppliedIndex} entries behind" : " and has caught up";
+    }
+
+    private static IEnumerable<Finding> CheckHash(EndpointHealth endpoint, ClusterState state)
+    {
+        if (endpoint.State != EndpointState.Corrupt && EndpointCauses.HasHashMismatch(endpoint, state))
+        {
+            yield return Finding.CreateFault(
+                EndpointCauses.HashMismatchWithoutAlarm,
+                endpoint.Label,
+                $"{DisplayFormat.FormatEndpoint(endpoint.Probes, state.View)} has data that differs from the "
+                    + $"{state.HashComparison!.MemberCount - 1} members it was "
+                + "compared with",
+                "reads through this endpoint can return incorrect results");
+        }
+    }
+
+    private static IEnumerable<Finding> CheckWriteLatency(EndpointHealth endpoint, ClusterState state)
+    {
+        if (endpoint is { IsHealthy: true, Probes: var probes }
+            && probes.FindOperation(ProbeOperation.Put)?.Last is { Succeeded: true, IsThrottled: false } put
+            && put.ExcessLatency >= SlowWriteNoteThreshold)
+        {
+            var text = $"a put through {DisplayFormat.FormatEndpoint(probes, state.View)} took {DisplayFormat.FormatLatency(put.Duration)}"
+                + (put.BaselineLatency >= SlowWriteNoteThreshold / 10
+                    ? $", including {DisplayFormat.FormatLatency(put.BaselineLatency)} of network latency" : "");
+            yield return (put.ExcessLatency >= SlowWriteWarningThreshold, probes.IsNetworkSlow) switch
+            {
+                (false, _) => Finding.CreateNote(AlertCatalog.ProbeSlowWrites, endpoint.Label, text),
+                (_, true) =>
+                    Finding.Create(
+                        LatentCauses.SlowClientNetwork, endpoint.Label, $"{text}. Requests that do not use the disk are also slow"),
+                _ when EndpointCauses.IsSlowDespiteFastDisks(endpoint, state) =>
+                    Finding.Create(LatentCauses.SlowPeerNetwork, endpoint.Label, $"{text}. No member has a slow disk"),
+                _ => Finding.Create(LatentCauses.SlowWrites, endpoint.Label, text),
+            };
+        }
+    }
+
+    private static IEnumerable<Finding> CheckLargeValues(EndpointHealth endpoint, ClusterState state)
+    {
+        var probes = endpoint.Probes;
+        // An unauthorized endpoint does not attempt large values.
+        if (probes.AreLargeValuesDropped == true && endpoint.State != EndpointState.Unauthorized)
+        {
+            yield return Finding.CreateFault(
+                EndpointCauses.LargePacketsLost,
+                probes.Address.Label,
+                $"4 KiB values fail to reach or return from {DisplayFormat.FormatEndpoint(probes, state.View)}, but small values succeed",
+                "the network path likely drops large packets, for example in an overlay or VPN with a smaller MTU. Clients on the same "
+                + "path hang when a request or response exceeds one packet");
+        }
+    }
+
+    private static IEnumerable<Finding> CheckWatchDelay(EndpointSnapshot probes, ClusterState state)
+    {
+        if (probes.WatchDelayUnderLoad is { } delay && delay >= WatchStarvationProbe.StarvationThreshold)
+        {
+            yield return Finding.CreateFault(
+                EndpointCauses.WatchStarved,
+                probes.Address.Label,
+                $"a watch event through {DisplayFormat.FormatEndpoint(probes, state.View)} was delayed by "
+                    + $"{DisplayFormat.FormatLatency(delay)} during large range reads "
+                + "on the same connection",
+                "another connection was served during that time. API servers that list many objects through this endpoint see changes "
+                + "late");
+        }
+    }
+
+    public static IEnumerable<Finding> CheckLeases(EndpointSnapshot probes, ClusterState state)
+    {
+        if (LeaseProblemDetector.Detect(probes) is not { } problem)
+        {
+            return [];
+        }
+
+        var (endpointName, lease) = (DisplayFormat.FormatEndpoint(probes, state.View), probes.Lease!);
+        return
+        [
+            problem switch
+            {
+                LeaseProblem.NotRenewed => Finding.CreateFault(
+                    IsLeaderStalled(state) ? EndpointCauses.LeasesWaitingForLeader : EndpointCauses.LeasesNotRenewed,
+                    probes.Address.Label,
+                    $"{endpointName} is not renewing leases, although it accepts writes",
+                    $"keep-alives fail ({DisplayFormat.FormatFailure(lease.KeepAlives.Last!.Value)}). Clients that hold a lock or a leader "
+                        + $"election "
+                    + "through this endpoint lose it when their lease expires"),
+                LeaseProblem.EndedEarly => Finding.Create(
+                    EndpointCauses.LeaseExpiredEarly,
+                    probes.Address.Label,
+                    $"a lease held through {endpointName} expired early, {DisplayFormat.FormatLatency(lease.TimeSinceEarlyExpiry!.Value)} "
+                        + $"ago",
+                    "unless it was revoked manually, other clients may also have lost leases, and locks that they believe they hold"),
+                _ => Finding.Create(
+                    EndpointCauses.LeaseNotExpiring,
+                    probes.Address.Label,
+                    $"a lease granted through {endpointName} still exists "
+                        + $"{DisplayFormat.FormatLatency(lease.OverdueDuration!.Value + LeaseProbe.ExpiryGracePeriod)} after it should "
+                    + "have expired",
+                    "locks held by clients that have exited are not released"),
+            },
+        ];
+    }
+
+    /// <summary>
+    /// Whether the leader is stalled, even intermittently. A leader with a slow backend fails its own puts while puts through other members
+    /// succeed.
+    /// </summary>
+    private static bool IsLeaderStalled(ClusterState state) => state.FindEndpoint(state.View.Leader?.Endpoint) is { } leader
+        && (!leader.Traits.IsUsable || (leader.Probes.IsNetworkSlow != true && MissedTicks.HasAny(leader.Probes, since: TimeSpan.Zero)));
+
+    private static IEnumerable<Finding> CheckQuota(EndpointSnapshot probes, ClusterState state)
+    {
+        if (probes.Status is { DbSizeQuota: > 0 and var quota, DbSize: var size } && size >= quota * QuotaLowRatio)
+        {
+            yield return Finding.Create(
+                size > quota * QuotaFullRatio ? LatentCauses.DatabaseFillingUp : LatentCauses.DatabaseQuotaLow,
+                probes.Address.Label,
+                $"the database of {DisplayFormat.FormatEndpoint(probes, state.View)} uses {DisplayFormat.FormatBytes(size)} of its "
+                    + $"{DisplayFormat.FormatBytes(quota)} quota");
+        }
+    }
+}

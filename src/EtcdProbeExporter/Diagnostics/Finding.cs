@@ -1,0 +1,54 @@
+using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Diagnostics.Causes;
+
+namespace EtcdProbeExporter.Diagnostics;
+
+/// <summary>
+/// A problem or a note, with its evidence. <paramref name="Endpoint"/> is null if the finding concerns the whole cluster.
+/// <paramref name="Runbook"/> is the name of the corresponding alert, whose page in <c>rules/runbooks</c> describes the remediation.
+/// </summary>
+internal sealed record Finding(Severity Level, string? Endpoint, string Summary, string Runbook)
+{
+    /// <summary>The evidence for <see cref="Summary"/>, or empty. Views omit it for a repeated or secondary finding.</summary>
+    public string Evidence { get; init; } = "";
+
+    /// <summary>The summary followed by its evidence.</summary>
+    public string Text => Evidence.Length == 0 ? Summary : $"{Summary}: {Evidence}";
+
+    /// <summary>The certificate that the finding warns about, or null for any other finding.</summary>
+    public CertificateExpiry? Expiry { get; init; }
+
+    public string GetRunbookUrl(Uri? exporter) => RunbookLink.GetUrlOrCommand(exporter, Runbook, Cluster, Endpoint);
+
+    /// <summary>The name of the cluster, or null until <see cref="Diagnosis"/> sets it.</summary>
+    public string? Cluster { get; init; }
+
+    /// <summary>The cause, or null for a note, which requires no action.</summary>
+    public Cause? Cause { get; init; }
+
+    /// <summary>The recommended first step, or null if there is none.</summary>
+    public FirstStep? Step { get; init; }
+
+    /// <summary>The text of <see cref="Step"/> with the endpoint and member filled in, or empty if there is no step.</summary>
+    public string StepText => Step?.Text ?? "";
+
+    /// <summary>
+    /// Whether the finding opens an incident, because something is failing now or will with the next member failure. False for a problem
+    /// that does not affect clients yet, such as a certificate that expires soon.
+    /// </summary>
+    public bool IsFault { get; init; }
+
+    /// <summary>Creates a finding with the same severity as the alert of its cause.</summary>
+    public static Finding Create(Cause cause, string? endpoint, string summary, string evidence = "") =>
+        new(cause.Level, endpoint, summary, cause.Alert.Name) { Cause = cause, Evidence = evidence };
+
+    /// <summary>Creates a finding that opens an incident.</summary>
+    public static Finding CreateFault(Cause cause, string? endpoint, string summary, string evidence = "") =>
+        Create(cause, endpoint, summary, evidence) with { IsFault = true };
+
+    /// <summary>Creates an informational finding that links to the runbook of the alert.</summary>
+    public static Finding CreateNote(Alert alert, string? endpoint, string text) => new(Severity.Info, endpoint, text, alert.Name);
+}
+
+/// <summary>Identifies a certificate warning across evaluations, so that the timeline records it once.</summary>
+internal sealed record CertificateExpiry(string Cause, bool IsCa, DateTimeOffset NotAfter, bool HasExpired);

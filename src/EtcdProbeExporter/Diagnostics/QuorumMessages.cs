@@ -1,0 +1,57 @@
+using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Health.Consensus;
+
+namespace EtcdProbeExporter.Diagnostics;
+
+/// <summary>Describes the quorum: how many members participate, how many are required, and which ones to bring back.</summary>
+internal static class QuorumMessages
+{
+    /// <summary>
+    /// Describes a lost quorum: <c>1 of 3 voting members responds, and quorum requires 2. Bring back m1 (down) or m2 (unresponsive)</c>.
+    /// </summary>
+    public static string DescribeQuorumLoss(ClusterState state)
+    {
+        var view = state.View;
+        var voters = view.Voters!;
+        var (responding, quorum) = (view.RespondingVoterCount, view.QuorumSize);
+        var missing = DescribeMissingVoters(state).ToList();
+        return responding < quorum
+            ? $"{responding} of {voters.Count} voting members {(responding == 1 ? "responds" : "respond")}, and quorum requires {quorum}. "
+                + "Bring back "
+                + (quorum - responding == 1 ? string.Join(" or ", missing)
+                    : $"{quorum - responding} of {string.Join(", ", missing)}")
+            : $"{responding} of {voters.Count} voting members respond, but fewer than the required {quorum} participate. Check "
+                + string.Join(" or ", missing);
+    }
+
+    /// <summary>
+    /// Returns a fault if one more member failure would stop all writes. Clusters with one or two voting members are excluded, because they
+    /// tolerate no failure by design.
+    /// </summary>
+    public static IEnumerable<Finding> CheckFailureTolerance(ClusterState state)
+    {
+        if (state.View is { FailureTolerance: 0, Voters: { Count: > 2 and var count } voters, QuorumSize: { } quorum } view)
+        {
+            var participants = voters.Count(v => v.ParticipatesInQuorum(view.HasEffectiveLeader));
+            var missing = DescribeMissingVoters(state).ToList();
+            yield return Finding.CreateFault(
+                ClusterCauses.FailureToleranceExhausted,
+                null,
+                participants < quorum ? "one more member failure may stop all writes" : "one more member failure will stop all writes",
+                participants < quorum
+                    ? $"writes still succeed, although {DisplayFormat.JoinNames(missing)} appear to be unavailable"
+                    : $"{participants} of {count} voting members participate, and quorum requires {quorum}"
+                        + (missing.Count > 0 ? $". Unavailable: {string.Join(", ", missing)}" : ""));
+        }
+    }
+
+    private static IEnumerable<string> DescribeMissingVoters(ClusterState state) => state.View.Voters!
+        .Where(v => !v.ParticipatesInQuorum(state.View.HasEffectiveLeader))
+        .OrderBy(v => v.DisplayName, StringComparer.Ordinal) // The member list is ordered by ID.
+        .Select(v => $"{v.DisplayName} ({DescribeAbsence(v, state)})");
+
+    private static string DescribeAbsence(Voter voter, ClusterState state) =>
+        voter.Endpoint is not { } endpoint ? "never started"
+        : EndpointCauses.Find(endpoint, state)?.ShortText ?? endpoint.Traits.DisplayName;
+}

@@ -1,0 +1,33 @@
+using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Health.Consensus;
+
+namespace EtcdProbeExporter.Diagnostics;
+
+/// <summary>The etcd release of each member that reports a valid version.</summary>
+internal sealed record RunningReleases(IReadOnlyList<RunningRelease> Members)
+{
+    public Version Lowest => Members.Min(m => m.Release)!;
+
+    public Version Highest => Members.Max(m => m.Release)!;
+
+    /// <summary>The members grouped by release, oldest release first.</summary>
+    public IEnumerable<IGrouping<Version, RunningRelease>> Groups => Members.GroupBy(m => m.Release).OrderBy(group => group.Key);
+
+    public static RunningReleases FromState(ClusterState state) => new(
+    [
+        .. from member in state.View.Members
+           let release = EtcdReleaseNotes.ParseVersion(member.Status.Version)
+           where release is not null
+           let name = MemberNames.Format(member.Status.MemberId, state.View.MemberList)
+           orderby name
+           select new RunningRelease(name, release, member.Status),
+    ]);
+
+    /// <summary>Formats a group of members: <c>m1 and m2 run etcd 3.5.16</c>.</summary>
+    public static string FormatGroup(IGrouping<Version, RunningRelease> group) =>
+        $"{DisplayFormat.JoinNames([.. group.Select(m => m.Name)])} {(group.Count() == 1 ? "runs" : "run")} etcd {group.Key}";
+
+    /// <summary>Whether all members run the same minor version.</summary>
+    public bool IsSameMinorVersion => UpgradeTarget.ToMinorVersion(Lowest) == UpgradeTarget.ToMinorVersion(Highest);
+}

@@ -1,0 +1,32 @@
+using EtcdProbeExporter.Cli.Upgrade;
+
+namespace EtcdProbeExporter.Diagnostics;
+
+/// <summary>The result of <see cref="UpgradeCheck"/>.</summary>
+/// <param name="Advice">The blockers and notes.</param>
+internal sealed record UpgradePlan(Version Target, IReadOnlyList<UpgradeAdvice> Advice)
+{
+    /// <summary>
+    /// The release to install in the next step. Unless it was requested explicitly, a later patch release is also suitable.
+    /// </summary>
+    public required Version ReleaseToInstall { get; init; }
+
+    /// <summary>The members to upgrade, in order, with the leader last.</summary>
+    public required IReadOnlyList<string> MemberOrder { get; init; }
+
+    /// <summary>The URL of etcd's documentation for this step.</summary>
+    public required string GuideUrl { get; init; }
+
+    public IReadOnlyList<UpgradeAdvice> Blockers => [.. Advice.Where(advice => advice.IsBlocker)];
+
+    public bool IsReady => Blockers.Count == 0;
+
+    /// <summary>A one-line summary of the result.</summary>
+    public string Summary => IsReady
+        ? $"The cluster is ready to upgrade to etcd {ReleaseText}. Save a snapshot, then upgrade {DisplayFormat.JoinNames(MemberOrder)}"
+            + (MemberOrder.Count > 1
+                ? " in that order, with the leader last. Wait for each member to become healthy before you continue." : ".")
+        : $"Do not upgrade to etcd {Target} yet. Resolve {(Blockers.Count == 1 ? "1 blocker" : $"{Blockers.Count} blockers")} first.";
+
+    private string ReleaseText => Target == ReleaseToInstall ? $"{Target}" : $"{Target} (use {ReleaseToInstall} or later)";
+}

@@ -1,0 +1,36 @@
+using EtcdProbeExporter.Etcd.Connection;
+using Etcdserverpb;
+
+namespace EtcdProbeExporter.Etcd;
+
+/// <summary>
+/// An entry in the member list. <see cref="Name"/> and <see cref="ClientUrls"/> are empty if the member was added but never started.
+/// </summary>
+internal sealed record ClusterMember(ulong Id, string Name, IReadOnlyList<string> ClientUrls, bool IsLearner)
+{
+    /// <summary>The maximum number of members kept. Real clusters are far smaller, and etcd recommends at most seven members.</summary>
+    public const int MaxMembers = 256;
+
+    private const int MaxUrls = 16;
+
+    /// <summary>The URLs at which peers reach this member.</summary>
+    public IReadOnlyList<string> PeerUrls { get; init; } = [];
+
+    public bool NeverStarted => Name.Length == 0 && ClientUrls.Count == 0;
+
+    /// <summary>Returns whether one of the member's client URLs has the given host and port.</summary>
+    public bool Advertises(string authority) => ClientUrls.Any(url =>
+        Uri.TryCreate(url, UriKind.Absolute, out var uri) && string.Equals(uri.Authority, authority, StringComparison.OrdinalIgnoreCase));
+
+    public static ClusterMember From(Member member) => new(
+        member.ID, UntrustedText.Sanitize(member.Name, UntrustedText.MaxNameLength), LimitUrls(member.ClientURLs), member.IsLearner)
+    {
+        PeerUrls = LimitUrls(member.PeerURLs),
+    };
+
+    /// <summary>Converts a member list, keeping at most <see cref="MaxMembers"/> entries.</summary>
+    public static IReadOnlyList<ClusterMember> FromList(IEnumerable<Member> members) => [.. members.Take(MaxMembers).Select(From)];
+
+    private static IReadOnlyList<string> LimitUrls(IEnumerable<string> urls) =>
+        [.. urls.Where(url => url.Length <= UntrustedText.MaxUrlLength).Take(MaxUrls)];
+}

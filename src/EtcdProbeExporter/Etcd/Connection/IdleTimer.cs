@@ -1,0 +1,27 @@
+using EtcdProbeExporter.Common;
+
+namespace EtcdProbeExporter.Etcd.Connection;
+
+/// <summary>
+/// Tracks how long calls have been waiting without any data from the server. The idle period starts with the first call after the last byte
+/// received. This class is thread-safe.
+/// </summary>
+internal sealed class IdleTimer(TimeProvider time)
+{
+    private long _idleSinceTicks; // In TimeSpan ticks, or 0 if no call has started since data was last received.
+    private long _lastReceivedTicks;
+
+    /// <summary>The start of the idle period, or null if data has been received since the last call started.</summary>
+    public TimeSpan? IdleSince => Volatile.Read(ref _idleSinceTicks) is not 0 and var since ? new TimeSpan(since) : null;
+
+    public void OnCallStarted() => Interlocked.CompareExchange(ref _idleSinceTicks, time.Now().Ticks, 0);
+
+    /// <summary>The time at which the last byte was received, or null if nothing has been received.</summary>
+    public TimeSpan? LastReceivedAt => Volatile.Read(ref _lastReceivedTicks) is not 0 and var ticks ? new TimeSpan(ticks) : null;
+
+    public void OnDataReceived(TimeSpan receivedAt)
+    {
+        Volatile.Write(ref _lastReceivedTicks, receivedAt.Ticks);
+        Volatile.Write(ref _idleSinceTicks, 0);
+    }
+}

@@ -1,0 +1,93 @@
+using System.Net.Http.Headers;
+using System.Net.Security;
+using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Etcd.Connection;
+
+namespace EtcdProbeExporter.Etcd;
+
+/// <summary>
+/// A response from a member's metrics endpoint whose headers have been received and whose body has not been read. Each fetch opens a new
+/// connection. Four handshakes per minute are negligible, and renewed certificates take effect immediately.
+/// </summary>
+internal sealed class MemberMetricsResponse : IDisposable
+{
+    /// <summary>
+    /// The maximum body size, in bytes. etcd's metrics are about 200 kB, so a response about 100 times that size is not from etcd.
+    /// </summary>
+    public const int MaxBodySize = 16 * 1024 * 1024;
+
+    private const int MaxContentTypeLength = 256;
+
+    private readonly HttpClient _http;
+    private readonly HttpResponseMessage _response;
+
+    private MemberMetricsResponse(HttpResponseMessage response, Stream body, HttpClient http)
+    {
+        (_response, Body, _http) = (response, body, http);
+        var headers = response.Content.Headers;
+        (ContentType, Length) = (SanitizeContentType(headers.ContentType), headers.ContentLength);
+        var encoding = string.Join(',', headers.ContentEncoding);
+        ContentEncoding = encoding.Length > 0 ? "gzip" : null;
+        Error = (int)response.StatusCode != StatusCodes.Status200OK ? $"returned HTTP {(int)response.StatusCode} for the metrics request"
+            : encoding is not ("" or "gzip") ? "returned an unexpected Content-Encoding"
+            : Length > MaxBodySize ? $"returned a metrics response of {Length} bytes (the limit is {MaxBodySize})"
+            : null;
+    }
+
+    /// <summary>The reason why the response cannot be forwarded, or null if it is valid.</summary>
+    public string? Error { get; }
+
+    public string ContentType { get; }
+
+    /// <summary>The encoding to forward, or null if there is none. gzip is never requested, but a member may still send it.</summary>
+    public string? ContentEncoding { get; }
+
+    /// <summary>The content length, or null if the member did not send one.</summary>
+    public long? Length { get; }
+
+    public Stream Body { get; }
+
+    /// <param name="cluster">Provides the metrics URL of the members and the TLS credentials for https.</param>
+    /// <param name="accept">The value of the Accept header, or an empty string to accept any format.</param>
+    public static async Task<MemberMetricsResponse> FetchAsync(
+        ClusterContext cluster, EndpointAddress endpoint, string accept, CancellationToken cancellationToken)
+    {
+        var url = MetricsUrlTemplate.Resolve(cluster.Configuration, endpoint);
+        var tls = url.Scheme == Uri.UriSchemeHttps ? cluster.Credentials.Tls.CreateClientOptions(url.Host) : null;
+        tls?.ApplicationProtocols = [SslApplicationProtocol.Http11]; // HTTP/1.1 also works with a dedicated metrics listener.
+        var http = HttpClientFactory.Create(tls, Timeout.InfiniteTimeSpan);
+        HttpResponseMessage? response = null;
+        try
+        {
+            using var request = new HttpRequestMessage(HttpMethod.Get, url);
+            if (accept.Length > 0)
+            {
+                request.Headers.TryAddWithoutValidation("Accept", accept);
+            }
+
+            response = await http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, cancellationToken);
+            return new MemberMetricsResponse(response, await response.Content.ReadAsStreamAsync(cancellationToken), http);
+        }
+        catch
+        {
+            response?.Dispose();
+            http.Dispose();
+            throw;
+        }
+    }
+
+    public void Dispose()
+    {
+        _response.Dispose();
+        _http.Dispose();
+    }
+
+    /// <summary>
+    /// Allows only metrics content types. With any other type, a browser could render the response as one of the exporter's pages.
+    /// </summary>
+    private static string SanitizeContentType(MediaTypeHeaderValue? contentType) =>
+        contentType?.MediaType?.ToLowerInvariant() is "text/plain" or "application/openmetrics-text" or "application/vnd.google.protobuf"
+        && contentType.ToString() is { Length: <= MaxContentTypeLength } text
+            ? text
+            : "text/plain; charset=utf-8";
+}

@@ -1,0 +1,80 @@
+using System.Buffers;
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Configuration;
+
+namespace EtcdProbeExporter.Etcd;
+
+/// <summary>Reads a member's metrics line by line, using a fixed-size buffer regardless of what the member sends.</summary>
+internal static class MetricLineReader
+{
+    private const int BufferSize = 64 * 1024;
+
+    private const int MaxErrorLength = 200;
+
+    private static readonly TimeSpan FetchTimeout = TimeSpan.FromSeconds(2);
+
+    /// <summary>
+    /// Fetches the metrics of the member behind an endpoint. Returns the sample, or an error message if the fetch failed.
+    /// </summary>
+    public static async Task<(MemberMetricsSample? Sample, string Error)> FetchSampleAsync(
+        ClusterContext cluster, EndpointAddress endpoint, CancellationToken cancellationToken)
+    {
+        var (requestedAt, builder) = (cluster.Time.Now(), new MemberMetricsSample.Builder());
+        using var timeout = new CancellationTokenSource(FetchTimeout, cluster.Time);
+        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, timeout.Token);
+        try
+        {
+            using var response = await MemberMetricsResponse.FetchAsync(cluster, endpoint, "", deadline.Token);
+            if ((response.Error ?? (response.ContentEncoding is null ? null : "returned an unexpected Content-Encoding")) is { } error)
+            {
+                return (null, error);
+            }
+
+            await ReadAsync(response.Body, builder.AddLine, deadline.Token);
+            return builder.Build(requestedAt) is { } sample ? (sample, "") : (null, "returned a response without etcd metrics");
+        }
+        catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
+        {
+            return (null, $"did not respond within {FetchTimeout.TotalSeconds:0}s");
+        }
+        catch (Exception e) when (e is HttpRequestException or IOException)
+        {
+            var error = (e.InnerException ?? e).Message; // This may contain text from the server.
+            return (null, error[..Math.Min(error.Length, MaxErrorLength)]);
+        }
+    }
+
+    /// <param name="onLine">Receives each line without its line terminator.</param>
+    /// <exception cref="IOException">The response was truncated, or the response or one of its lines exceeds the size limit.</exception>
+    public static async Task ReadAsync(Stream body, Action<ReadOnlySpan<byte>> onLine, CancellationToken cancellationToken)
+    {
+        using var buffer = MemoryPool<byte>.Shared.Rent(BufferSize);
+        var (buffered, total) = (0, 0L);
+        while (await body.ReadAsync(buffer.Memory[buffered..BufferSize], cancellationToken) is > 0 and var read)
+        {
+            total += read;
+            buffered = ProcessLines(buffer.Memory.Span[..(buffered + read)], onLine);
+            if (buffered == BufferSize || total > MemberMetricsResponse.MaxBodySize)
+            {
+                throw new IOException("the metrics response or one of its lines exceeds the size limit");
+            }
+        }
+
+        onLine(buffer.Memory.Span[..buffered]);
+    }
+
+    /// <summary>
+    /// Processes the complete lines and moves the remaining bytes to the start of the buffer. Returns the number of remaining bytes.
+    /// </summary>
+    private static int ProcessLines(Span<byte> buffer, Action<ReadOnlySpan<byte>> onLine)
+    {
+        var rest = buffer;
+        for (int end; (end = rest.IndexOf((byte)'\n')) >= 0; rest = rest[(end + 1)..])
+        {
+            onLine(rest[..end]);
+        }
+
+        rest.CopyTo(buffer);
+        return rest.Length;
+    }
+}

@@ -1,0 +1,41 @@
+using EtcdProbeExporter.Common;
+
+namespace EtcdProbeExporter.Etcd;
+
+/// <summary>
+/// Schedules reconnect attempts to an unresponsive endpoint, so that a frozen member is not flooded. The first attempt is immediate, and
+/// the delay then doubles from 1 s up to 30 s. A change in the host's DNS addresses allows an immediate attempt. This class is not
+/// thread-safe, and the caller supplies the time.
+/// </summary>
+internal sealed class ReconnectBackoff
+{
+    private static readonly TimeSpan MinDelay = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan MaxDelay = TimeSpan.FromSeconds(30);
+
+    private TimeSpan _delay;
+    private TimeSpan _nextAttemptAt = TimeSpan.MinValue;
+    private string? _addresses;
+
+    /// <summary>Resets the backoff after the endpoint responds.</summary>
+    public void Reset() => (_delay, _nextAttemptAt) = (TimeSpan.Zero, TimeSpan.MinValue);
+
+    /// <summary>Returns whether an attempt is allowed now, and records the attempt if so.</summary>
+    /// <param name="now">The current monotonic time.</param>
+    public bool TryStartAttempt(TimeSpan now, string addresses)
+    {
+        var hasAddressChanged = _addresses is not null && addresses.Length > 0 && addresses != _addresses;
+        _addresses = addresses.Length > 0 ? addresses : _addresses;
+        if (hasAddressChanged)
+        {
+            _delay = TimeSpan.Zero;
+        }
+        else if (now < _nextAttemptAt)
+        {
+            return false;
+        }
+
+        _delay = (_delay * 2).AtLeast(MinDelay).AtMost(MaxDelay);
+        _nextAttemptAt = now + _delay;
+        return true;
+    }
+}

@@ -1,0 +1,266 @@
+using System.Net;
+using System.Net.Sockets;
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Common.Logging;
+using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Etcd.Connection;
+
+namespace EtcdProbeExporter.Etcd;
+
+/// <summary>
+/// Holds the current connection to one endpoint and replaces it periodically and after the credentials change. This picks up renewed client
+/// and server certificates and DNS changes without a restart. A new connection is validated before any probe uses it, so probes never
+/// include the handshake and a working connection is never replaced by a broken one.
+/// </summary>
+/// <remarks>
+/// A connection whose calls have received no data for two timeouts is also replaced if a new connection responds. An unresponsive address,
+/// unlike one that refuses connections, would otherwise never trigger a new DNS lookup.
+/// </remarks>
+internal sealed partial class RotatingConnection : IDisposable
+{
+    private static readonly TimeSpan Lifetime = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan CheckInterval = TimeSpan.FromSeconds(5);
+
+    /// <summary>The delay after a new connection fails validation.</summary>
+    private static readonly TimeSpan DelayAfterFailure = TimeSpan.FromMinutes(1);
+
+    private readonly ILogger _logger;
+    private readonly EndpointAddress _address;
+    private readonly ClusterContext _cluster;
+    private readonly Action<ConnectAttempt> _onConnectAttempt;
+    private readonly ReconnectBackoff _backoff = new();
+    private readonly Lock _attemptLock = new();
+    private readonly double _jitterFactor;
+    private EndpointConnection _current;
+    private TimeSpan _nextCheckAt; // The next time to check the connection's age and credentials.
+    private string? _loggedError;
+    private volatile CertificateValidity? _serverCertificate;
+    private (TimeSpan At, bool IsAccepted)? _latestAttempt;
+
+    public RotatingConnection(EndpointAddress address, ClusterContext cluster, Action<ConnectAttempt> onConnectAttempt)
+    {
+        _address = address;
+        _cluster = cluster;
+        _logger = cluster.LoggerFactory.CreateLogger(LogCategories.Etcd);
+        _onConnectAttempt = onConnectAttempt;
+        _current = CreateConnection();
+        _jitterFactor = 1 + (TickSchedule.ComputePhase(address.Label) * 0.1);
+        _nextCheckAt = cluster.Time.Now() + (CheckInterval * _jitterFactor);
+    }
+
+    /// <summary>The most recent server certificate, or null for plaintext and before the first handshake.</summary>
+    public CertificateValidity? ServerCertificate => _serverCertificate;
+
+    /// <summary>
+    /// Whether the latest TCP connection attempt succeeded while the current connection has been unresponsive. The value is null if the
+    /// current connection is receiving data, or if no attempt has been made since it stopped.
+    /// </summary>
+    public bool? AcceptsConnections
+    {
+        get
+        {
+            lock (_attemptLock)
+            {
+                return Current.Connection.IdleSince is { } since && _latestAttempt is var (at, isAccepted) && at >= since
+                    ? isAccepted
+                    : null;
+            }
+        }
+    }
+
+    /// <summary>The current connection, for inspection only. Call <see cref="Acquire"/> to make calls.</summary>
+    public EndpointConnection Current => Volatile.Read(ref _current);
+
+    /// <summary>
+    /// Adds a reference to the current connection, which keeps it open even if it is replaced. The caller must dispose the result after its
+    /// calls complete. If the endpoint is no longer probed, calls fail as they would on a lost connection.
+    /// </summary>
+    public EndpointConnection Acquire()
+    {
+        var connection = Current;
+        while (!connection.TryAddReference() && connection != Current)
+        {
+            connection = Current; // The connection was retired concurrently, and its replacement is already in place.
+        }
+
+        return connection;
+    }
+
+    /// <summary>Runs calls on the current connection.</summary>
+    public async Task<T> UseAsync<T>(Func<EtcdClient, Task<T>> calls)
+    {
+        using var connection = Acquire();
+        return await calls(connection.Client);
+    }
+
+    /// <summary>Runs a long-lived stream on the current connection and restarts it on each replacement, until canceled.</summary>
+    public async Task RunStreamAsync(Func<EtcdClient, CancellationToken, Task> stream, CancellationToken cancellationToken)
+    {
+        while (!cancellationToken.IsCancellationRequested)
+        {
+            using var connection = Acquire();
+            using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, connection.RetiredToken);
+            try
+            {
+                await stream(connection.Client, linked.Token);
+            }
+            catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
+            {
+                // The connection was replaced. Restart the stream on the new one.
+            }
+        }
+    }
+
+    /// <summary>Runs calls on a separate connection, which is closed when they complete.</summary>
+    public async Task<T> UseSeparateConnectionAsync<T>(Func<EtcdClient, Task<T>> calls, bool useLargeWindow = false)
+    {
+        using var connection = new EndpointConnection(_address, _cluster, static _ => { }, useLargeWindow);
+        return await calls(connection.Client);
+    }
+
+    /// <summary>
+    /// Replaces the connection if it is unresponsive, uses outdated credentials or is ten minutes old. Up to 10% of per-endpoint jitter is
+    /// added to that age. Returns the delay until the next check.
+    /// </summary>
+    /// <param name="validate">
+    /// Exercises the new connection as probes would. Returns an error if it must not be used, or null if it is valid.
+    /// </param>
+    public async Task<TimeSpan> RotateIfNeededAsync(
+        Func<EtcdClient, CancellationToken, Task<string?>> validate, CancellationToken cancellationToken)
+    {
+        await ReplaceIfUnresponsiveAsync(validate, cancellationToken);
+        if (_cluster.Time.Now() >= _nextCheckAt)
+        {
+            var isOld = _cluster.Time.Now() - _current.OpenedAt >= Lifetime * _jitterFactor;
+            var isCurrent = (!isOld && _current.CredentialsVersion == _cluster.Credentials.Version)
+                || await TryReplaceAsync(validate, cancellationToken);
+            _nextCheckAt = _cluster.Time.Now() + ((isCurrent ? CheckInterval : DelayAfterFailure) * _jitterFactor);
+        }
+
+        // If the connection is not idle now, it cannot reach the idle limit for at least two timeouts.
+        var (interval, timeout) = (_cluster.Probe.Interval, _cluster.Probe.Timeout);
+        var delay = _current.Connection.IdleSince is null && timeout > interval ? timeout : interval;
+        return delay.AtMost(CheckInterval) * _jitterFactor;
+    }
+
+    public void Dispose() => Current.Retire();
+
+    /// <summary>
+    /// Tries to replace an unresponsive connection. Probes keep using the old one meanwhile, so a frozen member that resumes is immediately
+    /// reported as healthy.
+    /// </summary>
+    private async Task ReplaceIfUnresponsiveAsync(
+        Func<EtcdClient, CancellationToken, Task<string?>> validate, CancellationToken cancellationToken)
+    {
+        var connection = _current;
+        if (GetIdleDuration(connection) is not { } idleDuration)
+        {
+            _backoff.Reset();
+        }
+        else if (idleDuration >= _cluster.Probe.Timeout * 2
+            && _backoff.TryStartAttempt(_cluster.Time.Now(), await ResolveAddressesAsync(cancellationToken)))
+        {
+            if (await TryReplaceAsync((candidate, token) => ValidateResponsiveAsync(validate, candidate, token), cancellationToken))
+            {
+                connection.Connection.AbortAsTimedOut(
+                    $"the connection received no data for {idleDuration.TotalSeconds:0.#}s and was replaced");
+            }
+        }
+    }
+
+    /// <summary>
+    /// Validates the replacement for an unresponsive connection, and also accepts it if it returns only the member list. A member with a
+    /// hung backend can still respond from memory. Rejecting its connection would make it alternate between frozen and stalled.
+    /// </summary>
+    private async Task<string?> ValidateResponsiveAsync(
+        Func<EtcdClient, CancellationToken, Task<string?>> validate, EtcdClient candidate, CancellationToken cancellationToken)
+    {
+        var memberList = candidate.LocalMemberListAsync(_cluster.Probe.Timeout, cancellationToken);
+        var error = await validate(candidate, cancellationToken);
+        return (await memberList).IsOk ? null : error;
+    }
+
+    private TimeSpan? GetIdleDuration(EndpointConnection connection)
+    {
+        if (connection.Connection.IdleSince is not { } since)
+        {
+            return null;
+        }
+
+        var now = _cluster.Time.Now();
+        // Data that arrived during a process pause has not been read yet.
+        return now - since - PauseDetector.For(_cluster.Time).GetPausedDuration(since, now);
+    }
+
+    /// <summary>
+    /// Returns the host's current addresses, sorted and joined. The result is empty if the host is an IP address or the lookup fails.
+    /// </summary>
+    private async Task<string> ResolveAddressesAsync(CancellationToken cancellationToken)
+    {
+        if (IPAddress.TryParse(_address.Uri.DnsSafeHost, out _))
+        {
+            return "";
+        }
+
+        using var deadline = new CancellationTokenSource(_cluster.Probe.Timeout, _cluster.Time);
+        using var linked = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
+        try
+        {
+            var addresses = await _cluster.Resolver(_address.Uri.DnsSafeHost, linked.Token);
+            return string.Join(' ', addresses.Select(address => address.ToString()).Order(StringComparer.Ordinal));
+        }
+        catch (Exception e) when (e is SocketException or ArgumentException
+            || (e is OperationCanceledException && !cancellationToken.IsCancellationRequested))
+        {
+            return "";
+        }
+    }
+
+    private async Task<bool> TryReplaceAsync(
+        Func<EtcdClient, CancellationToken, Task<string?>> validate, CancellationToken cancellationToken)
+    {
+        var candidate = CreateConnection();
+        var retired = candidate; // This ends up as whichever connection is no longer needed.
+        try
+        {
+            var error = await validate(candidate.Client, cancellationToken);
+            if (error is null)
+            {
+                retired = Interlocked.Exchange(ref _current, candidate);
+            }
+            else if (error != _loggedError)
+            {
+                Log.ValidationFailed(_logger, _address.Label, _cluster.Name, error);
+            }
+
+            _loggedError = error;
+            return error is null;
+        }
+        finally
+        {
+            retired.Retire();
+        }
+    }
+
+    private EndpointConnection CreateConnection() => new(_address, _cluster, OnConnectAttempt);
+
+    private void OnConnectAttempt(ConnectAttempt attempt)
+    {
+        if (attempt.FailedPhase != ConnectPhase.Dns)
+        {
+            lock (_attemptLock)
+            {
+                _latestAttempt = (_cluster.Time.Now(), attempt.FailedPhase != ConnectPhase.Connect);
+            }
+        }
+
+        _serverCertificate = attempt.Certificate ?? _serverCertificate;
+        _onConnectAttempt(attempt);
+    }
+
+    private static partial class Log
+    {
+        [LoggerMessage(101, LogLevel.Warning, "new connection failed validation; keeping the current connection")]
+        public static partial void ValidationFailed(ILogger logger, string endpoint, string cluster, string why);
+    }
+}

@@ -1,0 +1,31 @@
+using EtcdProbeExporter.Etcd.Connection;
+using Etcdserverpb;
+using Grpc.Core;
+
+namespace EtcdProbeExporter.Etcd;
+
+/// <summary>
+/// Converts the server's cancellation of a watch to a failure. etcd reports the cause in a watch response instead of a gRPC status. The
+/// response has either an etcd error, which may have a gRPC prefix, or only the compact revision.
+/// </summary>
+internal static class WatchCancellation
+{
+    // Go's status.Error has the format "rpc error: code = Unauthenticated desc = etcdserver: …".
+    private const string StatusPrefix = "rpc error: code = ";
+    private const string DescriptionSeparator = " desc = ";
+
+    public static GrpcFailure ToFailure(WatchResponse canceled)
+    {
+        var reason = canceled.CancelReason;
+        if (reason.StartsWith(StatusPrefix, StringComparison.Ordinal)
+            && reason.IndexOf(DescriptionSeparator, StringComparison.Ordinal) is var index and > 0)
+        {
+            reason = reason[(index + DescriptionSeparator.Length)..];
+        }
+
+        var text = reason.Length > 0 ? reason
+            : canceled.CompactRevision > 0 ? $"{EtcdErrors.Compacted} (compact revision {canceled.CompactRevision})"
+            : "the server canceled the watch without a reason";
+        return GrpcFailure.FromStatus(StatusCode.Unknown, text);
+    }
+}

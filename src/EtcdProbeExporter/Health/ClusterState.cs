@@ -1,0 +1,131 @@
+using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Health.Consensus;
+using EtcdProbeExporter.Incidents;
+using EtcdProbeExporter.Probing;
+using EtcdProbeExporter.Probing.Optional;
+
+namespace EtcdProbeExporter.Health;
+
+/// <summary>
+/// The immutable result of one evaluation of a cluster. The metrics, the status page, the JSON API and the tables all read from this
+/// record, so they cannot contradict each other.
+/// </summary>
+internal sealed record ClusterState(
+    ClusterSnapshot Probes, IReadOnlyList<EndpointHealth> Endpoints, ClusterView View, SplitBrainStatus SplitBrain)
+{
+    /// <summary>The changes that this evaluation added to the history of the cluster.</summary>
+    public ClusterStateChanges Changes { get; init; } = ClusterStateChanges.None;
+
+    /// <summary>The last few consistency violations detected since startup, oldest first.</summary>
+    public IReadOnlyList<RecordedViolation> Violations { get; init; } = [];
+
+    /// <summary>The last few snapshot restores detected since startup, oldest first.</summary>
+    public IReadOnlyList<RecordedRestore> Restores { get; init; } = [];
+
+    /// <summary>When the exporter first saw a quorum agree on the current leader, or null while there is no leader.</summary>
+    public DateTimeOffset? LeaderSince { get; init; }
+
+    /// <summary>
+    /// The leader before the current one, or the last leader while there is none. Null if the exporter has not seen such a leader.
+    /// </summary>
+    public LeaderClaim? PreviousLeader { get; init; }
+
+    /// <summary>The result of the latest hash comparison between the members, or null if there has been none.</summary>
+    public HashComparisonResult? HashComparison { get; init; }
+
+    /// <summary>
+    /// Samples of peer traffic, taken while a member does not respond to clients. Null if all members respond or no samples are available.
+    /// </summary>
+    public PeerTrafficSamples? PeerTraffic { get; init; }
+
+    /// <summary>
+    /// Evidence that the members' fsyncs are fast while writes are slow. Null if writes are not slow or there is no such evidence.
+    /// </summary>
+    public HealthyFsyncWindow? HealthyFsyncs { get; init; }
+
+    /// <summary>The errors that currently make the credential files unusable. See <see cref="ClusterCredentials.Errors"/>.</summary>
+    public IReadOnlyList<string> CredentialErrors { get; init; } = [];
+
+    /// <summary>The fraction of the last few minutes, from 0 to 1, for which the exporter's CPU limit throttled it.</summary>
+    public double ThrottledRatio { get; init; }
+
+    /// <summary>The state of the backups for each pattern that has been checked.</summary>
+    public IReadOnlyList<BackupState> Backups { get; init; } = [];
+
+    /// <summary>
+    /// The number of members that are not probed because the member list exceeds <see cref="MemberDiscovery.MaxDiscoveredEndpoints"/>.
+    /// </summary>
+    public int MembersOverDiscoveryLimit { get; init; }
+
+    /// <summary>The findings, most severe first. Set by <see cref="Diagnosis"/>.</summary>
+    public IReadOnlyList<Finding> Findings { get; init; } = [];
+
+    /// <summary>The recommended first step, or null if no finding requires action.</summary>
+    public FirstStep? FirstStep { get; init; }
+
+    /// <summary>The open incident, or null if there is none or no history is recorded.</summary>
+    public Incident? Incident => Incidents is [.., { Ended: null } open] ? open : null;
+
+    /// <summary>The most recent incidents, oldest first. An open incident is last.</summary>
+    public IReadOnlyList<Incident> Incidents { get; init; } = [];
+
+    /// <summary>The most recent timeline events, oldest first.</summary>
+    public IReadOnlyList<TimelineEvent> Events { get; init; } = [];
+
+    /// <summary>
+    /// The start of the period that <see cref="Events"/> covers. Nothing is known about earlier times. Null if no history is recorded.
+    /// </summary>
+    public DateTimeOffset? ObservedSince { get; init; }
+
+    /// <summary>The result of the etcd upgrade check, or null if the check was not requested.</summary>
+    public UpgradePlan? Upgrade { get; init; }
+
+    /// <summary>The configured name of the cluster.</summary>
+    public string Name => Probes.Name;
+
+    public DateTimeOffset TakenAt => Probes.TakenAtUtc;
+
+    /// <summary>Whether no finding requires action. There may still be informational findings.</summary>
+    public bool IsHealthy => Findings.All(f => f.Level == Severity.Info);
+
+    /// <summary>
+    /// An incident headline built from this evaluation alone, without the history that a tracked incident has. Null if there is no fault.
+    /// </summary>
+    public string? Headline => new IncidentTracker(TimeSpan.Zero).Update(this, EvaluationDelta.Empty).Incident?.Sentence;
+
+    /// <summary>Returns the endpoint with the given label, or null if there is none.</summary>
+    public EndpointHealth? FindEndpoint(string? label) => label is null ? null : Endpoints.FirstOrDefault(e => e.Label == label);
+
+    /// <summary>Returns the most severe fault of the endpoint, or null if it has none.</summary>
+    public Finding? FindFault(EndpointHealth endpoint) =>
+        Findings.FirstOrDefault(f => f.IsFault && f.Endpoint == endpoint.Label);
+}
+
+/// <summary>A consistency violation and the time at which it was detected.</summary>
+internal sealed record RecordedViolation(DateTimeOffset At, ConsistencyViolation Violation);
+
+/// <summary>A snapshot restore and the time at which it was detected.</summary>
+internal sealed record RecordedRestore(DateTimeOffset At, SnapshotRestore Restore);
+
+/// <summary>The changes that one evaluation added to the history of a cluster.</summary>
+internal sealed record ClusterStateChanges(LeadershipChanges Leadership, IReadOnlyList<ConsistencyViolation> Violations)
+{
+    public static readonly ClusterStateChanges None = new(LeadershipChanges.None, []);
+
+    /// <summary>Whether any of the changes increments a counter.</summary>
+    public bool AffectsCounters => Violations.Count > 0
+        || Leadership is not { LeaderChanged: false, TermIncreased: false, LeaderlessDuration.Ticks: 0, TermIncreasedEndpoints.Count: 0 };
+
+    /// <summary>The restore that this evaluation confirmed, or null.</summary>
+    public SnapshotRestore? Restore { get; init; }
+
+    /// <summary>The change of cluster ID that this evaluation detected, or null.</summary>
+    public ClusterIdChange? ClusterIdChange { get; init; }
+}
+
+/// <summary>
+/// Most endpoints now report a different cluster ID, because the cluster was rebuilt or was restored with a new cluster token.
+/// </summary>
+internal sealed record ClusterIdChange(ulong Before, ulong After);

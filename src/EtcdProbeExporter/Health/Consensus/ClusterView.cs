@@ -1,0 +1,247 @@
+using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Probing;
+
+namespace EtcdProbeExporter.Health.Consensus;
+
+/// <summary>
+/// The cluster as its members report it at one moment, before any debouncing. Every property except <see cref="ClusterIds"/> and
+/// <see cref="Mismatch"/> describes only the main cluster. That is the cluster identified by <see cref="ClusterViewContext.ClusterId"/>, or
+/// otherwise the one that most members report.
+/// </summary>
+internal sealed record ClusterView
+{
+    /// <summary>The distinct cluster IDs of all responding endpoints.</summary>
+    public required IReadOnlyList<ulong> ClusterIds { get; init; }
+
+    /// <summary>The ID of the main cluster, or null if it is not known yet and no member responds.</summary>
+    public required ulong? MainClusterId { get; init; }
+
+    /// <summary>The latest sample of each distinct member of the main cluster.</summary>
+    public required IReadOnlyList<StatusSample> Members { get; init; }
+
+    /// <summary>
+    /// The member list that most endpoints report, or the last known list if none reports one. Null if no list has ever been reported.
+    /// </summary>
+    public required IReadOnlyList<ClusterMember>? MemberList { get; init; }
+
+    /// <summary>The number of distinct member lists, compared by IDs, roles and client URLs.</summary>
+    public required int DistinctMemberListCount { get; init; }
+
+    /// <summary>The leader that a quorum agrees on, or null if there is none.</summary>
+    public required LeaderClaim? Leader { get; init; }
+
+    /// <summary>
+    /// Whether a quorum agrees on a leader. Null if that is unknown, because voting members that respond without reporting their status
+    /// could complete a quorum, or because acknowledged writes show that some leader exists.
+    /// </summary>
+    public required bool? HasLeader { get; init; }
+
+    /// <summary>
+    /// Whether there is a leader. Either a quorum agrees on one, or too few members report their status to identify it but writes are
+    /// acknowledged.
+    /// </summary>
+    public required bool HasEffectiveLeader { get; init; }
+
+    /// <summary>The members that claim leadership, ordered by member ID.</summary>
+    public required IReadOnlyList<LeaderClaim> Claims { get; init; }
+
+    /// <summary>
+    /// The number of distinct leaders that members report, including themselves. Members that report no leader are not counted.
+    /// </summary>
+    public required int DistinctLeaderCount { get; init; }
+
+    /// <summary>The highest reported term, or null if no member responds.</summary>
+    public required ulong? MaxTerm { get; init; }
+
+    public required ulong? MinTerm { get; init; }
+
+    public required long? MaxRevision { get; init; }
+
+    public required long? MinRevision { get; init; }
+
+    /// <summary>The voting members, or null if no member list is known.</summary>
+    public required IReadOnlyList<Voter>? Voters { get; init; }
+
+    /// <summary>The number of learners, or null if no member list is known.</summary>
+    public required int? LearnerCount { get; init; }
+
+    public required MemberMismatch Mismatch { get; init; }
+
+    /// <summary>
+    /// How many more voting members can fail before writes stop. A negative value is the number of members missing for a quorum. Null if no
+    /// member list is known or some voting member is not probed.
+    /// </summary>
+    public required int? FailureTolerance { get; init; }
+
+    /// <summary>The number of voting members with a healthy endpoint, or null if no member list is known.</summary>
+    public int? HealthyVoterCount => Voters?.Count(v => v.Endpoint is { IsHealthy: true });
+
+    /// <summary>The number of voting members that respond at all, or null if no member list is known.</summary>
+    public int? RespondingVoterCount => Voters?.Count(v => v.IsResponding);
+
+    /// <summary>The number of voting members in a quorum, or null if no member list is known.</summary>
+    public int? QuorumSize => Voters is { Count: var voters } ? (voters / 2) + 1 : null;
+
+    public int ClaimsInMaxTerm => Claims.Count(c => c.Term == MaxTerm);
+
+    /// <summary>
+    /// Finds the member behind an endpoint: the one that responds there, last responded there, or advertises the address. Returns null if
+    /// the member is unknown or the endpoint does not represent a single member. The name is empty if the member list does not provide one.
+    /// </summary>
+    public (ulong Id, string Name)? FindMember(EndpointSnapshot endpoint)
+    {
+        if (!endpoint.Kind.RepresentsMember())
+        {
+            return null;
+        }
+
+        if ((endpoint.Metadata?.MemberId ?? endpoint.LastMemberId) is { } id)
+        {
+            return (id, GetMemberName(MemberList, id));
+        }
+
+        var address = "://" + endpoint.Address.Authority;
+        var member = MemberList?
+            .FirstOrDefault(m => m.ClientUrls.Any(url => url.EndsWith(address, StringComparison.OrdinalIgnoreCase)));
+        return member is null ? null : (member.Id, member.Name);
+    }
+
+    /// <summary>Builds a view. The result depends only on the arguments.</summary>
+    public static ClusterView Create(IReadOnlyList<EndpointHealth> endpoints, ClusterViewContext? context = null)
+    {
+        context ??= ClusterViewContext.None;
+        var responding = endpoints.Where(e => e.Metadata is not null).ToList();
+        var mainClusterId = context.ClusterId ?? ResponseMetadata.FindMostCommonClusterId(responding.Select(e => e.Metadata!));
+        var mainEndpoints = responding.Where(e => e.Metadata!.ClusterId == mainClusterId).ToList();
+        var metadata = mainEndpoints.Select(e => e.Metadata!).ToList();
+        var members = mainEndpoints.Select(e => e.Probes.Sample).OfType<StatusSample>()
+            .GroupBy(s => s.Status.MemberId)
+            .Select(g => g.MaxBy(s => s.ReceivedAt)!)
+            .ToList();
+        var (reportedList, distinctListCount) = FindMostCommonMemberList(mainEndpoints, context);
+        var list = reportedList ?? context.MemberList;
+        var voters = list is null ? null : Voter.MatchToEndpoints(list, endpoints, mainClusterId);
+        var voterSamples = members.Where(s => !s.Status.IsLearner).ToList();
+        var leader = FindAgreedLeader(members, voterSamples, list, voters, endpoints, context);
+        bool? hasLeader = leader is not null ? true
+            : CouldHaveQuorum(voterSamples, voters, context) || IsLeaderImpliedByWrites(voterSamples, voters, context) ? null
+            : false;
+        var hasEffectiveLeader = hasLeader ?? context.IsWritable == true;
+        return new ClusterView
+        {
+            ClusterIds = [.. responding.Select(e => e.Metadata!.ClusterId).Distinct()],
+            MainClusterId = mainClusterId,
+            Members = members,
+            MemberList = list,
+            DistinctMemberListCount = distinctListCount,
+            Leader = leader,
+            HasLeader = hasLeader,
+            HasEffectiveLeader = hasEffectiveLeader,
+            Claims =
+            [
+                .. members.Where(s => s.Status.ClaimsLeadership)
+                    .OrderBy(s => s.Status.MemberId)
+                    .Select(s => new LeaderClaim(s.Status.MemberId, GetMemberName(list, s.Status.MemberId), s.Endpoint, s.Status.Term)),
+            ],
+            DistinctLeaderCount = members.Where(s => s.Status.HasLeader).Select(s => s.Status.Leader).Distinct().Count(),
+            MaxTerm = metadata.Count > 0 ? metadata.Max(f => f.Term) : null,
+            MinTerm = metadata.Count > 0 ? metadata.Min(f => f.Term) : null,
+            MaxRevision = metadata.Count > 0 ? metadata.Max(f => f.Revision) : null,
+            MinRevision = metadata.Count > 0 ? metadata.Min(f => f.Revision) : null,
+            Voters = voters,
+            LearnerCount = list?.Count(m => m.IsLearner),
+            FailureTolerance = GetFailureTolerance(voters, hasEffectiveLeader, context.IsWritable),
+            Mismatch = MemberMismatch.Create(endpoints, mainClusterId, list, voters),
+        };
+    }
+
+    public static string GetMemberName(IReadOnlyList<ClusterMember>? list, ulong memberId) =>
+        list?.FirstOrDefault(m => m.Id == memberId)?.Name ?? "";
+
+    /// <summary>Returns whether both lists have the same members in the same roles, ignoring addresses.</summary>
+    public static bool HaveSameMembers(IReadOnlyList<ClusterMember> one, IReadOnlyList<ClusterMember> other) =>
+        one.Count == other.Count && one.All(m => other.Any(o => o.Id == m.Id && o.IsLearner == m.IsLearner));
+
+    private static (IReadOnlyList<ClusterMember>? List, int DistinctCount) FindMostCommonMemberList(
+        IReadOnlyList<EndpointHealth> mainEndpoints, ClusterViewContext context)
+    {
+        var endpointsWithList = mainEndpoints.Where(e => e.Probes.Members is { Count: > 0 }).ToList();
+        if (context.SupersededMemberLists.Count == 0 && endpointsWithList.Count > 0 && endpointsWithList[0].Probes.Members is var first
+            && endpointsWithList.All(e => ReferenceEquals(e.Probes.Members, first)))
+        {
+            return (first, 1);
+        }
+
+        var lists = endpointsWithList.GroupBy(e => e.Probes.Members!, MemberListComparer.Instance).ToList();
+        var common = lists
+            .Where(g => !context.SupersededMemberLists.Any(old => HaveSameMembers(old, g.Key))
+                || g.Any(e => context.UpToDateEndpoints.Contains(e.Label)))
+            .OrderByDescending(g => g.Count())
+            // On a tie, prefer the list from the member that has applied the most entries.
+            .ThenByDescending(g => g.Max(e => e.Probes.Sample?.Status.RaftAppliedIndex ?? 0))
+            .FirstOrDefault();
+        return (common?.First().Probes.Members, lists.Count);
+    }
+
+    private static LeaderClaim? FindAgreedLeader(
+        List<StatusSample> members,
+        List<StatusSample> voterSamples,
+        IReadOnlyList<ClusterMember>? list,
+        IReadOnlyList<Voter>? voters,
+        IReadOnlyList<EndpointHealth> endpoints,
+        ClusterViewContext context)
+    {
+        if (LeaderVotes.FindLeader(voterSamples, GetRequiredVotes(voterSamples, voters), context.ClaimedSince) is not { } agreed)
+        {
+            return null;
+        }
+
+        // The followers identify the leader. If the leader has no current sample, use the endpoint at which it last responded or that it
+        // advertises.
+        var endpoint = members.FirstOrDefault(s => s.Status.MemberId == agreed.Leader)?.Endpoint
+            ?? voters?.FirstOrDefault(v => v.Member.Id == agreed.Leader)?.Endpoint?.Label
+            ?? endpoints.FirstOrDefault(e => e.LastMemberId == agreed.Leader)?.Label;
+        return new LeaderClaim(agreed.Leader, GetMemberName(list, agreed.Leader), endpoint ?? "", agreed.Term);
+    }
+
+    // If fewer voting members are probed than form a quorum, all probed members must agree. No stronger evidence is available.
+    private static int GetRequiredVotes(List<StatusSample> voterSamples, IReadOnlyList<Voter>? voters)
+    {
+        var voterCount = voters?.Count ?? voterSamples.Count;
+        return Math.Min((voterCount / 2) + 1, Math.Max(1, voterCount - (voters?.Count(v => v.Endpoint is null) ?? 0)));
+    }
+
+    /// <summary>
+    /// Returns whether voting members that respond without reporting their status could supply the votes that are missing for a quorum.
+    /// </summary>
+    private static bool CouldHaveQuorum(List<StatusSample> voterSamples, IReadOnlyList<Voter>? voters, ClusterViewContext context) =>
+        LeaderVotes.GetMaxVoteCount(voterSamples, context.ClaimedSince)
+            + CountVotersWithoutStatus(voterSamples, voters) >= GetRequiredVotes(voterSamples, voters);
+
+    // Writes are not acknowledged without a leader. The unresponsive members may be following the reported leader, or the leader of a
+    // member that does not report its status.
+    private static bool IsLeaderImpliedByWrites(
+        List<StatusSample> voterSamples, IReadOnlyList<Voter>? voters, ClusterViewContext context) =>
+        context.IsWritable == true
+            && LeaderVotes.GetMaxVoteCount(voterSamples, context.ClaimedSince) + CountVotersWithoutStatus(voterSamples, voters) > 0;
+
+    /// <summary>Counts the voting members that respond but do not report their status.</summary>
+    private static int CountVotersWithoutStatus(List<StatusSample> voterSamples, IReadOnlyList<Voter>? voters) =>
+        voters?.Count(v => v.IsResponding && voterSamples.TrueForAll(s => s.Status.MemberId != v.Member.Id))
+            ?? (voterSamples.Count == 0 ? 1 : 0);
+
+    /// <summary>
+    /// Returns the number of participating voting members minus the quorum size, or null if some voting member is not probed. Acknowledged
+    /// writes prove that a quorum exists, so the result is then at least zero, however the members look to the exporter.
+    /// </summary>
+    private static int? GetFailureTolerance(IReadOnlyList<Voter>? voters, bool hasEffectiveLeader, bool? isWritable)
+    {
+        if (voters is null || voters.Any(v => !v.IsKnown))
+        {
+            return null;
+        }
+
+        var tolerance = voters.Count(v => v.ParticipatesInQuorum(hasEffectiveLeader)) - ((voters.Count / 2) + 1);
+        return isWritable == true ? Math.Max(0, tolerance) : tolerance;
+    }
+}

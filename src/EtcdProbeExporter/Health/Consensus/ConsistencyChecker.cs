@@ -1,0 +1,211 @@
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Etcd;
+
+namespace EtcdProbeExporter.Health.Consensus;
+
+/// <summary>
+/// Records acknowledged writes and reports later responses that contradict them. A write that timed out may or may not have been applied,
+/// so it is ignored. All checks compare revisions, never values. Several exporters can therefore write the same keys without false
+/// positives, because another writer only increases revisions. This class is not thread-safe.
+/// <para>A suspected violation is held back until the members have been sampled again. If the whole cluster has regressed, it was restored
+/// from a snapshot (see <see cref="RegressionDetector"/>) and all earlier acknowledgments are discarded. The same happens if the cluster ID
+/// changes.</para>
+/// </summary>
+internal sealed class ConsistencyChecker
+{
+    /// <summary>
+    /// The number of sample pairs in which two members must show the same revision difference at equal applied indexes. One pair is not
+    /// enough, because Status does not read the revision and the index atomically (etcd server/etcdserver/api/v3rpc/maintenance.go,
+    /// Status).
+    /// </summary>
+    private const int DivergenceThreshold = 3;
+
+    /// <summary>
+    /// After this many evaluations without any Status response, pending violations are reported anyway. Otherwise an etcd user without
+    /// permission for Status would never see a violation.
+    /// </summary>
+    private const int MaxEvaluationsWithoutStatus = 10;
+
+    private readonly Dictionary<string, AcknowledgedWrites> _writesByKey = new(StringComparer.Ordinal);
+    private readonly RegressionDetector _regressionDetector = new();
+    private readonly Dictionary<(ulong, ulong), (long Offset, int Count, TimeSpan Until)> _revisionOffsets = [];
+    private readonly List<PendingViolation> _pendingViolations = [];
+    private AcknowledgedWrites _writes = new();
+    private ulong? _clusterId;
+    private int _evaluationsWithoutStatus;
+
+    /// <param name="response">The response header, which identifies the member and the revision.</param>
+    /// <param name="key">The key that was written, or null if the request wrote no key (commit mode).</param>
+    /// <param name="at">When the acknowledgment was received.</param>
+    public void OnWriteAcknowledged(ResponseMetadata response, string? key, TimeSpan at)
+    {
+        if (!IsThisCluster(response.ClusterId))
+        {
+            return;
+        }
+
+        _writes.Add(at, response.Revision);
+        if (key is not null)
+        {
+            if (!_writesByKey.TryGetValue(key, out var writes))
+            {
+                _writesByKey[key] = writes = new AcknowledgedWrites();
+            }
+
+            writes.Add(at, response.Revision);
+        }
+    }
+
+    /// <param name="response">The response header, which identifies the member and the revision.</param>
+    /// <param name="modRevision">The key's mod revision, or null if the key does not exist. A missing key is not a violation, because a
+    /// user may have deleted it.</param>
+    /// <param name="sentAt">When the read was sent.</param>
+    /// <param name="receivedAt">When the response was received.</param>
+    public void OnLinearizableRead(ResponseMetadata response, string key, long? modRevision, TimeSpan sentAt, TimeSpan receivedAt)
+    {
+        if (!IsThisCluster(response.ClusterId))
+        {
+            return;
+        }
+
+        var acknowledged = _writes.GetHighestRevisionAt(sentAt);
+        if (response.Revision < acknowledged)
+        {
+            AddPending(new ConsistencyViolation(
+                ViolationKind.StaleLinearizableRead,
+                $"a linearizable read through member {EtcdId.Format(response.MemberId)} returned revision {response.Revision}, but "
+                + $"revision {acknowledged} had been acknowledged before the read began"));
+            return;
+        }
+
+        var writtenRevision = _writesByKey.TryGetValue(key, out var writes) ? writes.GetHighestRevisionAt(sentAt) : 0;
+        if (modRevision < writtenRevision)
+        {
+            AddPending(new ConsistencyViolation(
+                ViolationKind.LostWrite,
+                $"member {EtcdId.Format(response.MemberId)} returned {key} with mod revision {modRevision} at store revision "
+                + $"{response.Revision}, but a write to that key had been acknowledged at revision {writtenRevision}"));
+        }
+
+        void AddPending(ConsistencyViolation violation) => _pendingViolations.Add(new PendingViolation(violation, receivedAt));
+    }
+
+    /// <summary>Processes the samples of one evaluation and returns the violations or the restore that they confirm.</summary>
+    public ConsistencyResult Evaluate(ClusterView view)
+    {
+        if (view.MainClusterId is not { } clusterId)
+        {
+            return ConsistencyResult.None;
+        }
+
+        if (_clusterId != clusterId)
+        {
+            Reset(view, clusterId);
+            return ConsistencyResult.None;
+        }
+
+        var (restore, violations) = _regressionDetector.Evaluate(view);
+        if (restore is not null)
+        {
+            Reset(view, clusterId);
+            return new ConsistencyResult([], restore);
+        }
+
+        return _regressionDetector.IsUndecided
+            ? new ConsistencyResult(violations, null)
+            : new ConsistencyResult([.. violations, .. FindDivergences(view), .. TakeConfirmedViolations(view)], null);
+    }
+
+    private void Reset(ClusterView view, ulong clusterId)
+    {
+        _clusterId = clusterId;
+        _writes = new AcknowledgedWrites();
+        _writesByKey.Clear();
+        _revisionOffsets.Clear();
+        _pendingViolations.Clear();
+        _regressionDetector.Reset(view);
+    }
+
+    private IEnumerable<ConsistencyViolation> FindDivergences(ClusterView view)
+    {
+        var samples = view.Members.OrderBy(s => s.Status.MemberId).ToList();
+        for (var i = 0; i < samples.Count; i++)
+        {
+            for (var j = i + 1; j < samples.Count; j++)
+            {
+                var (a, b) = (samples[i].Status, samples[j].Status);
+                var pair = (a.MemberId, b.MemberId);
+                var (previousOffset, count, until) = _revisionOffsets.GetValueOrDefault(pair);
+                // A sample can be seen again.
+                var isAlreadyCounted = count > 0 && (samples[i].SentAt <= until || samples[j].SentAt <= until);
+                if (isAlreadyCounted || a.RaftAppliedIndex != b.RaftAppliedIndex || IsApplying(a) || IsApplying(b))
+                {
+                    continue; // This pair is inconclusive, but earlier observations still count.
+                }
+
+                var offset = a.Revision - b.Revision;
+                count = offset != 0 && offset == previousOffset ? count + 1 : 1;
+                _revisionOffsets[pair] = (offset, count, samples[i].SentAt.AtLeast(samples[j].SentAt));
+                if (count == DivergenceThreshold)
+                {
+                    yield return new ConsistencyViolation(
+                        ViolationKind.RevisionDivergence,
+                        $"members {EtcdId.Format(a.MemberId)} and {EtcdId.Format(b.MemberId)} have both applied entry {a.RaftAppliedIndex} "
+                        + $"but are at revisions {a.Revision} and {b.Revision}");
+                }
+            }
+        }
+    }
+
+    // The revision changes while an entry is being applied, and the applied index only afterward. For an entry that deletes a million keys,
+    // the gap spans many evaluations.
+    private static bool IsApplying(MemberStatus status) => status.RaftIndex > status.RaftAppliedIndex;
+
+    /// <summary>
+    /// Removes and returns the pending violations that are now confirmed, because a member was sampled afterward and the cluster was not
+    /// restored. If Status has never been available, they are confirmed immediately. If it was available before, the members may only be
+    /// down, as they all are during a snapshot restore, so confirmation waits for a limited time.
+    /// </summary>
+    private List<ConsistencyViolation> TakeConfirmedViolations(ClusterView view)
+    {
+        _evaluationsWithoutStatus = view.Members.Count == 0 ? _evaluationsWithoutStatus + 1 : 0;
+        var isStatusUnavailable = view.Members.Count == 0
+            && (_regressionDetector.IsEmpty || _evaluationsWithoutStatus >= MaxEvaluationsWithoutStatus);
+        var confirmed = _pendingViolations.Where(s => isStatusUnavailable || view.Members.Any(m => m.SentAt >= s.DetectedAt)).ToList();
+        confirmed.ForEach(s => _pendingViolations.Remove(s));
+        return [.. confirmed.Select(s => s.Violation)];
+    }
+
+    private bool IsThisCluster(ulong clusterId) => (_clusterId ??= clusterId) == clusterId;
+
+    private sealed record PendingViolation(ConsistencyViolation Violation, TimeSpan DetectedAt);
+}
+
+/// <summary>What one evaluation confirmed: consistency violations, or a restore from a snapshot.</summary>
+internal sealed record ConsistencyResult(IReadOnlyList<ConsistencyViolation> Violations, SnapshotRestore? Restore)
+{
+    public static readonly ConsistencyResult None = new([], null);
+}
+
+/// <summary>A violated guarantee, with a description of the expected and the observed values.</summary>
+internal sealed record ConsistencyViolation(ViolationKind Kind, string Description)
+{
+    /// <summary>Whether the violation proves that reads or writes were served from two different histories.</summary>
+    public bool BreaksLinearizability => Kind is ViolationKind.StaleLinearizableRead or ViolationKind.LostWrite;
+}
+
+/// <summary>
+/// A restore of the whole cluster from a snapshot. The terms and revisions are the highest ones seen before and after the restore.
+/// </summary>
+internal sealed record SnapshotRestore(ulong TermBefore, ulong TermAfter, long RevisionBefore, long RevisionAfter)
+{
+    /// <summary>
+    /// A lower bound on the number of lost revisions, because writes continue after the restore. Null if the revision did not decrease, as
+    /// when the restore bumps it.
+    /// </summary>
+    public long? LostRevisions => RevisionAfter < RevisionBefore ? RevisionBefore - RevisionAfter : null;
+
+    /// <summary>Formats the restore for display, as in <c>term 7 → 2, revision 270 → 36, at least 234 revisions lost</c>.</summary>
+    public override string ToString() => $"term {TermBefore} → {TermAfter}, revision {RevisionBefore} → "
+        + $"{RevisionAfter}{(LostRevisions is { } lost ? $", at least {lost} revisions lost" : "")}";
+}

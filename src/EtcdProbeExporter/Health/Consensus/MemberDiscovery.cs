@@ -1,0 +1,110 @@
+using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Probing;
+
+namespace EtcdProbeExporter.Health.Consensus;
+
+/// <summary>
+/// Determines from the member list which endpoints to add and which discovered endpoints to remove. Configured endpoints are never removed.
+/// This class performs no I/O.
+/// </summary>
+internal sealed class MemberDiscovery(ClusterConfiguration cluster)
+{
+    /// <summary>
+    /// An endpoint is removed after it is missing from the list in this many consecutive evaluations, because a lagging member may briefly
+    /// report an old list.
+    /// </summary>
+    public const int RemovalThreshold = 5;
+
+    /// <summary>
+    /// Raft clusters have about ten members at most. A list of thousands is a mistake or an attack, and every endpoint costs connections,
+    /// memory and time series.
+    /// </summary>
+    public const int MaxDiscoveredEndpoints = 32;
+
+    private readonly Dictionary<EndpointAddress, int> _missingCounts = [];
+    private readonly bool _usesTls = cluster.Endpoints.Any(e => e.IsTls);
+
+    /// <summary>
+    /// Loopback addresses are followed only if a configured endpoint is local. Otherwise a member that advertises localhost or 0.0.0.0
+    /// would point the exporter at whatever listens on its own host.
+    /// </summary>
+    private readonly bool _allowsLoopback = cluster.Endpoints.Any(e => e.IsLoopback);
+
+    /// <summary>The number of members in the latest list that are not probed because of <see cref="MaxDiscoveredEndpoints"/>.</summary>
+    public int SkippedCount { get; private set; }
+
+    /// <summary>Returns the endpoint changes that the latest member list requires.</summary>
+    public DiscoveryChanges Update(ClusterView view, IReadOnlyList<EndpointSnapshot> probed)
+    {
+        var changes = view.MemberList is { } list ? GetChanges(list, probed) : new DiscoveryChanges([], [], 0);
+        SkippedCount = changes.SkippedCount;
+        return changes;
+    }
+
+    private DiscoveryChanges GetChanges(IReadOnlyList<ClusterMember> list, IReadOnlyList<EndpointSnapshot> probed)
+    {
+        var unprobed = list.Where(m => !probed.Any(p => PointsTo(p, m))).ToList();
+        var found = unprobed.Count <= probed.Count(p => IsUnidentified(p, list)) ? []
+            : unprobed.Select(FindAddress).OfType<EndpointAddress>().Distinct().ToList();
+        var capacity = Math.Max(0, MaxDiscoveredEndpoints - probed.Count(p => p.Source == EndpointSource.Discovered));
+        var duplicates = probed.Where(p => p.Source == EndpointSource.Discovered && IsDuplicate(p, probed)).Select(p => p.Address).ToList();
+        return new DiscoveryChanges(
+            [.. found.Take(capacity)], [.. FindRemoved(list, probed).Union(duplicates)], Math.Max(0, found.Count - capacity))
+        {
+            Duplicates = duplicates,
+        };
+    }
+
+    /// <summary>
+    /// Returns whether this is a configured endpoint that has never responded and whose address no member advertises. It likely points to
+    /// one of the members that appear to have no endpoint, so adding an endpoint for that member would create a duplicate.
+    /// </summary>
+    private bool IsUnidentified(EndpointSnapshot endpoint, IReadOnlyList<ClusterMember> list) =>
+        endpoint is { Source: EndpointSource.Configured, LastMemberId: null, Kind: not EndpointKind.Gateway }
+        && !list.Any(member => PointsTo(endpoint, member));
+
+    private static bool IsDuplicate(EndpointSnapshot discovered, IReadOnlyList<EndpointSnapshot> probed) =>
+        discovered.LastMemberId is { } id
+        && probed.Any(p => p is { Source: EndpointSource.Configured, Kind: not EndpointKind.Gateway } && p.LastMemberId == id);
+
+    private List<EndpointAddress> FindRemoved(IReadOnlyList<ClusterMember> list, IReadOnlyList<EndpointSnapshot> probed)
+    {
+        var removed = new List<EndpointAddress>();
+        foreach (var endpoint in probed.Where(p => p.Source == EndpointSource.Discovered))
+        {
+            var missing = list.Any(m => GetUsableAddresses(m).Contains(endpoint.Address))
+                ? 0 : _missingCounts.GetValueOrDefault(endpoint.Address) + 1;
+            _missingCounts[endpoint.Address] = missing;
+            if (missing >= RemovalThreshold)
+            {
+                _missingCounts.Remove(endpoint.Address);
+                removed.Add(endpoint.Address);
+            }
+        }
+
+        return removed;
+    }
+
+    /// <summary>Returns whether the member last responded at the endpoint or advertises its address.</summary>
+    private bool PointsTo(EndpointSnapshot endpoint, ClusterMember member) =>
+        endpoint.LastMemberId == member.Id || GetUsableAddresses(member).Any(a => a.Authority == endpoint.Address.Authority);
+
+    private EndpointAddress? FindAddress(ClusterMember member) => GetUsableAddresses(member).FirstOrDefault();
+
+    // Only addresses with the configured scheme are used, so that a member list cannot make the exporter send a token in plaintext.
+    private IEnumerable<EndpointAddress> GetUsableAddresses(ClusterMember member) => member.ClientUrls
+        .Where(url => _allowsLoopback || !EndpointAddress.IsLoopbackUrl(url))
+        .Select(url => EndpointAddress.Parse(url, _usesTls).Address).OfType<EndpointAddress>()
+        .Where(address => address.IsTls == _usesTls);
+}
+
+/// <summary>
+/// The endpoints to add and remove after a member list update. <paramref name="SkippedCount"/> is the number of members that are not probed
+/// because the limit on discovered endpoints was reached.
+/// </summary>
+internal sealed record DiscoveryChanges(IReadOnlyList<EndpointAddress> Added, IReadOnlyList<EndpointAddress> Removed, int SkippedCount)
+{
+    /// <summary>The endpoints in <see cref="Removed"/> that are removed because a configured endpoint points to the same member.</summary>
+    public IReadOnlyList<EndpointAddress> Duplicates { get; init; } = [];
+}

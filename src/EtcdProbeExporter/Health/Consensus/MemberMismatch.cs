@@ -1,0 +1,80 @@
+using EtcdProbeExporter.Etcd;
+
+namespace EtcdProbeExporter.Health.Consensus;
+
+/// <summary>
+/// The differences between the probed endpoints and the member list. Each property is a list of display names, and the length of the list
+/// is the metric value.
+/// </summary>
+internal sealed record MemberMismatch
+{
+    /// <summary>
+    /// Endpoints whose current or last known member is not in the list. The member was removed, or the others do not know it yet.
+    /// </summary>
+    public required IReadOnlyList<string> NotInMemberList { get; init; }
+
+    /// <summary>Voting members that no endpoint points to.</summary>
+    public required IReadOnlyList<string> NotProbed { get; init; }
+
+    /// <summary>Learners that no endpoint points to.</summary>
+    public required IReadOnlyList<string> LearnerNotProbed { get; init; }
+
+    /// <summary>Members that were added but have not started, and so have no name or client URL.</summary>
+    public required IReadOnlyList<string> NeverStarted { get; init; }
+
+    /// <summary>Endpoints whose member disagrees with the list about whether it is a learner.</summary>
+    public required IReadOnlyList<string> LearnerDisagrees { get; init; }
+
+    /// <summary>Endpoints that point to the same member as an earlier endpoint.</summary>
+    public required IReadOnlyList<string> DuplicateMember { get; init; }
+
+    /// <summary>Endpoints that report a different cluster ID.</summary>
+    public required IReadOnlyList<string> ForeignCluster { get; init; }
+
+    /// <summary>Every kind of mismatch with its label, in the order in which they are published.</summary>
+    public IEnumerable<(string Kind, IReadOnlyList<string> Names)> Kinds =>
+    [
+        ("not_in_member_list", NotInMemberList), ("not_probed", NotProbed), ("learner_not_probed", LearnerNotProbed),
+        ("never_started", NeverStarted), ("learner_disagrees", LearnerDisagrees), ("duplicate_member", DuplicateMember),
+        ("foreign_cluster", ForeignCluster),
+    ];
+
+    /// <summary>Compares the endpoints with the member list.</summary>
+    public static MemberMismatch Create(
+        IReadOnlyList<EndpointHealth> endpoints, ulong? mainClusterId, IReadOnlyList<ClusterMember>? list, IReadOnlyList<Voter>? voters)
+    {
+        var responding = endpoints.Where(e => e.Metadata is not null).ToList();
+        var mainEndpoints = responding.Where(e => e.Metadata!.ClusterId == mainClusterId).ToList();
+        return new MemberMismatch
+        {
+            ForeignCluster = [.. responding.Where(e => e.Metadata!.ClusterId != mainClusterId).Select(e => e.Label)],
+            DuplicateMember =
+            [
+                .. mainEndpoints.Where(e => e.Probes.Kind != EndpointKind.Gateway)
+                    .GroupBy(e => e.Metadata!.MemberId)
+                    .SelectMany(g => g.Skip(1))
+                    .Select(e => e.Label),
+            ],
+            NotInMemberList = list is null ? [] : [.. endpoints.Where(e => IsMissingFromList(e, mainClusterId, list)).Select(e => e.Label)],
+            NotProbed = [.. (voters ?? []).Where(v => !v.IsKnown).Select(v => v.DisplayName)],
+            LearnerNotProbed =
+            [
+                .. (list ?? []).Where(m => m.IsLearner && !m.NeverStarted && !endpoints.Any(e => e.PointsTo(m)))
+                    .Select(m => MemberNames.Format(m.Id, list)),
+            ],
+            NeverStarted = [.. (list ?? []).Where(m => m.NeverStarted).Select(m => MemberNames.Format(m.Id, list))],
+            LearnerDisagrees = [.. mainEndpoints.Where(e => DisagreesOnLearner(e, list)).Select(e => e.Label)],
+        };
+    }
+
+    // A removed member shuts down within seconds, so use the ID of the member that last responded at the endpoint.
+    private static bool IsMissingFromList(EndpointHealth endpoint, ulong? mainClusterId, IReadOnlyList<ClusterMember> list) =>
+        (endpoint.Metadata is not { } metadata || metadata.ClusterId == mainClusterId)
+        && (endpoint.Metadata?.MemberId ?? endpoint.LastMemberId) is { } id
+        && list.All(m => m.Id != id);
+
+    private static bool DisagreesOnLearner(EndpointHealth endpoint, IReadOnlyList<ClusterMember>? list) =>
+        endpoint.Probes.Sample is { Status: var status }
+        && list?.FirstOrDefault(m => m.Id == status.MemberId) is { } member
+        && member.IsLearner != status.IsLearner;
+}

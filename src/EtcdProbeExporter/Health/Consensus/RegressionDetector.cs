@@ -1,0 +1,140 @@
+using EtcdProbeExporter.Etcd;
+
+namespace EtcdProbeExporter.Health.Consensus;
+
+/// <summary>
+/// Detects members whose term or revision decreases, and distinguishes that from a restore of the whole cluster. A member's applied index
+/// and term never decrease in normal operation.
+/// <list type="bullet">
+/// <item>A member has a <b>different raft log</b>, as after a snapshot restore, if its term decreased, if its applied index decreased by
+/// more than half or by more than the revision explains, or if its revision was bumped. A restored log starts at an index of about the
+/// member count, whatever its revision. One entry creates at most one revision (etcd server/etcdserver/apply), so a log that only lost its
+/// tail loses index and revision together.</item>
+/// <item>If a quorum of voting members has a different log and no member continues with the old one, the cluster was restored. Nothing is
+/// reported for these members until that is decided.</item>
+/// <item>If other members continue with the old log, the member that regressed has violated consistency.</item>
+/// </list>
+/// This class is not thread-safe.
+/// </summary>
+internal sealed class RegressionDetector
+{
+    /// <summary>
+    /// If the revision grows by this much more than the applied index, a restore bumped it. The usual bump is one billion (etcdutl snapshot
+    /// restore).
+    /// </summary>
+    private const long RevisionBumpThreshold = 1_000_000;
+
+    private readonly Dictionary<ulong, StatusSample> _baselines = [];
+    private readonly Dictionary<ulong, StatusSample> _regressed = [];
+
+    /// <summary>Responses to requests sent before this time predate the restore and are ignored.</summary>
+    private TimeSpan _restoredAt = TimeSpan.MinValue;
+
+    /// <summary>Whether some member has a different log and it is not yet known whether the whole cluster was restored.</summary>
+    public bool IsUndecided => _regressed.Count > 0;
+
+    /// <summary>Whether no member has reported a revision since the last reset.</summary>
+    public bool IsEmpty => _baselines.Count == 0;
+
+    /// <summary>Processes the samples of one evaluation and returns the restore or the violations that they prove.</summary>
+    public (SnapshotRestore? Restore, IReadOnlyList<ConsistencyViolation> Violations) Evaluate(ClusterView view)
+    {
+        var violations = new List<ConsistencyViolation>();
+        var advanced = new List<StatusSample>();
+        foreach (var sample in view.Members.Where(s => s.SentAt >= _restoredAt))
+        {
+            var id = sample.Status.MemberId;
+            if (!_baselines.TryGetValue(id, out var baseline))
+            {
+                _baselines[id] = sample;
+                continue;
+            }
+
+            if (sample.SentAt < baseline.ReceivedAt)
+            {
+                continue; // The member may have served two concurrent requests in either order.
+            }
+
+            if (IsDifferentRaftLog(baseline.Status, sample.Status))
+            {
+                _regressed[id] = sample;
+                continue;
+            }
+
+            _regressed.Remove(id);
+            advanced.Add(sample);
+            violations.AddRange(FindRegressions(baseline.Status, sample.Status));
+            _baselines[id] = sample;
+        }
+
+        // A response received before the first sample of a different log was requested may predate the restore.
+        if (_regressed.Count > 0 && advanced.Exists(s => s.ReceivedAt > _regressed.Values.Min(b => b.SentAt)))
+        {
+            foreach (var (id, sample) in _regressed)
+            {
+                violations.AddRange(FindRegressions(_baselines[id].Status, sample.Status));
+                _baselines[id] = sample;
+            }
+
+            _regressed.Clear();
+        }
+        else if (_regressed.Count >= (view.QuorumSize ?? (_baselines.Count / 2) + 1))
+        {
+            return (CreateRestore(), violations);
+        }
+
+        return (null, violations);
+    }
+
+    /// <summary>
+    /// Discards the history and uses the current samples as the baseline. Samples older than the first sample of a different log are
+    /// skipped, because those members have not been sampled since the restore.
+    /// </summary>
+    public void Reset(ClusterView view)
+    {
+        _restoredAt = _regressed.Count > 0 ? _regressed.Values.Min(b => b.SentAt) : TimeSpan.MinValue;
+        _baselines.Clear();
+        _regressed.Clear();
+        foreach (var sample in view.Members.Where(s => s.SentAt >= _restoredAt))
+        {
+            _baselines[sample.Status.MemberId] = sample;
+        }
+    }
+
+    internal static bool IsDifferentRaftLog(MemberStatus previous, MemberStatus current)
+    {
+        if (current.Term < previous.Term)
+        {
+            return true;
+        }
+
+        var indexDelta = (long)current.RaftAppliedIndex - (long)previous.RaftAppliedIndex;
+        var revisionDelta = current.Revision - previous.Revision;
+        return indexDelta < 0
+            ? -indexDelta > (long)previous.RaftAppliedIndex / 2 || -revisionDelta < -indexDelta / 2
+            : revisionDelta - indexDelta > RevisionBumpThreshold;
+    }
+
+    private SnapshotRestore CreateRestore() => new(
+        _baselines.Values.Max(s => s.Status.Term),
+        _regressed.Values.Max(s => s.Status.Term),
+        _baselines.Values.Max(s => s.Status.Revision),
+        _regressed.Values.Max(s => s.Status.Revision));
+
+    private static IEnumerable<ConsistencyViolation> FindRegressions(MemberStatus previous, MemberStatus current)
+    {
+        var member = EtcdId.Format(current.MemberId);
+        if (current.Revision < previous.Revision)
+        {
+            yield return new ConsistencyViolation(
+                ViolationKind.RevisionRegression,
+                $"the revision of member {member} decreased from {previous.Revision} to {current.Revision}");
+        }
+
+        if (current.Term < previous.Term)
+        {
+            yield return new ConsistencyViolation(
+                ViolationKind.TermRegression, $"the applied term of member {member} decreased from {previous.Term} to {current.Term}");
+        }
+    }
+}

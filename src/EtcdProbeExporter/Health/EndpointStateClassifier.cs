@@ -1,0 +1,125 @@
+using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Probing;
+
+namespace EtcdProbeExporter.Health;
+
+/// <summary>
+/// Maps evidence to an endpoint state. The rules are checked in the following order, and the first match wins. docs/states.md describes the
+/// same states for operators.
+/// <list type="number">
+/// <item><c>unknown</c>: no probe has completed yet.</item>
+/// <item><c>tls_error</c>, <c>unreachable</c>, <c>unresponsive</c>: no request got a response, because TLS failed, the connection failed,
+/// or the requests timed out, respectively.</item>
+/// <item><c>foreign</c>: the member belongs to another cluster, so the rest of its status is irrelevant.</item>
+/// <item><c>corrupt</c>, <c>no_space</c>: the alarm is active, or a request was rejected because of it.</item>
+/// <item><c>learner</c>: the member has no vote and rejects requests that only voting members serve.</item>
+/// <item><c>unauthorized</c>: the exporter is not allowed to run its probes.</item>
+/// <item><c>no_leader</c>: the member reports no leader. If a stalled WAL is the reason, the state is <c>write_stalled</c>.</item>
+/// <item><c>write_stalled</c>, <c>apply_stalled</c>, <c>defragmenting</c>: the member responds to some requests, but writes hang. The stall
+/// location selects the state. A member that rejects writes because apply is thousands of entries behind is also
+/// <c>apply_stalled</c>.</item>
+/// <item><c>unknown</c>: a probe fails for a reason that is not in this list.</item>
+/// <item><c>unreachable</c>: the established connection works, but new connections fail.</item>
+/// <item><c>read_stalled</c>: linearizable reads time out while everything else succeeds promptly.</item>
+/// <item><c>slow</c>: some of the last ten ticks timed out or were skipped while others succeeded.</item>
+/// <item><c>watch_stalled</c>: only the watch fails to deliver events.</item>
+/// <item><c>unknown</c>: some operation has not completed its first tick.</item>
+/// <item><c>healthy</c>: none of the above applies. Status may be denied to the exporter, and an isolated tick may have been missed.</item>
+/// </list>
+/// </summary>
+internal static class EndpointStateClassifier
+{
+    public static EndpointState Classify(EndpointEvidence evidence)
+    {
+        if (!evidence.Any(static _ => true))
+        {
+            return EndpointState.Unknown;
+        }
+
+        if (ClassifyNoResponse(evidence) is { } noResponseState)
+        {
+            return noResponseState;
+        }
+
+        bool PutOrGetFailedWith(params ReadOnlySpan<FailureReason> reasons) =>
+            (evidence.Put?.Failure is { } put && reasons.Contains(put)) || (evidence.Get?.Failure is { } get && reasons.Contains(get));
+        bool HasAlarm(AlarmKind kind) => evidence.Member?.Alarms.Select(static a => a.Kind).Contains(kind) == true;
+
+        if (evidence.IsForeign || PutOrGetFailedWith(FailureReason.ClusterMismatch))
+        {
+            return EndpointState.Foreign;
+        }
+
+        if (HasAlarm(AlarmKind.Corrupt) || PutOrGetFailedWith(FailureReason.Corrupt))
+        {
+            return EndpointState.Corrupt;
+        }
+
+        if (HasAlarm(AlarmKind.NoSpace) || PutOrGetFailedWith(FailureReason.NoSpace))
+        {
+            return EndpointState.NoSpace;
+        }
+
+        if (evidence.Member?.IsLearner == true || PutOrGetFailedWith(FailureReason.Learner))
+        {
+            return EndpointState.Learner;
+        }
+
+        if (PutOrGetFailedWith(FailureReason.Unauthenticated, FailureReason.PermissionDenied)
+            || evidence.GetLocal?.Failure is FailureReason.Unauthenticated or FailureReason.PermissionDenied)
+        {
+            return EndpointState.Unauthorized;
+        }
+
+        if (evidence.Member is { HasLeader: false } || evidence.Status?.Failure == FailureReason.NoLeader
+            || PutOrGetFailedWith(FailureReason.NoLeader, FailureReason.LeaderChanged))
+        {
+            return evidence.IsStalledWithoutLeader ? EndpointState.WriteStalled : EndpointState.NoLeader;
+        }
+
+        if (evidence.Stall is { } stall)
+        {
+            return stall.ToEndpointState();
+        }
+
+        if (PutOrGetFailedWith(FailureReason.TooManyRequests))
+        {
+            return EndpointState.ApplyStalled;
+        }
+
+        var dataServed = IsServed(evidence.Put) && IsServed(evidence.Get) && IsServed(evidence.GetLocal);
+        var statusServed = IsServed(evidence.Status) || evidence.Status?.Failure.IsStatusDenied() == true;
+        return !dataServed || !statusServed ? EndpointState.Unknown
+            : evidence.RejectsNewConnections ? EndpointState.Unreachable
+            : evidence.AreReadsStalled ? EndpointState.ReadStalled
+            : evidence.IsSlow ? EndpointState.Slow
+            : evidence.IsWatchStalled ? EndpointState.WatchStalled
+            : evidence.HasPendingFirstProbe ? EndpointState.Unknown
+            : EndpointState.Healthy;
+    }
+
+    private static bool IsServed(ProbeResult? result) => result is null or { Succeeded: true } or { Failure: FailureReason.Timeout };
+
+    /// <summary>Classifies an endpoint that sent no response. Returns null if there was any response, even an error from etcd.</summary>
+    private static EndpointState? ClassifyNoResponse(EndpointEvidence evidence)
+    {
+        // A MemberList response distinguishes a stalled member from an unresponsive one, but it counts only if a probe timed out. If the
+        // probes failed to connect, the response either predates the failure or arrived before the first probe after recovery.
+        if (evidence.Any(static v => !v.Failure.IsUnresponsive())
+            || (evidence.HasMemberListResponse && evidence.Any(static v => v.Failure == FailureReason.Timeout)))
+        {
+            return null;
+        }
+
+        if (evidence.Any(static v => v.Failure == FailureReason.Tls))
+        {
+            return EndpointState.TlsError;
+        }
+
+        // A mix of connection failures and timeouts means that the process died during a probe or is starting up. No server is listening in
+        // either case.
+        return evidence.Any(static v => v.Failure is FailureReason.Connect or FailureReason.Dns or FailureReason.Unavailable)
+            ? EndpointState.Unreachable
+            : EndpointState.Unresponsive;
+    }
+}

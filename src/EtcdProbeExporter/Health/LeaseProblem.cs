@@ -1,0 +1,14 @@
+namespace EtcdProbeExporter.Health;
+
+/// <summary>A lease problem on an endpoint that accepts writes. The member names are the values of the <c>trouble</c> label.</summary>
+internal enum LeaseProblem
+{
+    /// <summary>Keep-alives fail, so clients that renew leases through this endpoint lose them.</summary>
+    NotRenewed,
+
+    /// <summary>A lease expired before its TTL elapsed, without its holder knowing.</summary>
+    EndedEarly,
+
+    /// <summary>An abandoned lease does not expire, so the keys attached to it are not deleted.</summary>
+    NeverEnds,
+}

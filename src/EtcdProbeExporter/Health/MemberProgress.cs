@@ -1,0 +1,90 @@
+using EtcdProbeExporter.Etcd;
+
+namespace EtcdProbeExporter.Health;
+
+/// <summary>
+/// The raft progress that the member behind an endpoint reports, and when each value last changed. Times are on the monotonic clock and
+/// refer to when a Status request was sent, except in <see cref="IndexHistory"/>, which uses the time of the response.
+/// </summary>
+internal sealed record MemberProgress
+{
+    public required ulong MemberId { get; init; }
+
+    public required ulong ClusterId { get; init; }
+
+    public required ulong Term { get; init; }
+
+    /// <summary>When the first sample that showed this term was requested.</summary>
+    public required TimeSpan TermSince { get; init; }
+
+    public required ulong RaftIndex { get; init; }
+
+    public required TimeSpan RaftIndexSince { get; init; }
+
+    public required ulong AppliedIndex { get; init; }
+
+    public required TimeSpan AppliedIndexSince { get; init; }
+
+    /// <summary>Since when the applied index has been unchanged and behind the raft index, or null if it is not behind.</summary>
+    public required TimeSpan? BehindSince { get; init; }
+
+    /// <summary>When the latest sample was requested.</summary>
+    public required TimeSpan SampledAt { get; init; }
+
+    /// <summary>The member's recent raft indexes and when the exporter learned each of them.</summary>
+    public required RaftIndexHistory IndexHistory { get; init; }
+
+    /// <summary>
+    /// Whether the member has reported no leader at some point since its raft index stopped advancing. If so, the missing entries may not
+    /// have reached it yet. After a partition, the peer connections for entries can take 20 s longer to recover than those for heartbeats,
+    /// which identify the leader (measured on 3.5). In contrast, a member with a blocked WAL keeps reporting its last leader, because one
+    /// loop handles both (etcd server/etcdserver/raft.go).
+    /// </summary>
+    public bool WasLeaderless { get; init; }
+
+    /// <summary>The ID of the leader that the member reports, or 0 if it reports none.</summary>
+    public ulong Leader { get; init; }
+
+    /// <summary>How long the raft index has been unchanged.</summary>
+    public TimeSpan RaftStallDuration => SampledAt - RaftIndexSince;
+
+    /// <summary>How long the member has had entries to apply without applying any.</summary>
+    public TimeSpan ApplyStallDuration => BehindSince is { } since ? SampledAt - since : TimeSpan.Zero;
+
+    /// <summary>
+    /// Returns the progress after a sample. Nothing changes unless the sample is new. Tracking restarts if a different member responds at
+    /// the endpoint.
+    /// </summary>
+    public static MemberProgress? Update(MemberProgress? previous, StatusSample? sample)
+    {
+        if (sample is null || sample.SentAt <= previous?.SampledAt)
+        {
+            return previous;
+        }
+
+        var (status, sentAt) = (sample.Status, sample.SentAt);
+        var sameMember = previous?.MemberId == status.MemberId && previous.ClusterId == status.ClusterId ? previous : null;
+        var raftIndexChanged = sameMember is null || sameMember.RaftIndex != status.RaftIndex;
+        var appliedIndexChanged = sameMember is null || sameMember.AppliedIndex != status.RaftAppliedIndex;
+        return new MemberProgress
+        {
+            MemberId = status.MemberId,
+            ClusterId = status.ClusterId,
+            Term = status.Term,
+            TermSince = sameMember is not null && sameMember.Term == status.Term ? sameMember.TermSince : sentAt,
+            RaftIndex = status.RaftIndex,
+            RaftIndexSince = raftIndexChanged ? sentAt : sameMember!.RaftIndexSince,
+            AppliedIndex = status.RaftAppliedIndex,
+            AppliedIndexSince = appliedIndexChanged ? sentAt : sameMember!.AppliedIndexSince,
+            BehindSince = status.RaftAppliedIndex >= status.RaftIndex ? null : appliedIndexChanged
+                ? sentAt : sameMember!.BehindSince ?? sentAt,
+            SampledAt = sentAt,
+            Leader = status.Leader,
+            // The first heartbeat may advance the index, because it commits entries that arrived before the partition (etcd-io/raft
+            // raft.go, sendHeartbeat).
+            WasLeaderless = !status.HasLeader || sameMember is { Leader: 0 } || (!raftIndexChanged && sameMember!.WasLeaderless),
+            IndexHistory = raftIndexChanged
+                ? RaftIndexHistory.Append(sameMember?.IndexHistory, sample.ReceivedAt, status.RaftIndex) : sameMember!.IndexHistory,
+        };
+    }
+}

@@ -1,0 +1,61 @@
+namespace EtcdProbeExporter.Health;
+
+/// <summary>
+/// The latest samples of the peer traffic that one member receives, oldest first. From outside, a hung process looks the same as a network
+/// path that drops all packets, but a restart fixes only the first. Peer traffic distinguishes the two.
+/// </summary>
+internal sealed record PeerTrafficSamples(IReadOnlyList<PeerTrafficSample> Samples)
+{
+    public static readonly PeerTrafficSamples None = new([]);
+
+    private const int MaxSamples = 3;
+
+    /// <summary>
+    /// How long a peer must send nothing to be considered down. Followers respond to every heartbeat, ten times per second by default.
+    /// </summary>
+    private static readonly TimeSpan PeerTimeout = TimeSpan.FromSeconds(1.8);
+
+    /// <summary>
+    /// The same limit while there is no leader. Members then send only vote requests, each time their election timeout expires.
+    /// </summary>
+    private static readonly TimeSpan LeaderlessPeerTimeout = TimeSpan.FromSeconds(3.6);
+
+    /// <summary>
+    /// A member that is shutting down rejects clients before it disconnects from its peers, so traffic in this period is ignored.
+    /// </summary>
+    private static readonly TimeSpan ShutdownGracePeriod = TimeSpan.FromSeconds(4);
+
+    public PeerTrafficSamples Add(PeerTrafficSample sample) => new([.. Samples.TakeLast(MaxSamples - 1), sample]);
+
+    /// <summary>
+    /// Returns whether the process behind an endpoint that serves no clients is alive, or null if the samples are inconclusive.
+    /// </summary>
+    public bool? IsAlive(EndpointHealth endpoint)
+    {
+        var since = endpoint.EnteredAt + (endpoint.Traits.IsDisconnected ? ShutdownGracePeriod : TimeSpan.Zero);
+        if (endpoint.Probes.LastMemberId is not { } id
+            || Samples.Where(sample => sample.SampledAt >= since).ToList() is not [var first, .., var last])
+        {
+            return null;
+        }
+
+        // Two followers exchange no raft messages.
+        if (last.Leader != 0 && last.Leader != last.MemberId && last.Leader != id)
+        {
+            return null;
+        }
+
+        return last.ReceivedBytes.GetValueOrDefault(id) > Samples[^2].ReceivedBytes.GetValueOrDefault(id) ? true
+            : last.ReceivedBytes.GetValueOrDefault(id) > first.ReceivedBytes.GetValueOrDefault(id)
+                || last.SampledAt - first.SampledAt < (last.Leader == 0 ? LeaderlessPeerTimeout : PeerTimeout) ? null
+            : false;
+    }
+}
+
+/// <summary>The bytes that a member has received from each peer (<c>etcd_network_peer_received_bytes_total</c>).</summary>
+/// <param name="SampledAt">When the metrics were requested, on the monotonic clock.</param>
+/// <param name="MemberId">The ID of the sampled member.</param>
+/// <param name="Leader">The leader that the sampled member reported at that time, or 0 if it reported none.</param>
+/// <param name="ReceivedBytes">The total bytes received, keyed by the member ID of the sender.</param>
+internal sealed record PeerTrafficSample(
+    TimeSpan SampledAt, ulong MemberId, ulong Leader, IReadOnlyDictionary<ulong, double> ReceivedBytes);

@@ -1,0 +1,42 @@
+namespace EtcdProbeExporter.Health;
+
+/// <summary>
+/// The recent raft indexes of a member, each with the time at which the exporter learned it. This is an immutable linked list, newest
+/// first. Every evaluation of every endpoint adds a value, so copying an array would dominate the allocations of an evaluation.
+/// </summary>
+internal sealed class RaftIndexHistory
+{
+    /// <summary>The number of values that a lookup considers.</summary>
+    public const int Capacity = 32;
+
+    private readonly TimeSpan _since;
+    private readonly ulong _raftIndex;
+    private readonly RaftIndexHistory? _previous;
+    private readonly int _length;
+
+    private RaftIndexHistory(TimeSpan since, ulong raftIndex, RaftIndexHistory? previous) =>
+        (_since, _raftIndex, _previous, _length) = (since, raftIndex, previous, (previous?._length ?? 0) + 1);
+
+    public static RaftIndexHistory Append(RaftIndexHistory? previous, TimeSpan since, ulong raftIndex) =>
+        // Trimming frees the oldest.
+        new(since, raftIndex, previous is { _length: 2 * Capacity } ? previous.CopyLatest(Capacity) : previous);
+
+    /// <summary>Returns the latest index that was known at the given time, or 0 if none was known or the time is too far back.</summary>
+    public ulong GetIndexAt(TimeSpan time)
+    {
+        var node = this;
+        for (var i = 0; i < Capacity && node is not null; i++)
+        {
+            if (node._since <= time)
+            {
+                return node._raftIndex;
+            }
+
+            node = node._previous;
+        }
+
+        return 0;
+    }
+
+    private RaftIndexHistory CopyLatest(int count) => new(_since, _raftIndex, count == 1 ? null : _previous?.CopyLatest(count - 1));
+}

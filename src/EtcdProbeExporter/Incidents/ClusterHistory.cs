@@ -1,0 +1,250 @@
+using System.Collections.Immutable;
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Probing;
+
+namespace EtcdProbeExporter.Incidents;
+
+/// <summary>
+/// Records the recent events and incidents of one cluster. Evaluations must be recorded one at a time. Probe results may be reported, and
+/// the history may be read, from any thread.
+/// </summary>
+/// <param name="time">The clock that times the evaluations.</param>
+/// <param name="write">Receives every event, and each incident when it changes.</param>
+internal sealed class ClusterHistory(string cluster, TimeProvider time, Action<JournalLine> write)
+{
+    public const int MaxEvents = 250;
+
+    public const int MaxIncidents = 20;
+
+    /// <summary>
+    /// Evaluations are at most one second apart. A gap longer than this means that the exporter was paused and has no data.
+    /// </summary>
+    private static readonly TimeSpan PauseThreshold = TimeSpan.FromSeconds(5);
+
+    /// <summary>The smallest clock jump between evaluations that counts as setting the clock. Gradual adjustments stay below it.</summary>
+    private static readonly TimeSpan ClockJumpThreshold = TimeSpan.FromSeconds(2);
+
+    /// <summary>
+    /// An open incident is rewritten after a tenth of its age, within these limits. A killed process then loses little of the recorded
+    /// impact, and an outage of several days does not fill the journal.
+    /// </summary>
+    private static readonly (TimeSpan Min, TimeSpan Max) WriteIntervalLimits = (TimeSpan.FromSeconds(15), TimeSpan.FromHours(1));
+
+    private readonly Lock _lock = new();
+    private readonly RecentWrites _recentWrites = new();
+    private ImmutableList<TimelineEvent> _events = [];
+    private ImmutableList<Incident> _closedIncidents = [];
+    private IncidentTracker _tracker = new(TimeSpan.FromMinutes(1));
+    private WriteTally _writes;
+    private ClusterState? _previousState;
+    private TimeSpan _evaluatedAt;
+    private DateTimeOffset _takenAt;
+    private TimeSpan _writtenAt;
+    private DateTimeOffset? _exporterDownSince;
+    private DateTimeOffset? _observedSince;
+
+    public string Cluster => cluster;
+
+    /// <summary>Provides the findings about the exporter itself and its node.</summary>
+    public Func<IReadOnlyList<Finding>> ExporterFindings { private get; init; } = static () => [];
+
+    /// <summary>The most recent events, oldest first.</summary>
+    public IReadOnlyList<TimelineEvent> Events => Volatile.Read(ref _events);
+
+    /// <summary>The most recent incidents, oldest first. An open incident is last.</summary>
+    public IReadOnlyList<Incident> Incidents
+    {
+        get
+        {
+            lock (_lock)
+            {
+                return _tracker.IsOpen ? _closedIncidents.Add(_tracker.Incident!) : _closedIncidents;
+            }
+        }
+    }
+
+    /// <summary>Starts or resumes recording. The previous cluster state is discarded, because it may be out of date.</summary>
+    /// <param name="probe">The probe settings. An incident closes after ten successful ticks, as a slow endpoint recovers.</param>
+    public void Start(ProbeConfiguration probe)
+    {
+        var recoveryPeriod = TimeSpan.FromSeconds(Math.Clamp(probe.Interval.TotalSeconds * OperationState.MaxRecentTicks, 10, 60));
+        lock (_lock)
+        {
+            _tracker = _tracker with { RecoveryPeriod = recoveryPeriod };
+            _previousState = null;
+        }
+    }
+
+    /// <summary>Restores the history that an earlier process wrote. Call this before any other method.</summary>
+    /// <param name="firstSeen">The start of the period that the journal covers. If null, the time of the first event is used.</param>
+    public void Restore(
+        IReadOnlyList<TimelineEvent> events, IReadOnlyList<Incident> incidents, DateTimeOffset lastSeen, DateTimeOffset? firstSeen = null)
+    {
+        lock (_lock)
+        {
+            _events = [.. events.TakeLast(MaxEvents)];
+            _closedIncidents = [.. incidents.Where(i => i.Ended is not null).TakeLast(MaxIncidents)];
+            _tracker = _tracker with { Incident = incidents.LastOrDefault(i => i.Ended is null) };
+            _exporterDownSince = lastSeen;
+            _observedSince = firstSeen ?? (events.Count > 0 ? events[0].At : lastSeen);
+        }
+    }
+
+    /// <summary>Closes the open incident because the cluster is no longer monitored.</summary>
+    public void Stop(string reason)
+    {
+        lock (_lock)
+        {
+            if (_tracker.IsOpen)
+            {
+                var at = time.GetUtcNow();
+                _tracker = _tracker.Close(at, reason);
+                WriteIncident(at, time.Now());
+            }
+        }
+    }
+
+    /// <summary>Writes the open incident to the journal.</summary>
+    public void SaveOpenIncident()
+    {
+        lock (_lock)
+        {
+            if (_tracker.IsOpen && _exporterDownSince is null)
+            {
+                WriteIncident(time.GetUtcNow(), time.Now());
+            }
+        }
+    }
+
+    /// <summary>Tallies completed probe writes.</summary>
+    public void OnProbeEvent(EndpointAddress? endpoint, ProbeEvent probeEvent)
+    {
+        if (probeEvent is ProbeEvent.Finished { Result: { Operation: ProbeOperation.Put } put })
+        {
+            lock (_lock)
+            {
+                _writes = _writes.Add(put);
+            }
+        }
+    }
+
+    /// <summary>Diagnoses and records the next cluster state.</summary>
+    /// <returns>A copy of the state with its findings, incidents and events.</returns>
+    public ClusterState Update(ClusterState evaluated)
+    {
+        var state = Diagnosis.Diagnose(evaluated, ExporterFindings());
+        lock (_lock)
+        {
+            if (_previousState is not null || state.Probes.IsFirstRoundComplete) // Wait for the first complete set of probe results.
+            {
+                Record(state, time.Now());
+            }
+
+            // Once the event list is full, events before the oldest one may have been dropped.
+            var observedSince = _events.Count < MaxEvents ? _observedSince : _events[0].At;
+            return state with { Incidents = Incidents, Events = _events, ObservedSince = observedSince };
+        }
+    }
+
+    private void Record(ClusterState state, TimeSpan now)
+    {
+        var elapsed = _previousState is null ? TimeSpan.Zero : now - _evaluatedAt;
+        var totalElapsed = _exporterDownSince is { } lastSeen ? state.TakenAt - lastSeen : _evaluatedAt > TimeSpan.Zero
+            ? now - _evaluatedAt : elapsed;
+        var events = new List<TimelineEvent>();
+        var clockJump = _evaluatedAt > TimeSpan.Zero && _exporterDownSince is null
+            ? state.TakenAt - _takenAt - (now - _evaluatedAt)
+            : TimeSpan.Zero;
+        if (clockJump.Duration() >= ClockJumpThreshold)
+        {
+            var direction = clockJump > TimeSpan.Zero ? "forward" : "back";
+            events.Add(CreateExporterEvent(
+                state, $"the system clock was set {direction} by {DisplayFormat.FormatDuration(clockJump.Duration())}"));
+            _tracker = _tracker.ShiftTimestamps(clockJump);
+        }
+
+        if (_exporterDownSince is { } downSince)
+        {
+            events.Add(
+                CreateExporterEvent(state, $"no data since {DisplayFormat.FormatTimestamp(downSince)}: the exporter was not running") with
+                {
+                    NothingKnownSince = downSince,
+                });
+        }
+
+        if (elapsed > PauseThreshold)
+        {
+            events.Add(CreateExporterEvent(
+                state, $"the exporter was paused for {DisplayFormat.FormatDuration(elapsed)} and has no data for that time") with
+            {
+                NothingKnownSince = state.TakenAt - elapsed,
+            });
+            elapsed = TimeSpan.Zero;
+        }
+
+        _observedSince ??= state.TakenAt;
+        events.AddRange(_previousState is null ? TimelineEventFactory.FromInitialState(state, _tracker.Incident?.Faults ?? [])
+            : TimelineEventFactory.FromChanges(_previousState, state));
+        var delta = new EvaluationDelta(events, elapsed, _tracker.IsOpen ? _writes : _recentWrites.Sum.Add(_writes))
+        {
+            EarlierEvents = _events,
+            TotalElapsed = totalElapsed.AtLeast(TimeSpan.Zero),
+        };
+        var previousIncident = _tracker.Incident;
+        _tracker = _exporterDownSince is null ? _tracker.Update(state, delta) : _tracker.UpdateAfterDowntime(state, delta);
+        if (_tracker.IsOpen)
+        {
+            _recentWrites.Clear();
+        }
+        else
+        {
+            _recentWrites.Add(_writes, now);
+        }
+
+        (_previousState, _evaluatedAt, _takenAt, _writes, _exporterDownSince) = (state, now, state.TakenAt, default, null);
+        if (events.Count > 0)
+        {
+            _events = [.. _events.Concat(events).TakeLast(MaxEvents)];
+            events.ForEach(timelineEvent => write(new JournalLine { At = state.TakenAt, Event = timelineEvent }));
+        }
+
+        if (_tracker.PreviousIncident is { } closed)
+        {
+            write(new JournalLine { At = state.TakenAt, Incident = closed });
+            _closedIncidents = [.. _closedIncidents.Add(closed).TakeLast(MaxIncidents)];
+        }
+
+        WriteIncidentIfDue(previousIncident, state.TakenAt, now);
+    }
+
+    private void WriteIncidentIfDue(Incident? previousIncident, DateTimeOffset at, TimeSpan now)
+    {
+        var incident = _tracker.Incident;
+        if (incident is not null && !ReferenceEquals(incident, previousIncident)
+            && (incident.Ended is not null || incident.Faults.Count != previousIncident?.Faults.Count
+                || now - _writtenAt >= GetWriteInterval(incident.Duration)))
+        {
+            WriteIncident(at, now);
+        }
+    }
+
+    private void WriteIncident(DateTimeOffset at, TimeSpan now)
+    {
+        var incident = _tracker.Incident!;
+        _writtenAt = now;
+        write(new JournalLine { At = at, Incident = incident });
+        if (incident.Ended is not null)
+        {
+            _closedIncidents = [.. _closedIncidents.Add(incident).TakeLast(MaxIncidents)];
+            _tracker = _tracker with { Incident = null };
+        }
+    }
+
+    private static TimeSpan GetWriteInterval(TimeSpan age) => (age / 10).AtLeast(WriteIntervalLimits.Min).AtMost(WriteIntervalLimits.Max);
+
+    private static TimelineEvent CreateExporterEvent(ClusterState state, string text) =>
+        TimelineEventFactory.Create(state, EventKind.Exporter, text);
+}

@@ -1,0 +1,35 @@
+using System.ComponentModel;
+using System.Text.Encodings.Web;
+using System.Text.Json;
+using System.Text.Json.Serialization;
+
+namespace EtcdProbeExporter.Incidents;
+
+/// <summary>The response of <c>/api/v1/incidents</c>.</summary>
+internal sealed record IncidentsDocument
+{
+    [Description("Incidents in the order in which they began. An open incident has no end time.")]
+    public required IReadOnlyList<Incident> Incidents { get; init; }
+}
+
+[JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.SnakeCaseLower)]
+[JsonSerializable(typeof(JournalLine))]
+[JsonSerializable(typeof(IncidentsDocument))]
+[JsonSerializable(typeof(EventsDocument))]
+internal sealed partial class HistoryJsonContext : JsonSerializerContext;
+
+/// <summary>The JSON serializer contexts for incidents and events.</summary>
+internal static class HistoryJson
+{
+    // "<" and non-ASCII characters are not escaped, because this JSON is never embedded in HTML.
+    private static readonly JsonSerializerOptions RelaxedEscaping =
+        new(HistoryJsonContext.Default.Options) { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
+
+    /// <summary>Writes each document on one line.</summary>
+    public static HistoryJsonContext Compact { get; } = new(new JsonSerializerOptions(RelaxedEscaping));
+
+    /// <summary>Writes each document on one line and omits computed properties, such as the headline of an incident.</summary>
+    public static HistoryJsonContext Stored { get; } = new(new JsonSerializerOptions(RelaxedEscaping) { IgnoreReadOnlyProperties = true });
+
+    public static HistoryJsonContext Indented { get; } = new(new JsonSerializerOptions(RelaxedEscaping) { WriteIndented = true });
+}

@@ -1,0 +1,145 @@
+using System.Collections.Concurrent;
+using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Probing.Optional;
+
+namespace EtcdProbeExporter.Incidents;
+
+/// <summary>
+/// Stores the events and incidents of all clusters and of the exporter itself. A cluster keeps its history when it is reconfigured. This
+/// class is thread-safe.
+/// </summary>
+/// <param name="journal">The journal that persists the history and provides that of earlier processes, or null if there is none.</param>
+internal sealed class HistoryStore(TimeProvider time, Journal? journal)
+{
+    private const string ClusterRemovedReason = "the cluster was removed from the configuration";
+
+    private readonly ConcurrentDictionary<string, ClusterHistory> _clusters = new(StringComparer.Ordinal);
+    private readonly ConcurrentQueue<TimelineEvent> _exporterEvents = new();
+    private volatile JournalContent? _restored = journal?.TakeRestoredContent();
+
+    /// <summary>The current time on the clock that timestamps the events.</summary>
+    public DateTimeOffset Now => time.GetUtcNow();
+
+    /// <summary>The journal's backlog, or null if journal writes succeed or there is no journal.</summary>
+    public JournalBacklog? Backlog => journal?.Backlog;
+
+    /// <summary>Provides the latest results of the disk probe on the exporter's node, or null if there are none.</summary>
+    public Func<DiskSnapshot?> DiskSnapshotProvider { private get; set; } = static () => null;
+
+    /// <summary>The errors of the latest configuration reload. Empty if that configuration is in effect.</summary>
+    public IReadOnlyList<string> ConfigurationErrors { private get; set; } = [];
+
+    /// <summary>The number of journal lines not yet written, or null if there is no journal.</summary>
+    public int? PendingLines => journal?.PendingLines;
+
+    /// <summary>Returns the incidents of the named cluster, or of all clusters, in the order in which they began.</summary>
+    public IReadOnlyList<Incident> GetIncidents(string? cluster = null, DateTimeOffset? since = null) =>
+    [
+        .. GetHistories(cluster).SelectMany(c => c.Incidents).Where(i => i.Ended is null || since is null || i.Ended >= since)
+            .OrderBy(i => i.Began),
+    ];
+
+    /// <summary>
+    /// Returns the events of the named cluster, or of all clusters, oldest first. The exporter's own events are always included.
+    /// </summary>
+    public IReadOnlyList<TimelineEvent> GetEvents(string? cluster = null, DateTimeOffset? since = null) =>
+    [
+        .. _exporterEvents.Concat(GetHistories(cluster).SelectMany(c => c.Events)).Where(e => since is null || e.At >= since)
+            .OrderBy(e => e.At),
+    ];
+
+    /// <summary>Starts or resumes recording the history of a cluster.</summary>
+    public ClusterHistory StartCluster(ClusterConfiguration cluster)
+    {
+        var history = _clusters.GetOrAdd(cluster.Name, CreateHistory);
+        history.Start(cluster.Probe);
+        return history;
+    }
+
+    /// <summary>
+    /// Discards all clusters except the given ones and closes their incidents. Call this after all clusters of a configuration have been
+    /// started. The history from the journal is restored only for the clusters of the first configuration.
+    /// </summary>
+    public void RetainClusters(IReadOnlyCollection<string> clusters)
+    {
+        foreach (var orphaned in _restored?.Incidents.Where(i => i.Ended is null && !clusters.Contains(i.Cluster)) ?? [])
+        {
+            var end = _restored!.LastSeen!.Value;
+            Write(new JournalLine { At = Now, Incident = orphaned with { Ended = end, EndedBy = ClusterRemovedReason } });
+        }
+
+        _restored = null;
+        foreach (var removed in _clusters.Keys.Except(clusters))
+        {
+            if (_clusters.TryRemove(removed, out var history))
+            {
+                history.Stop(ClusterRemovedReason);
+            }
+        }
+    }
+
+    /// <summary>Writes the open incidents and a shutdown event to the journal.</summary>
+    public void Stop()
+    {
+        foreach (var cluster in _clusters.Values)
+        {
+            cluster.SaveOpenIncident();
+        }
+
+        AddEvent(EventKind.Exporter, "the exporter stopped");
+    }
+
+    /// <summary>Records an event about the exporter itself.</summary>
+    public void AddEvent(EventKind kind, string text)
+    {
+        var timelineEvent = new TimelineEvent { At = time.GetUtcNow(), Cluster = null, Kind = kind, Text = text };
+        _exporterEvents.Enqueue(timelineEvent);
+        while (_exporterEvents.Count > ClusterHistory.MaxEvents)
+        {
+            _exporterEvents.TryDequeue(out _);
+        }
+
+        Write(new JournalLine { At = timelineEvent.At, Event = timelineEvent });
+    }
+
+    private IEnumerable<ClusterHistory> GetHistories(string? cluster) =>
+        _clusters.Values.Where(c => cluster is null || c.Cluster == cluster);
+
+    /// <summary>Returns a finding for a failed reload, or null. It is only a note, because etcd is unaffected.</summary>
+    private Finding? GetReloadFinding() => ConfigurationErrors is { Count: > 0 } errors
+        ? Finding.CreateNote(
+            AlertCatalog.ConfigRefused,
+            null,
+            $"config reload failed, so the previous configuration remains in effect: {errors[0]}"
+                + (errors.Count > 1 ? $" (and {errors.Count - 1} more, see the log output)" : ""))
+        : null;
+
+    private ClusterHistory CreateHistory(string name)
+    {
+        var history = new ClusterHistory(name, time, Write)
+        {
+            ExporterFindings = () =>
+            [
+                .. new[]
+                {
+                    GetReloadFinding(),
+                    Backlog?.ToFinding(),
+                    DiskSnapshotProvider() is { } disk ? DiskFinding.Evaluate(disk) : null,
+                }
+                    .OfType<Finding>(),
+            ],
+        };
+        if (_restored is { LastSeen: { } lastSeen } restored)
+        {
+            history.Restore(
+                [.. restored.Events.Where(e => e.Cluster == name)], [.. restored.Incidents.Where(i => i.Cluster == name)], lastSeen,
+                restored.Events.Count > 0 ? restored.Events[0].At : null);
+        }
+
+        return history;
+    }
+
+    private void Write(JournalLine line) => journal?.Add(line);
+}

@@ -1,0 +1,19 @@
+using System.ComponentModel;
+
+namespace EtcdProbeExporter.Incidents;
+
+[Description("Impact of an incident on clients, as measured by probes.")]
+internal sealed record IncidentCost
+{
+    [Description("Number of failed probe writes, from both the endpoint probes and the cluster probe.")]
+    public long WritesFailed { get; init; }
+
+    [Description("Time during which no endpoint acknowledged a write. Null if writes are not probed.")]
+    public double? NotWritableSeconds { get; init; }
+
+    [Description("Latency of the slowest acknowledged probe write. Null if no write was acknowledged.")]
+    public double? SlowestWriteSeconds { get; init; }
+
+    [Description("Endpoints through which writes failed, in the order in which they began to fail.")]
+    public IReadOnlyList<EndpointCost> Endpoints { get => field ?? []; init; }
+}

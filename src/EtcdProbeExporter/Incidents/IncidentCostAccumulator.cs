@@ -1,0 +1,111 @@
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Probing;
+
+namespace EtcdProbeExporter.Incidents;
+
+/// <summary>The number of failed probe writes in a period, and the latency of the slowest acknowledged write.</summary>
+internal readonly record struct WriteTally(long Failed, TimeSpan? Slowest)
+{
+    public WriteTally Add(ProbeResult put) =>
+        Add(put.Succeeded ? new WriteTally(0, put.IsThrottled ? null : put.Duration) : new WriteTally(1, null));
+
+    public WriteTally Add(WriteTally other) => new(
+        Failed + other.Failed, Slowest is null || other.Slowest > Slowest ? other.Slowest : Slowest);
+}
+
+/// <summary>Accumulates the impact of an incident on clients, one evaluation at a time.</summary>
+/// <param name="LastAcknowledgedAt">
+/// During a write outage, the time of the last acknowledged write, or <see cref="DateTimeOffset.MinValue"/> if there never was one. Null if
+/// writes succeed or their status is unknown.
+/// </param>
+internal readonly record struct IncidentCostAccumulator(IncidentCost Cost, DateTimeOffset? LastAcknowledgedAt)
+{
+    /// <param name="delta">What happened since the previous evaluation.</param>
+    /// <param name="isFirst">Whether this is the first evaluation of the incident.</param>
+    public IncidentCostAccumulator Update(ClusterState state, EvaluationDelta delta, bool isFirst)
+    {
+        var (seconds, acknowledged) = GetNotWritableTime(state, delta.Elapsed);
+        var slowest = Math.Max(Cost.SlowestWriteSeconds ?? 0, delta.Writes.Slowest?.TotalSeconds ?? 0);
+        return new IncidentCostAccumulator(
+            new IncidentCost
+            {
+                WritesFailed = Cost.WritesFailed + delta.Writes.Failed,
+                NotWritableSeconds = seconds is { } known ? Math.Round(known, 3) : null,
+                SlowestWriteSeconds = slowest > 0 ? Math.Round(slowest, 6) : null,
+                Endpoints = UpdateEndpointCosts(state, delta, isFirst),
+            },
+            acknowledged);
+    }
+
+    private List<EndpointCost> UpdateEndpointCosts(ClusterState state, EvaluationDelta delta, bool isFirst)
+    {
+        var endpoints = Cost.Endpoints.ToList();
+        foreach (var endpoint in state.Endpoints.Where(e => e.Traits.FailsWrites))
+        {
+            var label = endpoint.Label;
+            var index = endpoints.FindIndex(e => e.Endpoint == label);
+            var added = isFirst || HasJustStartedFailing(delta, label)
+                ? state.TakenAt - IncidentTracker.GetFirstSymptomTime(endpoint.Probes.Operations, null, state.Probes)
+                : delta.Elapsed;
+            var seconds = (index < 0 ? 0 : endpoints[index].NotWritableSeconds) + added.TotalSeconds;
+            var name = DisplayFormat.GetUniqueMemberName(endpoint.Probes, state.View);
+            var updated = new EndpointCost
+            {
+                Endpoint = label,
+                Member = name.Length == 0 && index >= 0 ? endpoints[index].Member : name,
+                NotWritableSeconds = Math.Round(seconds, 3),
+            };
+            if (index >= 0)
+            {
+                endpoints[index] = updated;
+            }
+            else if (endpoints.Count < IncidentTracker.MaxFaults)
+            {
+                endpoints.Add(updated);
+            }
+        }
+
+        return endpoints;
+    }
+
+    /// <summary>Whether the endpoint accepted writes until this evaluation.</summary>
+    private static bool HasJustStartedFailing(EvaluationDelta delta, string endpoint) => delta.Events.Any(
+        e => e.Kind == EventKind.State && e.Endpoint == endpoint
+            && !(EnumLabels.Find<EndpointState>(e.Before) is { } before && EndpointStateTraits.Get(before).FailsWrites));
+
+    /// <summary>
+    /// Returns the total time without writes. Once the cluster probe's put has failed, the outage is measured from the last acknowledged
+    /// write to the next. That probe tries every endpoint, so no other client could write either. The cluster is marked not writable only
+    /// one interval plus one timeout after the last acknowledgment, which would miss short outages.
+    /// </summary>
+    private (double? Seconds, DateTimeOffset? LastAcknowledgedAt) GetNotWritableTime(ClusterState state, TimeSpan elapsed)
+    {
+        var probes = state.Probes;
+        if (probes.IsWritable is not { } writable)
+        {
+            return (Cost.NotWritableSeconds, null);
+        }
+
+        var puts = probes.Endpoints.SelectMany(e => e.Operations).Concat(probes.Operations)
+            .Where(o => o.Operation == ProbeOperation.Put).ToList();
+        var acknowledged = puts.Select(o => o.LastSuccessAtUtc).OfType<DateTimeOffset>().Where(at => at <= state.TakenAt).ToList();
+        var (latest, seconds) = (acknowledged.Count > 0 ? acknowledged.Max() : DateTimeOffset.MinValue, Cost.NotWritableSeconds ?? 0);
+        var put = probes.GetLastResult(ProbeOperation.Put);
+        var isFailing = !writable || (put is { Succeeded: false } failed && probes.GetEndTimeUtc(failed) > latest);
+        if (LastAcknowledgedAt is { } last)
+        {
+            var next = acknowledged.Where(at => at > last).DefaultIfEmpty(state.TakenAt).Min();
+            seconds += Math.Max(0, (elapsed - (state.TakenAt - next)).TotalSeconds);
+            if (isFailing && latest <= last)
+            {
+                return (seconds, last);
+            }
+        }
+
+        var outageSince = state.TakenAt - latest <= IncidentTracker.MaxLookback
+            ? latest : IncidentTracker.GetFirstSymptomTime(puts, null, probes);
+        return isFailing ? (seconds + (state.TakenAt - outageSince).TotalSeconds, latest) : (seconds, null);
+    }
+}

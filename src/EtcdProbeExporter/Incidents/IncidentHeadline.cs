@@ -1,0 +1,125 @@
+using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Diagnostics.Causes;
+
+namespace EtcdProbeExporter.Incidents;
+
+/// <summary>
+/// Builds the headline of an incident: the cause, other failing endpoints, the impact on writes, and endpoints that have recovered. Ongoing
+/// faults use the present tense, and resolved faults use the past tense.
+/// </summary>
+internal static class IncidentHeadline
+{
+    private const int MaxListedEndpoints = 3;
+
+    public static string Format(Incident incident)
+    {
+        var isOngoing = HasOngoingFault(incident);
+        var cause = incident.Cause;
+        string[] sentences =
+        [
+            $"{(cause.Endpoint is null ? "The cluster" : GetSubject(cause))} {GetPredicate(cause, isOngoing)}",
+            .. DescribeOtherFaults(incident, isOngoing),
+            .. DescribeImpact(incident, isOngoing),
+            .. isOngoing ? DescribeRecoveries(incident) : [],
+        ];
+        return $"{string.Join(". ", sentences)}.";
+    }
+
+    /// <summary>Whether any fault is ongoing. An incident stays open for a recovery period after its last fault clears.</summary>
+    public static bool HasOngoingFault(Incident incident) => incident.Ended is null && incident.Faults.Any(f => f.Until is null);
+
+    /// <summary>Returns the subject of a fault: the member's name, the endpoint if the name is unknown, or the cluster.</summary>
+    public static string GetSubject(Fault fault) =>
+        fault.Member.Length > 0 ? fault.Member : fault.Endpoint ?? "the cluster";
+
+    private static string GetPredicate(Fault fault, bool isOngoing) =>
+        isOngoing ? fault.Definition.PresentTense : fault.Definition.PastTense;
+
+    /// <summary>
+    /// Describes the other endpoints that have specific faults. While any fault is ongoing, only ongoing faults are included.
+    /// </summary>
+    private static IEnumerable<string> DescribeOtherFaults(Incident incident, bool isOngoing)
+    {
+        var cause = incident.Cause;
+        var others = GetSpecificEndpointFaults(incident).Where(f => f.Endpoint != cause.Endpoint && (!isOngoing || f.Until is null))
+            .ToLookup(f => f.Definition.Name == cause.Definition.Name);
+        var same = others[true].Select(GetSubject).Distinct().ToList();
+        var different = others[false].DistinctBy(GetSubject).Where(f => !same.Contains(GetSubject(f))).ToList();
+        var have = !isOngoing ? "had" : same.Count == 1 ? "has" : "have";
+        string[] sameProblem = same.Count == 0 ? []
+            : [$"{(same.Count <= MaxListedEndpoints ? DisplayFormat.JoinNames(same) : $"{same.Count} other endpoints")} {have} the same "
+                + $"problem"];
+        return sameProblem.Concat(different.Count > MaxListedEndpoints
+            ? [$"{different.Count} other endpoints {(isOngoing ? "have" : "had")} other problems"]
+            : different.Select(f => $"{GetSubject(f)} {GetPredicate(f, isOngoing)}"));
+    }
+
+    /// <summary>Describes the endpoints that failed earlier and have recovered while others still fail.</summary>
+    private static IEnumerable<string> DescribeRecoveries(Incident incident)
+    {
+        var failing = incident.Faults.Where(f => f.Until is null).Select(GetSubject).ToHashSet(StringComparer.Ordinal);
+        var recovered = GetSpecificEndpointFaults(incident)
+            .Where(f => f.Until is not null && !failing.Contains(GetSubject(f)) && !WasEndpointRemoved(f, incident))
+            .DistinctBy(GetSubject).ToList();
+        return recovered.Count > MaxListedEndpoints ? [$"{recovered.Count} other endpoints failed earlier and have recovered"]
+            : recovered.Select(
+                f => $"{GetSubject(f)} {GetPredicate(f, isOngoing: false)} for {FormatSeconds(f.Seconds)} and has recovered");
+    }
+
+    /// <summary>Whether the fault ended because its endpoint is no longer probed.</summary>
+    private static bool WasEndpointRemoved(Fault fault, Incident incident) =>
+        incident.Timeline.Any(e => e.Kind == EventKind.Membership && e.Endpoint == fault.Endpoint && e.At == fault.Until);
+
+    private static IEnumerable<Fault> GetSpecificEndpointFaults(Incident incident) =>
+        incident.Faults.Where(f => f.Endpoint is not null && f.Definition.Specificity == Specificity.Specific);
+
+    /// <summary>Sentences that describe which writes failed and for how long.</summary>
+    private static string[] DescribeImpact(Incident incident, bool isOngoing)
+    {
+        var (cost, cause) = (incident.Cost, incident.Cause.Definition);
+        if (cost.NotWritableSeconds is not { } seconds)
+        {
+            return cause.IsExporterSide ? [$"It is not known whether clients {(isOngoing ? "can" : "could")} write"]
+                : [isOngoing ? "Writes are not probed" : "Writes were not probed"];
+        }
+
+        // If the problem is specific to the exporter, or the endpoint fronts several members, other clients may be unaffected.
+        var isExporterSide = cause.IsExporterSide || cause.Name == EndpointCauses.ProxyPartlyUnresponsive.Name;
+        var writesStopped = isOngoing && incident.Faults.Any(f => f.Until is null && f.Definition.StopsWrites);
+        var failing = incident.Faults.Where(f => f.Until is null).Select(f => f.Endpoint).ToHashSet();
+        var worst = cost.Endpoints.OrderByDescending(e => isOngoing && failing.Contains(e.Endpoint))
+            .ThenByDescending(e => e.NotWritableSeconds)
+            .FirstOrDefault();
+        var isWorstFailing = isOngoing && failing.Contains(worst?.Endpoint);
+        var writes = isExporterSide ? "The exporter's writes" : "Writes";
+        if (seconds > 0)
+        {
+            var failed = $"{writes} {(writesStopped ? "have failed" : "failed")} on all endpoints for {FormatSeconds(seconds)}";
+            return writesStopped || worst is null || worst.NotWritableSeconds < 2 * seconds
+                ? [failed] : [failed, DescribeEndpointOutage(worst, isWorstFailing)];
+        }
+
+        if (writesStopped)
+        {
+            return [$"{writes} are failing on all endpoints"];
+        }
+
+        if (incident.Faults.Any(f => f.Definition.StopsWrites)) // No probe was sent during the outage.
+        {
+            return worst is null ? ["Writes may have failed briefly"]
+                : [DescribeEndpointOutage(worst, isWorstFailing), "Writes through other endpoints may also have failed"];
+        }
+
+        return worst is null ? [isOngoing ? "Writes still succeed" : "Writes continued to succeed"]
+            : [DescribeEndpointOutage(worst, isWorstFailing), isOngoing
+                ? "The cluster is still writable" : "The cluster remained writable"];
+    }
+
+    private static string DescribeEndpointOutage(EndpointCost endpoint, bool isOngoing)
+    {
+        var name = endpoint.Member.Length > 0 ? endpoint.Member : endpoint.Endpoint;
+        return $"Writes through {name} {(isOngoing ? "have failed" : "failed")} for {FormatSeconds(endpoint.NotWritableSeconds)}";
+    }
+
+    private static string FormatSeconds(double seconds) => DisplayFormat.FormatDuration(TimeSpan.FromSeconds(seconds));
+}

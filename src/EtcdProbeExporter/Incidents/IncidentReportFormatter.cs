@@ -1,0 +1,154 @@
+using System.Text;
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Reports;
+
+namespace EtcdProbeExporter.Incidents;
+
+/// <summary>Formats incidents for the <c>report</c> subcommand, as terminal text or as Markdown for a postmortem.</summary>
+internal static class IncidentReportFormatter
+{
+    /// <param name="now">The time as of which the incidents are reported.</param>
+    /// <param name="exporter">The address of the exporter that serves the runbooks, or null if it is unknown.</param>
+    public static string FormatText(IReadOnlyList<Incident> incidents, DateTimeOffset now, Uri? exporter, int width)
+    {
+        var text = new StringBuilder();
+        foreach (var incident in incidents)
+        {
+            text.Append(text.Length > 0 ? "\n" : "").Append(incident.Cluster).Append(": ")
+                .Append(TextWrapper.Wrap(incident.Sentence, incident.Cluster.Length + 2, "  ", width));
+            foreach (var (name, value, _) in GetSummaryRows(incident, now, exporter))
+            {
+                text.Append("  ").Append(name.PadRight(10))
+                    .Append(TextWrapper.Wrap(value, 12, "            ", width));
+            }
+
+            text.Append("  timeline\n");
+            foreach (var (at, description) in GetTimelineRows(incident, now))
+            {
+                text.Append("    ").Append(at).Append("  ")
+                    .Append(TextWrapper.Wrap(description, at.Length + 6, new string(' ', at.Length + 6), width));
+            }
+        }
+
+        return text.Length > 0 ? text.ToString() : "No incidents.\n";
+    }
+
+    /// <inheritdoc cref="FormatText"/>
+    public static string FormatMarkdown(IReadOnlyList<Incident> incidents, DateTimeOffset now, Uri? exporter)
+    {
+        var text = new StringBuilder("# etcd incidents\n");
+        foreach (var incident in incidents)
+        {
+            text.Append(
+                $"\n## {EscapeMarkdown(incident.Cluster)}, "
+                    + $"{DisplayFormat.FormatTimestampToMinute(incident.Began)}\n\n{EscapeMarkdown(incident.Sentence)}\n\n")
+                .Append("| | |\n|---|---|\n");
+            foreach (var (name, value, isCommand) in GetSummaryRows(incident, now, exporter))
+            {
+                text.Append($"| {name} | {(isCommand ? $"`{EscapeMarkdown(value)}`" : EscapeMarkdown(value))} |\n");
+            }
+
+            text.Append("\n| UTC | event |\n|---|---|\n");
+            foreach (var (at, description) in GetTimelineRows(incident, now))
+            {
+                text.Append($"| {at} | {EscapeMarkdown(description)} |\n");
+            }
+        }
+
+        return text.Append(incidents.Count > 0 ? "" : "\nNone.\n").ToString();
+    }
+
+    /// <summary>Summarizes the client impact that the probes observed, in one line.</summary>
+    public static string FormatImpact(Incident incident)
+    {
+        var cost = incident.Cost;
+        var parts = new List<string>();
+        if (cost is not { WritesFailed: 0, NotWritableSeconds: > 0 }) // Writes are rarely attempted during an alarm.
+        {
+            parts.Add($"{cost.WritesFailed} probe {(cost.WritesFailed == 1 ? "write" : "writes")} failed");
+        }
+
+        if (cost.NotWritableSeconds is > 0 and var seconds)
+        {
+            parts.Add($"no endpoint acknowledged writes for {FormatDuration(seconds)}");
+        }
+
+        parts.AddRange(cost.Endpoints.Select(
+            e => $"writes through {(e.Member.Length > 0 ? e.Member : e.Endpoint)} failed for {FormatDuration(e.NotWritableSeconds)}"));
+        if (cost.SlowestWriteSeconds is { } slowest)
+        {
+            parts.Add($"the slowest successful write took {DisplayFormat.FormatLatency(TimeSpan.FromSeconds(slowest))}");
+        }
+
+        return string.Join("; ", parts);
+    }
+
+    private static IEnumerable<ReportRow> GetSummaryRows(Incident incident, DateTimeOffset now, Uri? exporter)
+    {
+        var (duration, formatTime) = (DisplayFormat.FormatDuration(incident.Duration), TimeFormat.CreateIncidentFormatter(incident, now));
+        yield return new("when", incident.Ended is { } end
+            ? $"{DisplayFormat.FormatTimestamp(incident.Began)} to {DisplayFormat.FormatTimestamp(end)}, {duration}"
+            : $"since {DisplayFormat.FormatTimestamp(incident.Began)}, for {duration}, "
+                + $"{(IncidentHeadline.HasOngoingFault(incident) ? "ongoing" : "recovering")} as of "
+                + DisplayFormat.FormatTimestamp(now));
+        var cause = incident.Cause;
+        yield return new("cause", cause.Text);
+        foreach (var fault in incident.Faults.Where(f => f != cause).OrderBy(f => f.Since))
+        {
+            yield return new("also", $"{formatTime(fault.Since)} {fault.Text}");
+        }
+
+        yield return new("impact", FormatImpact(incident));
+        if (incident.EndedBy is { } ended)
+        {
+            yield return new("ended by", ended);
+        }
+
+        if (incident.Ended is null && cause is { Until: null, DoNow: { Length: > 0 } step }) // A resolved cause needs no action.
+        {
+            yield return new("do now", step);
+        }
+
+        foreach (var alert in RootCauseSelector.GetRunbooks(incident))
+        {
+            yield return new("runbook", GetRunbookReference(alert, incident, exporter), IsCommand: exporter is null);
+        }
+    }
+
+    /// <summary>
+    /// Returns the runbook's URL for the affected cluster and endpoint, or the command that prints the runbook if there is no exporter
+    /// address.
+    /// </summary>
+    /// <param name="exporter">The address of the exporter that serves the runbooks, or null if it is unknown.</param>
+    private static string GetRunbookReference(string alert, Incident incident, Uri? exporter)
+    {
+        var fault = incident.Cause.Alert == alert ? incident.Cause : incident.Faults.FirstOrDefault(f => f.Alert == alert);
+        return RunbookLink.GetUrlOrCommand(exporter, alert, incident.Cluster, fault?.Endpoint);
+    }
+
+    /// <summary>Returns the timeline entries, with a marker where events were omitted from the middle of a long timeline.</summary>
+    private static IEnumerable<(string At, string Description)> GetTimelineRows(Incident incident, DateTimeOffset now)
+    {
+        var formatTime = TimeFormat.CreateIncidentFormatter(incident, now);
+        foreach (var (index, timelineEvent) in incident.Timeline.Index())
+        {
+            if (index == IncidentTracker.LeadingEvents && incident.EventsLeftOut > 0)
+            {
+                yield return ("...".PadRight(formatTime(incident.Began).Length), $"{incident.EventsLeftOut} events omitted");
+            }
+
+            yield return (formatTime(timelineEvent.At), timelineEvent.Text);
+        }
+    }
+
+    private static string FormatDuration(double seconds) => DisplayFormat.FormatDuration(TimeSpan.FromSeconds(seconds));
+
+    /// <summary>Escapes text from members or network errors so that it cannot break a table or inject HTML.</summary>
+    private static string EscapeMarkdown(string text) => text
+        .Replace("\n", " ", StringComparison.Ordinal)
+        .Replace("|", "\\|", StringComparison.Ordinal)
+        .Replace("<", "&lt;", StringComparison.Ordinal);
+
+    private readonly record struct ReportRow(string Name, string Value, bool IsCommand = false);
+}

@@ -1,0 +1,36 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
+
+namespace EtcdProbeExporter.Incidents;
+
+/// <summary>
+/// One line of the journal. It holds an event, a snapshot of an incident, or neither, which makes it a heartbeat of the exporter. An
+/// incident is written many times, and its last line wins. Most lines of an open incident omit the timeline, because the events have their
+/// own lines.
+/// </summary>
+internal sealed record JournalLine
+{
+    public required DateTimeOffset At { get; init; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public TimelineEvent? Event { get; init; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Incident? Incident { get; init; }
+
+    /// <summary>Serializes the line as UTF-8, including the trailing newline.</summary>
+    public byte[] ToBytes() => [.. JsonSerializer.SerializeToUtf8Bytes(this, HistoryJson.Stored.JournalLine), (byte)'\n'];
+
+    /// <summary>Parses a line, or returns null if it is incomplete, for example because the writer was killed while writing it.</summary>
+    public static JournalLine? Parse(string line)
+    {
+        try
+        {
+            return JsonSerializer.Deserialize(line, HistoryJson.Stored.JournalLine);
+        }
+        catch (JsonException)
+        {
+            return null;
+        }
+    }
+}

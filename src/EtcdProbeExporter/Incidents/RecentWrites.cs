@@ -1,0 +1,24 @@
+namespace EtcdProbeExporter.Incidents;
+
+/// <summary>
+/// Keeps the write tallies of the last two minutes while no incident is open. Some faults are detected only after several ticks, so writes
+/// fail before their incident opens. This class is not thread-safe.
+/// </summary>
+internal sealed class RecentWrites
+{
+    private readonly Queue<(TimeSpan At, WriteTally Writes)> _tallies = new();
+
+    public WriteTally Sum => _tallies.Aggregate(default(WriteTally), (sum, entry) => sum.Add(entry.Writes));
+
+    public void Add(WriteTally writes, TimeSpan now)
+    {
+        while (_tallies.TryPeek(out var oldest) && now - oldest.At > IncidentTracker.MaxLookback)
+        {
+            _tallies.Dequeue();
+        }
+
+        _tallies.Enqueue((now, writes));
+    }
+
+    public void Clear() => _tallies.Clear();
+}

@@ -1,0 +1,263 @@
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Health.Consensus;
+using EtcdProbeExporter.Probing;
+
+namespace EtcdProbeExporter.Incidents;
+
+/// <summary>Creates timeline events from the differences between two consecutive cluster states.</summary>
+internal static class TimelineEventFactory
+{
+    public static IReadOnlyList<TimelineEvent> FromChanges(ClusterState previous, ClusterState current) =>
+    [
+        .. GetRestoreEvents(current),
+        .. GetEndpointStateEvents(previous, current),
+        .. GetWritableEvents(previous, current),
+        .. GetLeaderEvents(previous, current),
+        .. GetSplitBrainEvents(previous.SplitBrain, current),
+        .. GetAlarmEvents(previous, current),
+        .. GetMembershipEvents(previous, current),
+        .. current.Changes.Violations.Select(
+            v => Create(current, EventKind.Violation, $"a consistency guarantee was violated ({v.Kind.Label()}): {v.Description}")),
+        .. GetCertificateEvents(previous, current),
+        .. GetCredentialEvents(previous, current),
+    ];
+
+    /// <summary>Creates events for the problems that are already present in the first evaluation.</summary>
+    /// <param name="faults">The faults of the incident that was open before a reload or a restart.</param>
+    public static IReadOnlyList<TimelineEvent> FromInitialState(ClusterState current, params IEnumerable<Fault> faults) =>
+    [
+        .. faults.Where(f => f is { Until: null, Endpoint: not null } && current.FindEndpoint(f.Endpoint) is null)
+            .DistinctBy(f => f.Endpoint).Select(f => CreateEndpointRemovedEvent(f.Endpoint!, current)),
+        .. current.Endpoints.Where(e => !e.Traits.IsNormal && !HasNoResults(e.Probes)).Select(e => CreateStateEvent(e, null, current)),
+        .. GetSplitBrainEvents(SplitBrainStatus.None, current),
+    ];
+
+    private static IEnumerable<TimelineEvent> GetRestoreEvents(ClusterState current)
+    {
+        if (current.Changes.Restore is { } restored)
+        {
+            yield return Create(current, EventKind.Restore, $"the cluster was restored from a snapshot: {restored}");
+        }
+
+        if (current.Changes.ClusterIdChange is { } idChange)
+        {
+            yield return Create(
+                current, EventKind.Restore,
+                $"most endpoints now point to a different cluster: the cluster ID changed from {EtcdId.Format(idChange.Before)} to "
+                    + EtcdId.Format(idChange.After));
+        }
+    }
+
+    private static IEnumerable<TimelineEvent> GetEndpointStateEvents(ClusterState previous, ClusterState current)
+    {
+        var known = previous.Endpoints.ToDictionary(e => e.Label, StringComparer.Ordinal);
+        foreach (var endpoint in current.Endpoints)
+        {
+            var label = endpoint.Label;
+            if (!known.Remove(label, out var last))
+            {
+                yield return Create(current, EventKind.Membership, $"{label} is now probed") with { Endpoint = label };
+            }
+
+            var previousState = last?.State ?? EndpointState.Unknown;
+            var changed = endpoint.State != previousState
+                && !(HasNoResults(endpoint.Probes) || (previousState == EndpointState.Unknown && endpoint.Traits.IsNormal));
+
+            // A stall may be reported before its location is known. The incident report names the location, so the timeline must record it
+            // too.
+            var located = last?.Stall?.IsLocated() == false && endpoint.Stall?.IsLocated() == true;
+            if (changed || located)
+            {
+                yield return CreateStateEvent(endpoint, last, current);
+            }
+        }
+
+        foreach (var removed in known.Keys)
+        {
+            yield return CreateEndpointRemovedEvent(removed, current);
+        }
+    }
+
+    private static TimelineEvent CreateEndpointRemovedEvent(string endpoint, ClusterState current) =>
+        Create(current, EventKind.Membership, $"{endpoint} is no longer probed") with { Endpoint = endpoint };
+
+    private static TimelineEvent CreateStateEvent(EndpointHealth endpoint, EndpointHealth? last, ClusterState current) =>
+        Create(current, EventKind.State, DescribeState(endpoint, last, current)) with
+        {
+            Endpoint = endpoint.Label,
+            Before = (last?.State ?? EndpointState.Unknown).Label(),
+            After = endpoint.State.Label(),
+        };
+
+    private static string DescribeState(EndpointHealth endpoint, EndpointHealth? last, ClusterState current) =>
+        current.FindFault(endpoint) is { } fault && !endpoint.Traits.IsNormal
+            ? fault.Text
+            : $"{DisplayFormat.FormatEndpoint(endpoint.Probes, current.View)} is {endpoint.State.Label()}"
+                + (last is null || endpoint.EnteredAt <= last.EnteredAt || last.Traits.IsNormal ? ""
+                    : $" again after {DisplayFormat.FormatDuration(endpoint.EnteredAt - last.EnteredAt)} in state {last.State.Label()}");
+
+    /// <summary>Whether no probe of the endpoint has completed yet.</summary>
+    private static bool HasNoResults(EndpointSnapshot endpoint) => endpoint.Operations.All(o => o.Last is null);
+
+    private static IEnumerable<TimelineEvent> GetWritableEvents(ClusterState previous, ClusterState current)
+    {
+        if (current.Probes.IsWritable is { } writable && previous.Probes.IsWritable is { } wasWritable && writable != wasWritable)
+        {
+            yield return Create(current, EventKind.Writable, writable
+                ? "the cluster is writable again" : "writes fail on all endpoints") with
+            {
+                Before = wasWritable ? "writable" : "not_writable",
+                After = writable ? "writable" : "not_writable",
+            };
+        }
+    }
+
+    private static IEnumerable<TimelineEvent> GetLeaderEvents(ClusterState previous, ClusterState current)
+    {
+        var (previousLeader, leader) = (previous.View.Leader, current.View.Leader);
+        if (leader?.MemberId != previousLeader?.MemberId && current.View.HasLeader is not null)
+        {
+            var last = previousLeader ?? current.PreviousLeader;
+            var text = leader is null
+                ? $"the cluster has no leader{(last is null ? "" : $" (last leader: {GetLeaderName(last, current)})")}"
+                : $"{GetLeaderName(leader, current)} is the leader at term {leader.Term}"
+                    + (last is null || last.MemberId == leader.MemberId ? "" : $" (previous leader: {GetLeaderName(last, current)})");
+            yield return Create(current, EventKind.Leader, text) with
+            {
+                Endpoint = leader is { Endpoint.Length: > 0 } ? leader.Endpoint : null,
+                Before = last is null ? null : GetLeaderName(last, current),
+                After = leader is null ? null : GetLeaderName(leader, current),
+            };
+        }
+        else if (current.Changes.Leadership.TermIncreased && leader is not null)
+        {
+            // Statuses are sampled at different times. The first status with a new term arrives while others still report the old leader.
+            var leaderText = leader.Term < current.View.MaxTerm
+                ? $"the last agreed leader was {GetLeaderName(leader, current)} at term {leader.Term}"
+                : $"{GetLeaderName(leader, current)} is still the leader";
+            yield return Create(current, EventKind.Term, $"the term increased to {current.View.MaxTerm}, and {leaderText}");
+        }
+    }
+
+    private static IEnumerable<TimelineEvent> GetSplitBrainEvents(SplitBrainStatus previousStatus, ClusterState current)
+    {
+        var status = current.SplitBrain;
+        if (status.State != previousStatus.State || status.ActualLeader?.MemberId != previousStatus.ActualLeader?.MemberId)
+        {
+            var text = status.State switch
+            {
+                SplitBrainState.None => "the leadership conflict is resolved",
+                SplitBrainState.Suspected => $"split brain suspected: {status.Evidence}",
+                SplitBrainState.Confirmed => $"split brain confirmed: {status.Evidence}",
+                _ => status.Evidence,
+            };
+            yield return Create(current, EventKind.Verdict, text) with
+            {
+                Before = previousStatus.State.Label(),
+                After = status.State.Label(),
+            };
+        }
+    }
+
+    private static IEnumerable<TimelineEvent> GetAlarmEvents(ClusterState previous, ClusterState current)
+    {
+        if (previous.View.Members.Count == 0 || current.View.Members.Count == 0)
+        {
+            yield break; // Without a member status, the alarms are unknown.
+        }
+
+        var (previousAlarms, alarms) = (GetAlarms(previous.View), GetAlarms(current.View));
+        foreach (var raised in alarms.Except(previousAlarms))
+        {
+            yield return Create(
+                current, EventKind.Alarm, $"alarm {raised.Label} was raised for {GetAlarmSubject(raised.MemberId, current.View)}");
+        }
+
+        foreach (var cleared in previousAlarms.Except(alarms))
+        {
+            yield return Create(
+                current, EventKind.Alarm, $"alarm {cleared.Label} was disarmed for {GetAlarmSubject(cleared.MemberId, current.View)}");
+        }
+    }
+
+    private static HashSet<MemberAlarm> GetAlarms(ClusterView view) => [.. view.Members.SelectMany(m => m.Status.Alarms)];
+
+    private static IEnumerable<TimelineEvent> GetMembershipEvents(ClusterState previous, ClusterState current)
+    {
+        if (previous.View.MemberList is not { } previousList || current.View.MemberList is not { } list
+            || ReferenceEquals(previousList, list))
+        {
+            yield break;
+        }
+
+        // Removals come first, because one evaluation may see both the removal and the addition of a replaced member.
+        foreach (var removed in previousList.Where(m => list.All(l => l.Id != m.Id)))
+        {
+            yield return Create(current, EventKind.Membership, $"member {MemberNames.Format(removed.Id, previousList)} was removed");
+        }
+
+        foreach (var member in list)
+        {
+            var known = previousList.FirstOrDefault(m => m.Id == member.Id);
+            var change = known is null ? $"was added as a {(member.IsLearner ? "learner" : "voting member")}"
+                : known.IsLearner && !member.IsLearner ? "was promoted to a voting member"
+                : null;
+            if (change is not null)
+            {
+                yield return Create(current, EventKind.Membership, $"member {MemberNames.Format(member.Id, list)} {change}");
+            }
+        }
+    }
+
+    private static IEnumerable<TimelineEvent> GetCertificateEvents(ClusterState previous, ClusterState current)
+    {
+        var known = previous.Endpoints.Where(e => e.Probes.ServerCertificate is not null)
+            .ToDictionary(e => e.Label, e => e.Probes.ServerCertificate!, StringComparer.Ordinal);
+        foreach (var probes in current.Endpoints.Select(e => e.Probes).Where(p => p.Kind != EndpointKind.Gateway))
+        {
+            if (probes.ServerCertificate is { } certificate && known.TryGetValue(probes.Address.Label, out var old)
+                && certificate.NotAfter != old.NotAfter)
+            {
+                yield return Create(
+                    current,
+                    EventKind.Certificate,
+                    $"{DisplayFormat.FormatEndpoint(probes, current.View)} presents a new certificate, valid until "
+                        + DisplayFormat.FormatTimestampToMinute(certificate.NotAfter)) with
+                {
+                    Endpoint = probes.Address.Label,
+                };
+            }
+        }
+
+        foreach (var finding in current.Findings.Where(f => IsNewExpiry(f, previous)))
+        {
+            yield return Create(current, EventKind.Certificate, finding.Text) with { Endpoint = finding.Endpoint };
+        }
+    }
+
+    private static bool IsNewExpiry(Finding finding, ClusterState previous) =>
+        finding.Expiry is not null && !previous.Findings.Any(b => b.Endpoint == finding.Endpoint && b.Expiry == finding.Expiry);
+
+    private static IEnumerable<TimelineEvent> GetCredentialEvents(ClusterState previous, ClusterState current)
+    {
+        foreach (var error in current.CredentialErrors.Except(previous.CredentialErrors))
+        {
+            yield return Create(current, EventKind.Configuration, $"the credential files are unusable: {error}");
+        }
+
+        if (current.CredentialErrors.Count == 0 && previous.CredentialErrors.Count > 0)
+        {
+            yield return Create(current, EventKind.Configuration, "the credential files are usable again");
+        }
+    }
+
+    private static string GetLeaderName(LeaderClaim leader, ClusterState current) => MemberNames.Format(leader, current.View.MemberList);
+
+    private static string GetAlarmSubject(ulong id, ClusterView view) => id == 0 ? "the cluster" : MemberNames.Format(id, view.MemberList);
+
+    public static TimelineEvent Create(ClusterState current, EventKind kind, string text) =>
+        new() { At = current.TakenAt, Cluster = current.Name, Kind = kind, Text = text };
+}

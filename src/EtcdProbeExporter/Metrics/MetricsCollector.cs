@@ -1,0 +1,131 @@
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Probing;
+using EtcdProbeExporter.Probing.Optional;
+
+namespace EtcdProbeExporter.Metrics;
+
+/// <summary>
+/// Registers every metric that the exporter exposes, tracks the clusters that currently have series, and refreshes the values that are read
+/// at scrape time.
+/// </summary>
+internal sealed class MetricsCollector
+{
+    private readonly TimeProvider _time;
+    private readonly SeriesSet<ProbeEvent> _schedulerLag;
+    private readonly SeriesSet<ExporterState> _exporter;
+    private readonly SeriesSet<TimeSpan?> _fsyncs;
+    private readonly SeriesSet<DiskSnapshot> _disk;
+    private readonly SeriesSet<ProcessState> _process;
+    private readonly Dictionary<string, ClusterInstruments> _clusters = new(StringComparer.Ordinal);
+    private readonly ProcessState _processState = new();
+    private ExporterState _state;
+
+    /// <param name="build">The version and the source revision of this build.</param>
+    public MetricsCollector(TimeProvider time, (string Version, string Revision) build, InternalErrorReporter errors)
+    {
+        (_time, _state) = (time, new ExporterState(build, errors));
+        Registry = new MetricRegistry(time);
+        _exporter = new(Registry.Register(ExporterMetrics.State));
+        _schedulerLag = new(Registry.Register(ExporterMetrics.Probes));
+        _fsyncs = new(Registry.Register(DiskMetrics.Fsyncs));
+        _disk = new(Registry.Register(DiskMetrics.State));
+        EndpointProbeFamilies = Registry.Register(EndpointMetrics.Probes);
+        EndpointStateFamilies = Registry.Register(EndpointMetrics.State, StatusMetrics.State);
+        EndpointInFlightFamilies = Registry.Register(EndpointMetrics.InFlight);
+        ClusterProbeFamilies = Registry.Register(ClusterMetrics.Probes);
+        ClusterStateFamilies = Registry.Register(ClusterMetrics.State);
+        _process = new(Registry.Register(ProcessMetrics.State));
+        _schedulerLag.Record(new ProbeEvent.ProbingStarted([]));
+    }
+
+    /// <summary>All metric definitions, in the order of docs/metrics.md.</summary>
+    public static IReadOnlyList<MetricDefinition> Definitions { get; } =
+    [
+        .. ExporterMetrics.State.Definitions, .. ExporterMetrics.Probes.Definitions,
+        .. EndpointMetrics.Probes.Definitions, .. EndpointMetrics.InFlight.Definitions, .. EndpointMetrics.State.Definitions,
+        .. StatusMetrics.State.Definitions,
+        .. ClusterMetrics.Probes.Definitions, .. ClusterMetrics.State.Definitions,
+        .. DiskMetrics.Fsyncs.Definitions, .. DiskMetrics.State.Definitions,
+        .. ProcessMetrics.State.Definitions,
+    ];
+
+    /// <summary>Supplies <see cref="ExporterState.PendingJournalLines"/> at scrape time.</summary>
+    public Func<int?> GetPendingJournalLines { private get; set; } = static () => null;
+
+    /// <summary>Supplies <see cref="ExporterState.LoadRatio"/> at scrape time.</summary>
+    public Func<double?> GetLoadRatio { private get; set; } = static () => null;
+
+    /// <summary>Supplies the state of the disk probe at scrape time, or null if no disk is probed.</summary>
+    public Func<DiskSnapshot?> GetDiskSnapshot { private get; set; } = static () => null;
+
+    public MetricRegistry Registry { get; }
+
+    public MetricFamilySet<ProbeEvent> EndpointProbeFamilies { get; }
+
+    public MetricFamilySet<EvaluatedEndpoint> EndpointStateFamilies { get; }
+
+    public MetricFamilySet<EvaluatedEndpoint> EndpointInFlightFamilies { get; }
+
+    public MetricFamilySet<ProbeEvent> ClusterProbeFamilies { get; }
+
+    public MetricFamilySet<ClusterState> ClusterStateFamilies { get; }
+
+    /// <summary>Records whether an attempt to load the configuration succeeded.</summary>
+    public void RecordConfigLoad(bool succeeded) => Registry.Updates.Post(() =>
+        _state = _state with { LastLoadSucceeded = succeeded, ConfigLoadedAt = succeeded ? _time.GetUtcNow() : _state.ConfigLoadedAt });
+
+    /// <summary>Records the scheduler lag if the event is the start of a probe.</summary>
+    public void RecordSchedulerLag(ProbeEvent probeEvent) => _schedulerLag.Record(probeEvent);
+
+    /// <summary>Records a completed write of the disk probe.</summary>
+    /// <param name="duration">The fdatasync duration, or null to create the empty histogram before the first write.</param>
+    public void RecordFsync(TimeSpan? duration) => Registry.Updates.Post(() => _fsyncs.Record(duration));
+
+    /// <summary>
+    /// Starts exporting a cluster. An existing cluster with the same name is removed immediately, even if it has not been disposed yet,
+    /// because both would use the same series.
+    /// </summary>
+    public void Add(string name, ClusterInstruments cluster)
+    {
+        if (_clusters.Remove(name, out var previous))
+        {
+            previous.Remove();
+        }
+
+        _clusters.Add(name, cluster);
+    }
+
+    public void Remove(string name, ClusterInstruments cluster)
+    {
+        if (_clusters.GetValueOrDefault(name) == cluster)
+        {
+            _clusters.Remove(name);
+            cluster.Remove();
+        }
+    }
+
+    /// <summary>Updates the values that are read at scrape time.</summary>
+    /// <exception cref="InvalidOperationException">
+    /// Some metrics could not be updated. The scrape must fail, because a partial result would look complete.
+    /// </exception>
+    public void Refresh()
+    {
+        _exporter.Update(_state with
+        {
+            ThrottledDuration = PauseDetector.For(_time).Throttling.Sample(),
+            PendingJournalLines = GetPendingJournalLines(),
+            LoadRatio = GetLoadRatio(),
+        });
+        _process.Update(_processState.Refresh());
+        if (GetDiskSnapshot() is { } disk)
+        {
+            _disk.Update(disk);
+        }
+
+        foreach (var cluster in _clusters.Values)
+        {
+            cluster.Refresh();
+        }
+    }
+}

@@ -1,0 +1,282 @@
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Health.Consensus;
+using EtcdProbeExporter.Probing;
+using EtcdProbeExporter.Probing.Optional;
+
+namespace EtcdProbeExporter.Monitoring;
+
+/// <summary>
+/// Connects probing to evaluation for one cluster. The probes (<see cref="ClusterProber"/>) run on their own schedules. Periodically, the
+/// monitor takes a snapshot of their results, evaluates it (<see cref="ClusterEvaluator"/>) and publishes the resulting
+/// <see cref="ClusterState"/>. Scrapes and the status page read that state and never wait for etcd.
+/// </summary>
+/// <remarks>
+/// If an evaluation finds an anomaly, the monitor refreshes the status of all members 250 ms later and evaluates again. It repeats this
+/// after every evaluation until the anomaly is gone.
+/// </remarks>
+internal sealed class ClusterMonitor : IDisposable
+{
+    private const int MaxRechecks = 4;
+
+    /// <summary>
+    /// The number of points in the interval at which evaluations start. Evaluating hundreds of clusters at once would delay all probes, and
+    /// giving each cluster its own time would use more CPU.
+    /// </summary>
+    private const int EvaluationPhaseCount = 40;
+
+    private static readonly TimeSpan RecheckDelay = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan RecheckTimeout = TimeSpan.FromMilliseconds(500);
+
+    private readonly ClusterContext _cluster;
+    private readonly Func<ClusterState, ClusterState> _diagnose;
+    private readonly TimeProvider _time;
+    private readonly EvaluationTiming _timing;
+    private readonly ClusterProber _prober;
+    private readonly ClusterEvaluator _evaluator;
+    private readonly ClusterStateLogger _stateLogger;
+    private readonly StorageSampler _storageSampler;
+    private readonly PeerTrafficSampler _peerSampler;
+    private readonly FsyncSampler _fsyncSampler;
+    private readonly HashProbe _hashProbe;
+    private readonly BackupProbe _backupProbe;
+    private readonly LoopGroup _loops;
+    private readonly MemberDiscovery? _discovery;
+    private readonly PauseGate _pauseGate;
+    private TimeSpan _lastHashCheckAt = TimeSpan.MinValue / 2;
+    private volatile ClusterState _evaluated;
+    private volatile ClusterState? _latest;
+    private volatile bool _isFirstRoundComplete;
+
+    /// <param name="diagnose">
+    /// Called sequentially with each evaluated state. Returns the state with its findings and incident added.
+    /// </param>
+    /// <param name="observers">Receives all probe events.</param>
+    public ClusterMonitor(ClusterContext cluster, Func<ClusterState, ClusterState> diagnose, ProbeObserver? observers = null)
+    {
+        _cluster = cluster;
+        _diagnose = diagnose;
+        _time = cluster.Time;
+        _timing = new EvaluationTiming(cluster.Probe);
+        _pauseGate = new PauseGate(_time);
+        _evaluator = new ClusterEvaluator(_timing.ClaimRetention, _timing.GracePeriod);
+        _stateLogger = new ClusterStateLogger(cluster.Name, cluster.LoggerFactory);
+        _prober = new ClusterProber(cluster, observers + _evaluator.OnProbeEvent);
+        _storageSampler = new StorageSampler(cluster);
+        _peerSampler = new PeerTrafficSampler(cluster);
+        _fsyncSampler = new FsyncSampler(cluster);
+        _hashProbe = new HashProbe(_prober, _time);
+        _backupProbe = new BackupProbe(cluster, FileGlob.Find);
+        _loops = new LoopGroup(_time);
+        _discovery = cluster.Configuration.Discover ? new MemberDiscovery(cluster.Configuration) : null;
+        _evaluated = Evaluate(); // A state must be available before the first probe completes.
+    }
+
+    /// <summary>Runs the probes and evaluations until canceled.</summary>
+    public Task RunAsync(CancellationToken cancellationToken)
+    {
+        var phase = Math.Floor(TickSchedule.ComputePhase($"{_cluster.Name} round") * EvaluationPhaseCount) / EvaluationPhaseCount;
+        _loops.Add(_cluster.CreateErrorBoundary(ExporterComponent.Probe, "probes"), _prober.RunAsync);
+        ProbeScheduler.AddPeriodicTask(_loops, _cluster.CreateErrorBoundary(ExporterComponent.Round, "evaluation"),
+            new(_timing.Interval, phase), RunEvaluationAsync, _time);
+        _loops.Add(_cluster.CreateErrorBoundary(ExporterComponent.Backup, "backup check"), _backupProbe.RunAsync);
+        if (_cluster.Probe.HashCheckInterval is { Ticks: > 0 } hashInterval)
+        {
+            ProbeScheduler.AddPeriodicTask(_loops, _cluster.CreateErrorBoundary(ExporterComponent.Hash, "hash comparison"),
+                new(hashInterval, phase), CompareHashesAsync, _time);
+        }
+
+        return _loops.RunAsync(cancellationToken);
+    }
+
+    /// <summary>
+    /// Runs one probe round and evaluates it, as an alternative to <see cref="RunAsync"/>. An anomaly is rechecked a few times to
+    /// distinguish a stale leader from an election in progress.
+    /// </summary>
+    public async Task<ClusterState> CheckAsync(Action<EndpointAddress> onEndpointCompleted, CancellationToken cancellationToken)
+    {
+        var backupTask = _cluster.CreateErrorBoundary(ExporterComponent.Backup, "backup check")
+            .RunAsync(_backupProbe.CheckAsync, cancellationToken);
+        await EvaluateUntilCompleteAsync(_prober.CheckAsync(onEndpointCompleted, cancellationToken), cancellationToken);
+        var discovered = await DiscoverAsync(Evaluate());
+        await EvaluateUntilCompleteAsync(
+            Task.WhenAll(discovered.Select(endpoint => _prober.CheckEndpointAsync(endpoint, onEndpointCompleted, cancellationToken))),
+            cancellationToken);
+        await backupTask;
+        Evaluate();
+        for (var recheck = 0; recheck < MaxRechecks && _evaluator.NeedsStatusRefresh; recheck++)
+        {
+            await RecheckAsync(cancellationToken);
+        }
+
+        for (var due = GetEndpointsDueForSampling(); due.Count > 0; due = GetEndpointsDueForSampling())
+        {
+            await Task.WhenAll(
+                due.Select(e => CreateSamplingBoundary(e).RunAsync(token => _storageSampler.SampleAsync(e, token), cancellationToken)));
+            if (Evaluate().Probes.Endpoints.Any(e => e.Storage?.NeedsMoreSamples == true))
+            {
+                await Task.Delay(StorageSampler.SecondSampleDelay, _time, cancellationToken);
+            }
+        }
+
+        // The member metrics need a fresh status to confirm.
+        if (_evaluated.Endpoints.Any(e => e is { NeedsStatusRefresh: true, NeedsMetrics: true }))
+        {
+            await RecheckAsync(cancellationToken);
+        }
+
+        return Latest;
+    }
+
+    /// <summary>Compares the data hashes of all members. Call this after a probe round.</summary>
+    /// <returns>The updated state, and the number of members that returned a hash.</returns>
+    public async Task<(ClusterState State, int MemberCount)> CheckHashesAsync(CancellationToken cancellationToken)
+    {
+        var memberCount = await CompareHashesAsync(cancellationToken);
+        Evaluate();
+        return (Latest, memberCount);
+    }
+
+    /// <summary>
+    /// Evaluates repeatedly while the probes run. A hang is detected only after a timeout, but locating it requires the members' raft
+    /// indexes from before then.
+    /// </summary>
+    private async Task EvaluateUntilCompleteAsync(Task probing, CancellationToken cancellationToken)
+    {
+        while (await Task.WhenAny(probing, Task.Delay(RecheckDelay, _time, cancellationToken)) != probing)
+        {
+            Evaluate();
+        }
+
+        await probing;
+    }
+
+    /// <summary>
+    /// Whether every operation has completed its first tick, successfully or not. It stays true if a member is discovered later.
+    /// </summary>
+    public bool IsFirstRoundComplete => _isFirstRoundComplete;
+
+    /// <summary>The latest cluster state. Throws if the latest evaluation failed, so that callers never get a stale state.</summary>
+    public ClusterState Latest =>
+        _latest ?? throw new InvalidOperationException($"the latest evaluation of cluster {_cluster.Name} failed");
+
+    public void Dispose() => _prober.Dispose();
+
+    /// <summary>Runs one scheduled evaluation and starts any follow-up requests that it needs. Calls must not overlap.</summary>
+    internal async Task RunEvaluationAsync(CancellationToken cancellationToken)
+    {
+        if (_pauseGate.ShouldSkipEvaluation())
+        {
+            return;
+        }
+
+        var state = Evaluate();
+        var due = GetEndpointsDueForSampling();
+        foreach (var endpoint in due)
+        {
+            _loops.AddOnce(CreateSamplingBoundary(endpoint), token => _storageSampler.SampleAsync(endpoint, token));
+        }
+
+        if (_peerSampler.GetDueMember(state) is { } peerSource)
+        {
+            _loops.AddOnce(
+                _cluster.CreateErrorBoundary(ExporterComponent.Witness, "peer traffic sampling"),
+                token => _peerSampler.SampleAsync(peerSource, token));
+        }
+
+        if (_fsyncSampler.GetDueMembers(_latest ?? state) is { } voters)
+        {
+            _loops.AddOnce(_cluster.CreateErrorBoundary(ExporterComponent.Witness, "WAL fsync sampling"), token =>
+                _fsyncSampler.SampleAsync(voters, token));
+        }
+
+        if ((state.HashComparison?.AllMatch == false || state.Endpoints.Any(e => e.NeedsHashes))
+            && _time.Now() - _lastHashCheckAt >= HashProbe.RecheckInterval)
+        {
+            _lastHashCheckAt = _time.Now();
+            _loops.AddOnce(
+                _cluster.CreateErrorBoundary(ExporterComponent.Hash, "hash comparison"),
+                token => _hashProbe.RefreshAsync(state.View.MinRevision, token));
+        }
+
+        await _cluster.CreateErrorBoundary(ExporterComponent.Discovery, "discovery").RunAsync(_ => DiscoverAsync(state), cancellationToken);
+        if (_evaluator.NeedsStatusRefresh || due.Count > 0) // The member metrics should have arrived by the time of the recheck.
+        {
+            await RecheckAsync(cancellationToken);
+        }
+    }
+
+    private async Task RecheckAsync(CancellationToken cancellationToken)
+    {
+        await Task.Delay(RecheckDelay, _time, cancellationToken);
+        await _prober.RefreshStatusAsync(RecheckTimeout, cancellationToken);
+        if (!_pauseGate.ShouldSkipEvaluation())
+        {
+            Evaluate();
+        }
+    }
+
+    private IReadOnlyList<EndpointSnapshot> GetEndpointsDueForSampling() =>
+        _storageSampler.GetDueEndpoints(
+            [.. _evaluated.Endpoints.Where(e => e.NeedsMetrics || e.Traits.NeedsMetrics).Select(e => e.Probes)]);
+
+    private ErrorBoundary CreateSamplingBoundary(EndpointSnapshot endpoint) =>
+        _cluster.CreateErrorBoundary(ExporterComponent.Witness, $"member metrics fetch, endpoint {endpoint.Address.Label}");
+
+    private ClusterState Evaluate()
+    {
+        var state = _evaluator.Evaluate(_storageSampler.AttachSamples(_prober.GetSnapshot()), _time.Now()) with
+        {
+            MembersOverDiscoveryLimit = _discovery?.SkippedCount ?? 0,
+            CredentialErrors = _cluster.Credentials.Errors,
+            ThrottledRatio = PauseDetector.For(_time).Throttling.GetThrottledFraction(),
+            Backups = _backupProbe.States,
+            HashComparison = _hashProbe.Latest,
+            PeerTraffic = _peerSampler.Latest,
+            HealthyFsyncs = _fsyncSampler.Latest,
+        };
+        _stateLogger.Write(state);
+        ClusterState? diagnosed = null;
+
+        // An exception fails only this evaluation. The next one may succeed.
+        _cluster.CreateErrorBoundary(ExporterComponent.History, "history update").Run(() => diagnosed = _diagnose(state));
+        (_evaluated, _latest) = (state, diagnosed);
+        _isFirstRoundComplete |= state.Probes.IsFirstRoundComplete;
+        return state;
+    }
+
+    /// <summary>Applies membership changes to the set of probed endpoints. Returns the endpoints that were added.</summary>
+    private async Task<IReadOnlyList<EndpointAddress>> DiscoverAsync(ClusterState state)
+    {
+        if (_discovery?.Update(state.View, state.Probes.Endpoints) is not { } changes)
+        {
+            return [];
+        }
+
+        _stateLogger.Write(changes);
+        foreach (var address in changes.Removed)
+        {
+            await _prober.RemoveAsync(address);
+        }
+
+        foreach (var address in changes.Added)
+        {
+            _prober.AddDiscovered(address);
+        }
+
+        return changes.Added;
+    }
+
+    private async Task<int> CompareHashesAsync(CancellationToken cancellationToken)
+    {
+        var (found, memberCount) = await _hashProbe.CompareAsync(() => _evaluated.View.MinRevision, cancellationToken);
+        if (found is { } violation)
+        {
+            _evaluator.ReportViolation(violation);
+        }
+
+        return memberCount;
+    }
+}

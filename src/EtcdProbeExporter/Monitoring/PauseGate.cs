@@ -1,0 +1,25 @@
+using EtcdProbeExporter.Common;
+
+namespace EtcdProbeExporter.Monitoring;
+
+/// <summary>
+/// Skips one evaluation after an exporter pause, so that the probes can replace their stale results first. It never skips two in a row,
+/// because a continuously throttled exporter would then never evaluate. This class is not thread-safe.
+/// </summary>
+internal sealed class PauseGate(TimeProvider time)
+{
+    private readonly PauseDetector _pauses = PauseDetector.For(time);
+    private TimeSpan _lastCheckAt = time.Now();
+    private bool _skippedLast;
+
+    /// <summary>
+    /// Returns whether to skip this evaluation because the process was paused since the previous call. Call it once before each evaluation.
+    /// </summary>
+    public bool ShouldSkipEvaluation()
+    {
+        var now = time.Now();
+        _skippedLast = !_skippedLast && _pauses.GetPausedDuration(_lastCheckAt, now) > TimeSpan.Zero;
+        _lastCheckAt = now;
+        return _skippedLast;
+    }
+}

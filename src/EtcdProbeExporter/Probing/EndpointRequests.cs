@@ -1,0 +1,120 @@
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Probing.Optional;
+
+namespace EtcdProbeExporter.Probing;
+
+/// <summary>
+/// Sends the probe requests for one endpoint and records what the responses reveal about the server. The caller supplies the connection, so
+/// the same requests serve scheduled probes, warm-up and connection validation.
+/// </summary>
+internal sealed class EndpointRequests
+{
+    private readonly ProbeConfiguration _options;
+    private readonly MemberTracker _member;
+    private readonly MemberListProbe _memberList;
+    private readonly UnsupportedOperations _unsupported;
+    private readonly TimeProvider _time;
+    private readonly KeyProbe _keyProbe;
+    private readonly GuardedPut _put;
+
+    public EndpointRequests(ClusterContext cluster, MemberTracker member, MemberListProbe memberList, UnsupportedOperations unsupported)
+    {
+        (_options, _time, _member, _memberList, _unsupported) = (cluster.Probe, cluster.Time, member, memberList, unsupported);
+        _keyProbe = new KeyProbe(cluster, cluster.Keys.ForEndpoint(member.Endpoint));
+        _put = new GuardedPut(cluster, _keyProbe, member.Endpoint);
+        Lease = new LeaseProbe(_put, _options, _time);
+    }
+
+    public LeaseProbe Lease { get; }
+
+    /// <summary>
+    /// Whether an unscheduled put is allowed. These puts occur at startup and on each new connection. The quota guard applies to them as to
+    /// any other put, and all of them are skipped during an alarm.
+    /// </summary>
+    private bool CanPut => _options.Write != WriteMode.None && WriteGuard.GetSkipReason(_member.Sample?.Status, tick: 1) is null;
+
+    /// <summary>Returns the operations that determine an endpoint's health under this configuration.</summary>
+    public static IReadOnlyList<ProbeOperation> GetHealthOperations(ProbeConfiguration options) => options.Write == WriteMode.None
+        ? [ProbeOperation.Get, ProbeOperation.GetLocal, ProbeOperation.Status]
+        : [ProbeOperation.Put, ProbeOperation.Get, ProbeOperation.GetLocal, ProbeOperation.Status];
+
+    /// <summary>Sends the request for one operation.</summary>
+    /// <param name="isValidation">
+    /// True if the connection is not in use yet. Failures on it are not attributed to the member, because authenticating a new connection
+    /// can require a quorum while the existing connection does not.
+    /// </param>
+    public Task<ProbeResult> SendAsync(
+        ProbeOperation operation, EtcdClient client, CancellationToken cancellationToken, bool isValidation = false) =>
+        SendAndRecordAsync(operation, client, () => operation switch
+        {
+            ProbeOperation.Put => _put.PutAsync(client, cancellationToken),
+            ProbeOperation.Get => _keyProbe.GetLinearizableAsync(client, cancellationToken),
+            ProbeOperation.GetLocal => _keyProbe.GetLocalAsync(client, cancellationToken),
+            ProbeOperation.Lease => Lease.KeepAliveAsync(client, cancellationToken),
+            _ => GetStatusAsync(client, isValidation, cancellationToken),
+        });
+
+    /// <summary>Runs a call and records what its result reveals about the server's kind and its support for the operation.</summary>
+    public async Task<ProbeResult> SendAndRecordAsync(ProbeOperation operation, EtcdClient client, Func<Task<ProbeResult>> call)
+    {
+        var connectionsBefore = client.ConnectionCount;
+        var result = await call();
+        _member.KindDetector.RecordResponse(client, connectionsBefore, result.Response);
+        result = _unsupported.RecordResult(operation, result);
+        return _member.KindDetector.Kind.RepresentsMember() ? result : result.WithoutEvidence();
+    }
+
+    /// <summary>
+    /// Sends every request except the put, plus a MemberList request. They run concurrently, so that a hung member costs only one timeout.
+    /// </summary>
+    public async Task<IReadOnlyList<ProbeResult>> SendReadsAsync(
+        EtcdClient client, CancellationToken cancellationToken, bool isValidation = false)
+    {
+        var memberListTask = _memberList.PollAsync(client, _options.Timeout, cancellationToken, isValidation);
+        var results = await Task.WhenAll(
+            GetHealthOperations(_options).Where(o => o != ProbeOperation.Put)
+                .Select(o => SendAsync(o, client, cancellationToken, isValidation)));
+        await memberListTask;
+        foreach (var response in results.Select(r => r.Response).OfType<ResponseMetadata>())
+        {
+            _member.RecordIds(response.ClusterId, response.MemberId);
+        }
+
+        return results;
+    }
+
+    /// <summary>
+    /// Validates a new connection with one probe round that is not counted in the metrics. The put is sent only after a read has succeeded,
+    /// which identifies the server.
+    /// </summary>
+    /// <returns>
+    /// The reason that the connection is unusable, or null if it is usable. See <see cref="ProbeResult.GetValidationError"/>.
+    /// </returns>
+    public async Task<string?> ValidateConnectionAsync(EtcdClient client, CancellationToken cancellationToken)
+    {
+        var results = await SendReadsAsync(client, cancellationToken, isValidation: true);
+        return ProbeResult.GetValidationError(
+            !CanPut || !results.Any(r => r.Succeeded)
+                ? results
+                : [.. results, await SendAsync(ProbeOperation.Put, client, cancellationToken, isValidation: true)]);
+    }
+
+    /// <summary>Sends one put that is not counted in the metrics. Returns null if writes are disabled or currently skipped.</summary>
+    public async Task<ProbeResult?> SendWarmUpPutAsync(EtcdClient client, CancellationToken cancellationToken) =>
+        CanPut ? await SendAsync(ProbeOperation.Put, client, cancellationToken) : null;
+
+    private async Task<ProbeResult> GetStatusAsync(EtcdClient client, bool isValidation, CancellationToken cancellationToken)
+    {
+        var sentAt = _time.Now();
+        var response = await client.StatusAsync(_options.Timeout, cancellationToken);
+        var status = response.IsOk ? MemberStatus.From(response.Message) : null;
+        if (status is not null || !isValidation)
+        {
+            _member.RecordStatus(status is null ? null : new StatusSample(_member.Endpoint, status, sentAt, _time.Now()));
+        }
+
+        return ProbeResult.From(response, r => r.Header);
+    }
+}

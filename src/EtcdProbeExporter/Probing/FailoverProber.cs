@@ -1,0 +1,221 @@
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Common.Logging;
+using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Etcd;
+
+namespace EtcdProbeExporter.Probing;
+
+/// <summary>
+/// The cluster probe. It measures the cluster as a client with failover would see it. Each tick starts with a different healthy endpoint
+/// and moves on to the next if that endpoint fails or is slow to respond. The probe fails only if no endpoint succeeds within the timeout.
+/// </summary>
+/// <remarks>
+/// The reported latency is that of the successful request. Time spent waiting for other endpoints is reported by their own probes. Requests
+/// share each <see cref="EndpointProber"/>'s connection: HTTP/2 keeps the streams independent, and a second connection per endpoint would
+/// double the memory that a large fleet needs.
+/// </remarks>
+internal sealed partial class FailoverProber
+{
+    /// <summary>The lower bound of the hedge delay. A shorter delay can be a slow disk write rather than a hang.</summary>
+    private static readonly TimeSpan MinHedgeDelay = TimeSpan.FromMilliseconds(100);
+
+    private static readonly TimeSpan MaxHedgeDelay = TimeSpan.FromMilliseconds(500);
+
+    private readonly ILogger _logger;
+    private readonly ClusterContext _cluster;
+    private readonly ProbeObserver _observer;
+    private readonly KeyProbe _keyProbe;
+    private readonly TimeProvider _time;
+    private volatile LoopGroup? _loops; // Null during a one-off check, which does not wait for watch events.
+    private readonly Func<List<EndpointProber>> _getEndpoints;
+    private readonly IReadOnlyList<ScheduledProbe> _probes;
+
+    /// <param name="getEndpoints">
+    /// Returns the current endpoint probers, which provide each endpoint's latest results and its connection.
+    /// </param>
+    public FailoverProber(ClusterContext cluster, ProbeTimetable timetable, ProbeObserver observer, Func<List<EndpointProber>> getEndpoints)
+    {
+        (_cluster, _observer, _getEndpoints, _time) = (cluster, observer, getEndpoints, cluster.Time);
+        _logger = cluster.LoggerFactory.CreateLogger(LogCategories.Probing);
+        _keyProbe = new KeyProbe(cluster, cluster.Keys.Cluster);
+        _probes = [.. GetOperations(cluster.Probe).Select(operation => CreateProbe(operation, timetable))];
+    }
+
+    /// <summary>Returns the operations of the cluster probe under this configuration.</summary>
+    public static IReadOnlyList<ProbeOperation> GetOperations(ProbeConfiguration options) =>
+        options.Write == WriteMode.None ? [ProbeOperation.Get] : [ProbeOperation.Put, ProbeOperation.Get];
+
+    public IReadOnlyList<OperationSnapshot> GetSnapshots() =>
+        [.. _probes.Select(o => o.State).Where(o => ShouldProbe(o.Operation)).Select(o => o.GetSnapshot())];
+
+    /// <summary>Runs the cluster probe until canceled.</summary>
+    public async Task RunAsync(StartBarrier startBarrier, CancellationToken cancellationToken)
+    {
+        await startBarrier.WaitAsync(cancellationToken);
+        var loops = new LoopGroup(_time);
+        foreach (var probe in _probes)
+        {
+            loops.Add(CreateBoundary(ExporterComponent.Probe, "scheduler"), probe.RunAsync);
+        }
+
+        _loops = loops;
+        await loops.RunAsync(cancellationToken);
+    }
+
+    /// <summary>
+    /// Runs one probe round. Operations that succeed are repeated, starting with the next endpoint, so that the reported latency excludes
+    /// the exporter's startup cost.
+    /// </summary>
+    public async Task CheckAsync(CancellationToken cancellationToken)
+    {
+        await Task.WhenAll(_probes.Select(o => o.ProbeNowAsync(0, cancellationToken)));
+        foreach (var probe in _probes.Where(o => o.State.Last is { Succeeded: true }))
+        {
+            await probe.ProbeNowAsync(1, cancellationToken);
+        }
+    }
+
+    /// <summary>
+    /// Returns the order in which endpoints are tried. The starting endpoint rotates with each tick, and endpoints whose own probe failed
+    /// come last. Learners reject linearizable requests, so they are used only if there are no other endpoints.
+    /// </summary>
+    internal static IEnumerable<T> OrderEndpoints<T>(
+        IReadOnlyList<T> endpoints, long tick, Func<T, bool> hasFailed, Func<T, bool> isLearner)
+    {
+        var rotated = endpoints.Select((_, i) => endpoints[(int)((tick + i) % endpoints.Count)]).ToList();
+        var voters = rotated.FindAll(e => !isLearner(e));
+        return voters.Count > 0 ? voters.OrderBy(hasFailed) : rotated;
+    }
+
+    /// <summary>
+    /// Returns how long to wait for an endpoint before also trying the next one. The delay is short enough to try several endpoints within
+    /// the timeout, and long enough that a uniformly slow cluster does not receive every request twice.
+    /// </summary>
+    internal static TimeSpan GetHedgeDelay(TimeSpan timeout) => (timeout / 4).AtLeast(MinHedgeDelay).AtMost(MaxHedgeDelay);
+
+    /// <summary>Returns the most informative failure: an error from etcd, then a timeout, then a connection failure.</summary>
+    internal static ProbeResult SelectMostInformativeFailure(IReadOnlyList<ProbeResult> failures) => failures.MinBy(f => f.Failure switch
+    {
+        _ when f.IsUnsupported => 3,
+        FailureReason.Timeout => 1,
+        FailureReason.Dns or FailureReason.Connect or FailureReason.Tls or FailureReason.Unavailable => 2,
+        _ => 0,
+    });
+
+    /// <summary>
+    /// Returns, for each endpoint, the reason to skip the put on this tick, or null if there is none. Alarms and the quota apply to the
+    /// whole cluster, regardless of which member reports them. Endpoints that belong to another cluster are ignored.
+    /// </summary>
+    public IEnumerable<SkipReason?> GetWriteSkipReasons(long tick) =>
+        _getEndpoints().Select(e => e.Status).Where(s => _cluster.Identity.Matches(s?.ClusterId))
+            .Select(s => WriteGuard.GetSkipReason(s, tick));
+
+    /// <summary>
+    /// Expects a watch event on every endpoint for an acknowledged cluster put. Events that do not arrive within the timeout fail.
+    /// </summary>
+    private async Task ExpectWatchEventsAsync(long revision, TimeSpan sentAt, CancellationToken cancellationToken)
+    {
+        _getEndpoints().ForEach(e => e.ExpectEvent(revision, sentAt));
+
+        // Round up, because timers truncate to whole milliseconds and would otherwise fire early.
+        var remainingMs = Math.Ceiling((sentAt + _cluster.Probe.Timeout - _time.Now()).TotalMilliseconds);
+        await Task.Delay(TimeSpan.FromMilliseconds(Math.Max(0, remainingMs)), _time, cancellationToken);
+        _getEndpoints().ForEach(e => e.ExpireEvent(revision));
+    }
+
+    private void Publish(ProbeEvent probeEvent)
+    {
+        _observer(null, probeEvent);
+        if (probeEvent is not ProbeEvent.Finished { Result: var result } finished)
+        {
+            return;
+        }
+
+        if (result is { Operation: ProbeOperation.Put, Response: { } response } && _cluster.Probe.Write == WriteMode.Put)
+        {
+            _loops?.AddOnce(
+                _cluster.CreateErrorBoundary(ExporterComponent.Watch, "watch event delivery"),
+                token => ExpectWatchEventsAsync(response.Revision, result.SentAt, token));
+        }
+
+        if (!finished.HasOutcomeChanged)
+        {
+            return;
+        }
+
+        if (result.Failure is { } reason)
+        {
+            Log.ProbeFailed(_logger, result.Operation.Label(), _cluster.Name, reason.Label(), result.Detail);
+        }
+        else
+        {
+            Log.ProbeRecovered(_logger, result.Operation.Label(), _cluster.Name);
+        }
+    }
+
+    /// <summary>Returns whether at least one endpoint supports the operation.</summary>
+    private bool ShouldProbe(ProbeOperation operation) => _getEndpoints().Count == 0 || GetSupportingEndpoints(operation).Count > 0;
+
+    private List<EndpointProber> GetSupportingEndpoints(ProbeOperation operation) =>
+        _getEndpoints().FindAll(e => e.Unsupported.IsSupported(operation));
+
+    private ScheduledProbe CreateProbe(ProbeOperation operation, ProbeTimetable timetable) => new(
+        new OperationState(operation, Publish, _time),
+        timetable.GetPace(ProbeTimetable.ClusterPosition, operation),
+        CreateBoundary(ExporterComponent.Probe, operation.Label()),
+        _time)
+    {
+        ShouldRun = () => ShouldProbe(operation),
+        GetSkipReason = tick => operation == ProbeOperation.Put
+            ? GetWriteSkipReasons(tick.Number).FirstOrDefault(r => r is not null) : null,
+        Execute = (tick, cancellationToken) => ProbeAsync(operation, tick, cancellationToken),
+    };
+
+    private ErrorBoundary CreateBoundary(ExporterComponent component, string description) =>
+        _cluster.CreateErrorBoundary(component, $"cluster probe {description}");
+
+    private async Task<ProbeResult> ProbeAsync(ProbeOperation operation, Tick tick, CancellationToken cancellationToken)
+    {
+        // The last supporting endpoint may have reported the operation as unsupported since this tick began.
+        var endpoints = GetSupportingEndpoints(operation) is { Count: > 0 } supporting ? supporting : _getEndpoints();
+        var startedAt = _time.Now();
+        using var deadline = new CancellationTokenSource(_cluster.Probe.Timeout, _time);
+        using var linked = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
+        var call = new HedgedCall<EndpointProber, ProbeResult>(
+            (endpoint, token) => SendAsync(operation, endpoint, token), r => r.Succeeded, _time);
+        try
+        {
+            var order = OrderEndpoints(endpoints, tick.Number, e => HasFailed(e, operation), e => e.IsLearner);
+            if (await call.RunAsync(order, GetHedgeDelay(_cluster.Probe.Timeout), linked.Token) is not ({ } winner, { } success))
+            {
+                return SelectMostInformativeFailure(call.Failures) with { SentAt = startedAt, Duration = _time.Now() - startedAt };
+            }
+
+            return operation == ProbeOperation.Put ? success with { BaselineLatency = winner.MinGetLatency } : success;
+        }
+        catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
+        {
+            return ProbeResult.Failed(FailureReason.Timeout, "no endpoint completed the request within the timeout");
+        }
+    }
+
+    private static bool HasFailed(EndpointProber endpoint, ProbeOperation operation) =>
+        (operation == ProbeOperation.Put ? endpoint.LastPut : endpoint.LastGet) is { Succeeded: false };
+
+    private async Task<ProbeResult> SendAsync(ProbeOperation operation, EndpointProber endpoint, CancellationToken cancellationToken)
+    {
+        var result = await endpoint.SendAsync(operation, client => operation == ProbeOperation.Put
+            ? new GuardedPut(_cluster, _keyProbe, endpoint.Address.Label).PutAsync(client, cancellationToken)
+            : _keyProbe.GetLinearizableAsync(client, cancellationToken));
+        return result.Succeeded ? result : result with { Detail = $"{endpoint.Address.Label}: {result.Detail}" };
+    }
+
+    private static partial class Log
+    {
+        [LoggerMessage(104, LogLevel.Error, "cluster probe failed")]
+        public static partial void ProbeFailed(ILogger logger, string operation, string cluster, string reason, string detail);
+
+        [LoggerMessage(105, LogLevel.Information, "cluster probe recovered")]
+        public static partial void ProbeRecovered(ILogger logger, string operation, string cluster);
+    }
+}

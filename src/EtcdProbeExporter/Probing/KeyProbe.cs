@@ -1,0 +1,102 @@
+using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Etcd;
+using Etcdserverpb;
+using Google.Protobuf;
+
+namespace EtcdProbeExporter.Probing;
+
+/// <summary>Sends the put and get requests for one probe key. Endpoint probes and the cluster probe each have their own key.</summary>
+internal sealed class KeyProbe(ClusterContext cluster, ByteString key)
+{
+    /// <summary>
+    /// The maximum number of attempts for a conditional put. When several exporters write the same key concurrently, one of them wins each
+    /// attempt.
+    /// </summary>
+    private const int MaxConflictAttempts = 10;
+
+    private readonly string _keyName = key.ToStringUtf8();
+    private readonly ProbeConfiguration _options = cluster.Probe;
+
+    /// <summary>The size of the written value, in bytes.</summary>
+    public int ValueSize { get; init; } = cluster.Probe.ValueSize;
+
+    private long _sequence;
+    private long _modRevision; // The key's last known mod revision, used by conditional puts.
+
+    /// <summary>Writes the key. Must not be called in write mode <see cref="WriteMode.None"/>.</summary>
+    /// <param name="requiredConnection">The number of the connection that the request must use. See <see cref="GuardedPut"/>.</param>
+    public async Task<ProbeResult> PutAsync(EtcdClient client, int requiredConnection, CancellationToken cancellationToken)
+    {
+        var target = cluster.Keys.EnsureUnderPrefix(key);
+        var value = CreateNextValue();
+        return _options.Write switch
+        {
+            WriteMode.Put => ProbeResult.From(
+                await client.PutAsync(target, value, requiredConnection, _options.Timeout, cancellationToken),
+                r => r.Header,
+                new KeyEvidence(_keyName, null)),
+            WriteMode.Commit => ProbeResult.From(
+                await client.CommitNoOpAsync(target, value, requiredConnection, _options.Timeout, cancellationToken),
+                r => r.Header,
+                new KeyEvidence(null, null)),
+            _ => throw new InvalidOperationException("write probes are disabled"),
+        };
+    }
+
+    /// <summary>
+    /// Writes the key with the conditional transaction that Kubernetes uses, which is the write that kine supports. kine 0.14.3 and earlier
+    /// reject a plain put. kine 0.16.4 acknowledges one but keeps the old value if any other key was written in the meantime.
+    /// </summary>
+    public async Task<ProbeResult> ConditionalPutAsync(EtcdClient client, int requiredConnection, CancellationToken cancellationToken)
+    {
+        if (_options.Write != WriteMode.Put)
+        {
+            return await PutAsync(client, requiredConnection, cancellationToken);
+        }
+
+        var target = cluster.Keys.EnsureUnderPrefix(key);
+        var startedAt = cluster.Time.GetTimestamp();
+        for (var attempts = 1; ; attempts++)
+        {
+            var value = CreateNextValue();
+            var remaining = _options.Timeout - cluster.Time.GetElapsedTime(startedAt);
+            var response = await client.PutIfUnchangedAsync(
+                target, value, Interlocked.Read(ref _modRevision), requiredConnection, remaining, cancellationToken);
+            var isWritten = response.IsOk && response.Message.Succeeded;
+            if (response.IsOk)
+            {
+                Interlocked.Exchange(ref _modRevision, isWritten
+                    ? response.Message.Header?.Revision ?? 0 : GetModRevision(response.Message));
+            }
+
+            // If the comparison failed, another exporter wrote first. Nothing was written, so the loop retries with the revision from the
+            // response.
+            if (!response.IsOk || isWritten)
+            {
+                return ProbeResult.From(response, r => r.Header);
+            }
+
+            if (attempts == MaxConflictAttempts)
+            {
+                return ProbeResult.Failed(FailureReason.Other, $"all {attempts} write attempts conflicted with another writer");
+            }
+        }
+    }
+
+    /// <summary>Sends a linearizable read, which the member serves after a quorum confirms that its data is current.</summary>
+    public async Task<ProbeResult> GetLinearizableAsync(EtcdClient client, CancellationToken cancellationToken)
+    {
+        var response = await client.GetAsync(key, serializable: false, _options.Timeout, cancellationToken);
+        return ProbeResult.From(response, r => r.Header, new KeyEvidence(_keyName, response.Message?.Kvs.FirstOrDefault()?.ModRevision));
+    }
+
+    /// <summary>Sends a serializable read, which the member serves from its local data, even if that data is stale.</summary>
+    public async Task<ProbeResult> GetLocalAsync(EtcdClient client, CancellationToken cancellationToken) =>
+        ProbeResult.From(await client.GetAsync(key, serializable: true, _options.Timeout, cancellationToken), r => r.Header);
+
+    private ByteString CreateNextValue() =>
+        ProbeKeys.CreateValue(cluster.ExporterId, Interlocked.Increment(ref _sequence), cluster.Time.GetUtcNow(), ValueSize);
+
+    private static long GetModRevision(TxnResponse failedTxn) =>
+        failedTxn.Responses.SelectMany(r => r.ResponseRange?.Kvs ?? []).FirstOrDefault()?.ModRevision ?? 0;
+}

@@ -1,0 +1,71 @@
+using EtcdProbeExporter.Etcd;
+
+namespace EtcdProbeExporter.Probing;
+
+/// <summary>
+/// Tracks the latest status, ID and member list reported by the server behind one endpoint. Probes write the state, and evaluations read it
+/// on other threads.
+/// </summary>
+internal sealed class MemberTracker(string endpoint, ClusterIdentity identity, EndpointKindDetector kindDetector)
+{
+    private volatile StatusSample? _sample;
+    private volatile MemberListResult _memberList = MemberListResult.None;
+    private ulong _lastId; // 0 means no member (raft's None).
+
+    /// <summary>The endpoint's label.</summary>
+    public string Endpoint => endpoint;
+
+    public EndpointKindDetector KindDetector => kindDetector;
+
+    /// <summary>
+    /// The latest status with its timestamps, or null if the latest Status request failed or the member has since become unresponsive.
+    /// </summary>
+    public StatusSample? Sample => _sample;
+
+    /// <summary>The ID of the member that last responded, even if it is now unresponsive. Null if no member has ever responded.</summary>
+    public ulong? LastId => Volatile.Read(ref _lastId) is not 0 and var id ? id : null;
+
+    public MemberListResult MemberList => _memberList;
+
+    public void RecordStatus(StatusSample? sample)
+    {
+        _sample = sample;
+        RecordIds(sample?.Status.ClusterId, sample?.Status.MemberId);
+    }
+
+    public void RecordIds(ulong? clusterId, ulong? memberId)
+    {
+        if (clusterId is { } cluster)
+        {
+            identity.Record(endpoint, cluster);
+        }
+
+        if (memberId is { } id)
+        {
+            Volatile.Write(ref _lastId, id);
+        }
+    }
+
+    /// <summary>Records the result of a MemberList request.</summary>
+    /// <param name="members">The member list, or null if the request failed.</param>
+    /// <param name="isUnresponsive">True if there was no response at all, not even an error.</param>
+    /// <param name="sentAt">When the request was sent, on the monotonic clock.</param>
+    /// <param name="now">When the request completed or failed.</param>
+    public void RecordMemberList(IReadOnlyList<ClusterMember>? members, bool isUnresponsive, TimeSpan sentAt, TimeSpan now)
+    {
+        _memberList = _memberList.Update(members, isUnresponsive, sentAt, now);
+        kindDetector.RecordMemberList(members);
+    }
+
+    /// <summary>
+    /// Discards the status if a later MemberList request got no response. MemberList is served from memory, so the status of a member that
+    /// does not respond to it can no longer be trusted.
+    /// </summary>
+    public void ClearStatusIfUnresponsive()
+    {
+        if (_sample is { } sample && _memberList.UnresponsiveSince > sample.ReceivedAt)
+        {
+            Interlocked.CompareExchange(ref _sample, null, sample);
+        }
+    }
+}

@@ -1,0 +1,225 @@
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Etcd;
+
+namespace EtcdProbeExporter.Probing;
+
+/// <summary>
+/// Records the results of one operation, for one endpoint or for the cluster probe. Every attempt begins and ends here, whether a tick or a
+/// watch event triggered it, and is published as a <see cref="ProbeEvent"/>. Probes write the state, and evaluations and scrapes read it on
+/// other threads.
+/// </summary>
+/// <param name="publish">Receives each event as it occurs.</param>
+internal sealed class OperationState(ProbeOperation operation, Action<ProbeEvent> publish, TimeProvider time)
+{
+    /// <summary>The number of recent results that are kept for display and for the baseline latency.</summary>
+    public const int MaxRecentResults = 60;
+
+    /// <summary>The number of recent ticks that are kept for health evaluation.</summary>
+    public const int MaxRecentTicks = 10;
+
+    private readonly Lock _lock = new();
+    private readonly PauseDetector _pauses = PauseDetector.For(time);
+    private readonly Queue<ProbeResult> _recent = new(MaxRecentResults);
+    private TickRecord[] _recentTicks = []; // Copy-on-write, because snapshots share the array.
+    private TimeSpan? _inFlightSince;
+    private ProbeResult? _last;
+    private bool _isExempt;
+    private DateTimeOffset? _lastSuccessAtUtc;
+    private TimeSpan? _lastSuccessAt;
+
+    public ProbeOperation Operation => operation;
+
+    /// <summary>The latest result, or null if no attempt has completed.</summary>
+    public ProbeResult? Last
+    {
+        get
+        {
+            lock (_lock)
+            {
+                return _last;
+            }
+        }
+    }
+
+    /// <summary>The lowest latency among the recent successful attempts, or zero if there are none.</summary>
+    public TimeSpan MinLatency
+    {
+        get
+        {
+            lock (_lock)
+            {
+                TimeSpan? min = null;
+                foreach (var result in _recent)
+                {
+                    min = result.Succeeded && !(result.Duration >= min) ? result.Duration : min;
+                }
+
+                return min ?? TimeSpan.Zero;
+            }
+        }
+    }
+
+    /// <summary>Records the start of an attempt.</summary>
+    /// <param name="startedAt">When the attempt started. Its in-flight age is measured from this time.</param>
+    /// <param name="lag">How long after its tick the attempt started, or null if it was not triggered by a tick.</param>
+    public void Begin(TimeSpan startedAt, TimeSpan? lag = null)
+    {
+        _pauses.Throttling.Sample();
+        lock (_lock)
+        {
+            _inFlightSince = startedAt;
+        }
+
+        if (lag is { } value)
+        {
+            publish(new ProbeEvent.Started(operation, value));
+        }
+    }
+
+    /// <summary>Ends the in-flight attempt without recording a result.</summary>
+    public void Abandon()
+    {
+        lock (_lock)
+        {
+            _inFlightSince = null;
+        }
+    }
+
+    /// <summary>
+    /// Records the result of an attempt. <paramref name="startedAt"/> and <paramref name="endedAt"/> are on the monotonic clock. If an
+    /// exporter pause makes the result unreliable, the attempt is counted as skipped instead.
+    /// </summary>
+    public void End(ProbeResult result, TimeSpan startedAt, TimeSpan endedAt)
+    {
+        if (_pauses.InvalidatesCall(startedAt, endedAt, result.Failure == FailureReason.Timeout))
+        {
+            Abandon();
+            Skip(SkipReason.Paused);
+            return;
+        }
+
+        result = result.SentAt > TimeSpan.Zero ? result : result with { SentAt = startedAt, Duration = endedAt - startedAt };
+        result = result with
+        {
+            Operation = operation,
+            EndedAtUtc = time.GetUtcNow(),
+            IsThrottled = _pauses.Throttling.WasThrottledDuring(result.SentAt, result.EndedAt),
+        };
+        publish(new ProbeEvent.Finished(result) { HasOutcomeChanged = Record(result) });
+    }
+
+    /// <summary>
+    /// Records that the operation does not currently apply, such as a put on a learner, so that readiness does not wait for it.
+    /// </summary>
+    public void MarkNotApplicable()
+    {
+        lock (_lock)
+        {
+            _isExempt = true;
+        }
+    }
+
+    /// <summary>Records a tick that was due but was not run, or whose result was discarded.</summary>
+    public void Skip(SkipReason reason)
+    {
+        lock (_lock)
+        {
+            if (reason == SkipReason.InFlight)
+            {
+                AddTick(new TickRecord(TickOutcome.Skipped, time.Now()));
+            }
+
+            _isExempt |= reason is SkipReason.Alarm or SkipReason.QuotaGuard;
+        }
+
+        publish(new ProbeEvent.Skipped(operation, reason));
+    }
+
+    /// <summary>Returns the age of the in-flight attempt, or zero if there is none.</summary>
+    public TimeSpan GetInFlightDuration()
+    {
+        lock (_lock)
+        {
+            return time.Now() - _inFlightSince is { Ticks: > 0 } age ? age : TimeSpan.Zero;
+        }
+    }
+
+    /// <summary>Returns a copy of the recent results, oldest first.</summary>
+    public ProbeResult[] GetRecentResults()
+    {
+        lock (_lock)
+        {
+            return _recent.ToArray();
+        }
+    }
+
+    public OperationSnapshot GetSnapshot()
+    {
+        lock (_lock)
+        {
+            return new OperationSnapshot(operation, _last, _lastSuccessAtUtc, GetInFlightDuration())
+            {
+                LiveState = this,
+                IsFirstTickComplete = _last is not null || _isExempt,
+                LastSuccessAt = _lastSuccessAt,
+                RecentTicks = _recentTicks,
+            };
+        }
+    }
+
+    /// <summary>Stores a result. Returns whether its outcome (success or failure reason) differs from the previous one.</summary>
+    private bool Record(ProbeResult result)
+    {
+        lock (_lock)
+        {
+            _inFlightSince = null;
+            var changed = _last is { } last ? last.Failure != result.Failure : !result.Succeeded;
+            _last = result;
+
+            // Only the latest result needs its response metadata. Keeping it for all 60 would double the memory.
+            _recent.EnqueueBounded(result with { Response = null }, MaxRecentResults);
+            if (result.Failure != FailureReason.Internal)
+            {
+                AddTick(new TickRecord(GetOutcome(result.Failure), result.SentAt)); // An exporter bug is not evidence about etcd.
+            }
+
+            if (result.Succeeded)
+            {
+                _lastSuccessAtUtc = result.EndedAtUtc;
+                _lastSuccessAt = _pauses.GetUnpausedTime();
+            }
+
+            return changed;
+        }
+    }
+
+    private void AddTick(TickRecord tick) => _recentTicks = [.. _recentTicks.AsSpan(_recentTicks.Length < MaxRecentTicks ? 0 : 1), tick];
+
+    private static TickOutcome GetOutcome(FailureReason? failure) => failure switch
+    {
+        null => TickOutcome.Succeeded,
+        FailureReason.Timeout => TickOutcome.TimedOut,
+        _ => TickOutcome.Failed,
+    };
+}
+
+/// <summary>The outcome of a tick or of an expected watch event.</summary>
+internal enum TickOutcome
+{
+    Succeeded,
+
+    /// <summary>No response arrived within the probe timeout.</summary>
+    TimedOut,
+
+    /// <summary>The tick was skipped because the previous attempt was still in flight.</summary>
+    Skipped,
+
+    /// <summary>The server returned an error, or the connection failed.</summary>
+    Failed,
+}
+
+/// <summary>
+/// A recent tick of an operation. <paramref name="StartedAt"/> is when the request was sent or the tick was skipped, on the monotonic
+/// clock.
+/// </summary>
+internal readonly record struct TickRecord(TickOutcome Outcome, TimeSpan StartedAt);

@@ -1,0 +1,90 @@
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Etcd;
+
+namespace EtcdProbeExporter.Probing.Optional;
+
+/// <summary>
+/// Detects network paths that drop large packets, such as an overlay or VPN with too large an MTU and with ICMP filtered. Small probes
+/// succeed on such a path, but any request or response that needs a full-size packet hangs: TCP retransmits the dropped packet and delivers
+/// nothing after it.
+/// </summary>
+/// <remarks>
+/// A scheduled put is periodically replaced by a 4 KiB put that is then read back. It uses a separate connection, because that connection
+/// may hang. If it does not complete quickly, the regular put is sent as well. On a healthy path, the probe therefore adds no writes.
+/// </remarks>
+/// <param name="position">The endpoint's position in the cluster's <see cref="ProbeTimetable"/>.</param>
+/// <param name="getLastPut">Returns the latest put result on the regular connection.</param>
+internal sealed class LargeValueProbe(
+    RotatingConnection connection, string endpoint, int position, ClusterContext cluster, Func<ProbeResult?> getLastPut)
+{
+    public const int ValueSize = 4096;
+
+    /// <summary>Each attempt opens a connection, so attempts are rate-limited regardless of the probe interval.</summary>
+    private static readonly TimeSpan MinInterval = TimeSpan.FromMinutes(1);
+
+    /// <summary>The number of consecutive timeouts required, because a single timeout can be caused by a load spike.</summary>
+    private const int FailureThreshold = 2;
+
+    private readonly KeyProbe _keyProbe = new(cluster, cluster.Keys.Large) { ValueSize = ValueSize };
+    private Task<ProbeResult?> _attemptTask = Task.FromResult<ProbeResult?>(null);
+    private TimeSpan _nextAttemptAt;
+    private int _consecutiveTimeouts;
+    private volatile bool _isDropped;
+    private volatile bool _isKnown; // Written last, because evaluations read both flags on other threads.
+
+    /// <summary>Whether large values time out while small values succeed, or null if that is not known yet.</summary>
+    public bool? AreDropped => _isKnown ? _isDropped : null;
+
+    /// <summary>Sends a large put if one is due on this tick.</summary>
+    /// <returns>The result if the put succeeded quickly, or null if the caller should send the regular put.</returns>
+    public async ValueTask<ProbeResult?> TryPutAsync(Tick tick, CancellationToken cancellationToken)
+    {
+        var period = cluster.Probe.Write == WriteMode.Put ? cluster.Probe.LargeValueEvery : 0;
+        var ticksPerMinute = (int)(MinInterval / cluster.Probe.Interval);
+        if (!ProbeTimetable.IsTurn(position, tick, period, ticksPerMinute) || cluster.Time.Now() < _nextAttemptAt
+            || !_attemptTask.IsCompleted)
+        {
+            return null;
+        }
+
+        _attemptTask = RunAsync(cancellationToken);
+        var delayTask = Task.Delay(cluster.Probe.Timeout / 4, cluster.Time, cancellationToken);
+        return await Task.WhenAny(_attemptTask, delayTask) == delayTask ? null : await _attemptTask;
+    }
+
+    // This task can outlive its tick, and its exceptions would then go unobserved, so they are reported here.
+    private async Task<ProbeResult?> RunAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await connection.UseSeparateConnectionAsync(client => PutAndReadBackAsync(client, cancellationToken));
+        }
+        catch (Exception e) when (!cancellationToken.IsCancellationRequested)
+        {
+            cluster.CreateErrorBoundary(ExporterComponent.Probe, "large value probe").Report(e);
+            return null;
+        }
+    }
+
+    private async Task<ProbeResult?> PutAndReadBackAsync(EtcdClient client, CancellationToken cancellationToken)
+    {
+        var startedAt = cluster.Time.Now();
+        var putResult = await new GuardedPut(cluster, _keyProbe, endpoint).PutAsync(client, cancellationToken);
+        var isWritten = putResult.Succeeded;
+        var lastResult = isWritten ? await _keyProbe.GetLocalAsync(client, cancellationToken) : putResult;
+
+        // A small request succeeded on this connection and a small put succeeded on the regular one, so the size caused the timeout.
+        var isDropped = lastResult.Failure == FailureReason.Timeout && client.ObservedCluster is not null
+            && getLastPut() is { Succeeded: true } smallPut && (isWritten || smallPut.EndedAt > startedAt);
+        _consecutiveTimeouts = isDropped ? _consecutiveTimeouts + 1 : 0;
+        if (_consecutiveTimeouts >= FailureThreshold || lastResult.Succeeded)
+        {
+            _isDropped = !lastResult.Succeeded;
+            _isKnown = true;
+        }
+
+        _nextAttemptAt = isDropped ? TimeSpan.Zero : cluster.Time.Now() + MinInterval;
+        return isWritten ? putResult : null;
+    }
+}

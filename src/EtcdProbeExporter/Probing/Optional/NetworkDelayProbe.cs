@@ -1,0 +1,102 @@
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Etcd.Connection;
+
+namespace EtcdProbeExporter.Probing.Optional;
+
+/// <summary>
+/// Determines whether slow requests are delayed in the network or in the member. Latency alone cannot distinguish the two, because a slow
+/// backend also delays serializable reads and Status.
+/// </summary>
+/// <remarks>
+/// A slow request is followed, on the same connection, by a MemberList request, which the member serves from memory. TCP preserves order,
+/// so MemberList overtakes a request that is waiting in the member, but not one that is delayed or dropped in the network.
+/// </remarks>
+internal sealed class NetworkDelayProbe(TimeSpan timeout, TimeProvider time)
+{
+    /// <summary>
+    /// The number of recent races that are considered. A single race can mislead: one dropped packet looks like a slow network, and one
+    /// lost response looks like a slow member.
+    /// </summary>
+    private const int MaxRaces = 3;
+
+    private static readonly TimeSpan MaxSlowThreshold = TimeSpan.FromMilliseconds(200);
+
+    private static readonly TimeSpan RaceRetention = TimeSpan.FromMinutes(1);
+
+    private readonly Lock _lock = new();
+    private volatile (TimeSpan EndedAt, bool WasOvertaken)[] _races = []; // Copy-on-write, oldest first.
+
+    /// <summary>The age at which an in-flight request is considered slow.</summary>
+    public TimeSpan SlowThreshold { get; } = (timeout / 4).AtMost(MaxSlowThreshold);
+
+    /// <summary>
+    /// Whether the network is the cause, by a majority of the last three races or by the latest race if there are fewer. Null if no request
+    /// was slow in the last minute.
+    /// </summary>
+    public bool? IsSlow => _races switch
+    {
+        [] => null,
+        [.., var last] when time.Now() - last.EndedAt > RaceRetention => null,
+        [var first, var second, _] when first.WasOvertaken == second.WasOvertaken => !first.WasOvertaken,
+        [.., var last] => !last.WasOvertaken,
+    };
+
+    /// <summary>
+    /// Races a MemberList request against a call that has just become slow, and completes when the call does. The race is skipped after an
+    /// exporter pause, which makes every call look slow.
+    /// </summary>
+    public async Task RaceAsync(Task<ProbeResult> call, EtcdClient client, CancellationToken cancellationToken)
+    {
+        var sentAt = time.Now();
+        if (WasPausedSince(sentAt - SlowThreshold))
+        {
+            return;
+        }
+
+        using var cts = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        var memberListTask = SendMemberListAsync(client, cts.Token);
+        try
+        {
+            RecordRace(await call, sentAt, memberListTask.IsCompletedSuccessfully ? await memberListTask : null);
+        }
+        finally
+        {
+            await cts.CancelAsync();
+            await ((Task)memberListTask).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+
+        if (memberListTask.IsFaulted)
+        {
+            await memberListTask; // Rethrow the unexpected exception, which fails this attempt.
+        }
+    }
+
+    /// <summary>
+    /// Records a race whose call has just completed. The race is inconclusive if the call completed soon after the race began, or if it
+    /// failed for a reason other than a timeout.
+    /// </summary>
+    /// <param name="respondedAt">When the MemberList response arrived, or null if it has not.</param>
+    internal void RecordRace(ProbeResult call, TimeSpan sentAt, TimeSpan? respondedAt)
+    {
+        var now = time.Now();
+        if (call.Failure is null or FailureReason.Timeout && now - sentAt >= SlowThreshold && !WasPausedSince(sentAt))
+        {
+            lock (_lock)
+            {
+                _races = [.. _races.Where(race => now - race.EndedAt <= RaceRetention)
+                    .TakeLast(MaxRaces - 1), (now, now - respondedAt >= SlowThreshold / 2)];
+            }
+        }
+    }
+
+    private bool WasPausedSince(TimeSpan since) => PauseDetector.For(time).GetPausedDuration(since, time.Now()) > TimeSpan.Zero;
+
+    private async Task<TimeSpan?> SendMemberListAsync(EtcdClient client, CancellationToken cancellationToken)
+    {
+        var response = await client.LocalMemberListAsync(timeout, cancellationToken);
+
+        // An error status also crossed the network.
+        return response.IsOk || response.Failure.Kind == GrpcFailureKind.Status ? time.Now() : null;
+    }
+}

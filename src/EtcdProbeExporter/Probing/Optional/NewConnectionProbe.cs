@@ -1,0 +1,71 @@
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Etcd.Connection;
+
+namespace EtcdProbeExporter.Probing.Optional;
+
+/// <summary>
+/// Checks that an endpoint still accepts new clients. The probe connection lives for ten minutes, and a firewall rule or a full connection
+/// tracking table on the node blocks only new connections. This probe therefore opens another connection once a minute and sends a
+/// MemberList request, which the member serves from memory.
+/// </summary>
+internal sealed class NewConnectionProbe(RotatingConnection connection, MemberTracker member, ClusterContext cluster)
+{
+    private static readonly TimeSpan CheckInterval = TimeSpan.FromMinutes(1);
+
+    /// <summary>The delay after a failure. It is short because the first successful connection clears the error.</summary>
+    private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(3);
+
+    /// <summary>The number of consecutive failures required, because load spikes and packet loss cause isolated failures.</summary>
+    private const int FailureThreshold = 3;
+
+    private volatile GrpcFailure? _error;
+    private int _consecutiveFailures;
+    private int _credentialsVersion = cluster.Credentials.Version;
+
+    // Endpoints are staggered over the minute, because a thousand simultaneous handshakes would inflate the measured etcd latency.
+    private TimeSpan _nextAttemptAt = cluster.Time.Now()
+        + (CheckInterval * (1 + TickSchedule.ComputePhase($"{member.Endpoint} new connections")));
+
+    /// <summary>The reason that recent connections failed, or null if they succeed or the failure is not confirmed.</summary>
+    public GrpcFailure? Error => _error;
+
+    /// <summary>
+    /// Whether an attempt is due. A credential change also makes one due, because the existing connection does not reveal that the new
+    /// credentials are rejected.
+    /// </summary>
+    public bool IsDue => cluster.Time.Now() >= _nextAttemptAt || cluster.Credentials.Version != _credentialsVersion;
+
+    /// <summary>Opens a connection if an attempt is due. Returns the delay before this method should be called again.</summary>
+    public async Task<TimeSpan> CheckIfDueAsync(CancellationToken cancellationToken)
+    {
+        if (IsDue)
+        {
+            _credentialsVersion = cluster.Credentials.Version;
+            _nextAttemptAt = cluster.Time.Now() + await CheckAsync(cancellationToken);
+        }
+
+        return RetryInterval;
+    }
+
+    /// <summary>Opens a connection and records the outcome. Returns the delay until the next attempt.</summary>
+    public async Task<TimeSpan> CheckAsync(CancellationToken cancellationToken)
+    {
+        var startedAt = cluster.Time.Now();
+        var response =
+            await connection.UseSeparateConnectionAsync(client => client.LocalMemberListAsync(cluster.Probe.Timeout, cancellationToken));
+        var isAccepted = response.IsOk || response.Failure.Kind == GrpcFailureKind.Status; // An error status is also a response.
+        var isBlocked = !isAccepted && IsExistingConnectionResponsive(startedAt);
+        _consecutiveFailures = isBlocked ? _consecutiveFailures + 1 : 0;
+        _error = _consecutiveFailures >= FailureThreshold ? response.Failure : null;
+        return isBlocked ? RetryInterval : CheckInterval;
+    }
+
+    /// <summary>
+    /// Returns whether the member responded recently on the existing connection. If it did not, a failure is not specific to new
+    /// connections.
+    /// </summary>
+    private bool IsExistingConnectionResponsive(TimeSpan startedAt) =>
+        member.MemberList is { UnresponsiveSince: null, ReceivedAt: { } receivedAt }
+        && receivedAt >= startedAt - (MemberListProbe.GetPollInterval(cluster.Probe.Interval) * 2);
+}

@@ -1,0 +1,79 @@
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Etcd.Connection;
+
+namespace EtcdProbeExporter.Probing.Optional;
+
+/// <summary>
+/// Fetches the certificate that a member presents on its peer port. Its expiry breaks the cluster, but clients never see it. The probe
+/// performs only a TLS handshake, and normally only once an hour, because etcd logs a rejected connection if it requires peer certificates.
+/// </summary>
+internal sealed class PeerCertificateProbe(MemberTracker member, ClusterContext cluster)
+{
+    private static readonly TimeSpan MaxInterval = TimeSpan.FromHours(1);
+    private static readonly TimeSpan MinInterval = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan RetryInterval = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan UnknownMemberRetryInterval = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan MaxHandshakeTimeout = TimeSpan.FromSeconds(2);
+
+    private volatile CertificateValidity? _certificate;
+
+    /// <summary>The latest certificate, or null if none has been fetched or peers do not use TLS.</summary>
+    public CertificateValidity? Certificate => _certificate;
+
+    /// <summary>Fetches the certificate. Returns the delay until the next check.</summary>
+    public async Task<TimeSpan> CheckAsync(CancellationToken cancellationToken)
+    {
+        if (member.KindDetector.Kind != EndpointKind.Member
+            || member.MemberList.Members?.FirstOrDefault(m => m.Id == member.LastId) is not { } self)
+        {
+            return UnknownMemberRetryInterval;
+        }
+
+        if (FindHttpsUrl(self.PeerUrls) is not { } address)
+        {
+            _certificate = null;
+            return MaxInterval;
+        }
+
+        if (await FetchCertificateAsync(address, cluster, cancellationToken) is not { } certificate)
+        {
+            return _certificate is null ? MinInterval : RetryInterval; // The expiry of the known certificate still applies.
+        }
+
+        _certificate = certificate;
+        return GetNextCheckDelay(certificate.NotAfter - cluster.Time.GetUtcNow());
+    }
+
+    /// <summary>
+    /// Returns the delay until the next check. A certificate that is valid for only an hour is renewed within minutes, and its replacement
+    /// must be seen before the old expiry triggers an alert.
+    /// </summary>
+    internal static TimeSpan GetNextCheckDelay(TimeSpan timeToExpiry) => (timeToExpiry / 10).AtLeast(MinInterval).AtMost(MaxInterval);
+
+    private static Uri? FindHttpsUrl(IEnumerable<string> urls) => urls
+        .Select(url => Uri.TryCreate(url, UriKind.Absolute, out var address) ? address : null)
+        .FirstOrDefault(address => address?.Scheme == Uri.UriSchemeHttps);
+
+    /// <summary>Returns the certificate that the server presents, or null if it presents none or is unreachable.</summary>
+    public static async Task<CertificateValidity?> FetchCertificateAsync(
+        Uri address, ClusterContext cluster, CancellationToken cancellationToken)
+    {
+        CertificateValidity? certificate = null;
+        var timeout = cluster.Probe.Timeout.AtMost(MaxHandshakeTimeout);
+        var dialer = new Dialer(address, cluster.Credentials.Tls, timeout, cluster.Time, attempt => certificate = attempt.Certificate)
+        {
+            Resolver = cluster.Resolver,
+        };
+        try
+        {
+            await using var connection = (await dialer.DialAsync(cancellationToken)).Stream;
+        }
+        catch (ConnectionEndedException)
+        {
+            // Peers may use a different CA than clients, so the certificate is reported even if validation failed.
+        }
+
+        return certificate;
+    }
+}

@@ -1,0 +1,191 @@
+using System.Threading.Channels;
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Common.Logging;
+using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Etcd.Connection;
+using Etcdserverpb;
+using Google.Protobuf;
+using Grpc.Core;
+
+namespace EtcdProbeExporter.Probing.Optional;
+
+/// <summary>
+/// Measures how long a watch is delayed while large ranges are read on the same connection. The Kubernetes API server uses etcd this way,
+/// with one connection per resource type. A member may send all range responses first (etcd issue 15402), and a slow network path may not
+/// have the bandwidth for both.
+/// </summary>
+/// <remarks>
+/// Once a minute, several readers read the keys under a configured prefix for two seconds while the watch repeatedly requests a progress
+/// notification. The data that is read is discarded.
+/// </remarks>
+/// <param name="canWatch">Returns whether the endpoint can currently serve watches.</param>
+internal sealed partial class WatchStarvationProbe(
+    RotatingConnection connection, string endpoint, ClusterContext cluster, Func<bool> canWatch)
+{
+    /// <summary>
+    /// The delay at which a watch is considered starved. Events normally take milliseconds, and the delay grows with the volume of
+    /// concurrent reads.
+    /// </summary>
+    public static readonly TimeSpan StarvationThreshold = TimeSpan.FromSeconds(0.5);
+
+    private const int ReaderCount = 10;
+    private const int MaxReadsPerReader = 50; // Small responses do not delay the watch, however many there are.
+
+    private static readonly TimeSpan CheckInterval = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan ReadDuration = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan RecheckDelay = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(50);
+    private static readonly WatchRequest ProgressNotificationRequest = new() { ProgressRequest = new WatchProgressRequest() };
+
+    private readonly ByteString _prefix = ByteString.CopyFromUtf8(cluster.Probe.ReadBesideWatch!);
+    private int _pageSize = 500; // The page size that kubectl uses. It is halved if a response exceeds the message size limit.
+    private bool _wasStarved;
+    private readonly ILogger _logger = cluster.LoggerFactory.CreateLogger(LogCategories.Probing);
+    private string? _readError;
+    private long _delayTicks = -1; // In TimeSpan ticks, so that evaluations can read it atomically on other threads.
+
+    /// <summary>The longest watch delay in the latest confirmed measurement, or null if there is none.</summary>
+    public TimeSpan? Delay => Volatile.Read(ref _delayTicks) is >= 0 and var ticks ? new TimeSpan(ticks) : null;
+
+    /// <summary>
+    /// Returns the exclusive range end for a key prefix. If there is none, returns a NUL byte, which etcd interprets as the end of the
+    /// keyspace.
+    /// </summary>
+    internal static ByteString GetPrefixRangeEnd(ByteString prefix)
+    {
+        var end = prefix.ToByteArray();
+        var last = Array.FindLastIndex(end, b => b < byte.MaxValue);
+        if (last < 0)
+        {
+            return ByteString.CopyFrom(0);
+        }
+
+        end[last]++;
+        return ByteString.CopyFrom(end, 0, last + 1);
+    }
+
+    /// <summary>The delay before the first measurement. It staggers the members of a cluster.</summary>
+    public TimeSpan InitialDelay => CheckInterval * TickSchedule.ComputePhase(endpoint);
+
+    /// <summary>Runs one measurement. Returns the delay until the next one.</summary>
+    public async Task<TimeSpan> CheckAsync(CancellationToken cancellationToken)
+    {
+        var measured = canWatch()
+            ? await connection.UseSeparateConnectionAsync(c => MeasureAsync(c, cancellationToken), useLargeWindow: true) : null;
+        return measured is { } latest && !TryConfirm(latest) ? RecheckDelay : CheckInterval;
+    }
+
+    /// <summary>
+    /// Records a measurement and returns whether it is confirmed. A high delay must occur twice in a row, because a load spike can cause
+    /// one.
+    /// </summary>
+    private bool TryConfirm(TimeSpan latest)
+    {
+        var isConfirmed = latest < StarvationThreshold || _wasStarved;
+        _wasStarved = latest >= StarvationThreshold;
+        if (isConfirmed)
+        {
+            Volatile.Write(ref _delayTicks, latest.Ticks);
+        }
+
+        return isConfirmed;
+    }
+
+    /// <summary>Returns the longest watch delay under read load, or null if the measurement was inconclusive.</summary>
+    private async Task<TimeSpan?> MeasureAsync(EtcdClient client, CancellationToken cancellationToken)
+    {
+        var requests = Channel.CreateUnbounded<WatchRequest>();
+        using var cts = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        var opened = await client.WatchAsync(
+            cluster.Keys.Cluster, 0, cluster.Probe.Timeout, cancellationToken, requests.Reader.ReadAllAsync(cts.Token));
+        if (!opened.IsOk)
+        {
+            return null;
+        }
+
+        using var stream = opened.Message;
+        var readTask = RunReadersAsync(client, cancellationToken);
+        var controlTask = MeasureControlDelayAsync(readTask, cancellationToken);
+        var (maxDelay, limit) = ((TimeSpan?)null, cluster.Probe.Timeout * 2);
+        while (!readTask.IsCompleted && !(maxDelay >= limit))
+        {
+            var sentAt = cluster.Time.Now();
+            requests.Writer.TryWrite(ProgressNotificationRequest);
+
+            // Any message shows that the stream is not blocked, whether it is an event or the progress notification.
+            var next = stream.ReadAsync(cts.Token).AsTask();
+            if (await Task.WhenAny(next, Task.Delay(limit, cluster.Time, cts.Token)) == next && !(await next).IsOk)
+            {
+                maxDelay = null; // The watch stream has ended.
+                break;
+            }
+
+            maxDelay = (cluster.Time.Now() - sentAt).AtLeast(maxDelay ?? TimeSpan.Zero);
+            await Task.Delay(PollInterval, cluster.Time, cancellationToken);
+        }
+
+        RecordReadError(await readTask);
+        var maxControlDelay = await controlTask;
+        await cts.CancelAsync();
+
+        // If requests on another connection were similarly slow, the cause is the member or the exporter, not the shared connection.
+        return _readError is not null || (maxDelay >= StarvationThreshold && maxControlDelay >= maxDelay / 2) ? null : maxDelay;
+    }
+
+    private void RecordReadError(string? error)
+    {
+        if (error is not null && _readError is null)
+        {
+            Log.RangeReadsFailed(_logger, cluster.Probe.ReadBesideWatch!, endpoint, cluster.Name, error);
+        }
+
+        _readError = error;
+    }
+
+    private async Task<string?> RunReadersAsync(EtcdClient client, CancellationToken cancellationToken)
+    {
+        var errors = await Task.WhenAll(Enumerable.Range(0, ReaderCount).Select(_ => RunReaderAsync(client, cancellationToken)));
+        return Array.Find(errors, o => o is not null);
+    }
+
+    /// <summary>Runs one reader. Returns the error if the member rejected a read, or null otherwise.</summary>
+    private async Task<string?> RunReaderAsync(EtcdClient client, CancellationToken cancellationToken)
+    {
+        var (startedAt, end) = (cluster.Time.Now(), GetPrefixRangeEnd(_prefix));
+        for (var i = 0; i < MaxReadsPerReader && cluster.Time.Now() - startedAt < ReadDuration; i++)
+        {
+            var pageSize = Volatile.Read(ref _pageSize);
+            var page = await client.ReadRangeAsync(_prefix, end, pageSize, cluster.Probe.Timeout, cancellationToken);
+            if (page.Failure is { Kind: GrpcFailureKind.Protocol, Code: StatusCode.ResourceExhausted } && pageSize > 1)
+            {
+                Interlocked.CompareExchange(ref _pageSize, pageSize / 2, pageSize); // The response exceeded the message size limit.
+            }
+            else if (page.Failure is { } failure)
+            {
+                return failure.Kind == GrpcFailureKind.Status ? failure.Detail : null;
+            }
+        }
+
+        return null;
+    }
+
+    private async Task<TimeSpan> MeasureControlDelayAsync(Task readTask, CancellationToken cancellationToken)
+    {
+        var maxDelay = TimeSpan.Zero;
+        while (!readTask.IsCompleted)
+        {
+            var sentAt = cluster.Time.Now();
+            await connection.UseAsync(c => c.GetAsync(cluster.Keys.Cluster, serializable: true, cluster.Probe.Timeout, cancellationToken));
+            maxDelay = (cluster.Time.Now() - sentAt).AtLeast(maxDelay);
+            await Task.Delay(PollInterval, cluster.Time, cancellationToken);
+        }
+
+        return maxDelay;
+    }
+
+    private static partial class Log
+    {
+        [LoggerMessage(119, LogLevel.Warning, "range reads failed; watch delay under read load is not measured")]
+        public static partial void RangeReadsFailed(ILogger logger, string prefix, string endpoint, string cluster, string why);
+    }
+}

@@ -1,0 +1,82 @@
+using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Health.Consensus;
+using EtcdProbeExporter.Probing;
+
+namespace EtcdProbeExporter.Reports;
+
+/// <summary>A table of endpoints, most severe state first. The status page and the terminal output share this model.</summary>
+internal sealed record EndpointTable(IReadOnlyList<string> Columns, IReadOnlyList<IReadOnlyList<TableCell>> Rows)
+{
+    /// <summary>The columns of the probe results table.</summary>
+    public static readonly IReadOnlyList<string> ProbeColumns = ["Endpoint", "Name", "State", "Put", "Get", "Serializable", "Status"];
+
+    /// <summary>The columns of the member table, which correspond to those of <c>etcdctl endpoint status</c>.</summary>
+    public static readonly IReadOnlyList<string> MemberColumns =
+        ["Endpoint", "ID", "Version", "DB size", "Leader", "Learner", "Term", "Index", "Applied", "Errors"];
+
+    private static readonly ProbeOperation[] Operations =
+        [ProbeOperation.Put, ProbeOperation.Get, ProbeOperation.GetLocal, ProbeOperation.Status];
+
+    public static EndpointTable CreateProbeTable(ClusterState state) =>
+        new(ProbeColumns, [.. OrderBySeverity(state).Select(e => CreateProbeRow(e, state))]);
+
+    public static EndpointTable CreateMemberTable(ClusterState state) => new(
+        MemberColumns,
+        [.. OrderBySeverity(state).Where(e => e.Probes.Kind.RepresentsMember()).Select(e => CreateMemberRow(e.Probes, state.View))]);
+
+    public static IReadOnlyList<TableCell> CreateProbeRow(EndpointHealth endpoint, ClusterState state) =>
+    [
+        new(endpoint.Label),
+        new(DisplayFormat.DescribeServer(endpoint.Probes, state.View)),
+        new(endpoint.State.Label(), GetSeverity(endpoint, state)),
+        .. Operations.Select(operation => CreateOperationCell(endpoint, operation)),
+    ];
+
+    public static IReadOnlyList<TableCell> CreateMemberRow(EndpointSnapshot probes, ClusterView view) => probes.Status is not { } status
+        ?
+        [
+            new(probes.Address.Label),
+            new(probes.LastMemberId is { } lastMemberId ? EtcdId.Format(lastMemberId) : "-"),
+            .. Enumerable.Repeat(new TableCell("-"), MemberColumns.Count - 3),
+            new(""),
+        ]
+        :
+        [
+            new(probes.Address.Label),
+            new(EtcdId.Format(status.MemberId)),
+            new(DisplayFormat.FormatVersion(status)),
+            new(DisplayFormat.FormatDatabaseSize(status)),
+            new(FormatBool(status.ClaimsLeadership), status.ClaimsLeadership && view.Claims.Count > 1 ? Severity.Critical : null),
+            new(FormatBool(status.IsLearner)),
+            new(FormatNumber(status.Term)),
+            new(FormatNumber(status.RaftIndex)),
+            new(FormatNumber(status.RaftAppliedIndex)),
+            new(string.Join("; ", status.Errors)),
+        ];
+
+    public static IEnumerable<EndpointHealth> OrderBySeverity(ClusterState state) => state.Endpoints.OrderBy(e => GetSeverity(e, state));
+
+    /// <summary>Returns the severity of the alert for the endpoint's state.</summary>
+    public static Severity GetSeverity(EndpointHealth endpoint, ClusterState state) =>
+        EndpointCauses.GetSeverity(endpoint.State, state.View.HasLeader == true);
+
+    // Puts are rarely attempted while an alarm is active, so the last result may be an outdated success.
+    private static TableCell CreateOperationCell(EndpointHealth endpoint, ProbeOperation operation) =>
+        operation == ProbeOperation.Put && endpoint.Traits.HasAlarm
+            ? new("rejected", Severity.Critical)
+            : endpoint.Probes.FindOperation(operation) is var snapshot && snapshot?.Last is { Succeeded: false }
+                ? new(DisplayFormat.FormatInFlightOrLatest(snapshot), Severity.Critical)
+                : new(DisplayFormat.FormatInFlightOrLatest(snapshot));
+
+    private static string FormatBool(bool value) => value ? "true" : "false";
+
+    private static string FormatNumber(ulong value) => value.ToString();
+}
+
+/// <summary>A table cell. <c>Level</c> is the severity to highlight it with, or null for no highlighting.</summary>
+internal readonly record struct TableCell(string Text, Severity? Level = null);

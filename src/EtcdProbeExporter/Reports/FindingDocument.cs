@@ -1,0 +1,34 @@
+using System.ComponentModel;
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Diagnostics;
+
+namespace EtcdProbeExporter.Reports;
+
+[Description("A problem or notable condition in the cluster.")]
+internal sealed class FindingDocument
+{
+    private readonly Finding _finding;
+    private readonly Uri? _exporter;
+
+    internal FindingDocument(Finding finding, Uri? exporter) => (_finding, _exporter) = (finding, exporter);
+
+    [Description("Severity: critical, warning or info. A critical or warning finding makes the cluster unhealthy.")]
+    public string Level => _finding.Level.Label();
+
+    [Description("The affected endpoint. Null if the finding applies to the whole cluster.")]
+    public string? Endpoint => _finding.Endpoint;
+
+    [Description("The finding and its evidence. Human-readable; the wording may change.")]
+    public string Text => _finding.Text;
+
+    [Description("The recommended first step, or empty if no action is needed. Human-readable; the wording may change.")]
+    public string DoNow => _finding.StepText;
+
+    [Description("Name of the corresponding alert and its runbook.")]
+    public string Runbook => _finding.Runbook;
+
+    [Description(
+        "URL of the runbook on the exporter. If the exporter's address is not known, as in the check subcommand, this is the "
+        + "command that prints the runbook instead: etcd-probe-exporter runbook NAME.")]
+    public string RunbookUrl => _finding.GetRunbookUrl(_exporter).ToString();
+}

@@ -1,0 +1,142 @@
+using System.Text;
+using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Runbooks;
+
+namespace EtcdProbeExporter.Reports;
+
+/// <summary>
+/// Formats a cluster's status for a terminal. Problems and the first step come first, followed by each endpoint's probe results and the
+/// equivalent of <c>etcdctl endpoint status -w table</c>.
+/// </summary>
+internal static class StatusTextFormatter
+{
+    private const string Red = "31";
+    private const string Yellow = "33";
+    private const string Green = "32";
+    private const string Bold = "1";
+    private const string Indent = "          ";
+
+    /// <param name="useColor">Whether to emit ANSI escape sequences.</param>
+    /// <param name="incident">The open incident reported by a running exporter, or null if none is known.</param>
+    /// <param name="cluster">The connection settings to include in the runbook command, or null if they are unknown.</param>
+    public static string Format(
+        ClusterState state, bool useColor, int width = 80, OpenIncidentDocument? incident = null, ClusterConfiguration? cluster = null)
+    {
+        var text = new StringBuilder();
+        text.Append(Colorize(Bold, state.Name, useColor)).Append(": ")
+            .Append(TextWrapper.Wrap(GetHeadline(state, incident), state.Name.Length + 2, "  ", width));
+        if (state.FirstStep is { } step)
+        {
+            text.Append("  ").Append(Colorize(Bold, "do now:", useColor)).Append(' ')
+                .Append(TextWrapper.Wrap(step.Text, "  do now: ".Length, "  ", width));
+        }
+
+        if (state.FirstStep is not null || incident is not null || state.Headline is not null)
+        {
+            text.Append("  ");
+            var since = incident is null ? ""
+                : $"since {DisplayFormat.FormatTimestamp(incident.Began)}, for "
+                    + $"{DisplayFormat.FormatDuration(TimeSpan.FromSeconds(incident.DurationSeconds))}; now ";
+            text.Append(TextWrapper.Wrap(since + DisplayFormat.FormatClusterSummary(state), 2, "  ", width));
+        }
+
+        text.Append('\n');
+        if (state.Upgrade is { } upgrade)
+        {
+            WriteUpgrade(text, upgrade, useColor, width);
+            _ = state.Findings.Count > 0 ? text.Append('\n') : text;
+        }
+
+        if (state.Upgrade is null || state.Findings.Count > 0)
+        {
+            WriteFindings(text, state, useColor, width, cluster);
+        }
+
+        text.Append('\n');
+        WriteTable(EndpointTable.CreateProbeTable(state));
+        if (state.Probes.Operations.Any(o => o.Last is not null))
+        {
+            text.Append("cluster probe: ")
+                .AppendJoin(", ", state.Probes.Operations.Select(
+                    o => $"{DisplayFormat.FormatOperation(o.Operation)} {DisplayFormat.FormatLatestResult(o)}")).Append('\n');
+        }
+
+        if (state.Probes.HasMembers)
+        {
+            text.Append('\n');
+            WriteTable(EndpointTable.CreateMemberTable(state));
+        }
+
+        return text.ToString();
+
+        void WriteTable(EndpointTable table) => TextTableWriter.Write(text, table, width, (cell, level, isHeading) =>
+            isHeading ? Colorize(Bold, cell, useColor) : level is { } severity ? Colorize(GetColor(severity), cell, useColor) : cell);
+    }
+
+    /// <summary>Describes the main problem, or summarizes the cluster if there is none.</summary>
+    private static string GetHeadline(ClusterState state, OpenIncidentDocument? incident) =>
+        incident?.Sentence ?? state.Headline
+            ?? (state.FirstStep is null ? DisplayFormat.FormatClusterSummary(state) : $"{state.Findings[0].Text}.");
+
+    private static void WriteFindings(
+        StringBuilder text, ClusterState state, bool useColor, int width, ClusterConfiguration? cluster)
+    {
+        if (state.IsHealthy)
+        {
+            text.Append(Colorize(Green, "No problems found.", useColor)).Append('\n');
+        }
+
+        foreach (var (finding, description, step) in Diagnosis.FormatFindings(state))
+        {
+            var severityLabel = finding.Level switch
+            {
+                Severity.Critical => "CRITICAL",
+                Severity.Warning => "WARNING ",
+                _ => "info    ",
+            };
+            text.Append(Colorize(GetColor(finding.Level), severityLabel, useColor)).Append("  ")
+                .Append(TextWrapper.Wrap($"{description} [{finding.Runbook}]", Indent.Length, Indent, width));
+            if (step.Length > 0)
+            {
+                text.Append(Indent).Append(Colorize(Bold, "then:", useColor)).Append(' ')
+                    .Append(TextWrapper.Wrap(step, Indent.Length + "then: ".Length, Indent, width));
+            }
+        }
+
+        if (state.FirstStep is { } firstStep)
+        {
+            // Cluster findings can share an endpoint's step. An endpoint finding owns its step, even if the step's cause was changed to
+            // protect quorum.
+            var first = state.Findings.First(f => f.Step == firstStep && (f.Endpoint is not null || f.Cause == firstStep.Cause));
+            text.Append(Colorize(Bold, "runbook:", useColor)).Append(' ')
+                .Append(cluster is null ? RunbookLink.GetCommand(first.Runbook) : RunbookCommandLine.Build(first, state, cluster))
+                .Append('\n');
+        }
+    }
+
+    private static void WriteUpgrade(StringBuilder text, UpgradePlan upgrade, bool useColor, int width)
+    {
+        text.Append(Colorize(Bold, upgrade.IsReady ? "READY" : "NOT READY", useColor)).Append(" ".PadLeft(upgrade.IsReady ? 5 : 1))
+            .Append(TextWrapper.Wrap(upgrade.Summary, Indent.Length, Indent, width));
+        text.Append(Indent).Append(upgrade.GuideUrl).Append('\n');
+        foreach (var advice in upgrade.Advice.OrderByDescending(advice => advice.IsBlocker))
+        {
+            text.Append(Colorize(advice.IsBlocker ? Red : Green, advice.IsBlocker ? "BLOCKER " : "note    ", useColor)).Append("  ")
+                .Append(TextWrapper.Wrap(advice.Text, Indent.Length, Indent, width));
+            _ = advice.Source is null || advice.Source == upgrade.GuideUrl ? text : text.Append(Indent).Append(advice.Source).Append('\n');
+        }
+    }
+
+    private static string GetColor(Severity level) => level switch
+    {
+        Severity.Critical => Red,
+        Severity.Warning => Yellow,
+        _ => Green,
+    };
+
+    private static string Colorize(string code, string text, bool useColor) => useColor ? $"\e[{code}m{text}\e[0m" : text;
+}

@@ -1,0 +1,35 @@
+using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Health;
+
+namespace EtcdProbeExporter.Runbooks;
+
+/// <summary>
+/// Builds the command line that prints a finding's runbook with the cluster's own addresses. It is meant to be pasted into the shell that
+/// ran <c>check</c>. It never includes a password, because the runbook does not need one.
+/// </summary>
+internal static class RunbookCommandLine
+{
+    /// <param name="state">The state of the same cluster, which also includes discovered endpoints.</param>
+    public static string Build(Finding finding, ClusterState state, ClusterConfiguration cluster)
+    {
+        var (tls, addresses) = (cluster.Tls, state.Endpoints.Select(e => e.Probes.Address).ToList());
+
+        // If any TLS flag is given, an address without a scheme means https.
+        var isPlaintext = addresses.TrueForAll(a => !a.IsTls) && (tls.CaFile ?? tls.CertFile) is null && !tls.InsecureSkipVerify;
+        var endpoints = addresses.Select(a => (a.Name is null ? "" : $"{a.Name}=") + (isPlaintext ? a.Authority : a.ToString()));
+        (string Flag, string? Value)[] flags =
+        [
+            (ClusterSettings.Endpoints.Flag!, string.Join(',', endpoints)),
+            (TlsSettings.CaFile.Flag!, tls.CaFile),
+            (TlsSettings.CertFile.Flag!, tls.CertFile),
+            (TlsSettings.KeyFile.Flag!, tls.KeyFile),
+            (AuthSettings.Username.Flag!, cluster.Auth?.Username),
+            ("--endpoint", finding.Endpoint),
+        ];
+        var arguments = flags.Select(flag => (flag.Flag, Value: flag.Value is null ? null : RunbookSubstitutions.ShellQuote(flag.Value)))
+            .Where(flag => flag.Value is not null).Select(flag => $" {flag.Flag} {flag.Value}");
+        return $"etcd-probe-exporter runbook {finding.Runbook}{string.Concat(arguments)}"
+            + (tls.InsecureSkipVerify ? $" {TlsSettings.InsecureSkipVerify.Flag}" : "");
+    }
+}

@@ -1,0 +1,207 @@
+using System.Text.Json.Serialization;
+using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Health.Consensus;
+
+namespace EtcdProbeExporter.Runbooks;
+
+/// <summary>
+/// The cluster details that are substituted into a runbook. They come from the configuration alone or from an exporter that monitors the
+/// cluster. The exporter serves them as <c>/runbooks/NAME.json</c> for a remote <c>runbook</c> subcommand, so the property names are JSON
+/// fields. This type never contains secrets.
+/// </summary>
+internal sealed record RunbookContext
+{
+    private const int MaxListedNames = 10;
+
+    /// <summary>The cluster name, or null if the cluster is unknown or ambiguous.</summary>
+    public string? Cluster { get; init; }
+
+    /// <summary>The candidate cluster names when <see cref="Cluster"/> is null.</summary>
+    public IReadOnlyList<string> Choices { get => field ?? []; init; } = [];
+
+    /// <summary>All endpoints, in etcdctl's format.</summary>
+    public IReadOnlyList<string> Endpoints { get => field ?? []; init; } = [];
+
+    /// <summary>The endpoint to take a snapshot from. If health is known, it is a responding member with the most recent data.</summary>
+    public string? One { get; init; }
+
+    /// <summary>The affected endpoint, or null if there is none or it is unknown.</summary>
+    public RunbookEndpoint? Concerned { get; init; }
+
+    /// <summary>
+    /// The members in the order for a disruptive rolling operation, with the leader last. Empty if the leader or a member's address is
+    /// unknown.
+    /// </summary>
+    public IReadOnlyList<RunbookMember> Order { get => field ?? []; init; } = [];
+
+    /// <summary>All members and their peer URLs in the format of etcd's <c>--initial-cluster</c> flag, or null if unknown.</summary>
+    public string? InitialCluster { get; init; }
+
+    /// <summary>Whether the certificate and key paths refer to the exporter's host.</summary>
+    public bool HasForeignPaths { get; init; }
+
+    public string? CaFile { get; init; }
+
+    public string? CertFile { get; init; }
+
+    public string? KeyFile { get; init; }
+
+    public bool InsecureSkipVerify { get; init; }
+
+    /// <summary>Whether the cluster requires authentication.</summary>
+    public bool HasUsers { get; init; }
+
+    /// <summary>The URL at which the reader can reach the exporter, or null if there is none.</summary>
+    public string? Exporter { get; init; }
+
+    /// <summary>The current problem that corresponds to this runbook's alert, or null if there is none or it is unknown.</summary>
+    public string? Wrong { get; init; }
+
+    /// <summary>The first step for the problem in <see cref="Wrong"/>.</summary>
+    public string? DoNow { get; init; }
+
+    /// <summary>A notice that the alert may already be resolved. Null if there is a problem or the cluster state is unknown.</summary>
+    public string? Notice { get; init; }
+
+    /// <summary>Creates the context from the configuration alone.</summary>
+    /// <param name="cluster">The cluster's configuration. It has no name or endpoints if the cluster is unknown.</param>
+    /// <param name="endpoint">The affected endpoint, or null if there is none or it is unknown.</param>
+    public static RunbookContext FromConfiguration(ClusterConfiguration cluster, EndpointAddress? endpoint)
+    {
+        var context = new RunbookContext
+        {
+            Cluster = cluster.Name.Length > 0 ? cluster.Name : null,
+            Endpoints = [.. cluster.Endpoints.Select(FormatAddress)],
+            One = cluster.Endpoints.Select(FormatAddress).FirstOrDefault(),
+            Concerned = endpoint is null ? null : new RunbookEndpoint
+            {
+                Label = endpoint.Label,
+                Address = FormatAddress(endpoint),
+                Node = endpoint.IsLoopback ? endpoint.Name ?? endpoint.Host : endpoint.Host,
+                Member = endpoint.Name ?? "",
+                Metrics = MetricsUrlTemplate.Resolve(cluster, endpoint).ToString(),
+            },
+        };
+        return context.WithCredentials(cluster);
+    }
+
+    /// <summary>Creates the context from the cluster state that an exporter observed.</summary>
+    /// <param name="configuration">The configuration of the same cluster, or null if it is unknown.</param>
+    /// <param name="endpoint">The label of the affected endpoint, or null if there is none or it is unknown.</param>
+    /// <param name="exporter">The URL at which the reader can reach this exporter, or null if it is unknown.</param>
+    public static RunbookContext FromClusterState(ClusterState state, ClusterConfiguration? configuration, string? endpoint, Uri? exporter)
+    {
+        var affected = state.FindEndpoint(endpoint);
+        var namedMembers = state.View.MemberList is { Count: > 0 } list && list.All(m => m.Name.Length > 0 && m.PeerUrls.Count > 0)
+            && !list.Any(m => MemberNames.IsShared(m.Name, list)) ? list : [];
+        var context = new RunbookContext
+        {
+            Cluster = state.Name,
+            Endpoints = [.. state.Endpoints.Select(e => FormatAddress(e.Probes.Address))],
+            One = state.Endpoints.Where(e => e.Probes is { Status: not null, Kind: null or EndpointKind.Member })
+                .OrderByDescending(e => e.IsHealthy).ThenByDescending(e => e.Probes.Status!.RaftIndex)
+                .Select(e => FormatAddress(e.Probes.Address)).FirstOrDefault(),
+            Concerned = affected is null ? null : CreateEndpoint(affected, state, exporter),
+            Order = GetRollingOrder(state),
+            InitialCluster = namedMembers.Count == 0
+                ? null : string.Join(',', namedMembers.SelectMany(m => m.PeerUrls.Select(url => $"{m.Name}={url}"))),
+            Exporter = exporter?.ToString().TrimEnd('/'),
+            Notice = HasNoProblems(state, affected)
+                ? $"The exporter currently reports no problems with {affected?.Label ?? $"cluster {state.Name}"}. "
+                    + "Confirm that the alert is still firing before you act."
+                : null,
+        };
+        return context.WithCredentials(configuration) with { HasForeignPaths = true };
+    }
+
+    /// <summary>Formats names to choose from. The list is truncated because a fleet may have hundreds.</summary>
+    public static string FormatChoices(IReadOnlyList<string> names) =>
+        names.Count > MaxListedNames
+            ? $"{string.Join(", ", names.Take(MaxListedNames))} and {names.Count - MaxListedNames} more" : DisplayFormat.JoinNames(names);
+
+    /// <summary>Returns a copy with the TLS paths and authentication settings of the local configuration.</summary>
+    public RunbookContext WithCredentials(ClusterConfiguration? cluster) => cluster is null ? this : this with
+    {
+        HasForeignPaths = false,
+        CaFile = cluster.Tls.CaFile,
+        CertFile = cluster.Tls.CertFile,
+        KeyFile = cluster.Tls.KeyFile,
+        InsecureSkipVerify = cluster.Tls.InsecureSkipVerify,
+        HasUsers = HasUsers || cluster.Auth is not null,
+    };
+
+    private static RunbookEndpoint CreateEndpoint(EndpointHealth endpoint, ClusterState state, Uri? exporter)
+    {
+        var (probes, view) = (endpoint.Probes, state.View);
+        return new RunbookEndpoint
+        {
+            Label = probes.Address.Label,
+            Address = FormatAddress(probes.Address),
+            Node = FirstStep.GetNodeName(probes, view),
+            Member = DisplayFormat.GetUniqueMemberName(probes, view),
+
+            // The URL goes through the exporter, which has the client certificate that the member may require.
+            Metrics = exporter is null ? null
+                : $"{exporter.ToString().TrimEnd('/')}/etcd/metrics?cluster={Uri.EscapeDataString(state.Name)}"
+                    + $"&endpoint={Uri.EscapeDataString(probes.Address.Label)}",
+        };
+    }
+
+    /// <summary>
+    /// Lists each member once, with the leader last, by its probed address or else an advertised one. The list is empty unless every member
+    /// has an address, because the reader would not notice an omitted member.
+    /// </summary>
+    private static List<RunbookMember> GetRollingOrder(ClusterState state)
+    {
+        var view = state.View;
+        if (view.Leader is not { } leader || view.MemberList is not { } list)
+        {
+            return [];
+        }
+
+        var probedAddresses = state.Endpoints.Select(e => e.Probes).Where(p => p.Kind is null or EndpointKind.Member)
+            .ToLookup(p => view.FindMember(p)?.Id, p => FormatAddress(p.Address));
+        var members = list.OrderBy(m => m.Id == leader.MemberId).Select(m => new RunbookMember(
+            probedAddresses[m.Id].FirstOrDefault() ?? m.ClientUrls.FirstOrDefault(url => !EndpointAddress.IsLoopbackUrl(url)) ?? "",
+            m.Name,
+            m.Id == leader.MemberId)).ToList();
+        return members.TrueForAll(m => m.Address.Length > 0) && members.Exists(m => m.Leads) ? members : [];
+    }
+
+    private static bool HasNoProblems(ClusterState state, EndpointHealth? affected) => affected is null ? state.IsHealthy
+        : affected.IsHealthy
+            && state.Findings.All(f => f.Level == Severity.Info || f.Endpoint != affected.Label);
+
+    // Without a scheme, etcdctl uses TLS only if it is given a certificate.
+    private static string FormatAddress(EndpointAddress address) => address.IsTls ? address.ToString() : address.Authority;
+}
+
+/// <summary>The endpoint that a runbook is opened for. The property names are JSON fields.</summary>
+internal sealed record RunbookEndpoint
+{
+    /// <summary>The value of the <c>etcd_endpoint</c> label.</summary>
+    public required string Label { get; init; }
+
+    /// <summary>The address in etcdctl's format.</summary>
+    public required string Address { get; init; }
+
+    /// <summary>The display name of the endpoint's host.</summary>
+    public required string Node { get; init; }
+
+    /// <summary>The member's name, or empty if it is unknown or does not identify the member.</summary>
+    public required string Member { get; init; }
+
+    /// <summary>The URL of the member's metrics, or null if it is unknown.</summary>
+    public string? Metrics { get; init; }
+}
+
+/// <summary>A member, its client address and whether it is the leader. The property names are JSON fields.</summary>
+internal sealed record RunbookMember(string Address, string Name, bool Leads);
+
+[JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.SnakeCaseLower)]
+[JsonSerializable(typeof(RunbookContext))]
+internal sealed partial class RunbookJsonContext : JsonSerializerContext;

@@ -1,0 +1,197 @@
+using System.Text.RegularExpressions;
+using EtcdProbeExporter.Alerting;
+
+namespace EtcdProbeExporter.Runbooks;
+
+/// <summary>
+/// Substitutes a cluster's values for the examples and placeholders in a runbook. Values go into the <c>export</c> lines of commands,
+/// shell-quoted. Commands must be safe to paste when a value is unknown, so its <c>export</c> line is commented out and commands that need
+/// it fail.
+/// </summary>
+internal sealed partial class RunbookSubstitutions
+{
+    private const string EndpointsVariable = "ETCDCTL_ENDPOINTS";
+
+    private const string EndpointVariable = "ENDPOINT";
+
+    private const string MetricsVariable = "METRICS";
+
+    /// <summary>The fallback phrases for placeholders without a value. Longer phrases come first so that they match first.</summary>
+    private static readonly (string Phrase, string Replacement)[] Fallbacks =
+    [
+        ("member {member} on node {node}", "the affected member"),
+        ("member {member}", "the affected member"),
+        ("node {node}", "the member's node"),
+        ("cluster {cluster}", "the cluster"),
+        ("{endpoint}", "the affected endpoint"),
+        ("{member}", "the member"),
+        ("{node}", "the member's node"),
+        ("{cluster}", "the cluster"),
+    ];
+
+    /// <summary>The values for prose, keyed by placeholder name.</summary>
+    private readonly Dictionary<string, string> _placeholders = [];
+
+    /// <summary>The shell-quoted values for commands, keyed by variable name.</summary>
+    private readonly Dictionary<string, string> _variables = [];
+
+    public RunbookSubstitutions(RunbookContext context)
+    {
+        Context = context;
+        SetPlaceholder("cluster", context.Cluster);
+        SetVariable(EndpointsVariable, context.Endpoints.Count > 0 ? string.Join(',', context.Endpoints) : null);
+        SetVariable("ONE", context.One);
+        SetVariable("INITIAL_CLUSTER", context.InitialCluster);
+        SetVariable(
+            "EXPORTER", Uri.TryCreate(context.Exporter, UriKind.Absolute, out var url) && url is { Scheme: "http", AbsolutePath: "/" }
+            ? url.Authority : null);
+        if (context.Concerned is { } affected)
+        {
+            SetPlaceholder("endpoint", affected.Label);
+            SetPlaceholder("node", affected.Node);
+            SetPlaceholder("member", affected.Member.Length > 0 ? affected.Member : affected.Label);
+            SetVariable(EndpointVariable, affected.Address);
+            SetVariable("MEMBER", affected.Member.Length > 0 ? affected.Member : null);
+            SetVariable("NODE", affected.Member.Length > 0 ? affected.Member : null); // kubeadm names each member after its node.
+            SetVariable("HOST", affected.Node);
+            SetVariable(MetricsVariable, affected.Metrics);
+        }
+    }
+
+    public RunbookContext Context { get; }
+
+    private bool IsTls => Context.Endpoints.Any(endpoint => endpoint.StartsWith("https:", StringComparison.Ordinal));
+
+    /// <summary>
+    /// The TLS files with their curl options and etcdctl variables. Empty for a plaintext cluster, because they would make etcdctl use TLS.
+    /// </summary>
+    private IEnumerable<(string Option, string Variable, string Path)> TlsFiles => new[]
+    {
+        ("--cacert", "ETCDCTL_CACERT", Context.CaFile!),
+        ("--cert", "ETCDCTL_CERT", Context.CertFile!),
+        ("--key", "ETCDCTL_KEY", Context.KeyFile!),
+    }.Where(file => file.Item3 is not null && IsTls);
+
+    /// <summary>Replaces the placeholders in prose with their values, or with fallback phrases.</summary>
+    public string ExpandText(string text)
+    {
+        text = RunbookSteps.FillPlaceholders(text, name => _placeholders.GetValueOrDefault(name, $"{{{name}}}"));
+        return Fallbacks.Aggregate(
+            text, (result, fallback) => result.Replace(fallback.Phrase, fallback.Replacement, StringComparison.Ordinal));
+    }
+
+    /// <summary>
+    /// Substitutes values into a command line. The result can have several lines, because credential settings are added and a loop over
+    /// members is unrolled.
+    /// </summary>
+    public IEnumerable<string> ExpandCommand(string line)
+    {
+        if (MemberLoopRegex().Match(line) is { Success: true } loop && Context.Order.Count > 0
+            && Context.Order.All(m => ShellQuote(m.Address) is not null))
+        {
+            var command = loop.Groups["command"].Value;
+            return Context.Order.Select(member => command.Replace("$member", ShellQuote(member.Address), StringComparison.Ordinal)
+                + (ShellQuote(member.Name) is null ? "" : $"     # {member.Name}{(member.Leads ? " (leader)" : "")}"));
+        }
+
+        if (!line.StartsWith("export ", StringComparison.Ordinal))
+        {
+            return [PrepareCommand(line)];
+        }
+
+        var assignments = AssignmentRegex().Matches(line);
+        if (assignments.All(match => !_variables.ContainsKey(match.Groups["name"].Value)))
+        {
+            return [assignments.Any(match => ExampleValueRegex().IsMatch(match.Groups["value"].Value)) ? $"# {line}" : line];
+        }
+
+        // The trailing comment only explains what to fill in, so it is removed.
+        var filled = CommentRegex().Replace(AssignmentRegex().Replace(line, match =>
+            _variables.TryGetValue(match.Groups["name"].Value, out var value) ? $"{match.Groups["name"].Value}={value}" : match.Value), "");
+        return line.Contains(EndpointsVariable, StringComparison.Ordinal) ? [filled, .. GetCredentialLines()] : [filled];
+    }
+
+    /// <summary>Substitutes values into inline code. An unknown value is left blank for the reader to type.</summary>
+    public string ExpandInlineCode(string text) => text.StartsWith("export ", StringComparison.Ordinal)
+        && AssignmentRegex().Match(text) is { Success: true } match && !_variables.ContainsKey(match.Groups["name"].Value)
+        && ExampleValueRegex().IsMatch(match.Groups["value"].Value)
+            ? $"export {match.Groups["name"].Value}="
+            : ExpandCommand(text).First();
+
+    /// <summary>Quotes a value for a POSIX shell if needed. Returns null if it contains control characters or line separators.</summary>
+    public static string? ShellQuote(string value) => value.Any(c => char.IsControl(c) || c is '\u2028' or '\u2029') ? null
+        : ShellSafeRegex().IsMatch(value) ? value
+        : $"'{value.Replace("'", "'\\''", StringComparison.Ordinal)}'";
+
+    private void SetPlaceholder(string placeholder, string? value)
+    {
+        if (value is not null)
+        {
+            _placeholders[placeholder] = value;
+        }
+    }
+
+    private void SetVariable(string variable, string? value)
+    {
+        if (value is not null && ShellQuote(value) is { } quoted)
+        {
+            _variables[variable] = quoted;
+        }
+    }
+
+    /// <summary>
+    /// Makes a command fail if a variable with an unknown value is unset, because an empty value could target the wrong member or all
+    /// members. Also adds TLS options to curl commands that fetch metrics directly from the member.
+    /// </summary>
+    private string PrepareCommand(string line)
+    {
+        var guarded = RequiredVariableRegex().Replace(
+            line, reference => _variables.ContainsKey(reference.Groups[1].Value) ? reference.Value : $"${{{reference.Groups[1].Value}:?}}");
+        var options = string.Concat(TlsFiles.Select(file => $"{file.Option} \"${file.Variable}\" "))
+            + (Context.InsecureSkipVerify ? "-k " : "");
+        return Context is { Exporter: null, Concerned.Metrics: { } url } && url.StartsWith("https:", StringComparison.Ordinal)
+            ? guarded.Replace($"curl -s \"${MetricsVariable}\"", $"curl -s {options}\"${MetricsVariable}\"", StringComparison.Ordinal)
+            : guarded;
+    }
+
+    private IEnumerable<string> GetCredentialLines()
+    {
+        var paths = TlsFiles.Where(file => ShellQuote(file.Path) is not null).Select(file => $"{file.Variable}={ShellQuote(file.Path)}")
+            .ToList();
+        if (paths.Count > 0)
+        {
+            yield return $"export {string.Join(' ', paths)}{(Context.HasForeignPaths ? "     # paths on the exporter's host" : "")}";
+        }
+
+        if (Context.InsecureSkipVerify && IsTls)
+        {
+            yield return "export ETCDCTL_INSECURE_SKIP_TLS_VERIFY=true";
+        }
+
+        if (Context.HasUsers)
+        {
+            yield return "# this cluster requires authentication: also set ETCDCTL_USER";
+        }
+    }
+
+    [GeneratedRegex(@"\b(?<name>[A-Z_]+)=(?<value>\S+)")]
+    private static partial Regex AssignmentRegex();
+
+    [GeneratedRegex(@"\s{2,}#.*$")]
+    private static partial Regex CommentRegex();
+
+    /// <summary>Matches the example addresses and names that the reader must replace.</summary>
+    [GeneratedRegex(@"\b10\.0\.0\.\d|\bnode-1\b|\bm1\b")]
+    private static partial Regex ExampleValueRegex();
+
+    /// <summary>Matches references to variables whose example values are not usable defaults.</summary>
+    [GeneratedRegex(@"\$(ENDPOINT|HOST|INITIAL_CLUSTER|MEMBER|METRICS|NIC|NODE|ONE|PEER)\b")]
+    private static partial Regex RequiredVariableRegex();
+
+    /// <summary>Matches a loop that runs a command on each member, with the leader last.</summary>
+    [GeneratedRegex(@"^for member in \$\(.+\); do (?<command>.+?)(?: \|\| break)?; done(?:\s{2,}#.*)?$")]
+    private static partial Regex MemberLoopRegex();
+
+    [GeneratedRegex(@"^[A-Za-z0-9_./:,@%+=-]+\z")]
+    private static partial Regex ShellSafeRegex();
+}

@@ -1,0 +1,89 @@
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Incidents;
+using EtcdProbeExporter.Reports;
+
+namespace EtcdProbeExporter.StatusPage;
+
+/// <summary>
+/// Renders an incident as a chart over time. It has a row for cluster writability, a row for each endpoint that changed state, and a mark
+/// for each leader change. Only the bands are stretched to the screen width, because stretched text would be unreadable.
+/// </summary>
+internal static class IncidentChart
+{
+    private const int MaxRows = 12;
+    private const int Width = 1000;
+
+    public static void Write(HtmlBuilder html, Incident incident, DateTimeOffset now)
+    {
+        var (from, to, formatTime) = (incident.Began, incident.Ended ?? now, TimeFormat.CreateIncidentFormatter(incident, now));
+        var changes = incident.Timeline.Where(e => e.Kind == EventKind.Leader && e.At >= from && e.At <= to).ToList();
+        html.Add($"<div class=\"drawing\" id=\"{incident.Id}\">\n"); // A link to this ID expands the enclosing details element.
+        foreach (var row in GetRows(incident, from, to).Take(MaxRows))
+        {
+            html.Add($"<span>{row.Name}</span><svg viewBox=\"0 0 {Width} 12\" preserveAspectRatio=\"none\" role=\"img\" ");
+            html.Add($"aria-label=\"{row.Name} over time\">");
+            foreach (var band in row.Bands)
+            {
+                var (x, end) = (GetX(band.From), GetX(band.To));
+                html.Add($"<rect class=\"{band.CssClass}\" x=\"{x}\" width=\"{Math.Max(1, end - x)}\" height=\"12\">");
+                html.Add($"<title>{row.Name}: {band.State} from {formatTime(band.From)} to {formatTime(band.To)}</title></rect>");
+            }
+
+            foreach (var change in changes)
+            {
+                html.Add($"<path class=\"mark\" d=\"M{GetX(change.At)} 0V12\"><title>{formatTime(change.At)} {change.Text}</title></path>");
+            }
+
+            html.AddLiteral("</svg>\n");
+        }
+
+        html.Add($"<span></span><span class=\"axis\"><span>{formatTime(from)}</span><span>{formatTime(to)}</span></span></div>\n");
+
+        int GetX(DateTimeOffset at) =>
+            (int)Math.Round(Width * Math.Clamp((at - from) / (to - from).AtLeast(TimeSpan.FromSeconds(1)), 0, 1));
+    }
+
+    private static IEnumerable<(string Name, List<Band> Bands)> GetRows(Incident incident, DateTimeOffset from, DateTimeOffset to)
+    {
+        var writable = incident.Timeline.Where(e => e.Kind == EventKind.Writable).ToList();
+        if (writable.Count > 0)
+        {
+            yield return ("writes", [.. GetBands(writable, from, to, s => s == "writable" ? "ok" : "critical")]);
+        }
+
+        var names = incident.Faults.Where(f => f.Endpoint is not null).ToLookup(f => f.Endpoint!, f => f.Member);
+        var changes = incident.Timeline.Where(e => e is { Kind: EventKind.State, Endpoint: not null }).ToLookup(e => e.Endpoint!);
+        foreach (var endpoint in changes.OrderBy(e => e.Key != incident.Cause.Endpoint)) // The root cause's endpoint comes first.
+        {
+            var name = names[endpoint.Key].LastOrDefault(n => n.Length > 0) ?? endpoint.Key;
+            yield return (name, [.. GetBands([.. endpoint], from, to, GetCssClass)]);
+        }
+    }
+
+    private static IEnumerable<Band> GetBands(
+        List<TimelineEvent> changes, DateTimeOffset from, DateTimeOffset to, Func<string, string> getCssClass)
+    {
+        var (at, state) = (from, changes[0].Before ?? "unknown");
+        foreach (var change in changes)
+        {
+            if (change.At > at && change.After != state)
+            {
+                yield return new Band(at, change.At, state, getCssClass(state));
+                at = change.At;
+            }
+
+            state = change.After ?? "unknown";
+        }
+
+        if (to > at)
+        {
+            yield return new Band(at, to, state, getCssClass(state));
+        }
+    }
+
+    private static string GetCssClass(string label) =>
+        EndpointCards.GetCssClass(EnumLabels.Find<EndpointState>(label) ?? EndpointState.Unknown, hasLeader: true);
+
+    private sealed record Band(DateTimeOffset From, DateTimeOffset To, string State, string CssClass);
+}

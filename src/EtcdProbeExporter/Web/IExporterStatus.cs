@@ -1,0 +1,26 @@
+using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Health;
+
+namespace EtcdProbeExporter.Web;
+
+/// <summary>Exposes the parts of the running exporter that the HTTP routes need.</summary>
+internal interface IExporterStatus
+{
+    /// <summary>The version of this build.</summary>
+    string Version { get; }
+
+    /// <summary>The effective configuration as text, with secrets redacted.</summary>
+    string Configuration { get; }
+
+    /// <summary>Whether every cluster has been evaluated at least once.</summary>
+    bool IsReady { get; }
+
+    /// <summary>Returns the latest state of each cluster, in configuration order.</summary>
+    IReadOnlyList<ClusterState> GetClusterStates();
+
+    /// <summary>Returns the connection context of a cluster, or null if no cluster with that name is currently configured.</summary>
+    ClusterContext? FindClusterContext(string cluster);
+
+    /// <summary>Reloads the configuration. Returns all errors that prevented the reload, or an empty list on success.</summary>
+    Task<IReadOnlyList<string>> ReloadAsync();
+}

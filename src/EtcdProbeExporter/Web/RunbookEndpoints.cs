@@ -1,0 +1,116 @@
+using System.Text;
+using System.Text.Json;
+using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Runbooks;
+
+namespace EtcdProbeExporter.Web;
+
+/// <summary>
+/// Serves the embedded runbooks and their index at <c>/runbooks/</c>, so that on-call engineers can read them without internet access. The
+/// <c>?cluster=</c> and <c>?endpoint=</c> parameters select the addresses that are filled in. Browsers receive HTML, and other clients
+/// receive plain text. <c>NAME.json</c> returns the cluster's <see cref="RunbookContext"/>, and <c>NAME.md</c> returns the original
+/// Markdown.
+/// </summary>
+/// <param name="getAddress">Returns the address at which a request reached the exporter, or null if it is unknown.</param>
+internal sealed class RunbookEndpoints(IExporterStatus exporter, Func<HttpRequest, ScrapeAddress?> getAddress)
+{
+    private const string IndexName = "README";
+
+    /// <summary>The line width for plain text. The server cannot know the width of the client's terminal.</summary>
+    private const int TextWidth = 80;
+
+    public Task HandleAsync(HttpContext context)
+    {
+        context.Response.Headers.Vary = "Accept";
+        var (requested, extension) = SplitExtension(context.Request.RouteValues["name"] as string ?? "");
+        var name = requested.Length == 0 ? IndexName : requested;
+        if (ShippedFiles.FindRunbook(name) is not { } markdown || (name == IndexName && extension == ".json"))
+        {
+            return HttpResponseExtensions.SendAsync(
+                context, StatusCodes.Status404NotFound, "runbook not found; see /runbooks/ for the list\n");
+        }
+
+        switch (extension)
+        {
+            case ".md":
+                return HttpResponseExtensions.SendAsync(context, StatusCodes.Status200OK, markdown);
+            case ".json":
+                var json =
+                    JsonSerializer.SerializeToUtf8Bytes(CreateContext(name, context.Request), RunbookJsonContext.Default.RunbookContext);
+                return HttpResponseExtensions.SendAsync(context, StatusCodes.Status200OK, HttpResponseExtensions.Json, json);
+        }
+
+        if (PrefersHtml(context.Request))
+        {
+            context.Response.Headers.ContentSecurityPolicy = RunbookPage.ContentSecurityPolicy;
+            return HttpResponseExtensions.SendAsync(
+                context, StatusCodes.Status200OK, "text/html; charset=utf-8", Encoding.UTF8.GetBytes(RenderPage(name, context.Request)));
+        }
+
+        return HttpResponseExtensions.SendAsync(context, StatusCodes.Status200OK, name == IndexName ? RunbookTextFormatter.FormatIndex()
+            : RunbookTextFormatter.Format(name, new RunbookSubstitutions(CreateContext(name, context.Request)), TextWidth)!);
+    }
+
+    private static (string Name, string Extension) SplitExtension(string path) =>
+        Path.GetExtension(path) is ".md" or ".json" ? (Path.GetFileNameWithoutExtension(path), Path.GetExtension(path)) : (path, "");
+
+    /// <summary>Returns whether the client prefers HTML. Browsers list it explicitly, while curl and scripts accept any type.</summary>
+    private static bool PrefersHtml(HttpRequest request)
+    {
+        var accepted = request.GetTypedHeaders().Accept;
+        return GetQuality("text/html") is > 0 and var html && html >= GetQuality("text/plain");
+
+        double GetQuality(string type) => accepted.Where(range => range.MediaType.Equals(type, StringComparison.OrdinalIgnoreCase))
+            .Select(range => range.Quality ?? 1).DefaultIfEmpty(0).Max();
+    }
+
+    private string RenderPage(string name, HttpRequest request)
+    {
+        var query = RunbookLink.GetQuery(request.GetQueryValue("cluster"), request.GetQueryValue("endpoint"));
+
+        // Without a trailing slash, relative links in the index would resolve against the root instead of /runbooks/.
+        return name == IndexName
+            ? RunbookPage.RenderIndex(query, request.Path.Value!.EndsWith("/runbooks", StringComparison.Ordinal) ? "runbooks/" : "")
+            : RunbookPage.Render(name, new RunbookSubstitutions(CreateContext(name, request)), query)!;
+    }
+
+    private RunbookContext CreateContext(string name, HttpRequest request)
+    {
+        var (cluster, endpoint) = (request.GetQueryValue("cluster"), request.GetQueryValue("endpoint"));
+        var states = exporter.GetClusterStates();
+        var matches = states.Where(r => cluster is not null ? r.Name == cluster
+            : states.Count == 1 || r.FindEndpoint(endpoint) is not null).ToList();
+        if (matches is not [var state])
+        {
+            List<string> choices = [.. states.Select(r => r.Name)];
+            return new RunbookContext
+            {
+                Choices = choices,
+                Notice = choices.Count == 0 ? null
+                    : $"Add ?cluster=NAME to the URL to fill in the endpoints (available: {RunbookContext.FormatChoices(choices)}).",
+            };
+        }
+
+        var finding = FindActiveFinding(state, name, endpoint);
+        var configuration = exporter.FindClusterContext(state.Name)?.Configuration;
+        var address = getAddress(request) is { } at ? $"{at.Scheme}://{at.Authority}{at.PathPrefix}/" : null;
+        var url = Uri.TryCreate(address, UriKind.Absolute, out var parsed) ? parsed : null;
+        return RunbookContext.FromClusterState(state, configuration, endpoint ?? finding?.Endpoint, url) with
+        {
+            Wrong = finding?.Text,
+            DoNow = finding?.StepText,
+        };
+    }
+
+    /// <summary>
+    /// Returns the active finding for an alert, filtered by endpoint if one is given. Returns null unless exactly one matches.
+    /// </summary>
+    private static Finding? FindActiveFinding(ClusterState state, string name, string? endpoint)
+    {
+        var found = state.Findings
+            .Where(f => f.Runbook == name && f.StepText.Length > 0 && (endpoint is null || f.Endpoint == endpoint)).ToList();
+        return found.Count == 1 ? found[0] : null;
+    }
+}

@@ -1,0 +1,219 @@
+using System.Globalization;
+using System.Text.Json;
+using EtcdProbeExporter.Baseline;
+using EtcdProbeExporter.Harness;
+using EtcdProbeExporter.Tests.Metrics;
+using static System.FormattableString;
+
+namespace EtcdProbeExporter.Benchmarks;
+
+/// <summary>
+/// Runs exporter builds, a Go prober and the baselines in turn against the same cluster. It compares request latency, scheduler lag, CPU
+/// time per probe interval and per scrape, and memory. Absolute numbers depend on the machine, so compare the ratios. eng/benchmark.sh
+/// documents the environment variables.
+/// </summary>
+internal sealed class ComparisonBenchmark(BenchmarkCluster fleet, TimeSpan interval)
+{
+    private const int ScrapeCount = 30;
+    private const string GoProberName = "peer";
+    private const string DurationMetric = "etcd_probe_duration_seconds";
+
+    private static readonly TimeSpan WarmUpDuration = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan MeasurementDuration = TimeSpan.FromSeconds(GetIntVariable("BENCHMARK_SECONDS", 20));
+    private static readonly int RunCount = GetIntVariable("BENCHMARK_TURNS", 3);
+    private static readonly int MembersPerCluster = GetIntVariable("BENCHMARK_MEMBERS", 0);
+    private static readonly int UnresponsiveEndpointCount = GetIntVariable("BENCHMARK_SILENT", 0);
+
+    private static readonly string[] ExtraFlags =
+        (Environment.GetEnvironmentVariable("BENCHMARK_FLAGS") ?? "").Split(' ', StringSplitOptions.RemoveEmptyEntries);
+
+    private string _lastScrape = ""; // The baselines serve the same series as the last exporter.
+
+    private double IntervalsPerSecond => fleet.Endpoints.Count / interval.TotalSeconds;
+
+    private int SeriesCount => _lastScrape.Split('\n').Count(line => line is [not '#', ..]);
+
+    public async Task RunAsync(IReadOnlyList<string> exporters, string? goProber, string? baseline)
+    {
+        var measured = new List<(string Prober, BenchmarkResult Result)>();
+        for (var run = 0; run < RunCount; run++)
+        {
+            foreach (var exporter in exporters)
+            {
+                var name = Directory.GetParent(exporter)!.Name;
+                Add(name, await MeasureAsync(exporter));
+                if (UnresponsiveEndpointCount > 0)
+                {
+                    await fleet.BlackholeAsync(UnresponsiveEndpointCount);
+                    Add($"{name}, {UnresponsiveEndpointCount} endpoints unresponsive", await MeasureAsync(exporter));
+                    await BenchmarkCluster.RestoreConnectivityAsync();
+                }
+            }
+
+            if (MembersPerCluster > 0)
+            {
+                continue; // The Go prober and the baselines support only one cluster.
+            }
+
+            using var measuring = new CancellationTokenSource();
+            var events = BareClient.GenerateEventsAsync(fleet.Endpoints[0], interval, measuring.Token);
+            if (goProber is not null)
+            {
+                Add(GoProberName, await MeasureGoProberAsync(goProber));
+            }
+
+            if (baseline is not null)
+            {
+                Add("libraries only", await MeasureLibrariesAsync(baseline));
+                Add(".NET only", await MeasureFrameworkAsync(baseline));
+            }
+
+            await measuring.CancelAsync();
+            await events;
+        }
+
+        Console.WriteLine($"{fleet.Endpoints.Count} endpoints, interval {FormatDuration(interval)}; median of {RunCount} runs");
+        Console.WriteLine(string.Join('\n', BenchmarkResult.FormatTable(measured.ToLookup(m => m.Prober, m => m.Result), GoProberName)));
+
+        void Add(string prober, BenchmarkResult result)
+        {
+            measured.Add((prober, result));
+            Console.Error.WriteLine($"{prober}: {result}");
+        }
+    }
+
+    private async Task<BenchmarkResult> MeasureAsync(string binary)
+    {
+        var port = Ports.Next();
+        var timeout = TimeSpan.FromSeconds(Math.Min(5, interval.TotalSeconds * 10)); // The timeout is at most ten intervals.
+        await using var file = new ConfigurationFile(MembersPerCluster == 0 ? "" : FormatConfiguration(fleet.Endpoints));
+        await using var process = RunningProcess.Start(binary,
+        [
+            MembersPerCluster == 0 ? $"--endpoints={string.Join(',', fleet.Endpoints)}" : $"--config.file={file.Path}",
+            "--probe.interval", FormatDuration(interval), "--probe.timeout", FormatDuration(timeout),
+            "--log.level", "error", "--web.listen-address", Invariant($"127.0.0.1:{port}"), .. ExtraFlags,
+        ]);
+        using var exporter = new ScrapedProcess(process.Id, port);
+        await exporter.WaitUntilReadyAsync();
+        await Task.Delay(WarmUpDuration);
+        var initialMemory = exporter.Memory;
+        await exporter.ScrapeAsync(ScrapedProcess.TextFormat, ScrapeCount);
+        var memoryAfterScrapes = exporter.Memory;
+
+        // Like the Go prober, the exporter gets no requests during the measurement. The first protobuf scrape takes longer than later ones,
+        // so scrape twice.
+        var first = await exporter.ScrapeAsync(ScrapedProcess.ProtobufFormat, times: 2);
+        var before = exporter.CpuTime;
+        await Task.Delay(MeasurementDuration);
+        var backgroundCpu = (exporter.CpuTime - before) / MeasurementDuration;
+        var second = await exporter.ScrapeAsync(ScrapedProcess.ProtobufFormat);
+
+        var delta = new ScrapeDelta(ScrapedProcess.Decompress(first), ScrapedProcess.Decompress(second));
+        _lastScrape = await exporter.GetMetricsTextAsync();
+        return new BenchmarkResult(
+            1000 * backgroundCpu / IntervalsPerSecond,
+            initialMemory,
+            delta.GetQuantile(0.5, DurationMetric, "put"),
+            delta.GetQuantile(0.99, DurationMetric, "put"),
+            delta.GetQuantile(0.5, DurationMetric, "get"),
+            delta.GetQuantile(0.99, DurationMetric, "get"),
+            delta.GetQuantile(0.99, "etcd_probe_exporter_scheduler_lag_seconds"))
+        {
+            StatusP50 = delta.GetQuantile(0.5, DurationMetric, "status"),
+            ClusterPutP50 = delta.GetQuantile(0.5, "etcd_probe_cluster_duration_seconds", "put"),
+            SkippedTicks = delta.GetIncrease("etcd_probe_skipped_total"),
+            MemoryAfterScrapes = memoryAfterScrapes,
+            CpuPerTextSeries = await exporter.MeasureCpuPerSeriesAsync(ScrapedProcess.TextFormat, SeriesCount, backgroundCpu),
+            CpuPerProtobufSeries = await exporter.MeasureCpuPerSeriesAsync(ScrapedProcess.ProtobufFormat, SeriesCount, backgroundCpu),
+        };
+    }
+
+    private async Task<BenchmarkResult> MeasureGoProberAsync(string goProber)
+    {
+        using var json = JsonDocument.Parse(await RunningProcess.RunAsync(goProber,
+        [
+            "-eps", string.Join(',', fleet.Endpoints), "-i", FormatDuration(interval), "-w", FormatDuration(WarmUpDuration), "-d",
+            FormatDuration(MeasurementDuration),
+            "-ops", "put,get,get_local,status,members", "-watch",
+        ]));
+        return new BenchmarkResult(
+            ReadInThousands("us_per_round"),
+            ReadInThousands("rss_kb"),
+            ReadInThousands("put", "call_p50"),
+            ReadInThousands("put", "call_p99"),
+            ReadInThousands("get", "call_p50"),
+            ReadInThousands("get", "call_p99"),
+            ReadInThousands("put", "lag_p99"))
+        {
+            StatusP50 = ReadInThousands("status", "call_p50"),
+        };
+
+        double ReadInThousands(params string[] path) =>
+            path.Aggregate(json.RootElement, (element, name) => element.GetProperty(name)).GetDouble() / 1000;
+    }
+
+    private async Task<BenchmarkResult> MeasureLibrariesAsync(string baseline)
+    {
+        var port = Ports.Next();
+        await using var series =
+            new ConfigurationFile(string.Join('\n', ExpositionText.Parse(_lastScrape).Families.SelectMany(FormatSeriesLines)));
+        await using var process =
+            RunningProcess.Start(baseline, [.. GetBaselineArguments("packaged"), "keep", series.Path, Invariant($"{port}")]);
+        var result = ParseResult(await Condition.EventuallyAsync(
+            () => Task.FromResult(process.Output), output => output.EndsWith('\n'), MeasurementDuration * 6,
+            "the baseline prints its measurements"));
+        using var libraries = new ScrapedProcess(process.Id, port);
+        await libraries.ScrapeAsync(ScrapedProcess.TextFormat, ScrapeCount);
+        return result with
+        {
+            MemoryAfterScrapes = libraries.Memory,
+            CpuPerTextSeries = await libraries.MeasureCpuPerSeriesAsync(
+                ScrapedProcess.TextFormat, SeriesCount, result.CpuPerInterval * IntervalsPerSecond / 1000),
+        };
+    }
+
+    private async Task<BenchmarkResult> MeasureFrameworkAsync(string baseline)
+    {
+        var result = ParseResult(await RunningProcess.RunAsync(baseline, GetBaselineArguments("bare")));
+        var port = Ports.Next();
+        await using var text = new ConfigurationFile(_lastScrape);
+        await using var process = RunningProcess.Start(baseline, ["serve", text.Path, Invariant($"{port}")]);
+        using var server = new ScrapedProcess(process.Id, port);
+        await server.WaitUntilReadyAsync();
+        return result with
+        {
+            CpuPerTextSeries = await server.MeasureCpuPerSeriesAsync(ScrapedProcess.TextFormat, SeriesCount, backgroundCpu: 0),
+        };
+    }
+
+    private string[] GetBaselineArguments(string client) =>
+        [client, string.Join(',', fleet.Endpoints), Invariant($"{interval.TotalSeconds}"),
+            Invariant($"{MeasurementDuration.TotalSeconds}")];
+
+    /// <summary>Parses the output of <see cref="BaselineProber.RunAsync"/>.</summary>
+    private static BenchmarkResult ParseResult(string output)
+    {
+        var all = Array.ConvertAll(output.Split(' '), figure => double.Parse(figure, CultureInfo.InvariantCulture));
+        return new BenchmarkResult(all[0], all[1], all[2], all[3], all[4], all[5], all[6]);
+    }
+
+    private static string FormatConfiguration(IReadOnlyList<string> endpoints) =>
+        "clusters:\n" + string.Concat(endpoints.Chunk(MembersPerCluster).Select(
+        (members, i) => Invariant($"  - {{ name: c{i}, endpoints: [{string.Join(", ", members)}], probe: {{ key_prefix: /c{i}/ }} }}\n")));
+
+    /// <summary>Formats one line per series. All buckets of a histogram count as one series.</summary>
+    private static IEnumerable<string> FormatSeriesLines(ExpositionText.Family family) => family.Samples
+        .GroupBy(sample => string.Join('|', sample.Labels.Where(label => label.Key != "le").Select(label => label.Value)))
+        .Select(series => string.Join(
+            '\t',
+            family.Type,
+            family.Name,
+            string.Join('|', series.First().Labels.Keys.Where(name => name != "le")),
+            series.Key,
+            string.Join('|', series.Select(sample => sample.Labels.GetValueOrDefault("le")).Where(le => le is not (null or "+Inf")))));
+
+    private static string FormatDuration(TimeSpan time) => Invariant($"{time.TotalMilliseconds}ms");
+
+    private static int GetIntVariable(string variable, int defaultValue) =>
+        Environment.GetEnvironmentVariable(variable) is { Length: > 0 } text ? int.Parse(text, CultureInfo.InvariantCulture) : defaultValue;
+}

@@ -1,0 +1,39 @@
+using EtcdProbeExporter.Tests.Etcd.Connection;
+
+namespace EtcdProbeExporter.FaultInjection.Clusters;
+
+/// <summary>Peer certificates from a CA that no client trusts. They expire within a day unless they are renewed.</summary>
+internal sealed class PeerCertificates : IDisposable
+{
+    private readonly TestCertificates _authority = new();
+    private readonly List<(string Host, string CertFile, string KeyFile)> _pairs = [];
+    private int _renewalCount;
+
+    public bool AreRenewed => _renewalCount > 0;
+
+    public IReadOnlyList<string> CreateArguments(string name, MemberNode node)
+    {
+        var pair = _authority.Sign(name, node.PeerHost, DateTimeOffset.UtcNow.AddHours(20));
+        pair.Certificate.Dispose();
+        _pairs.Add((node.PeerHost, pair.CertFile, pair.KeyFile));
+        return
+        [
+            "--peer-cert-file", pair.CertFile, "--peer-key-file", pair.KeyFile, "--peer-trusted-ca-file", _authority.CaFile,
+            "--peer-client-cert-auth",
+        ];
+    }
+
+    /// <summary>Overwrites each certificate and key with a new pair.</summary>
+    public void Renew()
+    {
+        foreach (var (host, certFile, keyFile) in _pairs)
+        {
+            var next = _authority.Sign($"renewed{++_renewalCount}", host);
+            next.Certificate.Dispose();
+            File.Move(next.CertFile, certFile, overwrite: true);
+            File.Move(next.KeyFile, keyFile, overwrite: true);
+        }
+    }
+
+    public void Dispose() => _authority.Dispose();
+}

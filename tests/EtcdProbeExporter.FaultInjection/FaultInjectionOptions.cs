@@ -1,0 +1,151 @@
+using System.Globalization;
+
+namespace EtcdProbeExporter.FaultInjection;
+
+/// <summary>The command-line options of a fault-injection run.</summary>
+internal sealed record FaultInjectionOptions
+{
+    /// <summary>The default concurrency budget, sized for two cores.</summary>
+    public const int DefaultUnits = 9;
+
+    /// <summary>The default budget for remediation trials. They do not check every scrape, so more of them can run at once.</summary>
+    public const int DefaultRemediationUnits = 15;
+
+    public const string Usage = """
+        usage: ./eng/fault-injection.sh --minutes N --seed S [OPTION...]   run trials for N minutes
+               ./eng/fault-injection.sh --trial K --seed S [OPTION...]     replay trial K of seed S
+               ./eng/fault-injection.sh --write    regenerate the figures in docs/accuracy.md from artifacts/fault-injection
+               ./eng/fault-injection.sh --list     list the faults and any missing prerequisites
+
+          --remediation      run the automated remediation test, which follows the exporter's first step to repair each fault
+          --etcd DIR...      directories with etcd and etcdctl, or their parent directories (as in ETCD_RELEASES)
+          --faults NAME,...  inject only these faults
+          --quick            skip faults that take minutes or need the whole machine
+          --no-alerts        do not run Prometheus and Alertmanager
+          --units U          concurrency budget, 9 to 99 (default 9, or three 3-member clusters; 15 with --remediation)
+        """;
+
+    public int Minutes { get; private init; }
+
+    public int Seed { get; private init; }
+
+    /// <summary>The trial to replay, or null to run as many trials as the time allows.</summary>
+    public int? TrialNumber { get; private init; }
+
+    public IReadOnlyList<string> EtcdDirectories { get; private init; } = [];
+
+    /// <summary>The names of the faults to inject, or an empty list for all faults.</summary>
+    public IReadOnlyList<string> Faults { get; private init; } = [];
+
+    public bool IsAlertingEnabled { get; private init; } = true;
+
+    /// <summary>Whether to skip faults that take minutes or need the whole machine.</summary>
+    public bool IsQuick { get; private init; }
+
+    /// <summary>The concurrency budget. See <c>TrialPlan.Cost</c>.</summary>
+    public int Units { get => field > 0 ? field : IsRemediation ? DefaultRemediationUnits : DefaultUnits; private init; }
+
+    /// <summary>Whether to run the automated remediation test.</summary>
+    public bool IsRemediation { get; private init; }
+
+    public bool WritesReport { get; private init; }
+
+    public bool ListsFaults { get; private init; }
+
+    /// <summary>The value of ETCD_RELEASES when the process started.</summary>
+    public string EtcdReleasesVariable { get; init; } = "";
+
+    /// <summary>The arguments that affect trial generation, other than the seed and the available releases.</summary>
+    public string GeneratorArguments => string.Concat(
+        Faults.Count > 0
+            ? $" --faults '{string.Join(',', Faults)}'"
+            : "", IsQuick
+            ? " --quick"
+            : "", IsAlertingEnabled
+            ? ""
+            : " --no-alerts");
+
+    /// <summary>Returns the command that replays one trial on this machine.</summary>
+    public string FormatReplayCommand(int seed, int trialNumber) => string.Concat(
+        EtcdReleasesVariable.Length > 0 ? $"ETCD_RELEASES={EtcdReleasesVariable} " : "",
+        string.Create(
+            CultureInfo.InvariantCulture,
+            $"./eng/fault-injection.sh{(IsRemediation ? " --remediation" : "")} --seed {seed} --trial {trialNumber}"),
+        EtcdDirectories.Count > 0 ? $" --etcd {string.Join(' ', EtcdDirectories)}" : "",
+        GeneratorArguments);
+
+    /// <summary>Parses the arguments and returns either the options or an error message.</summary>
+    public static (FaultInjectionOptions? Options, string? Error) Parse(IReadOnlyList<string> arguments)
+    {
+        var options = new FaultInjectionOptions();
+        bool hasSeed = false, hasMinutes = false;
+        for (var i = 0; i < arguments.Count; i++)
+        {
+            var (flag, value) = (arguments[i], i + 1 < arguments.Count ? arguments[i + 1] : null);
+            switch (flag)
+            {
+                case "--minutes" when ParseNumber(value) is > 0 and <= 1440 and var minutes:
+                    (options, hasMinutes) = (options with { Minutes = minutes }, true);
+                    i++;
+                    break;
+                case "--seed" when ParseNumber(value) is >= 0 and var seed:
+                    (options, hasSeed) = (options with { Seed = seed }, true);
+                    i++;
+                    break;
+                case "--trial" when ParseNumber(value) is >= 0 and var trialNumber:
+                    options = options with { TrialNumber = trialNumber };
+                    i++;
+                    break;
+                case "--units" when ParseNumber(value) is >= DefaultUnits and <= 99 and var units:
+                    options = options with { Units = units };
+                    i++;
+                    break;
+                case "--etcd" when value is not null && Directory.Exists(value):
+                    var directories = arguments.Skip(i + 1).TakeWhile(a => !a.StartsWith('-')).ToList();
+                    if (directories.Find(f => !Directory.Exists(f)) is { } missing)
+                    {
+                        return (null, $"--etcd: directory '{missing}' does not exist");
+                    }
+
+                    options = options with { EtcdDirectories = [.. options.EtcdDirectories, .. directories] };
+                    i += directories.Count;
+                    break;
+                case "--faults" when value is not null:
+                    options = options with
+                    {
+                        Faults = value.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries),
+                    };
+                    i++;
+                    break;
+                case "--no-alerts":
+                    options = options with { IsAlertingEnabled = false };
+                    break;
+                case "--quick":
+                    options = options with { IsQuick = true };
+                    break;
+                case "--remediation":
+                    options = options with { IsRemediation = true };
+                    break;
+                case "--write":
+                    options = options with { WritesReport = true };
+                    break;
+                case "--list":
+                    options = options with { ListsFaults = true };
+                    break;
+                case "--minutes" or "--seed" or "--trial" or "--units" or "--etcd" or "--faults":
+                    return (null, value is null ? $"{flag} requires a value" : $"{flag}: invalid value '{value}'");
+                default:
+                    return (null, $"unknown argument '{flag}'");
+            }
+        }
+
+        var runsTrials = hasMinutes || options.TrialNumber is not null;
+        return runsTrials && !hasSeed ? (null, "--seed is required")
+            : hasMinutes && options.TrialNumber is not null ? (null, "--minutes and --trial are mutually exclusive")
+            : !runsTrials && !options.WritesReport && !options.ListsFaults ? (null, "--minutes or --trial is required")
+            : (options, null);
+    }
+
+    private static int? ParseNumber(string? text) =>
+        int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : null;
+}

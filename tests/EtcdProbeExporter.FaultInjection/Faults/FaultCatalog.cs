@@ -1,0 +1,24 @@
+using EtcdProbeExporter.Harness;
+
+namespace EtcdProbeExporter.FaultInjection.Faults;
+
+/// <summary>Lists all faults and checks their prerequisites.</summary>
+internal static class FaultCatalog
+{
+    public static IReadOnlyList<Fault> All { get; } =
+    [
+        .. ProcessFaults.All, .. DiskFaults.All, .. NetworkFaults.All, .. ClientPathFaults.All, .. DataFaults.All, .. MembershipFaults.All,
+        .. CredentialFaults.All, .. ExporterFaults.All,
+    ];
+
+    /// <summary>Returns the reason that a fault cannot be injected on this machine, or null if it can.</summary>
+    public static string? GetSkipReason(Fault fault)
+    {
+        var missing = fault.RequiredTools.Where(t => Tools.Find(t) is null && !File.Exists(t))
+            .Concat(fault.RequiredReleases.Where(r => EtcdRelease.All.All(a => a.Name != r)).Select(r => "etcd " + r))
+            .ToList();
+        return missing.Count > 0 ? "needs " + string.Join(", ", missing)
+            : fault.UsesNamespaces && Environment.UserName != "root" ? "needs root"
+            : null;
+    }
+}

@@ -1,0 +1,63 @@
+using EtcdProbeExporter.Harness;
+
+namespace EtcdProbeExporter.FaultInjection.Faults;
+
+/// <summary>The component that an operator would have to fix to remove a fault.</summary>
+internal enum FaultLocation
+{
+    /// <summary>The process has exited or is frozen. Starting a new process fixes it.</summary>
+    Process,
+
+    /// <summary>The node's disk. A new process is affected too.</summary>
+    Disk,
+
+    /// <summary>The reader of the member's log output. A new process gets a new reader.</summary>
+    LogReader,
+
+    /// <summary>The network between the member and its peers.</summary>
+    PeerNetwork,
+
+    /// <summary>The network between the member and its clients.</summary>
+    ClientNetwork,
+
+    /// <summary>A DNS name that resolves to the wrong address.</summary>
+    Dns,
+
+    /// <summary>The member's server certificate.</summary>
+    ServerCertificate,
+
+    /// <summary>The members' peer certificates.</summary>
+    PeerCertificate,
+
+    /// <summary>The exporter's client certificate.</summary>
+    ClientCertificate,
+
+    /// <summary>The exporter's configuration.</summary>
+    Configuration,
+
+    /// <summary>The exporter's user name and password.</summary>
+    Credentials,
+
+    /// <summary>Nothing is broken. A long-running maintenance operation is in progress on the member.</summary>
+    Maintenance,
+}
+
+/// <summary>A condition that a fault leaves behind until it is fixed. The remediation test matches steps against these.</summary>
+/// <param name="Location">The affected component.</param>
+/// <param name="Member">The affected member, or null if the condition affects the cluster or the exporter.</param>
+/// <param name="ApplyAsync">Applies the condition to the currently running process.</param>
+/// <param name="RemoveAsync">Removes the condition.</param>
+internal sealed record FaultCondition(FaultLocation Location, EtcdMember? Member, Func<Task> ApplyAsync, Func<Task> RemoveAsync)
+{
+    /// <summary>The trial time at which the condition ended, or null if it is still active.</summary>
+    public TimeSpan? EndedAt { get; set; }
+
+    /// <summary>Whether the condition is certain to have an effect. A slightly slow disk, for example, may go unnoticed.</summary>
+    public bool IsCertain { get; init; } = true;
+
+    /// <summary>Whether the condition is certain to keep its member from participating in quorum.</summary>
+    public bool PreventsVoting => IsCertain && Location is (FaultLocation.Process or FaultLocation.Disk or FaultLocation.PeerNetwork);
+
+    /// <summary>Whether the condition must be removed for the cluster to count as recovered, even if clients see no errors.</summary>
+    public bool NeedsRepair => IsCertain && Location is not (FaultLocation.Maintenance or FaultLocation.LogReader);
+}

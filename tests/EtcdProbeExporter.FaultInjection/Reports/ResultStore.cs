@@ -1,0 +1,88 @@
+using System.Collections;
+using System.Globalization;
+using System.Text.Json;
+using System.Text.Json.Serialization.Metadata;
+using EtcdProbeExporter.FaultInjection.Remediation;
+using EtcdProbeExporter.FaultInjection.Trials;
+using EtcdProbeExporter.Tests;
+
+namespace EtcdProbeExporter.FaultInjection.Reports;
+
+/// <summary>Stores results under artifacts/fault-injection: one file per run, one JSON line per trial.</summary>
+internal static class ResultStore
+{
+    private static readonly JsonSerializerOptions JsonOptions = new()
+    {
+        PropertyNamingPolicy = JsonNamingPolicy.SnakeCaseLower,
+        TypeInfoResolver = new DefaultJsonTypeInfoResolver { Modifiers = { OmitEmptyProperties } },
+    };
+
+    public static string DirectoryPath => Directory.CreateDirectory(Path.Combine(Repository.Root, "artifacts", "fault-injection")).FullName;
+
+    /// <summary>Returns the path of a new results file.</summary>
+    /// <param name="seed">The seed of the run.</param>
+    /// <param name="kind">"run" or "remediation".</param>
+    public static string CreateFilePath(int seed, string kind = "run") =>
+        Path.Combine(
+            DirectoryPath, string.Create(CultureInfo.InvariantCulture, $"{kind}-{DateTime.UtcNow:yyyyMMdd-HHmmss}-seed{seed}.jsonl"));
+
+    public static void Append<T>(string file, T result) => File.AppendAllText(file, Serialize(result) + "\n");
+
+    public static string Serialize<T>(T result) => JsonSerializer.Serialize(result, JsonOptions);
+
+    public static IReadOnlyList<TrialResult> Deserialize(IEnumerable<string> lines) => Deserialize<TrialResult>(lines);
+
+    /// <summary>Reads the first attempts of all fault-injection trials in a directory.</summary>
+    public static IReadOnlyList<TrialResult> ReadTrials(string directory) => SelectFirstAttempts(Deserialize(ReadLines(directory, "run")));
+
+    /// <summary>Reads the first attempts of all remediation trials in a directory.</summary>
+    public static IReadOnlyList<RemediationResult> ReadRemediationTrials(string directory) =>
+        SelectFirstAttempts(Deserialize<RemediationResult>(ReadLines(directory, "remediation")));
+
+    /// <summary>Keeps the earliest conclusive attempt of each trial. Replays are regression checks and never count.</summary>
+    public static IReadOnlyList<TrialResult> SelectFirstAttempts(IEnumerable<TrialResult> results) =>
+    [
+        .. results.Where(r => r is { IsReplay: false, InconclusiveReason: null }).OrderBy(r => r.StartedAt)
+            .DistinctBy(r => GetTrialKey(r.Seed, r.TrialNumber, r.Faults, r.Releases)),
+    ];
+
+    /// <inheritdoc cref="SelectFirstAttempts(IEnumerable{TrialResult})"/>
+    public static IReadOnlyList<RemediationResult> SelectFirstAttempts(IEnumerable<RemediationResult> results) =>
+    [
+        .. results.Where(r => r is { IsReplay: false, InconclusiveReason: null }).OrderBy(r => r.StartedAt)
+            .DistinctBy(r => GetTrialKey(r.Seed, r.TrialNumber, r.Faults, r.Releases)),
+    ];
+
+    /// <summary>Writes the evidence of a trial to a file and returns its path.</summary>
+    public static string SaveEvidence(string name, string evidence)
+    {
+        var file = Path.Combine(DirectoryPath, $"{name}.txt");
+        File.WriteAllText(file, evidence);
+        return file;
+    }
+
+    // The same seed and number produce a different trial when the fault catalog or the available releases change.
+    private static (int, int, string) GetTrialKey(int seed, int number, IEnumerable<string> faults, IEnumerable<string> releases) =>
+        (seed, number, string.Join(',', faults.Concat(releases)));
+
+    private static IEnumerable<string> ReadLines(string directory, string kind) =>
+        Directory.GetFiles(directory, $"{kind}-*.jsonl").Order(StringComparer.Ordinal).SelectMany(File.ReadLines);
+
+    private static List<T> Deserialize<T>(IEnumerable<string> lines) =>
+        [.. lines.Select(line => JsonSerializer.Deserialize<T>(line, JsonOptions)!)];
+
+    private static void OmitEmptyProperties(JsonTypeInfo type)
+    {
+        foreach (var property in type.Properties.Where(p => !p.IsRequired))
+        {
+            var isNullable = Nullable.GetUnderlyingType(property.PropertyType) is not null;
+            property.ShouldSerialize = (_, value) => value switch
+            {
+                null or "" => false,
+                false or 0 or 0.0 => isNullable, // For a nullable property, zero is not the same as absent.
+                ICollection { Count: 0 } => false,
+                _ => true,
+            };
+        }
+    }
+}

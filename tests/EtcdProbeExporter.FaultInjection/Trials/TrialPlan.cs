@@ -1,0 +1,53 @@
+using System.Globalization;
+using EtcdProbeExporter.FaultInjection.Clusters;
+using EtcdProbeExporter.FaultInjection.Faults;
+using EtcdProbeExporter.Harness;
+
+namespace EtcdProbeExporter.FaultInjection.Trials;
+
+/// <summary>A fault and its random parameters.</summary>
+internal sealed record PlannedFault(Fault Fault, TargetRole Target, int Seed, TimeSpan Duration);
+
+/// <summary>The plan of one trial. Every choice that can be made in advance is derived from the seed.</summary>
+internal sealed record TrialPlan(int Seed, int TrialNumber, ClusterPlan Cluster, IReadOnlyList<PlannedFault> Faults)
+{
+    public TimeSpan Interval { get; init; }
+
+    public TimeSpan Timeout { get; init; }
+
+    /// <summary>Whether the faults overlap, starting one second apart. If false, each is repaired before the next is injected.</summary>
+    public bool IsConcurrent { get; init; }
+
+    /// <summary>Whether the trial runs Prometheus and Alertmanager with the shipped rules.</summary>
+    public bool HasAlerting { get; init; }
+
+    /// <summary>The time within which the exporter must report a change.</summary>
+    public TimeSpan Deadline => Timeout + (2 * Interval) + TimeSpan.FromSeconds(1);
+
+    /// <summary>The duration of concurrent faults, which is the longest of their individual durations.</summary>
+    public TimeSpan ConcurrentDuration => Faults.Max(GetDuration);
+
+    /// <summary>Returns how long to hold a fault. A momentary fault is given time to be detected and, with alerting, to page.</summary>
+    public TimeSpan GetDuration(PlannedFault fault) =>
+        fault.Fault.IsMomentary ? ((HasAlerting ? 2 : 1) * Deadline) + TimeSpan.FromSeconds(2)
+            : HasAlerting && fault.Fault.MinAlertingDuration > fault.Duration ? fault.Fault.MinAlertingDuration
+            : fault.Duration;
+
+    public bool IsHeavy => Faults.Any(f => f.Fault.IsHeavy);
+
+    /// <summary>Whether the exporter's user lacks permission to call Status.</summary>
+    public bool IsStatusDenied => Cluster.Releases.Contains(EtcdRelease.RootOnlyStatus)
+        && (Cluster.Security == SecurityMode.Auth || Faults.Any(f => f.Fault.EnablesAuth));
+
+    public bool UsesDiscovery => Cluster.Quirks.HasFlag(DeploymentQuirks.AdvertisesLocalhost) || Faults.Any(f => f.Fault.UsesDiscovery);
+
+    /// <summary>The share of the concurrency budget that the trial uses, out of <see cref="Units"/>.</summary>
+    public int Cost => IsHeavy ? Units : (HasAlerting ? 2 : 0) + Cluster.MemberCount switch { 1 => 2, 3 => 3, _ => 4 };
+
+    public const int Units = FaultInjectionOptions.DefaultUnits;
+
+    public override string ToString() => string.Create(
+        CultureInfo.InvariantCulture,
+        $"{Cluster}; interval {Interval.TotalSeconds} s, timeout {Timeout.TotalSeconds} s; "
+            + $"{string.Join(IsConcurrent ? " with " : ", then ", Faults.Select(f => f.Fault.Name))}{(HasAlerting ? "; alerts" : "")}");
+}

@@ -1,0 +1,39 @@
+using YamlDotNet.RepresentationModel;
+
+namespace EtcdProbeExporter.Tests.Alerting;
+
+/// <summary>Reads the generated rules from the repository's <c>rules</c> directory.</summary>
+internal static class RuleFiles
+{
+    public static string RulesDirectory { get; } = Path.Combine(Repository.Root, "rules");
+
+    public static IReadOnlyList<Rule> Alerts { get; } = [.. ReadAll().Where(r => r.Alert.Length > 0)];
+
+    public static IEnumerable<Rule> ReadAll() =>
+        Directory.GetFiles(RulesDirectory, "*.rules.yml").Order(StringComparer.Ordinal).SelectMany(ReadFile);
+
+    private static IEnumerable<Rule> ReadFile(string file)
+    {
+        var yaml = new YamlStream();
+        using var reader = new StreamReader(file);
+        yaml.Load(reader);
+        var groups = (YamlSequenceNode)yaml.Documents[0].RootNode["groups"];
+        foreach (var rule in groups.SelectMany(g => (YamlSequenceNode)g["rules"]).Cast<YamlMappingNode>())
+        {
+            yield return new Rule(
+                Path.GetFileName(file), GetString(rule, "alert"), GetString(rule, "expr"), GetMapping(rule, "labels"),
+                GetMapping(rule, "annotations"));
+        }
+    }
+
+    private static string GetString(YamlMappingNode node, string key) =>
+        node.Children.TryGetValue(key, out var value) ? value.ToString() : "";
+
+    private static Dictionary<string, string> GetMapping(YamlMappingNode node, string key) => node.Children.TryGetValue(key, out var value)
+        ? ((YamlMappingNode)value).Children.ToDictionary(c => c.Key.ToString(), c => c.Value.ToString(), StringComparer.Ordinal)
+        : [];
+
+    internal sealed record Rule(
+        string File, string Alert, string Expression, IReadOnlyDictionary<string, string> Labels, IReadOnlyDictionary<string,
+        string> Annotations);
+}

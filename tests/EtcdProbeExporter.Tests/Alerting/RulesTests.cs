@@ -1,0 +1,124 @@
+using System.Text.RegularExpressions;
+using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Metrics;
+using EtcdProbeExporter.Tests.Diagnostics.Causes;
+
+namespace EtcdProbeExporter.Tests.Alerting;
+
+/// <summary>Tests the invariants of all rules. The promtool tests and fault-injection runs check that the alerts fire correctly.</summary>
+public sealed class RulesTests
+{
+    private static readonly string[] ExpectedAlerts =
+    [
+        "EtcdClusterWritesFailing", "EtcdClusterReadsFailing", "EtcdQuorumLost", "EtcdFaultToleranceExhausted", "EtcdEndpointWriteStalled",
+        "EtcdEndpointDown", "EtcdEndpointReadStalled",
+        "EtcdSplitBrain", "EtcdStaleLeader", "EtcdNoLeader", "EtcdFrequentLeaderChanges", "EtcdTermDivergence", "EtcdConsistencyViolation",
+        "EtcdAlarmNoSpace", "EtcdAlarmCorrupt", "EtcdMemberListMismatch", "EtcdLearnerLagging", "EtcdCertificateExpiring",
+            "EtcdProbeSlowWrites",
+        "EtcdWriteErrorBudgetBurn", "EtcdWalFsyncSlow", "EtcdBackendCommitSlow", "EtcdDiskStalled", "EtcdHeartbeatsLate",
+            "EtcdPeerNetworkSlow",
+        "EtcdDatabaseQuotaLow", "EtcdProbeExporterDown", "EtcdProbeStale", "EtcdWatchStalled", "EtcdProbeInternalError",
+            "EtcdProbeBucketsMissing", "EtcdProbeWatchdog",
+        "EtcdWriteLatencyBudgetBurn", "EtcdDatabaseFillingUp", "EtcdDatabaseFragmented", "EtcdWatchersSlow", "EtcdSnapshotSendFailing",
+            "EtcdVersionsDiffer", "EtcdLeaseFailing", "EtcdLargePacketsLost", "EtcdProbeConfigRefused", "EtcdBackupOld", "EtcdBackupSmall",
+            "EtcdDatabaseGrowing", "EtcdWatchStarved", "EtcdProbeDiskSlow",
+    ];
+
+    [Fact]
+    public void Rule_files_define_exactly_the_expected_alerts() =>
+        RuleFiles.Alerts.Select(a => a.Alert).Distinct().Should().BeEquivalentTo(ExpectedAlerts);
+
+    [Fact]
+    public void Alerts_and_runbooks_match_one_to_one() =>
+        Directory.GetFiles(Path.Combine(RuleFiles.RulesDirectory, "runbooks"), "*.md").Select(f => Path.GetFileNameWithoutExtension(f))
+            .Should().BeEquivalentTo(ExpectedAlerts.Append("README"));
+
+    [Fact]
+    public void Every_alert_has_a_severity_a_summary_a_description_and_links() => RuleFiles.Alerts.Should().AllSatisfy(alert =>
+    {
+        alert.Labels["severity"].Should().BeOneOf("critical", "warning", "none");
+        alert.Annotations["summary"].Should().EndWith(".").And.NotContain("{{", "a summary is the same for all clusters");
+        alert.Annotations["description"].Should().NotBeEmpty();
+        alert.Annotations["runbook_url"].Should().Contain($"http://{{{{ .Labels.instance }}}}/runbooks/{alert.Alert}").And
+            .EndWith($"{{{{ else }}}}etcd-probe-exporter runbook {alert.Alert}{{{{ end }}}}");
+        if (alert.File != "etcd-probe-exporter.rules.yml")
+        {
+            alert.Labels.Keys.Should().Contain(alert.File == "etcd-server.rules.yml" ? ["severity", "node"] : ["severity"]);
+        }
+        alert.Annotations["dashboard_url"].Should()
+            .MatchRegex(@"http://\{\{ \.Labels\.instance }}/\{\{ else }}/d/etcd-probe-(overview|cluster|disk)").And.EndWith("{{ end }}");
+    });
+
+    [Fact]
+    public void Descriptions_name_the_cluster() =>
+        RuleFiles.Alerts.Where(a => a.File != "etcd-probe-exporter.rules.yml" || a.Alert == "EtcdProbeStale")
+        .Should().OnlyContain(a => a.Annotations["description"].Contains("$labels.etcd_cluster", StringComparison.Ordinal));
+
+    [Fact]
+    public void Every_exporter_metric_used_in_an_expression_exists()
+    {
+        var known = MetricsCollector.Definitions
+            .SelectMany(f => f.Type == MetricType.Histogram ? new[] { f.Name + "_bucket", f.Name + "_count", f.Name + "_sum" } : [f.Name])
+            .ToHashSet();
+
+        var used = RuleFiles.ReadAll().SelectMany(r => Regex.Matches(r.Expression, @"(?<![:\w])etcd_probe_\w+").Select(m => m.Value))
+            .Distinct()
+            .ToList();
+
+        used.Should().HaveCountGreaterThan(20).And.BeSubsetOf(known);
+    }
+
+    /// <summary>The types also enforce this: a finding is created from a cause, and every cause has an alert.</summary>
+    [Fact]
+    public void Finding_has_the_severity_and_runbook_of_its_alert() => CauseDefinitionTests.Definitions.Should()
+        .AllSatisfy(cause =>
+        {
+            var finding = Finding.Create(cause, null, "what");
+
+            (finding.Level.ToString(), finding.Runbook).Should().Be((cause.Alert.Severity.ToString(), cause.Alert.Name));
+            Finding.CreateNote(cause.Alert, null, "what").Level.Should().Be(Severity.Info);
+        });
+
+    [Fact]
+    public void Finding_sources_do_not_call_the_constructor_directly()
+    {
+        var sources = Directory.GetFiles(Path.Combine(Repository.Root, "src/EtcdProbeExporter/Diagnostics"), "*.cs")
+            .ToDictionary(f => Path.GetFileName(f)!, File.ReadAllText);
+
+        sources.Where(s => s.Value.Contains("new Finding(", StringComparison.Ordinal)).Should().BeEmpty("the alert determines the level");
+        sources.Keys.Should().Contain("EndpointFindings.cs");
+    }
+
+    [Fact]
+    public void Runbooks_contain_all_required_sections()
+    {
+        foreach (var alert in ExpectedAlerts)
+        {
+            File.ReadAllText(Path.Combine(RuleFiles.RulesDirectory, "runbooks", alert + ".md")).Should()
+                .StartWith($"# {alert}\n").And
+                    .ContainAll("## What it means", "## How sure it is", "## Impact", "## Diagnosis", "## Remedy", "## Do not",
+                        "## Commands, by how")
+                .And.ContainAll("systemd", "crictl", "kubectl", "k3s", "RKE2", "talosctl");
+        }
+    }
+
+    /// <summary>The on-call engineer pastes these commands, so a runbook must set every variable that it uses.</summary>
+    [Fact]
+    public void Runbooks_export_every_variable_that_their_commands_use()
+    {
+        foreach (var alert in ExpectedAlerts)
+        {
+            var page = File.ReadAllText(Path.Combine(RuleFiles.RulesDirectory, "runbooks", alert + ".md"));
+            var exported = Regex.Matches(page, @"(?<=export (?:[A-Z_]+=\S+ )*)[A-Z_]+(?==)").Select(m => m.Value).ToHashSet();
+
+            Regex.Matches(page, @"\$\{?([A-Z_]+)").Select(m => m.Groups[1].Value).Should().BeSubsetOf(exported, alert);
+            if (Regex.IsMatch(page, "^(etcdctl|etcd-probe-exporter check)", RegexOptions.Multiline))
+            {
+                exported.Should().Contain("ETCDCTL_ENDPOINTS", alert);
+            }
+
+            page.Should().NotContain("--endpoints", "etcdctl rejects the flag when ETCDCTL_ENDPOINTS is set");
+        }
+    }
+}

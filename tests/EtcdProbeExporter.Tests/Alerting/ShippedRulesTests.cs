@@ -1,0 +1,109 @@
+using System.Reflection;
+using EtcdProbeExporter.Alerting;
+using YamlDotNet.RepresentationModel;
+
+namespace EtcdProbeExporter.Tests.Alerting;
+
+/// <summary>The rules directory must match the default output of the <c>rules</c> subcommand. UPDATE_REFERENCE=1 regenerates it.</summary>
+public sealed class ShippedRulesTests
+{
+    private const string ManifestFileName = "prometheusrule.yaml";
+
+    [Fact]
+    public void Rules_directory_matches_the_generated_files()
+    {
+        var generated = ShippedFiles.Generate(RuleValues.Default);
+        if (Environment.GetEnvironmentVariable("UPDATE_REFERENCE") == "1")
+        {
+            foreach (var (path, content) in generated
+                .Where(file => file.Path.EndsWith(".rules.yml", StringComparison.Ordinal) || file.Path == ManifestFileName))
+            {
+                File.WriteAllText(Path.Combine(RuleFiles.RulesDirectory, path), content);
+            }
+        }
+
+        var checkedIn = Directory.GetFiles(RuleFiles.RulesDirectory, "*", SearchOption.AllDirectories)
+            .Select(file => Path.GetRelativePath(RuleFiles.RulesDirectory, file))
+            .Where(file => !file.StartsWith("tests/", StringComparison.Ordinal));
+
+        generated.Select(file => file.Path).Should().OnlyHaveUniqueItems().And.BeEquivalentTo(checkedIn);
+        foreach (var (path, content) in generated)
+        {
+            content.Should().Be(
+                File.ReadAllText(Path.Combine(RuleFiles.RulesDirectory, path)), "{0} is generated (UPDATE_REFERENCE=1 regenerates it)",
+                path);
+        }
+    }
+
+    [Fact]
+    public void Deployed_manifest_matches_the_generated_manifest()
+    {
+        var deployed = Path.Combine(Repository.Root, "deploy/kubernetes", ManifestFileName);
+        var generated = ShippedFiles.Generate(RuleValues.Default).Single(file => file.Path == ManifestFileName).Content;
+        if (Environment.GetEnvironmentVariable("UPDATE_REFERENCE") == "1")
+        {
+            File.WriteAllText(deployed, generated);
+        }
+
+        File.ReadAllText(deployed).Should().Be(generated, "UPDATE_REFERENCE=1 regenerates it");
+    }
+
+    /// <summary>Findings refer to alerts through these fields.</summary>
+    [Fact]
+    public void Named_alert_fields_refer_to_distinct_alerts_in_the_catalog() =>
+        typeof(Alert).Assembly.GetTypes().Where(type => type.Namespace == "EtcdProbeExporter.Rules.Table")
+            .SelectMany(type => type.GetFields(BindingFlags.Static | BindingFlags.Public))
+            .Select(field => field.GetValue(null)).OfType<Alert>().Should().OnlyHaveUniqueItems().And.BeSubsetOf(AlertCatalog.All);
+
+    [Fact]
+    public void Every_setting_has_a_unique_key_and_a_valid_default()
+    {
+        AlertCatalog.Settings.Select(setting => setting.Key).Should().OnlyHaveUniqueItems().And
+            .Contain(RuleSettings.All.Select(setting => setting.Key), "a threshold that no template uses has no effect");
+        AlertCatalog.Settings.Should().AllSatisfy(setting => setting.Validate(setting.Default).Should().BeNull(setting.Key));
+    }
+
+    [Fact]
+    public void Templates_are_valid_YAML_and_generated_files_have_no_placeholders()
+    {
+        foreach (var (name, template) in AlertCatalog.Files)
+        {
+            var yaml = new YamlStream();
+            yaml.Load(new StringReader(template));
+
+            yaml.Documents[0].RootNode["groups"].Should().BeOfType<YamlSequenceNode>().Which.Children.Should().NotBeEmpty(name);
+        }
+
+        ShippedFiles.Generate(RuleValues.Default).Should().OnlyContain(file => !file.Path.EndsWith("ml") || !file.Content.Contains("${"));
+    }
+
+    [Fact]
+    public void Alert_setting_keys_start_with_the_alert_name() => AlertCatalog.All.Should().AllSatisfy(alert =>
+        alert.Settings.Should().OnlyContain(setting => setting.Key.StartsWith(alert.Name + ".", StringComparison.Ordinal)));
+
+    [Fact]
+    public void Overriding_any_setting_changes_the_generated_files()
+    {
+        var defaultOutput = GenerateAll(RuleValues.Default);
+        foreach (var setting in RuleSettings.All)
+        {
+            var overrideValue = setting.Kind switch
+            {
+                "edge" => "250ms",
+                "duration" => "16s",
+                "share" => "12%",
+                "number" => "17",
+                "matchers" => "a=\"b\"",
+                "cluster_labels" => "etcd_cluster,region",
+                "object_labels" => "a=b",
+                "word" => "other",
+                _ => "http://x/{name}",
+            };
+
+            GenerateAll(new RuleValues(new Dictionary<string, string> { [setting.Key] = overrideValue })).Should()
+                .NotBe(defaultOutput, setting.Key);
+        }
+    }
+
+    private static string GenerateAll(RuleValues values) => string.Concat(ShippedFiles.Generate(values).Select(file => file.Content));
+}

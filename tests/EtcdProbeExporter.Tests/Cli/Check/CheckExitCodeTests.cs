@@ -1,0 +1,45 @@
+using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Cli.Check;
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Tests.Reports;
+
+namespace EtcdProbeExporter.Tests.Cli.Check;
+
+/// <summary>Verifies that scripts can choose to fail only on critical findings and to ignore warnings.</summary>
+public sealed class CheckExitCodeTests
+{
+    [Theory]
+    [InlineData("page", 1, 1)]
+    [InlineData("ticket", 1, 0)]
+    [InlineData("note", 0, 0)]
+    [InlineData("nothing", 0, 0)]
+    public void Exit_code_depends_on_the_worst_finding_and_the_fail_on_setting(string worst, int defaultExitCode, int criticalOnlyExitCode)
+    {
+        Finding[] findings = worst switch
+        {
+            "page" => [Finding.Create(ClusterCauses.QuorumLost, null, "x"), Finding.Create(EndpointCauses.Down, null, "x")],
+            "ticket" =>
+                [Finding.Create(LatentCauses.CertificateExpiring, null, "x"), Finding.CreateNote(AlertCatalog.QuorumLost, null, "x")],
+            "note" => [Finding.CreateNote(AlertCatalog.QuorumLost, null, "x")],
+            _ => [],
+        };
+        ClusterState[] states = [TestClusters.Healthy(), TestClusters.Healthy() with { Findings = findings }];
+
+        CheckRunner.GetExitCode(states, FailOn.Warning).Should().Be(defaultExitCode);
+        CheckRunner.GetExitCode(states, FailOn.Critical).Should().Be(criticalOnlyExitCode);
+    }
+
+    [Fact]
+    public void Fail_on_defaults_to_warning() => new CheckConfiguration().FailOn.Should().Be(FailOn.Warning);
+
+    [Theory]
+    [InlineData("EtcdEndpointDown", "warning")]
+    [InlineData("EtcdStaleLeader", "warning")]
+    [InlineData("EtcdQuorumLost", "critical")]
+    public void Alerts_that_check_reports_have_the_expected_severity(string alert, string severity) =>
+        AlertCatalog.All.Where(a => a.Name == alert).Select(a => a.Severity.Label()).Should().Equal(severity);
+}

@@ -1,0 +1,55 @@
+using EtcdProbeExporter.Cli.CheckDisk;
+using EtcdProbeExporter.Common;
+
+namespace EtcdProbeExporter.Tests.Cli.CheckDisk;
+
+/// <summary>Tests how <c>check-disk</c> evaluates and reports its measurements.</summary>
+public sealed class DiskAssessmentTests
+{
+    private static readonly DiskSpace Space = new(75_000_000_000, 270_000_000_000, (16_000_000, 17_000_000));
+
+    [Theory]
+    [InlineData(100, 1, 9.9, true)]
+    [InlineData(100, 1, 500, true)]
+    [InlineData(100, 2, 9.9, true)]
+    [InlineData(100, 2, 10, false)]
+    [InlineData(10_000, 100, 500, true)]
+    [InlineData(10_000, 101, 500, false)]
+    [InlineData(1, 1, 10, false)]
+    public void Assessment_uses_p99_and_ignores_the_slowest_one_percent(int writes, int slow, double milliseconds, bool isFastEnough)
+    {
+        var assessment = DiskAssessment.FromLatencies(CreateLatencies(writes, slow, milliseconds));
+
+        assessment.IsFastEnough.Should().Be(isFastEnough);
+        assessment.Max.Should().Be(TimeSpan.FromMilliseconds(milliseconds));
+        assessment.Median.Should().Be(TimeSpan.FromMilliseconds(writes == 1 ? milliseconds : 1));
+    }
+
+    [Theory]
+    [InlineData(1, "fast enough for etcd")]
+    [InlineData(50, "too slow for etcd")]
+    public void Report_starts_with_the_conclusion_and_fits_80_columns(int slow, string conclusion)
+    {
+        var measurement = new DiskMeasurement([.. CreateLatencies(100, slow, 12)], TimeSpan.FromSeconds(2), Space);
+
+        var text =
+            DiskReportFormatter.FormatText("/var/lib/etcd", DiskAssessment.FromLatencies(measurement.FsyncDurations), measurement, 80);
+
+        text.Should().StartWith($"The disk that holds /var/lib/etcd is {conclusion}: ").And.Contain("\nwrites  50 per second")
+            .And.Contain("\nspace   75 GB of 270 GB free\ninodes  16000000 of 17000000 free\n");
+        (text + DiskReportFormatter.FormatNotice("/var/lib/etcd") + DiskReportFormatter.FormatHang("/var/lib/etcd", false, 80)).Split('\n')
+            .Should().OnlyContain(line => line.Length <= 80);
+    }
+
+    [Fact]
+    public void Report_omits_inodes_if_the_file_system_has_no_limit()
+    {
+        var measurement = new DiskMeasurement([.. CreateLatencies(1, 1, 1)], TimeSpan.FromSeconds(1), Space with { Inodes = null });
+
+        DiskReportFormatter.FormatText("/a", DiskAssessment.FromLatencies(measurement.FsyncDurations), measurement, 80).Should()
+            .EndWith(" free\n").And.NotContain("inodes");
+    }
+
+    private static IEnumerable<TimeSpan> CreateLatencies(int writes, int slow, double milliseconds) =>
+        Enumerable.Range(0, writes).Select(i => TimeSpan.FromMilliseconds(i < slow ? milliseconds : 1));
+}

@@ -1,0 +1,155 @@
+using System.Text.Json;
+using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Runbooks;
+using EtcdProbeExporter.Tests.Etcd.Connection;
+using EtcdProbeExporter.Tests.Web;
+using Microsoft.AspNetCore.Http;
+
+namespace EtcdProbeExporter.Tests.Cli;
+
+/// <summary>Tests the runbook subcommand and the layout of its output.</summary>
+public sealed class RunbookCommandTests
+{
+    [Theory]
+    [InlineData("runbook EtcdDiskStalled")]
+    [InlineData("runbook etcddiskstalled")]
+    public async Task Runbook_prints_the_action_before_the_explanation(string line)
+    {
+        var cli = await CliRun.RunAsync(line);
+
+        cli.ExitCode.Should().Be(0);
+        cli.Error.Should().BeEmpty();
+        cli.Output.Should().StartWith("EtcdDiskStalled\netcd member disk is stalled.\n\nDo now\n  ")
+            .And.Contain("Stop the affected member: ")
+            .And.MatchRegex("(?s)\nDo now\n.*\nRemedy\n.*\nDo not\n.*\nWhat it means\n.*\nDiagnosis\n");
+    }
+
+    [Fact]
+    public async Task Prose_is_wrapped_but_commands_are_not()
+    {
+        foreach (var name in AlertCatalog.All.Select(alert => alert.Name).Distinct())
+        {
+            var lines = (await CliRun.RunAsync("runbook " + name)).Output.Split('\n');
+
+            lines.Where(text => text.Length > 100).Should().OnlyContain(text => text.StartsWith("    ") || text.Contains('`'), name);
+            lines.Should().OnlyContain(text => text.Count(c => c == '`') % 2 == 0, "a command must not be split across lines");
+        }
+    }
+
+    /// <summary>If an example address were pasted into a shell, it would overwrite the user's real setting.</summary>
+    [Fact]
+    public async Task Example_addresses_are_commented_out_if_no_endpoints_are_configured()
+    {
+        foreach (var name in AlertCatalog.All.Select(alert => alert.Name).Distinct())
+        {
+            var lines = (await CliRun.RunAsync("runbook " + name)).Output.Split('\n').Where(line => line.StartsWith("    ")).ToList();
+
+            lines.Where(line => line.Trim()[0] != '#').Should().NotContainMatch("*10.0.0.*").And.NotContainMatch("*=$ENDPOINT*");
+        }
+    }
+
+    [Theory]
+    [InlineData("--endpoints 10.1.0.1,10.1.0.2", null, "export ETCDCTL_ENDPOINTS=10.1.0.1:2379,10.1.0.2:2379")]
+    [InlineData("", "10.1.0.1,10.1.0.2", "export ETCDCTL_ENDPOINTS=10.1.0.1:2379,10.1.0.2:2379")]
+    [InlineData("--endpoint 10.1.0.2:2379", "10.1.0.1,10.1.0.2", "export ENDPOINT=10.1.0.2:2379")]
+    [InlineData("--endpoint 10.1.0.2:2379", null, "export ENDPOINT=10.1.0.2:2379")]
+    [InlineData("--endpoint 10.1.0.2:2379", null, "Restart member 10.1.0.2:2379 on node 10.1.0.2: ")]
+    [InlineData("--endpoints 10.1.0.1 --cacert ca --cert c --key k", null, "export ETCDCTL_CACERT=ca ETCDCTL_CERT=c ETCDCTL_KEY=k\n")]
+    [InlineData("--endpoints 10.1.0.1 --user root:hunter2", null, "this cluster requires authentication")]
+    [InlineData("--endpoints 10.1.0.1 --user root", null, "this cluster requires authentication")]
+    [InlineData("--config.file c.yml --cluster b", null, "export ETCDCTL_ENDPOINTS=b1:2379")]
+    [InlineData("--config.file c.yml --endpoint b1:2379", null, "export ETCDCTL_ENDPOINTS=b1:2379")]
+    [InlineData("--config.file c.yml --endpoint b1:2379", "", "this cluster requires authentication")]
+    public async Task Addresses_come_from_flags_variables_or_the_configuration_file(string flags, string? variable, string expected)
+    {
+        var variables = new Dictionary<string, string> { ["ETCDCTL_ENDPOINTS"] = variable ?? "" };
+        var cli = await CliRun.RunAsync("runbook EtcdEndpointDown " + flags, variables, ReadFile);
+
+        cli.Error.Should().BeEmpty();
+        cli.Output.Should().Contain(expected).And.NotContain("hunter2");
+    }
+
+    /// <summary>The addresses come from the exporter, but local certificate paths take precedence.</summary>
+    [Theory]
+    [InlineData(null, "export ETCDCTL_CACERT=/theirs     # paths on the exporter's host\n")]
+    [InlineData("/mine", "export ETCDCTL_CACERT=/mine\n")]
+    public async Task Exporter_supplies_addresses_and_local_certificates_take_precedence(string? ca, string expected)
+    {
+        var runbookContext = new RunbookContext
+        {
+            Cluster = "prod",
+            Endpoints = ["https://m1:2379"],
+            CaFile = "/theirs",
+            HasForeignPaths = true,
+        };
+        await using var exporter = await TestServer.StartAsync(
+            context => context.Response.WriteAsync(JsonSerializer.Serialize(runbookContext, RunbookJsonContext.Default.RunbookContext)));
+
+        var cli = await CliRun.RunAsync(
+            $"runbook EtcdEndpointDown --exporter {exporter.Address}",
+            ca is null ? null : new Dictionary<string, string> { ["ETCDCTL_CACERT"] = ca },
+            path => path == "/mine" ? CaPem : ReadFile(path));
+
+        cli.Error.Should().BeEmpty();
+        cli.Output.Should().Contain("export ETCDCTL_ENDPOINTS=https://m1:2379\n").And.Contain(expected);
+    }
+
+    /// <summary>An on-call engineer needs the runbook even if everything else fails.</summary>
+    [Theory]
+    [InlineData("--config.file c.yml", "warning: cannot fill in the endpoints; select a cluster with --cluster (available: a and b)\n")]
+    [InlineData(
+        "--config.file c.yml --cluster c", "warning: cannot fill in the endpoints; select a cluster with --cluster (available: a and b)\n")]
+    [InlineData("--exporter http://CLOSED", "warning: request to http://CLOSED/runbooks/EtcdEndpointDown.json? failed: ")]
+    public async Task Runbook_is_printed_with_a_warning_if_addresses_are_unavailable(string flags, string warning)
+    {
+        using var port = new ClosedPort();
+
+        var cli = await CliRun.RunAsync("runbook EtcdEndpointDown " + flags.Replace("CLOSED", port.Address), null, ReadFile);
+
+        cli.ExitCode.Should().Be(0);
+        cli.Error.Should().StartWith(warning.Replace("CLOSED", port.Address));
+        cli.Output.Should().StartWith("EtcdEndpointDown\n");
+    }
+
+    [Fact]
+    public async Task Runbook_without_a_name_lists_all_runbooks()
+    {
+        var cli = await CliRun.RunAsync("runbook");
+
+        cli.ExitCode.Should().Be(0);
+        cli.Output.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(line => line.Split(' ')[0]).Should()
+            .BeInAscendingOrder(StringComparer.Ordinal).And.Equal(
+                AlertCatalog.All.Select(alert => alert.Name).Distinct().Order(StringComparer.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("runbook EtcdDiskStaled", "error: \"EtcdDiskStaled\": unknown runbook; did you mean EtcdDiskStalled?\n")]
+    [InlineData("runbook x", "error: \"x\": unknown runbook; run 'etcd-probe-exporter runbook' to list all runbooks\n")]
+    [InlineData("runbook EtcdNoLeader --endpoints ftp://a", "error: --endpoints \"ftp://a\": unsupported scheme")]
+    [InlineData("runbook EtcdNoLeader --endpoint a/b", "error: --endpoint \"a/b\": an endpoint must not contain a path")]
+    [InlineData("runbook EtcdNoLeader --config.file none", "error: --config.file \"none\": ")]
+    [InlineData("runbook EtcdNoLeader --exporter a", "error: --exporter \"a\": ")]
+    [InlineData("runbook EtcdNoLeader EtcdQuorumLost", "error: \"EtcdQuorumLost\": unknown subcommand")]
+    public async Task Unknown_runbook_or_invalid_flag_exits_with_2(string line, string error)
+    {
+        var cli = await CliRun.RunAsync(line);
+
+        cli.ExitCode.Should().Be(2);
+        cli.Output.Should().BeEmpty();
+        cli.Error.Should().StartWith(error);
+    }
+
+    private static string CaPem
+    {
+        get
+        {
+            using var certificates = new TestCertificates();
+            return System.IO.File.ReadAllText(certificates.CaFile);
+        }
+    }
+
+    /// <summary>Reads the configuration file. All other files fail as if only root could read them.</summary>
+    private static string ReadFile(string path) => path == "c.yml"
+        ? "clusters:\n- { name: a, endpoints: [a1] }\n- { name: b, endpoints: [b1], auth: { username: u, password: hunter2 } }\n"
+        : throw new UnauthorizedAccessException();
+}

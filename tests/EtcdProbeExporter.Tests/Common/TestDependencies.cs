@@ -1,0 +1,28 @@
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Common.Logging;
+using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Etcd;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Logging.Abstractions;
+
+namespace EtcdProbeExporter.Tests.Common;
+
+/// <summary>Creates the dependencies that exporter components need in tests.</summary>
+internal static class TestDependencies
+{
+    public static InternalErrorReporter CreateErrorReporter() => new(TimeProvider.System, NullLogger.Instance);
+
+    public static ErrorBoundary CreateErrorBoundary(InternalErrorReporter errors) => new(errors, ExporterComponent.Probe, "test");
+
+    /// <summary>Creates the context of a cluster that is probed without certificates.</summary>
+    public static ClusterContext CreateClusterContext(
+        ClusterConfiguration cluster, TimeProvider? time = null, ILoggerFactory? loggers = null) => new()
+        {
+            Configuration = cluster,
+            Credentials = ClusterCredentials.Load(cluster, loggers?.CreateLogger(LogCategories.Etcd) ?? NullLogger.Instance).Credentials!,
+            ExporterId = 1,
+            Time = time ?? TimeProvider.System,
+            LoggerFactory = loggers ?? NullLoggerFactory.Instance,
+            Errors = CreateErrorReporter(),
+        };
+}

@@ -1,0 +1,424 @@
+using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Etcd.Connection;
+using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Health.Consensus;
+using EtcdProbeExporter.Probing;
+using EtcdProbeExporter.Tests.Health.Consensus;
+using EtcdProbeExporter.Tests.Reports;
+
+namespace EtcdProbeExporter.Tests.Diagnostics.Causes;
+
+/// <summary>Tests the invariants of the cause definitions, and that the evidence selects the right cause.</summary>
+public sealed class CauseDefinitionTests
+{
+    private static readonly ProbeOperation[] AllOperations =
+        [ProbeOperation.Put, ProbeOperation.Get, ProbeOperation.GetLocal, ProbeOperation.Status];
+
+    internal static IEnumerable<Cause> Definitions => EndpointCauses.All.Concat(ClusterCauses.All)
+        .Concat(typeof(LatentCauses).GetFields().Select(condition => (Cause)condition.GetValue(null)!));
+
+    /// <summary>The text comes from the runbook and the action from the definition, and they must agree.</summary>
+    [Fact]
+    public void Each_runbook_step_begins_with_the_action_of_its_cause() => Definitions.Should().AllSatisfy(definition =>
+    {
+        definition.StepTemplate.Should().NotBeEmpty();
+        if (definition.Action != RemediationAction.Look)
+        {
+            // The verbs are public JSON values. For two of them, the runbooks use the standard term instead.
+            var verb = definition.Action switch
+            {
+                RemediationAction.Open => "Restore",
+                RemediationAction.Relieve => "Reduce",
+                var other =>
+                other.ToString()
+            };
+            definition.StepTemplate.Should().StartWith(verb, definition.Name);
+        }
+    });
+
+    [Fact]
+    public void Every_runbook_case_refers_to_a_known_name()
+    {
+        var known = Definitions.Select(definition => definition.Name).Concat(EnumLabels.All<EndpointState>().Select(state => state.Label()))
+            .Concat(EnumLabels.All<StallLocation>().Select(location => location.Label()))
+            .Concat(["cluster", "otherwise", "not_probed", "learner_not_probed", "foreign_cluster", "behind"]).ToHashSet();
+
+        AlertCatalog.All.Select(alert => alert.Name).Distinct().SelectMany(name => RunbookSteps.ForAlert(name).Steps)
+            .SelectMany(advice => advice.Cases)
+            .Where(name => !known.Contains(name)).Should().BeEmpty();
+    }
+
+    [Fact]
+    public void Every_unhealthy_state_has_a_fallback_cause()
+    {
+        var cluster = TestClusters.Healthy();
+        foreach (var state in EnumLabels.All<EndpointState>().Where(state => !EndpointStateTraits.Get(state).IsNormal))
+        {
+            var locations = EnumLabels.All<StallLocation>().Where(location => location.ToEndpointState() == state).Cast<StallLocation?>()
+                .DefaultIfEmpty(null);
+            foreach (var location in locations)
+            {
+                EndpointCauses.Find(cluster.Endpoints[0] with { State = state, Stall = location }, cluster).Should()
+                    .NotBeNull($"{state} {location}");
+            }
+        }
+    }
+
+    [Theory]
+    [InlineData(FailureReason.Dns, ConnectionProblem.DnsUnresponsive, "name_server_silent", "repair names")]
+    [InlineData(FailureReason.Dns, ConnectionProblem.HostNotFound, "name_unknown", "correct configuration")]
+    [InlineData(FailureReason.Connect, ConnectionProblem.ConnectionRefused, "down", "start member")]
+    [InlineData(FailureReason.Connect, ConnectionProblem.HostUnreachable, "cut_from_clients", "open way")]
+    [InlineData(FailureReason.Unavailable, ConnectionProblem.NoBackend, "no_backend", "open way")]
+    [InlineData(FailureReason.Unavailable, ConnectionProblem.ClosedWithoutResponse, "wrong_scheme", "correct configuration")]
+    [InlineData(FailureReason.Tls, ConnectionProblem.TlsRequired, "wrong_scheme", "correct configuration")]
+    [InlineData(FailureReason.Tls, ConnectionProblem.PlaintextRequired, "wrong_scheme", "correct configuration")]
+    [InlineData(FailureReason.Tls, ConnectionProblem.NoClientCertificate, "no_client_certificate", "correct credentials")]
+    [InlineData(FailureReason.Tls, ConnectionProblem.ClientCertificateExpired, "client_certificate_expired", "renew client_certificate")]
+    [InlineData(FailureReason.Tls, ConnectionProblem.ClientCertificateRejected, "client_certificate_refused", "correct credentials")]
+    [InlineData(FailureReason.Tls, ConnectionProblem.CertificateExpired, "certificate_expired", "renew certificate")]
+    [InlineData(FailureReason.Tls, ConnectionProblem.CertificateNameMismatch, "certificate_of_another_name", "correct configuration")]
+    [InlineData(FailureReason.Tls, ConnectionProblem.CertificateUntrusted, "certificate_untrusted", "correct credentials")]
+    [InlineData(FailureReason.Tls, null, "tls_error", "look ")]
+    [InlineData(FailureReason.Protocol, ConnectionProblem.NotEtcd, "not_etcd", "correct configuration")]
+    internal void Connection_problem_selects_the_cause_and_first_step(
+        FailureReason reason, ConnectionProblem? problem, string cause, string step)
+    {
+        var diagnosed = Diagnosis.Diagnose(CreateCluster(CreateFailingEndpoint(reason, problem)));
+
+        (diagnosed.FirstStep!.Cause.Name, FormatStep(diagnosed)).Should().Be((cause, step));
+        diagnosed.Findings.Single(f => f.Endpoint == "m1:2379" && f.IsFault).StepText.Should().Be(diagnosed.FirstStep.Text);
+    }
+
+    [Theory]
+    [InlineData(EndpointState.Healthy, "removed")]
+    [InlineData(EndpointState.Foreign, "down")]
+    internal void Member_of_another_cluster_is_not_reported_as_removed(EndpointState before, string cause)
+    {
+        var probes = CreateFailingEndpoint(FailureReason.Connect, ConnectionProblem.ConnectionRefused) with { LastMemberId = 99 };
+
+        EndpointCauses.Find(new(probes, EndpointState.Unreachable) { PreviousState = before }, TestClusters.Healthy())!.Name.Should()
+            .Be(cause);
+    }
+
+    /// <summary>The kernel still accepts connections for a hung process. A machine that is down accepts none.</summary>
+    [Theory]
+    [InlineData(true, "frozen", "restart member")]
+    [InlineData(false, "cut_from_clients", "open way")]
+    [InlineData(null, "silent", "wait ")]
+    public void Unresponsive_member_is_restarted_only_if_it_accepts_connections(bool? accepts, string cause, string step)
+    {
+        var diagnosed =
+            Diagnosis.Diagnose(CreateCluster(CreateFailingEndpoint(FailureReason.Timeout, null) with { AcceptsConnections = accepts }));
+
+        (diagnosed.FirstStep!.Cause.Name, FormatStep(diagnosed)).Should().Be((cause, step));
+    }
+
+    /// <summary>The member's last get failed at second 0, and the other members have a leader.</summary>
+    [Theory]
+    [InlineData(FailureReason.LeaderChanged, 3, -1, -1, "leader_changed")]
+    [InlineData(FailureReason.LeaderChanged, 0, 1, -1, "cut_from_peers")]
+    [InlineData(FailureReason.NoLeader, 3, 1, -1, "leader_changed")]
+    [InlineData(FailureReason.NoLeader, 3, -1, -1, "cut_from_peers")]
+    [InlineData(FailureReason.NoLeader, 0, 1, 2, "leader_changed")]
+    [InlineData(FailureReason.NoLeader, 0, 2, 1, "cut_from_peers")]
+    internal void Member_that_has_regained_a_leader_is_not_reported_as_partitioned(
+        FailureReason get, ulong leader, int statusAt, int putAt, string cause)
+    {
+        var member = TestClusters.CreateEndpoint(1, TestMembers.Status(1, leader), 3, (ProbeOperation.Get, get, "test error"));
+        var (put, sampledAt) = (member.Operations[0], TimeSpan.FromSeconds(statusAt));
+        member = member with
+        {
+            Sample = member.Sample! with { SentAt = sampledAt, ReceivedAt = sampledAt },
+            Operations = [put with { Last = put.Last!.Value with { SentAt = TimeSpan.FromSeconds(putAt) } }, .. member.Operations.Skip(1)],
+        };
+        var cluster = TestClusters.CreateState(
+            [member, TestClusters.CreateEndpoint(2, TestMembers.Status(2, 3)), TestClusters.CreateEndpoint(3, TestMembers.Status(3, 3))],
+            stateOverrides: (1, EndpointState.NoLeader, null));
+
+        Diagnosis.Diagnose(cluster).Findings.Single(f => f.Endpoint == "m1:2379" && f.IsFault).Cause!.Name.Should().Be(cause);
+    }
+
+    [Fact]
+    public void Unresponsive_member_that_must_be_part_of_the_quorum_is_not_restarted()
+    {
+        var unresponsive = CreateFailingEndpoint(FailureReason.Timeout, null) with { AcceptsConnections = true };
+        var down = CreateFailingEndpoint(FailureReason.Connect, ConnectionProblem.ConnectionRefused, 2);
+
+        // Writes are acknowledged although only one member visibly participates, so the unresponsive member must also participate.
+        var diagnosed =
+            Diagnosis.Diagnose(TestClusters.CreateState([unresponsive, down, TestClusters.CreateEndpoint(3, TestMembers.Status(3, 3))]));
+
+        FormatStep(diagnosed).Should().Be("start member");
+        diagnosed.FirstStep!.Endpoint.Should().Be("m2:2379");
+        diagnosed.Findings.Single(f => f.Endpoint == "m1:2379").StepText.Should().StartWith("Restore connectivity to m1:2379");
+    }
+
+    /// <summary>Writes succeed, so one of the two members participates. It cannot be the one that sends no traffic to the leader.</summary>
+    [Fact]
+    public void Unresponsive_member_without_peer_traffic_is_restarted_rather_than_the_partitioned_one()
+    {
+        var unresponsive = CreateFailingEndpoint(FailureReason.Timeout, null) with { AcceptsConnections = true };
+        var partitioned = CreateFailingEndpoint(FailureReason.Connect, ConnectionProblem.HostUnreachable, 3);
+
+        var cluster =
+            Diagnosis.Diagnose(
+                TestClusters.CreateState([unresponsive, TestClusters.CreateEndpoint(2, TestMembers.Status(2, 2)), partitioned]) with
+                {
+                    PeerTraffic = CreatePeerTraffic(2, 0),
+                });
+
+        (FormatStep(cluster), cluster.FirstStep!.Endpoint).Should().Be(("restart member", "m1:2379"));
+    }
+
+    /// <summary>The member's backend is stalled, but it still persists entries and counts toward quorum.</summary>
+    [Fact]
+    public void Stalled_member_needed_for_quorum_is_left_running_until_another_is_back()
+    {
+        var hung = TestClusters.CreateEndpoint(1, TestMembers.Status(1, 3), 3, (ProbeOperation.Put, FailureReason.Timeout, "test error"));
+        var diagnosed = Diagnosis.Diagnose(TestClusters.CreateState(
+            [hung, CreateFailingEndpoint(FailureReason.Connect, ConnectionProblem.ConnectionRefused, 2),
+                TestClusters.CreateEndpoint(3, TestMembers.Status(3, 3))],
+            stateOverrides: (1, EndpointState.WriteStalled, StallLocation.Database)));
+
+        FormatStep(diagnosed).Should().Be("start member");
+        diagnosed.Findings.Single(f => f.Endpoint == "m1:2379").Step!.Action.Should().Be(RemediationAction.Wait);
+        diagnosed.Findings.Single(f => f.Endpoint == "m1:2379").StepText.Should().StartWith("Leave member m1");
+    }
+
+    /// <summary>The peers receive traffic from the member, so a restart would not help.</summary>
+    [Theory]
+    [InlineData(FailureReason.Timeout, null)]
+    [InlineData(FailureReason.Connect, ConnectionProblem.ConnectionRefused)]
+    [InlineData(FailureReason.Unavailable, ConnectionProblem.ClosedWithoutResponse)]
+    internal void Member_with_peer_traffic_is_not_restarted(FailureReason reason, ConnectionProblem? problem)
+    {
+        var cluster = CreateCluster(CreateFailingEndpoint(reason, problem) with { AcceptsConnections = true });
+
+        GetCauseAndStep(cluster with { PeerTraffic = CreatePeerTraffic(2, 300) }).Should().Be(("cut_from_clients", "open way"));
+        GetCauseAndStep(cluster with { PeerTraffic = CreatePeerTraffic(2, 0) }).Cause.Should().NotBe("cut_from_clients");
+    }
+
+    /// <summary>The member may be healthy, so no restart is recommended until its peer traffic is known to have stopped.</summary>
+    [Theory]
+    [InlineData(1, 0, "silent", "wait ")]
+    [InlineData(2, 0, "frozen", "restart member")]
+    public void Unresponsive_member_is_restarted_once_its_peer_traffic_has_stopped(
+        int seconds, double receivedBytes, string cause, string step) =>
+        GetCauseAndStep(CreateCluster(CreateFailingEndpoint(FailureReason.Timeout, null) with { AcceptsConnections = true }) with
+        {
+            PeerTraffic = CreatePeerTraffic(seconds, receivedBytes),
+        })
+            .Should().Be((cause, step));
+
+    /// <summary>The member was just started and is waiting for data from its peers.</summary>
+    [Theory]
+    [InlineData(300)]
+    [InlineData(0)]
+    public void Running_member_that_cannot_join_is_not_restarted_again(double receivedBytes)
+    {
+        var cluster = CreateCluster(CreateFailingEndpoint(FailureReason.Timeout, null) with { AcceptsConnections = true });
+
+        GetCauseAndStep(cluster with
+        {
+            Endpoints = [cluster.Endpoints[0] with { PreviousState = EndpointState.Unreachable }, .. cluster.Endpoints.Skip(1)],
+            PeerTraffic = CreatePeerTraffic(2, receivedBytes),
+        }).Should().Be(("cannot_join", "repair network"));
+        GetCauseAndStep(cluster with
+        {
+            Endpoints = [cluster.Endpoints[0] with { PreviousState = EndpointState.Unreachable }, .. cluster.Endpoints.Skip(1)],
+            PeerTraffic = CreatePeerTraffic(1, 0),
+        }).Should().Be(("silent", "wait "), "the peer traffic samples are not conclusive yet");
+    }
+
+    /// <summary>
+    /// A single member has no peer traffic to check, so it must be checked on its own node. A restart that changes nothing shows that the
+    /// process was not the cause.
+    /// </summary>
+    [Theory]
+    [InlineData(EndpointState.Healthy, "silent_alone", "restart member")]
+    [InlineData(EndpointState.Unreachable, "cut_from_clients", "open way")]
+    internal void Single_member_that_is_still_unresponsive_after_a_restart_is_not_restarted_again(
+        EndpointState before, string cause, string step)
+    {
+        var alone = CreateFailingEndpoint(FailureReason.Timeout, null) with { AcceptsConnections = true };
+        var cluster = TestClusters.CreateState([alone], writable: false);
+        var voter = new Voter(TestMembers.MemberList(1)[0], cluster.Endpoints[0], false);
+        cluster = cluster with { View = cluster.View with { Voters = [voter] } };
+
+        GetCauseAndStep(cluster with { Endpoints = [cluster.Endpoints[0] with { PreviousState = before }] }).Should().Be((cause, step));
+    }
+
+    /// <summary>Every write waits for the leader's disk, regardless of the order in which the endpoints became slow.</summary>
+    [Fact]
+    public void Slow_leader_takes_precedence_over_slow_followers()
+    {
+        var cluster = Diagnosis.Diagnose(TestClusters.CreateState(
+            [.. Enumerable.Range(1, 3).Select(i => WithTimedOutPut(TestClusters.CreateEndpoint(i, TestMembers.Status((ulong)i, 3))))],
+            stateOverrides: [(1, EndpointState.Slow, null), (3, EndpointState.Slow, null)]));
+
+        FormatStep(cluster).Should().Be("relieve disk");
+        cluster.FirstStep!.Endpoint.Should().Be("m3:2379");
+        cluster.Headline.Should().StartWith("m3 is slow");
+
+        static EndpointSnapshot WithTimedOutPut(EndpointSnapshot endpoint) => endpoint with
+        {
+            Operations =
+            [
+                .. endpoint.Operations.Select(o => o.Operation == ProbeOperation.Put
+                    ? o with { RecentTicks = [new TickRecord(TickOutcome.TimedOut, TimeSpan.Zero)] }
+                    : o),
+            ],
+        };
+    }
+
+    /// <summary>A partitioned member has not learned that the alarm was disarmed, so disarming it again would not help.</summary>
+    [Theory]
+    [InlineData(AlarmKind.Corrupt, EndpointState.Corrupt)]
+    [InlineData(AlarmKind.NoSpace, EndpointState.NoSpace)]
+    internal void Alarm_reported_only_by_a_lagging_member_is_diagnosed_as_stale(AlarmKind alarm, EndpointState state)
+    {
+        var staleStatus = TestMembers.Status(1, 3) with { Alarms = [new MemberAlarm(alarm, 1)], RaftAppliedIndex = 5 };
+        var cluster = Diagnosis.Diagnose(TestClusters.CreateState(
+            [
+                TestClusters.CreateEndpoint(1, staleStatus),
+                .. new[] { 2, 3 }.Select(
+                    i => TestClusters.CreateEndpoint(i, TestMembers.Status((ulong)i, 3) with { RaftAppliedIndex = 9 })),
+            ],
+            stateOverrides: (1, state, null)));
+
+        (cluster.FirstStep!.Cause.Name, FormatStep(cluster)).Should().Be(("alarm_is_over", "stop member"));
+    }
+
+    /// <summary>A member that responds to heartbeats does not have a stalled disk.</summary>
+    [Theory]
+    [InlineData(3, 40, 0, "disk_hangs", "stop member")]
+    [InlineData(3, 900, 0, "log_stands", "wait ")]
+    [InlineData(11, 900, 0, "log_unread", "start log_reader")]
+    [InlineData(11, 900, 1, "entries_lost", "repair network")]
+    public void Member_metrics_attribute_an_idle_WAL_to_the_disk_the_network_or_blocked_log_output(
+        int seconds, int sent, int slowReads, string cause, string step)
+    {
+        var first = new MemberMetricsSample(TimeSpan.FromSeconds(1), false, 7) { SentToPeers = [1000, 1000] };
+        var samples = StorageSamples.None.WithSample(first);
+        DiagnoseStorage(samples).Should().Be(("log_stands", "wait "));
+        var second = first with { RequestedAt = TimeSpan.FromSeconds(seconds), SentToPeers = [1040, 1000 + sent], SlowReads = slowReads };
+        DiagnoseStorage(samples.WithSample(second)).Should().Be((cause, step));
+
+        static (string, string) DiagnoseStorage(StorageSamples storage)
+        {
+            var hung =
+                TestClusters.CreateEndpoint(1, TestMembers.Status(1, 3), 3, (ProbeOperation.Put, FailureReason.Timeout, "test error")) with
+                {
+                    Storage = storage,
+                };
+            var cluster = Diagnosis.Diagnose(TestClusters.CreateState(
+                [hung, .. new[] { 2, 3 }.Select(i => TestClusters.CreateEndpoint(i, TestMembers.Status((ulong)i, 3)))],
+                stateOverrides: (1, EndpointState.WriteStalled, StallLocation.Log)));
+            return (cluster.FirstStep!.Cause.Name, FormatStep(cluster));
+        }
+    }
+
+    /// <summary>
+    /// etcd counts a read that gets no response from the leader only after logging it, so the count shows that log output is not blocked.
+    /// </summary>
+    [Theory]
+    [InlineData(2, 7, "reads_stand", "wait ")]
+    [InlineData(12, 7, "reads_hang", "start log_reader")]
+    [InlineData(12, 8, "reads_wait", "repair network")]
+    public void Member_metrics_attribute_stalled_reads_to_the_leader_or_blocked_log_output(int seconds, int slow, string cause, string step)
+    {
+        var first = new MemberMetricsSample(TimeSpan.FromSeconds(1), false, 7) { SlowReads = 7 };
+        var samples = StorageSamples.None.WithSample(first)
+            .WithSample(first with { RequestedAt = TimeSpan.FromSeconds(1 + seconds), SlowReads = slow });
+        var cluster = Diagnosis.Diagnose(TestClusters.CreateState(
+            [
+                TestClusters.CreateEndpoint(1, TestMembers.Status(1, 3)) with { Storage = samples },
+                .. new[] { 2, 3 }.Select(i => TestClusters.CreateEndpoint(i, TestMembers.Status((ulong)i, 3))),
+            ],
+            stateOverrides: (1, EndpointState.ReadStalled, null)));
+
+        (cluster.FirstStep!.Cause.Name, FormatStep(cluster)).Should().Be((cause, step));
+    }
+
+    [Fact]
+    public void Authentication_failure_on_all_endpoints_reports_write_availability_as_unknown()
+    {
+        var all = Enumerable.Range(1, 3).Select(i => CreateFailingEndpoint(FailureReason.Unauthenticated, null, i)).ToList();
+
+        var diagnosed = Diagnosis.Diagnose(TestClusters.CreateState(all, writable: null, clusterFailure: FailureReason.Unauthenticated));
+
+        diagnosed.Headline.Should().Be(
+            "m1:2379 rejects the exporter's user. m2:2379 and m3:2379 have the same problem. "
+            + "It is not known whether clients can write.");
+        FormatStep(diagnosed).Should().Be("correct credentials");
+    }
+
+    /// <summary>The member has a leader and the cluster is writable, so its writes must be waiting for its disk.</summary>
+    [Fact]
+    public void Write_timeouts_on_one_member_of_a_writable_cluster_recommend_reducing_disk_load()
+    {
+        var slow = TestClusters.CreateEndpoint(1, TestMembers.Status(1, 2), 3, (ProbeOperation.Put, FailureReason.Timeout, "test error"));
+
+        var diagnosed = Diagnosis.Diagnose(TestClusters.CreateState(
+            [slow, TestClusters.CreateEndpoint(2, TestMembers.Status(2, 2)), TestClusters.CreateEndpoint(3, TestMembers.Status(3, 2))],
+            stateOverrides: (1, EndpointState.WriteStalled, StallLocation.Unclear)));
+
+        (diagnosed.FirstStep!.Cause.Name, FormatStep(diagnosed)).Should().Be(("crawls", "relieve disk"));
+    }
+
+    [Fact]
+    public void Corrupt_alarm_on_a_single_member_cluster_recommends_disarming_it() =>
+        FormatStep(Diagnosis.Diagnose(TestClusters.CreateState(
+            [TestClusters.CreateEndpoint(1, TestMembers.Status(1, 1), 1)], stateOverrides: (1, EndpointState.Corrupt, null)))).Should()
+                .Be("disarm alarm");
+
+    /// <summary>The behavior of one member cannot be attributed to an endpoint that fronts several members.</summary>
+    [Fact]
+    public void Write_stall_behind_a_load_balancer_is_not_attributed_to_a_disk()
+    {
+        var gateway = CreateFailingEndpoint(FailureReason.Timeout, null) with { Kind = EndpointKind.Gateway };
+        var cluster =
+            TestClusters.CreateState([gateway], writable: false, stateOverrides: (1, EndpointState.WriteStalled, StallLocation.Unclear));
+
+        var diagnosed = Diagnosis.Diagnose(cluster);
+
+        diagnosed.FirstStep!.Cause.Name.Should().Be("part_hangs");
+        diagnosed.Findings.Select(f => f.Text).Should().ContainMatch("*times out on some requests (a member behind it*");
+    }
+
+    private static EndpointSnapshot CreateFailingEndpoint(FailureReason reason, ConnectionProblem? problem, int number = 1)
+    {
+        var endpoint =
+            TestClusters.CreateEndpoint(number, null, 3, [.. AllOperations.Select(operation => (operation, reason, "test error"))]);
+        return endpoint with
+        {
+            Operations = [.. endpoint.Operations.Select(o => o with { Last = o.Last!.Value with { Problem = problem } })],
+        };
+    }
+
+    private static ClusterState CreateCluster(EndpointSnapshot first) =>
+        TestClusters.CreateState(
+            [first, TestClusters.CreateEndpoint(2, TestMembers.Status(2, 2)), TestClusters.CreateEndpoint(3, TestMembers.Status(3, 2))]);
+
+    private static (string Cause, string Step) GetCauseAndStep(ClusterState cluster)
+    {
+        var diagnosed = Diagnosis.Diagnose(cluster);
+        return (diagnosed.FirstStep!.Cause.Name, FormatStep(diagnosed));
+    }
+
+    /// <summary>Creates samples in which the leader received the given number of bytes from member 1 in the given time.</summary>
+    private static PeerTrafficSamples CreatePeerTraffic(double seconds, double receivedBytes) => new(
+    [
+        new PeerTrafficSample(TimeSpan.FromSeconds(5), 2, 2, new Dictionary<ulong, double> { [1] = 100 }),
+        new PeerTrafficSample(TimeSpan.FromSeconds(5 + seconds), 2, 2, new Dictionary<ulong, double> { [1] = 100 + receivedBytes }),
+    ]);
+
+    private static string FormatStep(ClusterState diagnosed) =>
+        $"{diagnosed.FirstStep!.Action.Label()} "
+        + $"{(diagnosed.FirstStep.Target == RemediationTarget.Nothing ? "" : diagnosed.FirstStep.Target.Label())}";
+}

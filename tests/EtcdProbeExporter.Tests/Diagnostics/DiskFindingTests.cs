@@ -1,0 +1,40 @@
+using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Probing.Optional;
+
+namespace EtcdProbeExporter.Tests.Diagnostics;
+
+public sealed class DiskFindingTests
+{
+    [Theory]
+    [InlineData(0, null)]
+    [InlineData(1, null)] // A single slow write may be chance.
+    [InlineData(2, null)]
+    [InlineData(3, "is slow: 3 of the last 30 writes took 10 ms or longer, up to 40 ms")]
+    public void Disk_is_slow_when_a_tenth_of_its_writes_are_slow(int slow, string? expected) =>
+        FormatFinding(CreateSnapshot(30, slow)).Should()
+            .Be(expected is null ? null : $"EtcdWalFsyncSlow the disk on the exporter's node (/data) {expected}");
+
+    [Fact]
+    public void Single_slow_write_among_the_first_few_is_not_reported() => FormatFinding(CreateSnapshot(3, 1)).Should().BeNull();
+
+    [Fact]
+    public void Blocked_write_takes_precedence_over_other_disk_findings() =>
+        FormatFinding(CreateSnapshot(30, 30) with { InFlightDuration = TimeSpan.FromSeconds(5), Error = "a write is blocked" })
+            .Should().Be("EtcdDiskStalled the disk on the exporter's node (/data) is stalled: a write has been blocked for 5 s");
+
+    [Fact]
+    public void Disk_that_cannot_be_probed_reports_the_error() =>
+        FormatFinding(CreateSnapshot(0, 0) with { Error = "no such directory" })
+            .Should().Be("EtcdDiskStalled the disk on the exporter's node (/data) cannot be probed: no such directory");
+
+    [Fact]
+    public void Disk_finding_is_only_informational() =>
+        DiskFinding.Evaluate(CreateSnapshot(30, 30))!.Level.Should().Be(Severity.Info);
+
+    private static string? FormatFinding(DiskSnapshot disk) =>
+        DiskFinding.Evaluate(disk) is { } finding ? $"{finding.Runbook} {finding.Text}" : null;
+
+    private static DiskSnapshot CreateSnapshot(int writes, int slow) => new("/data", TimeSpan.Zero, 0,
+        [.. Enumerable.Range(0, writes).Select(i => TimeSpan.FromMilliseconds(i < slow ? 10 * (i + 2) : 9.9))]);
+}

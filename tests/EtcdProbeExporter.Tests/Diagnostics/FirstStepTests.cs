@@ -1,0 +1,63 @@
+using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Tests.Incidents;
+using EtcdProbeExporter.Tests.Reports;
+
+namespace EtcdProbeExporter.Tests.Diagnostics;
+
+/// <summary>Tests the first step that findings recommend.</summary>
+public sealed class FirstStepTests
+{
+    [Fact]
+    public void Stalled_disk_recommends_stopping_the_named_member()
+    {
+        var finding = Diagnosis.Diagnose(TestClusters.HungLeader()).Findings.First(f => f.Runbook == "EtcdEndpointWriteStalled");
+
+        finding.StepText.Should().Be("Stop member m1 on node m1: its disk is hung. It serves no writes and does not participate in quorum. "
+            + "Stopping it lets clients with other endpoints fail over.");
+        finding.GetRunbookUrl(new Uri("http://e/")).Should()
+            .Be("http://e/runbooks/EtcdEndpointWriteStalled?cluster=prod&endpoint=m1%3A2379");
+    }
+
+    [Fact]
+    public void Failing_writes_use_the_first_step_of_the_root_cause()
+    {
+        var hung = TestClusters.HungLeader();
+        var state = hung with { Probes = TestClusters.CreateSnapshot(hung.Probes.Endpoints, writable: false, FailureReason.Timeout) };
+
+        var findings = Diagnosis.Diagnose(state).Findings;
+
+        findings[0].Runbook.Should().Be("EtcdClusterWritesFailing");
+        findings[0].StepText.Should().StartWith("Stop member m1 on node m1");
+    }
+
+    [Fact]
+    public void Failing_writes_without_a_known_cause_use_their_own_first_step()
+    {
+        var healthy = TestClusters.Healthy();
+        var state = healthy with { Probes = TestClusters.CreateSnapshot(healthy.Probes.Endpoints, writable: false, FailureReason.Timeout) };
+
+        Diagnosis.Diagnose(state).Findings[0].StepText.Should().StartWith("Repair the first problem shown on the status page");
+    }
+
+    [Fact]
+    public void Only_actionable_findings_have_a_first_step()
+    {
+        var findings = Diagnosis.Diagnose(TestClusters.HungLeader()).Findings.ToList();
+
+        findings.Should().HaveCountGreaterThan(2);
+        findings.Should().OnlyContain(f => (f.Level == Severity.Info) == (f.StepText.Length == 0));
+        findings.Should().OnlyContain(f => !f.StepText.Contains('{'));
+    }
+
+    [Fact]
+    public void Incident_records_the_first_step_of_its_cause()
+    {
+        var recorder = new HistoryRecorder();
+        recorder.Record(TestClusters.Healthy());
+        recorder.Record(TestClusters.HungLeader());
+
+        recorder.LatestIncident.Cause.DoNow.Should().StartWith("Stop member m1 on node m1");
+    }
+}

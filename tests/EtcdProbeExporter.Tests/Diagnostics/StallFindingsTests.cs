@@ -1,0 +1,222 @@
+using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Probing;
+using EtcdProbeExporter.Tests.Health.Consensus;
+using EtcdProbeExporter.Tests.Reports;
+
+namespace EtcdProbeExporter.Tests.Diagnostics;
+
+/// <summary>Tests that the findings distinguish members that are stalled, are slow or deliver no watch events.</summary>
+public sealed class StallFindingsTests
+{
+    private static readonly (ProbeOperation, FailureReason, string)[] PutAndGetTimeouts =
+        [(ProbeOperation.Put, FailureReason.Timeout, ""), (ProbeOperation.Get, FailureReason.Timeout, "")];
+
+    private static readonly (ProbeOperation, FailureReason, string)[] AllTimeouts =
+        [.. PutAndGetTimeouts, (ProbeOperation.GetLocal, FailureReason.Timeout, ""), (ProbeOperation.Status, FailureReason.Timeout, "")];
+
+    [Fact]
+    public void Apply_stall_reports_that_entries_are_persisted_but_not_applied() =>
+        FormatFindings(CreateStalledCluster(StallLocation.Apply, PutAndGetTimeouts, behind: 3)).Should().Equal(
+            "Critical EtcdEndpointWriteStalled: m1:2379 (m1) is not applying changes (apply_stalled): it persists committed entries but "
+            + "does not apply them (3 entries behind). The likely cause is a large delete, a compaction or a slow CPU. Writes fail for "
+            + "clients that use only this endpoint, but succeed through other endpoints. The member still counts toward quorum");
+
+    [Theory]
+    [InlineData(119, "Wait", "a large delete")]
+    [InlineData(120, "Start or restart the reader of etcd's log output", "while other members continue")]
+    public void Apply_stall_on_one_member_stops_recommending_to_wait_after_two_minutes(int seconds, string step, string text)
+    {
+        var state = CreateStalledCluster(StallLocation.Apply, PutAndGetTimeouts, behind: 3);
+        var stalled = state.Endpoints[0] with { StateDuration = TimeSpan.FromSeconds(seconds) };
+
+        state = Diagnosis.Diagnose(state with { Endpoints = [stalled, .. state.Endpoints.Skip(1)] });
+
+        state.FirstStep!.Text.Should().StartWith(step);
+        state.FindFault(stalled)!.Text.Should().Contain(text);
+    }
+
+    [Theory]
+    [InlineData(29, "rejoins")]
+    [InlineData(30, "crawls")]
+    public void Write_stall_shortly_after_regaining_a_leader_is_not_attributed_to_the_disk(int seconds, string cause)
+    {
+        var state = CreateStalledCluster(StallLocation.Unclear, PutAndGetTimeouts);
+        var rejoined = state.Endpoints[0] with { PreviousState = EndpointState.NoLeader, StateDuration = TimeSpan.FromSeconds(seconds) };
+
+        EndpointCauses.Find(rejoined, state)!.Name.Should().Be(cause);
+    }
+
+    [Fact]
+    public void Endpoint_with_pending_first_probes_recommends_waiting()
+    {
+        var state = TestClusters.Healthy();
+        var probes = state.Endpoints[0].Probes;
+        var pending = probes with { Operations = [new(ProbeOperation.Put, null, null, TimeSpan.Zero), .. probes.Operations.Skip(1)] };
+
+        EndpointCauses.Find(new EndpointHealth(pending, EndpointState.Unknown), state)!.Action.Should().Be(RemediationAction.Wait);
+    }
+
+    [Fact]
+    public void Defragmentation_is_not_reported_as_a_disk_fault() =>
+        FormatFindings(CreateStalledCluster(StallLocation.Defragmentation, AllTimeouts)).Should().Equal(
+            "Warning EtcdEndpointDown: m1:2379 (m1) is defragmenting its database: requests that need the backend are blocked until it "
+            + "finishes. Writes fail for clients that use only this endpoint, but succeed through other endpoints. The member still "
+            + "counts toward quorum");
+
+    [Theory]
+    [InlineData(StallLocation.Database, "its metrics show WAL writes but no backend commits. The likely cause is a long transaction or the "
+        + "disk that holds the database. The member still counts toward quorum", false)]
+    [InlineData(StallLocation.Disk, "its metrics show no WAL writes and no backend commits, so its disk is likely stalled", true)]
+    [InlineData(
+        StallLocation.Backend,
+        "its backend is blocked, likely by a defragmentation, a snapshot or the disk. Its metrics would show which, but they are "
+            + "unavailable (connection refused)",
+        true)]
+    [InlineData(
+        StallLocation.Unclear, "its responses do not show where it is stalled. The likely cause is its disk or the network to its peers",
+        true)]
+    internal void Write_stall_finding_describes_only_the_evidence_for_its_location(
+        StallLocation location, string expectedEvidence, bool missing)
+    {
+        var findings = FormatFindings(CreateStalledCluster(location, AllTimeouts));
+
+        findings[0].Should().Be(
+            $"Critical EtcdEndpointWriteStalled: m1:2379 (m1) is not completing writes (write_stalled): {expectedEvidence}. Put, get, "
+                + $"serializable "
+            + "read and status timed out after 5.00 s. Member list requests still succeed. Writes fail for clients that use only this "
+            + "endpoint, but succeed through other endpoints");
+        findings.Skip(1).Select(f => f.Split(':')[0]).Should().Equal(
+            missing ? ["Warning EtcdFaultToleranceExhausted"] : [], "the failure tolerance depends on the stall location");
+    }
+
+    [Fact]
+    public void Apply_stall_on_all_members_produces_one_cluster_finding()
+    {
+        var state = TestClusters.CreateState(
+            [.. Enumerable.Range(1, 3).Select(i => TestClusters.CreateEndpoint(i, TestMembers.Status((ulong)i, 1), 3, PutAndGetTimeouts))],
+            writable: false,
+            stateOverrides: [.. Enumerable.Range(1, 3).Select(i => (i, EndpointState.ApplyStalled, (StallLocation?)StallLocation.Apply))]);
+
+        FormatFindings(state).Should().Equal(
+            "Critical EtcdEndpointWriteStalled: all 3 members persist committed entries, but none applies them. The likely cause is a "
+            + "very large delete or compaction, or slow CPUs. The cluster has quorum and a leader. Writes and linearizable reads are "
+            + "blocked until the entries are applied");
+        state.View.FailureTolerance.Should().Be(1);
+    }
+
+    /// <summary>The peer network drops large packets. Heartbeats arrive, so the leader stays, but no write is committed.</summary>
+    [Fact]
+    public void All_members_responding_without_committing_recommends_repairing_the_network()
+    {
+        var state = TestClusters.CreateState(
+            [.. Enumerable.Range(1, 3).Select(i => TestClusters.CreateEndpoint(i, TestMembers.Status((ulong)i, 1), 3, PutAndGetTimeouts))],
+            writable: false,
+            stateOverrides: [.. Enumerable.Range(1, 3)
+                .Select(i => (i, EndpointState.WriteStalled, (StallLocation?)StallLocation.Unclear))]);
+
+        var step = Diagnosis.Diagnose(state).FirstStep!;
+
+        (step.Action, step.Target, step.Endpoint).Should().Be((RemediationAction.Repair, RemediationTarget.Network, null));
+    }
+
+    [Fact]
+    public void Slow_member_is_reported_with_its_median_latency_and_skipped_probes()
+    {
+        var slow = TestClusters.CreateEndpoint(2, TestMembers.Status(2, 1));
+        var seconds = (double[])[2.3, 2.4, 2.4, 2.5];
+        slow = slow with
+        {
+            Operations =
+            [
+                slow.Operations[0] with
+                {
+                    RecentResults =
+                        [.. seconds.Select(s => TestClusters.CreateResult(TestClusters.Now, TimeSpan.FromSeconds(s), null, ""))],
+                    RecentTicks =
+                        [.. Enumerable.Range(0, 10).Select(i =>
+                        new TickRecord(i % 3 == 1 ? TickOutcome.Skipped : TickOutcome.Succeeded, TimeSpan.Zero))],
+                },
+                .. slow.Operations.Skip(1),
+            ],
+        };
+
+        FormatFindings(TestClusters.CreateState(
+            [TestClusters.CreateEndpoint(1, TestMembers.Status(1, 1)), slow, TestClusters.CreateEndpoint(3, TestMembers.Status(3, 1))],
+            stateOverrides: (2, EndpointState.Slow, null))).Should().Equal(
+            "Warning EtcdProbeSlowWrites: puts through m2:2379 (m2) are slow (median 2.40 s): 3 of the last 10 scheduled probes were "
+            + "skipped. The member still counts toward quorum");
+    }
+
+    [Theory]
+    [InlineData(2, "the last 2 expected events did not arrive")]
+    [InlineData(10, "none of the last 10 expected events arrived")]
+    public void Stalled_watch_is_reported_although_puts_and_gets_succeed(int missing, string expected)
+    {
+        var watchStalled = TestClusters.CreateEndpoint(2, TestMembers.Status(2, 1));
+        var timedOut = new ProbeResult
+        {
+            Operation = ProbeOperation.Watch,
+            EndedAtUtc = TestClusters.Now,
+            Duration = TimeSpan.FromSeconds(5),
+            Failure = FailureReason.Timeout,
+            Detail = "",
+        };
+        var watch = new OperationSnapshot(ProbeOperation.Watch, timedOut, null, TimeSpan.Zero)
+        {
+            RecentTicks =
+                [.. Enumerable.Range(0, 10).Select(i =>
+                new TickRecord(i < 10 - missing ? TickOutcome.Succeeded : TickOutcome.TimedOut, TimeSpan.FromSeconds(i)))],
+        };
+
+        FormatFindings(TestClusters.CreateState(
+            [
+                TestClusters.CreateEndpoint(1, TestMembers.Status(1, 1)),
+                watchStalled with { Operations = [.. watchStalled.Operations, watch] },
+                TestClusters.CreateEndpoint(3, TestMembers.Status(3, 1)),
+            ],
+            stateOverrides: (2, EndpointState.WatchStalled, null))).Should().Equal(
+            "Critical EtcdWatchStalled: m2:2379 (m2) is not delivering watch events (watch_stalled): "
+            + $"{expected} (timeout after 5.00 s). Put and get still succeed. "
+            + "Clients that watch through this endpoint, such as an API server, see no changes");
+    }
+
+    [Fact]
+    public void Findings_for_an_etcd_compatible_server_do_not_mention_quorum()
+    {
+        var slow = TestClusters.CreateEndpoint(1, null, 1, PutAndGetTimeouts[0]) with { Kind = EndpointKind.Compatible };
+        slow = slow with
+        {
+            Operations =
+            [
+                slow.Operations[0] with { RecentTicks = [.. Enumerable.Repeat(new TickRecord(TickOutcome.TimedOut, TimeSpan.Zero), 4)] },
+                .. slow.Operations.Skip(1),
+            ],
+        };
+
+        FormatFindings(TestClusters.CreateState([slow], stateOverrides: (1, EndpointState.Slow, null))).Should()
+            .Contain("Warning EtcdProbeSlowWrites: puts through m1:2379 are slow: 4 of the last 4 scheduled probes timed out");
+        FormatFindings(TestClusters.CreateState([slow], stateOverrides: (1, EndpointState.WriteStalled, StallLocation.Unclear))).Should()
+            .Contain(f => f.Contains(": its responses do not show where it is stalled. Put", StringComparison.Ordinal));
+    }
+
+    private static List<string> FormatFindings(ClusterState state) =>
+        [.. Diagnosis.Diagnose(state).Findings.Select(f => $"{f.Level} {f.Runbook}: {f.Text}")];
+
+    private static ClusterState CreateStalledCluster(
+        StallLocation location, (ProbeOperation, FailureReason, string)[] failures, ulong behind = 0)
+    {
+        var status = failures.Length < 4 ? TestMembers.Status(1, 2, commit: 10, applied: 10 - behind) : null;
+        var stalled = TestClusters.CreateEndpoint(1, status, 3, failures) with
+        {
+            Members = TestMembers.MemberList(3),
+            Storage = location == StallLocation.Backend ? StorageSamples.None.WithError("connection refused") : null,
+        };
+        return TestClusters.CreateState(
+            [stalled, TestClusters.CreateEndpoint(2, TestMembers.Status(2, 2)), TestClusters.CreateEndpoint(3, TestMembers.Status(3, 2))],
+            stateOverrides: (
+                1, location.ToEndpointState(), location));
+    }
+}

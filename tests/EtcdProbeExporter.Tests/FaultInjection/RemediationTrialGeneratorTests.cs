@@ -1,0 +1,40 @@
+using EtcdProbeExporter.FaultInjection.Remediation;
+using EtcdProbeExporter.FaultInjection.Faults;
+
+namespace EtcdProbeExporter.Tests.FaultInjection;
+
+public sealed class RemediationTrialGeneratorTests
+{
+    private static readonly RemediationTrialGenerator Generator = new(RemediationFaults.All, ["3.4", "3.5", "3.6", "3.7"]);
+
+    [Fact]
+    public void Same_seed_generates_the_same_plans_and_another_seed_does_not()
+    {
+        string[] CreatePlans(int seed) => [.. Enumerable.Range(0, 50).Select(n => Generator.CreatePlan(seed, n).ToString())];
+
+        CreatePlans(7).Should().Equal(CreatePlans(7)).And.NotEqual(CreatePlans(8));
+    }
+
+    [Fact]
+    public void Twelve_seeds_cover_every_single_fault_and_every_pair()
+    {
+        var plans = Enumerable.Range(0, 12)
+            .SelectMany(seed => Enumerable.Range(0, 300).Select(n => Generator.CreatePlan(seed, n).Trial)).ToList();
+
+        plans.Where(p => p.Faults.Count == 1).Select(p => p.Faults[0].Fault).Distinct().Should().BeEquivalentTo(RemediationFaults.All);
+        plans.Where(p => p.Faults.Count == 2).Select(p => FormatPair(p.Faults[0].Fault, p.Faults[1].Fault)).Distinct().Should()
+            .BeEquivalentTo(Generator.Pairs.Select(p => FormatPair(p.First, p.Second)));
+    }
+
+    [Fact]
+    public void Every_plan_meets_the_requirements_of_its_faults() =>
+        Enumerable.Range(0, 2000).Select(n => Generator.CreatePlan(3, n).Trial).Should().OnlyContain(p => p.Faults.All(f =>
+            p.Cluster.MemberCount >= f.Fault.MinMembers
+            && (f.Fault.SecurityModes.Count == 0 || f.Fault.SecurityModes.Contains(p.Cluster.Security))
+            && (!f.Fault.UsesNamespaces || p.Cluster.UsesNamespaces)
+            && (!f.Fault.NeedsLoopback || !p.Cluster.UsesNamespaces)
+            && (f.Fault.InitialRelease == null || p.Cluster.Releases.All(r => r == f.Fault.InitialRelease))));
+
+    private static string FormatPair(Fault one, Fault other) =>
+        string.Join(" and ", new[] { one.Name, other.Name }.Order(StringComparer.Ordinal));
+}

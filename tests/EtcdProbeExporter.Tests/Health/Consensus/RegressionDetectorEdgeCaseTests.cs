@@ -1,0 +1,148 @@
+using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Health.Consensus;
+
+namespace EtcdProbeExporter.Tests.Health.Consensus;
+
+/// <summary>
+/// Tests the boundary between a lost log tail and a different raft log, and which samples distinguish a restore from a violation.
+/// </summary>
+public sealed class RegressionDetectorEdgeCaseTests
+{
+    private readonly RegressionDetector _detector = new();
+
+    [Theory]
+    [InlineData(100, 1000, 50, 950, false, "exactly half of the log is lost")]
+    [InlineData(100, 1000, 49, 949, true, "more than half of the log is lost")]
+    [InlineData(100, 1000, 80, 990, false, "ten revisions in twenty entries are consistent with a lost tail")]
+    [InlineData(100, 1000, 80, 991, true, "nine revisions in twenty entries are too few for a lost tail")]
+    [InlineData(100, 1000, 100, 999, false, "no entry is lost")]
+    [InlineData(100, 1000, 110, 1_001_010, false, "the revision increase is exactly at the bump threshold")]
+    [InlineData(100, 1000, 110, 1_001_011, true, "the revision was bumped")]
+    public void Index_and_revision_thresholds_distinguish_a_lost_tail_from_a_different_log(
+        ulong appliedBefore, long revisionBefore, ulong applied, long revision, bool isDifferent, string because) =>
+        RegressionDetector.IsDifferentRaftLog(
+            TestMembers.Status(
+                1,
+                1,
+                2,
+                appliedBefore,
+                revision: revisionBefore), TestMembers.Status(1, 1, 2, applied, revision: revision)).Should().Be(isDifferent, because);
+
+    [Fact]
+    public void Each_regression_is_described_and_reported_once()
+    {
+        Observe(5, (0xab, 7, 270, 250), (2, 7, 270, 250));
+        Observe(10, (0xab, 6, 100, 90)).Violations.Should().BeEmpty("the cluster may have been restored");
+
+        Observe(15, (0xab, 6, 100, 90), (2, 7, 271, 251)).Violations.Select(v => $"{v.Kind}: {v.Description}").Should().Equal(
+            "RevisionRegression: the revision of member ab decreased from 250 to 90",
+            "TermRegression: the applied term of member ab decreased from 7 to 6");
+        Observe(20, (0xab, 6, 101, 91), (2, 7, 272, 252)).Violations.Should().BeEmpty("a regression is reported once");
+    }
+
+    [Fact]
+    public void Member_that_returns_with_its_old_log_is_neither_a_restore_nor_a_violation()
+    {
+        Observe(5, (1, 7, 270, 250), (2, 7, 270, 250), (3, 7, 270, 250));
+        Observe(10, (1, 7, 10, 9));
+        _detector.IsUndecided.Should().BeTrue();
+
+        var (restored, violations) = Observe(15, (1, 7, 280, 260));
+
+        (restored, violations.Count).Should().Be((null, 0), "a different process responded in between");
+        _detector.IsUndecided.Should().BeFalse();
+    }
+
+    [Fact]
+    public void Restore_needs_a_majority_of_known_members_without_a_member_list()
+    {
+        Observe(5, (1, 7, 270, 250), (2, 7, 270, 250), (3, 7, 270, 250), (4, 7, 270, 250));
+
+        Observe(10, (1, 2, 9, 36), (2, 2, 9, 36)).Restored.Should().BeNull();
+        Observe(15, (3, 2, 9, 37)).Restored.Should().Be(new SnapshotRestore(7, 2, 250, 37));
+    }
+
+    [Fact]
+    public void Restore_reports_the_highest_term_and_revision_before_and_after()
+    {
+        Observe(5, (1, 7, 270, 250), (2, 6, 260, 240), (3, 7, 265, 255));
+
+        Observe(10, (1, 3, 9, 36), (2, 2, 9, 38), (3, 2, 9, 37)).Restored.Should().Be(new SnapshotRestore(7, 3, 255, 38));
+    }
+
+    [Fact]
+    public void Sample_that_predates_the_different_log_does_not_rule_out_a_restore()
+    {
+        Observe(5, (1, 7, 270, 250), (2, 7, 270, 250), (3, 7, 270, 250));
+
+        var view = ClusterView.Create(
+            [.. Endpoints(10, (1, 2, 9, 36)), .. Endpoints(9.99, (2, 7, 280, 260))],
+            new ClusterViewContext { MemberList = TestMembers.MemberList(3) });
+        _detector.Evaluate(view).Violations.Should().BeEmpty("the sample may predate the restore");
+        _detector.IsUndecided.Should().BeTrue();
+        _detector.Evaluate(ClusterView.Create(
+            [.. Endpoints(10, (1, 2, 9, 36)), .. Endpoints(10.5, (2, 7, 280, 260))], new ClusterViewContext
+            {
+                MemberList = TestMembers.MemberList(3),
+            })).Violations.Should().HaveCount(2);
+    }
+
+    [Fact]
+    public void Old_log_seen_after_the_earliest_different_log_rules_out_a_restore()
+    {
+        Observe(5, (1, 7, 270, 250), (2, 7, 270, 250), (3, 7, 270, 250), (4, 7, 270, 250), (5, 7, 270, 250));
+
+        var view =
+            ClusterView.Create([.. Endpoints(10, (1, 2, 9, 36)), .. Endpoints(14, (2, 2, 9, 36)), .. Endpoints(12, (3, 7, 280, 260))]);
+
+        _detector.Evaluate(view).Violations.Should().HaveCount(4, "the third member kept the old log after the first had regressed");
+    }
+
+    [Fact]
+    public void Restore_needs_a_quorum_of_all_voters_in_the_member_list()
+    {
+        ClusterView View(double at, params (ulong Member, ulong Term, ulong Applied, long Revision)[] samples) =>
+            ClusterView.Create([.. Endpoints(at, samples)], new ClusterViewContext { MemberList = TestMembers.MemberList(5) });
+        _detector.Evaluate(View(5, (1, 7, 270, 250), (2, 7, 270, 250), (3, 7, 270, 250)));
+
+        _detector.Evaluate(View(10, (1, 2, 9, 36), (2, 2, 9, 36))).Restore.Should().BeNull("two of five members are not a quorum");
+        _detector.Evaluate(View(15, (3, 2, 9, 36))).Restore.Should().NotBeNull();
+    }
+
+    [Theory]
+    [InlineData(5.005, 0)]
+    [InlineData(5.01, 2)]
+    public void Sample_requested_before_the_previous_response_arrived_is_ignored(double at, int violations)
+    {
+        Observe(5, (1, 7, 270, 250), (2, 7, 270, 250));
+
+        Observe(at, (1, 7, 269, 249), (2, 7, 269, 249)).Violations.Should().HaveCount(violations);
+    }
+
+    [Fact]
+    public void Reset_uses_only_samples_taken_since_the_restore_as_the_baseline()
+    {
+        Observe(5, (1, 7, 270, 250), (2, 7, 270, 250), (3, 7, 270, 250));
+        Observe(10, (1, 2, 9, 36));
+        Observe(12, (2, 2, 9, 36));
+        var view =
+            ClusterView.Create([.. Endpoints(10, (1, 2, 9, 36)), .. Endpoints(12, (2, 2, 9, 36)), .. Endpoints(9, (3, 7, 280, 260))]);
+
+        _detector.Reset(view);
+
+        _detector.IsUndecided.Should().BeFalse();
+        Observe(15, (1, 2, 8, 35), (2, 2, 8, 35), (3, 2, 8, 35)).Violations.Should().HaveCount(2, "the third member has no baseline yet");
+    }
+
+    private (SnapshotRestore? Restored, IReadOnlyList<ConsistencyViolation> Violations) Observe(
+        double at, params (
+            ulong Member,
+            ulong Term,
+            ulong Applied,
+            long Revision)[] samples) => _detector.Evaluate(ClusterView.Create([.. Endpoints(at, samples)]));
+
+    private static IEnumerable<EndpointHealth> Endpoints(
+        double at, params (ulong Member, ulong Term, ulong Applied, long Revision)[] samples) =>
+        samples.Select(
+            s => TestMembers.Endpoint($"m{s.Member}:2379", TestMembers.Status(s.Member, 1, s.Term, s.Applied, revision: s.Revision), at));
+}

@@ -1,0 +1,13 @@
+using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Probing;
+
+namespace EtcdProbeExporter.Tests.Health;
+
+/// <summary>Runs consecutive endpoint evaluations, passing each result to the next evaluation.</summary>
+internal sealed class EndpointHealthSequence(StallGracePeriod? gracePeriod = null)
+{
+    public IReadOnlyList<EndpointHealth> Latest { get; private set; } = [];
+
+    public IReadOnlyList<EndpointHealth> Evaluate(ClusterSnapshot cluster, TimeSpan now) =>
+        Latest = new EndpointHealthEvaluator(gracePeriod ?? StallGracePeriod.Max).Evaluate(Latest, cluster, now);
+}

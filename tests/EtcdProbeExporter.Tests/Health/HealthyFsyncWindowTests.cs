@@ -1,0 +1,62 @@
+using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Probing;
+using EtcdProbeExporter.Tests.Reports;
+
+namespace EtcdProbeExporter.Tests.Health;
+
+/// <summary>Two members are sampled at seconds 10, 12 and 14. A put through the first member takes one second.</summary>
+public sealed class HealthyFsyncWindowTests
+{
+    [Theory]
+    [InlineData(11, true)]
+    [InlineData(9, false)] // The put predates the first sample.
+    [InlineData(12, false)] // An fsync from that time may not have completed.
+    public void Disk_is_ruled_out_for_a_slow_put_between_samples_without_slow_fsyncs(int sent, bool isDiskRuledOut) =>
+        CreateWindow(last => last).ContainsSlowPut(Endpoint(sent)).Should().Be(isDiskRuledOut);
+
+    [Fact]
+    public void Disk_is_not_ruled_out_after_a_slow_fsync_on_any_member() =>
+        CreateWindow(last => last with { SlowDiskOperations = 1 }).ContainsSlowPut(Endpoint(11)).Should().BeFalse();
+
+    [Fact]
+    public void Disk_is_not_ruled_out_when_a_wal_stops_advancing() =>
+        CreateWindow(last => last with { WalFsyncs = 12 }).ContainsSlowPut(Endpoint(11)).Should().BeFalse();
+
+    [Fact]
+    public void Disk_is_not_ruled_out_while_status_is_blocked() =>
+        CreateWindow(last => last).ContainsSlowPut(Endpoint(11, statusInFlight: 2)).Should().BeFalse();
+
+    /// <param name="change">Modifies the last sample of the second member.</param>
+    private static HealthyFsyncWindow CreateWindow(Func<MemberMetricsSample, MemberMetricsSample> change)
+    {
+        HealthyFsyncWindow? window = null;
+        for (var second = 10; second <= 14; second += 2)
+        {
+            var sample = new MemberMetricsSample(TimeSpan.FromSeconds(second), false, WalFsyncs: second);
+            var samples = new Dictionary<string, MemberMetricsSample> { ["m1"] = sample, ["m2"] = second == 14 ? change(sample) : sample };
+            window = HealthyFsyncWindow.Update(window, samples, sample.RequestedAt);
+        }
+
+        return window!;
+    }
+
+    private static EndpointSnapshot Endpoint(int sent, int statusInFlight = 0)
+    {
+        // After a minute of high peer RTT, the whole duration counts as baseline latency.
+        var put = new ProbeResult
+        {
+            SentAt = TimeSpan.FromSeconds(sent),
+            Duration = TimeSpan.FromSeconds(1),
+            BaselineLatency = TimeSpan.FromSeconds(1),
+        };
+        return TestClusters.Healthy().Endpoints[0].Probes with
+        {
+            Operations =
+            [
+                new(ProbeOperation.Put, put, null, TimeSpan.Zero) { RecentResults = [put] },
+                new(ProbeOperation.Status, new ProbeResult(), null, TimeSpan.FromSeconds(statusInFlight)),
+            ],
+        };
+    }
+}

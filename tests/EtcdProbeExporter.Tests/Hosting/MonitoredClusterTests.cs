@@ -1,0 +1,77 @@
+using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Hosting;
+using EtcdProbeExporter.Incidents;
+using EtcdProbeExporter.Metrics;
+using EtcdProbeExporter.Tests.Common;
+using EtcdProbeExporter.Tests.Metrics;
+
+namespace EtcdProbeExporter.Tests.Hosting;
+
+/// <summary>Tests a monitored cluster whose only endpoint is unreachable.</summary>
+public sealed class MonitoredClusterTests : IDisposable
+{
+    private readonly ClosedPort _port = new();
+    private readonly MetricsCollector _metrics = new(TimeProvider.System, ("1", "2"), TestDependencies.CreateErrorReporter());
+    private readonly MonitoredCluster _cluster;
+
+    public MonitoredClusterTests() => _cluster = CreateCluster();
+
+    [Fact]
+    public async Task State_is_available_immediately_and_includes_findings_and_the_incident()
+    {
+        _cluster.Monitor.Latest.Incident.Should().BeNull("nothing was probed yet");
+
+        var state = await _cluster.Monitor.CheckAsync(_ => { }, default);
+
+        state.Should().BeSameAs(_cluster.Monitor.Latest);
+        state.IsHealthy.Should().BeFalse();
+        state.Incident!.Sentence.Should().Contain(_port.Address);
+    }
+
+    [Fact]
+    public async Task Series_exist_before_the_first_probe_and_are_removed_on_dispose()
+    {
+        var cluster = CreateCluster();
+        (await GetSeriesAsync()).Should()
+            .Contain($"etcd_probe_endpoint_configured{{etcd_cluster=c,etcd_endpoint={_port.Address},source=configured}}", 1)
+            .And.Contain("etcd_probe_cluster_leader_changes_total{etcd_cluster=c}", 0)
+            .And.Contain("etcd_probe_cluster_incident_open{etcd_cluster=c}", 0);
+
+        cluster.Dispose();
+
+        (await GetSeriesAsync()).Should().BeEmpty();
+    }
+
+    [Fact]
+    public async Task Disposing_a_replaced_cluster_keeps_the_series_of_its_successor()
+    {
+        var first = CreateCluster();
+        await first.Monitor.CheckAsync(_ => { }, default);
+        using var next = CreateCluster();
+        var before = await GetSeriesAsync();
+
+        first.Dispose();
+
+        (await GetSeriesAsync()).Should().BeEquivalentTo(before).And.NotBeEmpty();
+        before[$"etcd_probe_attempts_total{{etcd_cluster=c,etcd_endpoint={_port.Address},operation=put}}"].Should()
+            .Be(0, "the counter restarts");
+    }
+
+    public void Dispose()
+    {
+        _cluster.Dispose();
+        _port.Dispose();
+    }
+
+    private ClusterConfiguration Cluster => new() { Name = "c", Endpoints = [new EndpointAddress("http", "127.0.0.1", _port.Number)] };
+
+    private MonitoredCluster CreateCluster() =>
+        new(TestDependencies.CreateClusterContext(Cluster), _metrics, new HistoryStore(TimeProvider.System, null));
+
+    private async Task<Dictionary<string, double>> GetSeriesAsync()
+    {
+        _metrics.Refresh();
+        var all = await _metrics.Registry.GetSeriesAsync();
+        return all.Where(s => s.Key.Contains("etcd_cluster=c", StringComparison.Ordinal)).ToDictionary();
+    }
+}

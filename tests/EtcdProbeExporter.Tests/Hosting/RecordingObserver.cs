@@ -1,0 +1,30 @@
+using System.Collections.Concurrent;
+using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Probing;
+
+namespace EtcdProbeExporter.Tests.Hosting;
+
+/// <summary>Records all probe events and cluster states.</summary>
+internal sealed class RecordingObserver
+{
+    public IEnumerable<EndpointAddress> StartedEndpoints =>
+        Events.Where(e => e.Event is ProbeEvent.ProbingStarted).Select(e => e.Endpoint!);
+
+    public ConcurrentQueue<(EndpointAddress? Endpoint, ProbeEvent Event)> Events { get; } = new();
+
+    public ConcurrentQueue<ClusterState> States { get; } = new();
+
+    public IEnumerable<EndpointAddress> StoppedEndpoints =>
+        Events.Where(e => e.Event is ProbeEvent.ProbingStopped).Select(e => e.Endpoint!);
+
+    public void OnProbeEvent(EndpointAddress? endpoint, ProbeEvent probeEvent) => Events.Enqueue((endpoint, probeEvent));
+
+    /// <summary>Records a state and adds its findings. This is the monitor's completion callback.</summary>
+    public ClusterState Diagnose(ClusterState state)
+    {
+        States.Enqueue(state);
+        return Diagnosis.Diagnose(state);
+    }
+}

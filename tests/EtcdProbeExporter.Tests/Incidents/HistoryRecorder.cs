@@ -1,0 +1,97 @@
+using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Incidents;
+using EtcdProbeExporter.Probing;
+using EtcdProbeExporter.Tests.Health.Consensus;
+using EtcdProbeExporter.Tests.Reports;
+
+namespace EtcdProbeExporter.Tests.Incidents;
+
+/// <summary>
+/// Feeds one cluster state per simulated second to a <see cref="ClusterHistory"/>. The probe interval is one second, so an incident closes
+/// after ten healthy seconds.
+/// </summary>
+internal sealed class HistoryRecorder
+{
+    private readonly ManualTimeProvider _time = new();
+    private DateTimeOffset _at = TestClusters.Now;
+
+    public HistoryRecorder(JournalContent? restored = null)
+    {
+        History = new ClusterHistory("prod", _time, Lines.Add);
+        if (restored is not null)
+        {
+            History.Restore(restored.Events, restored.Incidents, restored.LastSeen!.Value);
+        }
+
+        History.Start(new ProbeConfiguration { Interval = TimeSpan.FromSeconds(1) });
+    }
+
+    public ClusterHistory History { get; }
+
+    public List<JournalLine> Lines { get; } = [];
+
+    /// <summary>The latest cluster state, as returned by the history.</summary>
+    public ClusterState? LatestState { get; private set; }
+
+    public Incident LatestIncident => History.Incidents[^1];
+
+    /// <summary>
+    /// Whether each evaluation gets probe results that have just completed. Otherwise the results keep their original timestamps.
+    /// </summary>
+    public bool UsesFreshResults { get; init; }
+
+    public IEnumerable<string> EventTexts => History.Events.Select(e => e.Text);
+
+    /// <param name="state">The cluster state to record.</param>
+    /// <param name="count">The number of evaluations.</param>
+    /// <param name="intervalSeconds">The number of seconds that pass before each evaluation.</param>
+    public void Record(ClusterState state, int count = 1, double intervalSeconds = 1)
+    {
+        for (var i = 0; i < count; i++)
+        {
+            _time.Advance(TimeSpan.FromSeconds(intervalSeconds));
+            _at = _at.AddSeconds(intervalSeconds);
+            var current = !UsesFreshResults ? state
+                : state with { Endpoints = [.. state.Endpoints.Select(e => e with { Probes = WithFreshResults(e.Probes) })] };
+            LatestState = History.Update(current with { Probes = state.Probes with { TakenAtUtc = _at } });
+        }
+    }
+
+    public void AdvanceWallClock(TimeSpan time) => _at += time;
+
+    public void ReportPut(double seconds, FailureReason? failure = null) =>
+        History.OnProbeEvent(null, new ProbeEvent.Finished(new ProbeResult
+        {
+            Operation = ProbeOperation.Put,
+            EndedAtUtc = _at,
+            Duration = TimeSpan.FromSeconds(seconds),
+            Failure = failure,
+            Detail = "",
+        }));
+
+    /// <summary>Creates a three-member cluster in which the members with the given numbers refuse connections.</summary>
+    public static ClusterState CreateCluster(ulong leader, params int[] down)
+    {
+        var endpoints = Enumerable.Range(1, 3).Select(i => down.Contains(i)
+            ? CreateRefusingEndpoint(i)
+            : TestClusters.CreateEndpoint(i, TestMembers.Status((ulong)i, leader), 3, leader == 0 ? NoLeaderFailures : [])).ToList();
+        return TestClusters.CreateState(endpoints, writable: leader != 0, clusterFailure: leader == 0 ? FailureReason.NoLeader : null);
+    }
+
+    private EndpointSnapshot WithFreshResults(EndpointSnapshot endpoint) => endpoint with
+    {
+        Operations = [.. endpoint.Operations.Select(o => o with { Last = o.Last!.Value with { EndedAtUtc = _at } })],
+    };
+
+    private static readonly (ProbeOperation, FailureReason, string)[] NoLeaderFailures =
+        [(ProbeOperation.Put, FailureReason.NoLeader, "no leader"), (ProbeOperation.Get, FailureReason.NoLeader, "no leader")];
+
+    private static EndpointSnapshot CreateRefusingEndpoint(int number) => TestClusters.CreateEndpoint(
+        number, null, 3,
+        [
+            .. new[] { ProbeOperation.Put, ProbeOperation.Get, ProbeOperation.GetLocal, ProbeOperation.Status }
+                .Select(o => (o, FailureReason.Connect, "Connect: Connection refused")),
+        ]);
+}

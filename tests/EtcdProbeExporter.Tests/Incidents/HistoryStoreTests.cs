@@ -1,0 +1,101 @@
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Incidents;
+using EtcdProbeExporter.Tests.Reports;
+using Microsoft.Extensions.Logging.Abstractions;
+
+namespace EtcdProbeExporter.Tests.Incidents;
+
+/// <summary>Tests the history of clusters that are added to or removed from the configuration.</summary>
+public sealed class HistoryStoreTests : IDisposable
+{
+    private readonly string _directory = Directory.CreateTempSubdirectory("etcd-probe-history-").FullName;
+    private readonly ManualTimeProvider _time = new();
+
+    [Fact]
+    public async Task Journal_history_is_restored_only_for_the_first_configuration()
+    {
+        await RunAsync(history => Record(history, "a", TestClusters.HungLeader()), "a");
+
+        await RunAsync(
+            history =>
+            {
+                Record(history, "a", TestClusters.HungLeader());
+                history.GetIncidents("a").Should().ContainSingle("the incident continues").Which.Timeline.Should()
+                    .Contain(e => e.Text.StartsWith("no data since ", StringComparison.Ordinal));
+
+                history.RetainClusters([]);
+                history.StartCluster(CreateConfiguration("a"));
+                history.StartCluster(CreateConfiguration("b"));
+                history.RetainClusters(["a", "b"]);
+                history.GetIncidents().Should().BeEmpty("cluster a was removed and then added as a new cluster");
+                Record(history, "b", TestClusters.HungLeader());
+                history.GetEvents("b").Should().NotContain(e => e.Text.StartsWith("no data since ", StringComparison.Ordinal));
+            },
+            "a");
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Removing_a_cluster_closes_its_incident(bool byReload)
+    {
+        await RunAsync(
+            history =>
+            {
+                Record(history, "a", TestClusters.HungLeader());
+                history.RetainClusters(byReload ? [] : ["a"]);
+            },
+            "a");
+        await RunAsync(_ => { }, "b");
+
+        var journal = Open();
+        var incident = journal.TakeRestoredContent()!.Incidents.Should().ContainSingle().Subject;
+        await journal.DisposeAsync();
+
+        (incident.Cluster, incident.EndedBy).Should().Be(("a", "the cluster was removed from the configuration"));
+    }
+
+    public void Dispose() => Directory.Delete(_directory, recursive: true);
+
+    /// <summary>Simulates one run of the exporter, from startup to shutdown.</summary>
+    private async Task RunAsync(Action<HistoryStore> scenario, params string[] clusters)
+    {
+        await using var journal = Open();
+        var history = new HistoryStore(_time, journal);
+        foreach (var cluster in clusters)
+        {
+            history.StartCluster(CreateConfiguration(cluster));
+        }
+
+        history.RetainClusters(clusters);
+        scenario(history);
+        history.Stop();
+        // A journal waits only briefly when it is disposed.
+        await Condition.EventuallyAsync(() => journal.PendingLines == 0, "all lines are written");
+    }
+
+    private Journal Open()
+    {
+        var (journal, error) = Journal.Open(
+            new JournalConfiguration { File = Path.Combine(_directory, "journal") },
+            new InternalErrorReporter(_time, NullLogger.Instance),
+            TimeProvider.System,
+            NullLogger.Instance);
+        error.Should().BeNull();
+        return journal!;
+    }
+
+    private void Record(HistoryStore history, string cluster, ClusterState state)
+    {
+        for (var i = 0; i < 3; i++)
+        {
+            _time.Advance(TimeSpan.FromSeconds(1));
+            history.StartCluster(CreateConfiguration(cluster)).Update(
+                state with { Probes = state.Probes with { Name = cluster, TakenAtUtc = _time.GetUtcNow() } });
+        }
+    }
+
+    private static ClusterConfiguration CreateConfiguration(string name) => new() { Name = name, Endpoints = [] };
+}

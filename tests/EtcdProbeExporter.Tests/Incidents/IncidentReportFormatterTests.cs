@@ -1,0 +1,141 @@
+using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Incidents;
+using EtcdProbeExporter.Tests.Reports;
+
+namespace EtcdProbeExporter.Tests.Incidents;
+
+/// <summary>Tests the output of the <c>report</c> subcommand.</summary>
+public sealed class IncidentReportFormatterTests
+{
+    private readonly HistoryRecorder _recorder = new();
+
+    public IncidentReportFormatterTests()
+    {
+        _recorder.Record(TestClusters.Healthy());
+        _recorder.ReportPut(5, FailureReason.Timeout);
+        _recorder.Record(TestClusters.HungLeader(), 20);
+        _recorder.ReportPut(0.3);
+        _recorder.Record(TestClusters.Healthy(), 11);
+    }
+
+    [Fact]
+    public void Resolved_incident_matches_expected_text()
+    {
+        IncidentReportFormatter.FormatText(
+            _recorder.History.Incidents, TestClusters.Now.AddMinutes(5), new Uri("http://exporter:10379/"), 100).Should().Be(
+            """
+            prod: m1 could not write its WAL to disk. Writes through m1 failed for 26 s. The cluster remained
+              writable.
+              when      2026-03-01 02:59:55 UTC to 2026-03-01 03:00:22 UTC, 27 s
+              cause     m1:2379 (m1) is not completing writes (write_stalled): its raft index has stopped
+                        advancing, so a WAL write is likely blocked. Put and get timed out after 5.00 s.
+                        Serializable read and status still succeed. Writes fail for clients that use only this
+                        endpoint, but succeed through other endpoints
+              also      02:59:55 m1:2379 (m1) is a stale leader at term 12082, and the cluster follows m2:2379
+                        (m2) at term 12083: its disk is likely stalled
+              also      03:00:02 one more member failure will stop all writes: 2 of 3 voting members
+                        participate, and quorum requires 2. Unavailable: m1 (disk stalled)
+              impact    1 probe write failed; writes through m1 failed for 26 s; the slowest successful write
+                        took 300 ms
+              ended by  m1:2379 (m1) is healthy
+              runbook   http://exporter:10379/runbooks/EtcdEndpointWriteStalled?cluster=prod&endpoint=m1%3A2379
+              timeline
+                03:00:02  m1:2379 (m1) is not completing writes (write_stalled): its raft index has stopped
+                          advancing, so a WAL write is likely blocked. Put and get timed out after 5.00 s.
+                          Serializable read and status still succeed. Writes fail for clients that use only this
+                          endpoint, but succeed through other endpoints
+                03:00:02  m2 is the leader at term 12083 (previous leader: m1)
+                03:00:02  evidence
+                03:00:22  m1:2379 (m1) is healthy
+                03:00:22  m1 is the leader at term 2 (previous leader: m2)
+                03:00:22  the leadership conflict is resolved
+
+            """);
+    }
+
+    [Fact]
+    public void First_step_is_omitted_once_the_member_recovers()
+    {
+        var recorder = new HistoryRecorder();
+        recorder.Record(TestClusters.Healthy());
+        recorder.Record(TestClusters.HungLeader(), 20);
+        FormatReport().Should().Contain(" ongoing as of ").And.Contain("  do now    Stop member m1");
+
+        recorder.Record(TestClusters.Healthy(), 2);
+        FormatReport().Should().Contain(" recovering as of ").And.NotContain("do now");
+
+        string FormatReport() => IncidentReportFormatter.FormatText([recorder.LatestIncident], TestClusters.Now, null, 100);
+    }
+
+    [Fact]
+    public void Times_include_the_date_when_the_incident_crosses_midnight()
+    {
+        var text = IncidentReportFormatter.FormatText(
+            [_recorder.LatestIncident with { Began = TestClusters.Now.AddHours(-4) }], TestClusters.Now, null, 100);
+
+        text.Should().Contain("\n    2026-03-01 03:00:02  m2 is the leader at term 12083")
+            .And.Contain("  also      2026-03-01 02:59:55 m1:2379")
+            .And.NotContain("\n    03:");
+    }
+
+    [Fact]
+    public void Omitted_events_are_counted_in_the_middle_of_the_timeline()
+    {
+        var timelineEvent = _recorder.LatestIncident.Timeline[0] with { Text = "event" };
+        var incident = _recorder.LatestIncident with
+        {
+            Timeline = [.. Enumerable.Repeat(timelineEvent, IncidentTracker.MaxEvents)],
+            EventsLeftOut = 7,
+        };
+
+        var lines = IncidentReportFormatter.FormatText([incident], TestClusters.Now, null, 100).Split('\n')
+            .SkipWhile(l => l != "  timeline").Skip(1).ToList();
+
+        lines[IncidentTracker.LeadingEvents].Should().Be("    ...       7 events omitted");
+        IncidentReportFormatter.FormatMarkdown([incident], TestClusters.Now, null).Should().Contain("| 7 events omitted |");
+    }
+
+    [Fact]
+    public void Quorum_loss_runbook_is_listed_first()
+    {
+        var quorumLost = _recorder.LatestIncident.Faults[0] with { Alert = "EtcdQuorumLost", Endpoint = null, State = null, Stall = null };
+
+        IncidentReportFormatter.FormatText([_recorder.LatestIncident with { Faults = [.. _recorder.LatestIncident.Faults, quorumLost] }],
+            TestClusters.Now, new Uri("http://e/"), 100)
+            .Should().Contain(
+                "  runbook   http://e/runbooks/EtcdQuorumLost?cluster=prod\n"
+                    + "  runbook   http://e/runbooks/EtcdEndpointWriteStalled?cluster=prod&endpoint=m1%3A2379\n");
+    }
+
+    [Fact]
+    public void Report_gives_the_runbook_command_when_the_exporter_address_is_unknown()
+    {
+        IncidentReportFormatter.FormatText([_recorder.LatestIncident], TestClusters.Now, null, 100).Should()
+            .Contain("\n  runbook   etcd-probe-exporter runbook EtcdEndpointWriteStalled\n");
+        IncidentReportFormatter.FormatMarkdown([_recorder.LatestIncident], TestClusters.Now, null).Should()
+            .Contain("| runbook | `etcd-probe-exporter runbook EtcdEndpointWriteStalled` |\n");
+    }
+
+    [Fact]
+    public void Markdown_report_links_to_the_runbook_on_the_exporter() =>
+        IncidentReportFormatter.FormatMarkdown([_recorder.LatestIncident], TestClusters.Now, new Uri("http://e/")).Should()
+            .Contain("| runbook | http://e/runbooks/EtcdEndpointWriteStalled?cluster=prod&endpoint=m1%3A2379 |\n");
+
+    [Fact]
+    public void Markdown_report_escapes_text_that_would_break_its_tables()
+    {
+        var text = IncidentReportFormatter.FormatMarkdown(
+            [_recorder.LatestIncident with { EndedBy = "a|b <script>\nc" }], TestClusters.Now.AddMinutes(5), null);
+
+        text.Should().StartWith("# etcd incidents\n\n## prod, 2026-03-01 02:59 UTC\n\nm1 could not write its WAL to disk. Writes ")
+            .And.Contain("| ended by | a\\|b &lt;script> c |\n");
+        text.Split('\n').Where(l => l.StartsWith('|')).Should().HaveCountGreaterThan(8).And.OnlyContain(l => l.EndsWith('|'));
+    }
+
+    [Fact]
+    public void Empty_report_states_that_there_are_no_incidents()
+    {
+        IncidentReportFormatter.FormatText([], TestClusters.Now, null, 100).Should().Be("No incidents.\n");
+        IncidentReportFormatter.FormatMarkdown([], TestClusters.Now, null).Should().EndWith("\nNone.\n");
+    }
+}

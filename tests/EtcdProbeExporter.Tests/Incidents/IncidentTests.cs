@@ -1,0 +1,384 @@
+using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Incidents;
+using EtcdProbeExporter.Probing;
+using EtcdProbeExporter.Tests.Health.Consensus;
+using EtcdProbeExporter.Tests.Reports;
+
+namespace EtcdProbeExporter.Tests.Incidents;
+
+/// <summary>Tests the cause, faults, impact and end of an incident.</summary>
+public sealed class IncidentTests
+{
+    private readonly HistoryRecorder _recorder = new();
+
+    [Fact]
+    public void Hung_leader_is_one_incident_with_its_disk_as_the_cause()
+    {
+        _recorder.Record(TestClusters.Healthy(), 3);
+        _recorder.ReportPut(5, FailureReason.Timeout);
+        _recorder.Record(TestClusters.HungLeader(), 30);
+        var open = _recorder.LatestIncident;
+
+        open.Ended.Should().BeNull();
+        open.Sentence.Should().Be(
+            "m1 cannot write its WAL to disk. Writes through m1 have failed for 38 s. The cluster is still writable.");
+        (open.Cause.Alert, open.Cause.Endpoint, open.Cause.Stall).Should().Be(("EtcdEndpointWriteStalled", "m1:2379", "log"));
+        open.Faults.Select(f => f.Alert).Should().Equal("EtcdEndpointWriteStalled", "EtcdFaultToleranceExhausted", "EtcdStaleLeader");
+        open.Level.Should().Be("critical");
+        open.Began.Should().Be(TestClusters.Now.AddSeconds(-5), "the first request that timed out was sent then");
+
+        _recorder.Record(TestClusters.Healthy(), 10);
+        _recorder.LatestIncident.Ended.Should().BeNull("the ten-second recovery period has not elapsed");
+        _recorder.LatestIncident.Sentence.Should().StartWith("m1 could not write its WAL to disk.", "the fault has cleared");
+        _recorder.Record(TestClusters.Healthy());
+        var closed = _recorder.LatestIncident;
+
+        closed.Ended.Should().Be(TestClusters.Now.AddSeconds(34));
+        closed.EndedBy.Should().Be("m1:2379 (m1) is healthy");
+        closed.Sentence.Should().Be(
+            "m1 could not write its WAL to disk. Writes through m1 failed for 38 s. The cluster remained writable.");
+        closed.Cost.WritesFailed.Should().Be(1);
+        closed.Faults.Should().OnlyContain(f => f.Until == closed.Ended);
+        _recorder.History.Incidents.Should().HaveCount(1);
+    }
+
+    /// <summary>The endpoint state is healthy, so only the alert identifies the failure.</summary>
+    [Theory]
+    [InlineData("EtcdLeaseFailing", "m1 did not renew leases. m2 had the same problem. ")]
+    [InlineData("EtcdLargePacketsLost", "m1 was unreachable for large packets. m2 had the same problem. ")]
+    [InlineData("EtcdWatchStarved", "m1 delayed watch events. m2 had the same problem. ")]
+    public void Fault_of_an_endpoint_in_the_healthy_state_is_named_in_the_headline(string alert, string sentence)
+    {
+        var faults = new[] { "m1", "m2" }.Select(member => new Fault
+        {
+            Alert = alert,
+            Endpoint = member + ":2379",
+            Member = member,
+            Level = "warning",
+            State = "healthy",
+            Stall = null,
+            Text = "",
+            Since = TestClusters.Now,
+            Until = TestClusters.Now.AddMinutes(1),
+            Seconds = 60,
+        });
+
+        new Incident { Id = "", Cluster = "", Began = TestClusters.Now, Ended = TestClusters.Now.AddMinutes(2), Faults = [.. faults] }
+            .Sentence.Should().StartWith(sentence);
+    }
+
+    [Fact]
+    public void Root_cause_is_updated_when_the_first_fault_turns_out_to_be_a_consequence()
+    {
+        _recorder.Record(TestClusters.Healthy());
+        _recorder.Record(HistoryRecorder.CreateCluster(leader: 0), 2);
+        _recorder.LatestIncident.Cause.Alert.Should().Be("EtcdNoLeader", "no other fault is known yet");
+
+        _recorder.Record(HistoryRecorder.CreateCluster(leader: 2, 1), 5);
+
+        (_recorder.LatestIncident.Cause.Endpoint, _recorder.LatestIncident.Cause.State).Should().Be(("m1:2379", "unreachable"));
+        _recorder.EventTexts.Should().Contain("the cluster has no leader (last leader: m1)").And.Contain("m2 is the leader at term 2");
+    }
+
+    [Fact]
+    public void Two_members_down_reports_failed_writes_on_all_endpoints()
+    {
+        _recorder.Record(TestClusters.Healthy());
+        _recorder.Record(HistoryRecorder.CreateCluster(leader: 3, 1), 4);
+        _recorder.Record(HistoryRecorder.CreateCluster(leader: 0, 1, 2), 10);
+
+        _recorder.LatestIncident.Sentence.Should()
+            .StartWith("m1 is down. m2 has the same problem. Writes have failed on all endpoints for ");
+        _recorder.LatestIncident.Faults.Select(f => f.Alert).Should().Contain(["EtcdQuorumLost", "EtcdClusterWritesFailing"]);
+    }
+
+    /// <summary>
+    /// The leader fails first. A pending write on the second member then times out, fails with the connection or returns an etcd error.
+    /// </summary>
+    [Theory]
+    [InlineData(FailureReason.Timeout)]
+    [InlineData(FailureReason.Unavailable)]
+    [InlineData(FailureReason.LeaderChanged)]
+    internal void Second_failed_member_is_not_the_root_cause_when_its_write_waited_for_the_failed_leader(FailureReason reason)
+    {
+        _recorder.Record(TestClusters.Healthy());
+        var down = HistoryRecorder.CreateCluster(leader: 0, 1, 2);
+        _recorder.Record(HistoryRecorder.CreateCluster(leader: 0, 1));
+        _recorder.Record(down with
+        {
+            Endpoints = [.. down.Endpoints.Select((e, i) => i != 1 ? e : e with { Probes = WithDelayedPutFailure(e.Probes) })],
+        });
+
+        _recorder.LatestIncident.Cause.Endpoint.Should().Be("m1:2379");
+
+        EndpointSnapshot WithDelayedPutFailure(EndpointSnapshot probes) => probes with
+        {
+            Operations = [.. probes.Operations.Select(o => o.Operation != ProbeOperation.Put ? o : o with
+            {
+                Last = o.Last!.Value with { Failure = reason, Duration = TimeSpan.FromSeconds(5) },
+            })],
+        };
+    }
+
+    [Fact]
+    public void Flapping_member_is_one_fault_in_one_incident()
+    {
+        for (var i = 0; i < 4; i++)
+        {
+            _recorder.Record(TestClusters.Healthy(), 5);
+            _recorder.Record(HistoryRecorder.CreateCluster(leader: 3, 1), 5);
+        }
+
+        _recorder.History.Incidents.Should().HaveCount(1);
+        _recorder.LatestIncident.Faults.Should().ContainSingle(f => f.Endpoint == "m1:2379").Which.Until.Should().BeNull();
+    }
+
+    /// <summary>First one member has no leader, then no member has one. That involves two alerts but is a single fault.</summary>
+    [Fact]
+    public void Fault_whose_alert_changes_is_recorded_once()
+    {
+        var endpoints = HistoryRecorder.CreateCluster(leader: 0).Endpoints.Take(1)
+            .Concat(HistoryRecorder.CreateCluster(leader: 2).Endpoints.Skip(1));
+        _recorder.Record(TestClusters.Healthy());
+        _recorder.Record(TestClusters.CreateState([.. endpoints.Select(e => e.Probes)]), 3);
+        _recorder.LatestIncident.Faults.Should().ContainSingle(f => f.Endpoint == "m1:2379").Which.Alert.Should().Be("EtcdEndpointDown");
+
+        _recorder.Record(HistoryRecorder.CreateCluster(leader: 0), 3);
+
+        _recorder.LatestIncident.Faults.Should().ContainSingle(f => f.Endpoint == "m1:2379").Which.Until.Should().BeNull();
+    }
+
+    [Fact]
+    public void Members_with_the_same_name_are_identified_by_their_endpoints()
+    {
+        _recorder.Record(WithDefaultNames(TestClusters.Healthy()));
+        _recorder.Record(WithDefaultNames(HistoryRecorder.CreateCluster(leader: 3, 1)), 3);
+
+        _recorder.LatestIncident.Sentence.Should().StartWith("m1:2379 is down. Writes through m1:2379 ");
+        _recorder.LatestIncident.Faults.Select(f => f.Text).Should().ContainMatch("*Unavailable: m1:2379 (down)");
+        _recorder.EventTexts.Should().ContainMatch("m3:2379 is the leader at term * (previous leader: m1:2379)");
+
+        // etcd gives this name to members that are started without --name.
+        static ClusterState WithDefaultNames(ClusterState state) => TestClusters.CreateState([.. state.Endpoints.Select(e => e.Probes with
+        {
+            Members = e.Probes.Members?.Select(m => m with { Name = "default" }).ToList(),
+        })]);
+    }
+
+    [Fact]
+    public void Events_incidents_and_timelines_are_bounded()
+    {
+        for (var i = 0; i < 300; i++)
+        {
+            _recorder.Record(TestClusters.Healthy(), i % 10 == 0 ? 12 : 1);
+            _recorder.Record(HistoryRecorder.CreateCluster(leader: 3, 1));
+        }
+
+        _recorder.History.Events.Should().HaveCount(ClusterHistory.MaxEvents);
+        _recorder.History.Incidents.Should().HaveCount(ClusterHistory.MaxIncidents + 1, "the open incident is kept in addition");
+
+        _recorder.Record(TestClusters.Healthy(), 12);
+        for (var i = 0; i < 100; i++)
+        {
+            _recorder.Record(HistoryRecorder.CreateCluster(leader: 3, 1));
+            _recorder.Record(TestClusters.Healthy());
+        }
+
+        (_recorder.LatestIncident.Timeline.Count, _recorder.LatestIncident.EventsLeftOut).Should().Be(
+            (IncidentTracker.MaxEvents, 400 - IncidentTracker.MaxEvents), "each evaluation changed an endpoint state and the leader");
+    }
+
+    [Fact]
+    public void Removing_a_failed_member_keeps_its_name_and_closes_the_incident()
+    {
+        var down = HistoryRecorder.CreateCluster(leader: 3, 1);
+        IReadOnlyList<ClusterMember> others = [.. TestMembers.MemberList(3).Skip(1)];
+        var removed = down with { View = down.View with { MemberList = others } };
+        _recorder.Record(TestClusters.Healthy());
+        _recorder.Record(down, 3);
+
+        _recorder.Record(removed, 3);
+        _recorder.LatestIncident.Sentence.Should().StartWith("m1 is down. Writes through m1 have failed for ");
+        _recorder.LatestIncident.Cause.Text.Should().StartWith("m1:2379 (m1) is down");
+
+        var remaining = HistoryRecorder.CreateCluster(leader: 3);
+        _recorder.Record(
+            remaining with { Endpoints = [.. remaining.Endpoints.Skip(1)], View = remaining.View with { MemberList = others } }, 12);
+        _recorder.LatestIncident.EndedBy.Should().Be("member m1 was removed");
+    }
+
+    [Fact]
+    public void Cost_matches_the_measured_writes()
+    {
+        _recorder.Record(TestClusters.Healthy(), 3);
+        _recorder.ReportPut(1.5);
+        _recorder.ReportPut(0.4);
+        _recorder.ReportPut(5, FailureReason.Timeout);
+        _recorder.Record(HistoryRecorder.CreateCluster(leader: 0, 1, 2), 10);
+        _recorder.ReportPut(0.7);
+        _recorder.Record(HistoryRecorder.CreateCluster(leader: 0, 1, 2));
+
+        var (cost, first) = (_recorder.LatestIncident.Cost, _recorder.LatestIncident.Faults[0]);
+        (cost.WritesFailed, cost.SlowestWriteSeconds, cost.NotWritableSeconds).Should().Be(
+            (1, 1.5, 14), "the last write was acknowledged three evaluations earlier");
+        cost.Endpoints.Select(e => (e.Endpoint, e.NotWritableSeconds)).Should().Contain(("m1:2379", 14.005));
+        (first.Until, Math.Round(first.Seconds)).Should().Be((null, 14));
+    }
+
+    [Fact]
+    public void Exporter_pause_is_excluded_from_the_cost()
+    {
+        _recorder.Record(TestClusters.Healthy());
+        _recorder.Record(HistoryRecorder.CreateCluster(leader: 3, 1), 2);
+        var before = _recorder.LatestIncident.Cost.Endpoints.Single().NotWritableSeconds;
+
+        _recorder.Record(HistoryRecorder.CreateCluster(leader: 3, 1), intervalSeconds: 40);
+
+        _recorder.LatestIncident.Cost.Endpoints.Single().NotWritableSeconds.Should().Be(before);
+        _recorder.EventTexts.Should().Contain("the exporter was paused for 40 s and has no data for that time");
+    }
+
+    /// <summary>An operator who restarts a healthy member that is wrongly reported as down would lose quorum.</summary>
+    [Fact]
+    public void Rolling_restart_reports_only_the_member_that_stays_down()
+    {
+        var recorder = new HistoryRecorder { UsesFreshResults = true };
+        recorder.Record(TestClusters.Healthy());
+        foreach (var member in new[] { 1, 2 })
+        {
+            recorder.Record(HistoryRecorder.CreateCluster(leader: 3, member), 4);
+            recorder.Record(TestClusters.Healthy(), 5);
+        }
+
+        recorder.Record(HistoryRecorder.CreateCluster(leader: 1, 3), 10);
+
+        recorder.LatestIncident.Sentence.Should().Be(
+            "m3 is down. Writes through m3 have failed for 9 s. The cluster is still writable.");
+        recorder.History.Incidents.Select(i => i.Cause.Endpoint).Should().Equal("m1:2379", "m2:2379", "m3:2379");
+        recorder.History.Incidents.SkipLast(1).Should().OnlyContain(i => i.Ended != null && i.Sentence.Contains(" was down"));
+    }
+
+    [Fact]
+    public void Recovered_member_is_described_in_the_past_tense()
+    {
+        var recorder = new HistoryRecorder { UsesFreshResults = true };
+        recorder.Record(TestClusters.Healthy());
+        recorder.Record(HistoryRecorder.CreateCluster(leader: 3, 1), 5);
+        recorder.Record(HistoryRecorder.CreateCluster(leader: 3, 1, 2), 3);
+        recorder.Record(HistoryRecorder.CreateCluster(leader: 3, 2), 4);
+
+        recorder.LatestIncident.Sentence.Should().StartWith("m2 is down. Writes through m2 have failed for ")
+            .And.EndWith(". m1 was down for 7 s and has recovered.");
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Failed_endpoint_that_is_no_longer_probed_is_not_reported_as_recovered(bool byReload)
+    {
+        var (recorder, down) = (new HistoryRecorder { UsesFreshResults = true }, HistoryRecorder.CreateCluster(leader: 3, 1, 2));
+        recorder.Record(TestClusters.Healthy());
+        recorder.Record(down, 3);
+        if (byReload)
+        {
+            recorder.History.Start(new());
+        }
+
+        recorder.Record(TestClusters.CreateState([.. down.Probes.Endpoints.Skip(1)]), 2);
+
+        recorder.LatestIncident.Sentence.Should().Contain("m2 is down").And.NotContain("recovered");
+        recorder.EventTexts.Should().ContainSingle(text => text == "m1:2379 is no longer probed");
+    }
+
+    [Theory]
+    [InlineData(0)]
+    [InlineData(3)]
+    public void Member_that_returns_without_a_leader_is_no_longer_reported_as_down(int healthySeconds)
+    {
+        var (recorder, down) = (new HistoryRecorder { UsesFreshResults = true }, HistoryRecorder.CreateCluster(leader: 3, 1));
+        recorder.Record(TestClusters.Healthy());
+        recorder.Record(down, 5);
+        recorder.Record(HistoryRecorder.CreateCluster(leader: 3), healthySeconds);
+
+        recorder.Record(
+            TestClusters.CreateState([HistoryRecorder.CreateCluster(leader: 0).Probes.Endpoints[0], .. down.Probes.Endpoints.Skip(1)]), 2);
+        recorder.LatestIncident.Sentence.Should().Contain("m1 has no leader").And.NotContain("is down");
+
+        recorder.Record(HistoryRecorder.CreateCluster(leader: 3), 11);
+        recorder.History.Incidents.Should().ContainSingle().Which.Sentence.Should().Contain("m1 was down");
+    }
+
+    /// <summary>The two faults overlap, and the second continues long after the first has cleared.</summary>
+    [Fact]
+    public void Fault_that_outlasts_the_original_faults_becomes_a_separate_incident()
+    {
+        var recorder = new HistoryRecorder { UsesFreshResults = true };
+        recorder.Record(TestClusters.Healthy());
+        recorder.Record(HistoryRecorder.CreateCluster(leader: 3, 1), 40);
+        recorder.Record(HistoryRecorder.CreateCluster(leader: 3, 1, 2), 5);
+        recorder.Record(HistoryRecorder.CreateCluster(leader: 3, 2), 20);
+
+        recorder.History.Incidents.Select(i => (i.Cause.Endpoint, i.Ended is null, Math.Round(i.DurationSeconds))).Should()
+            .Equal(("m1:2379", false, 45), ("m2:2379", true, 24));
+        recorder.LatestIncident.Cost.Endpoints.Select(e => (e.Endpoint, Math.Round(e.NotWritableSeconds))).Should().Equal(("m2:2379", 24));
+        recorder.Lines.Should().ContainSingle(l => l.Incident != null && l.Incident.Ended != null);
+    }
+
+    [Fact]
+    public void Election_that_ends_before_its_stall_is_detected_belongs_to_the_same_incident()
+    {
+        var recorder = new HistoryRecorder { UsesFreshResults = true };
+        recorder.Record(TestClusters.Healthy(), 10);
+        recorder.Record(TestClusters.CreateState(
+            [TestClusters.CreateEndpoint(1, TestMembers.Status(1, 1)), TestClusters.CreateEndpoint(2, TestMembers.Status(2, 1)),
+                TestClusters.CreateEndpoint(3, TestMembers.Status(3, 0))],
+            stateOverrides: (3, EndpointState.NoLeader, null)));
+        recorder.Record(TestClusters.Healthy());
+        recorder.Record(TestClusters.HungLeader(), 20);
+
+        recorder.History.Incidents.Should().ContainSingle().Which.Sentence.Should().Contain("m1 cannot write its WAL to disk");
+    }
+
+    [Theory]
+    [InlineData(2, "forward by 2 h")]
+    [InlineData(-2, "back by 2 h")]
+    public void System_clock_jump_does_not_change_the_duration(int hours, string jump)
+    {
+        var recorder = new HistoryRecorder { UsesFreshResults = true };
+        recorder.Record(TestClusters.Healthy());
+        recorder.Record(HistoryRecorder.CreateCluster(leader: 3, 1), 5);
+        recorder.AdvanceWallClock(TimeSpan.FromHours(hours));
+        recorder.Record(HistoryRecorder.CreateCluster(leader: 3, 1, 2), 5);
+
+        recorder.LatestIncident.DurationSeconds.Should().BeApproximately(9, 0.1);
+        recorder.LatestIncident.Began.Should().BeCloseTo(TestClusters.Now.AddHours(hours), TimeSpan.FromSeconds(10));
+        recorder.LatestIncident.Faults.Should().OnlyContain(f => f.Seconds < 10 && f.Since >= recorder.LatestIncident.Began);
+        recorder.EventTexts.Should().Contain($"the system clock was set {jump}");
+    }
+
+    [Fact]
+    public void Incident_begins_at_the_earliest_symptom_and_is_timed_by_the_monotonic_clock()
+    {
+        _recorder.Record(TestClusters.Healthy());
+        _recorder.Record(HistoryRecorder.CreateCluster(leader: 2, 3), 10);
+        _recorder.LatestIncident.Began.Should().BeAfter(TestClusters.Now.AddSeconds(-1));
+
+        _recorder.Record(TestClusters.HungLeader(), 10);
+        _recorder.LatestIncident.Began.Should().Be(TestClusters.Now.AddSeconds(-5), "a request that was sent then has since timed out");
+
+        _recorder.AdvanceWallClock(TimeSpan.FromHours(1));
+        _recorder.Record(TestClusters.HungLeader(), 10);
+        _recorder.LatestIncident.DurationSeconds.Should().Be(36, "setting the wall clock does not affect the duration");
+    }
+
+    [Theory]
+    [InlineData(0.4, "less than a second")]
+    [InlineData(59, "59 s")]
+    [InlineData(185, "3 min 5 s")]
+    [InlineData(7800, "2 h 10 min")]
+    [InlineData(273_600, "3 d 4 h")]
+    public void Duration_is_formatted_in_its_two_largest_units(double seconds, string text) =>
+        DisplayFormat.FormatDuration(TimeSpan.FromSeconds(seconds)).Should().Be(text);
+}

@@ -1,0 +1,238 @@
+using System.Collections.Concurrent;
+using System.Net;
+using System.Net.Sockets;
+using System.Text;
+using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Monitoring;
+using EtcdProbeExporter.Probing;
+using EtcdProbeExporter.Tests.Common;
+using EtcdProbeExporter.Tests.Health.Consensus;
+using EtcdProbeExporter.Tests.Reports;
+using EtcdProbeExporter.Tests.Web;
+using Microsoft.AspNetCore.Http;
+
+namespace EtcdProbeExporter.Tests.Monitoring;
+
+/// <summary>Tests how often a member's metrics are fetched, and how invalid responses are handled.</summary>
+public sealed class StorageSamplerTests
+{
+    private const string Metrics = "etcd_disk_defrag_inflight 1\netcd_disk_wal_fsync_duration_seconds_count 7\n";
+
+    private readonly ManualTimeProvider _time = new();
+
+    [Fact]
+    public async Task Stalled_member_is_sampled_every_five_seconds_until_it_recovers()
+    {
+        var formats = new ConcurrentQueue<string>();
+        await using var member = await TestServer.StartAsync(context =>
+        {
+            formats.Enqueue(context.Request.Headers.Accept.ToString());
+            return context.Response.WriteAsync(Metrics);
+        });
+        var (sampler, endpoint) = CreateSampler(member);
+
+        foreach (var seconds in new[] { 1.5, 5, 5 }) // The second sample is taken sooner.
+        {
+            GetDueEndpoints(sampler, endpoint).Should().ContainSingle();
+            await sampler.SampleAsync(endpoint, CancellationToken.None);
+            _time.Advance(TimeSpan.FromSeconds(seconds - 0.25));
+            GetDueEndpoints(sampler, endpoint).Should().BeEmpty();
+            _time.Advance(TimeSpan.FromSeconds(0.251));
+        }
+
+        var samples = GetSamples(sampler, endpoint)!;
+        samples.Samples.Should().HaveCount(2).And.OnlyContain(r => r.IsDefragmenting == true && r.WalFsyncs == 7);
+        (samples.Samples[1].RequestedAt - samples.Samples[0].RequestedAt).Should()
+            .BeCloseTo(TimeSpan.FromSeconds(5), TimeSpan.FromMilliseconds(2));
+        formats.Should().Equal(["", "", ""], "a request without an Accept header gets the text format");
+        GetDueEndpoints(sampler).Should().BeEmpty();
+        GetSamples(sampler, endpoint).Should().BeNull();
+    }
+
+    [Fact]
+    public async Task Leaderless_samples_are_not_used_after_a_leader_is_elected()
+    {
+        await using var member = await TestServer.StartAsync(context => context.Response.WriteAsync(Metrics));
+        var (sampler, endpoint) = CreateSampler(member);
+        EndpointSnapshot WithLeader(ulong leader) =>
+            endpoint with
+            {
+                Sample = new StatusSample(endpoint.Address.Label, TestMembers.Status(1, leader), TimeSpan.Zero, TimeSpan.Zero),
+            };
+
+        GetDueEndpoints(sampler, WithLeader(0));
+        await sampler.SampleAsync(WithLeader(0), CancellationToken.None);
+
+        GetSamples(sampler, WithLeader(0))!.Samples.Should().ContainSingle();
+        GetSamples(sampler, WithLeader(2)).Should().BeNull();
+        GetDueEndpoints(sampler, WithLeader(2)).Should().ContainSingle("sampling restarts immediately");
+    }
+
+    [Theory]
+    [InlineData(404, Metrics, "returned HTTP 404 for the metrics request")]
+    [InlineData(302, Metrics, "returned HTTP 302 for the metrics request")]
+    [InlineData(200, "<html>", "returned a response without etcd metrics")]
+    [InlineData(200, Metrics, "returned an unexpected Content-Encoding", "gzip")]
+    [InlineData(200, Metrics, "returned an unexpected Content-Encoding", "br")]
+    [InlineData(404, Metrics, "returned HTTP 404 for the metrics request", "gzip")]
+    public async Task Invalid_response_is_recorded_as_an_error(int status, string body, string error, string? encoding = null)
+    {
+        await using var member = await TestServer.StartAsync(context =>
+        {
+            context.Response.StatusCode = status;
+            context.Response.Headers.ContentEncoding = encoding;
+            return context.Response.WriteAsync(body);
+        });
+        var (sampler, endpoint) = CreateSampler(member);
+
+        GetDueEndpoints(sampler, endpoint);
+        await sampler.SampleAsync(endpoint, CancellationToken.None);
+
+        GetSamples(sampler, endpoint)!.Should().Match<StorageSamples>(s => s.Error == error && s.Samples.Count == 0);
+    }
+
+    [Fact]
+    public async Task Refused_connection_is_recorded_as_an_error()
+    {
+        var member = await TestServer.StartAsync(context => context.Response.WriteAsync(Metrics));
+        var (sampler, endpoint) = CreateSampler(member);
+        await member.DisposeAsync();
+
+        GetDueEndpoints(sampler, endpoint);
+        await sampler.SampleAsync(endpoint, CancellationToken.None);
+
+        GetSamples(sampler, endpoint)!.Error.Should().Be("Connection refused");
+    }
+
+    [Fact]
+    public void Only_stalled_endpoints_are_due_for_sampling()
+    {
+        var sampler = new StorageSampler(CreateContext(TestClusters.CreateEndpoint(1, null).Address));
+        IReadOnlyList<EndpointSnapshot> endpoints =
+            [TestClusters.CreateEndpoint(1, null), TestClusters.CreateEndpoint(2, null), TestClusters.CreateEndpoint(3, null)];
+
+        GetDueLabels("m1:2379", "m3:2379").Should().Equal("m1:2379", "m3:2379");
+        GetDueLabels("m1:2379", "m2:2379", "m3:2379").Should().Equal(["m2:2379"], "the other endpoints were just sampled");
+        GetDueLabels("m3:2379").Should().BeEmpty();
+        GetDueLabels("m1:2379", "m3:2379").Should().Equal(["m1:2379"], "the member recovered in between, so this is a new stall");
+
+        IEnumerable<string> GetDueLabels(params string[] stalled) =>
+            sampler.GetDueEndpoints([.. endpoints.Where(e => stalled.Contains(e.Address.Label))]).Select(e => e.Address.Label);
+    }
+
+    [Fact]
+    public async Task Fetch_times_out_after_two_seconds()
+    {
+        var release = new TaskCompletionSource();
+        await using var member = await TestServer.StartAsync(_ => release.Task);
+        var (sampler, endpoint) = CreateSampler(member);
+        GetDueEndpoints(sampler, endpoint);
+
+        var sampling = sampler.SampleAsync(endpoint, CancellationToken.None);
+        _time.Advance(TimeSpan.FromSeconds(1.9));
+        sampling.IsCompleted.Should().BeFalse();
+        _time.Advance(TimeSpan.FromSeconds(0.1));
+        await sampling;
+
+        GetSamples(sampler, endpoint)!.Error.Should().Be("did not respond within 2s");
+        release.SetResult();
+    }
+
+    [Fact]
+    public async Task Canceled_fetch_records_nothing()
+    {
+        var release = new TaskCompletionSource();
+        await using var member = await TestServer.StartAsync(_ => release.Task);
+        var (sampler, endpoint) = CreateSampler(member);
+        using var stop = new CancellationTokenSource();
+        GetDueEndpoints(sampler, endpoint);
+
+        var sampling = sampler.SampleAsync(endpoint, stop.Token);
+        await stop.CancelAsync();
+
+        await FluentActions.Awaiting(() => sampling).Should().ThrowAsync<OperationCanceledException>();
+        GetSamples(sampler, endpoint).Should().Be(StorageSamples.None);
+        release.SetResult();
+    }
+
+    [Fact]
+    public async Task Error_keeps_earlier_samples_and_is_cleared_by_the_next_success()
+    {
+        var status = 200;
+        await using var member = await TestServer.StartAsync(context =>
+        {
+            context.Response.StatusCode = status;
+            return context.Response.WriteAsync(Metrics);
+        });
+        var (sampler, endpoint) = CreateSampler(member);
+
+        async Task<(int SampleCount, string? Error)> SampleAsync(int statusCode)
+        {
+            status = statusCode;
+            _time.Advance(TimeSpan.FromSeconds(5));
+            GetDueEndpoints(sampler, endpoint);
+            await sampler.SampleAsync(endpoint, CancellationToken.None);
+            var samples = GetSamples(sampler, endpoint)!;
+            return (samples.Samples.Count, samples.Error);
+        }
+
+        (await SampleAsync(200)).Should().Be((1, null));
+        (await SampleAsync(503)).Should().Be((1, "returned HTTP 503 for the metrics request"));
+        (await SampleAsync(200)).Should().Be((2, null));
+    }
+
+    [Fact]
+    public async Task Sample_that_arrives_after_recovery_is_discarded()
+    {
+        await using var member = await TestServer.StartAsync(context => context.Response.WriteAsync(Metrics));
+        var (sampler, endpoint) = CreateSampler(member);
+
+        await sampler.SampleAsync(endpoint, CancellationToken.None);
+
+        GetSamples(sampler, endpoint).Should().BeNull();
+    }
+
+    [Fact]
+    public async Task Error_text_from_the_server_is_truncated_to_200_characters()
+    {
+        using var peer = new TcpListener(IPAddress.Loopback, 0);
+        peer.Start();
+        var responding = RespondAsync($"HTTP/1.1 200 OK\r\n{new string('x', 1000)}\r\n\r\n");
+        var address = EndpointAddress.Parse(peer.LocalEndpoint.ToString()!, false).Address;
+        var sampler = new StorageSampler(CreateContext(address!));
+        var endpoint = TestClusters.CreateEndpoint(1, null) with { Address = address! };
+        GetDueEndpoints(sampler, endpoint);
+
+        await sampler.SampleAsync(endpoint, CancellationToken.None);
+        await responding;
+
+        GetSamples(sampler, endpoint)!.Error.Should().HaveLength(200).And.Contain("xxx");
+
+        async Task RespondAsync(string text)
+        {
+            using var connection = await peer.AcceptTcpClientAsync();
+            await using var stream = connection.GetStream();
+            await stream.ReadExactlyAsync(new byte[1]);
+            await stream.WriteAsync(Encoding.ASCII.GetBytes(text));
+        }
+    }
+
+    private static IReadOnlyList<EndpointSnapshot> GetDueEndpoints(StorageSampler sampler, params EndpointSnapshot[] stalled) =>
+        sampler.GetDueEndpoints(stalled);
+
+    private static StorageSamples? GetSamples(StorageSampler sampler, EndpointSnapshot endpoint) =>
+        sampler.AttachSamples(TestClusters.CreateSnapshot([endpoint])).Endpoints.Single().Storage;
+
+    private (StorageSampler Sampler, EndpointSnapshot Endpoint) CreateSampler(TestServer member)
+    {
+        var address = EndpointAddress.Parse(member.Address.Authority, false).Address;
+        return (new StorageSampler(CreateContext(address!)), TestClusters.CreateEndpoint(1, null) with { Address = address! });
+    }
+
+    private ClusterContext CreateContext(EndpointAddress endpoint)
+    {
+        var cluster = new ClusterConfiguration { Name = "c", Endpoints = [endpoint] };
+        return TestDependencies.CreateClusterContext(cluster, _time);
+    }
+}

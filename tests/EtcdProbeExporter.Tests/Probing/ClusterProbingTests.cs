@@ -1,0 +1,106 @@
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Probing;
+
+namespace EtcdProbeExporter.Tests.Probing;
+
+/// <summary>Tests the cluster probing decisions that need no I/O.</summary>
+public sealed class ClusterProbingTests
+{
+    private static readonly TimeSpan Now = TimeSpan.FromHours(1);
+    private static readonly TimeSpan Window = TimeSpan.FromSeconds(10);
+
+    [Fact]
+    public void Writable_is_null_when_no_put_has_completed()
+    {
+        IsWritable().Should().BeNull();
+        IsWritable(CreatePutSnapshot(null, null)).Should().BeNull();
+    }
+
+    [Fact]
+    public void Writable_is_true_when_any_put_succeeded_within_the_window()
+    {
+        IsWritable(CreatePutSnapshot(FailureReason.Timeout, -60), CreatePutSnapshot(null, -9)).Should().BeTrue();
+        IsWritable(CreatePutSnapshot(FailureReason.Timeout, -60), CreatePutSnapshot(null, -11)).Should().BeFalse();
+        IsWritable(CreatePutSnapshot(FailureReason.Connect, null)).Should().BeFalse();
+        IsWritable(CreatePutSnapshot(FailureReason.Timeout, -5)).Should().BeTrue("the last acknowledged put is still within the window");
+    }
+
+    [Fact]
+    public void Writable_is_null_when_puts_are_not_attempted()
+    {
+        IsWritable(CreatePutSnapshot(null, -60)).Should().BeNull("no put has been attempted since the last success");
+        ClusterProber.IsWritable([CreatePutSnapshot(FailureReason.Connect, -60), CreatePutSnapshot(null, -60)], Now - Window,
+            [null, SkipReason.QuotaGuard]).Should()
+            .BeNull("under the quota guard, only puts to members that are down fail");
+        ClusterProber.IsWritable([CreatePutSnapshot(FailureReason.Connect, -60), CreatePutSnapshot(null, -6)], Now - Window,
+            [null, SkipReason.QuotaGuard]).Should()
+            .BeTrue();
+    }
+
+    [Fact]
+    public void Writable_is_false_during_an_alarm_without_a_recent_success()
+    {
+        ClusterProber.IsWritable([CreatePutSnapshot(null, -11)], Now - Window, [null, SkipReason.Alarm]).Should()
+            .BeFalse("every member rejects every write");
+        ClusterProber.IsWritable([CreatePutSnapshot(null, -9)], Now - Window, [SkipReason.Alarm]).Should().BeTrue();
+        ClusterProber.IsWritable([CreatePutSnapshot(null, -11)], Now - Window, [SkipReason.Alarm, SkipReason.QuotaGuard]).Should()
+            .BeFalse();
+        ClusterProber.IsWritable([CreatePutSnapshot(null, null)], Now - Window, [SkipReason.Alarm]).Should().BeNull("no put has completed");
+        ClusterProber.IsWritable([], Now - Window, [SkipReason.Alarm]).Should().BeNull("writes are disabled");
+    }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(-1)]
+    public void Writable_is_unaffected_by_wall_clock_changes(int days)
+    {
+        var time = new AdjustableWallClock();
+        var state = new OperationState(ProbeOperation.Put, static _ => { }, time);
+        state.End(new ProbeResult(), time.Now(), time.Now());
+
+        time.Step = TimeSpan.FromDays(days);
+
+        ClusterProber.IsWritable([state.GetSnapshot()], PauseDetector.For(time).GetUnpausedTime() - Window, [null]).Should().BeTrue();
+    }
+
+    [Theory]
+    [InlineData(FailureReason.NoSpace, FailureReason.Timeout, FailureReason.NoSpace, FailureReason.Connect)]
+    [InlineData(FailureReason.Timeout, FailureReason.Connect, FailureReason.Timeout, FailureReason.Dns)]
+    [InlineData(FailureReason.Connect, FailureReason.Connect, FailureReason.Tls)]
+    internal void Most_informative_failure_is_selected(FailureReason expected, params FailureReason[] failures)
+    {
+        FailoverProber.SelectMostInformativeFailure([.. failures.Select(f => ProbeResult.Failed(f, ""))]).Failure.Should().Be(expected);
+    }
+
+    /// <summary>
+    /// Creates a put snapshot with the given failure and last success, in seconds relative to now. If both are null, it has no result.
+    /// </summary>
+    private static OperationSnapshot CreatePutSnapshot(FailureReason? failure, double? lastSuccess)
+    {
+        ProbeResult? last = failure is null && lastSuccess is null
+            ? null
+            : new ProbeResult
+            {
+                Operation = ProbeOperation.Put,
+                EndedAtUtc = default,
+                Duration = TimeSpan.Zero,
+                Failure = failure,
+                Detail = "",
+            };
+        return new OperationSnapshot(ProbeOperation.Put, last, null, TimeSpan.Zero)
+        {
+            LastSuccessAt = lastSuccess is { } s ? Now + TimeSpan.FromSeconds(s) : null,
+        };
+    }
+
+    private static bool? IsWritable(params OperationSnapshot[] puts) => ClusterProber.IsWritable(puts, Now - Window, [null]);
+
+    /// <summary>A time provider whose wall clock can jump without affecting the monotonic clock.</summary>
+    private sealed class AdjustableWallClock : TimeProvider
+    {
+        public TimeSpan Step { get; set; }
+
+        public override DateTimeOffset GetUtcNow() => base.GetUtcNow() + Step;
+    }
+}

@@ -1,0 +1,106 @@
+using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Health.Consensus;
+using EtcdProbeExporter.Probing;
+using EtcdProbeExporter.Probing.Optional;
+using EtcdProbeExporter.Tests.Common;
+using EtcdProbeExporter.Tests.Hosting;
+using Etcdserverpb;
+
+namespace EtcdProbeExporter.Tests.Probing.Optional;
+
+/// <summary>Tests the revisions at which hashes are requested, when a comparison is repeated, and its result.</summary>
+public sealed class HashProbeTests : IAsyncLifetime, IDisposable
+{
+    private readonly ManualTimeProvider _time = new();
+    private FakeEtcdMember _first = null!;
+    private FakeEtcdMember _second = null!;
+    private ClusterProber _prober = null!;
+    private long? _revision = 40;
+
+    public async Task InitializeAsync()
+    {
+        (_first, _second) = (await FakeEtcdMember.StartAsync(1), await FakeEtcdMember.StartAsync(2));
+        var cluster = new ClusterConfiguration { Name = "c", Endpoints = [_first.Address, _second.Address] };
+        _prober = new ClusterProber(
+            TestDependencies.CreateClusterContext(cluster, _time),
+            static (_, _) => { });
+    }
+
+    [Fact]
+    public async Task Equal_hashes_are_compared_only_once()
+    {
+        (await CompareAsync()).Should().BeNull();
+
+        (GetRequestedRevisions(_first), GetRequestedRevisions(_second)).Should().Be(("40", "40"));
+    }
+
+    [Fact]
+    public async Task Mismatch_is_confirmed_after_ten_seconds_at_the_current_revision()
+    {
+        _second.Hash = 0xdef;
+        var started = _time.GetTimestamp();
+
+        var violation = await CompareAsync(betweenComparisons: () => _revision = 47);
+
+        (GetRequestedRevisions(_first), GetRequestedRevisions(_second)).Should().Be(("40 47", "40 47"));
+        _time.GetElapsedTime(started).Should().BeGreaterThanOrEqualTo(HashProbe.ConfirmationDelay);
+        violation.Should().Be(new ConsistencyViolation(
+            ViolationKind.HashMismatch,
+            $"data hashes differ at revision 47: {_first.Address.Label} 00000abc, {_second.Address.Label} 00000def"));
+    }
+
+    [Fact]
+    public async Task Unconfirmed_mismatch_is_not_a_violation()
+    {
+        _second.Hash = 0xdef;
+
+        (await CompareAsync(betweenComparisons: () => _second.Hash = _first.Hash)).Should().BeNull();
+
+        GetRequestedRevisions(_second).Should().Be("40 40");
+    }
+
+    [Fact]
+    public async Task No_hashes_are_requested_without_a_known_revision()
+    {
+        _second.Hash = 0xdef;
+        _revision = null;
+
+        (await CompareAsync()).Should().BeNull();
+
+        (GetRequestedRevisions(_first), GetRequestedRevisions(_second)).Should().Be(("", ""));
+    }
+
+    [Fact]
+    public async Task Mismatch_is_not_a_violation_when_the_second_comparison_cannot_run()
+    {
+        _second.Hash = 0xdef;
+
+        (await CompareAsync(betweenComparisons: () => _revision = null)).Should().BeNull();
+
+        GetRequestedRevisions(_second).Should().Be("40");
+    }
+
+    public void Dispose() => _prober.Dispose();
+
+    public async Task DisposeAsync()
+    {
+        await _first.DisposeAsync();
+        await _second.DisposeAsync();
+    }
+
+    /// <param name="betweenComparisons">Runs between the first and second comparisons.</param>
+    private async Task<ConsistencyViolation?> CompareAsync(Action? betweenComparisons = null)
+    {
+        var comparing = new HashProbe(_prober, _time).CompareAsync(() => _revision, CancellationToken.None);
+        await Condition.EventuallyAsync(() => comparing.IsCompleted || _second.CountRequests("HashKV") == 1, "a first comparison");
+        await Condition.EventuallyAsync(() => comparing.IsCompleted || _time.PendingTimerCount > 0, "the wait for the second");
+        betweenComparisons?.Invoke();
+        await Condition.EventuallyAsync(
+            () => { _time.Advance(TimeSpan.FromSeconds(1)); return comparing.IsCompleted; },
+            "the second comparison");
+        return (await comparing).Violation;
+    }
+
+    private static string GetRequestedRevisions(FakeEtcdMember member) => string.Join(
+        ' ', member.Requests.Where(r => r.Method == "HashKV").Select(r => HashKVRequest.Parser.ParseFrom(r.Message).Revision));
+}

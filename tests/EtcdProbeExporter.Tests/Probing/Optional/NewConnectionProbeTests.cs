@@ -1,0 +1,133 @@
+using System.Net;
+using System.Net.Sockets;
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Etcd.Connection;
+using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Probing;
+using EtcdProbeExporter.Probing.Optional;
+using EtcdProbeExporter.Tests.Common;
+using EtcdProbeExporter.Tests.Etcd.Connection;
+using EtcdProbeExporter.Tests.Health.Consensus;
+using Etcdserverpb;
+using Grpc.Core;
+
+namespace EtcdProbeExporter.Tests.Probing.Optional;
+
+/// <summary>Tests the detection of an endpoint that blocks new clients while established connections keep working.</summary>
+public sealed class NewConnectionProbeTests
+{
+    /// <summary>The existing connection keeps using the old credentials, so it does not reveal that the new ones are rejected.</summary>
+    [Fact]
+    public async Task Check_is_due_after_credentials_change()
+    {
+        var file = Path.GetTempFileName();
+        try
+        {
+            await File.WriteAllTextAsync(file, "old");
+            var cluster = new ClusterConfiguration
+            {
+                Name = "c",
+                Endpoints = [new EndpointAddress("http", "127.0.0.1", 1)],
+                Auth = new AuthConfiguration { Username = "probe", PasswordFile = file },
+            };
+            var time = new ManualTimeProvider();
+            var context = TestDependencies.CreateClusterContext(cluster, time);
+            using var connection = new RotatingConnection(cluster.Endpoints[0], context, static _ => { });
+            var tracker = new MemberTracker("member", new ClusterIdentity(), new EndpointKindDetector(static (_, _) => { }));
+            var probe = new NewConnectionProbe(connection, tracker, context);
+
+            probe.IsDue.Should().BeFalse();
+            await File.WriteAllTextAsync(file, "new");
+            context.Credentials.GetPassword();
+
+            probe.IsDue.Should().BeTrue();
+        }
+        finally
+        {
+            File.Delete(file);
+        }
+    }
+
+    [Fact]
+    public void Checks_of_many_endpoints_are_spread_over_a_minute()
+    {
+        var time = new ManualTimeProvider();
+        var context =
+            TestDependencies.CreateClusterContext(new ClusterConfiguration { Name = "c", Endpoints = [new("http", "127.0.0.1", 1)] }, time);
+        using var connection = new RotatingConnection(context.Configuration.Endpoints[0], context, static _ => { });
+        var fleet = Enumerable.Range(0, 600)
+            .Select(i => new MemberTracker($"m{i}:2379", new ClusterIdentity(), new EndpointKindDetector(static (_, _) => { })))
+            .Select(member => new NewConnectionProbe(connection, member, context)).ToList();
+
+        for (var second = 0; second < 120; second++)
+        {
+            time.Advance(TimeSpan.FromSeconds(1));
+            fleet.RemoveAll(probe => probe.IsDue).Should().BeLessThan(30);
+        }
+
+        fleet.Should().BeEmpty();
+    }
+
+    [Fact]
+    public async Task Error_is_set_after_three_consecutive_failures_and_cleared_on_success()
+    {
+        await using var member = await GrpcTestServer.StartAsync(
+            context => GrpcTestServer.RespondAsync(context, new MemberListResponse { Header = new ResponseHeader { MemberId = 3 } }),
+            listenOn: new IPEndPoint(IPAddress.Parse("127.0.0.3"), 0));
+        using var closed = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
+        closed.Bind(new IPEndPoint(IPAddress.Parse("127.0.0.2"), member.Address.Port)); // Not listening, so connections are refused.
+        var resolvedAddress = "127.0.0.3";
+        var cluster = new ClusterConfiguration
+        {
+            Name = "c",
+            Endpoints = [new EndpointAddress("http", "member", member.Address.Port)],
+            Probe = new ProbeConfiguration { Interval = TimeSpan.FromMinutes(1), Timeout = TimeSpan.FromSeconds(30) },
+        };
+        var context = TestDependencies.CreateClusterContext(cluster) with
+        {
+            Resolver = (_, _) => Task.FromResult<IPAddress[]>([IPAddress.Parse(resolvedAddress)]),
+        };
+        using var connection = new RotatingConnection(cluster.Endpoints[0], context, static _ => { });
+        var tracker = new MemberTracker("member", new ClusterIdentity(), new EndpointKindDetector(static (_, _) => { }));
+        var probe = new NewConnectionProbe(connection, tracker, context);
+        (await connection.UseAsync(client => client.StatusAsync(cluster.Probe.Timeout, CancellationToken.None))).IsOk.Should().BeTrue();
+        (await probe.CheckAsync(CancellationToken.None)).Should().Be(TimeSpan.FromMinutes(1));
+        probe.Error.Should().BeNull();
+
+        resolvedAddress = "127.0.0.2";
+        (await probe.CheckAsync(CancellationToken.None)).Should().Be(TimeSpan.FromMinutes(1), "the member has not responded at all");
+        (await PollExistingConnectionAsync()).Should().BeTrue("the existing connection still works");
+        (await probe.CheckAsync(CancellationToken.None)).Should().Be(TimeSpan.FromSeconds(3));
+        await probe.CheckAsync(CancellationToken.None);
+        probe.Error.Should().BeNull("two failures are below the threshold");
+        await probe.CheckAsync(CancellationToken.None);
+        probe.Error.Should().NotBeNull();
+        (await PollExistingConnectionAsync()).Should().BeTrue("the existing connection still works");
+
+        resolvedAddress = "127.0.0.3";
+        (await probe.CheckAsync(CancellationToken.None)).Should().Be(TimeSpan.FromMinutes(1));
+        probe.Error.Should().BeNull();
+
+        async Task<bool> PollExistingConnectionAsync()
+        {
+            var response = await connection.UseAsync(client => client.LocalMemberListAsync(cluster.Probe.Timeout, CancellationToken.None));
+            tracker.RecordMemberList([], isUnresponsive: !response.IsOk, context.Time.Now(), context.Time.Now());
+            return response.IsOk;
+        }
+    }
+
+    [Fact]
+    public void Endpoint_that_blocks_new_clients_is_unreachable_but_counts_as_responsive()
+    {
+        var healthy = new EndpointEvidence { Put = new ProbeResult(), Get = new ProbeResult(), Status = new ProbeResult() };
+        EndpointStateClassifier.Classify(healthy).Should().Be(EndpointState.Healthy);
+        EndpointStateClassifier.Classify(healthy with { RejectsNewConnections = true }).Should().Be(EndpointState.Unreachable);
+
+        var endpoint = TestMembers.Endpoint("a", null, state: EndpointState.Unreachable);
+        var failure = GrpcFailure.FromStatus(StatusCode.Unavailable, "");
+        endpoint.IsResponding.Should().BeFalse();
+        (endpoint with { Probes = endpoint.Probes with { NewConnectionError = failure } }).IsResponding.Should().BeTrue();
+    }
+}

@@ -1,0 +1,118 @@
+using System.Threading.Channels;
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Probing;
+using EtcdProbeExporter.Probing.Optional;
+using EtcdProbeExporter.Tests.Common;
+using EtcdProbeExporter.Tests.Etcd;
+using Etcdserverpb;
+using Google.Protobuf;
+using Mvccpb;
+
+namespace EtcdProbeExporter.Tests.Probing.Optional;
+
+/// <summary>Tests which events a newly opened watch expects. The integration tests cover delivery by real members.</summary>
+public sealed class WatchProbeTests : IAsyncLifetime, IDisposable
+{
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(3);
+
+    private readonly ManualTimeProvider _time = new();
+    private readonly CancellationTokenSource _stop = new();
+    private readonly Channel<IMessage> _responses = Channel.CreateUnbounded<IMessage>();
+    private readonly List<ProbeResult> _results = [];
+    private RecordingServer _peer = null!;
+    private WatchProbe _probe = null!;
+
+    public async Task InitializeAsync()
+    {
+        _peer = await RecordingServer.StartAsync(_time);
+        _peer.Handlers["Watch"] = _ => _responses.Reader.ReadAllAsync();
+        var state = new OperationState(ProbeOperation.Watch, e => _results.Add(((ProbeEvent.Finished)e).Result), _time);
+        var options = new ProbeConfiguration { Timeout = Timeout };
+        _probe = new WatchProbe(ByteString.CopyFromUtf8("key"), options, state,
+            TestDependencies.CreateErrorBoundary(TestDependencies.CreateErrorReporter()), _time);
+        _ = _probe.WatchAsync(_peer.Client, _stop.Token);
+    }
+
+    [Theory]
+    [InlineData(40, false)]
+    [InlineData(41, true)]
+    public async Task No_event_is_expected_for_a_put_before_the_watch_started(long putRevision, bool isExpected)
+    {
+        Expect(putRevision);
+        SendResponse(created: true, revision: 40);
+        SendResponse(created: false, revision: 42, @event: 42);
+        Expect(42);
+        await Condition.EventuallyAsync(() => _results.Count == 1, "event 42 and all earlier responses have been read");
+
+        _time.Advance(Timeout);
+        _probe.Expire(putRevision);
+        Expect(putRevision); // The same applies if the put is acknowledged after the watch has opened.
+        _probe.Expire(putRevision);
+
+        _results.Select(r => r.Failure).Should().Equal(isExpected ? [null, FailureReason.Timeout, FailureReason.Timeout] : [null]);
+    }
+
+    [Fact]
+    public async Task Watch_without_a_header_revision_starts_at_its_first_event()
+    {
+        Expect(41);
+        SendResponse(created: true, revision: 0); // A gRPC proxy reports no revision.
+        SendResponse(created: false, revision: 42, @event: 42);
+        Expect(42);
+        await Condition.EventuallyAsync(() => _results.Count > 0, "the event arrives");
+
+        _probe.Expire(41);
+
+        _results.Should().ContainSingle().Which.Succeeded.Should().BeTrue();
+    }
+
+    [Fact]
+    public void Watch_that_delivers_no_event_fails()
+    {
+        Expect(41);
+        SendResponse(created: true, revision: 0);
+
+        _time.Advance(Timeout);
+        _probe.Expire(41);
+
+        _results.Should().ContainSingle().Which.Succeeded.Should().BeFalse();
+    }
+
+    [Fact]
+    public async Task Late_event_is_counted_once_as_a_failure()
+    {
+        SendResponse(created: true, revision: 40);
+        Expect(41);
+        _probe.Expire(41);
+
+        SendResponse(created: false, revision: 41, @event: 41);
+        SendResponse(created: false, revision: 42, @event: 42);
+        Expect(42);
+        await Condition.EventuallyAsync(() => _results.Count == 2, "the next event arrives");
+
+        _results.Select(r => r.Succeeded).Should().Equal(false, true);
+    }
+
+    public async Task DisposeAsync()
+    {
+        await _stop.CancelAsync();
+        await _peer.DisposeAsync();
+    }
+
+    public void Dispose() => _stop.Dispose();
+
+    private void Expect(long revision) => _probe.Expect(revision, _time.Now());
+
+    private void SendResponse(bool created, long revision, long? @event = null)
+    {
+        var message = new WatchResponse { Created = created, Header = new ResponseHeader { Revision = revision } };
+        if (@event is { } at)
+        {
+            message.Events.Add(new Event { Kv = new KeyValue { ModRevision = at } });
+        }
+
+        _responses.Writer.TryWrite(message).Should().BeTrue();
+    }
+}

@@ -1,0 +1,177 @@
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Probing;
+using EtcdProbeExporter.Tests.Common;
+
+namespace EtcdProbeExporter.Tests.Probing;
+
+public sealed class ProbeSchedulerTests : IDisposable
+{
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
+
+    private readonly ManualTimeProvider _time = new();
+    private readonly InternalErrorReporter _errors = TestDependencies.CreateErrorReporter();
+    private readonly CancellationTokenSource _stop = new();
+
+    [Fact]
+    public async Task Each_tick_starts_an_attempt_with_its_due_time()
+    {
+        var started = new List<Tick>();
+        var schedule = TickSchedule.Create(_time, Interval, 0.5);
+        var loop = new ProbeScheduler(TestDependencies.CreateErrorBoundary(_errors), ProbeAsync, (_, _) => { }, _time)
+            .RunAsync(schedule, _stop.Token);
+
+        for (var i = 1; i <= 3; i++)
+        {
+            await AdvanceToNextTickAsync();
+            await Condition.EventuallyAsync(() => started.Count >= i, $"tick {i} started");
+        }
+
+        started.Should()
+            .Equal(new Tick(0, schedule.GetDueTime(0)), new Tick(1, schedule.GetDueTime(1)), new Tick(2, schedule.GetDueTime(2)));
+        await StopAsync(loop);
+
+        Task ProbeAsync(Tick tick, CancellationToken cancellationToken)
+        {
+            started.Add(tick);
+            return Task.CompletedTask;
+        }
+    }
+
+    [Fact]
+    public async Task Ticks_are_skipped_while_an_attempt_is_in_flight_without_shifting_the_schedule()
+    {
+        var hang = new TaskCompletionSource();
+        var started = new List<long>();
+        var skipped = new List<long>();
+        var scheduler =
+            new ProbeScheduler(TestDependencies.CreateErrorBoundary(_errors), ProbeAsync, (s, _) => skipped.Add(s.Number), _time);
+        var schedule = TickSchedule.Create(_time, Interval, 0.5);
+
+        // Run outside the test's synchronization context, so that SetResult completes the hung attempt synchronously.
+        var loop = Task.Run(() => scheduler.RunAsync(schedule, _stop.Token));
+
+        await AdvanceToNextTickAsync();
+        await Condition.EventuallyAsync(() => started.Count == 1, "tick 0 started");
+        for (var i = 1; i <= 2; i++)
+        {
+            await AdvanceToNextTickAsync();
+            await Condition.EventuallyAsync(() => skipped.Count == i, $"tick {i} is skipped when it is due");
+        }
+
+        hang.SetResult();
+        await AdvanceToNextTickAsync();
+        await Condition.EventuallyAsync(() => started.Count == 2, "tick 3 started");
+
+        started.Should().Equal(0, 3);
+        skipped.Should().Equal(1, 2);
+        await StopAsync(loop);
+
+        Task ProbeAsync(Tick tick, CancellationToken cancellationToken)
+        {
+            started.Add(tick.Number);
+            return tick.Number == 0 ? hang.Task : Task.CompletedTask;
+        }
+    }
+
+    [Fact]
+    public async Task Ticks_missed_during_a_pause_are_skipped()
+    {
+        var started = new List<long>();
+        var skipped = new List<(long, SkipReason)>();
+        var schedule = new TickSchedule(_time.Now() - (Interval * 3.5), Interval);
+
+        var loop = new ProbeScheduler(
+            TestDependencies.CreateErrorBoundary(_errors), ProbeAsync, (s, reason) => skipped.Add((s.Number, reason)), _time)
+            .RunAsync(schedule, _stop.Token);
+        await Condition.EventuallyAsync(() => _time.PendingTimerCount > 0, "the scheduler is waiting for a tick");
+
+        skipped.Should().Equal((0, SkipReason.Paused), (1, SkipReason.Paused), (2, SkipReason.Paused));
+        started.Should().Equal(3);
+        await StopAsync(loop);
+
+        Task ProbeAsync(Tick tick, CancellationToken cancellationToken)
+        {
+            started.Add(tick.Number);
+            return Task.CompletedTask;
+        }
+    }
+
+    [Fact]
+    public async Task Exception_in_an_attempt_is_reported_and_the_next_tick_runs()
+    {
+        var loop = new ProbeScheduler(
+            TestDependencies.CreateErrorBoundary(_errors),
+            (_, _) => Task.FromException(new InvalidOperationException("bug")),
+            (_, _) => { },
+            _time).RunAsync(TickSchedule.Create(_time, Interval, 0.5), _stop.Token);
+
+        for (var i = 1; i <= 3; i++)
+        {
+            await AdvanceToNextTickAsync();
+            await Condition.EventuallyAsync(() => _errors.GetCount(ExporterComponent.Probe) == i, $"tick {i} has failed");
+        }
+
+        await StopAsync(loop);
+    }
+
+    [Theory]
+    [InlineData(51, 301, "-------+-")]
+    [InlineData(50, 5000, "+++++++++")]
+    [InlineData(400, 300, "+++++++++")]
+    public async Task Overload_skips_at_most_seven_consecutive_late_ticks(int lagMs, int queuedTasks, string expected)
+    {
+        PauseDetector.For(_time).PendingWorkItems = () => queuedTasks;
+        var actual = "";
+        var schedule = TickSchedule.Create(_time, Interval, 0.5);
+        var loop = new ProbeScheduler(
+            TestDependencies.CreateErrorBoundary(_errors),
+            (_, _) => Task.FromResult(actual += '+'),
+            (_, reason) => actual += reason == SkipReason.Paused ? '-' : '?',
+            _time).RunAsync(schedule, _stop.Token);
+
+        for (var i = 0; i < expected.Length; i++)
+        {
+            _time.SimulatePause(schedule.GetDueTime(i) + TimeSpan.FromMilliseconds(lagMs) - _time.Now());
+            await Condition.EventuallyAsync(() => actual.Length > i, $"tick {i} is handled");
+        }
+
+        actual.Should().Be(expected);
+        await StopAsync(loop);
+    }
+
+    [Fact]
+    public async Task Stopping_cancels_the_in_flight_attempt()
+    {
+        var receivedToken = new TaskCompletionSource<CancellationToken>(TaskCreationOptions.RunContinuationsAsynchronously);
+        var schedule = TickSchedule.Create(_time, Interval, 0.5);
+        var loop = new ProbeScheduler(TestDependencies.CreateErrorBoundary(_errors), ProbeAsync, (_, _) => { }, _time)
+            .RunAsync(schedule, _stop.Token);
+        await AdvanceToNextTickAsync();
+        (await receivedToken.Task.WaitAsync(TimeSpan.FromSeconds(10))).IsCancellationRequested.Should().BeFalse();
+
+        await StopAsync(loop);
+
+        (await receivedToken.Task).IsCancellationRequested.Should().BeTrue();
+        _errors.GetCount(ExporterComponent.Probe).Should().Be(0);
+
+        async Task ProbeAsync(Tick tick, CancellationToken cancellationToken)
+        {
+            receivedToken.SetResult(cancellationToken);
+            await Task.Delay(Timeout.InfiniteTimeSpan, cancellationToken);
+        }
+    }
+
+    public void Dispose() => _stop.Dispose();
+
+    private async Task AdvanceToNextTickAsync()
+    {
+        await Condition.EventuallyAsync(() => _time.PendingTimerCount > 0, "the scheduler is waiting for a tick");
+        _time.SimulatePause(Interval); // Wakes half an interval after the tick.
+    }
+
+    private async Task StopAsync(Task loop)
+    {
+        await _stop.CancelAsync();
+        await loop.WaitAsync(TimeSpan.FromSeconds(10));
+    }
+}

@@ -1,0 +1,132 @@
+using System.Net;
+using System.Net.Sockets;
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Etcd.Connection;
+using EtcdProbeExporter.Tests.Common;
+using EtcdProbeExporter.Tests.Etcd.Connection;
+using Etcdserverpb;
+
+namespace EtcdProbeExporter.Tests.Probing;
+
+/// <summary>Tests reconnection when an address accepts connections but never responds, and the DNS name may have moved.</summary>
+public sealed class UnresponsiveConnectionTests : IDisposable
+{
+    private static readonly TimeSpan RequestTimeout = TimeSpan.FromMilliseconds(400);
+
+    private readonly TcpListener _unresponsiveListener = new(IPAddress.Parse("127.0.0.2"), 0);
+    private readonly CancellationTokenSource _stop = new();
+    private volatile string _resolvedAddress = "127.0.0.2";
+    private int _validationCount;
+
+    public UnresponsiveConnectionTests()
+    {
+        _unresponsiveListener.Start();
+    }
+
+    [Fact]
+    public async Task Moved_member_is_reached_while_its_old_address_is_unresponsive()
+    {
+        using var connection = Start();
+        (await StatusAsync(connection)).Failure!.Kind.Should().Be(GrpcFailureKind.Deadline);
+        await using var moved = await GrpcTestServer.StartAsync(
+            context => GrpcTestServer.RespondAsync(context, new StatusResponse { Header = new ResponseHeader { MemberId = 3 } }),
+            listenOn: new IPEndPoint(IPAddress.Parse("127.0.0.3"), Port));
+        _resolvedAddress = "127.0.0.3";
+
+        GrpcCallResult<StatusResponse> response = default;
+        for (var i = 0; i < 20 && !response.IsOk; i++)
+        {
+            response = await StatusAsync(connection);
+        }
+
+        response.IsOk.Should().BeTrue();
+    }
+
+    [Fact]
+    public async Task Moved_member_with_a_hung_backend_is_reached_through_MemberList()
+    {
+        using var connection = Start();
+        (await StatusAsync(connection)).Failure!.Kind.Should().Be(GrpcFailureKind.Deadline);
+        await using var moved = await GrpcTestServer.StartAsync(
+            context => context.Request.Path.Value!.EndsWith("MemberList", StringComparison.Ordinal)
+                ? GrpcTestServer.RespondAsync(context, new MemberListResponse())
+                : Task.Delay(Timeout.Infinite, context.RequestAborted),
+            listenOn: new IPEndPoint(IPAddress.Parse("127.0.0.3"), Port));
+        _resolvedAddress = "127.0.0.3";
+
+        GrpcCallResult<MemberListResponse> response = default;
+        for (var i = 0; i < 20 && !response.IsOk; i++)
+        {
+            (await StatusAsync(connection)).IsOk.Should().BeFalse();
+            response = await connection.UseAsync(client => client.LocalMemberListAsync(RequestTimeout, CancellationToken.None));
+        }
+
+        response.IsOk.Should().BeTrue();
+    }
+
+    [Fact]
+    public async Task Reconnects_to_an_unresponsive_member_are_rate_limited()
+    {
+        using var connection = Start();
+        for (var i = 0; i < 10; i++)
+        {
+            (await StatusAsync(connection)).IsOk.Should().BeFalse();
+        }
+
+        _validationCount.Should().BeInRange(1, 3, "reconnects occur after two timeouts, 1s later and 2s after that");
+    }
+
+    [Fact]
+    public void Backoff_doubles_and_resets_when_the_address_changes()
+    {
+        var backoff = new ReconnectBackoff();
+        var attempts = Enumerable.Range(0, 100).Where(s => backoff.TryStartAttempt(TimeSpan.FromSeconds(s), "10.0.0.1")).ToList();
+
+        attempts.Should().Equal(0, 1, 3, 7, 15, 31, 61, 91);
+        backoff.TryStartAttempt(TimeSpan.FromSeconds(100), "").Should().BeFalse("a failed DNS lookup is not an address change");
+        backoff.TryStartAttempt(TimeSpan.FromSeconds(100), "10.0.0.2").Should().BeTrue("the address changed");
+        backoff.TryStartAttempt(TimeSpan.FromSeconds(100.5), "10.0.0.2").Should().BeFalse();
+        backoff.Reset();
+        backoff.TryStartAttempt(TimeSpan.FromSeconds(100.6), "10.0.0.2").Should().BeTrue();
+    }
+
+    public void Dispose()
+    {
+        _stop.Cancel();
+        _stop.Dispose();
+        _unresponsiveListener.Dispose();
+    }
+
+    private int Port => ((IPEndPoint)_unresponsiveListener.LocalEndpoint).Port;
+
+    private static Task<GrpcCallResult<StatusResponse>> StatusAsync(RotatingConnection connection) =>
+        connection.UseAsync(client => client.StatusAsync(RequestTimeout, CancellationToken.None));
+
+    private RotatingConnection Start()
+    {
+        var cluster = new ClusterConfiguration
+        {
+            Name = "c",
+            Endpoints = [new EndpointAddress("http", "etcd.test", Port)],
+            Probe = new ProbeConfiguration { Interval = TimeSpan.FromMilliseconds(100), Timeout = RequestTimeout },
+        };
+        var context = TestDependencies.CreateClusterContext(cluster) with
+        {
+            Resolver = (_, _) => Task.FromResult<IPAddress[]>([IPAddress.Parse(_resolvedAddress)]),
+        };
+        var connection = new RotatingConnection(cluster.Endpoints[0], context, static _ => { });
+        var loops = new LoopGroup(context.Time);
+        loops.AddRecurring(TestDependencies.CreateErrorBoundary(TestDependencies.CreateErrorReporter()), token =>
+            connection.RotateIfNeededAsync(ValidateAsync, token));
+        _ = loops.RunAsync(_stop.Token);
+        return connection;
+    }
+
+    private async Task<string?> ValidateAsync(EtcdClient client, CancellationToken cancellationToken)
+    {
+        Interlocked.Increment(ref _validationCount);
+        return (await client.StatusAsync(RequestTimeout, cancellationToken)).Failure?.Detail;
+    }
+}

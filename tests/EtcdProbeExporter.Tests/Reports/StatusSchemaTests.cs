@@ -1,0 +1,161 @@
+using System.ComponentModel;
+using System.Reflection;
+using System.Text.Encodings.Web;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using System.Text.Json.Schema;
+using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Incidents;
+using EtcdProbeExporter.Reports;
+
+namespace EtcdProbeExporter.Tests.Reports;
+
+/// <summary>
+/// Verifies that docs/*.schema.json, which API clients rely on, match the serialized types. Set UPDATE_REFERENCE=1 to regenerate them.
+/// </summary>
+public sealed class StatusSchemaTests
+{
+    private static readonly Dictionary<string, (string Title, Type Type, JsonSerializerOptions Options)> Documents = new()
+    {
+        ["status"] = (
+            "Cluster status: output of etcd-probe-exporter check -o json and GET /api/v1/status",
+            typeof(StatusDocument),
+            StatusJsonContext.Default.Options),
+        ["incidents"] = (
+            "Incidents: output of etcd-probe-exporter report -o json and GET /api/v1/incidents",
+            typeof(IncidentsDocument),
+            HistoryJsonContext.Default.Options),
+        ["events"] = ("Timeline events: output of GET /api/v1/events", typeof(EventsDocument), HistoryJsonContext.Default.Options),
+    };
+
+    private static readonly Dictionary<Type, string> DefinitionNames = new()
+    {
+        [typeof(ClusterDocument)] = "cluster",
+        [typeof(EndpointDocument)] = "endpoint",
+        [typeof(OperationDocument)] = "operation",
+        [typeof(FindingDocument)] = "finding",
+        [typeof(OpenIncidentDocument)] = "open_incident",
+        [typeof(Incident)] = "incident",
+        [typeof(Fault)] = "fault",
+        [typeof(IncidentCost)] = "cost",
+        [typeof(EndpointCost)] = "endpoint_cost",
+        [typeof(TimelineEvent)] = "event",
+    };
+
+    private static readonly JsonSerializerOptions OutputOptions = new()
+    {
+        WriteIndented = true,
+        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
+    };
+
+    [Theory]
+    [InlineData("status")]
+    [InlineData("incidents")]
+    [InlineData("events")]
+    public void Documented_schema_matches_the_serialized_types(string document)
+    {
+        var path = Path.Combine(Repository.Root, "docs", $"{document}.schema.json");
+        var schema = GenerateSchema(document).ToJsonString(OutputOptions) + "\n";
+        if (Environment.GetEnvironmentVariable("UPDATE_REFERENCE") == "1")
+        {
+            File.WriteAllText(path, schema);
+        }
+
+        File.ReadAllText(path).Should().Be(schema);
+    }
+
+    [Theory]
+    [InlineData("status")]
+    [InlineData("incidents")]
+    [InlineData("events")]
+    public void Every_schema_property_has_a_description(string document) =>
+        GetProperties(GenerateSchema(document)).Where(p => p.Schema["description"] is null).Select(p => p.Name).Should().BeEmpty();
+
+    private static JsonObject GenerateSchema(string document)
+    {
+        var (title, documentType, options) = Documents[document];
+        var definitions = new JsonObject();
+        var root = options.GetJsonSchemaAsNode(
+            documentType, new JsonSchemaExporterOptions
+            {
+                TreatNullObliviousAsNonNullable = true,
+                TransformSchemaNode = (context, node) => Transform(context, node, definitions),
+            }).AsObject();
+        var schema = new JsonObject
+        {
+            ["$schema"] = "https://json-schema.org/draft/2020-12/schema",
+            ["title"] = title,
+        };
+        foreach (var (name, value) in root.ToList())
+        {
+            root.Remove(name);
+            schema[name] = value;
+        }
+
+        schema["$defs"] = definitions;
+        return schema;
+    }
+
+    private static JsonNode Transform(JsonSchemaExporterContext context, JsonNode node, JsonObject definitions)
+    {
+        var type = Nullable.GetUnderlyingType(context.TypeInfo.Type) ?? context.TypeInfo.Type;
+        if (type == typeof(EtcdId)) // The schema exporter cannot see what a custom converter writes.
+        {
+            node = new JsonObject { ["type"] = context.TypeInfo.Type == type ? "string" : new JsonArray("string", "null") };
+        }
+
+        // The schema exporter marks get-only properties as nullable even when they are not.
+        if (context.PropertyInfo is { Set: null, IsGetNullable: false, DeclaringType.Namespace: "EtcdProbeExporter.Reports" }
+            && node is JsonObject nonNullable && nonNullable["type"] is JsonArray types)
+        {
+            nonNullable["type"] = types[0]!.DeepClone();
+        }
+
+        // Get-only properties cannot be declared required. The excluded ones stay optional because older releases lack them.
+        if (context.TypeInfo.Properties is [_, ..] properties && properties.All(p => p.Set is null) && node is JsonObject getOnlyObject)
+        {
+            var requiredNames = properties.Select(p => p.Name).Except(["incident", "first_step", "upgrade"]);
+            getOnlyObject["required"] = new JsonArray([.. requiredNames.Select(required => (JsonNode)required)]);
+        }
+
+        if (DefinitionNames.TryGetValue(type, out var name))
+        {
+            if (node is JsonObject definition && definition.ContainsKey("properties"))
+            {
+                AddDescription(definition, GetDescription(type));
+                definitions[name] = definition.DeepClone();
+            }
+
+            var reference = new JsonObject { ["$ref"] = $"#/$defs/{name}" };
+            AddDescription(reference, GetDescription(context.PropertyInfo?.AttributeProvider));
+            return reference;
+        }
+
+        if (node is JsonObject property)
+        {
+            AddDescription(property, GetDescription(context.PropertyInfo?.AttributeProvider));
+        }
+
+        return node;
+    }
+
+    private static void AddDescription(JsonObject schema, string? description)
+    {
+        if (description is not null && !schema.ContainsKey("description"))
+        {
+            schema.Insert(Math.Min(1, schema.Count), "description", description);
+        }
+    }
+
+    private static string? GetDescription(ICustomAttributeProvider? provider) =>
+        provider?.GetCustomAttributes(typeof(DescriptionAttribute), false).Cast<DescriptionAttribute>().SingleOrDefault()?.Description;
+
+    private static IEnumerable<(string Name, JsonObject Schema)> GetProperties(JsonNode? node) => node switch
+    {
+        JsonObject o =>
+            (o["properties"] is JsonObject declared ? declared.Select(p => (p.Key, p.Value!.AsObject())) : [])
+            .Concat(o.SelectMany(p => GetProperties(p.Value))),
+        JsonArray a => a.SelectMany(GetProperties),
+        _ => [],
+    };
+}

@@ -1,0 +1,110 @@
+using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Runbooks;
+using EtcdProbeExporter.Tests.Reports;
+
+namespace EtcdProbeExporter.Tests.Runbooks;
+
+/// <summary>Tests the substitution of cluster values for the examples in runbooks.</summary>
+public sealed class RunbookSubstitutionsTests
+{
+    private static readonly RunbookSubstitutions EmptySubstitutions = new(new RunbookContext());
+
+    private const string ExportEndpointsLine =
+        "export ETCDCTL_ENDPOINTS=10.0.0.1:2379,10.0.0.2:2379,10.0.0.3:2379     # every member; with TLS also ETCDCTL_CACERT";
+
+    private static readonly ClusterConfiguration Cluster = new()
+    {
+        Name = "prod",
+        Endpoints = [],
+        Tls = new TlsConfiguration { CaFile = "/pki/ca.crt", CertFile = "/pki/it's mine.crt", KeyFile = "/pki/key" },
+        Auth = new AuthConfiguration { Username = "probe", Password = "hidden" },
+    };
+
+    private static readonly RunbookContext Context =
+        RunbookContext.FromClusterState(
+            Diagnosis.Diagnose(TestClusters.HungLeader()), Cluster, "m1:2379", new Uri("http://exporter:10379/"));
+
+    private static readonly RunbookSubstitutions Substitutions = new(Context);
+
+    [Fact]
+    public void Known_addresses_and_paths_replace_examples()
+    {
+        Substitutions.ExpandCommand(ExportEndpointsLine).Should().Equal(
+            "export ETCDCTL_ENDPOINTS=m1:2379,m2:2379,m3:2379", "# this cluster requires authentication: also set ETCDCTL_USER");
+        new RunbookSubstitutions(Context with { Endpoints = ["https://m1:2379", "https://m2:2379"] }).ExpandCommand(ExportEndpointsLine)
+            .Should().Equal(
+            "export ETCDCTL_ENDPOINTS=https://m1:2379,https://m2:2379",
+            "export ETCDCTL_CACERT=/pki/ca.crt ETCDCTL_CERT='/pki/it'\\''s mine.crt' ETCDCTL_KEY=/pki/key     "
+                + "# paths on the exporter's host",
+            "# this cluster requires authentication: also set ETCDCTL_USER");
+        Substitutions.ExpandCommand("export ENDPOINT=10.0.0.1:2379     # the affected endpoint").Should().Equal("export ENDPOINT=m1:2379");
+        Substitutions.ExpandCommand("export METRICS=http://10.0.0.1:2379/metrics").Should().Equal(
+            "export METRICS='http://exporter:10379/etcd/metrics?cluster=prod&endpoint=m1%3A2379'");
+        Substitutions.ExpandCommand("export NODE=node-1").Should().Equal("export NODE=m1");
+        Substitutions.ExpandCommand("export EXPORTER=127.0.0.1:10379").Should().Equal("export EXPORTER=exporter:10379");
+    }
+
+    /// <summary>A pasted example would overwrite the reader's variable and send the next command to an unrelated host.</summary>
+    [Theory]
+    [InlineData("export PEER=10.0.0.2 NIC=eth0     # the other member", "# export PEER=10.0.0.2 NIC=eth0     # the other member")]
+    [InlineData("export ENDPOINT=10.0.0.1:2379", "# export ENDPOINT=10.0.0.1:2379")]
+    [InlineData("ETCDCTL_ENDPOINTS=$ENDPOINT etcdctl defrag", "ETCDCTL_ENDPOINTS=${ENDPOINT:?} etcdctl defrag")]
+    [InlineData("export EXPORTER=127.0.0.1:10379", "export EXPORTER=127.0.0.1:10379")]
+    [InlineData("export BACKUP=/var/tmp/etcd-now.db", "export BACKUP=/var/tmp/etcd-now.db")]
+    public void Commands_with_unknown_values_are_safe_to_paste(string line, string expected) =>
+        EmptySubstitutions.ExpandCommand(line).Should().Equal(expected);
+
+    [Fact]
+    public void Placeholders_are_replaced_with_values_or_fallback_phrases()
+    {
+        Substitutions.ExpandText("Stop {member} on {node} of {cluster}, {where}").Should().Be("Stop m1 on m1 of prod, {where}");
+        EmptySubstitutions.ExpandText("Stop member {member} on node {node}: {node} is unhealthy").Should()
+            .Be("Stop the affected member: the member's node is unhealthy");
+    }
+
+    /// <summary>Defragmenting the leader first could move leadership to a member that is about to be defragmented.</summary>
+    [Fact]
+    public void Member_loop_is_unrolled_with_the_leader_last()
+    {
+        const string Loop = "for member in $(etcdctl endpoint status | sort); do ETCDCTL_ENDPOINTS=$member etcdctl defrag || break; done";
+
+        Substitutions.ExpandCommand(Loop).Should().Equal(
+            "ETCDCTL_ENDPOINTS=m1:2379 etcdctl defrag     # m1",
+            "ETCDCTL_ENDPOINTS=m3:2379 etcdctl defrag     # m3",
+            "ETCDCTL_ENDPOINTS=m2:2379 etcdctl defrag     # m2 (leader)");
+        EmptySubstitutions.ExpandCommand(Loop).Should().Equal(Loop);
+    }
+
+    /// <summary>The member may require a client certificate, and there is no exporter to proxy the request.</summary>
+    [Fact]
+    public void Metrics_command_uses_cluster_certificates_when_there_is_no_exporter()
+    {
+        var address = EndpointAddress.Parse("https://m1:2379", false).Address;
+        var substitutions = new RunbookSubstitutions(RunbookContext.FromConfiguration(Cluster with { Endpoints = [address!] }, address));
+
+        substitutions.ExpandCommand("export METRICS=http://10.0.0.1:2379/metrics").Should().Equal("export METRICS=https://m1:2379/metrics");
+        substitutions.ExpandCommand("curl -s \"$METRICS\" | grep x").Should().Equal(
+            "curl -s --cacert \"$ETCDCTL_CACERT\" --cert \"$ETCDCTL_CERT\" --key \"$ETCDCTL_KEY\" \"$METRICS\" | grep x");
+        Substitutions.ExpandCommand("curl -s \"$METRICS\" | grep x").Should().Equal("curl -s \"$METRICS\" | grep x");
+    }
+
+    [Fact]
+    public void Notice_is_set_only_when_the_exporter_reports_no_problem()
+    {
+        Substitutions.Context.Notice.Should().BeNull();
+        RunbookContext.FromClusterState(Diagnosis.Diagnose(TestClusters.Healthy()), null, "m1:2379", null).Notice.Should()
+            .Be("The exporter currently reports no problems with m1:2379. Confirm that the alert is still firing before you act.");
+        RunbookContext.FromClusterState(Diagnosis.Diagnose(TestClusters.Healthy()), null, null, null).Notice.Should()
+            .Contain(" with cluster prod. ");
+    }
+
+    [Theory]
+    [InlineData("a.b:1,c", "a.b:1,c")]
+    [InlineData("", "''")]
+    [InlineData("$(reboot)", "'$(reboot)'")]
+    [InlineData("a'; reboot #", "'a'\\''; reboot #'")]
+    [InlineData("a\nreboot", null)]
+    public void Value_is_quoted_as_one_shell_word_or_rejected(string value, string? quoted) =>
+        RunbookSubstitutions.ShellQuote(value).Should().Be(quoted);
+}

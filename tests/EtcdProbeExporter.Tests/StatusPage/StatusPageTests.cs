@@ -1,0 +1,213 @@
+using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Probing;
+using EtcdProbeExporter.StatusPage;
+using EtcdProbeExporter.Tests.Health.Consensus;
+using EtcdProbeExporter.Tests.Incidents;
+using EtcdProbeExporter.Tests.Reports;
+
+namespace EtcdProbeExporter.Tests.StatusPage;
+
+public sealed class StatusPageTests
+{
+    [Fact]
+    public void Page_shows_leader_endpoint_states_findings_and_runbook_links()
+    {
+        var baseState = TestClusters.HungLeader() with { LeaderSince = TestClusters.Now.AddHours(-29) };
+        var state = Diagnosis.Diagnose(baseState with
+        {
+            Endpoints = [.. baseState.Endpoints.Select(e => e with { Since = TestClusters.Now.AddSeconds(-533) })],
+        });
+        var page = System.Net.WebUtility.HtmlDecode(RenderPage(state));
+
+        page.Should().Contain("<title>PROBLEM").And.Contain("write_stalled").And.Contain("leader m2 (m2:2379) at term 12083");
+        page.Should().ContainAll(Diagnosis.FormatFindings(state).Select(entry => entry.Text));
+        page.Should().Contain("leader since 2026-02-27 22:00 UTC").And.Contain("since 02:51:07");
+        page.Should().ContainAll(state.Findings.Select(f => $"href=\"runbooks/{f.Runbook}?cluster=prod"));
+        page.Should().Contain("?cluster=prod&endpoint=m1%3A2379\"").And.Contain("writes stalled</span>");
+    }
+
+    [Fact]
+    public void Untrusted_text_is_html_encoded()
+    {
+        const string Malicious = "<script>alert('x')</script>\"'&";
+        var endpoint = TestClusters.CreateEndpoint(
+            1, TestMembers.Status(1, 1) with { Version = Malicious, Errors = [Malicious] }, 1,
+            (ProbeOperation.Put, FailureReason.Other, Malicious)) with
+        {
+            Members = [new ClusterMember(1, Malicious, ["http://m1:2379"], false)],
+        };
+
+        var page = RenderPage(Diagnosis.Diagnose(TestClusters.CreateState([endpoint])), configuration: Malicious);
+
+        page.Should().NotContain("<script>alert").And.Contain("&lt;script&gt;alert");
+        page.Split("<script>").Should().HaveCount(2, "the page contains only its own script");
+    }
+
+    [Fact]
+    public void Page_has_no_external_assets_and_refreshes_without_javascript()
+    {
+        var page = RenderPage(Diagnosis.Diagnose(TestClusters.Healthy()));
+
+        page.Should().NotContain("src=").And.NotContain("<link").And.NotContain(" style=").And.NotContain(" onclick=");
+        page.Should().Contain("<noscript><meta http-equiv=\"refresh\" content=\"5\"></noscript>");
+        StatusPageRenderer.ContentSecurityPolicy.Should().NotContain("unsafe").And.Contain("default-src 'none'");
+    }
+
+    [Fact]
+    public void Latency_strip_has_a_bar_per_recent_probe_and_counts_failures()
+    {
+        var endpoint = TestClusters.CreateEndpoint(1, TestMembers.Status(1, 1), 1);
+        ProbeResult[] recent =
+        [
+            TestClusters.CreateResult(TestClusters.Now, TimeSpan.FromMilliseconds(2), null, ""),
+            TestClusters.CreateResult(TestClusters.Now, TimeSpan.FromMilliseconds(120), null, ""),
+            TestClusters.CreateResult(TestClusters.Now, TimeSpan.FromSeconds(5), FailureReason.Timeout, "no response"),
+        ];
+        var page = RenderPage(Diagnosis.Diagnose(TestClusters.CreateState([endpoint with
+        {
+            Operations = [.. endpoint.Operations.Select(o => o with { RecentResults = recent })],
+        }])));
+
+        page.Should()
+            .Contain("aria-label=\"last 3 put probes, 1 failed\"").And.Contain("<title>03:00:00 put timeout after 5.00 s</title>");
+        new[] { "ok", "slow", "failed" }.Should().OnlyContain(c => page.Contains($"<rect class=\"{c}\"", StringComparison.Ordinal));
+    }
+
+    /// <summary>The fleet has 50 clusters: 49 healthy ones with five members each, and one that is unhealthy.</summary>
+    [Fact]
+    public void Overview_shows_unhealthy_clusters_first_and_collapses_healthy_ones()
+    {
+        var recent = Enumerable.Range(0, 60)
+            .Select(_ => TestClusters.CreateResult(TestClusters.Now, TimeSpan.FromMilliseconds(2), null, "")).ToList();
+        var healthy = TestClusters.CreateState(
+            [.. Enumerable.Range(1, 5).Select(i => WithRecentProbes(TestClusters.CreateEndpoint(i, TestMembers.Status((ulong)i, 1), 5)))]);
+        var recorder = new HistoryRecorder();
+        recorder.Record(TestClusters.Healthy());
+        recorder.Record(TestClusters.HungLeader(), 20);
+        var states = Enumerable.Range(1, 50).Select(
+            i => WithName(i == 30 ? TestClusters.HungLeader() : healthy, $"c{i}", i == 30 ? recorder : null));
+
+        var page = new StatusPageRenderer("1.0.0", "/metrics").Render([.. states], null, "")!;
+
+        System.Text.Encoding.UTF8.GetByteCount(page).Should().BeLessThan(300_000);
+        page.Should().Contain("<title>PROBLEM: c30 - ").And.Contain("49 of 50 clusters are healthy.");
+        page.IndexOf("m1 cannot write its WAL to disk", StringComparison.Ordinal).Should()
+            .BeInRange(0, page.IndexOf("Healthy: 49", StringComparison.Ordinal)).And
+            .BeLessThan(page.IndexOf("<svg", StringComparison.Ordinal));
+        page.Split("<section").Should().HaveCount(2, "only the unhealthy cluster is shown in full");
+        page.Should().Contain("href=\"?cluster=c7\"");
+
+        EndpointSnapshot WithRecentProbes(EndpointSnapshot endpoint) =>
+            endpoint with { Operations = [.. endpoint.Operations.Select(o => o with { RecentResults = recent })] };
+
+        static ClusterState WithName(ClusterState baseState, string name, HistoryRecorder? recorder) =>
+            Diagnosis.Diagnose(
+                baseState with { Probes = baseState.Probes with { Name = name }, Incidents = recorder?.History.Incidents ?? [] });
+    }
+
+    [Fact]
+    public void Findings_list_client_impact_before_its_cause_and_are_not_collapsed()
+    {
+        var recorder = new HistoryRecorder();
+        recorder.Record(TestClusters.Healthy());
+        recorder.Record(HistoryRecorder.CreateCluster(leader: 0, 1, 2), 10);
+        var state = Diagnosis.Diagnose(HistoryRecorder.CreateCluster(leader: 0, 1, 2));
+
+        var page = RenderPage(state with { Incidents = recorder.History.Incidents });
+
+        var list = page[page.IndexOf("<ul class=\"findings", StringComparison.Ordinal)..page.IndexOf("</ul>", StringComparison.Ordinal)];
+        list.Should().NotContain("<details");
+        new[] { "writes fail on all endpoints", "quorum lost", "m1:2379 (m1) is down" }
+            .Select(text => list.IndexOf(text, StringComparison.Ordinal)).Should().BeInAscendingOrder().And.OnlyContain(at => at > 0);
+        page.Should().Contain("<div class=\"drawing\"");
+    }
+
+    [Fact]
+    public void Recommended_action_appears_directly_under_its_finding()
+    {
+        var state = Diagnosis.Diagnose(TestClusters.HungLeader());
+        var other = state.Findings[0] with { Step = state.FirstStep! with { Text = "check <m1>" } };
+
+        var page = System.Net.WebUtility.HtmlDecode(RenderPage(state with { Findings = [other, .. state.Findings.Skip(1)] }));
+
+        page.Should().Contain($"<p class=\"now\"><strong>Do now:</strong> {state.FirstStep!.Text}</p>")
+            .And.Contain($"{other.Text}<p class=\"now\"><strong>Then:</strong> check <m1></p>");
+    }
+
+    [Fact]
+    public void Unhealthy_endpoints_are_listed_first_and_expanded()
+    {
+        var page = RenderPage(Diagnosis.Diagnose(HistoryRecorder.CreateCluster(leader: 1, 3)));
+
+        page.Split("<details class=\"endpoint ").Skip(1).Select(card => card[..card.IndexOf('>', StringComparison.Ordinal)])
+            .Should().Equal(
+            "warning\" data-key=\"warning prod m3:2379\" open", "ok\" data-key=\"ok prod m1:2379\"",
+            "ok\" data-key=\"ok prod m2:2379\"");
+    }
+
+    /// <summary>Two durations that differ by a few seconds would be confusing.</summary>
+    [Fact]
+    public void Page_shows_only_one_incident_duration()
+    {
+        var recorder = new HistoryRecorder();
+        recorder.Record(TestClusters.Healthy(), 3);
+        recorder.ReportPut(5, FailureReason.Timeout);
+        recorder.Record(TestClusters.HungLeader(), 30);
+
+        var page = RenderPage(Diagnosis.Diagnose(TestClusters.HungLeader()) with { Incidents = recorder.History.Incidents });
+
+        page.Should().Contain("have failed for 38 s");
+        System.Text.RegularExpressions.Regex.Matches(page, "for ([0-9]+ s)\\b").Select(m => m.Groups[1].Value).Distinct()
+            .Should().Equal("38 s");
+        page.Should().Contain("since 02:59:55");
+    }
+
+    [Fact]
+    public void Latency_strip_has_a_time_axis()
+    {
+        var endpoint = TestClusters.CreateEndpoint(1, TestMembers.Status(1, 1), 1);
+        ProbeResult[] recent =
+        [
+            .. Enumerable.Range(0, OperationState.MaxRecentResults)
+                .Select(i => TestClusters.CreateResult(TestClusters.Now.AddSeconds(5 * i), TimeSpan.FromMilliseconds(2), null, "")),
+        ];
+
+        var page = RenderPage(Diagnosis.Diagnose(TestClusters.CreateState([endpoint with
+        {
+            Operations = [.. endpoint.Operations.Select(o => o with { RecentResults = recent })],
+        }])));
+
+        page.Should().Contain(">03:04:55</text>").And.Contain("<text x=\"48\" y=\"37\">03:01</text>").And.Contain(">03:03</text>");
+    }
+
+    [Fact]
+    public void State_badge_has_the_color_of_its_alert_severity() =>
+        RenderPage(Diagnosis.Diagnose(HistoryRecorder.CreateCluster(leader: 2, 1))).Should()
+            .Contain("<span class=\"badge warning\">unreachable</span>");
+
+    [Theory]
+    [InlineData(OperationState.MaxRecentResults, "03:00:00 or earlier")]
+    [InlineData(OperationState.MaxRecentResults - 1, "03:00:00")]
+    public void First_failure_is_marked_or_earlier_when_all_retained_probes_failed(int failures, string expectedFirst)
+    {
+        var endpoint = TestClusters.CreateEndpoint(1, TestMembers.Status(1, 1), 1);
+        List<ProbeResult> recent =
+        [
+            .. Enumerable.Range(0, failures)
+                .Select(i => TestClusters.CreateResult(
+                    TestClusters.Now.AddSeconds(i), TimeSpan.FromSeconds(5), FailureReason.Timeout, "no response")),
+        ];
+
+        var page = RenderPage(Diagnosis.Diagnose(TestClusters.CreateState([endpoint with
+        {
+            Operations = [.. endpoint.Operations.Select(o => o with { RecentResults = recent })],
+        }])));
+
+        page.Should().Contain($"<td data-of=\"First (UTC)\">{expectedFirst}</td>");
+    }
+
+    private static string RenderPage(ClusterState state, string configuration = "clusters: []") =>
+        new StatusPageRenderer("1.0.0", "/metrics").Render([state], null, configuration)!;
+}

@@ -1,0 +1,47 @@
+using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Tests.Common;
+using EtcdProbeExporter.Tests.Reports;
+using EtcdProbeExporter.Web;
+
+namespace EtcdProbeExporter.Tests.Web;
+
+/// <summary>A fake exporter. By default, it monitors the cluster "prod", whose first member is hung.</summary>
+internal sealed class FakeExporter : IExporterStatus
+{
+    public ClusterConfiguration Cluster { get; init; } = new() { Name = "prod", Endpoints = [new EndpointAddress("http", "m1", 2379)] };
+
+    public ClusterState State { get; init; } = TestClusters.HungLeader();
+
+    /// <summary>The exception to throw when the cluster states are requested, or null to succeed.</summary>
+    public Exception? ExceptionToThrow { get; set; }
+
+    public int ReloadCount { get; private set; }
+
+    public string Version => "1.2.3";
+
+    public string Configuration => "clusters: []\n";
+
+    public bool IsReady => true;
+
+    public IReadOnlyList<ClusterState> GetClusterStates() =>
+        ExceptionToThrow is null ? [Diagnosis.Diagnose(State)] : throw ExceptionToThrow;
+
+    /// <summary>Creates a fake exporter that probes the cluster's only endpoint.</summary>
+    public static FakeExporter ForCluster(ClusterConfiguration cluster)
+    {
+        var state = TestClusters.CreateState([TestClusters.CreateEndpoint(1, null) with { Address = cluster.Endpoints.Single() }]);
+        return new FakeExporter { Cluster = cluster, State = state with { Probes = state.Probes with { Name = cluster.Name } } };
+    }
+
+    public ClusterContext? FindClusterContext(string cluster) =>
+        cluster == Cluster.Name ? TestDependencies.CreateClusterContext(Cluster) : null;
+
+    public Task<IReadOnlyList<string>> ReloadAsync()
+    {
+        ReloadCount++;
+        return Task.FromResult<IReadOnlyList<string>>([]);
+    }
+}
