@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Runs Stryker.NET mutation testing on the Verdicts and Etcd directories. A surviving mutant indicates a test gap or redundant code.
-#   ./eng/mutation.sh [FILE...]     for example: ./eng/mutation.sh 'Verdicts/Consensus/*.cs' '!Health/EndpointState.cs'
+#   ./eng/mutation.sh [FILE...]     for example: ./eng/mutation.sh 'Health/Consensus/*.cs' '!Health/EndpointState.cs'
 # A full run takes about an hour on two cores, at low priority. It prints the surviving mutants and the score, and exits with 1 if the
 # score is below 90%. The HTML report is artifacts/mutation/reports/mutation-report.html.
 # eng/stryker-config.yaml selects the tests. docs/testing.md explains the expected survivors.

@@ -3,15 +3,14 @@ stryker-config:
   project: EtcdProbeExporter.csproj
   configuration: Debug
   mutate:
-    - Verdicts/**/*.cs
-    - Health/ClusterEvaluator.cs
+    - Health/**/*.cs
     - Monitoring/ClusterStateLogger.cs
     - Etcd/*.cs
   # Runs the tests of the mutated code and of its consumers. Tests that take seconds, measure time or start processes (simulations,
   # fuzzing, misbehaving peers, scheduling) are excluded because they would run once per mutant. The split-brain simulation is also
   # excluded so that every killed mutant is covered by a readable example test.
   test-case-filter: >-
-    (FullyQualifiedName~Tests.Verdicts.|FullyQualifiedName~Tests.Findings.|FullyQualifiedName~Tests.Etcd.|FullyQualifiedName~Tests.Views.|FullyQualifiedName~Tests.Metrics.|FullyQualifiedName~Tests.Host.)&FullyQualifiedName!~Tests.Etcd.Connection.&FullyQualifiedName!~SplitBrainSimulationTests
+    (FullyQualifiedName~Tests.Health.|FullyQualifiedName~Tests.Diagnostics.|FullyQualifiedName~Tests.Incidents.|FullyQualifiedName~Tests.Etcd.|FullyQualifiedName~Tests.Reports.|FullyQualifiedName~Tests.StatusPage.|FullyQualifiedName~Tests.Metrics.|FullyQualifiedName~Tests.Monitoring.)&FullyQualifiedName!~Tests.Etcd.Connection.&FullyQualifiedName!~SplitBrainSimulationTests
   # String literals are mutated too, because operators read them. [LoggerMessage] templates are attributes, which Stryker does not
   # mutate, so separate tests check them. Mutants that do not compile are skipped.
   mutation-level: Standard

@@ -27,8 +27,8 @@ internal sealed partial class SimulatedContainer : IAsyncDisposable
         chmod 700 "$root/hidden"
         mount -t proc proc "$root/proc"
         for device in null zero random urandom full; do touch "$root/dev/$device"; mount --bind "/dev/$device" "$root/dev/$device"; done
-        for folder in usr bin sbin lib lib64 etc; do
-          if [ -L "/$folder" ]; then cp -P "/$folder" "$root/$folder"; elif [ -d "/$folder" ]; then mkdir -p "$root/$folder"; mount --bind "/$folder" "$root/$folder"; mount -o remount,bind,ro "$root/$folder"; fi
+        for directory in usr bin sbin lib lib64 etc; do
+          if [ -L "/$directory" ]; then cp -P "/$directory" "$root/$directory"; elif [ -d "/$directory" ]; then mkdir -p "$root/$directory"; mount --bind "/$directory" "$root/$directory"; mount -o remount,bind,ro "$root/$directory"; fi
         done
         for pair in "$app:/app" "$config:/config" "$secrets:/tls" ${dotnet:+"$dotnet:/dotnet"}; do
           mkdir "$root${pair##*:}"; mount --bind "${pair%%:*}" "$root${pair##*:}"; mount -o remount,bind,ro "$root${pair##*:}"
