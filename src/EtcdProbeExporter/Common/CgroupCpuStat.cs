@@ -59,7 +59,7 @@ internal sealed class CgroupCpuStat(TimeProvider time)
             _throttled = null; // The process was moved to another cgroup, and the old one was removed.
         }
 
-        _nextReadAt = _throttled > TimeSpan.Zero ? TimeSpan.Zero : time.Now() + IdleReadInterval;
+        _nextReadAt = _throttled is { Ticks: > 0 } ? TimeSpan.Zero : time.Now() + IdleReadInterval;
         return _throttled;
     }
 

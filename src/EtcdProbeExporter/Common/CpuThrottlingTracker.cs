@@ -5,7 +5,10 @@ namespace EtcdProbeExporter.Common;
 /// increased. Probe latency during those periods reflects the exporter, not etcd. A throttling pause is shorter than one CFS period
 /// (usually 100 ms), and threads on other CPUs may keep running. This class is thread-safe.
 /// </summary>
-internal sealed class CpuThrottlingTracker(TimeProvider time)
+/// <param name="readCounter">
+/// Reads the total throttled time. It returns null if there is no CPU limit or the counter is unavailable.
+/// </param>
+internal sealed class CpuThrottlingTracker(TimeProvider time, Func<TimeSpan?> readCounter)
 {
     private const int MaxRecordedPeriods = 64;
 
@@ -18,15 +21,12 @@ internal sealed class CpuThrottlingTracker(TimeProvider time)
     private (TimeSpan At, TimeSpan Total)? _latest;
     private TimeSpan _windowSampledAt;
 
-    /// <summary>Reads the total throttled time. The function returns null if there is no CPU limit or the counter is unavailable.</summary>
-    public Func<TimeSpan?> ReadCounter { private get; set; } = static () => null;
-
     /// <summary>Samples the counter and returns its latest known value. Call this at the start of any period to be checked.</summary>
     public TimeSpan? Sample()
     {
         lock (_lock)
         {
-            if (ReadCounter() is { } total)
+            if (readCounter() is { } total)
             {
                 Record(time.Now(), total);
             }
@@ -40,7 +40,7 @@ internal sealed class CpuThrottlingTracker(TimeProvider time)
     {
         lock (_lock)
         {
-            return Sample() > TimeSpan.Zero && _throttledPeriods.Any(pause => pause.From < endedAt && pause.To > sentAt);
+            return Sample() is { Ticks: > 0 } && _throttledPeriods.Any(pause => pause.From < endedAt && pause.To > sentAt);
         }
     }
 

@@ -7,7 +7,9 @@ namespace EtcdProbeExporter.Common;
 /// sleeping thread sends heartbeats, and a late heartbeat indicates a pause. An overdue heartbeat also counts, so the first thread to wake
 /// up after a pause already sees it. This class is thread-safe.
 /// </summary>
-internal sealed class PauseDetector(TimeProvider time)
+/// <param name="getPendingWorkItems">Returns the thread pool's queue length. If it is null, no backlog is detected.</param>
+/// <param name="getThrottledTime">Returns the total CPU throttling time. If it is null, no throttling is detected.</param>
+internal sealed class PauseDetector(TimeProvider time, Func<long>? getPendingWorkItems = null, Func<TimeSpan?>? getThrottledTime = null)
 {
     public static readonly TimeSpan HeartbeatInterval = TimeSpan.FromMilliseconds(25);
 
@@ -25,19 +27,17 @@ internal sealed class PauseDetector(TimeProvider time)
     private TimeSpan? _lastHeartbeatAt;
 
     /// <summary>Gets the detector for a time provider. All users of the same provider share one detector.</summary>
-    public static PauseDetector For(TimeProvider time) => Instances.GetValue(time, static t => new PauseDetector(t));
-
-    /// <summary>Gets the thread pool's queue length. It returns 0 unless <see cref="PreciseTimeProvider"/> sets it.</summary>
-    public Func<long> PendingWorkItems { get; set; } = static () => 0;
+    public static PauseDetector For(TimeProvider time) =>
+        time is PreciseTimeProvider precise ? precise.Pauses : Instances.GetValue(time, static t => new PauseDetector(t));
 
     /// <summary>Tracks pauses caused by the CPU limit, which are too short to be detected by heartbeats.</summary>
-    public CpuThrottlingTracker Throttling { get; } = new(time);
+    public CpuThrottlingTracker Throttling { get; } = new(time, getThrottledTime ?? (static () => null));
 
     /// <summary>
     /// Whether the thread pool queue is long enough to delay responses. Heartbeats are ignored meanwhile, so a sustained backlog counts as
     /// a pause.
     /// </summary>
-    public bool IsBacklogged => PendingWorkItems() > BacklogThreshold;
+    public bool IsBacklogged => getPendingWorkItems is not null && getPendingWorkItems() > BacklogThreshold;
 
     public void RecordHeartbeat()
     {
@@ -115,5 +115,5 @@ internal sealed class PauseDetector(TimeProvider time)
 
     /// <summary>Gets the time at which the heartbeat was due if it is late enough to indicate a pause, or null otherwise.</summary>
     private TimeSpan? GetCurrentPauseStart(TimeSpan now) =>
-        now - _lastHeartbeatAt > HeartbeatInterval + MaxHeartbeatDelay ? _lastHeartbeatAt + HeartbeatInterval : null;
+        _lastHeartbeatAt is { } last && now - last > HeartbeatInterval + MaxHeartbeatDelay ? last + HeartbeatInterval : null;
 }

@@ -7,7 +7,7 @@ namespace EtcdProbeExporter.Common;
 /// A system time provider with high-resolution periodic timers. The runtime's timer queue uses CLOCK_MONOTONIC_COARSE, which advances every
 /// 4 ms on kernels with HZ=250, so its timers fire up to 2 ms early or late. This provider uses one thread that waits until shortly before
 /// the next timer is due and then sleeps for exactly the remaining time. The same thread sends the heartbeats for
-/// <see cref="PauseDetector"/>.
+/// <see cref="Pauses"/>.
 /// </summary>
 [SuppressMessage("Design", "CA1001", Justification = "The singleton lives as long as the process.")]
 internal sealed class PreciseTimeProvider : TimeProvider
@@ -22,10 +22,13 @@ internal sealed class PreciseTimeProvider : TimeProvider
     private readonly PriorityQueue<(PreciseTimer Timer, int Version), long> _queue = new();
     private readonly AutoResetEvent _changed = new(false);
     private bool _isRunning;
+    private volatile CgroupCpuStat? _cpuStat; // Null until the thread starts, so that a one-off command does not open cgroup files.
 
-    private PreciseTimeProvider()
-    {
-    }
+    private PreciseTimeProvider() =>
+        Pauses = new PauseDetector(this, static () => ThreadPool.PendingWorkItemCount, () => _cpuStat?.GetThrottledTime());
+
+    /// <summary>The detector that receives this provider's heartbeats. They begin when the first periodic timer is created.</summary>
+    public PauseDetector Pauses { get; }
 
     public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
     {
@@ -53,18 +56,15 @@ internal sealed class PreciseTimeProvider : TimeProvider
             _isRunning = true;
         }
 
-        var pauses = PauseDetector.For(this);
-        pauses.Throttling.ReadCounter = new CgroupCpuStat(this).GetThrottledTime;
-        pauses.PendingWorkItems = static () => ThreadPool.PendingWorkItemCount;
+        _cpuStat = new CgroupCpuStat(this);
         new Thread(Run) { IsBackground = true, Name = "slots" }.Start();
     }
 
     private void Run()
     {
-        var pauses = PauseDetector.For(this);
         while (true)
         {
-            pauses.RecordHeartbeat();
+            Pauses.RecordHeartbeat();
             var remaining = FireDueTimers();
             if (remaining > PreciseSleepThreshold)
             {
@@ -153,7 +153,8 @@ internal sealed class PreciseTimeProvider : TimeProvider
                 }
 
                 Version++;
-                (DueAt, Period) = (due, ToTimestamp(period));
+                DueAt = due;
+                Period = ToTimestamp(period);
                 if (due == long.MaxValue)
                 {
                     return true;

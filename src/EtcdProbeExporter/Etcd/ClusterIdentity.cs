@@ -86,7 +86,7 @@ internal sealed class ClusterIdentity
     {
         _confirmedEndpoints.UnionWith(_endpoints.Where(e => _reportedIds.GetValueOrDefault(e) == _id));
         var changedGroup = _confirmedEndpoints.Where(e => _reportedIds[e] != _id).GroupBy(e => _reportedIds[e]).MaxBy(g => g.Count());
-        if (changedGroup?.Count() > _confirmedEndpoints.Count / 2)
+        if (changedGroup is not null && changedGroup.Count() > _confirmedEndpoints.Count / 2)
         {
             SetId(changedGroup.Key, isSettled: true);
         }

@@ -189,7 +189,7 @@ internal sealed partial class RotatingConnection : IDisposable
 
         var now = _cluster.Time.Now();
         // Data that arrived during a process pause has not been read yet.
-        return now - since - PauseDetector.For(_cluster.Time).GetPausedDuration(since, now);
+        return now - since - _cluster.Pauses.GetPausedDuration(since, now);
     }
 
     /// <summary>

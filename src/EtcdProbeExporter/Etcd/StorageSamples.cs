@@ -20,7 +20,7 @@ internal sealed record StorageSamples(IReadOnlyList<MemberMetricsSample> Samples
         Samples is [var previous, var current] && current.HasRespondedToLeaderSince(previous) && !current.HasWalAdvancedSince(previous);
 
     /// <summary>Whether any read has waited for the leader since the first sample.</summary>
-    public bool HasSlowReads => Samples is [.., var current] && current.SlowReads > First?.SlowReads;
+    public bool HasSlowReads => Samples is [.., var current] && First is { } first && current.SlowReads > first.SlowReads;
 
     /// <summary>The time between the first and the latest sample.</summary>
     public TimeSpan Duration =>

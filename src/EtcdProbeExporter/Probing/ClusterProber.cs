@@ -33,7 +33,9 @@ internal sealed class ClusterProber : IDisposable
 
     public ClusterProber(ClusterContext cluster, ProbeObserver observers)
     {
-        (_cluster, _observer, _time) = (cluster, observers, cluster.Time);
+        _cluster = cluster;
+        _observer = observers;
+        _time = cluster.Time;
         var configuredCount = cluster.Configuration.Endpoints.Count;
         _timetable = new ProbeTimetable(cluster.Name, configuredCount, cluster.Probe.Interval, cluster.Configuration.Discover);
         _startBarrier = new StartBarrier(configuredCount, _time);
@@ -51,6 +53,9 @@ internal sealed class ClusterProber : IDisposable
             RefreshCredentialsAsync,
             CredentialsRefreshInterval * TickSchedule.ComputePhase($"{cluster.Name} credentials"));
     }
+
+    /// <summary>The endpoints that are currently probed.</summary>
+    public IEnumerable<EndpointContext> Endpoints => _endpoints.Select(e => e.Endpoint);
 
     /// <summary>Runs the probes until canceled.</summary>
     public Task RunAsync(CancellationToken cancellationToken) => _loops.RunAsync(cancellationToken);
@@ -77,7 +82,7 @@ internal sealed class ClusterProber : IDisposable
     public async Task CheckEndpointAsync(
         EndpointAddress address, Action<EndpointAddress> onEndpointCompleted, CancellationToken cancellationToken)
     {
-        if (_endpoints.Find(e => e.Address == address) is { } endpoint)
+        if (_endpoints.Find(e => e.Endpoint.Address == address) is { } endpoint)
         {
             var statusTask = endpoint.CheckStatusAsync(cancellationToken);
             await WaitForStatusAsync(statusTask, cancellationToken);
@@ -91,7 +96,7 @@ internal sealed class ClusterProber : IDisposable
     /// <summary>Stops probing an endpoint and notifies the observers, which remove its series.</summary>
     public async Task RemoveAsync(EndpointAddress address)
     {
-        if (_endpoints.Find(e => e.Address == address) is { } prober)
+        if (_endpoints.Find(e => e.Endpoint.Address == address) is { } prober)
         {
             _endpoints = [.. _endpoints.Where(e => e != prober)];
             _endpointLoops.Remove(prober, out var loop);
@@ -117,7 +122,7 @@ internal sealed class ClusterProber : IDisposable
             ClusterId = endpoints.Any(e => e.Kind.RepresentsMember()) ? _cluster.Identity.Id : null,
             IsWritable = IsWritable(
                 [.. puts],
-                PauseDetector.For(_time).GetUnpausedTime() - _cluster.Probe.Interval - _cluster.Probe.Timeout,
+                _cluster.Pauses.GetUnpausedTime() - _cluster.Probe.Interval - _cluster.Probe.Timeout,
                 [.. _clusterProbe.GetWriteSkipReasons(tick: 1)]),
         };
     }
@@ -128,25 +133,6 @@ internal sealed class ClusterProber : IDisposable
     public Task RefreshStatusAsync(TimeSpan timeout, CancellationToken cancellationToken) =>
         Task.WhenAll(_endpoints.Select(e => e.RefreshStatusAsync(timeout, cancellationToken)));
 
-    /// <summary>
-    /// Requests the data hash of each member. The requests are sequential because HashKV scans all keys and delays the member's commits
-    /// while it runs.
-    /// </summary>
-    public async Task<IReadOnlyList<MemberHash>> GetHashesAsync(long revision, TimeSpan timeout, CancellationToken cancellationToken)
-    {
-        var hashes = new List<MemberHash>();
-        foreach (var endpoint in _endpoints)
-        {
-            if (await endpoint.GetHashAsync(revision, timeout, cancellationToken) is { } hash
-                && hashes.TrueForAll(h => h.MemberId != hash.MemberId))
-            {
-                hashes.Add(hash);
-            }
-        }
-
-        return hashes;
-    }
-
     public void Dispose() => _endpoints.ForEach(e => e.Dispose());
 
     /// <summary>Computes <see cref="ClusterSnapshot.IsWritable"/>.</summary>
@@ -156,7 +142,7 @@ internal sealed class ClusterProber : IDisposable
     /// <param name="skipReasons">For each endpoint, the reason that puts are skipped, or null if they are not.</param>
     internal static bool? IsWritable(IReadOnlyList<OperationSnapshot> puts, TimeSpan since, IReadOnlyList<SkipReason?> skipReasons)
     {
-        if (puts.Any(p => p.LastSuccessAt > since))
+        if (puts.Any(p => p.LastSuccessAt is { } succeededAt && succeededAt > since))
         {
             return true;
         }
@@ -176,17 +162,17 @@ internal sealed class ClusterProber : IDisposable
         Task.WhenAny(statusTasks, Task.Delay(MaxStatusWait, _time, cancellationToken));
 
     private static async Task CompleteCheckAsync(
-        EndpointProber endpoint, Task statusTask, Action<EndpointAddress> onEndpointCompleted, CancellationToken cancellationToken)
+        EndpointProber prober, Task statusTask, Action<EndpointAddress> onEndpointCompleted, CancellationToken cancellationToken)
     {
-        await endpoint.CheckDataAsync(statusTask, cancellationToken);
-        onEndpointCompleted(endpoint.Address);
+        await prober.CheckDataAsync(statusTask, cancellationToken);
+        onEndpointCompleted(prober.Endpoint.Address);
     }
 
     private void StartEndpoint(EndpointAddress address, EndpointSource source)
     {
         _observer(address, new ProbeEvent.ProbingStarted(EndpointProber.GetOperations(_cluster.Probe), address));
         _cluster.Identity.Add(address.Label);
-        var prober = new EndpointProber(address, ++_lastPosition, _timetable, _cluster, _observer) { Source = source };
+        var prober = new EndpointProber(new EndpointContext(address, ++_lastPosition, _timetable, _cluster, _observer), source);
         _endpointLoops.Add(prober, _loops.Add(
             _cluster.CreateErrorBoundary(ExporterComponent.Probe, address.Label), token => prober.RunAsync(_startBarrier, token)));
         _endpoints = [.. _endpoints, prober];

@@ -1,7 +1,6 @@
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Etcd;
-using EtcdProbeExporter.Probing.Optional;
 
 namespace EtcdProbeExporter.Probing;
 
@@ -17,17 +16,19 @@ internal sealed class EndpointRequests
     private readonly UnsupportedOperations _unsupported;
     private readonly TimeProvider _time;
     private readonly KeyProbe _keyProbe;
-    private readonly GuardedPut _put;
 
     public EndpointRequests(ClusterContext cluster, MemberTracker member, MemberListProbe memberList, UnsupportedOperations unsupported)
     {
-        (_options, _time, _member, _memberList, _unsupported) = (cluster.Probe, cluster.Time, member, memberList, unsupported);
+        _options = cluster.Probe;
+        _time = cluster.Time;
+        _member = member;
+        _memberList = memberList;
+        _unsupported = unsupported;
         _keyProbe = new KeyProbe(cluster, cluster.Keys.ForEndpoint(member.Endpoint));
-        _put = new GuardedPut(cluster, _keyProbe, member.Endpoint);
-        Lease = new LeaseProbe(_put, _options, _time);
+        GuardedPut = new GuardedPut(cluster, _keyProbe, member.Endpoint);
     }
 
-    public LeaseProbe Lease { get; }
+    public GuardedPut GuardedPut { get; }
 
     /// <summary>
     /// Whether an unscheduled put is allowed. These puts occur at startup and on each new connection. The quota guard applies to them as to
@@ -40,7 +41,7 @@ internal sealed class EndpointRequests
         ? [ProbeOperation.Get, ProbeOperation.GetLocal, ProbeOperation.Status]
         : [ProbeOperation.Put, ProbeOperation.Get, ProbeOperation.GetLocal, ProbeOperation.Status];
 
-    /// <summary>Sends the request for one operation.</summary>
+    /// <summary>Sends the request for one of the operations in <see cref="GetHealthOperations"/>.</summary>
     /// <param name="isValidation">
     /// True if the connection is not in use yet. Failures on it are not attributed to the member, because authenticating a new connection
     /// can require a quorum while the existing connection does not.
@@ -49,10 +50,9 @@ internal sealed class EndpointRequests
         ProbeOperation operation, EtcdClient client, CancellationToken cancellationToken, bool isValidation = false) =>
         SendAndRecordAsync(operation, client, () => operation switch
         {
-            ProbeOperation.Put => _put.PutAsync(client, cancellationToken),
+            ProbeOperation.Put => GuardedPut.PutAsync(client, cancellationToken),
             ProbeOperation.Get => _keyProbe.GetLinearizableAsync(client, cancellationToken),
             ProbeOperation.GetLocal => _keyProbe.GetLocalAsync(client, cancellationToken),
-            ProbeOperation.Lease => Lease.KeepAliveAsync(client, cancellationToken),
             _ => GetStatusAsync(client, isValidation, cancellationToken),
         });
 

@@ -101,7 +101,7 @@ internal sealed record EndpointSnapshot
     /// <summary>Whether large values time out while small values succeed. See <see cref="LargeValueProbe.AreDropped"/>.</summary>
     public bool? AreLargeValuesDropped { get; init; }
 
-    /// <summary>The watch delay under read load. See <see cref="WatchStarvationProbe.Delay"/>.</summary>
+    /// <summary>The watch delay under read load. See <see cref="WatchStarvationProbe"/>.</summary>
     public TimeSpan? WatchDelayUnderLoad { get; init; }
 
     /// <summary>The exporter's client certificate on the current connection, or null if none is used.</summary>

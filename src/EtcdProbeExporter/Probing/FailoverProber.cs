@@ -35,7 +35,10 @@ internal sealed partial class FailoverProber
     /// </param>
     public FailoverProber(ClusterContext cluster, ProbeTimetable timetable, ProbeObserver observer, Func<List<EndpointProber>> getEndpoints)
     {
-        (_cluster, _observer, _getEndpoints, _time) = (cluster, observer, getEndpoints, cluster.Time);
+        _cluster = cluster;
+        _observer = observer;
+        _getEndpoints = getEndpoints;
+        _time = cluster.Time;
         _logger = cluster.LoggerFactory.CreateLogger(LogCategories.Probing);
         _keyProbe = new KeyProbe(cluster, cluster.Keys.Cluster);
         _probes = [.. GetOperations(cluster.Probe).Select(operation => CreateProbe(operation, timetable))];
@@ -107,7 +110,7 @@ internal sealed partial class FailoverProber
     /// whole cluster, regardless of which member reports them. Endpoints that belong to another cluster are ignored.
     /// </summary>
     public IEnumerable<SkipReason?> GetWriteSkipReasons(long tick) =>
-        _getEndpoints().Select(e => e.Status).Where(s => _cluster.Identity.Matches(s?.ClusterId))
+        _getEndpoints().Select(e => e.Endpoint.Status).Where(s => _cluster.Identity.Matches(s?.ClusterId))
             .Select(s => WriteGuard.GetSkipReason(s, tick));
 
     /// <summary>
@@ -115,12 +118,12 @@ internal sealed partial class FailoverProber
     /// </summary>
     private async Task ExpectWatchEventsAsync(long revision, TimeSpan sentAt, CancellationToken cancellationToken)
     {
-        _getEndpoints().ForEach(e => e.ExpectEvent(revision, sentAt));
+        _getEndpoints().ForEach(e => e.Watch?.Expect(revision, sentAt));
 
         // Round up, because timers truncate to whole milliseconds and would otherwise fire early.
         var remainingMs = Math.Ceiling((sentAt + _cluster.Probe.Timeout - _time.Now()).TotalMilliseconds);
         await Task.Delay(TimeSpan.FromMilliseconds(Math.Max(0, remainingMs)), _time, cancellationToken);
-        _getEndpoints().ForEach(e => e.ExpireEvent(revision));
+        _getEndpoints().ForEach(e => e.Watch?.Expire(revision));
     }
 
     private void Publish(ProbeEvent probeEvent)
@@ -157,19 +160,19 @@ internal sealed partial class FailoverProber
     private bool ShouldProbe(ProbeOperation operation) => _getEndpoints().Count == 0 || GetSupportingEndpoints(operation).Count > 0;
 
     private List<EndpointProber> GetSupportingEndpoints(ProbeOperation operation) =>
-        _getEndpoints().FindAll(e => e.Unsupported.IsSupported(operation));
+        _getEndpoints().FindAll(e => e.Endpoint.Unsupported.IsSupported(operation));
 
     private ScheduledProbe CreateProbe(ProbeOperation operation, ProbeTimetable timetable) => new(
-        new OperationState(operation, Publish, _time),
+        new OperationState(operation, Publish, _time, _cluster.Pauses),
         timetable.GetPace(ProbeTimetable.ClusterPosition, operation),
         CreateBoundary(ExporterComponent.Probe, operation.Label()),
-        _time)
-    {
-        ShouldRun = () => ShouldProbe(operation),
-        GetSkipReason = tick => operation == ProbeOperation.Put
-            ? GetWriteSkipReasons(tick.Number).FirstOrDefault(r => r is not null) : null,
-        Execute = (tick, cancellationToken) => ProbeAsync(operation, tick, cancellationToken),
-    };
+        _time,
+        _cluster.Pauses,
+        execute: (tick, cancellationToken) => ProbeAsync(operation, tick, cancellationToken),
+        shouldRun: () => ShouldProbe(operation),
+        getSkipReason: tick => operation == ProbeOperation.Put
+            ? GetWriteSkipReasons(tick.Number).FirstOrDefault(r => r is not null)
+            : null);
 
     private ErrorBoundary CreateBoundary(ExporterComponent component, string description) =>
         _cluster.CreateErrorBoundary(component, $"cluster probe {description}");
@@ -185,7 +188,7 @@ internal sealed partial class FailoverProber
             (endpoint, token) => SendAsync(operation, endpoint, token), r => r.Succeeded, _time);
         try
         {
-            var order = OrderEndpoints(endpoints, tick.Number, e => HasFailed(e, operation), e => e.IsLearner);
+            var order = OrderEndpoints(endpoints, tick.Number, e => HasFailed(e, operation), e => e.Endpoint.IsLearner);
             if (await call.RunAsync(order, GetHedgeDelay(_cluster.Probe.Timeout), linked.Token) is not ({ } winner, { } success))
             {
                 return SelectMostInformativeFailure(call.Failures) with { SentAt = startedAt, Duration = _time.Now() - startedAt };
@@ -202,12 +205,13 @@ internal sealed partial class FailoverProber
     private static bool HasFailed(EndpointProber endpoint, ProbeOperation operation) =>
         (operation == ProbeOperation.Put ? endpoint.LastPut : endpoint.LastGet) is { Succeeded: false };
 
-    private async Task<ProbeResult> SendAsync(ProbeOperation operation, EndpointProber endpoint, CancellationToken cancellationToken)
+    private async Task<ProbeResult> SendAsync(ProbeOperation operation, EndpointProber prober, CancellationToken cancellationToken)
     {
-        var result = await endpoint.SendAsync(operation, client => operation == ProbeOperation.Put
-            ? new GuardedPut(_cluster, _keyProbe, endpoint.Address.Label).PutAsync(client, cancellationToken)
+        var label = prober.Endpoint.Address.Label;
+        var result = await prober.SendAsync(operation, client => operation == ProbeOperation.Put
+            ? new GuardedPut(_cluster, _keyProbe, label).PutAsync(client, cancellationToken)
             : _keyProbe.GetLinearizableAsync(client, cancellationToken));
-        return result.Succeeded ? result : result with { Detail = $"{endpoint.Address.Label}: {result.Detail}" };
+        return result.Succeeded ? result : result with { Detail = $"{label}: {result.Detail}" };
     }
 
     private static partial class Log

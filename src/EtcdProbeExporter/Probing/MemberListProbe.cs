@@ -18,7 +18,7 @@ internal sealed record MemberListResult(IReadOnlyList<ClusterMember>? Members, T
     /// </summary>
     public MemberListResult Update(IReadOnlyList<ClusterMember>? members, bool isUnresponsive, TimeSpan sentAt, TimeSpan now) =>
         !isUnresponsive ? new MemberListResult(members, now, null)
-        : ReceivedAt >= sentAt ? this
+        : ReceivedAt is { } receivedAt && receivedAt >= sentAt ? this
         : new MemberListResult(null, ReceivedAt, sentAt);
 }
 
@@ -101,7 +101,8 @@ internal sealed class MemberListProbe(RotatingConnection connection, MemberTrack
         {
             if (_cachedResponse is null || !_cachedResponse.Members.Equals(response.Members))
             {
-                (_cachedResponse, _cachedMembers) = (response, ClusterMember.FromList(response.Members));
+                _cachedMembers = ClusterMember.FromList(response.Members);
+                _cachedResponse = response;
             }
 
             return _cachedMembers;

@@ -63,7 +63,7 @@ internal sealed class MemberTracker(string endpoint, ClusterIdentity identity, E
     /// </summary>
     public void ClearStatusIfUnresponsive()
     {
-        if (_sample is { } sample && _memberList.UnresponsiveSince > sample.ReceivedAt)
+        if (_sample is { } sample && _memberList.UnresponsiveSince is { } since && since > sample.ReceivedAt)
         {
             Interlocked.CompareExchange(ref _sample, null, sample);
         }

@@ -9,7 +9,7 @@ namespace EtcdProbeExporter.Probing;
 /// other threads.
 /// </summary>
 /// <param name="publish">Receives each event as it occurs.</param>
-internal sealed class OperationState(ProbeOperation operation, Action<ProbeEvent> publish, TimeProvider time)
+internal sealed class OperationState(ProbeOperation operation, Action<ProbeEvent> publish, TimeProvider time, PauseDetector pauses)
 {
     /// <summary>The number of recent results that are kept for display and for the baseline latency.</summary>
     public const int MaxRecentResults = 60;
@@ -18,7 +18,6 @@ internal sealed class OperationState(ProbeOperation operation, Action<ProbeEvent
     public const int MaxRecentTicks = 10;
 
     private readonly Lock _lock = new();
-    private readonly PauseDetector _pauses = PauseDetector.For(time);
     private readonly Queue<ProbeResult> _recent = new(MaxRecentResults);
     private TickRecord[] _recentTicks = []; // Copy-on-write, because snapshots share the array.
     private TimeSpan? _inFlightSince;
@@ -51,7 +50,10 @@ internal sealed class OperationState(ProbeOperation operation, Action<ProbeEvent
                 TimeSpan? min = null;
                 foreach (var result in _recent)
                 {
-                    min = result.Succeeded && !(result.Duration >= min) ? result.Duration : min;
+                    if (result.Succeeded && (min is null || result.Duration < min.Value))
+                    {
+                        min = result.Duration;
+                    }
                 }
 
                 return min ?? TimeSpan.Zero;
@@ -64,7 +66,7 @@ internal sealed class OperationState(ProbeOperation operation, Action<ProbeEvent
     /// <param name="lag">How long after its tick the attempt started, or null if it was not triggered by a tick.</param>
     public void Begin(TimeSpan startedAt, TimeSpan? lag = null)
     {
-        _pauses.Throttling.Sample();
+        pauses.Throttling.Sample();
         lock (_lock)
         {
             _inFlightSince = startedAt;
@@ -91,7 +93,7 @@ internal sealed class OperationState(ProbeOperation operation, Action<ProbeEvent
     /// </summary>
     public void End(ProbeResult result, TimeSpan startedAt, TimeSpan endedAt)
     {
-        if (_pauses.InvalidatesCall(startedAt, endedAt, result.Failure == FailureReason.Timeout))
+        if (pauses.InvalidatesCall(startedAt, endedAt, result.Failure == FailureReason.Timeout))
         {
             Abandon();
             Skip(SkipReason.Paused);
@@ -103,7 +105,7 @@ internal sealed class OperationState(ProbeOperation operation, Action<ProbeEvent
         {
             Operation = operation,
             EndedAtUtc = time.GetUtcNow(),
-            IsThrottled = _pauses.Throttling.WasThrottledDuring(result.SentAt, result.EndedAt),
+            IsThrottled = pauses.Throttling.WasThrottledDuring(result.SentAt, result.EndedAt),
         };
         publish(new ProbeEvent.Finished(result) { HasOutcomeChanged = Record(result) });
     }
@@ -140,7 +142,7 @@ internal sealed class OperationState(ProbeOperation operation, Action<ProbeEvent
     {
         lock (_lock)
         {
-            return time.Now() - _inFlightSince is { Ticks: > 0 } age ? age : TimeSpan.Zero;
+            return _inFlightSince is { } since ? (time.Now() - since).AtLeast(TimeSpan.Zero) : TimeSpan.Zero;
         }
     }
 
@@ -186,7 +188,7 @@ internal sealed class OperationState(ProbeOperation operation, Action<ProbeEvent
             if (result.Succeeded)
             {
                 _lastSuccessAtUtc = result.EndedAtUtc;
-                _lastSuccessAt = _pauses.GetUnpausedTime();
+                _lastSuccessAt = pauses.GetUnpausedTime();
             }
 
             return changed;

@@ -15,7 +15,11 @@ namespace EtcdProbeExporter.Probing;
 /// <param name="onSkipped">Called for each tick that is skipped because of an in-flight attempt, an exporter pause or overload.</param>
 [SuppressMessage("Design", "CA1001", Justification = "RunAsync disposes the timer, and the token sources hold no resources.")]
 internal sealed class ProbeScheduler(
-    ErrorBoundary errorBoundary, Func<Tick, CancellationToken, Task> probe, Action<Tick, SkipReason> onSkipped, TimeProvider time)
+    ErrorBoundary errorBoundary,
+    Func<Tick, CancellationToken, Task> probe,
+    Action<Tick, SkipReason> onSkipped,
+    TimeProvider time,
+    PauseDetector pauses)
 {
     private const int MaxConsecutiveSkips = 7;
 
@@ -25,7 +29,6 @@ internal sealed class ProbeScheduler(
     /// </summary>
     private static readonly TimeSpan MaxLagUnderLoad = TimeSpan.FromMilliseconds(50);
 
-    private readonly PauseDetector _pauses = PauseDetector.For(time);
     private readonly Lock _lock = new();
     private TickSchedule _schedule;
     private ITimer? _timer;
@@ -37,9 +40,22 @@ internal sealed class ProbeScheduler(
 
     /// <summary>Adds a periodic task that is not a probe to a loop group. Its skipped ticks are not counted.</summary>
     public static void AddPeriodicTask(
+        LoopGroup loops,
+        ErrorBoundary errorBoundary,
+        TickPace pace,
+        Func<CancellationToken, Task> body,
+        TimeProvider time,
+        PauseDetector pauses) =>
+        loops.Add(errorBoundary, stopping =>
+        {
+            var scheduler = new ProbeScheduler(errorBoundary, (_, token) => body(token), static (_, _) => { }, time, pauses);
+            return scheduler.RunAsync(TickSchedule.Create(time, pace.Interval, pace.Phase), stopping);
+        });
+
+    /// <summary>Adds a periodic task that uses the time provider's shared pause detector.</summary>
+    public static void AddPeriodicTask(
         LoopGroup loops, ErrorBoundary errorBoundary, TickPace pace, Func<CancellationToken, Task> body, TimeProvider time) =>
-        loops.Add(errorBoundary, stopping => new ProbeScheduler(errorBoundary, (_, token) => body(token), static (_, _) => { }, time)
-            .RunAsync(TickSchedule.Create(time, pace.Interval, pace.Phase), stopping));
+        AddPeriodicTask(loops, errorBoundary, pace, body, time, PauseDetector.For(time));
 
     /// <summary>Runs until canceled, and then waits for the in-flight attempt. Must be called only once.</summary>
     public async Task RunAsync(TickSchedule schedule, CancellationToken cancellationToken)
@@ -100,7 +116,7 @@ internal sealed class ProbeScheduler(
     /// Returns whether to skip a tick to shed load. If an overloaded exporter ran every tick, responses would queue inside it until they
     /// looked like etcd timeouts, and handling those would add even more load.
     /// </summary>
-    private bool ShouldShedLoad(TimeSpan lag) => lag > MaxLagUnderLoad && _consecutiveSkips < MaxConsecutiveSkips && _pauses.IsBacklogged;
+    private bool ShouldShedLoad(TimeSpan lag) => lag > MaxLagUnderLoad && _consecutiveSkips < MaxConsecutiveSkips && pauses.IsBacklogged;
 
     // This is a separate method so that the closure is not allocated on every tick.
     private void Skip(Tick tick, SkipReason reason) => errorBoundary.Run(() => onSkipped(tick, reason));
@@ -117,6 +133,7 @@ internal sealed class ProbeScheduler(
         }
 
         // Release both now. Objects that survive for one interval are the most expensive to collect.
-        (_attemptTask, _attemptCts) = (null, null);
+        _attemptTask = null;
+        _attemptCts = null;
     }
 }

@@ -3,31 +3,34 @@ using EtcdProbeExporter.Common;
 namespace EtcdProbeExporter.Probing;
 
 /// <summary>
-/// Runs one operation on a fixed schedule. On each tick, it checks <see cref="ShouldRun"/> and <see cref="GetSkipReason"/>, invokes
-/// <see cref="Execute"/> and records the result in <see cref="State"/>. The class knows nothing about etcd: its owner supplies those three
-/// delegates.
+/// Runs one operation on a fixed schedule and records the results in <see cref="State"/>. The class knows nothing about etcd: its owner
+/// supplies the delegates.
 /// </summary>
-internal sealed class ScheduledProbe(OperationState state, TickPace pace, ErrorBoundary errorBoundary, TimeProvider time)
+/// <param name="execute">
+/// Performs one attempt. Any exception, except cancellation through the supplied token, is recorded with the failure reason
+/// <c>internal</c>.
+/// </param>
+/// <param name="shouldRun">
+/// Returns whether the operation currently applies. If it does not, the tick counts as neither started nor skipped.
+/// </param>
+/// <param name="getSkipReason">Returns the reason to skip a tick, or null to run it.</param>
+internal sealed class ScheduledProbe(
+    OperationState state,
+    TickPace pace,
+    ErrorBoundary errorBoundary,
+    TimeProvider time,
+    PauseDetector pauses,
+    Func<Tick, CancellationToken, Task<ProbeResult>> execute,
+    Func<bool>? shouldRun = null,
+    Func<Tick, SkipReason?>? getSkipReason = null)
 {
-    /// <summary>Returns whether the operation currently applies. If it does not, the tick counts as neither started nor skipped.</summary>
-    public Func<bool> ShouldRun { private get; init; } = static () => true;
-
-    /// <summary>Returns the reason to skip a tick, or null to run it.</summary>
-    public Func<Tick, SkipReason?> GetSkipReason { private get; init; } = static _ => null;
-
-    /// <summary>
-    /// Performs one attempt. Any exception, except cancellation through the supplied token, is recorded with the failure reason
-    /// <c>internal</c>.
-    /// </summary>
-    public required Func<Tick, CancellationToken, Task<ProbeResult>> Execute { private get; init; }
-
     /// <summary>The results so far.</summary>
     public OperationState State => state;
 
     /// <summary>Creates the schedule and runs the probe until canceled.</summary>
     public Task RunAsync(CancellationToken cancellationToken)
     {
-        var scheduler = new ProbeScheduler(errorBoundary, ProbeAsync, (_, reason) => state.Skip(reason), time);
+        var scheduler = new ProbeScheduler(errorBoundary, ProbeAsync, (_, reason) => state.Skip(reason), time, pauses);
         return scheduler.RunAsync(TickSchedule.Create(time, pace.Interval, pace.Phase), cancellationToken);
     }
 
@@ -38,13 +41,13 @@ internal sealed class ScheduledProbe(OperationState state, TickPace pace, ErrorB
     /// <summary>Runs one tick. Calls must not overlap.</summary>
     internal async Task ProbeAsync(Tick tick, CancellationToken cancellationToken)
     {
-        if (!ShouldRun())
+        if (shouldRun is not null && !shouldRun())
         {
             state.MarkNotApplicable();
             return;
         }
 
-        if (GetSkipReason(tick) is { } reason)
+        if (getSkipReason?.Invoke(tick) is { } reason)
         {
             state.Skip(reason);
             return;
@@ -55,7 +58,7 @@ internal sealed class ScheduledProbe(OperationState state, TickPace pace, ErrorB
         ProbeResult result;
         try
         {
-            result = await Execute(tick, cancellationToken);
+            result = await execute(tick, cancellationToken);
         }
         catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
         {

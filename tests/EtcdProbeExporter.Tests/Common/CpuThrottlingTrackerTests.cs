@@ -11,9 +11,10 @@ namespace EtcdProbeExporter.Tests.Common;
 public sealed class CpuThrottlingTrackerTests
 {
     private readonly ManualTimeProvider _time = new();
+    private readonly PauseDetector _pauses;
     private TimeSpan? _counter = TimeSpan.Zero;
 
-    public CpuThrottlingTrackerTests() => PauseDetector.For(_time).Throttling.ReadCounter = () => _counter;
+    public CpuThrottlingTrackerTests() => _pauses = new PauseDetector(_time, getThrottledTime: () => _counter);
 
     [Theory]
     [InlineData("usage_usec 910\nuser_usec 700\nnr_periods 20\nnr_throttled 3\nthrottled_usec 270500\nnr_bursts 0\n", 270.5)]
@@ -45,19 +46,18 @@ public sealed class CpuThrottlingTrackerTests
         var events = new List<ProbeEvent>();
         var throttled = TimeSpan.Zero;
         var probe = new ScheduledProbe(
-            new OperationState(ProbeOperation.Put, events.Add, _time),
+            new OperationState(ProbeOperation.Put, events.Add, _time, _pauses),
             new TickPace(TimeSpan.FromSeconds(1), 0),
             TestDependencies.CreateErrorBoundary(TestDependencies.CreateErrorReporter()),
-            _time)
-        {
-            Execute = (_, _) =>
+            _time,
+            _pauses,
+            execute: (_, _) =>
             {
                 var sentAt = _time.Now();
                 _time.Advance(TimeSpan.FromMilliseconds(90));
                 _counter += throttled;
                 return Task.FromResult(new ProbeResult { SentAt = sentAt, Duration = _time.Now() - sentAt });
-            },
-        };
+            });
 
         await probe.ProbeNowAsync(0, CancellationToken.None);
         throttled = TimeSpan.FromMilliseconds(80);
@@ -74,17 +74,16 @@ public sealed class CpuThrottlingTrackerTests
     [Fact]
     public void Throttled_share_is_reported_only_after_sustained_throttling()
     {
-        var pauses = PauseDetector.For(_time);
         for (var second = 0; second < 600; second++)
         {
-            pauses.Throttling.Sample();
-            (pauses.Throttling.GetThrottledFraction() > 0).Should().Be(second is >= 60 and < 500, $"at second {second}");
+            _pauses.Throttling.Sample();
+            (_pauses.Throttling.GetThrottledFraction() > 0).Should().Be(second is >= 60 and < 500, $"at second {second}");
             _time.Advance(TimeSpan.FromSeconds(1));
             _counter += TimeSpan.FromSeconds(second < 200 ? 0.25 : 0);
         }
 
-        pauses.Throttling.Sample().Should().Be(TimeSpan.FromSeconds(50));
-        pauses.Throttling.WasThrottledDuring(_time.Now() - TimeSpan.FromTicks(1), _time.Now()).Should()
+        _pauses.Throttling.Sample().Should().Be(TimeSpan.FromSeconds(50));
+        _pauses.Throttling.WasThrottledDuring(_time.Now() - TimeSpan.FromTicks(1), _time.Now()).Should()
             .BeFalse("throttling ended long ago");
     }
 

@@ -2,6 +2,7 @@ using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Common.Logging;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Probing;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 
@@ -25,4 +26,13 @@ internal static class TestDependencies
             LoggerFactory = loggers ?? NullLoggerFactory.Instance,
             Errors = CreateErrorReporter(),
         };
+
+    /// <summary>Creates the context of an endpoint. It opens no connection until a call is made.</summary>
+    public static EndpointContext CreateEndpointContext(
+        ClusterContext cluster, EndpointAddress? address = null, ProbeObserver? observer = null) => new(
+            address ?? new EndpointAddress("http", "127.0.0.1", 1),
+            position: 1,
+            new ProbeTimetable(cluster.Name, endpointCount: 1, cluster.Probe.Interval),
+            cluster,
+            observer ?? (static (_, _) => { }));
 }

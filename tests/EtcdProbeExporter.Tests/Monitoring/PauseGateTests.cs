@@ -13,9 +13,11 @@ public sealed class PauseGateTests
     [InlineData(301, true)]
     public void Timeout_during_a_thread_pool_backlog_is_not_attributed_to_etcd(int queuedTasks, bool isDiscarded)
     {
-        var (pauses, startedAt) = (PauseDetector.For(_time), _time.Now());
+        var pendingWorkItems = 0;
+        var pauses = new PauseDetector(_time, () => pendingWorkItems);
+        var startedAt = _time.Now();
         pauses.RecordHeartbeat();
-        pauses.PendingWorkItems = () => queuedTasks;
+        pendingWorkItems = queuedTasks;
         for (var beat = 0; beat < 40; beat++)
         {
             _time.Advance(PauseDetector.HeartbeatInterval);

@@ -56,12 +56,13 @@ public sealed class ClusterProbingTests
     public void Writable_is_unaffected_by_wall_clock_changes(int days)
     {
         var time = new AdjustableWallClock();
-        var state = new OperationState(ProbeOperation.Put, static _ => { }, time);
+        var pauses = new PauseDetector(time);
+        var state = new OperationState(ProbeOperation.Put, static _ => { }, time, pauses);
         state.End(new ProbeResult(), time.Now(), time.Now());
 
         time.Step = TimeSpan.FromDays(days);
 
-        ClusterProber.IsWritable([state.GetSnapshot()], PauseDetector.For(time).GetUnpausedTime() - Window, [null]).Should().BeTrue();
+        ClusterProber.IsWritable([state.GetSnapshot()], pauses.GetUnpausedTime() - Window, [null]).Should().BeTrue();
     }
 
     [Theory]

@@ -11,13 +11,14 @@ public sealed class ProbeSchedulerTests : IDisposable
     private readonly ManualTimeProvider _time = new();
     private readonly InternalErrorReporter _errors = TestDependencies.CreateErrorReporter();
     private readonly CancellationTokenSource _stop = new();
+    private long _pendingWorkItems;
 
     [Fact]
     public async Task Each_tick_starts_an_attempt_with_its_due_time()
     {
         var started = new List<Tick>();
         var schedule = TickSchedule.Create(_time, Interval, 0.5);
-        var loop = new ProbeScheduler(TestDependencies.CreateErrorBoundary(_errors), ProbeAsync, (_, _) => { }, _time)
+        var loop = CreateScheduler(ProbeAsync, (_, _) => { })
             .RunAsync(schedule, _stop.Token);
 
         for (var i = 1; i <= 3; i++)
@@ -43,8 +44,7 @@ public sealed class ProbeSchedulerTests : IDisposable
         var hang = new TaskCompletionSource();
         var started = new List<long>();
         var skipped = new List<long>();
-        var scheduler =
-            new ProbeScheduler(TestDependencies.CreateErrorBoundary(_errors), ProbeAsync, (s, _) => skipped.Add(s.Number), _time);
+        var scheduler = CreateScheduler(ProbeAsync, (s, _) => skipped.Add(s.Number));
         var schedule = TickSchedule.Create(_time, Interval, 0.5);
 
         // Run outside the test's synchronization context, so that SetResult completes the hung attempt synchronously.
@@ -80,8 +80,8 @@ public sealed class ProbeSchedulerTests : IDisposable
         var skipped = new List<(long, SkipReason)>();
         var schedule = new TickSchedule(_time.Now() - (Interval * 3.5), Interval);
 
-        var loop = new ProbeScheduler(
-            TestDependencies.CreateErrorBoundary(_errors), ProbeAsync, (s, reason) => skipped.Add((s.Number, reason)), _time)
+        var loop = CreateScheduler(
+            ProbeAsync, (s, reason) => skipped.Add((s.Number, reason)))
             .RunAsync(schedule, _stop.Token);
         await Condition.EventuallyAsync(() => _time.PendingTimerCount > 0, "the scheduler is waiting for a tick");
 
@@ -99,11 +99,9 @@ public sealed class ProbeSchedulerTests : IDisposable
     [Fact]
     public async Task Exception_in_an_attempt_is_reported_and_the_next_tick_runs()
     {
-        var loop = new ProbeScheduler(
-            TestDependencies.CreateErrorBoundary(_errors),
+        var loop = CreateScheduler(
             (_, _) => Task.FromException(new InvalidOperationException("bug")),
-            (_, _) => { },
-            _time).RunAsync(TickSchedule.Create(_time, Interval, 0.5), _stop.Token);
+            (_, _) => { }).RunAsync(TickSchedule.Create(_time, Interval, 0.5), _stop.Token);
 
         for (var i = 1; i <= 3; i++)
         {
@@ -120,14 +118,12 @@ public sealed class ProbeSchedulerTests : IDisposable
     [InlineData(400, 300, "+++++++++")]
     public async Task Overload_skips_at_most_seven_consecutive_late_ticks(int lagMs, int queuedTasks, string expected)
     {
-        PauseDetector.For(_time).PendingWorkItems = () => queuedTasks;
+        _pendingWorkItems = queuedTasks;
         var actual = "";
         var schedule = TickSchedule.Create(_time, Interval, 0.5);
-        var loop = new ProbeScheduler(
-            TestDependencies.CreateErrorBoundary(_errors),
+        var loop = CreateScheduler(
             (_, _) => Task.FromResult(actual += '+'),
-            (_, reason) => actual += reason == SkipReason.Paused ? '-' : '?',
-            _time).RunAsync(schedule, _stop.Token);
+            (_, reason) => actual += reason == SkipReason.Paused ? '-' : '?').RunAsync(schedule, _stop.Token);
 
         for (var i = 0; i < expected.Length; i++)
         {
@@ -144,7 +140,7 @@ public sealed class ProbeSchedulerTests : IDisposable
     {
         var receivedToken = new TaskCompletionSource<CancellationToken>(TaskCreationOptions.RunContinuationsAsynchronously);
         var schedule = TickSchedule.Create(_time, Interval, 0.5);
-        var loop = new ProbeScheduler(TestDependencies.CreateErrorBoundary(_errors), ProbeAsync, (_, _) => { }, _time)
+        var loop = CreateScheduler(ProbeAsync, (_, _) => { })
             .RunAsync(schedule, _stop.Token);
         await AdvanceToNextTickAsync();
         (await receivedToken.Task.WaitAsync(TimeSpan.FromSeconds(10))).IsCancellationRequested.Should().BeFalse();
@@ -174,4 +170,7 @@ public sealed class ProbeSchedulerTests : IDisposable
         await _stop.CancelAsync();
         await loop.WaitAsync(TimeSpan.FromSeconds(10));
     }
+
+    private ProbeScheduler CreateScheduler(Func<Tick, CancellationToken, Task> probe, Action<Tick, SkipReason> onSkipped) =>
+        new(TestDependencies.CreateErrorBoundary(_errors), probe, onSkipped, _time, new PauseDetector(_time, () => _pendingWorkItems));
 }

@@ -24,14 +24,17 @@ public sealed class RequestLatencyTests
             return GrpcTestServer.RespondAsync(context, new RangeResponse { Header = new ResponseHeader { ClusterId = 1, MemberId = 2 } });
         });
         using var connection = new GrpcConnection(server.Address, null, TimeSpan.FromSeconds(30), _ => { }, time);
-        var state = new OperationState(ProbeOperation.GetLocal, _ => { }, time);
-        var probe = new ScheduledProbe(state, new TickPace(TimeSpan.FromSeconds(1), 0),
-            TestDependencies.CreateErrorBoundary(TestDependencies.CreateErrorReporter()), time)
-        {
-            Execute = async (_, token) => ProbeResult.From(
+        var pauses = new PauseDetector(time);
+        var state = new OperationState(ProbeOperation.GetLocal, _ => { }, time, pauses);
+        var probe = new ScheduledProbe(
+            state,
+            new TickPace(TimeSpan.FromSeconds(1), 0),
+            TestDependencies.CreateErrorBoundary(TestDependencies.CreateErrorReporter()),
+            time,
+            pauses,
+            execute: async (_, token) => ProbeResult.From(
                 await connection.UnaryAsync(CallWithDelays, new RangeRequest(), TimeSpan.FromSeconds(5), null, token),
-                response => response.Header),
-        };
+                response => response.Header));
 
         for (var tick = 0; tick < 10; tick++)
         {

@@ -11,12 +11,15 @@ public sealed class ScheduledProbeTests : IDisposable
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
     private readonly ManualTimeProvider _time = new();
+    private readonly PauseDetector _pauses;
     private readonly CancellationTokenSource _stop = new();
     private readonly InternalErrorReporter _errors = TestDependencies.CreateErrorReporter();
     private readonly List<ProbeEvent> _events = [];
     private TaskCompletionSource<ProbeResult> _pendingResult = new();
     private SkipReason? _skipReason;
     private bool _shouldRun = true;
+
+    public ScheduledProbeTests() => _pauses = new PauseDetector(_time);
 
     private IEnumerable<ProbeResult> OutcomeChanges =>
         _events.OfType<ProbeEvent.Finished>().Where(e => e.HasOutcomeChanged).Select(e => e.Result);
@@ -143,17 +146,16 @@ public sealed class ScheduledProbeTests : IDisposable
     internal async Task Attempt_that_overlaps_a_significant_exporter_pause_is_skipped(
         FailureReason? failure, int pausedMs, int durationMs, bool isCounted)
     {
-        var pauses = PauseDetector.For(_time);
-        pauses.RecordHeartbeat();
+        _pauses.RecordHeartbeat();
         var probing = CreateProbe().ProbeAsync(new Tick(0, _time.Now()), CancellationToken.None);
         _time.Advance(TimeSpan.FromMilliseconds(pausedMs));
         if (pausedMs < durationMs)
         {
-            pauses.RecordHeartbeat();
+            _pauses.RecordHeartbeat();
             for (var remainingMs = durationMs - pausedMs; remainingMs > 0; remainingMs -= 25)
             {
                 _time.Advance(TimeSpan.FromMilliseconds(25));
-                pauses.RecordHeartbeat();
+                _pauses.RecordHeartbeat();
             }
         }
 
@@ -264,13 +266,14 @@ public sealed class ScheduledProbeTests : IDisposable
     }
 
     private ScheduledProbe CreateProbe() => new(
-        new OperationState(ProbeOperation.Put, _events.Add, _time), new TickPace(Interval, 0.5),
-        TestDependencies.CreateErrorBoundary(_errors), _time)
-    {
-        ShouldRun = () => _shouldRun,
-        GetSkipReason = _ => _skipReason,
-        Execute = (_, _) => _pendingResult.Task,
-    };
+        new OperationState(ProbeOperation.Put, _events.Add, _time, _pauses),
+        new TickPace(Interval, 0.5),
+        TestDependencies.CreateErrorBoundary(_errors),
+        _time,
+        _pauses,
+        execute: (_, _) => _pendingResult.Task,
+        shouldRun: () => _shouldRun,
+        getSkipReason: _ => _skipReason);
 
     /// <summary>Advances the clock to half a second after the next tick.</summary>
     private async Task AdvanceToNextTickAsync()

@@ -8,7 +8,9 @@ namespace EtcdProbeExporter.Etcd.Connection;
 /// </summary>
 /// <param name="usesTls">Whether the connection uses TLS.</param>
 /// <param name="dialedAt">The timestamp at which the connection was established.</param>
-internal sealed class ConnectionTrace(bool usesTls, long dialedAt)
+/// <param name="explainRejection">See <see cref="TlsCredentials.ExplainRejection"/>.</param>
+internal sealed class ConnectionTrace(
+    bool usesTls, long dialedAt, Func<(string Reason, ConnectionProblem Problem)>? explainRejection = null)
 {
     private static readonly GrpcFailure ProtocolViolation =
         GrpcFailure.Protocol(StatusCode.Internal, "the server violated the HTTP/2 protocol");
@@ -23,9 +25,6 @@ internal sealed class ConnectionTrace(bool usesTls, long dialedAt)
 
     /// <summary>Counts the server's frames. Apart from <see cref="GetGoAwayFailure"/>, only the connection's reader uses it.</summary>
     public Http2FrameMeter Meter { get; } = new();
-
-    /// <summary>See <see cref="TlsCredentials.ExplainRejection"/>.</summary>
-    public Func<(string Reason, ConnectionProblem Problem)>? ExplainRejection { get; init; }
 
     /// <summary>
     /// Completes when the server sends GOAWAY, which announces that it will close the connection after the pending calls.
@@ -94,7 +93,7 @@ internal sealed class ConnectionTrace(bool usesTls, long dialedAt)
     {
         if (cause is not null && TlsAlert.FindMessage(cause) is { } alert)
         {
-            var rejection = alert.Contains("certificate", StringComparison.Ordinal) ? ExplainRejection?.Invoke() : null;
+            var rejection = alert.Contains("certificate", StringComparison.Ordinal) ? explainRejection?.Invoke() : null;
             var detail = rejection is var (reason, _) ? $"{alert} ({reason})" : alert;
             return RecordFirstFailure(GrpcFailure.Unreachable(GrpcFailureKind.Tls, detail, rejection?.Problem));
         }
@@ -103,7 +102,7 @@ internal sealed class ConnectionTrace(bool usesTls, long dialedAt)
         {
             // In TLS 1.3, the client completes its handshake before the server checks the client certificate (RFC 8446 section 4.4.2.4).
             // The server's alert is lost if the client's first frames reach the closed socket.
-            var rejection = ExplainRejection?.Invoke();
+            var rejection = explainRejection?.Invoke();
             var detail = $"TLS: the server closed the connection after the handshake without responding ({rejection?.Reason})";
             return RecordFirstFailure(usesTls
                 ? GrpcFailure.Unreachable(GrpcFailureKind.Tls, detail, rejection?.Problem) : ClosedWithoutResponse(usesTls));

@@ -273,7 +273,7 @@ internal sealed class GrpcConnection : IDisposable
         }
 
         var (stream, socket) = await _dialer.DialAsync(cancellationToken);
-        var trace = new ConnectionTrace(_usesTls, _time.GetTimestamp()) { ExplainRejection = _explainRejection };
+        var trace = new ConnectionTrace(_usesTls, _time.GetTimestamp(), _explainRejection);
         _throttle.OnConnected(trace);
         var guard = new ConnectionGuard(trace, _allowance, _idleTimer, _time) { Socket = socket };
         if (stream is GuardedSslStream tlsStream)

@@ -22,6 +22,8 @@ internal sealed class BackupProbe(ClusterContext cluster, Func<string, IReadOnly
     public IReadOnlyList<BackupState> States =>
         [.. cluster.Configuration.Backups.Select(pattern => _states.GetValueOrDefault(pattern)).OfType<BackupState>()];
 
+    public void AddLoops(LoopGroup loops) => loops.Add(cluster.CreateErrorBoundary(ExporterComponent.Backup, "backup check"), RunAsync);
+
     /// <summary>Runs until canceled. Returns immediately if no patterns are configured.</summary>
     public async Task RunAsync(CancellationToken cancellationToken)
     {

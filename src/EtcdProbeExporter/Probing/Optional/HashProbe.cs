@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health.Consensus;
 
 namespace EtcdProbeExporter.Probing.Optional;
@@ -52,8 +53,39 @@ internal sealed class HashProbe(ClusterProber prober, TimeProvider time)
             return (null, 0);
         }
 
-        var hashes = await prober.GetHashesAsync(knownRevision, HashTimeout, cancellationToken);
+        var hashes = await GetHashesAsync(knownRevision, cancellationToken);
         Latest = HashComparisonResult.Compare(hashes);
         return (HashComparisonResult.FindMismatch(knownRevision, hashes), hashes.Count);
+    }
+
+    /// <summary>
+    /// Requests the data hash of each member. The requests are sequential because HashKV scans all keys and delays the member's commits
+    /// while it runs.
+    /// </summary>
+    private async Task<IReadOnlyList<MemberHash>> GetHashesAsync(long revision, CancellationToken cancellationToken)
+    {
+        var hashes = new List<MemberHash>();
+        foreach (var endpoint in prober.Endpoints.Where(e => e.Kind.RepresentsMember()))
+        {
+            if (await GetHashAsync(endpoint, revision, cancellationToken) is { } hash
+                && hashes.TrueForAll(h => h.MemberId != hash.MemberId))
+            {
+                hashes.Add(hash);
+            }
+        }
+
+        return hashes;
+    }
+
+    /// <summary>
+    /// Returns the hash of a member's data up to <paramref name="revision"/>, or null if the request fails (for example, on a timeout, a
+    /// denied permission or a compacted revision).
+    /// </summary>
+    private static async Task<MemberHash?> GetHashAsync(EndpointContext endpoint, long revision, CancellationToken cancellationToken)
+    {
+        var response = await endpoint.Connection.UseAsync(client => client.HashKVAsync(revision, HashTimeout, cancellationToken));
+        return response.IsOk && ResponseMetadata.From(response.Message.Header) is { } metadata
+            ? new MemberHash(endpoint.Address.Label, metadata.MemberId, response.Message.Hash, response.Message.CompactRevision)
+            : null;
     }
 }

@@ -1,5 +1,4 @@
 using EtcdProbeExporter.Common;
-using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Etcd;
 
 namespace EtcdProbeExporter.Probing.Optional;
@@ -13,10 +12,8 @@ namespace EtcdProbeExporter.Probing.Optional;
 /// A scheduled put is periodically replaced by a 4 KiB put that is then read back. It uses a separate connection, because that connection
 /// may hang. If it does not complete quickly, the regular put is sent as well. On a healthy path, the probe therefore adds no writes.
 /// </remarks>
-/// <param name="position">The endpoint's position in the cluster's <see cref="ProbeTimetable"/>.</param>
 /// <param name="getLastPut">Returns the latest put result on the regular connection.</param>
-internal sealed class LargeValueProbe(
-    RotatingConnection connection, string endpoint, int position, ClusterContext cluster, Func<ProbeResult?> getLastPut)
+internal sealed class LargeValueProbe(EndpointContext endpoint, Func<ProbeResult?> getLastPut) : IOptionalProbe
 {
     public const int ValueSize = 4096;
 
@@ -26,7 +23,8 @@ internal sealed class LargeValueProbe(
     /// <summary>The number of consecutive timeouts required, because a single timeout can be caused by a load spike.</summary>
     private const int FailureThreshold = 2;
 
-    private readonly KeyProbe _keyProbe = new(cluster, cluster.Keys.Large) { ValueSize = ValueSize };
+    private readonly ClusterContext _cluster = endpoint.Cluster;
+    private readonly KeyProbe _keyProbe = new(endpoint.Cluster, endpoint.Cluster.Keys.Large) { ValueSize = ValueSize };
     private Task<ProbeResult?> _attemptTask = Task.FromResult<ProbeResult?>(null);
     private TimeSpan _nextAttemptAt;
     private int _consecutiveTimeouts;
@@ -36,20 +34,21 @@ internal sealed class LargeValueProbe(
     /// <summary>Whether large values time out while small values succeed, or null if that is not known yet.</summary>
     public bool? AreDropped => _isKnown ? _isDropped : null;
 
+    public void AddResults(OptionalProbeResults results) => results.AreLargeValuesDropped = AreDropped;
+
     /// <summary>Sends a large put if one is due on this tick.</summary>
     /// <returns>The result if the put succeeded quickly, or null if the caller should send the regular put.</returns>
     public async ValueTask<ProbeResult?> TryPutAsync(Tick tick, CancellationToken cancellationToken)
     {
-        var period = cluster.Probe.Write == WriteMode.Put ? cluster.Probe.LargeValueEvery : 0;
-        var ticksPerMinute = (int)(MinInterval / cluster.Probe.Interval);
-        if (!ProbeTimetable.IsTurn(position, tick, period, ticksPerMinute) || cluster.Time.Now() < _nextAttemptAt
-            || !_attemptTask.IsCompleted)
+        var ticksPerMinute = (int)(MinInterval / _cluster.Probe.Interval);
+        var isTurn = ProbeTimetable.IsTurn(endpoint.Position, tick, _cluster.Probe.LargeValueEvery, ticksPerMinute);
+        if (!isTurn || endpoint.Kind != EndpointKind.Member || _cluster.Time.Now() < _nextAttemptAt || !_attemptTask.IsCompleted)
         {
             return null;
         }
 
         _attemptTask = RunAsync(cancellationToken);
-        var delayTask = Task.Delay(cluster.Probe.Timeout / 4, cluster.Time, cancellationToken);
+        var delayTask = Task.Delay(_cluster.Probe.Timeout / 4, _cluster.Time, cancellationToken);
         return await Task.WhenAny(_attemptTask, delayTask) == delayTask ? null : await _attemptTask;
     }
 
@@ -58,19 +57,19 @@ internal sealed class LargeValueProbe(
     {
         try
         {
-            return await connection.UseSeparateConnectionAsync(client => PutAndReadBackAsync(client, cancellationToken));
+            return await endpoint.Connection.UseSeparateConnectionAsync(client => PutAndReadBackAsync(client, cancellationToken));
         }
         catch (Exception e) when (!cancellationToken.IsCancellationRequested)
         {
-            cluster.CreateErrorBoundary(ExporterComponent.Probe, "large value probe").Report(e);
+            _cluster.CreateErrorBoundary(ExporterComponent.Probe, "large value probe").Report(e);
             return null;
         }
     }
 
     private async Task<ProbeResult?> PutAndReadBackAsync(EtcdClient client, CancellationToken cancellationToken)
     {
-        var startedAt = cluster.Time.Now();
-        var putResult = await new GuardedPut(cluster, _keyProbe, endpoint).PutAsync(client, cancellationToken);
+        var startedAt = _cluster.Time.Now();
+        var putResult = await new GuardedPut(_cluster, _keyProbe, endpoint.Address.Label).PutAsync(client, cancellationToken);
         var isWritten = putResult.Succeeded;
         var lastResult = isWritten ? await _keyProbe.GetLocalAsync(client, cancellationToken) : putResult;
 
@@ -84,7 +83,7 @@ internal sealed class LargeValueProbe(
             _isKnown = true;
         }
 
-        _nextAttemptAt = isDropped ? TimeSpan.Zero : cluster.Time.Now() + MinInterval;
+        _nextAttemptAt = isDropped ? TimeSpan.Zero : _cluster.Time.Now() + MinInterval;
         return isWritten ? putResult : null;
     }
 }

@@ -1,191 +1,71 @@
 using EtcdProbeExporter.Common;
-using EtcdProbeExporter.Configuration;
-using EtcdProbeExporter.Etcd;
 
 namespace EtcdProbeExporter.Probing.Optional;
 
-/// <summary>
-/// Grants a lease and keeps it alive through one endpoint, as a client that holds a lock does. Keep-alives bypass raft: the leader records
-/// them in memory, and a follower forwards them to the leader over separate HTTP connections (etcd server/etcdserver/v3_server.go:
-/// LeaseRenew). They can therefore fail while writes succeed.
-/// </summary>
-/// <remarks>
-/// The first lease, and then one lease per hour, is abandoned and replaced to verify that it expires. Calls must not overlap.
-/// </remarks>
-/// <param name="guardedPut">Ensures that a lease is granted only by the expected cluster.</param>
-internal sealed class LeaseProbe(GuardedPut guardedPut, ProbeConfiguration options, TimeProvider time)
+/// <summary>Sends one lease keep-alive per tick through one endpoint. <see cref="LeaseKeeper"/> manages the lease.</summary>
+internal sealed class LeaseProbe : IOptionalProbe
 {
-    public static readonly TimeSpan ExpiryCheckInterval = TimeSpan.FromHours(1);
-
     /// <summary>
     /// How long after its expiry a lease must be gone. etcd revokes 1,000 leases per second (etcd server/lease/lessor.go: leaseRevokeRate),
     /// so this is exceeded only if tens of thousands of other leases expired first.
     /// </summary>
     public static readonly TimeSpan ExpiryGracePeriod = TimeSpan.FromSeconds(30);
 
-    private static readonly TimeSpan MaxRevokeTimeout = TimeSpan.FromSeconds(1);
+    private readonly EndpointContext _endpoint;
+    private readonly Func<ProbeResult?> _getLastPut;
+    private readonly LeaseKeeper _keeper;
+    private readonly ScheduledProbe _keepAlives;
 
-    private HeldLease? _held;
-    private HeldLease? _abandoned;
-    private TimeSpan? _lastAbandonedAt;
-    private volatile LeaseAnomalies _anomalies = new(null, null); // Immutable, because evaluations read it on other threads.
-
-    /// <summary>Whether no lease is held. The next tick then requests a grant, which is a write.</summary>
-    public bool NeedsGrant => _held is null;
-
-    /// <summary>The time since a lease was found to have expired early, or null if none has.</summary>
-    public TimeSpan? TimeSinceEarlyExpiry => time.Now() - _anomalies.ExpiredEarlyAt;
-
-    /// <summary>How long the abandoned lease has been known to be overdue, or null if it is gone or not yet due to expire.</summary>
-    public TimeSpan? OverdueDuration => time.Now() - _anomalies.OverdueSince;
-
-    /// <summary>
-    /// Returns the TTL to request, which is long enough for three keep-alive attempts. With a TTL below five minutes, etcd writes no lease
-    /// checkpoints to the WAL (etcd server/lease/lessor.go: defaultLeaseCheckpointInterval).
-    /// </summary>
-    public static TimeSpan GetTtl(ProbeConfiguration options) =>
-        ((options.Interval + options.Timeout) * 3).AtLeast(TimeSpan.FromMinutes(1));
-
-    /// <summary>
-    /// Sends one keep-alive, first requesting a lease if none is held. The keep-alive is a single call instead of a long-lived stream,
-    /// which takes one packet instead of three.
-    /// </summary>
-    public async Task<ProbeResult> KeepAliveAsync(EtcdClient client, CancellationToken cancellationToken)
+    /// <param name="getLastPut">Returns the result of the endpoint's latest regular put.</param>
+    public LeaseProbe(EndpointContext endpoint, Func<ProbeResult?> getLastPut)
     {
-        if (_held is { } current && _abandoned is null && !(time.Now() - _lastAbandonedAt < ExpiryCheckInterval))
+        _endpoint = endpoint;
+        _getLastPut = getLastPut;
+        _keeper = new LeaseKeeper(endpoint.Requests.GuardedPut, endpoint.Cluster.Probe, endpoint.Cluster.Time);
+        _keepAlives = endpoint.CreateScheduledProbe(ProbeOperation.Lease, (_, token) => KeepAliveAsync(token), ShouldRun);
+    }
+
+    public void AddLoops(LoopGroup loops) =>
+        loops.Add(_endpoint.CreateErrorBoundary(ExporterComponent.Probe, "probe scheduler"), _keepAlives.RunAsync);
+
+    public void AddResults(OptionalProbeResults results)
+    {
+        if (_endpoint.IsKnownMember && _endpoint.Unsupported.IsSupported(ProbeOperation.Lease))
         {
-            (_held, _abandoned, _lastAbandonedAt) = (null, current, time.Now());
+            results.Lease = new LeaseSnapshot(_keepAlives.State.GetSnapshot(), _keeper.TimeSinceEarlyExpiry, _keeper.OverdueDuration);
+        }
+    }
+
+    public async Task CleanUpAsync()
+    {
+        using var connection = _endpoint.Connection.Acquire();
+        await _keeper.RevokeAsync(connection.Client);
+    }
+
+    // A lease is requested only while puts succeed, so that a grant that cannot succeed does not cost a raft proposal on every tick.
+    private bool ShouldRun() =>
+        _endpoint.IsKnownMember && _endpoint.ShouldProbe(ProbeOperation.Lease)
+        && (!_keeper.NeedsGrant || _getLastPut() is { Succeeded: true });
+
+    private async Task<ProbeResult> KeepAliveAsync(CancellationToken cancellationToken)
+    {
+        using var connection = _endpoint.Connection.Acquire();
+        var call = _endpoint.Requests.SendAndRecordAsync(
+            ProbeOperation.Lease, connection.Client, () => _keeper.KeepAliveAsync(connection.Client, cancellationToken));
+        await _endpoint.WaitUntilCompletedOrSlowAsync(call);
+        if (!call.IsCompleted && !cancellationToken.IsCancellationRequested)
+        {
+            await _endpoint.MemberList.CheckLivenessAsync(call, _endpoint.SlowCallThreshold, cancellationToken);
         }
 
-        var result = await RenewAsync(client, cancellationToken);
-        if (result.Succeeded && _abandoned is { } abandoned
-            && time.Now() >= abandoned.RenewedAt.Monotonic + abandoned.Ttl + ExpiryGracePeriod)
-        {
-            await CheckExpiryAsync(abandoned, client, cancellationToken);
-        }
-
+        var result = await call;
+        _endpoint.Member.RecordIds(result.Response?.ClusterId, result.Response?.MemberId);
         return result;
     }
-
-    /// <summary>Revokes the probe's leases with a short timeout. A lease that is not revoked expires on its own.</summary>
-    public Task RevokeAsync(EtcdClient client)
-    {
-        var leases = new[] { _held, _abandoned }.OfType<HeldLease>().ToList();
-        (_held, _abandoned) = (null, null);
-        var timeout = options.Timeout.AtMost(MaxRevokeTimeout);
-        return Task.WhenAll(leases.Select(l => client.RevokeLeaseAsync(l.Id, timeout, default)));
-    }
-
-    private async Task<ProbeResult> RenewAsync(EtcdClient client, CancellationToken cancellationToken)
-    {
-        for (var isSecondAttempt = false; ; isSecondAttempt = true)
-        {
-            if (_held is null && await GrantAsync(client, cancellationToken) is { } failure)
-            {
-                return failure;
-            }
-
-            var held = _held!;
-            var sentAt = (time.Now(), time.GetUtcNow());
-            var response = await client.KeepLeaseAliveAsync(held.Id, options.Timeout, cancellationToken);
-            var result = ProbeResult.From(response, r => r.Header);
-            if (!response.IsOk || result.Response is not { } metadata)
-            {
-                return result;
-            }
-
-            if (response.Message.TTL > 0)
-            {
-                _held = held with { Term = metadata.Term, RenewedAt = sentAt, Ttl = TimeSpan.FromSeconds(response.Message.TTL) };
-                return result;
-            }
-
-            _held = null;
-            var now = time.Now();
-            if (metadata.ClusterId == held.ClusterId && now - held.RenewedAt.Monotonic < held.Ttl
-                && time.GetUtcNow() - held.RenewedAt.Utc < held.Ttl)
-            {
-                _anomalies = _anomalies with { ExpiredEarlyAt = now };
-                return result with
-                {
-                    Failure = FailureReason.Other,
-                    Detail =
-                        $"the lease was not found {(now - held.RenewedAt.Monotonic).TotalSeconds:0}s after it was renewed with a TTL of "
-                        + $"{held.Ttl.TotalSeconds:0}s",
-                };
-            }
-
-            if (isSecondAttempt)
-            {
-                return result with { Failure = FailureReason.Other, Detail = "the lease was not found right after it was granted" };
-            }
-        }
-    }
-
-    /// <summary>Requests a lease. Returns the failure, or null if the lease was granted.</summary>
-    private async Task<ProbeResult?> GrantAsync(EtcdClient client, CancellationToken cancellationToken)
-    {
-        var (failure, connection, _) = await guardedPut.VerifyClusterAsync(client, cancellationToken);
-        if (failure is not null)
-        {
-            return failure;
-        }
-
-        var sentAt = (time.Now(), time.GetUtcNow());
-        var response = await client.GrantLeaseAsync(GetTtl(options), connection, options.Timeout, cancellationToken);
-        var result = ProbeResult.From(response, r => r.Header);
-        if (!response.IsOk || result.Response is not { } metadata)
-        {
-            return result;
-        }
-
-        _held = new HeldLease(response.Message.ID, metadata.ClusterId, metadata.Term, sentAt, TimeSpan.FromSeconds(response.Message.TTL));
-        return null;
-    }
-
-    /// <summary>
-    /// Checks whether the abandoned lease has expired. Call this only after a successful keep-alive, because a follower that cannot reach
-    /// its leader retries the request in a tight loop (etcd server/etcdserver/v3_server.go: leaseTimeToLive).
-    /// </summary>
-    private async Task CheckExpiryAsync(HeldLease abandoned, EtcdClient client, CancellationToken cancellationToken)
-    {
-        var response = await client.LeaseTimeToLiveAsync(abandoned.Id, options.Timeout, cancellationToken);
-        if (!response.IsOk || ResponseMetadata.From(response.Message.Header) is not { } metadata)
-        {
-            return; // The next tick retries.
-        }
-
-        // GrantedTTL is 0 if the lease does not exist. TTL cannot be used for this, because it can be negative for a lease that exists.
-        if (response.Message.GrantedTTL == 0 || metadata.ClusterId != abandoned.ClusterId)
-        {
-            (_abandoned, _anomalies) = (null, _anomalies with { OverdueSince = null });
-        }
-        else if (metadata.Term > abandoned.Term)
-        {
-            // A new leader resets every lease to its full TTL (etcd server/lease/lessor.go: Promote).
-            _abandoned = abandoned with { Term = metadata.Term, RenewedAt = (time.Now(), time.GetUtcNow()) };
-            _anomalies = _anomalies with { OverdueSince = null };
-        }
-        else
-        {
-            _anomalies = _anomalies with { OverdueSince = _anomalies.OverdueSince ?? time.Now() };
-        }
-    }
-
-    /// <summary>A lease as of its latest renewal.</summary>
-    /// <param name="RenewedAt">
-    /// When the renewal request was sent, which is a lower bound for when etcd renewed the lease. Both clocks are recorded because the
-    /// monotonic clock stops while the host is suspended.
-    /// </param>
-    private sealed record HeldLease(long Id, ulong ClusterId, ulong Term, (TimeSpan Monotonic, DateTimeOffset Utc) RenewedAt, TimeSpan Ttl);
-
-    /// <param name="ExpiredEarlyAt">When a lease was found to be gone before its TTL had elapsed.</param>
-    /// <param name="OverdueSince">When the abandoned lease was first found to be overdue.</param>
-    private sealed record LeaseAnomalies(TimeSpan? ExpiredEarlyAt, TimeSpan? OverdueSince);
 }
 
 /// <summary>The state of one endpoint's lease probe.</summary>
 /// <param name="KeepAlives">The keep-alive results for the held lease.</param>
-/// <param name="TimeSinceEarlyExpiry">See <see cref="LeaseProbe.TimeSinceEarlyExpiry"/>.</param>
-/// <param name="OverdueDuration">See <see cref="LeaseProbe.OverdueDuration"/>.</param>
+/// <param name="TimeSinceEarlyExpiry">See <see cref="LeaseKeeper.TimeSinceEarlyExpiry"/>.</param>
+/// <param name="OverdueDuration">See <see cref="LeaseKeeper.OverdueDuration"/>.</param>
 internal sealed record LeaseSnapshot(OperationSnapshot KeepAlives, TimeSpan? TimeSinceEarlyExpiry, TimeSpan? OverdueDuration);

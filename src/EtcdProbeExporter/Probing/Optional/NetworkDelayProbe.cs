@@ -12,7 +12,7 @@ namespace EtcdProbeExporter.Probing.Optional;
 /// A slow request is followed, on the same connection, by a MemberList request, which the member serves from memory. TCP preserves order,
 /// so MemberList overtakes a request that is waiting in the member, but not one that is delayed or dropped in the network.
 /// </remarks>
-internal sealed class NetworkDelayProbe(TimeSpan timeout, TimeProvider time)
+internal sealed class NetworkDelayProbe(EndpointContext endpoint) : IOptionalProbe
 {
     /// <summary>
     /// The number of recent races that are considered. A single race can mislead: one dropped packet looks like a slow network, and one
@@ -20,15 +20,12 @@ internal sealed class NetworkDelayProbe(TimeSpan timeout, TimeProvider time)
     /// </summary>
     private const int MaxRaces = 3;
 
-    private static readonly TimeSpan MaxSlowThreshold = TimeSpan.FromMilliseconds(200);
-
     private static readonly TimeSpan RaceRetention = TimeSpan.FromMinutes(1);
 
+    private readonly TimeProvider _time = endpoint.Cluster.Time;
+    private readonly TimeSpan _slowThreshold = endpoint.SlowCallThreshold;
     private readonly Lock _lock = new();
     private volatile (TimeSpan EndedAt, bool WasOvertaken)[] _races = []; // Copy-on-write, oldest first.
-
-    /// <summary>The age at which an in-flight request is considered slow.</summary>
-    public TimeSpan SlowThreshold { get; } = (timeout / 4).AtMost(MaxSlowThreshold);
 
     /// <summary>
     /// Whether the network is the cause, by a majority of the last three races or by the latest race if there are fewer. Null if no request
@@ -37,10 +34,12 @@ internal sealed class NetworkDelayProbe(TimeSpan timeout, TimeProvider time)
     public bool? IsSlow => _races switch
     {
         [] => null,
-        [.., var last] when time.Now() - last.EndedAt > RaceRetention => null,
+        [.., var last] when _time.Now() - last.EndedAt > RaceRetention => null,
         [var first, var second, _] when first.WasOvertaken == second.WasOvertaken => !first.WasOvertaken,
         [.., var last] => !last.WasOvertaken,
     };
+
+    public void AddResults(OptionalProbeResults results) => results.IsNetworkSlow = IsSlow;
 
     /// <summary>
     /// Races a MemberList request against a call that has just become slow, and completes when the call does. The race is skipped after an
@@ -48,8 +47,8 @@ internal sealed class NetworkDelayProbe(TimeSpan timeout, TimeProvider time)
     /// </summary>
     public async Task RaceAsync(Task<ProbeResult> call, EtcdClient client, CancellationToken cancellationToken)
     {
-        var sentAt = time.Now();
-        if (WasPausedSince(sentAt - SlowThreshold))
+        var sentAt = _time.Now();
+        if (WasPausedSince(sentAt - _slowThreshold))
         {
             return;
         }
@@ -79,24 +78,24 @@ internal sealed class NetworkDelayProbe(TimeSpan timeout, TimeProvider time)
     /// <param name="respondedAt">When the MemberList response arrived, or null if it has not.</param>
     internal void RecordRace(ProbeResult call, TimeSpan sentAt, TimeSpan? respondedAt)
     {
-        var now = time.Now();
-        if (call.Failure is null or FailureReason.Timeout && now - sentAt >= SlowThreshold && !WasPausedSince(sentAt))
+        var now = _time.Now();
+        if (call.Failure is null or FailureReason.Timeout && now - sentAt >= _slowThreshold && !WasPausedSince(sentAt))
         {
+            var wasOvertaken = respondedAt is { } at && now - at >= _slowThreshold / 2;
             lock (_lock)
             {
-                _races = [.. _races.Where(race => now - race.EndedAt <= RaceRetention)
-                    .TakeLast(MaxRaces - 1), (now, now - respondedAt >= SlowThreshold / 2)];
+                _races = [.. _races.Where(race => now - race.EndedAt <= RaceRetention).TakeLast(MaxRaces - 1), (now, wasOvertaken)];
             }
         }
     }
 
-    private bool WasPausedSince(TimeSpan since) => PauseDetector.For(time).GetPausedDuration(since, time.Now()) > TimeSpan.Zero;
+    private bool WasPausedSince(TimeSpan since) => endpoint.Cluster.Pauses.GetPausedDuration(since, _time.Now()) > TimeSpan.Zero;
 
     private async Task<TimeSpan?> SendMemberListAsync(EtcdClient client, CancellationToken cancellationToken)
     {
-        var response = await client.LocalMemberListAsync(timeout, cancellationToken);
+        var response = await client.LocalMemberListAsync(endpoint.Cluster.Probe.Timeout, cancellationToken);
 
         // An error status also crossed the network.
-        return response.IsOk || response.Failure.Kind == GrpcFailureKind.Status ? time.Now() : null;
+        return response.IsOk || response.Failure.Kind == GrpcFailureKind.Status ? _time.Now() : null;
     }
 }

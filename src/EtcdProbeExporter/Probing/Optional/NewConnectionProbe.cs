@@ -9,7 +9,7 @@ namespace EtcdProbeExporter.Probing.Optional;
 /// tracking table on the node blocks only new connections. This probe therefore opens another connection once a minute and sends a
 /// MemberList request, which the member serves from memory.
 /// </summary>
-internal sealed class NewConnectionProbe(RotatingConnection connection, MemberTracker member, ClusterContext cluster)
+internal sealed class NewConnectionProbe(EndpointContext endpoint) : IOptionalProbe
 {
     private static readonly TimeSpan CheckInterval = TimeSpan.FromMinutes(1);
 
@@ -19,13 +19,14 @@ internal sealed class NewConnectionProbe(RotatingConnection connection, MemberTr
     /// <summary>The number of consecutive failures required, because load spikes and packet loss cause isolated failures.</summary>
     private const int FailureThreshold = 3;
 
+    private readonly ClusterContext _cluster = endpoint.Cluster;
     private volatile GrpcFailure? _error;
     private int _consecutiveFailures;
-    private int _credentialsVersion = cluster.Credentials.Version;
+    private int _credentialsVersion = endpoint.Cluster.Credentials.Version;
 
     // Endpoints are staggered over the minute, because a thousand simultaneous handshakes would inflate the measured etcd latency.
-    private TimeSpan _nextAttemptAt = cluster.Time.Now()
-        + (CheckInterval * (1 + TickSchedule.ComputePhase($"{member.Endpoint} new connections")));
+    private TimeSpan _nextAttemptAt = endpoint.Cluster.Time.Now()
+        + (CheckInterval * (1 + TickSchedule.ComputePhase($"{endpoint.Address.Label} new connections")));
 
     /// <summary>The reason that recent connections failed, or null if they succeed or the failure is not confirmed.</summary>
     public GrpcFailure? Error => _error;
@@ -34,15 +35,20 @@ internal sealed class NewConnectionProbe(RotatingConnection connection, MemberTr
     /// Whether an attempt is due. A credential change also makes one due, because the existing connection does not reveal that the new
     /// credentials are rejected.
     /// </summary>
-    public bool IsDue => cluster.Time.Now() >= _nextAttemptAt || cluster.Credentials.Version != _credentialsVersion;
+    public bool IsDue => _cluster.Time.Now() >= _nextAttemptAt || _cluster.Credentials.Version != _credentialsVersion;
+
+    public void AddLoops(LoopGroup loops) =>
+        loops.AddRecurring(endpoint.CreateErrorBoundary(ExporterComponent.Link, "new connection check"), CheckIfDueAsync);
+
+    public void AddResults(OptionalProbeResults results) => results.NewConnectionError = Error;
 
     /// <summary>Opens a connection if an attempt is due. Returns the delay before this method should be called again.</summary>
     public async Task<TimeSpan> CheckIfDueAsync(CancellationToken cancellationToken)
     {
         if (IsDue)
         {
-            _credentialsVersion = cluster.Credentials.Version;
-            _nextAttemptAt = cluster.Time.Now() + await CheckAsync(cancellationToken);
+            _credentialsVersion = _cluster.Credentials.Version;
+            _nextAttemptAt = _cluster.Time.Now() + await CheckAsync(cancellationToken);
         }
 
         return RetryInterval;
@@ -51,9 +57,9 @@ internal sealed class NewConnectionProbe(RotatingConnection connection, MemberTr
     /// <summary>Opens a connection and records the outcome. Returns the delay until the next attempt.</summary>
     public async Task<TimeSpan> CheckAsync(CancellationToken cancellationToken)
     {
-        var startedAt = cluster.Time.Now();
-        var response =
-            await connection.UseSeparateConnectionAsync(client => client.LocalMemberListAsync(cluster.Probe.Timeout, cancellationToken));
+        var startedAt = _cluster.Time.Now();
+        var response = await endpoint.Connection.UseSeparateConnectionAsync(
+            client => client.LocalMemberListAsync(_cluster.Probe.Timeout, cancellationToken));
         var isAccepted = response.IsOk || response.Failure.Kind == GrpcFailureKind.Status; // An error status is also a response.
         var isBlocked = !isAccepted && IsExistingConnectionResponsive(startedAt);
         _consecutiveFailures = isBlocked ? _consecutiveFailures + 1 : 0;
@@ -66,6 +72,6 @@ internal sealed class NewConnectionProbe(RotatingConnection connection, MemberTr
     /// connections.
     /// </summary>
     private bool IsExistingConnectionResponsive(TimeSpan startedAt) =>
-        member.MemberList is { UnresponsiveSince: null, ReceivedAt: { } receivedAt }
-        && receivedAt >= startedAt - (MemberListProbe.GetPollInterval(cluster.Probe.Interval) * 2);
+        endpoint.Member.MemberList is { UnresponsiveSince: null, ReceivedAt: { } receivedAt }
+        && receivedAt >= startedAt - (MemberListProbe.GetPollInterval(_cluster.Probe.Interval) * 2);
 }

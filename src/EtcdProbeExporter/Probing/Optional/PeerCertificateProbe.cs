@@ -8,7 +8,7 @@ namespace EtcdProbeExporter.Probing.Optional;
 /// Fetches the certificate that a member presents on its peer port. Its expiry breaks the cluster, but clients never see it. The probe
 /// performs only a TLS handshake, and normally only once an hour, because etcd logs a rejected connection if it requires peer certificates.
 /// </summary>
-internal sealed class PeerCertificateProbe(MemberTracker member, ClusterContext cluster)
+internal sealed class PeerCertificateProbe(EndpointContext endpoint) : IOptionalProbe
 {
     private static readonly TimeSpan MaxInterval = TimeSpan.FromHours(1);
     private static readonly TimeSpan MinInterval = TimeSpan.FromMinutes(1);
@@ -16,16 +16,18 @@ internal sealed class PeerCertificateProbe(MemberTracker member, ClusterContext 
     private static readonly TimeSpan UnknownMemberRetryInterval = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan MaxHandshakeTimeout = TimeSpan.FromSeconds(2);
 
-    private volatile CertificateValidity? _certificate;
+    private volatile CertificateValidity? _certificate; // Null if none has been fetched or peers do not use TLS.
 
-    /// <summary>The latest certificate, or null if none has been fetched or peers do not use TLS.</summary>
-    public CertificateValidity? Certificate => _certificate;
+    public void AddLoops(LoopGroup loops) =>
+        loops.AddRecurring(endpoint.CreateErrorBoundary(ExporterComponent.Link, "peer port check"), CheckAsync);
+
+    public void AddResults(OptionalProbeResults results) => results.PeerPortCertificate = _certificate;
 
     /// <summary>Fetches the certificate. Returns the delay until the next check.</summary>
     public async Task<TimeSpan> CheckAsync(CancellationToken cancellationToken)
     {
-        if (member.KindDetector.Kind != EndpointKind.Member
-            || member.MemberList.Members?.FirstOrDefault(m => m.Id == member.LastId) is not { } self)
+        if (endpoint.Kind != EndpointKind.Member
+            || endpoint.Member.MemberList.Members?.FirstOrDefault(m => m.Id == endpoint.Member.LastId) is not { } self)
         {
             return UnknownMemberRetryInterval;
         }
@@ -36,13 +38,13 @@ internal sealed class PeerCertificateProbe(MemberTracker member, ClusterContext 
             return MaxInterval;
         }
 
-        if (await FetchCertificateAsync(address, cluster, cancellationToken) is not { } certificate)
+        if (await FetchCertificateAsync(address, endpoint.Cluster, cancellationToken) is not { } certificate)
         {
             return _certificate is null ? MinInterval : RetryInterval; // The expiry of the known certificate still applies.
         }
 
         _certificate = certificate;
-        return GetNextCheckDelay(certificate.NotAfter - cluster.Time.GetUtcNow());
+        return GetNextCheckDelay(certificate.NotAfter - endpoint.Cluster.Time.GetUtcNow());
     }
 
     /// <summary>

@@ -3,7 +3,6 @@ using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Etcd.Connection;
 using Etcdserverpb;
-using Google.Protobuf;
 
 namespace EtcdProbeExporter.Probing.Optional;
 
@@ -16,8 +15,7 @@ namespace EtcdProbeExporter.Probing.Optional;
 /// A closed stream is reopened at the revision after the last one seen, so a reconnect loses no events. After a compaction, it is reopened
 /// at the compact revision. No event is expected for a put that precedes the first watched revision.
 /// </remarks>
-internal sealed class WatchProbe(
-    ByteString key, ProbeConfiguration options, OperationState state, ErrorBoundary errorBoundary, TimeProvider time)
+internal sealed class WatchProbe(EndpointContext endpoint) : IOptionalProbe
 {
     /// <summary>
     /// The maximum number of events that are buffered until their put is acknowledged. No put is in flight for longer than this many
@@ -28,6 +26,10 @@ internal sealed class WatchProbe(
     /// <summary>The maximum delay before a closed stream is reopened.</summary>
     private static readonly TimeSpan MaxReopenDelay = TimeSpan.FromSeconds(1);
 
+    private readonly ProbeConfiguration _options = endpoint.Cluster.Probe;
+    private readonly TimeProvider _time = endpoint.Cluster.Time;
+    private readonly OperationState _state = endpoint.CreateOperationState(ProbeOperation.Watch);
+    private readonly ErrorBoundary _errorBoundary = endpoint.CreateErrorBoundary(ExporterComponent.Watch, "watch");
     private readonly Lock _lock = new();
     private readonly Dictionary<long, TimeSpan> _expected = []; // Maps each expected revision to the time that its put was sent.
     private readonly Queue<(long Revision, TimeSpan ArrivedAt)> _arrivals = new();
@@ -35,8 +37,9 @@ internal sealed class WatchProbe(
     private long _firstRevision; // 0 until it is known.
     private ProbeResult? _streamFailure = ProbeResult.Failed(FailureReason.Unavailable, "the watch is not open yet");
 
-    /// <summary>The results of the expected events.</summary>
-    public OperationState State => state;
+    public void AddLoops(LoopGroup loops) => loops.Add(_errorBoundary, token => endpoint.Connection.RunStreamAsync(WatchAsync, token));
+
+    public void AddResults(OptionalProbeResults results) => results.Watch = _state.GetSnapshot();
 
     /// <summary>
     /// Opens one watch stream and reads it until it ends. The method then waits briefly, so that a server that rejects watches is not
@@ -50,17 +53,22 @@ internal sealed class WatchProbe(
         }
         catch (Exception e) when (e is not OperationCanceledException || !cancellationToken.IsCancellationRequested)
         {
-            errorBoundary.Report(e);
+            _errorBoundary.Report(e);
             RecordStreamFailure(ProbeResult.FromException(e));
         }
 
-        await Task.Delay(options.Interval.AtMost(MaxReopenDelay), time, cancellationToken);
+        await Task.Delay(_options.Interval.AtMost(MaxReopenDelay), _time, cancellationToken);
     }
 
     /// <summary>Expects the event for a cluster put that was acknowledged at <paramref name="revision"/>.</summary>
     /// <param name="sentAt">When the put was sent, on the monotonic clock.</param>
     public void Expect(long revision, TimeSpan sentAt)
     {
+        if (!endpoint.ShouldProbe(ProbeOperation.Watch))
+        {
+            return;
+        }
+
         TimeSpan? arrivedAt;
         lock (_lock)
         {
@@ -73,7 +81,7 @@ internal sealed class WatchProbe(
             if (arrivedAt is null)
             {
                 _expected[revision] = sentAt;
-                state.Begin(sentAt);
+                _state.Begin(sentAt);
             }
         }
 
@@ -96,20 +104,20 @@ internal sealed class WatchProbe(
             }
 
             result = _streamFailure ?? ProbeResult.Failed(
-                FailureReason.Timeout, $"no watch event within {options.Timeout.TotalSeconds:0.###}s");
+                FailureReason.Timeout, $"no watch event within {_options.Timeout.TotalSeconds:0.###}s");
         }
 
-        RecordResult(sentAt, time.Now(), result);
+        RecordResult(sentAt, _time.Now(), result);
     }
 
     // The stream's read loop calls this, so an exception must not propagate. An event can appear to precede its put only if the clock was
     // changed in between.
     private void RecordResult(TimeSpan sentAt, TimeSpan endedAt, ProbeResult result) =>
-        errorBoundary.Run(() => state.End(result, sentAt, endedAt >= sentAt ? endedAt : time.Now()));
+        _errorBoundary.Run(() => _state.End(result, sentAt, endedAt >= sentAt ? endedAt : _time.Now()));
 
     private async Task OpenAndReadAsync(EtcdClient client, CancellationToken cancellationToken)
     {
-        var opened = await client.WatchAsync(key, _nextRevision, options.Timeout, cancellationToken);
+        var opened = await client.WatchAsync(endpoint.Cluster.Keys.Cluster, _nextRevision, _options.Timeout, cancellationToken);
         if (!opened.IsOk)
         {
             RecordStreamFailure(opened.Failure);
@@ -142,7 +150,7 @@ internal sealed class WatchProbe(
                 return;
             }
 
-            var arrivedAt = client.LastReceivedAt ?? time.Now();
+            var arrivedAt = client.LastReceivedAt ?? _time.Now();
             foreach (var sentAt in ProcessResponse(message, arrivedAt))
             {
                 RecordResult(sentAt, arrivedAt, new ProbeResult());
@@ -210,7 +218,7 @@ internal sealed class WatchProbe(
         foreach (var earlier in _expected.Keys.Where(expected => expected < revision).ToList())
         {
             _expected.Remove(earlier);
-            state.Abandon();
+            _state.Abandon();
         }
     }
 

@@ -18,9 +18,7 @@ namespace EtcdProbeExporter.Probing.Optional;
 /// Once a minute, several readers read the keys under a configured prefix for two seconds while the watch repeatedly requests a progress
 /// notification. The data that is read is discarded.
 /// </remarks>
-/// <param name="canWatch">Returns whether the endpoint can currently serve watches.</param>
-internal sealed partial class WatchStarvationProbe(
-    RotatingConnection connection, string endpoint, ClusterContext cluster, Func<bool> canWatch)
+internal sealed partial class WatchStarvationProbe(EndpointContext endpoint) : IOptionalProbe
 {
     /// <summary>
     /// The delay at which a watch is considered starved. Events normally take milliseconds, and the delay grows with the volume of
@@ -37,15 +35,22 @@ internal sealed partial class WatchStarvationProbe(
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(50);
     private static readonly WatchRequest ProgressNotificationRequest = new() { ProgressRequest = new WatchProgressRequest() };
 
-    private readonly ByteString _prefix = ByteString.CopyFromUtf8(cluster.Probe.ReadBesideWatch!);
+    private readonly ClusterContext _cluster = endpoint.Cluster;
+    private readonly ILogger _logger = endpoint.Cluster.LoggerFactory.CreateLogger(LogCategories.Probing);
+    private readonly ByteString _prefix = ByteString.CopyFromUtf8(endpoint.Cluster.Probe.ReadBesideWatch!);
     private int _pageSize = 500; // The page size that kubectl uses. It is halved if a response exceeds the message size limit.
     private bool _wasStarved;
-    private readonly ILogger _logger = cluster.LoggerFactory.CreateLogger(LogCategories.Probing);
     private string? _readError;
     private long _delayTicks = -1; // In TimeSpan ticks, so that evaluations can read it atomically on other threads.
 
-    /// <summary>The longest watch delay in the latest confirmed measurement, or null if there is none.</summary>
-    public TimeSpan? Delay => Volatile.Read(ref _delayTicks) is >= 0 and var ticks ? new TimeSpan(ticks) : null;
+    public void AddLoops(LoopGroup loops) => loops.AddRecurring(
+        endpoint.CreateErrorBoundary(ExporterComponent.Watch, "watch probe under read load"),
+        CheckAsync,
+        initialDelay: CheckInterval * TickSchedule.ComputePhase(endpoint.Address.Label)); // Staggers the members of a cluster.
+
+    /// <summary>Adds the longest watch delay in the latest confirmed measurement, if there is one.</summary>
+    public void AddResults(OptionalProbeResults results) =>
+        results.WatchDelayUnderLoad = Volatile.Read(ref _delayTicks) is >= 0 and var ticks ? new TimeSpan(ticks) : null;
 
     /// <summary>
     /// Returns the exclusive range end for a key prefix. If there is none, returns a NUL byte, which etcd interprets as the end of the
@@ -64,14 +69,15 @@ internal sealed partial class WatchStarvationProbe(
         return ByteString.CopyFrom(end, 0, last + 1);
     }
 
-    /// <summary>The delay before the first measurement. It staggers the members of a cluster.</summary>
-    public TimeSpan InitialDelay => CheckInterval * TickSchedule.ComputePhase(endpoint);
-
     /// <summary>Runs one measurement. Returns the delay until the next one.</summary>
-    public async Task<TimeSpan> CheckAsync(CancellationToken cancellationToken)
+    private async Task<TimeSpan> CheckAsync(CancellationToken cancellationToken)
     {
-        var measured = canWatch()
-            ? await connection.UseSeparateConnectionAsync(c => MeasureAsync(c, cancellationToken), useLargeWindow: true) : null;
+        if (endpoint.Kind != EndpointKind.Member || !endpoint.ShouldProbe(ProbeOperation.Watch))
+        {
+            return CheckInterval;
+        }
+
+        var measured = await endpoint.Connection.UseSeparateConnectionAsync(c => MeasureAsync(c, cancellationToken), useLargeWindow: true);
         return measured is { } latest && !TryConfirm(latest) ? RecheckDelay : CheckInterval;
     }
 
@@ -97,7 +103,7 @@ internal sealed partial class WatchStarvationProbe(
         var requests = Channel.CreateUnbounded<WatchRequest>();
         using var cts = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         var opened = await client.WatchAsync(
-            cluster.Keys.Cluster, 0, cluster.Probe.Timeout, cancellationToken, requests.Reader.ReadAllAsync(cts.Token));
+            _cluster.Keys.Cluster, 0, _cluster.Probe.Timeout, cancellationToken, requests.Reader.ReadAllAsync(cts.Token));
         if (!opened.IsOk)
         {
             return null;
@@ -106,37 +112,43 @@ internal sealed partial class WatchStarvationProbe(
         using var stream = opened.Message;
         var readTask = RunReadersAsync(client, cancellationToken);
         var controlTask = MeasureControlDelayAsync(readTask, cancellationToken);
-        var (maxDelay, limit) = ((TimeSpan?)null, cluster.Probe.Timeout * 2);
-        while (!readTask.IsCompleted && !(maxDelay >= limit))
+        var limit = _cluster.Probe.Timeout * 2;
+        TimeSpan? maxDelay = null;
+        while (!readTask.IsCompleted && (maxDelay is null || maxDelay.Value < limit))
         {
-            var sentAt = cluster.Time.Now();
+            var sentAt = _cluster.Time.Now();
             requests.Writer.TryWrite(ProgressNotificationRequest);
 
             // Any message shows that the stream is not blocked, whether it is an event or the progress notification.
             var next = stream.ReadAsync(cts.Token).AsTask();
-            if (await Task.WhenAny(next, Task.Delay(limit, cluster.Time, cts.Token)) == next && !(await next).IsOk)
+            if (await Task.WhenAny(next, Task.Delay(limit, _cluster.Time, cts.Token)) == next && !(await next).IsOk)
             {
                 maxDelay = null; // The watch stream has ended.
                 break;
             }
 
-            maxDelay = (cluster.Time.Now() - sentAt).AtLeast(maxDelay ?? TimeSpan.Zero);
-            await Task.Delay(PollInterval, cluster.Time, cancellationToken);
+            maxDelay = (_cluster.Time.Now() - sentAt).AtLeast(maxDelay ?? TimeSpan.Zero);
+            await Task.Delay(PollInterval, _cluster.Time, cancellationToken);
         }
 
         RecordReadError(await readTask);
         var maxControlDelay = await controlTask;
         await cts.CancelAsync();
 
+        if (_readError is not null || maxDelay is not { } delay)
+        {
+            return null;
+        }
+
         // If requests on another connection were similarly slow, the cause is the member or the exporter, not the shared connection.
-        return _readError is not null || (maxDelay >= StarvationThreshold && maxControlDelay >= maxDelay / 2) ? null : maxDelay;
+        return delay >= StarvationThreshold && maxControlDelay >= delay / 2 ? null : delay;
     }
 
     private void RecordReadError(string? error)
     {
         if (error is not null && _readError is null)
         {
-            Log.RangeReadsFailed(_logger, cluster.Probe.ReadBesideWatch!, endpoint, cluster.Name, error);
+            Log.RangeReadsFailed(_logger, _cluster.Probe.ReadBesideWatch!, endpoint.Address.Label, _cluster.Name, error);
         }
 
         _readError = error;
@@ -151,11 +163,12 @@ internal sealed partial class WatchStarvationProbe(
     /// <summary>Runs one reader. Returns the error if the member rejected a read, or null otherwise.</summary>
     private async Task<string?> RunReaderAsync(EtcdClient client, CancellationToken cancellationToken)
     {
-        var (startedAt, end) = (cluster.Time.Now(), GetPrefixRangeEnd(_prefix));
-        for (var i = 0; i < MaxReadsPerReader && cluster.Time.Now() - startedAt < ReadDuration; i++)
+        var startedAt = _cluster.Time.Now();
+        var end = GetPrefixRangeEnd(_prefix);
+        for (var i = 0; i < MaxReadsPerReader && _cluster.Time.Now() - startedAt < ReadDuration; i++)
         {
             var pageSize = Volatile.Read(ref _pageSize);
-            var page = await client.ReadRangeAsync(_prefix, end, pageSize, cluster.Probe.Timeout, cancellationToken);
+            var page = await client.ReadRangeAsync(_prefix, end, pageSize, _cluster.Probe.Timeout, cancellationToken);
             if (page.Failure is { Kind: GrpcFailureKind.Protocol, Code: StatusCode.ResourceExhausted } && pageSize > 1)
             {
                 Interlocked.CompareExchange(ref _pageSize, pageSize / 2, pageSize); // The response exceeded the message size limit.
@@ -174,10 +187,11 @@ internal sealed partial class WatchStarvationProbe(
         var maxDelay = TimeSpan.Zero;
         while (!readTask.IsCompleted)
         {
-            var sentAt = cluster.Time.Now();
-            await connection.UseAsync(c => c.GetAsync(cluster.Keys.Cluster, serializable: true, cluster.Probe.Timeout, cancellationToken));
-            maxDelay = (cluster.Time.Now() - sentAt).AtLeast(maxDelay);
-            await Task.Delay(PollInterval, cluster.Time, cancellationToken);
+            var sentAt = _cluster.Time.Now();
+            await endpoint.Connection.UseAsync(
+                c => c.GetAsync(_cluster.Keys.Cluster, serializable: true, _cluster.Probe.Timeout, cancellationToken));
+            maxDelay = (_cluster.Time.Now() - sentAt).AtLeast(maxDelay);
+            await Task.Delay(PollInterval, _cluster.Time, cancellationToken);
         }
 
         return maxDelay;

@@ -1,7 +1,9 @@
 using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Probing;
 using EtcdProbeExporter.Probing.Optional;
+using EtcdProbeExporter.Tests.Common;
 
 namespace EtcdProbeExporter.Tests.Probing.Optional;
 
@@ -10,7 +12,11 @@ public sealed class NetworkDelayProbeTests
     private readonly ManualTimeProvider _time = new();
     private readonly NetworkDelayProbe _probe;
 
-    public NetworkDelayProbeTests() => _probe = new NetworkDelayProbe(TimeSpan.FromSeconds(5), _time);
+    public NetworkDelayProbeTests()
+    {
+        var configuration = ClusterConfiguration.Default with { Probe = new ProbeConfiguration { Timeout = TimeSpan.FromSeconds(5) } };
+        _probe = new NetworkDelayProbe(TestDependencies.CreateEndpointContext(TestDependencies.CreateClusterContext(configuration, _time)));
+    }
 
     /// <summary>Times are in milliseconds since the MemberList request was sent.</summary>
     [Theory]

@@ -2,7 +2,6 @@ using System.Net;
 using System.Net.Sockets;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Configuration;
-using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Etcd.Connection;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Probing;
@@ -34,9 +33,8 @@ public sealed class NewConnectionProbeTests
             };
             var time = new ManualTimeProvider();
             var context = TestDependencies.CreateClusterContext(cluster, time);
-            using var connection = new RotatingConnection(cluster.Endpoints[0], context, static _ => { });
-            var tracker = new MemberTracker("member", new ClusterIdentity(), new EndpointKindDetector(static (_, _) => { }));
-            var probe = new NewConnectionProbe(connection, tracker, context);
+            using var endpoint = TestDependencies.CreateEndpointContext(context, cluster.Endpoints[0]);
+            var probe = new NewConnectionProbe(endpoint);
 
             probe.IsDue.Should().BeFalse();
             await File.WriteAllTextAsync(file, "new");
@@ -56,10 +54,9 @@ public sealed class NewConnectionProbeTests
         var time = new ManualTimeProvider();
         var context =
             TestDependencies.CreateClusterContext(new ClusterConfiguration { Name = "c", Endpoints = [new("http", "127.0.0.1", 1)] }, time);
-        using var connection = new RotatingConnection(context.Configuration.Endpoints[0], context, static _ => { });
         var fleet = Enumerable.Range(0, 600)
-            .Select(i => new MemberTracker($"m{i}:2379", new ClusterIdentity(), new EndpointKindDetector(static (_, _) => { })))
-            .Select(member => new NewConnectionProbe(connection, member, context)).ToList();
+            .Select(i => TestDependencies.CreateEndpointContext(context, new EndpointAddress("http", $"m{i}", 2379)))
+            .Select(endpoint => new NewConnectionProbe(endpoint)).ToList();
 
         for (var second = 0; second < 120; second++)
         {
@@ -89,10 +86,10 @@ public sealed class NewConnectionProbeTests
         {
             Resolver = (_, _) => Task.FromResult<IPAddress[]>([IPAddress.Parse(resolvedAddress)]),
         };
-        using var connection = new RotatingConnection(cluster.Endpoints[0], context, static _ => { });
-        var tracker = new MemberTracker("member", new ClusterIdentity(), new EndpointKindDetector(static (_, _) => { }));
-        var probe = new NewConnectionProbe(connection, tracker, context);
-        (await connection.UseAsync(client => client.StatusAsync(cluster.Probe.Timeout, CancellationToken.None))).IsOk.Should().BeTrue();
+        using var endpoint = TestDependencies.CreateEndpointContext(context, cluster.Endpoints[0]);
+        var probe = new NewConnectionProbe(endpoint);
+        (await endpoint.Connection.UseAsync(client => client.StatusAsync(cluster.Probe.Timeout, CancellationToken.None)))
+            .IsOk.Should().BeTrue();
         (await probe.CheckAsync(CancellationToken.None)).Should().Be(TimeSpan.FromMinutes(1));
         probe.Error.Should().BeNull();
 
@@ -112,8 +109,9 @@ public sealed class NewConnectionProbeTests
 
         async Task<bool> PollExistingConnectionAsync()
         {
-            var response = await connection.UseAsync(client => client.LocalMemberListAsync(cluster.Probe.Timeout, CancellationToken.None));
-            tracker.RecordMemberList([], isUnresponsive: !response.IsOk, context.Time.Now(), context.Time.Now());
+            var response = await endpoint.Connection.UseAsync(
+                client => client.LocalMemberListAsync(cluster.Probe.Timeout, CancellationToken.None));
+            endpoint.Member.RecordMemberList([], isUnresponsive: !response.IsOk, context.Time.Now(), context.Time.Now());
             return response.IsOk;
         }
     }

@@ -28,10 +28,10 @@ public sealed class WatchProbeTests : IAsyncLifetime, IDisposable
     {
         _peer = await RecordingServer.StartAsync(_time);
         _peer.Handlers["Watch"] = _ => _responses.Reader.ReadAllAsync();
-        var state = new OperationState(ProbeOperation.Watch, e => _results.Add(((ProbeEvent.Finished)e).Result), _time);
-        var options = new ProbeConfiguration { Timeout = Timeout };
-        _probe = new WatchProbe(ByteString.CopyFromUtf8("key"), options, state,
-            TestDependencies.CreateErrorBoundary(TestDependencies.CreateErrorReporter()), _time);
+        var configuration = ClusterConfiguration.Default with { Probe = new ProbeConfiguration { Timeout = Timeout } };
+        _probe = new WatchProbe(TestDependencies.CreateEndpointContext(
+            TestDependencies.CreateClusterContext(configuration, _time),
+            observer: (_, e) => _results.Add(((ProbeEvent.Finished)e).Result)));
         _ = _probe.WatchAsync(_peer.Client, _stop.Token);
     }
 

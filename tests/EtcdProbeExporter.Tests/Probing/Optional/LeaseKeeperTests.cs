@@ -8,14 +8,14 @@ using Etcdserverpb;
 
 namespace EtcdProbeExporter.Tests.Probing.Optional;
 
-public sealed class LeaseProbeTests : IAsyncLifetime
+public sealed class LeaseKeeperTests : IAsyncLifetime
 {
     private static readonly TimeSpan Second = TimeSpan.FromSeconds(1);
 
     private readonly ManualTimeProvider _time = new();
     private readonly HashSet<long> _leases = [];
     private RecordingServer _peer = null!;
-    private LeaseProbe _probe = null!;
+    private LeaseKeeper _keeper = null!;
     private ulong _term = 2;
     private long _granted;
 
@@ -42,7 +42,7 @@ public sealed class LeaseProbeTests : IAsyncLifetime
         };
         var probe = new ProbeConfiguration { Interval = Second, Timeout = Second };
         var cluster = TestDependencies.CreateClusterContext(ClusterConfiguration.Default with { Probe = probe }, _time);
-        _probe = new LeaseProbe(new GuardedPut(cluster, new KeyProbe(cluster, cluster.Keys.Cluster), "e:2379"), probe, _time);
+        _keeper = new LeaseKeeper(new GuardedPut(cluster, new KeyProbe(cluster, cluster.Keys.Cluster), "e:2379"), probe, _time);
     }
 
     public async Task DisposeAsync() => await _peer.DisposeAsync();
@@ -55,7 +55,7 @@ public sealed class LeaseProbeTests : IAsyncLifetime
             (await KeepAliveAsync()).Failure.Should().BeNull();
         }
 
-        await _probe.RevokeAsync(_peer.Client);
+        await _keeper.RevokeAsync(_peer.Client);
 
         _peer.Methods.Where(m => m != "Status").Should()
             .Equal("LeaseGrant", "LeaseKeepAlive", "LeaseGrant", "LeaseKeepAlive", "LeaseKeepAlive", "LeaseRevoke", "LeaseRevoke");
@@ -73,7 +73,7 @@ public sealed class LeaseProbeTests : IAsyncLifetime
             && o.Detail == "the lease was not found 59s after it was renewed with a TTL of 60s");
 
         _time.Advance(5 * Second);
-        _probe.TimeSinceEarlyExpiry.Should().Be(5 * Second);
+        _keeper.TimeSinceEarlyExpiry.Should().Be(5 * Second);
         (await KeepAliveAsync()).Failure.Should().BeNull("a new lease is granted");
     }
 
@@ -86,7 +86,7 @@ public sealed class LeaseProbeTests : IAsyncLifetime
         _time.Advance(60 * Second);
 
         (await KeepAliveAsync()).Failure.Should().BeNull();
-        _probe.TimeSinceEarlyExpiry.Should().BeNull();
+        _keeper.TimeSinceEarlyExpiry.Should().BeNull();
     }
 
     [Fact]
@@ -98,24 +98,24 @@ public sealed class LeaseProbeTests : IAsyncLifetime
 
         _time.Advance(88 * Second);
         await KeepAliveAsync();
-        _probe.OverdueDuration.Should().BeNull("one second of the grace period remains");
+        _keeper.OverdueDuration.Should().BeNull("one second of the grace period remains");
 
         _time.Advance(Second);
         await KeepAliveAsync();
-        _probe.OverdueDuration.Should().Be(TimeSpan.Zero, "the lease still exists after the grace period");
+        _keeper.OverdueDuration.Should().Be(TimeSpan.Zero, "the lease still exists after the grace period");
 
         _term++;
         await KeepAliveAsync();
-        _probe.OverdueDuration.Should().BeNull("a new leader resets the TTL");
+        _keeper.OverdueDuration.Should().BeNull("a new leader resets the TTL");
 
         _time.Advance(90 * Second);
         await KeepAliveAsync();
         _time.Advance(Second);
-        _probe.OverdueDuration.Should().Be(Second);
+        _keeper.OverdueDuration.Should().Be(Second);
 
         _leases.Remove(1);
         await KeepAliveAsync();
-        _probe.OverdueDuration.Should().BeNull();
+        _keeper.OverdueDuration.Should().BeNull();
         _granted.Should().Be(2);
     }
 
@@ -142,8 +142,8 @@ public sealed class LeaseProbeTests : IAsyncLifetime
         _peer.Handlers["LeaseGrant"] = _ => "etcdserver: permission denied";
 
         (await KeepAliveAsync()).Failure.Should().Be(FailureReason.PermissionDenied);
-        _probe.NeedsGrant.Should().BeTrue();
+        _keeper.NeedsGrant.Should().BeTrue();
     }
 
-    private Task<ProbeResult> KeepAliveAsync() => _probe.KeepAliveAsync(_peer.Client, default);
+    private Task<ProbeResult> KeepAliveAsync() => _keeper.KeepAliveAsync(_peer.Client, default);
 }
