@@ -2,6 +2,7 @@ using System.Text;
 using BenchmarkDotNet.Attributes;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Hosting;
 using EtcdProbeExporter.Metrics;
 using EtcdProbeExporter.Probing;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -22,7 +23,7 @@ public class ScrapeBenchmarks : IDisposable
     public ScrapeBenchmarks()
     {
         var errors = new InternalErrorReporter(TimeProvider.System, NullLogger.Instance);
-        var metrics = new MetricsCollector(TimeProvider.System, ("1", "2"), errors);
+        var metrics = new MetricsCollector(TimeProvider.System, ("1", "2"), errors, FeatureMetrics.Definitions);
         var instruments = new ClusterInstruments(
             metrics,
             new ClusterConfiguration { Name = "production", Endpoints = [] });

@@ -1,6 +1,7 @@
 using System.Text;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Hosting;
 using EtcdProbeExporter.Incidents;
 using EtcdProbeExporter.Metrics;
 using EtcdProbeExporter.Probing;
@@ -27,19 +28,19 @@ public sealed class SnapshotTests
     [Fact]
     public async Task Output_for_a_hung_WAL_matches_the_snapshots()
     {
-        var (state, metrics) = Simulate("log", durationSeconds: 40);
+        var (report, metrics) = Simulate("log", durationSeconds: 40);
         metrics.Refresh();
         var series = (await metrics.Registry.GetTextAsync()).Split('\n')
             .Where(line => line.Contains("etcd_cluster=", StringComparison.Ordinal))
             .Where(line => !line.Contains("etcd_endpoint=\"m3", StringComparison.Ordinal))
             .Order(StringComparer.Ordinal);
         using var json = new MemoryStream();
-        await new StatusDocument([state], r => OpenIncidentDocument.FromIncident(r.Incident)).WriteAsync(json, default);
+        await new StatusDocument([report], r => OpenIncidentDocument.FromIncident(r.Incident)).WriteAsync(json, default);
 
         ReferenceFile.ShouldBe($"{SnapshotDirectory}/metrics.txt", string.Join('\n', series) + "\n");
         ReferenceFile.ShouldBe($"{SnapshotDirectory}/status.json", Encoding.UTF8.GetString(json.ToArray()) + "\n");
-        ReferenceFile.ShouldBe($"{SnapshotDirectory}/check.txt", StatusTextFormatter.Format(state, useColor: false, width: 120));
-        ReferenceFile.ShouldBe($"{SnapshotDirectory}/page.html", RenderPage(state));
+        ReferenceFile.ShouldBe($"{SnapshotDirectory}/check.txt", StatusTextFormatter.Format(report, useColor: false, width: 120));
+        ReferenceFile.ShouldBe($"{SnapshotDirectory}/page.html", RenderPage(report));
     }
 
     [Fact]
@@ -48,35 +49,35 @@ public sealed class SnapshotTests
         var text = new StringBuilder();
         foreach (var fault in Faults)
         {
-            var (state, _) = Simulate(fault, durationSeconds: 90);
+            var (report, _) = Simulate(fault, durationSeconds: 90);
             text.Append("# ").AppendLine(fault)
-                .AppendJoin("", state.Events.Select(timelineEvent => $"{timelineEvent.At:mm:ss} {timelineEvent.Text}\n"))
-                .AppendLine(IncidentReportFormatter.FormatText(state.Incidents, state.TakenAt, null, int.MaxValue));
+                .AppendJoin("", report.Events.Select(timelineEvent => $"{timelineEvent.At:mm:ss} {timelineEvent.Text}\n"))
+                .AppendLine(IncidentReportFormatter.FormatText(report.Incidents, report.TakenAt, null, int.MaxValue));
         }
 
         ReferenceFile.ShouldBe($"{SnapshotDirectory}/timelines.txt", text.ToString());
     }
 
-    private static string RenderPage(ClusterState state)
+    private static string RenderPage(ClusterReport report)
     {
-        var page = new StatusPageRenderer("1", "/metrics").Render([state], null, "")!;
+        var page = new StatusPageRenderer("1", "/metrics").Render([report], null, "")!;
         return page[page.IndexOf("<main", StringComparison.Ordinal)..page.IndexOf("<footer>", StringComparison.Ordinal)];
     }
 
     /// <summary>Simulates three members. The first one has the fault from second 20 to second 50.</summary>
-    private static (ClusterState State, MetricsCollector Metrics) Simulate(string fault, int durationSeconds)
+    private static (ClusterReport Report, MetricsCollector Metrics) Simulate(string fault, int durationSeconds)
     {
         SimulatedEndpoint[] members = [new(1, fault, 20, 50), new(2, "", 0, 0), new(3, "", 0, 0)];
         var time = new ManualTimeProvider();
         var evaluator = new ClusterEvaluator(TimeSpan.FromSeconds(4));
         var history = new ClusterHistory("prod", time, _ => { });
         history.Start(new ProbeConfiguration { Interval = TimeSpan.FromSeconds(1) });
-        var metrics = new MetricsCollector(time, ("1", "2"), TestDependencies.CreateErrorReporter());
+        var metrics = new MetricsCollector(time, ("1", "2"), TestDependencies.CreateErrorReporter(), FeatureMetrics.Definitions);
         EndpointAddress[] addresses = [.. members.Select(member => member.Snapshot(0).Address)];
         var instruments = new ClusterInstruments(metrics, new ClusterConfiguration { Name = "prod", Endpoints = addresses });
         Array.ForEach(
             addresses, address => instruments.OnProbeEvent(address, new ProbeEvent.ProbingStarted([ProbeOperation.Put], address)));
-        ClusterState? state = null;
+        ClusterReport? report = null;
         for (var now = 0; now < durationSeconds; now++)
         {
             time.Advance(TimeSpan.FromSeconds(1));
@@ -86,19 +87,19 @@ public sealed class SnapshotTests
                 TakenAtUtc = TestClusters.Now.AddSeconds(now),
                 TakenAt = SimulatedEndpoint.Seconds(now + 0.1),
             };
-            state = history.Update(evaluator.Evaluate(probes, probes.TakenAt));
-            instruments.Update(state);
+            report = history.Update(evaluator.Evaluate(probes, probes.TakenAt));
+            FeatureMetrics.Publish(instruments, report);
             foreach (var (member, endpoint) in members.Zip(probes.Endpoints))
             {
                 instruments.OnProbeEvent(
                     endpoint.Address, new ProbeEvent.Finished(endpoint.FindOperation(ProbeOperation.Put)!.Last!.Value));
-                if (now % 2 == 0 && state.FindEndpoint(member.Label)!.Traits.HasStallLocation)
+                if (now % 2 == 0 && report.State.FindEndpoint(member.Label)!.Traits.HasStallLocation)
                 {
                     member.SampleMetrics(now + 0.5);
                 }
             }
         }
 
-        return (state!, metrics);
+        return (report!, metrics);
     }
 }

@@ -1,10 +1,13 @@
+using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Diagnostics.Causes;
 using EtcdProbeExporter.Health;
 
 namespace EtcdProbeExporter.Diagnostics;
 
-/// <summary>Derives the findings and the recommended first step from a cluster state.</summary>
-internal static class Diagnosis
+/// <summary>A cluster state with the findings and the recommended first step that are derived from it.</summary>
+/// <param name="Findings">The findings, most severe first.</param>
+/// <param name="FirstStep">The recommended first step, or null if no finding requires action.</param>
+internal sealed record Diagnosis(ClusterState State, IReadOnlyList<Finding> Findings, FirstStep? FirstStep)
 {
     // The causes that affect clients directly, ordered by decreasing impact.
     private static readonly List<Cause> ClientImpactOrder =
@@ -13,9 +16,11 @@ internal static class Diagnosis
         ClusterCauses.NoLeader,
     ];
 
+    /// <summary>Whether no finding requires action. There may still be informational findings.</summary>
+    public bool IsHealthy => Findings.All(f => f.Level == Severity.Info);
+
     /// <param name="exporterFindings">Additional findings about the exporter itself and its node.</param>
-    /// <returns>A copy of the state with its findings and first step.</returns>
-    public static ClusterState Diagnose(ClusterState state, params IEnumerable<Finding> exporterFindings)
+    public static Diagnosis Diagnose(ClusterState state, params IEnumerable<Finding> exporterFindings)
     {
         var findings = ClusterFindings.Evaluate(state)
             .Concat(state.Endpoints.SelectMany(e => EndpointFindings.Evaluate(e, state)))
@@ -27,24 +32,23 @@ internal static class Diagnosis
 
         // A consequence is fixed at its root cause, so it gets the overall first step. The step in its own runbook is meant for readers who
         // cannot see the other findings.
-        return state with
-        {
-            Findings = [.. findings.Select(f => IsConsequence(f) ? f with { Step = firstStep } : f)],
-            FirstStep = firstStep,
-        };
+        return new Diagnosis(state, [.. findings.Select(f => IsConsequence(f) ? f with { Step = firstStep } : f)], firstStep);
 
         static bool IsConsequence(Finding finding) => finding is { Cause.Specificity: Specificity.Consequence, Endpoint: null };
     }
+
+    /// <summary>Returns the most severe fault of the endpoint, or null if it has none.</summary>
+    public Finding? FindFault(EndpointHealth endpoint) => Findings.FirstOrDefault(f => f.IsFault && f.Endpoint == endpoint.Label);
 
     /// <summary>
     /// Returns each finding with the text and the step to display. The evidence is omitted for a consequence of another finding and for a
     /// cause that was already listed.
     /// </summary>
-    public static IEnumerable<(Finding Finding, string Text, string StepText)> FormatFindings(ClusterState state)
+    public IEnumerable<(Finding Finding, string Text, string StepText)> FormatFindings()
     {
         var causes = new HashSet<string>(StringComparer.Ordinal);
-        var steps = new HashSet<string>(StringComparer.Ordinal) { "", state.FirstStep?.Text ?? "" };
-        foreach (var finding in state.Findings)
+        var steps = new HashSet<string>(StringComparer.Ordinal) { "", FirstStep?.Text ?? "" };
+        foreach (var finding in Findings)
         {
             var isNew = finding.Cause is not { } cause
                 || (causes.Add(cause.Name) && (cause.Specificity != Specificity.Consequence || cause == ClusterCauses.QuorumLost));
@@ -52,6 +56,11 @@ internal static class Diagnosis
             yield return (finding, isNew ? finding.Text : finding.Summary, step);
         }
     }
+
+    /// <summary>Whether a finding reports slow writes that a slow disk could explain.</summary>
+    public bool SuspectsSlowDisk() => Findings.Any(finding =>
+        finding.Cause is { } cause && (cause.Action == RemediationAction.Relieve || cause.Name == EndpointCauses.SlowPeerNetwork.Name)
+            && State.FindEndpoint(finding.Endpoint)?.Probes.IsNetworkSlow == false);
 
     /// <summary>Orders findings of equal severity so that the impact on clients comes before its explanation.</summary>
     private static int GetImpactRank(Finding finding) =>

@@ -1,6 +1,5 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Common;
-using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Diagnostics.Causes;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
@@ -36,26 +35,6 @@ internal static class EndpointFindings
         .. CheckQuota(endpoint.Probes, state),
     ];
 
-    /// <summary>
-    /// Returns a warning for an unnamed loopback endpoint whose member advertises another address, or null. Exporters that run next to
-    /// their members would all report different members under the same endpoint label.
-    /// </summary>
-    public static string? GetLoopbackWarning(EndpointSnapshot endpoint, ClusterView view)
-    {
-        if (endpoint.Address is not { IsLoopback: true, Name: null } || view.FindMember(endpoint) is not { } member)
-        {
-            return null;
-        }
-
-        var advertised = view.MemberList?.FirstOrDefault(m => m.Id == member.Id)?.ClientUrls ?? [];
-        var isNamed = member.Name.Length > 0 && !MemberNames.IsShared(member.Name, view.MemberList);
-        return advertised.Count == 0
-            || advertised.Any(EndpointAddress.IsLoopbackUrl)
-            ? null
-            : $"a loopback address, but its member {member.Name} advertises {advertised[0]}. Alerts from different nodes would look "
-                + $"the same. Use the node's address, or name the endpoint: {(isNamed ? member.Name : "NAME")}={endpoint.Address}";
-    }
-
     // These are not problems, but the kind of an endpoint limits what can be reported about it.
     private static IEnumerable<Finding> CheckKind(EndpointHealth endpoint, ClusterState state)
     {
@@ -73,7 +52,7 @@ internal static class EndpointFindings
                 $"{DisplayFormat.FormatEndpoint(endpoint.Probes, state.View)} {missing.Describe()}");
         }
 
-        if (GetLoopbackWarning(endpoint.Probes, state.View) is { } warning)
+        if (LoopbackWarning.Find(endpoint.Probes, state.View) is { } warning)
         {
             yield return Finding.CreateNote(AlertCatalog.MemberListMismatch, endpoint.Label, $"{endpoint.Label} is {warning}");
         }

@@ -1,8 +1,6 @@
-using EtcdProbeExporter.Cli.Upgrade;
-
 namespace EtcdProbeExporter.Diagnostics;
 
-/// <summary>The result of <see cref="UpgradeCheck"/>.</summary>
+/// <summary>The result of checking whether a cluster is ready for an etcd upgrade.</summary>
 /// <param name="Advice">The blockers and notes.</param>
 internal sealed record UpgradePlan(Version Target, IReadOnlyList<UpgradeAdvice> Advice)
 {

@@ -1,16 +1,13 @@
-using EtcdProbeExporter.Alerting;
-using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health.Consensus;
-using EtcdProbeExporter.Incidents;
 using EtcdProbeExporter.Probing;
 using EtcdProbeExporter.Probing.Optional;
 
 namespace EtcdProbeExporter.Health;
 
 /// <summary>
-/// The immutable result of one evaluation of a cluster. The metrics, the status page, the JSON API and the tables all read from this
-/// record, so they cannot contradict each other.
+/// The immutable result of one evaluation of a cluster. The core metrics read this record, and diagnosis and reports are derived from it,
+/// so they cannot contradict each other.
 /// </summary>
 internal sealed record ClusterState(
     ClusterSnapshot Probes, IReadOnlyList<EndpointHealth> Endpoints, ClusterView View, SplitBrainStatus SplitBrain)
@@ -59,48 +56,13 @@ internal sealed record ClusterState(
     /// </summary>
     public int MembersOverDiscoveryLimit { get; init; }
 
-    /// <summary>The findings, most severe first. Set by <see cref="Diagnosis"/>.</summary>
-    public IReadOnlyList<Finding> Findings { get; init; } = [];
-
-    /// <summary>The recommended first step, or null if no finding requires action.</summary>
-    public FirstStep? FirstStep { get; init; }
-
-    /// <summary>The open incident, or null if there is none or no history is recorded.</summary>
-    public Incident? Incident => Incidents is [.., { Ended: null } open] ? open : null;
-
-    /// <summary>The most recent incidents, oldest first. An open incident is last.</summary>
-    public IReadOnlyList<Incident> Incidents { get; init; } = [];
-
-    /// <summary>The most recent timeline events, oldest first.</summary>
-    public IReadOnlyList<TimelineEvent> Events { get; init; } = [];
-
-    /// <summary>
-    /// The start of the period that <see cref="Events"/> covers. Nothing is known about earlier times. Null if no history is recorded.
-    /// </summary>
-    public DateTimeOffset? ObservedSince { get; init; }
-
-    /// <summary>The result of the etcd upgrade check, or null if the check was not requested.</summary>
-    public UpgradePlan? Upgrade { get; init; }
-
     /// <summary>The configured name of the cluster.</summary>
     public string Name => Probes.Name;
 
     public DateTimeOffset TakenAt => Probes.TakenAtUtc;
 
-    /// <summary>Whether no finding requires action. There may still be informational findings.</summary>
-    public bool IsHealthy => Findings.All(f => f.Level == Severity.Info);
-
-    /// <summary>
-    /// An incident headline built from this evaluation alone, without the history that a tracked incident has. Null if there is no fault.
-    /// </summary>
-    public string? Headline => new IncidentTracker(TimeSpan.Zero).Update(this, EvaluationDelta.Empty).Incident?.Sentence;
-
     /// <summary>Returns the endpoint with the given label, or null if there is none.</summary>
     public EndpointHealth? FindEndpoint(string? label) => label is null ? null : Endpoints.FirstOrDefault(e => e.Label == label);
-
-    /// <summary>Returns the most severe fault of the endpoint, or null if it has none.</summary>
-    public Finding? FindFault(EndpointHealth endpoint) =>
-        Findings.FirstOrDefault(f => f.IsFault && f.Endpoint == endpoint.Label);
 }
 
 /// <summary>A consistency violation and the time at which it was detected.</summary>

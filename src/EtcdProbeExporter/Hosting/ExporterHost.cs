@@ -33,7 +33,7 @@ internal static partial class ExporterHost
         var configLogger = loggerFactory.CreateLogger(LogCategories.Configuration);
         var build = BuildInformation.Current;
         var errors = new InternalErrorReporter(time, loggerFactory.CreateLogger(LogCategories.InternalErrors));
-        var metrics = new MetricsCollector(time, (build.Version, build.Revision), errors);
+        var metrics = new MetricsCollector(time, (build.Version, build.Revision), errors, FeatureMetrics.Definitions);
         foreach (var warning in loaded.Warnings)
         {
             Log.ConfigurationWarning(configLogger, warning);
@@ -48,7 +48,7 @@ internal static partial class ExporterHost
         }
 
         var history = new HistoryStore(time, journal);
-        metrics.GetPendingJournalLines = () => history.PendingLines;
+        IncidentMetrics.ObserveJournal(metrics, history);
         await using var disk = configuration.Disk.Path is null ? null
             : new DiskProbe(
                 configuration.Disk, new ErrorBoundary(errors, ExporterComponent.Probe, "disk probe"), time,

@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Incidents;
@@ -17,6 +18,7 @@ internal sealed class MonitoredCluster : IDisposable
     private readonly ClusterInstruments _instruments;
     private readonly CancellationTokenSource _stop = new();
     private Task _monitorTask = Task.CompletedTask;
+    private volatile ClusterReport? _latest;
 
     public MonitoredCluster(ClusterContext context, MetricsCollector metrics, HistoryStore history)
     {
@@ -25,7 +27,8 @@ internal sealed class MonitoredCluster : IDisposable
         _instruments = new ClusterInstruments(metrics, context.Configuration);
         try
         {
-            Monitor = new ClusterMonitor(context, Diagnose, (ProbeObserver)_history.OnProbeEvent + _instruments.OnProbeEvent);
+            Monitor = new ClusterMonitor(
+                context, OnEvaluated, (ProbeObserver)_history.OnProbeEvent + _instruments.OnProbeEvent, IsSlowDiskSuspected);
         }
         catch
         {
@@ -37,6 +40,10 @@ internal sealed class MonitoredCluster : IDisposable
     public ClusterContext Context { get; }
 
     public ClusterMonitor Monitor { get; }
+
+    /// <summary>The latest report. Throws if the latest state could not be diagnosed, so that callers never get a stale report.</summary>
+    public ClusterReport Latest =>
+        _latest ?? throw new InvalidOperationException($"the latest evaluation of cluster {Context.Name} failed");
 
     public void Start() => _monitorTask = Monitor.RunAsync(_stop.Token);
 
@@ -54,17 +61,20 @@ internal sealed class MonitoredCluster : IDisposable
         _stop.Dispose();
     }
 
-    /// <summary>Adds the findings and the incident to a state, and publishes it to the metrics even if that step throws.</summary>
-    private ClusterState Diagnose(ClusterState evaluated)
+    /// <summary>Diagnoses and records a state. The core metrics are updated even if that throws.</summary>
+    private void OnEvaluated(ClusterState state)
     {
-        var state = evaluated;
+        ClusterReport? report = null;
         try
         {
-            return state = _history.Update(evaluated);
+            report = _history.Update(state);
         }
         finally
         {
-            _instruments.Update(state);
+            FeatureMetrics.Publish(_instruments, report ?? new ClusterReport(new Diagnosis(state, Findings: [], FirstStep: null)));
+            _latest = report;
         }
     }
+
+    private bool IsSlowDiskSuspected() => _latest?.Diagnosis.SuspectsSlowDisk() == true;
 }

@@ -3,7 +3,6 @@ using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Common.Logging;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Etcd;
-using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Incidents;
 using EtcdProbeExporter.Metrics;
 using EtcdProbeExporter.Web;
@@ -47,7 +46,7 @@ internal sealed partial class ProbingService(
     /// <summary>The configurations of the currently monitored clusters.</summary>
     private IReadOnlyList<ClusterConfiguration> Configurations => [.. _clusters.Select(w => w.Context.Configuration)];
 
-    public IReadOnlyList<ClusterState> GetClusterStates() => [.. _clusters.Select(w => w.Monitor.Latest)];
+    public IReadOnlyList<ClusterReport> GetClusterReports() => [.. _clusters.Select(cluster => cluster.Latest)];
 
     public ClusterContext? FindClusterContext(string cluster) => _clusters.Find(w => w.Context.Name == cluster)?.Context;
 

@@ -39,7 +39,7 @@ internal sealed class ClusterHistory(string cluster, TimeProvider time, Action<J
     private ImmutableList<Incident> _closedIncidents = [];
     private IncidentTracker _tracker = new(TimeSpan.FromMinutes(1));
     private WriteTally _writes;
-    private ClusterState? _previousState;
+    private Diagnosis? _previous;
     private TimeSpan _evaluatedAt;
     private DateTimeOffset _takenAt;
     private TimeSpan _writtenAt;
@@ -74,7 +74,7 @@ internal sealed class ClusterHistory(string cluster, TimeProvider time, Action<J
         lock (_lock)
         {
             _tracker = _tracker with { RecoveryPeriod = recoveryPeriod };
-            _previousState = null;
+            _previous = null;
         }
     }
 
@@ -132,26 +132,26 @@ internal sealed class ClusterHistory(string cluster, TimeProvider time, Action<J
     }
 
     /// <summary>Diagnoses and records the next cluster state.</summary>
-    /// <returns>A copy of the state with its findings, incidents and events.</returns>
-    public ClusterState Update(ClusterState evaluated)
+    public ClusterReport Update(ClusterState state)
     {
-        var state = Diagnosis.Diagnose(evaluated, ExporterFindings());
+        var diagnosis = Diagnosis.Diagnose(state, ExporterFindings());
         lock (_lock)
         {
-            if (_previousState is not null || state.Probes.IsFirstRoundComplete) // Wait for the first complete set of probe results.
+            if (_previous is not null || state.Probes.IsFirstRoundComplete) // Wait for the first complete set of probe results.
             {
-                Record(state, time.Now());
+                Record(diagnosis, time.Now());
             }
 
             // Once the event list is full, events before the oldest one may have been dropped.
             var observedSince = _events.Count < MaxEvents ? _observedSince : _events[0].At;
-            return state with { Incidents = Incidents, Events = _events, ObservedSince = observedSince };
+            return new ClusterReport(diagnosis) { Incidents = Incidents, Events = _events, ObservedSince = observedSince };
         }
     }
 
-    private void Record(ClusterState state, TimeSpan now)
+    private void Record(Diagnosis diagnosis, TimeSpan now)
     {
-        var elapsed = _previousState is null ? TimeSpan.Zero : now - _evaluatedAt;
+        var state = diagnosis.State;
+        var elapsed = _previous is null ? TimeSpan.Zero : now - _evaluatedAt;
         var totalElapsed = _exporterDownSince is { } lastSeen ? state.TakenAt - lastSeen : _evaluatedAt > TimeSpan.Zero
             ? now - _evaluatedAt : elapsed;
         var events = new List<TimelineEvent>();
@@ -186,15 +186,15 @@ internal sealed class ClusterHistory(string cluster, TimeProvider time, Action<J
         }
 
         _observedSince ??= state.TakenAt;
-        events.AddRange(_previousState is null ? TimelineEventFactory.FromInitialState(state, _tracker.Incident?.Faults ?? [])
-            : TimelineEventFactory.FromChanges(_previousState, state));
+        events.AddRange(_previous is null ? TimelineEventFactory.FromInitialState(diagnosis, _tracker.Incident?.Faults ?? [])
+            : TimelineEventFactory.FromChanges(_previous, diagnosis));
         var delta = new EvaluationDelta(events, elapsed, _tracker.IsOpen ? _writes : _recentWrites.Sum.Add(_writes))
         {
             EarlierEvents = _events,
             TotalElapsed = totalElapsed.AtLeast(TimeSpan.Zero),
         };
         var previousIncident = _tracker.Incident;
-        _tracker = _exporterDownSince is null ? _tracker.Update(state, delta) : _tracker.UpdateAfterDowntime(state, delta);
+        _tracker = _exporterDownSince is null ? _tracker.Update(diagnosis, delta) : _tracker.UpdateAfterDowntime(diagnosis, delta);
         if (_tracker.IsOpen)
         {
             _recentWrites.Clear();
@@ -204,7 +204,11 @@ internal sealed class ClusterHistory(string cluster, TimeProvider time, Action<J
             _recentWrites.Add(_writes, now);
         }
 
-        (_previousState, _evaluatedAt, _takenAt, _writes, _exporterDownSince) = (state, now, state.TakenAt, default, null);
+        _previous = diagnosis;
+        _evaluatedAt = now;
+        _takenAt = state.TakenAt;
+        _writes = default;
+        _exporterDownSince = null;
         if (events.Count > 0)
         {
             _events = [.. _events.Concat(events).TakeLast(MaxEvents)];

@@ -1,7 +1,6 @@
 using System.Text;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Diagnostics;
-using EtcdProbeExporter.Reports;
 
 namespace EtcdProbeExporter.Incidents;
 

@@ -67,16 +67,16 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
     /// <summary>The number of seconds that each endpoint has spent in each faulty state.</summary>
     private ImmutableDictionary<FaultKey, double> StateSeconds { get; init; } = ImmutableDictionary<FaultKey, double>.Empty;
 
-    public IncidentTracker Update(ClusterState state, EvaluationDelta delta)
+    public IncidentTracker Update(Diagnosis diagnosis, EvaluationDelta delta)
     {
-        var faults = GetFaults(state);
+        var faults = GetFaults(diagnosis);
         if (!IsOpen && faults.Count == 0)
         {
             return this with { PreviousIncident = null };
         }
 
-        var next = Advance(state, delta, faults);
-        return IsOpen && ShouldSplit(next.Incident!, state.TakenAt) ? next.Split(state.TakenAt) : next;
+        var next = Advance(diagnosis.State, delta, faults);
+        return IsOpen && ShouldSplit(next.Incident!, diagnosis.State.TakenAt) ? next.Split(diagnosis.State.TakenAt) : next;
     }
 
     private IncidentTracker Advance(ClusterState state, EvaluationDelta delta, List<Fault> faults)
@@ -199,9 +199,9 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
     /// Processes the first evaluation after exporter downtime, during which the incident may have ended. The usual recovery period still
     /// applies, because slow endpoints and stalled watches are detected only after several ticks.
     /// </summary>
-    public IncidentTracker UpdateAfterDowntime(ClusterState state, EvaluationDelta delta)
+    public IncidentTracker UpdateAfterDowntime(Diagnosis diagnosis, EvaluationDelta delta)
     {
-        var next = Update(state, delta);
+        var next = Update(diagnosis, delta);
         return next is { IsOpen: true, RecoveryText: not null }
             ? next with { RecoveryText = "recovered while the exporter was down" } : next;
     }
@@ -309,9 +309,10 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
         };
     }
 
-    private static List<Fault> GetFaults(ClusterState state)
+    private static List<Fault> GetFaults(Diagnosis diagnosis)
     {
-        var found = state.Findings.Where(f => f.IsFault).Select(f =>
+        var state = diagnosis.State;
+        var found = diagnosis.Findings.Where(f => f.IsFault).Select(f =>
         {
             var endpoint = state.FindEndpoint(f.Endpoint);
             var firstSymptomAt = GetFirstSymptomTime(endpoint?.Probes.Operations ?? state.Probes.Operations, endpoint?.State, state.Probes);

@@ -10,29 +10,30 @@ namespace EtcdProbeExporter.Incidents;
 /// <summary>Creates timeline events from the differences between two consecutive cluster states.</summary>
 internal static class TimelineEventFactory
 {
-    public static IReadOnlyList<TimelineEvent> FromChanges(ClusterState previous, ClusterState current) =>
+    public static IReadOnlyList<TimelineEvent> FromChanges(Diagnosis previous, Diagnosis current) =>
     [
-        .. GetRestoreEvents(current),
-        .. GetEndpointStateEvents(previous, current),
-        .. GetWritableEvents(previous, current),
-        .. GetLeaderEvents(previous, current),
-        .. GetSplitBrainEvents(previous.SplitBrain, current),
-        .. GetAlarmEvents(previous, current),
-        .. GetMembershipEvents(previous, current),
-        .. current.Changes.Violations.Select(
-            v => Create(current, EventKind.Violation, $"a consistency guarantee was violated ({v.Kind.Label()}): {v.Description}")),
+        .. GetRestoreEvents(current.State),
+        .. GetEndpointStateEvents(previous.State, current),
+        .. GetWritableEvents(previous.State, current.State),
+        .. GetLeaderEvents(previous.State, current.State),
+        .. GetSplitBrainEvents(previous.State.SplitBrain, current.State),
+        .. GetAlarmEvents(previous.State, current.State),
+        .. GetMembershipEvents(previous.State, current.State),
+        .. current.State.Changes.Violations.Select(
+            v => Create(current.State, EventKind.Violation, $"a consistency guarantee was violated ({v.Kind.Label()}): {v.Description}")),
         .. GetCertificateEvents(previous, current),
-        .. GetCredentialEvents(previous, current),
+        .. GetCredentialEvents(previous.State, current.State),
     ];
 
     /// <summary>Creates events for the problems that are already present in the first evaluation.</summary>
     /// <param name="faults">The faults of the incident that was open before a reload or a restart.</param>
-    public static IReadOnlyList<TimelineEvent> FromInitialState(ClusterState current, params IEnumerable<Fault> faults) =>
+    public static IReadOnlyList<TimelineEvent> FromInitialState(Diagnosis current, params IEnumerable<Fault> faults) =>
     [
-        .. faults.Where(f => f is { Until: null, Endpoint: not null } && current.FindEndpoint(f.Endpoint) is null)
-            .DistinctBy(f => f.Endpoint).Select(f => CreateEndpointRemovedEvent(f.Endpoint!, current)),
-        .. current.Endpoints.Where(e => !e.Traits.IsNormal && !HasNoResults(e.Probes)).Select(e => CreateStateEvent(e, null, current)),
-        .. GetSplitBrainEvents(SplitBrainStatus.None, current),
+        .. faults.Where(f => f is { Until: null, Endpoint: not null } && current.State.FindEndpoint(f.Endpoint) is null)
+            .DistinctBy(f => f.Endpoint).Select(f => CreateEndpointRemovedEvent(f.Endpoint!, current.State)),
+        .. current.State.Endpoints.Where(e => !e.Traits.IsNormal && !HasNoResults(e.Probes))
+            .Select(e => CreateStateEvent(e, null, current)),
+        .. GetSplitBrainEvents(SplitBrainStatus.None, current.State),
     ];
 
     private static IEnumerable<TimelineEvent> GetRestoreEvents(ClusterState current)
@@ -51,15 +52,15 @@ internal static class TimelineEventFactory
         }
     }
 
-    private static IEnumerable<TimelineEvent> GetEndpointStateEvents(ClusterState previous, ClusterState current)
+    private static IEnumerable<TimelineEvent> GetEndpointStateEvents(ClusterState previous, Diagnosis current)
     {
         var known = previous.Endpoints.ToDictionary(e => e.Label, StringComparer.Ordinal);
-        foreach (var endpoint in current.Endpoints)
+        foreach (var endpoint in current.State.Endpoints)
         {
             var label = endpoint.Label;
             if (!known.Remove(label, out var last))
             {
-                yield return Create(current, EventKind.Membership, $"{label} is now probed") with { Endpoint = label };
+                yield return Create(current.State, EventKind.Membership, $"{label} is now probed") with { Endpoint = label };
             }
 
             var previousState = last?.State ?? EndpointState.Unknown;
@@ -77,25 +78,25 @@ internal static class TimelineEventFactory
 
         foreach (var removed in known.Keys)
         {
-            yield return CreateEndpointRemovedEvent(removed, current);
+            yield return CreateEndpointRemovedEvent(removed, current.State);
         }
     }
 
     private static TimelineEvent CreateEndpointRemovedEvent(string endpoint, ClusterState current) =>
         Create(current, EventKind.Membership, $"{endpoint} is no longer probed") with { Endpoint = endpoint };
 
-    private static TimelineEvent CreateStateEvent(EndpointHealth endpoint, EndpointHealth? last, ClusterState current) =>
-        Create(current, EventKind.State, DescribeState(endpoint, last, current)) with
+    private static TimelineEvent CreateStateEvent(EndpointHealth endpoint, EndpointHealth? last, Diagnosis current) =>
+        Create(current.State, EventKind.State, DescribeState(endpoint, last, current)) with
         {
             Endpoint = endpoint.Label,
             Before = (last?.State ?? EndpointState.Unknown).Label(),
             After = endpoint.State.Label(),
         };
 
-    private static string DescribeState(EndpointHealth endpoint, EndpointHealth? last, ClusterState current) =>
+    private static string DescribeState(EndpointHealth endpoint, EndpointHealth? last, Diagnosis current) =>
         current.FindFault(endpoint) is { } fault && !endpoint.Traits.IsNormal
             ? fault.Text
-            : $"{DisplayFormat.FormatEndpoint(endpoint.Probes, current.View)} is {endpoint.State.Label()}"
+            : $"{DisplayFormat.FormatEndpoint(endpoint.Probes, current.State.View)} is {endpoint.State.Label()}"
                 + (last is null || endpoint.EnteredAt <= last.EnteredAt || last.Traits.IsNormal ? ""
                     : $" again after {DisplayFormat.FormatDuration(endpoint.EnteredAt - last.EnteredAt)} in state {last.State.Label()}");
 
@@ -212,19 +213,19 @@ internal static class TimelineEventFactory
         }
     }
 
-    private static IEnumerable<TimelineEvent> GetCertificateEvents(ClusterState previous, ClusterState current)
+    private static IEnumerable<TimelineEvent> GetCertificateEvents(Diagnosis previous, Diagnosis current)
     {
-        var known = previous.Endpoints.Where(e => e.Probes.ServerCertificate is not null)
+        var known = previous.State.Endpoints.Where(e => e.Probes.ServerCertificate is not null)
             .ToDictionary(e => e.Label, e => e.Probes.ServerCertificate!, StringComparer.Ordinal);
-        foreach (var probes in current.Endpoints.Select(e => e.Probes).Where(p => p.Kind != EndpointKind.Gateway))
+        foreach (var probes in current.State.Endpoints.Select(e => e.Probes).Where(p => p.Kind != EndpointKind.Gateway))
         {
             if (probes.ServerCertificate is { } certificate && known.TryGetValue(probes.Address.Label, out var old)
                 && certificate.NotAfter != old.NotAfter)
             {
                 yield return Create(
-                    current,
+                    current.State,
                     EventKind.Certificate,
-                    $"{DisplayFormat.FormatEndpoint(probes, current.View)} presents a new certificate, valid until "
+                    $"{DisplayFormat.FormatEndpoint(probes, current.State.View)} presents a new certificate, valid until "
                         + DisplayFormat.FormatTimestampToMinute(certificate.NotAfter)) with
                 {
                     Endpoint = probes.Address.Label,
@@ -234,11 +235,11 @@ internal static class TimelineEventFactory
 
         foreach (var finding in current.Findings.Where(f => IsNewExpiry(f, previous)))
         {
-            yield return Create(current, EventKind.Certificate, finding.Text) with { Endpoint = finding.Endpoint };
+            yield return Create(current.State, EventKind.Certificate, finding.Text) with { Endpoint = finding.Endpoint };
         }
     }
 
-    private static bool IsNewExpiry(Finding finding, ClusterState previous) =>
+    private static bool IsNewExpiry(Finding finding, Diagnosis previous) =>
         finding.Expiry is not null && !previous.Findings.Any(b => b.Endpoint == finding.Endpoint && b.Expiry == finding.Expiry);
 
     private static IEnumerable<TimelineEvent> GetCredentialEvents(ClusterState previous, ClusterState current)

@@ -14,14 +14,18 @@ internal sealed class ClusterInstruments : IDisposable
     private readonly MetricsCollector _metrics;
     private readonly ClusterConfiguration _cluster;
     private readonly Dictionary<string, EndpointInstruments> _endpoints = new(StringComparer.Ordinal);
+    private readonly FeatureSeries _featureSeries;
     private SeriesSet<ProbeEvent>? _probeSeries; // Null after the cluster is removed.
     private SeriesSet<ClusterState>? _stateSeries;
     private ClusterState? _pendingState; // The latest state, if it has not been applied to the series yet.
+    private Action<FeatureSeries>? _pendingFeatureUpdate;
     private Exception? _updateError;
 
     public ClusterInstruments(MetricsCollector metrics, ClusterConfiguration cluster)
     {
-        (_metrics, _cluster) = (metrics, cluster);
+        _metrics = metrics;
+        _cluster = cluster;
+        _featureSeries = new FeatureSeries(metrics.Registry, cluster.Name, _endpoints.ContainsKey);
         metrics.Registry.Updates.Post(() =>
         {
             metrics.Add(cluster.Name, this);
@@ -38,6 +42,7 @@ internal sealed class ClusterInstruments : IDisposable
             && _endpoints.Remove(endpoint.Label, out var removed))
         {
             removed.Remove();
+            _featureSeries.RemoveEndpoint(endpoint.Label);
         }
 
         if (probeEvent is ProbeEvent.ProbingStarted { Address: { } address })
@@ -56,9 +61,11 @@ internal sealed class ClusterInstruments : IDisposable
     /// Records a new cluster state. A state that increments a counter is applied immediately. Otherwise, the gauges are not updated until
     /// the next scrape, because ten or more evaluations occur between scrapes.
     /// </summary>
-    public void Update(ClusterState state) => PostUpdate(() =>
+    /// <param name="updateFeatures">Updates the feature metrics for this state. It runs when the state is applied.</param>
+    public void Update(ClusterState state, Action<FeatureSeries>? updateFeatures = null) => PostUpdate(() =>
     {
         _pendingState = state;
+        _pendingFeatureUpdate = updateFeatures;
         if (state.Changes.AffectsCounters)
         {
             ApplyState(state);
@@ -98,7 +105,11 @@ internal sealed class ClusterInstruments : IDisposable
         }
 
         _endpoints.Clear();
-        (_probeSeries, _stateSeries, _pendingState) = (null, null, null);
+        _featureSeries.RemoveAll();
+        _probeSeries = null;
+        _stateSeries = null;
+        _pendingState = null;
+        _pendingFeatureUpdate = null;
     }
 
     private void ApplyState(ClusterState state)
@@ -112,6 +123,8 @@ internal sealed class ClusterInstruments : IDisposable
                 instruments.Update(new EvaluatedEndpoint(state, endpoint));
             }
         }
+
+        _pendingFeatureUpdate?.Invoke(_featureSeries);
     }
 
     private void PostUpdate(Action update) => _metrics.Registry.Updates.Post(() =>

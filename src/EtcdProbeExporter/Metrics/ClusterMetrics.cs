@@ -79,23 +79,6 @@ internal static class ClusterMetrics
                 + "reset it. Absent if there is no leader.",
             c => GetView(c) is null ? null : ToUnixSeconds(c.LeaderSince))
         .Gauge(
-            "etcd_probe_cluster_incident_open",
-            "Whether an incident is open (1) or not (0). An incident opens at the first fault and closes after ten probe intervals "
-                + "(at least 10s, at most 1m) without a fault.",
-            c => FromBoolean(c.Incident is not null))
-        .Info(
-            "etcd_probe_cluster_incident_info",
-            "1 while an incident is open, and absent otherwise. The labels describe its initial cause. The cause label is the state "
-                + "of the affected endpoint, or an alert name if the incident affects the whole cluster.",
-            ["cause", Label.Endpoint, "member_name"],
-            c => c.Incident?.Cause is { } cause ? [cause.State ?? cause.Alert, cause.Endpoint ?? "", cause.Member] : null)
-        .Info(
-            "etcd_probe_cluster_cause_info",
-            "1 while the cluster needs operator action, and absent otherwise. The first_step label is the most urgent action, as "
-                + "shown by the status page and the check subcommand. The cause label is the problem that this action addresses.",
-            ["cause", "first_step"],
-            c => c.FirstStep is { } step ? [step.Cause.Name, step.Text] : null)
-        .Gauge(
             "etcd_probe_cluster_has_leader",
             "Whether a quorum of members agrees on a leader (1) or not (0). Also 0 if no member of a known cluster responds. Absent "
                 + "if the result depends on voting members that respond but do not report their status.",

@@ -116,13 +116,6 @@ internal static class EndpointMetrics
                 + "are not available). unclear: the location could not be determined.",
             ["where"],
             e => e.Endpoint.Stall is { } stall ? [stall.Label()] : null)
-        .Info(
-            "etcd_probe_endpoint_cause_info",
-            "1 while the endpoint has a problem, and absent otherwise. The cause label is the diagnosis, which is more specific "
-                + "than the endpoint state. The first_step label is the recommended action, as shown by the status page and the check "
-                + "subcommand.",
-            ["cause", "first_step"],
-            e => e.Cluster.FindFault(e.Endpoint) is { Cause: { } cause } fault ? [cause.Name, fault.StepText] : null)
         .Gauge(
             "etcd_probe_endpoint_large_values_lost",
             "1 if requests or responses with a 4 KiB value fail to get through while small ones succeed, otherwise 0. This "

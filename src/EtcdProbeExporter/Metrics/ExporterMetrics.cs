@@ -11,9 +11,6 @@ internal sealed record ExporterState((string Version, string Revision) Build, In
     /// <summary>Whether the last configuration load succeeded, or null before the first attempt.</summary>
     public bool? LastLoadSucceeded { get; init; }
 
-    /// <summary>The number of journal lines that have not been written to the file yet, or null if there is no journal.</summary>
-    public int? PendingJournalLines { get; init; }
-
     /// <summary>The configured probe load as a fraction of the estimated CPU capacity, or null if it is not known yet.</summary>
     public double? LoadRatio { get; init; }
 
@@ -57,11 +54,6 @@ internal static class ExporterMetrics
             "Total time the exporter was throttled by its CPU limit, summed over all CPUs. Throttled probes are excluded from the "
                 + "latency histograms. Absent if the system does not report throttling.",
             e => e.ThrottledDuration?.TotalSeconds)
-        .Gauge(
-            "etcd_probe_exporter_journal_pending_lines",
-            "Number of journal lines buffered in memory and not yet written. The value stays high if the journal's disk is full or "
-                + "hung. Absent if no journal is configured.",
-            e => e.PendingJournalLines)
         .Gauge(
             "etcd_probe_exporter_load_ratio",
             "Probe load implied by the configured endpoints and intervals, as a fraction of the exporter's estimated capacity on "

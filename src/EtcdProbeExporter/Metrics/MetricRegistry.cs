@@ -10,12 +10,15 @@ internal sealed class MetricRegistry
 {
     private readonly TimeProvider _time;
     private readonly MetricFactory _factory;
+    private readonly ILookup<string?, MetricDefinition> _featureMetrics;
     private readonly Dictionary<string, RegisteredFamily> _families = new(StringComparer.Ordinal);
 
     /// <param name="time">The clock for the start timestamps of counters and histograms.</param>
-    public MetricRegistry(TimeProvider time)
+    /// <param name="featureMetrics">Each of these is registered together with the core metric that it follows.</param>
+    public MetricRegistry(TimeProvider time, params IEnumerable<MetricDefinition> featureMetrics)
     {
         _time = time;
+        _featureMetrics = featureMetrics.ToLookup(definition => definition.After);
         Inner = Prometheus.Metrics.NewCustomRegistry();
         _factory = Prometheus.Metrics.WithCustomRegistry(Inner);
         _factory.ExemplarBehavior = ExemplarBehavior.NoExemplars(); // Otherwise, each update looks up the current trace for nothing.
@@ -35,6 +38,10 @@ internal sealed class MetricRegistry
     public MetricFamilySet<T> Register<T>(params MetricTable<T>[] tables) =>
         new(this, [.. tables.SelectMany(table => table.Definitions).Select(definition => (definition, Register(definition)))]);
 
+    /// <summary>Returns the families of a table whose metrics are already registered.</summary>
+    public MetricFamilySet<T> GetFamilies<T>(MetricTable<T> table) =>
+        new(this, [.. table.Definitions.Select(definition => (definition, _families[definition.Name]))]);
+
     private RegisteredFamily Register(MetricDefinition definition)
     {
         // A series is not exported until it has a value. Counters are explicitly initialized to 0 when counting starts.
@@ -50,6 +57,11 @@ internal sealed class MetricRegistry
         };
         var family = new RegisteredFamily(definition, collector);
         _families.Add(definition.Name, family); // Throws on a duplicate name, which is a bug.
+        foreach (var follower in _featureMetrics[definition.Name])
+        {
+            Register(follower);
+        }
+
         return family;
     }
 }

@@ -9,8 +9,16 @@ namespace EtcdProbeExporter.Metrics;
 internal sealed class MetricTable<T>(params string[] subjectLabels)
 {
     private readonly List<MetricDefinition<T>> _definitions = [];
+    private string? _after;
 
     public IReadOnlyList<MetricDefinition<T>> Definitions => _definitions;
+
+    /// <summary>Places the metrics that are added next after a core metric, in the exposition and in docs/metrics.md.</summary>
+    public MetricTable<T> After(string coreMetric)
+    {
+        _after = coreMetric;
+        return this;
+    }
 
     /// <summary>Adds a gauge with one series. The series is absent while the callback returns null.</summary>
     public MetricTable<T> Gauge(string name, string help, Func<T, double?> value) => Add(MetricType.Gauge, name, help, value);
@@ -94,6 +102,7 @@ internal sealed class MetricTable<T>(params string[] subjectLabels)
             Help = help,
             Labels = [.. subjectLabels, .. labels],
             Bounds = bounds ?? [],
+            After = _after,
             Collect = collect,
         });
         return this;
@@ -118,6 +127,9 @@ internal abstract class MetricDefinition
 
     /// <summary>The finite upper bounds of a histogram's classic buckets, in ascending order.</summary>
     public double[] Bounds { get; init; } = [];
+
+    /// <summary>The name of the core metric that this metric follows. Null for the core's own metrics.</summary>
+    public string? After { get; init; }
 }
 
 /// <typeparam name="T">The type of the source object that the values are read from.</typeparam>

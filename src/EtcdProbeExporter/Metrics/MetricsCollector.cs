@@ -19,13 +19,18 @@ internal sealed class MetricsCollector
     private readonly SeriesSet<ProcessState> _process;
     private readonly Dictionary<string, ClusterInstruments> _clusters = new(StringComparer.Ordinal);
     private readonly ProcessState _processState = new();
+    private readonly List<Action> _scrapeTimeUpdates = [];
     private ExporterState _state;
 
     /// <param name="build">The version and the source revision of this build.</param>
-    public MetricsCollector(TimeProvider time, (string Version, string Revision) build, InternalErrorReporter errors)
+    /// <param name="featureMetrics">The metrics that features add to those of the core.</param>
+    public MetricsCollector(
+        TimeProvider time, (string Version, string Revision) build, InternalErrorReporter errors,
+        params IEnumerable<MetricDefinition> featureMetrics)
     {
-        (_time, _state) = (time, new ExporterState(build, errors));
-        Registry = new MetricRegistry(time);
+        _time = time;
+        _state = new ExporterState(build, errors);
+        Registry = new MetricRegistry(time, featureMetrics);
         _exporter = new(Registry.Register(ExporterMetrics.State));
         _schedulerLag = new(Registry.Register(ExporterMetrics.Probes));
         _fsyncs = new(Registry.Register(DiskMetrics.Fsyncs));
@@ -39,8 +44,8 @@ internal sealed class MetricsCollector
         _schedulerLag.Record(new ProbeEvent.ProbingStarted([]));
     }
 
-    /// <summary>All metric definitions, in the order of docs/metrics.md.</summary>
-    public static IReadOnlyList<MetricDefinition> Definitions { get; } =
+    /// <summary>The core's metric definitions, in the order of docs/metrics.md.</summary>
+    private static IEnumerable<MetricDefinition> CoreDefinitions =>
     [
         .. ExporterMetrics.State.Definitions, .. ExporterMetrics.Probes.Definitions,
         .. EndpointMetrics.Probes.Definitions, .. EndpointMetrics.InFlight.Definitions, .. EndpointMetrics.State.Definitions,
@@ -49,9 +54,6 @@ internal sealed class MetricsCollector
         .. DiskMetrics.Fsyncs.Definitions, .. DiskMetrics.State.Definitions,
         .. ProcessMetrics.State.Definitions,
     ];
-
-    /// <summary>Supplies <see cref="ExporterState.PendingJournalLines"/> at scrape time.</summary>
-    public Func<int?> GetPendingJournalLines { private get; set; } = static () => null;
 
     /// <summary>Supplies <see cref="ExporterState.LoadRatio"/> at scrape time.</summary>
     public Func<double?> GetLoadRatio { private get; set; } = static () => null;
@@ -70,6 +72,17 @@ internal sealed class MetricsCollector
     public MetricFamilySet<ProbeEvent> ClusterProbeFamilies { get; }
 
     public MetricFamilySet<ClusterState> ClusterStateFamilies { get; }
+
+    /// <summary>Returns the definitions of the core and the given features, in the order of docs/metrics.md.</summary>
+    public static IReadOnlyList<MetricDefinition> GetDefinitions(IReadOnlyList<MetricDefinition> featureMetrics) =>
+        [.. CoreDefinitions.SelectMany(core => featureMetrics.Where(feature => feature.After == core.Name).Prepend(core))];
+
+    /// <summary>Reads feature metrics from the source at each scrape. The constructor must have received their definitions.</summary>
+    public void Observe<T>(MetricTable<T> table, T source)
+    {
+        var series = new SeriesSet<T>(Registry.GetFamilies(table));
+        Registry.Updates.Post(() => _scrapeTimeUpdates.Add(() => series.Update(source)));
+    }
 
     /// <summary>Records whether an attempt to load the configuration succeeded.</summary>
     public void RecordConfigLoad(bool succeeded) => Registry.Updates.Post(() =>
@@ -114,9 +127,9 @@ internal sealed class MetricsCollector
         _exporter.Update(_state with
         {
             ThrottledDuration = PauseDetector.For(_time).Throttling.Sample(),
-            PendingJournalLines = GetPendingJournalLines(),
             LoadRatio = GetLoadRatio(),
         });
+        _scrapeTimeUpdates.ForEach(update => update());
         _process.Update(_processState.Refresh());
         if (GetDiskSnapshot() is { } disk)
         {

@@ -7,7 +7,7 @@ namespace EtcdProbeExporter.Metrics;
 /// together. Keep the overhead per series low, because series account for more than half of the exporter's retained objects.
 /// </summary>
 /// <typeparam name="T">The type of the source object that the values are read from.</typeparam>
-internal sealed class SeriesSet<T>
+internal sealed class SeriesSet<T> : ISeriesSet
 {
     private readonly (MetricDefinition<T> Definition, RegisteredFamily Family)[] _metrics;
     private readonly Series[][] _series; // One array per metric.
@@ -113,4 +113,10 @@ internal sealed class SeriesSet<T>
             _series[_metricIndex] = _series[_metricIndex][..count];
         }
     }
+}
+
+/// <summary>Allows series sets with different source types to be stored and removed together.</summary>
+internal interface ISeriesSet
+{
+    void Remove();
 }

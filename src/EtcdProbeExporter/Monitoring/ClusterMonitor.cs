@@ -31,7 +31,8 @@ internal sealed class ClusterMonitor : IDisposable
     private static readonly TimeSpan RecheckTimeout = TimeSpan.FromMilliseconds(500);
 
     private readonly ClusterContext _cluster;
-    private readonly Func<ClusterState, ClusterState> _diagnose;
+    private readonly Action<ClusterState>? _onEvaluated;
+    private readonly Func<bool>? _isSlowDiskSuspected;
     private readonly TimeProvider _time;
     private readonly EvaluationTiming _timing;
     private readonly ClusterProber _prober;
@@ -46,18 +47,21 @@ internal sealed class ClusterMonitor : IDisposable
     private readonly MemberDiscovery? _discovery;
     private readonly PauseGate _pauseGate;
     private TimeSpan _lastHashCheckAt = TimeSpan.MinValue / 2;
-    private volatile ClusterState _evaluated;
-    private volatile ClusterState? _latest;
+    private volatile ClusterState _latest;
     private volatile bool _isFirstRoundComplete;
 
-    /// <param name="diagnose">
-    /// Called sequentially with each evaluated state. Returns the state with its findings and incident added.
-    /// </param>
+    /// <param name="onEvaluated">Called sequentially with each new state. The constructor makes the first call.</param>
     /// <param name="observers">Receives all probe events.</param>
-    public ClusterMonitor(ClusterContext cluster, Func<ClusterState, ClusterState> diagnose, ProbeObserver? observers = null)
+    /// <param name="isSlowDiskSuspected">
+    /// Called after <paramref name="onEvaluated"/>. While it returns true, the monitor samples the members' WAL fsync durations.
+    /// </param>
+    public ClusterMonitor(
+        ClusterContext cluster, Action<ClusterState>? onEvaluated = null, ProbeObserver? observers = null,
+        Func<bool>? isSlowDiskSuspected = null)
     {
         _cluster = cluster;
-        _diagnose = diagnose;
+        _onEvaluated = onEvaluated;
+        _isSlowDiskSuspected = isSlowDiskSuspected;
         _time = cluster.Time;
         _timing = new EvaluationTiming(cluster.Probe);
         _pauseGate = new PauseGate(_time);
@@ -71,7 +75,7 @@ internal sealed class ClusterMonitor : IDisposable
         _backupProbe = new BackupProbe(cluster, FileGlob.Find);
         _loops = new LoopGroup(_time);
         _discovery = cluster.Configuration.Discover ? new MemberDiscovery(cluster.Configuration) : null;
-        _evaluated = Evaluate(); // A state must be available before the first probe completes.
+        _latest = Evaluate(); // A state must be available before the first probe completes.
     }
 
     /// <summary>Runs the probes and evaluations until canceled.</summary>
@@ -122,7 +126,7 @@ internal sealed class ClusterMonitor : IDisposable
         }
 
         // The member metrics need a fresh status to confirm.
-        if (_evaluated.Endpoints.Any(e => e is { NeedsStatusRefresh: true, NeedsMetrics: true }))
+        if (_latest.Endpoints.Any(e => e is { NeedsStatusRefresh: true, NeedsMetrics: true }))
         {
             await RecheckAsync(cancellationToken);
         }
@@ -158,9 +162,7 @@ internal sealed class ClusterMonitor : IDisposable
     /// </summary>
     public bool IsFirstRoundComplete => _isFirstRoundComplete;
 
-    /// <summary>The latest cluster state. Throws if the latest evaluation failed, so that callers never get a stale state.</summary>
-    public ClusterState Latest =>
-        _latest ?? throw new InvalidOperationException($"the latest evaluation of cluster {_cluster.Name} failed");
+    public ClusterState Latest => _latest;
 
     public void Dispose() => _prober.Dispose();
 
@@ -186,7 +188,7 @@ internal sealed class ClusterMonitor : IDisposable
                 token => _peerSampler.SampleAsync(peerSource, token));
         }
 
-        if (_fsyncSampler.GetDueMembers(_latest ?? state) is { } voters)
+        if (_fsyncSampler.GetDueMembers(state, _isSlowDiskSuspected?.Invoke() == true) is { } voters)
         {
             _loops.AddOnce(_cluster.CreateErrorBoundary(ExporterComponent.Witness, "WAL fsync sampling"), token =>
                 _fsyncSampler.SampleAsync(voters, token));
@@ -220,7 +222,7 @@ internal sealed class ClusterMonitor : IDisposable
 
     private IReadOnlyList<EndpointSnapshot> GetEndpointsDueForSampling() =>
         _storageSampler.GetDueEndpoints(
-            [.. _evaluated.Endpoints.Where(e => e.NeedsMetrics || e.Traits.NeedsMetrics).Select(e => e.Probes)]);
+            [.. _latest.Endpoints.Where(e => e.NeedsMetrics || e.Traits.NeedsMetrics).Select(e => e.Probes)]);
 
     private ErrorBoundary CreateSamplingBoundary(EndpointSnapshot endpoint) =>
         _cluster.CreateErrorBoundary(ExporterComponent.Witness, $"member metrics fetch, endpoint {endpoint.Address.Label}");
@@ -238,11 +240,10 @@ internal sealed class ClusterMonitor : IDisposable
             HealthyFsyncs = _fsyncSampler.Latest,
         };
         _stateLogger.Write(state);
-        ClusterState? diagnosed = null;
 
-        // An exception fails only this evaluation. The next one may succeed.
-        _cluster.CreateErrorBoundary(ExporterComponent.History, "history update").Run(() => diagnosed = _diagnose(state));
-        (_evaluated, _latest) = (state, diagnosed);
+        // An exception in the subscriber must not stop the evaluations.
+        _cluster.CreateErrorBoundary(ExporterComponent.History, "history update").Run(() => _onEvaluated?.Invoke(state));
+        _latest = state;
         _isFirstRoundComplete |= state.Probes.IsFirstRoundComplete;
         return state;
     }
@@ -271,7 +272,7 @@ internal sealed class ClusterMonitor : IDisposable
 
     private async Task<int> CompareHashesAsync(CancellationToken cancellationToken)
     {
-        var (found, memberCount) = await _hashProbe.CompareAsync(() => _evaluated.View.MinRevision, cancellationToken);
+        var (found, memberCount) = await _hashProbe.CompareAsync(() => _latest.View.MinRevision, cancellationToken);
         if (found is { } violation)
         {
             _evaluator.ReportViolation(violation);

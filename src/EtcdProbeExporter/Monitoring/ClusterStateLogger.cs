@@ -1,6 +1,5 @@
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Common.Logging;
-using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;
@@ -42,7 +41,7 @@ internal sealed partial class ClusterStateLogger(string cluster, ILoggerFactory 
         foreach (var endpoint in state.Probes.Endpoints)
         {
             if (!_warnedLoopbackEndpoints.Contains(endpoint.Address.Label)
-                && EndpointFindings.GetLoopbackWarning(endpoint, state.View) is { } warning)
+                && LoopbackWarning.Find(endpoint, state.View) is { } warning)
             {
                 _warnedLoopbackEndpoints.Add(endpoint.Address.Label);
                 Log.LoopbackEndpoint(_healthLogger, endpoint.Address.Label, cluster, warning);

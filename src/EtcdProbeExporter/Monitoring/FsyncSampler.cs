@@ -1,7 +1,5 @@
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Configuration;
-using EtcdProbeExporter.Diagnostics;
-using EtcdProbeExporter.Diagnostics.Causes;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 
@@ -26,11 +24,11 @@ internal sealed class FsyncSampler(ClusterContext cluster)
     /// <summary>
     /// Returns the members to sample now. Returns null if no sample is due, or if a member that writes may depend on cannot be sampled.
     /// </summary>
-    /// <param name="state">The cluster state, including its findings.</param>
-    public IReadOnlyList<EndpointAddress>? GetDueMembers(ClusterState state)
+    /// <param name="isSlowDiskSuspected">Whether writes are currently slow for a reason that could be a disk.</param>
+    public IReadOnlyList<EndpointAddress>? GetDueMembers(ClusterState state, bool isSlowDiskSuspected)
     {
         var (now, interval) = (cluster.Time.Now(), cluster.Probe.Interval.AtLeast(MinInterval));
-        _lastSlowAt = state.Findings.Any(finding => MayBeCausedByDisk(finding, state)) ? now : _lastSlowAt;
+        _lastSlowAt = isSlowDiskSuspected ? now : _lastSlowAt;
         if (now - _lastSlowAt > interval * 10 || GetVotersToSample(state) is not { } voters)
         {
             _latest = null;
@@ -66,10 +64,6 @@ internal sealed class FsyncSampler(ClusterContext cluster)
             _isSampling = false;
         }
     }
-
-    private static bool MayBeCausedByDisk(Finding finding, ClusterState state) =>
-        finding.Cause is { } cause && (cause.Action == RemediationAction.Relieve || cause.Name == EndpointCauses.SlowPeerNetwork.Name)
-            && state.FindEndpoint(finding.Endpoint)?.Probes.IsNetworkSlow == false;
 
     /// <summary>
     /// Returns the leader and the responsive voting members. Returns null unless every voting member is probed directly and at least two

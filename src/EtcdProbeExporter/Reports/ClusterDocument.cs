@@ -2,74 +2,80 @@ using System.ComponentModel;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Incidents;
 
 namespace EtcdProbeExporter.Reports;
 
 [Description("Status of one configured cluster.")]
 internal sealed class ClusterDocument
 {
-    private readonly ClusterState _state;
+    private readonly ClusterReport _report;
     private readonly OpenIncidentDocument? _incident;
     private readonly Uri? _exporter;
 
-    internal ClusterDocument(ClusterState state, OpenIncidentDocument? incident, Uri? exporter) =>
-        (_state, _incident, _exporter) = (state, incident, exporter);
+    internal ClusterDocument(ClusterReport report, OpenIncidentDocument? incident, Uri? exporter)
+    {
+        _report = report;
+        _incident = incident;
+        _exporter = exporter;
+    }
 
     [Description("Cluster name, as in the etcd_cluster metric label.")]
-    public string Name => _state.Name;
+    public string Name => _report.Name;
 
     [Description("Time of the evaluation (RFC 3339).")]
-    public DateTimeOffset TakenAt => _state.TakenAt;
+    public DateTimeOffset TakenAt => _report.TakenAt;
 
     [Description("True if there are no critical or warning findings.")]
-    public bool Healthy => _state.IsHealthy;
+    public bool Healthy => _report.Diagnosis.IsHealthy;
 
     [Description(
         "True if a write was acknowledged within the last probe interval plus timeout. Null if unknown, for example when probe "
         + "writes are disabled.")]
-    public bool? Writable => _state.Probes.IsWritable;
+    public bool? Writable => State.Probes.IsWritable;
 
     [Description("Cluster ID in hexadecimal. Null if unknown.")]
-    public EtcdId? ClusterId => EtcdId.FromNullable(_state.View.MainClusterId);
+    public EtcdId? ClusterId => EtcdId.FromNullable(State.View.MainClusterId);
 
     [Description("The leader that a quorum of members agrees on. Null if there is none.")]
     public LeaderDocument? Leader =>
-        _state.View.Leader is { } leader ? new(new(leader.MemberId), leader.MemberName, leader.Endpoint, _state.LeaderSince) : null;
+        State.View.Leader is { } leader ? new(new(leader.MemberId), leader.MemberName, leader.Endpoint, State.LeaderSince) : null;
 
     [Description("Highest raft term reported by any member. Null if no member responds.")]
-    public ulong? RaftTerm => _state.View.MaxTerm;
+    public ulong? RaftTerm => State.View.MaxTerm;
 
     [Description("Number of voting members. Null until a member list is known.")]
-    public int? Voters => _state.View.Voters?.Count;
+    public int? Voters => State.View.Voters?.Count;
 
     [Description("Number of learners. Null until a member list is known.")]
-    public int? Learners => _state.View.LearnerCount;
+    public int? Learners => State.View.LearnerCount;
 
     [Description("Number of voting members whose endpoint is healthy. Null until a member list is known.")]
-    public int? HealthyVoters => _state.View.HealthyVoterCount;
+    public int? HealthyVoters => State.View.HealthyVoterCount;
 
     [Description("Number of voting members that respond, even if only with an error. Null until a member list is known.")]
-    public int? AnsweringVoters => _state.View.RespondingVoterCount;
+    public int? AnsweringVoters => State.View.RespondingVoterCount;
 
     [Description("Number of voting members required to commit a write. Null until a member list is known.")]
-    public int? QuorumSize => _state.View.QuorumSize;
+    public int? QuorumSize => State.View.QuorumSize;
 
     [Description(
         "Number of additional voting members that can fail without loss of quorum. Negative if quorum is lost. Null if unknown, for "
         + "example when a voting member is not probed.")]
-    public int? FailureTolerance => _state.View.FailureTolerance;
+    public int? FailureTolerance => State.View.FailureTolerance;
 
     [Description("Debounced result of split-brain detection.")]
-    public SplitBrainDocument SplitBrain => new(_state.SplitBrain.State.Label(), _state.SplitBrain.Evidence);
+    public SplitBrainDocument SplitBrain => new(State.SplitBrain.State.Label(), State.SplitBrain.Evidence);
 
     [Description("Latest cluster probe results, keyed by operation: put, get. Only probed operations are present.")]
-    public IReadOnlyDictionary<string, OperationDocument> Operations => OperationDocument.ToDictionary(_state.Probes.Operations);
+    public IReadOnlyDictionary<string, OperationDocument> Operations => OperationDocument.ToDictionary(State.Probes.Operations);
 
     [Description("The endpoints, in configuration order, followed by discovered endpoints.")]
-    public IReadOnlyList<EndpointDocument> Endpoints => [.. _state.Endpoints.Select(e => new EndpointDocument(e, _state.View))];
+    public IReadOnlyList<EndpointDocument> Endpoints => [.. State.Endpoints.Select(e => new EndpointDocument(e, State.View))];
 
     [Description("The findings, most severe first.")]
-    public IReadOnlyList<FindingDocument> Findings => [.. _state.Findings.Select(finding => new FindingDocument(finding, _exporter))];
+    public IReadOnlyList<FindingDocument> Findings =>
+        [.. _report.Diagnosis.Findings.Select(finding => new FindingDocument(finding, _exporter))];
 
     [Description(
         "The open incident, as tracked by a running exporter. Null if there is none, or if the check subcommand has no incident "
@@ -77,8 +83,10 @@ internal sealed class ClusterDocument
     public OpenIncidentDocument? Incident => _incident;
 
     [Description("The most urgent recommended action. Null if no action is needed.")]
-    public FirstStepDocument? FirstStep => _state.FirstStep is { } step ? new(step) : null;
+    public FirstStepDocument? FirstStep => _report.Diagnosis.FirstStep is { } step ? new(step) : null;
 
     [Description("Result of the upgrade check. Null unless requested with check --upgrade-to.")]
-    public UpgradeDocument? Upgrade => _state.Upgrade is { } plan ? new(plan) : null;
+    public UpgradeDocument? Upgrade => _report.Upgrade is { } plan ? new(plan) : null;
+
+    private ClusterState State => _report.State;
 }

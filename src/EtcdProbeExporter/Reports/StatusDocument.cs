@@ -3,13 +3,13 @@ using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using EtcdProbeExporter.Etcd;
-using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Incidents;
 
 namespace EtcdProbeExporter.Reports;
 
 /// <summary>
 /// The JSON output of <c>check -o json</c> and <c>/api/v1/status</c>. Properties are serialized in declaration order and read directly from
-/// the cluster state. <c>docs/status.schema.json</c> is generated from these types and their descriptions. Durations are in seconds.
+/// the cluster report. <c>docs/status.schema.json</c> is generated from these types and their descriptions. Durations are in seconds.
 /// Unknown values are null, never omitted.
 /// </summary>
 internal sealed class StatusDocument
@@ -21,8 +21,8 @@ internal sealed class StatusDocument
     /// <param name="getOpenIncident">Returns a cluster's open incident, possibly from a remote exporter, or null if none is known.</param>
     /// <param name="exporter">The address of the exporter that serves the runbooks, or null if it is unknown.</param>
     internal StatusDocument(
-        IEnumerable<ClusterState> states, Func<ClusterState, OpenIncidentDocument?> getOpenIncident, Uri? exporter = null) =>
-        Clusters = [.. states.Select(state => new ClusterDocument(state, getOpenIncident(state), exporter))];
+        IEnumerable<ClusterReport> reports, Func<ClusterReport, OpenIncidentDocument?> getOpenIncident, Uri? exporter = null) =>
+        Clusters = [.. reports.Select(report => new ClusterDocument(report, getOpenIncident(report), exporter))];
 
     [Description("True if all clusters are healthy.")]
     public bool Healthy => Clusters.All(cluster => cluster.Healthy);

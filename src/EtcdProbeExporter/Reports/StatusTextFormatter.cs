@@ -3,7 +3,7 @@ using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Diagnostics;
-using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Incidents;
 using EtcdProbeExporter.Runbooks;
 
 namespace EtcdProbeExporter.Reports;
@@ -24,18 +24,19 @@ internal static class StatusTextFormatter
     /// <param name="incident">The open incident reported by a running exporter, or null if none is known.</param>
     /// <param name="cluster">The connection settings to include in the runbook command, or null if they are unknown.</param>
     public static string Format(
-        ClusterState state, bool useColor, int width = 80, OpenIncidentDocument? incident = null, ClusterConfiguration? cluster = null)
+        ClusterReport report, bool useColor, int width = 80, OpenIncidentDocument? incident = null, ClusterConfiguration? cluster = null)
     {
+        var state = report.State;
         var text = new StringBuilder();
         text.Append(Colorize(Bold, state.Name, useColor)).Append(": ")
-            .Append(TextWrapper.Wrap(GetHeadline(state, incident), state.Name.Length + 2, "  ", width));
-        if (state.FirstStep is { } step)
+            .Append(TextWrapper.Wrap(GetHeadline(report, incident), state.Name.Length + 2, "  ", width));
+        if (report.Diagnosis.FirstStep is { } step)
         {
             text.Append("  ").Append(Colorize(Bold, "do now:", useColor)).Append(' ')
                 .Append(TextWrapper.Wrap(step.Text, "  do now: ".Length, "  ", width));
         }
 
-        if (state.FirstStep is not null || incident is not null || state.Headline is not null)
+        if (report.Diagnosis.FirstStep is not null || incident is not null || report.Headline is not null)
         {
             text.Append("  ");
             var since = incident is null ? ""
@@ -45,15 +46,15 @@ internal static class StatusTextFormatter
         }
 
         text.Append('\n');
-        if (state.Upgrade is { } upgrade)
+        if (report.Upgrade is { } upgrade)
         {
             WriteUpgrade(text, upgrade, useColor, width);
-            _ = state.Findings.Count > 0 ? text.Append('\n') : text;
+            _ = report.Diagnosis.Findings.Count > 0 ? text.Append('\n') : text;
         }
 
-        if (state.Upgrade is null || state.Findings.Count > 0)
+        if (report.Upgrade is null || report.Diagnosis.Findings.Count > 0)
         {
-            WriteFindings(text, state, useColor, width, cluster);
+            WriteFindings(text, report.Diagnosis, useColor, width, cluster);
         }
 
         text.Append('\n');
@@ -78,19 +79,21 @@ internal static class StatusTextFormatter
     }
 
     /// <summary>Describes the main problem, or summarizes the cluster if there is none.</summary>
-    private static string GetHeadline(ClusterState state, OpenIncidentDocument? incident) =>
-        incident?.Sentence ?? state.Headline
-            ?? (state.FirstStep is null ? DisplayFormat.FormatClusterSummary(state) : $"{state.Findings[0].Text}.");
+    private static string GetHeadline(ClusterReport report, OpenIncidentDocument? incident) =>
+        incident?.Sentence ?? report.Headline
+            ?? (report.Diagnosis.FirstStep is null
+                ? DisplayFormat.FormatClusterSummary(report.State)
+                : $"{report.Diagnosis.Findings[0].Text}.");
 
     private static void WriteFindings(
-        StringBuilder text, ClusterState state, bool useColor, int width, ClusterConfiguration? cluster)
+        StringBuilder text, Diagnosis diagnosis, bool useColor, int width, ClusterConfiguration? cluster)
     {
-        if (state.IsHealthy)
+        if (diagnosis.IsHealthy)
         {
             text.Append(Colorize(Green, "No problems found.", useColor)).Append('\n');
         }
 
-        foreach (var (finding, description, step) in Diagnosis.FormatFindings(state))
+        foreach (var (finding, description, step) in diagnosis.FormatFindings())
         {
             var severityLabel = finding.Level switch
             {
@@ -107,13 +110,13 @@ internal static class StatusTextFormatter
             }
         }
 
-        if (state.FirstStep is { } firstStep)
+        if (diagnosis.FirstStep is { } firstStep)
         {
             // Cluster findings can share an endpoint's step. An endpoint finding owns its step, even if the step's cause was changed to
             // protect quorum.
-            var first = state.Findings.First(f => f.Step == firstStep && (f.Endpoint is not null || f.Cause == firstStep.Cause));
+            var first = diagnosis.Findings.First(f => f.Step == firstStep && (f.Endpoint is not null || f.Cause == firstStep.Cause));
             text.Append(Colorize(Bold, "runbook:", useColor)).Append(' ')
-                .Append(cluster is null ? RunbookLink.GetCommand(first.Runbook) : RunbookCommandLine.Build(first, state, cluster))
+                .Append(cluster is null ? RunbookLink.GetCommand(first.Runbook) : RunbookCommandLine.Build(first, diagnosis.State, cluster))
                 .Append('\n');
         }
     }

@@ -93,8 +93,9 @@ internal sealed record RunbookContext
     /// <param name="configuration">The configuration of the same cluster, or null if it is unknown.</param>
     /// <param name="endpoint">The label of the affected endpoint, or null if there is none or it is unknown.</param>
     /// <param name="exporter">The URL at which the reader can reach this exporter, or null if it is unknown.</param>
-    public static RunbookContext FromClusterState(ClusterState state, ClusterConfiguration? configuration, string? endpoint, Uri? exporter)
+    public static RunbookContext FromDiagnosis(Diagnosis diagnosis, ClusterConfiguration? configuration, string? endpoint, Uri? exporter)
     {
+        var state = diagnosis.State;
         var affected = state.FindEndpoint(endpoint);
         var namedMembers = state.View.MemberList is { Count: > 0 } list && list.All(m => m.Name.Length > 0 && m.PeerUrls.Count > 0)
             && !list.Any(m => MemberNames.IsShared(m.Name, list)) ? list : [];
@@ -110,7 +111,7 @@ internal sealed record RunbookContext
             InitialCluster = namedMembers.Count == 0
                 ? null : string.Join(',', namedMembers.SelectMany(m => m.PeerUrls.Select(url => $"{m.Name}={url}"))),
             Exporter = exporter?.ToString().TrimEnd('/'),
-            Notice = HasNoProblems(state, affected)
+            Notice = HasNoProblems(diagnosis, affected)
                 ? $"The exporter currently reports no problems with {affected?.Label ?? $"cluster {state.Name}"}. "
                     + "Confirm that the alert is still firing before you act."
                 : null,
@@ -172,9 +173,9 @@ internal sealed record RunbookContext
         return members.TrueForAll(m => m.Address.Length > 0) && members.Exists(m => m.Leads) ? members : [];
     }
 
-    private static bool HasNoProblems(ClusterState state, EndpointHealth? affected) => affected is null ? state.IsHealthy
+    private static bool HasNoProblems(Diagnosis diagnosis, EndpointHealth? affected) => affected is null ? diagnosis.IsHealthy
         : affected.IsHealthy
-            && state.Findings.All(f => f.Level == Severity.Info || f.Endpoint != affected.Label);
+            && diagnosis.Findings.All(f => f.Level == Severity.Info || f.Endpoint != affected.Label);
 
     // Without a scheme, etcdctl uses TLS only if it is given a certificate.
     private static string FormatAddress(EndpointAddress address) => address.IsTls ? address.ToString() : address.Authority;

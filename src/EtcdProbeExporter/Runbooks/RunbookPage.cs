@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 using EtcdProbeExporter.Alerting;
-using EtcdProbeExporter.Reports;
+using EtcdProbeExporter.Common;
 
 namespace EtcdProbeExporter.Runbooks;
 

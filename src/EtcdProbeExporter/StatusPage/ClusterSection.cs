@@ -5,7 +5,6 @@ using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;
 using EtcdProbeExporter.Incidents;
 using EtcdProbeExporter.Probing;
-using EtcdProbeExporter.Reports;
 
 namespace EtcdProbeExporter.StatusPage;
 
@@ -14,52 +13,53 @@ internal static class ClusterSection
 {
     private const int MaxFailureRows = 12;
 
-    public static void Write(HtmlBuilder html, ClusterState state)
+    public static void Write(HtmlBuilder html, ClusterReport report)
     {
         html.Add(
-            $"<section class=\"cluster\">\n<h2><span class=\"badge {GetCssClass(state)}\">{GetStatusLabel(state)}</span> {state.Name}</h2>"
+            $"<section class=\"cluster\">\n<h2><span class=\"badge {GetCssClass(report.Diagnosis)}\">"
+                + $"{GetStatusLabel(report.Diagnosis)}</span> {report.Name}</h2>"
                 + $"\n");
-        if (state.Incident is { } incident)
+        if (report.Incident is { } incident)
         {
             html.Add($"<p class=\"sentence\">{incident.Sentence}</p>\n");
-            html.Add($"<p>Since {TimeFormat.FormatRecent(incident.Began, state.TakenAt)} UTC{FormatDuration(incident)}.</p>\n");
+            html.Add($"<p>Since {TimeFormat.FormatRecent(incident.Began, report.TakenAt)} UTC{FormatDuration(incident)}.</p>\n");
         }
 
-        if (state.FirstStep is { } step)
+        if (report.Diagnosis.FirstStep is { } step)
         {
             html.Add($"<p class=\"now\"><strong>Do now:</strong> {step.Text}</p>\n");
         }
 
-        FindingList.Write(html, state);
-        html.Add($"<p>{DisplayFormat.FormatClusterSummary(state)}{FormatLeaderHistory(state)}</p>\n");
-        if (state.Probes.Operations.Any(o => o.Last is not null))
+        FindingList.Write(html, report.Diagnosis);
+        html.Add($"<p>{DisplayFormat.FormatClusterSummary(report.State)}{FormatLeaderHistory(report.State)}</p>\n");
+        if (report.State.Probes.Operations.Any(o => o.Last is not null))
         {
             html.AddLiteral("<p class=\"muted\">cluster probe: ");
-            var results = state.Probes.Operations
+            var results = report.State.Probes.Operations
                 .Select(o => $"{DisplayFormat.FormatOperation(o.Operation)} {DisplayFormat.FormatLatestResult(o)}");
             html.Add($"{string.Join(", ", results)}</p>\n");
         }
 
-        if (state.Incident is null)
+        if (report.Incident is null)
         {
-            StateHistorySection.Write(html, state);
+            StateHistorySection.Write(html, report);
         }
 
-        EndpointCards.Write(html, state);
-        if (state.Incident is not null) // During an incident, current endpoint health comes before the history.
+        EndpointCards.Write(html, report);
+        if (report.Incident is not null) // During an incident, current endpoint health comes before the history.
         {
-            StateHistorySection.Write(html, state);
+            StateHistorySection.Write(html, report);
         }
 
-        WriteFailures(html, state);
-        IncidentSection.Write(html, state);
+        WriteFailures(html, report.State);
+        IncidentSection.Write(html, report);
         html.AddLiteral("</section>\n");
     }
 
-    public static string GetCssClass(ClusterState state) => state.IsHealthy ? "ok"
-        : state.Findings[0].Level == Severity.Critical ? "critical" : "warning";
+    public static string GetCssClass(Diagnosis diagnosis) => diagnosis.IsHealthy ? "ok"
+        : diagnosis.Findings[0].Level == Severity.Critical ? "critical" : "warning";
 
-    public static string GetStatusLabel(ClusterState state) => state.IsHealthy ? "healthy" : state.Findings[0].Level.Label();
+    public static string GetStatusLabel(Diagnosis diagnosis) => diagnosis.IsHealthy ? "healthy" : diagnosis.Findings[0].Level.Label();
 
     /// <summary>
     /// Formats the incident's duration, unless its summary already says how long writes failed. Two durations would be confusing.

@@ -3,6 +3,7 @@ using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Diagnostics.Causes;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Incidents;
 using EtcdProbeExporter.Reports;
 
 namespace EtcdProbeExporter.StatusPage;
@@ -15,23 +16,24 @@ internal static class EndpointCards
 {
     private const int FirstOperationColumn = 3; // The preceding columns are endpoint, name and state.
 
-    public static void Write(HtmlBuilder html, ClusterState cluster)
+    public static void Write(HtmlBuilder html, ClusterReport cluster)
     {
-        foreach (var endpoint in EndpointTable.OrderBySeverity(cluster))
+        foreach (var endpoint in EndpointTable.OrderBySeverity(cluster.State))
         {
             WriteCard(html, endpoint, cluster);
             if (endpoint.Probes.Kind.RepresentsMember())
             {
                 WriteDefinitionList(
-                    html, "facts narrow", EndpointTable.MemberColumns, EndpointTable.CreateMemberRow(endpoint.Probes, cluster.View), 1);
+                    html, "facts narrow", EndpointTable.MemberColumns,
+                    EndpointTable.CreateMemberRow(endpoint.Probes, cluster.State.View), 1);
             }
 
             html.AddLiteral("</details>\n");
         }
 
-        if (cluster.Probes.HasMembers)
+        if (cluster.State.Probes.HasMembers)
         {
-            WriteTable(html, EndpointTable.CreateMemberTable(cluster));
+            WriteTable(html, EndpointTable.CreateMemberTable(cluster.State));
         }
     }
 
@@ -40,10 +42,11 @@ internal static class EndpointCards
 
     private static string GetCssClass(Severity level) => level == Severity.Info ? "ok" : level.Label();
 
-    private static void WriteCard(HtmlBuilder html, EndpointHealth endpoint, ClusterState cluster)
+    private static void WriteCard(HtmlBuilder html, EndpointHealth endpoint, ClusterReport cluster)
     {
-        var (columns, row, level) =
-            (EndpointTable.ProbeColumns, EndpointTable.CreateProbeRow(endpoint, cluster), EndpointTable.GetSeverity(endpoint, cluster));
+        var columns = EndpointTable.ProbeColumns;
+        var row = EndpointTable.CreateProbeRow(endpoint, cluster.State);
+        var level = EndpointTable.GetSeverity(endpoint, cluster.State);
         var (address, name, isUnhealthy) = (row[0].Text, row[1].Text, level != Severity.Info);
 
         // The key includes the severity, so that a card expands on an already open page when its endpoint becomes unhealthy.
@@ -77,7 +80,7 @@ internal static class EndpointCards
     /// <summary>
     /// Returns when the endpoint's state began. The open incident's time is preferred, because it counts from the first failed request.
     /// </summary>
-    private static DateTimeOffset GetStateSince(EndpointHealth endpoint, ClusterState cluster) =>
+    private static DateTimeOffset GetStateSince(EndpointHealth endpoint, ClusterReport cluster) =>
         cluster.Incident?.Faults.FirstOrDefault(f => f.Until is null && f.Endpoint == endpoint.Label)?.Since ?? endpoint.Since;
 
     private static void WriteDefinitionList(

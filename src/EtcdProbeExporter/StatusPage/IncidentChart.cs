@@ -1,7 +1,6 @@
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Incidents;
-using EtcdProbeExporter.Reports;
 
 namespace EtcdProbeExporter.StatusPage;
 

@@ -1,6 +1,5 @@
-using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Incidents;
-using EtcdProbeExporter.Reports;
 
 namespace EtcdProbeExporter.StatusPage;
 
@@ -11,34 +10,34 @@ internal static class IncidentSection
 
     private const int MaxEvents = 30;
 
-    public static void Write(HtmlBuilder html, ClusterState state)
+    public static void Write(HtmlBuilder html, ClusterReport report)
     {
-        if (state.Incidents.Count == 0)
+        if (report.Incidents.Count == 0)
         {
             return;
         }
 
         html.AddLiteral("<h3>Incidents</h3>\n");
-        foreach (var incident in state.Incidents.Reverse().Take(MaxIncidents))
+        foreach (var incident in report.Incidents.Reverse().Take(MaxIncidents))
         {
             var isOpen = incident.Ended is null;
             html.Add($"<details class=\"incident\" data-key=\"{incident.Id}\"").AddLiteral(isOpen ? " open" : "");
             var (cssClass, statusLabel) = IncidentHeadline.HasOngoingFault(incident)
                 ? (incident.Level, "ongoing") : ("ok", isOpen ? "recovering" : "resolved");
             html.Add($"><summary><span class=\"badge {cssClass}\">{statusLabel}</span> ");
-            var began = TimeFormat.FormatRecent(incident.Began, state.TakenAt);
+            var began = TimeFormat.FormatRecent(incident.Began, report.TakenAt);
             html.Add(
-                $"{(incident.Ended is { } ended ? $"{began} to {TimeFormat.FormatRecent(ended, state.TakenAt)}: " : $"since {began}")}");
+                $"{(incident.Ended is { } ended ? $"{began} to {TimeFormat.FormatRecent(ended, report.TakenAt)}: " : $"since {began}")}");
             html.Add($"{(isOpen ? "" : incident.Sentence)}");
             html.AddLiteral("</summary>\n");
-            IncidentChart.Write(html, incident, state.TakenAt);
+            IncidentChart.Write(html, incident, report.TakenAt);
             html.Add($"<p>{IncidentReportFormatter.FormatImpact(incident)}</p>\n");
             if (incident.EndedBy is { } end)
             {
                 html.Add($"<p>Ended by: {end}</p>\n");
             }
 
-            WriteEvents(html, incident, TimeFormat.CreateIncidentFormatter(incident, state.TakenAt));
+            WriteEvents(html, incident, TimeFormat.CreateIncidentFormatter(incident, report.TakenAt));
             html.AddLiteral("</details>\n");
         }
     }

@@ -1,6 +1,7 @@
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Incidents;
 using EtcdProbeExporter.Probing;
-using EtcdProbeExporter.Reports;
 
 namespace EtcdProbeExporter.StatusPage;
 

@@ -11,7 +11,7 @@ internal static class StateHistory
     /// Returns contiguous bands, newest first. The method walks backward from the current state, because an endpoint that stays healthy has
     /// no events. After a gap in monitoring, only unhealthy states are recorded as events.
     /// </summary>
-    public static IReadOnlyList<StateBand> GetBands(EndpointHealth endpoint, ClusterState cluster, DateTimeOffset from)
+    public static IReadOnlyList<StateBand> GetBands(EndpointHealth endpoint, ClusterReport cluster, DateTimeOffset from)
     {
         var label = endpoint.Label;
         var bands = new List<StateBand>();

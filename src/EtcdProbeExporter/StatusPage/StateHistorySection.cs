@@ -1,6 +1,7 @@
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Health;
-using EtcdProbeExporter.Reports;
+using EtcdProbeExporter.Incidents;
 
 namespace EtcdProbeExporter.StatusPage;
 
@@ -17,7 +18,7 @@ internal static class StateHistorySection
 
     private static readonly TimeSpan Window = TimeSpan.FromHours(24);
 
-    public static void Write(HtmlBuilder html, ClusterState cluster)
+    public static void Write(HtmlBuilder html, ClusterReport cluster)
     {
         if (cluster.ObservedSince is not { } knownSince)
         {
@@ -26,8 +27,8 @@ internal static class StateHistorySection
 
         var (from, to) = (cluster.TakenAt - Window, cluster.TakenAt);
         var incidentCount = cluster.Incidents.Count(i => (i.Ended ?? to) >= from);
-        var endpoints = cluster.Endpoints;
-        var names = endpoints.Select(e => DisplayFormat.GetMemberName(e.Probes, cluster.View)).ToList();
+        var endpoints = cluster.State.Endpoints;
+        var names = endpoints.Select(e => DisplayFormat.GetMemberName(e.Probes, cluster.State.View)).ToList();
         var hasUniqueNames = names.All(name => name.Length > 0) && names.Distinct().Count() == names.Count;
         var rows = endpoints.Zip(names)
             .Select(e => (
@@ -61,7 +62,7 @@ internal static class StateHistorySection
         }
     }
 
-    private static void WriteBand(HtmlBuilder html, string name, StateBand band, ClusterState cluster)
+    private static void WriteBand(HtmlBuilder html, string name, StateBand band, ClusterReport cluster)
     {
         var (from, to) = (GetX(band.From), GetX(band.To));
         var cssClass = band.State is { } state ? EndpointCards.GetCssClass(state, hasLeader: true) : "unknown";

@@ -1,7 +1,7 @@
 using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Diagnostics;
-using EtcdProbeExporter.Health;
-using EtcdProbeExporter.Reports;
+using EtcdProbeExporter.Incidents;
 
 namespace EtcdProbeExporter.StatusPage;
 
@@ -27,10 +27,10 @@ internal sealed class StatusPageRenderer(string version, string telemetryPath)
         + "base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
     /// <summary>Renders the page, or returns null if the requested cluster does not exist.</summary>
-    /// <param name="clusters">The cluster states, in configuration order.</param>
+    /// <param name="clusters">The cluster reports, in configuration order.</param>
     /// <param name="clusterName">The name of the requested cluster, or null for all clusters.</param>
     /// <param name="configuration">The effective configuration as text, with secrets already redacted.</param>
-    public string? Render(IReadOnlyList<ClusterState> clusters, string? clusterName, string configuration)
+    public string? Render(IReadOnlyList<ClusterReport> clusters, string? clusterName, string configuration)
     {
         var selected = clusterName is null ? clusters : [.. clusters.Where(c => c.Name == clusterName)];
         if (selected.Count == 0 && clusterName is not null)
@@ -65,11 +65,11 @@ internal sealed class StatusPageRenderer(string version, string telemetryPath)
         return html.ToString();
     }
 
-    private static void WriteOverview(HtmlBuilder html, IReadOnlyList<ClusterState> clusters)
+    private static void WriteOverview(HtmlBuilder html, IReadOnlyList<ClusterReport> clusters)
     {
-        var unhealthy = clusters.Where(c => !c.IsHealthy).OrderBy(c => c.Findings[0].Level)
-            .ThenBy(c => c.Probes.IsWritable).ToList(); // Unwritable clusters sort before writable ones.
-        var healthy = clusters.Where(c => c.IsHealthy).ToList();
+        var unhealthy = clusters.Where(c => !c.Diagnosis.IsHealthy).OrderBy(c => c.Diagnosis.Findings[0].Level)
+            .ThenBy(c => c.State.Probes.IsWritable).ToList(); // Unwritable clusters sort before writable ones.
+        var healthy = clusters.Where(c => c.Diagnosis.IsHealthy).ToList();
         var healthyCount = unhealthy.Count == 0 ? $"All {clusters.Count}" : $"{healthy.Count} of {clusters.Count}";
         html.Add($"<p class=\"sentence\">{healthyCount} clusters are healthy.</p>\n");
         if (unhealthy.Count > 0)
@@ -79,9 +79,9 @@ internal sealed class StatusPageRenderer(string version, string telemetryPath)
             foreach (var cluster in unhealthy)
             {
                 html.Add($"<tr><th data-of=\"Cluster\" class=\"whole\"><a href=\"{GetClusterUrl(cluster)}\">{cluster.Name}</a></th>");
-                html.Add($"<td data-of=\"State\"><span class=\"badge {ClusterSection.GetCssClass(cluster)}\">");
-                html.Add($"{ClusterSection.GetStatusLabel(cluster)}</span></td>");
-                html.Add($"<td data-of=\"Problem\">{cluster.Incident?.Sentence ?? cluster.Findings[0].Text}</td>");
+                html.Add($"<td data-of=\"State\"><span class=\"badge {ClusterSection.GetCssClass(cluster.Diagnosis)}\">");
+                html.Add($"{ClusterSection.GetStatusLabel(cluster.Diagnosis)}</span></td>");
+                html.Add($"<td data-of=\"Problem\">{cluster.Incident?.Sentence ?? cluster.Diagnosis.Findings[0].Text}</td>");
                 var since = cluster.Incident is { } incident ? TimeFormat.FormatRecent(incident.Began, cluster.TakenAt) : "";
                 html.Add($"<td data-of=\"Since\" class=\"whole\">{since}</td></tr>\n");
             }
@@ -101,19 +101,19 @@ internal sealed class StatusPageRenderer(string version, string telemetryPath)
             foreach (var cluster in healthy)
             {
                 html.Add($"<tr><th data-of=\"Cluster\" class=\"whole\"><a href=\"{GetClusterUrl(cluster)}\">{cluster.Name}</a></th>");
-                html.Add($"<td data-of=\"State\">{DisplayFormat.FormatClusterSummary(cluster)}</td></tr>\n");
+                html.Add($"<td data-of=\"State\">{DisplayFormat.FormatClusterSummary(cluster.State)}</td></tr>\n");
             }
 
             html.AddLiteral("</tbody></table></details>\n");
         }
     }
 
-    private static string GetClusterUrl(ClusterState cluster) => "?cluster=" + Uri.EscapeDataString(cluster.Name);
+    private static string GetClusterUrl(ClusterReport cluster) => "?cluster=" + Uri.EscapeDataString(cluster.Name);
 
     /// <summary>Builds a title that identifies the clusters and their health in a browser tab.</summary>
-    private static string FormatTitle(IReadOnlyList<ClusterState> clusters)
+    private static string FormatTitle(IReadOnlyList<ClusterReport> clusters)
     {
-        var unhealthy = clusters.Where(c => !c.IsHealthy).Select(c => c.Name).ToList();
+        var unhealthy = clusters.Where(c => !c.Diagnosis.IsHealthy).Select(c => c.Name).ToList();
         return unhealthy.Count switch
         {
             0 => $"OK: {(clusters.Count == 1 ? clusters[0].Name : $"{clusters.Count} clusters")}",
@@ -122,6 +122,6 @@ internal sealed class StatusPageRenderer(string version, string telemetryPath)
         };
     }
 
-    private static string FormatEvaluationTime(IReadOnlyList<ClusterState> clusters) =>
+    private static string FormatEvaluationTime(IReadOnlyList<ClusterReport> clusters) =>
         clusters.Count > 0 ? DisplayFormat.FormatTimestamp(clusters.Max(c => c.TakenAt)) : "never";
 }

@@ -24,7 +24,7 @@ internal sealed class HistoryEndpoints(HistoryStore history, IExporterStatus exp
     public Task HandleHealthAsync(HttpContext context)
     {
         var (cluster, endpoint) = (context.Request.GetQueryValue("cluster"), context.Request.GetQueryValue("endpoint"));
-        var clusters = exporter.GetClusterStates().Where(r => cluster is null || r.Name == cluster).ToList();
+        var clusters = exporter.GetClusterReports().Where(r => cluster is null || r.Name == cluster).Select(r => r.State).ToList();
         if (clusters.Count != 1)
         {
             return clusters.Count == 0

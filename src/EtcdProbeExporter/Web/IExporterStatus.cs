@@ -1,5 +1,5 @@
 using EtcdProbeExporter.Etcd;
-using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Incidents;
 
 namespace EtcdProbeExporter.Web;
 
@@ -15,8 +15,8 @@ internal interface IExporterStatus
     /// <summary>Whether every cluster has been evaluated at least once.</summary>
     bool IsReady { get; }
 
-    /// <summary>Returns the latest state of each cluster, in configuration order.</summary>
-    IReadOnlyList<ClusterState> GetClusterStates();
+    /// <summary>Returns the latest report of each cluster, in configuration order.</summary>
+    IReadOnlyList<ClusterReport> GetClusterReports();
 
     /// <summary>Returns the connection context of a cluster, or null if no cluster with that name is currently configured.</summary>
     ClusterContext? FindClusterContext(string cluster);

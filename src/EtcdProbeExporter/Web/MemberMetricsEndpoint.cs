@@ -41,7 +41,7 @@ internal sealed class MemberMetricsEndpoint(IExporterStatus exporter)
     {
         var (cluster, endpoint) = (context.Request.Query["cluster"].ToString(), context.Request.Query["endpoint"].ToString());
         if (exporter.FindClusterContext(cluster) is not { } clusterContext
-            || exporter.GetClusterStates().FirstOrDefault(state => state.Name == cluster)?.FindEndpoint(endpoint) is not { } probed)
+            || exporter.GetClusterReports().FirstOrDefault(r => r.Name == cluster)?.State.FindEndpoint(endpoint) is not { } probed)
         {
             await SendErrorAsync(
                 context, StatusCodes.Status404NotFound, "cluster or endpoint not found; see /sd/etcd for the available targets");

@@ -94,13 +94,13 @@ internal sealed class Routes(
         context.Response.ContentType = HttpResponseExtensions.Json;
         var address = GetScrapeAddress(context.Request) is { } at
             && Uri.TryCreate($"{at.Scheme}://{at.Authority}{at.PathPrefix}", UriKind.Absolute, out var url) ? url : null;
-        return new StatusDocument(exporter.GetClusterStates(), state => OpenIncidentDocument.FromIncident(state.Incident), address)
+        return new StatusDocument(exporter.GetClusterReports(), report => OpenIncidentDocument.FromIncident(report.Incident), address)
             .WriteAsync(context.Response.Body, context.RequestAborted);
     }
 
     private Task HandleStatusPageAsync(HttpContext context)
     {
-        var page = _page.Render(exporter.GetClusterStates(), context.Request.GetQueryValue("cluster"), exporter.Configuration);
+        var page = _page.Render(exporter.GetClusterReports(), context.Request.GetQueryValue("cluster"), exporter.Configuration);
         if (page is null)
         {
             return HttpResponseExtensions.SendAsync(context, StatusCodes.Status404NotFound, "cluster not found\n");

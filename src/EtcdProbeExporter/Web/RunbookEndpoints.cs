@@ -2,7 +2,6 @@ using System.Text;
 using System.Text.Json;
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Diagnostics;
-using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Runbooks;
 
 namespace EtcdProbeExporter.Web;
@@ -79,12 +78,12 @@ internal sealed class RunbookEndpoints(IExporterStatus exporter, Func<HttpReques
     private RunbookContext CreateContext(string name, HttpRequest request)
     {
         var (cluster, endpoint) = (request.GetQueryValue("cluster"), request.GetQueryValue("endpoint"));
-        var states = exporter.GetClusterStates();
-        var matches = states.Where(r => cluster is not null ? r.Name == cluster
-            : states.Count == 1 || r.FindEndpoint(endpoint) is not null).ToList();
-        if (matches is not [var state])
+        var reports = exporter.GetClusterReports();
+        var matches = reports.Where(r => cluster is not null ? r.Name == cluster
+            : reports.Count == 1 || r.State.FindEndpoint(endpoint) is not null).ToList();
+        if (matches is not [var report])
         {
-            List<string> choices = [.. states.Select(r => r.Name)];
+            List<string> choices = [.. reports.Select(r => r.Name)];
             return new RunbookContext
             {
                 Choices = choices,
@@ -93,11 +92,11 @@ internal sealed class RunbookEndpoints(IExporterStatus exporter, Func<HttpReques
             };
         }
 
-        var finding = FindActiveFinding(state, name, endpoint);
-        var configuration = exporter.FindClusterContext(state.Name)?.Configuration;
+        var finding = FindActiveFinding(report.Diagnosis, name, endpoint);
+        var configuration = exporter.FindClusterContext(report.Name)?.Configuration;
         var address = getAddress(request) is { } at ? $"{at.Scheme}://{at.Authority}{at.PathPrefix}/" : null;
         var url = Uri.TryCreate(address, UriKind.Absolute, out var parsed) ? parsed : null;
-        return RunbookContext.FromClusterState(state, configuration, endpoint ?? finding?.Endpoint, url) with
+        return RunbookContext.FromDiagnosis(report.Diagnosis, configuration, endpoint ?? finding?.Endpoint, url) with
         {
             Wrong = finding?.Text,
             DoNow = finding?.StepText,
@@ -107,9 +106,9 @@ internal sealed class RunbookEndpoints(IExporterStatus exporter, Func<HttpReques
     /// <summary>
     /// Returns the active finding for an alert, filtered by endpoint if one is given. Returns null unless exactly one matches.
     /// </summary>
-    private static Finding? FindActiveFinding(ClusterState state, string name, string? endpoint)
+    private static Finding? FindActiveFinding(Diagnosis diagnosis, string name, string? endpoint)
     {
-        var found = state.Findings
+        var found = diagnosis.Findings
             .Where(f => f.Runbook == name && f.StepText.Length > 0 && (endpoint is null || f.Endpoint == endpoint)).ToList();
         return found.Count == 1 ? found[0] : null;
     }

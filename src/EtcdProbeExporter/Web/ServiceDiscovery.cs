@@ -18,7 +18,7 @@ internal static class ServiceDiscovery
 {
     public static byte[] Serialize(IExporterStatus exporter, ScrapeAddress address, bool direct) => JsonSerializer.SerializeToUtf8Bytes(
         [
-            .. from state in exporter.GetClusterStates()
+            .. from state in exporter.GetClusterReports().Select(report => report.State)
                let cluster = exporter.FindClusterContext(state.Name)?.Configuration
                where cluster is not null
                from endpoint in GetMemberEndpoints(state)

@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Hosting;
 using EtcdProbeExporter.Metrics;
 using EtcdProbeExporter.Tests.Diagnostics.Causes;
 
@@ -58,7 +59,7 @@ public sealed class RulesTests
     [Fact]
     public void Every_exporter_metric_used_in_an_expression_exists()
     {
-        var known = MetricsCollector.Definitions
+        var known = MetricsCollector.GetDefinitions(FeatureMetrics.Definitions)
             .SelectMany(f => f.Type == MetricType.Histogram ? new[] { f.Name + "_bucket", f.Name + "_count", f.Name + "_sum" } : [f.Name])
             .ToHashSet();
 

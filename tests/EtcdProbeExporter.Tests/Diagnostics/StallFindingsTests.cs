@@ -32,10 +32,10 @@ public sealed class StallFindingsTests
         var state = CreateStalledCluster(StallLocation.Apply, PutAndGetTimeouts, behind: 3);
         var stalled = state.Endpoints[0] with { StateDuration = TimeSpan.FromSeconds(seconds) };
 
-        state = Diagnosis.Diagnose(state with { Endpoints = [stalled, .. state.Endpoints.Skip(1)] });
+        var diagnosis = Diagnosis.Diagnose(state with { Endpoints = [stalled, .. state.Endpoints.Skip(1)] });
 
-        state.FirstStep!.Text.Should().StartWith(step);
-        state.FindFault(stalled)!.Text.Should().Contain(text);
+        diagnosis.FirstStep!.Text.Should().StartWith(step);
+        diagnosis.FindFault(stalled)!.Text.Should().Contain(text);
     }
 
     [Theory]

@@ -1,5 +1,5 @@
 using EtcdProbeExporter.Alerting;
-using EtcdProbeExporter.Reports;
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Runbooks;
 using EtcdProbeExporter.Tests.StatusPage;
 

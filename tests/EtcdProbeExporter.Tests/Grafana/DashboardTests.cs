@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.RegularExpressions;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Hosting;
 using EtcdProbeExporter.Metrics;
 
 namespace EtcdProbeExporter.Tests.Grafana;
@@ -148,7 +149,7 @@ public sealed class DashboardTests
     [MemberData(nameof(Files))]
     public void Every_queried_exporter_metric_exists(string file)
     {
-        var known = MetricsCollector.Definitions
+        var known = MetricsCollector.GetDefinitions(FeatureMetrics.Definitions)
             .SelectMany(f => f.Type == MetricType.Histogram ? new[] { f.Name, f.Name + "_bucket", f.Name + "_count" } : [f.Name])
             .ToHashSet();
 

@@ -261,7 +261,7 @@ public sealed class ClusterEvaluatorTests : IDisposable
     public void Outdated_member_list_from_a_lagging_member_produces_no_membership_event()
     {
         using var sequence = new EvaluationSequence();
-        ClusterState? before = null;
+        Diagnosis? before = null;
         var events = new List<string>();
         int[][] listSizes = [[3, 3, 3], [4, 4, 3], [4, 0, 3], [0, 0, 3], [4, 4, 3], [4, 4, 4], [3, 4, 4], [3, 3, 4], [0, 0, 4], [3, 3, 3]];
         foreach (var lists in listSizes)

@@ -11,7 +11,8 @@ namespace EtcdProbeExporter.Tests.Hosting;
 public sealed class MonitoredClusterTests : IDisposable
 {
     private readonly ClosedPort _port = new();
-    private readonly MetricsCollector _metrics = new(TimeProvider.System, ("1", "2"), TestDependencies.CreateErrorReporter());
+    private readonly MetricsCollector _metrics =
+        new(TimeProvider.System, ("1", "2"), TestDependencies.CreateErrorReporter(), FeatureMetrics.Definitions);
     private readonly MonitoredCluster _cluster;
 
     public MonitoredClusterTests() => _cluster = CreateCluster();
@@ -19,13 +20,13 @@ public sealed class MonitoredClusterTests : IDisposable
     [Fact]
     public async Task State_is_available_immediately_and_includes_findings_and_the_incident()
     {
-        _cluster.Monitor.Latest.Incident.Should().BeNull("nothing was probed yet");
+        _cluster.Latest.Incident.Should().BeNull("nothing was probed yet");
 
         var state = await _cluster.Monitor.CheckAsync(_ => { }, default);
 
-        state.Should().BeSameAs(_cluster.Monitor.Latest);
-        state.IsHealthy.Should().BeFalse();
-        state.Incident!.Sentence.Should().Contain(_port.Address);
+        state.Should().BeSameAs(_cluster.Latest.State);
+        _cluster.Latest.Diagnosis.IsHealthy.Should().BeFalse();
+        _cluster.Latest.Incident!.Sentence.Should().Contain(_port.Address);
     }
 
     [Fact]

@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using EtcdProbeExporter.Configuration;
-using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Probing;
 
@@ -21,10 +20,5 @@ internal sealed class RecordingObserver
 
     public void OnProbeEvent(EndpointAddress? endpoint, ProbeEvent probeEvent) => Events.Enqueue((endpoint, probeEvent));
 
-    /// <summary>Records a state and adds its findings. This is the monitor's completion callback.</summary>
-    public ClusterState Diagnose(ClusterState state)
-    {
-        States.Enqueue(state);
-        return Diagnosis.Diagnose(state);
-    }
+    public void OnEvaluated(ClusterState state) => States.Enqueue(state);
 }

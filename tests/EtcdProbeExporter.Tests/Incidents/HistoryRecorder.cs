@@ -32,8 +32,8 @@ internal sealed class HistoryRecorder
 
     public List<JournalLine> Lines { get; } = [];
 
-    /// <summary>The latest cluster state, as returned by the history.</summary>
-    public ClusterState? LatestState { get; private set; }
+    /// <summary>The latest report, as returned by the history.</summary>
+    public ClusterReport? LatestReport { get; private set; }
 
     public Incident LatestIncident => History.Incidents[^1];
 
@@ -55,7 +55,7 @@ internal sealed class HistoryRecorder
             _at = _at.AddSeconds(intervalSeconds);
             var current = !UsesFreshResults ? state
                 : state with { Endpoints = [.. state.Endpoints.Select(e => e with { Probes = WithFreshResults(e.Probes) })] };
-            LatestState = History.Update(current with { Probes = state.Probes with { TakenAtUtc = _at } });
+            LatestReport = History.Update(current with { Probes = state.Probes with { TakenAtUtc = _at } });
         }
     }
 

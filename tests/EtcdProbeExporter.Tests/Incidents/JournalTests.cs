@@ -301,7 +301,7 @@ public sealed class JournalTests : IDisposable
         var finding = journal.Backlog!.ToFinding();
         finding.Text.Should().Match("journal writes are failing: the file has not been writable since 2* (?*). 2 entries are buffered*");
         var diagnosed = Diagnosis.Diagnose(TestClusters.Healthy(), finding);
-        diagnosed.Findings.Should().Equal(finding with { Cluster = diagnosed.Probes.Name });
+        diagnosed.Findings.Should().Equal(finding with { Cluster = diagnosed.State.Name });
         diagnosed.IsHealthy.Should().BeTrue("a journal failure does not affect etcd");
 
         Directory.Delete(RotatingFile.GetRotatedPath(JournalPath), recursive: true);

@@ -1,4 +1,5 @@
 using System.Text;
+using EtcdProbeExporter.Hosting;
 using EtcdProbeExporter.Metrics;
 
 namespace EtcdProbeExporter.Tests.Metrics;
@@ -106,7 +107,7 @@ public sealed class MetricReferenceTests
 
     [Fact]
     public void Public_metrics_keep_their_names_types_and_labels() =>
-        MetricsCollector.Definitions.Where(f => f.Name.StartsWith("etcd_probe_", StringComparison.Ordinal))
+        MetricsCollector.GetDefinitions(FeatureMetrics.Definitions).Where(f => f.Name.StartsWith("etcd_probe_", StringComparison.Ordinal))
             .Select(f => $"{f.Name} {GetTypeName(f)} {string.Join(',', f.Labels)}")
             .Should().BeEquivalentTo(Contract);
 
@@ -125,7 +126,7 @@ public sealed class MetricReferenceTests
 
     [Fact]
     public void Help_text_of_each_metric_is_a_sentence() =>
-        MetricsCollector.Definitions.Should().OnlyContain(f => f.Help.Length > 20 && f.Help.EndsWith('.'));
+        MetricsCollector.GetDefinitions(FeatureMetrics.Definitions).Should().OnlyContain(f => f.Help.Length > 20 && f.Help.EndsWith('.'));
 
     private static string GenerateReference()
     {
@@ -182,7 +183,7 @@ public sealed class MetricReferenceTests
             |---|---|---|---|
 
             """);
-        foreach (var metric in MetricsCollector.Definitions)
+        foreach (var metric in MetricsCollector.GetDefinitions(FeatureMetrics.Definitions))
         {
             var labels = string.Join(' ', metric.Labels.Select(l => $"`{l}`"));
             text.Append(

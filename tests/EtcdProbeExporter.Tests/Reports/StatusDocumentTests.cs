@@ -1,5 +1,4 @@
 using System.Text.Json;
-using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Reports;
 
@@ -10,7 +9,8 @@ public sealed class StatusDocumentTests
     [Fact]
     public void Document_reports_leader_endpoint_states_and_findings()
     {
-        using var json = JsonDocument.Parse(new StatusDocument([Diagnosis.Diagnose(TestClusters.HungLeader())], _ => null).ToString());
+        using var json = JsonDocument.Parse(
+            new StatusDocument([TestClusters.CreateReport(TestClusters.HungLeader())], _ => null).ToString());
         var root = json.RootElement;
         var cluster = root.GetProperty("clusters")[0];
         var stalled = cluster.GetProperty("endpoints")[0];
@@ -30,7 +30,8 @@ public sealed class StatusDocumentTests
     public void Open_incident_includes_start_time_and_summary()
     {
         var incident = new OpenIncidentDocument("i", TestClusters.Now, 7, "m1 hangs");
-        using var json = JsonDocument.Parse(new StatusDocument([Diagnosis.Diagnose(TestClusters.HungLeader())], _ => incident).ToString());
+        using var json = JsonDocument.Parse(
+            new StatusDocument([TestClusters.CreateReport(TestClusters.HungLeader())], _ => incident).ToString());
 
         var incidentJson = json.RootElement.GetProperty("clusters")[0].GetProperty("incident");
 
@@ -54,7 +55,7 @@ public sealed class StatusDocumentTests
     {
         var state = TestClusters.Healthy();
         state = state with { View = state.View with { MainClusterId = 0xc } };
-        var json = new StatusDocument([Diagnosis.Diagnose(state)], _ => null).ToString();
+        var json = new StatusDocument([TestClusters.CreateReport(state)], _ => null).ToString();
         var cluster = JsonSerializer.Deserialize(json, StatusJsonContext.Default.RemoteStatus)!.Clusters[0];
         var remoteStatus = new RemoteStatus(
         [
@@ -77,7 +78,8 @@ public sealed class StatusDocumentTests
     public void Runbook_url_is_a_link_if_the_exporter_is_known_and_a_command_otherwise(string? exporter, string expected)
     {
         using var json = JsonDocument.Parse(
-            new StatusDocument([Diagnosis.Diagnose(TestClusters.HungLeader())], _ => null, exporter is null ? null : new Uri(exporter))
+            new StatusDocument(
+                [TestClusters.CreateReport(TestClusters.HungLeader())], _ => null, exporter is null ? null : new Uri(exporter))
                 .ToString());
 
         json.RootElement.GetProperty("clusters")[0].GetProperty("findings")[0].GetProperty("runbook_url").GetString().Should().Be(expected);

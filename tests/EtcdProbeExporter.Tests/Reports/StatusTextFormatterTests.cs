@@ -15,7 +15,7 @@ public sealed class StatusTextFormatterTests
     [Fact]
     public void Hung_leader_matches_expected_text()
     {
-        StatusTextFormatter.Format(Diagnosis.Diagnose(TestClusters.HungLeader()), useColor: false).Should().Be(
+        StatusTextFormatter.Format(TestClusters.CreateReport(TestClusters.HungLeader()), useColor: false).Should().Be(
             """
             prod: m1 cannot write its WAL to disk. Writes through m1 have failed for 5 s.
               The cluster is still writable.
@@ -56,11 +56,11 @@ public sealed class StatusTextFormatterTests
     [Fact]
     public void First_step_that_protects_quorum_links_to_the_runbook_of_its_finding()
     {
-        var state = Diagnosis.Diagnose(TestClusters.CreateState(
+        var state = TestClusters.CreateReport(TestClusters.CreateState(
             TestClusters.Healthy().Probes.Endpoints,
             stateOverrides: [(2, EndpointState.WriteStalled, StallLocation.Log), (3, EndpointState.WriteStalled, StallLocation.Log)]));
 
-        state.FirstStep!.Cause.Should().Be(EndpointCauses.PartitionedFromClients);
+        state.Diagnosis.FirstStep!.Cause.Should().Be(EndpointCauses.PartitionedFromClients);
         StatusTextFormatter.Format(state, useColor: false).Should()
             .Contain("runbook: etcd-probe-exporter runbook EtcdEndpointWriteStalled");
     }
@@ -75,7 +75,7 @@ public sealed class StatusTextFormatterTests
     [Fact]
     public void Colored_output_differs_only_by_escape_sequences()
     {
-        var status = Diagnosis.Diagnose(TestClusters.HungLeader());
+        var status = TestClusters.CreateReport(TestClusters.HungLeader());
         var plain = StatusTextFormatter.Format(status, useColor: false);
         var colored = StatusTextFormatter.Format(status, useColor: true);
 
@@ -87,7 +87,7 @@ public sealed class StatusTextFormatterTests
     [Fact]
     public void State_has_the_color_of_its_alert_severity()
     {
-        var text = StatusTextFormatter.Format(Diagnosis.Diagnose(HistoryRecorder.CreateCluster(leader: 2, 1)), useColor: true);
+        var text = StatusTextFormatter.Format(TestClusters.CreateReport(HistoryRecorder.CreateCluster(leader: 2, 1)), useColor: true);
 
         text.Should().Contain("\e[33munreachable\e[0m").And.Contain("\e[33mWARNING \e[0m  m1:2379 (m1) is down");
     }
@@ -101,7 +101,7 @@ public sealed class StatusTextFormatterTests
         var state = TestClusters.HungLeader();
         state = state with { Endpoints = [.. state.Endpoints.Select(e => e with { Probes = WithRealisticValues(e.Probes, address) })] };
 
-        var text = StatusTextFormatter.Format(Diagnosis.Diagnose(state), useColor: false);
+        var text = StatusTextFormatter.Format(TestClusters.CreateReport(state), useColor: false);
         var tables = text[text.IndexOf("ENDPOINT", StringComparison.Ordinal)..];
 
         tables.Split('\n').Should().OnlyContain(line => line.Length <= 80);

@@ -1,8 +1,10 @@
 using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Etcd.Connection;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;
+using EtcdProbeExporter.Incidents;
 using EtcdProbeExporter.Probing;
 using EtcdProbeExporter.Tests.Health;
 using EtcdProbeExporter.Tests.Health.Consensus;
@@ -100,6 +102,9 @@ internal static class TestClusters
             .ToList();
         return new ClusterState(snapshot, evaluated, ClusterView.Create(evaluated), splitBrain ?? SplitBrainStatus.None);
     }
+
+    /// <summary>Diagnoses a state and returns a report without history.</summary>
+    public static ClusterReport CreateReport(ClusterState state) => new(Diagnosis.Diagnose(state));
 
     public static ClusterState Healthy() =>
         CreateState(

@@ -22,7 +22,7 @@ public sealed class RunbookSubstitutionsTests
     };
 
     private static readonly RunbookContext Context =
-        RunbookContext.FromClusterState(
+        RunbookContext.FromDiagnosis(
             Diagnosis.Diagnose(TestClusters.HungLeader()), Cluster, "m1:2379", new Uri("http://exporter:10379/"));
 
     private static readonly RunbookSubstitutions Substitutions = new(Context);
@@ -93,9 +93,9 @@ public sealed class RunbookSubstitutionsTests
     public void Notice_is_set_only_when_the_exporter_reports_no_problem()
     {
         Substitutions.Context.Notice.Should().BeNull();
-        RunbookContext.FromClusterState(Diagnosis.Diagnose(TestClusters.Healthy()), null, "m1:2379", null).Notice.Should()
+        RunbookContext.FromDiagnosis(Diagnosis.Diagnose(TestClusters.Healthy()), null, "m1:2379", null).Notice.Should()
             .Be("The exporter currently reports no problems with m1:2379. Confirm that the alert is still firing before you act.");
-        RunbookContext.FromClusterState(Diagnosis.Diagnose(TestClusters.Healthy()), null, null, null).Notice.Should()
+        RunbookContext.FromDiagnosis(Diagnosis.Diagnose(TestClusters.Healthy()), null, null, null).Notice.Should()
             .Contain(" with cluster prod. ");
     }
 

@@ -1,6 +1,6 @@
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Incidents;
-using EtcdProbeExporter.Reports;
 using EtcdProbeExporter.StatusPage;
 using EtcdProbeExporter.Tests.Incidents;
 using EtcdProbeExporter.Tests.Reports;
@@ -41,7 +41,7 @@ public sealed class StateHistoryTests
         }
 
         var html = new HtmlBuilder();
-        IncidentChart.Write(html, recorder.LatestIncident, recorder.LatestState!.TakenAt);
+        IncidentChart.Write(html, recorder.LatestIncident, recorder.LatestReport!.TakenAt);
 
         recorder.LatestIncident.Timeline.Where(e => e.After == "write_stalled").Should().HaveCount(2);
         html.ToString().Should().Contain("m1: write_stalled from ", Exactly.Once());
@@ -68,16 +68,16 @@ public sealed class StateHistoryTests
         recorder.Record(TestClusters.Healthy(), 5);
         recorder.Record(HistoryRecorder.CreateCluster(leader: 1, 3), 30);
         recorder.Record(TestClusters.Healthy(), 60);
-        var (lastState, incident) = (recorder.LatestState!, recorder.LatestIncident);
-        var at = lastState.ObservedSince!.Value.AddHours(2);
+        var (lastReport, incident) = (recorder.LatestReport!, recorder.LatestIncident);
+        var at = lastReport.ObservedSince!.Value.AddHours(2);
 
-        var page = RenderPage(lastState, [incident], at);
+        var page = RenderPage(lastReport, [incident], at);
 
         page.Should().Contain("<h3>1 incident in the last 24 hours</h3>").And.Contain($"<a href=\"#{incident.Id}\"><rect class=\"warning\"")
             .And.Contain($"id=\"{incident.Id}\"").And.Contain("m3: unreachable from ");
-        RenderPage(lastState with { Events = [] }, [], at).Should()
+        RenderPage(lastReport with { Events = [] }, [], at).Should()
             .Contain("<h3>No incidents since 03:00:01, when monitoring started</h3>");
-        RenderPage(lastState with { Events = [] }, [], at.AddDays(2)).Should().Contain("<h3>No incidents in the last 24 hours</h3>");
+        RenderPage(lastReport with { Events = [] }, [], at.AddDays(2)).Should().Contain("<h3>No incidents in the last 24 hours</h3>");
     }
 
     [Fact]
@@ -88,17 +88,20 @@ public sealed class StateHistoryTests
         recorder.Record(TestClusters.Healthy(), intervalSeconds: 40);
 
         recorder.History.Events.Select(e => e.NothingKnownSince).Should().Equal(Now.AddHours(-1), Now.AddSeconds(1));
-        recorder.LatestState!.ObservedSince.Should().Be(Now.AddHours(-1));
+        recorder.LatestReport!.ObservedSince.Should().Be(Now.AddHours(-1));
     }
 
-    private static string RenderPage(ClusterState state, IReadOnlyList<Incident> incidents, DateTimeOffset at) =>
-        new StatusPageRenderer("1.0.0", "/metrics")
-        .Render([state with { Probes = state.Probes with { TakenAtUtc = at }, Incidents = incidents }], null, "")!;
+    private static string RenderPage(ClusterReport report, IReadOnlyList<Incident> incidents, DateTimeOffset at)
+    {
+        var state = report.State with { Probes = report.State.Probes with { TakenAtUtc = at } };
+        var later = report with { Diagnosis = report.Diagnosis with { State = state }, Incidents = incidents };
+        return new StatusPageRenderer("1.0.0", "/metrics").Render([later], null, "")!;
+    }
 
     private static IEnumerable<string> GetBands(int hoursKnown, params TimelineEvent[] events) => StateHistory
         .GetBands(
             TestClusters.Healthy().Endpoints[0],
-            TestClusters.Healthy() with { Events = events, ObservedSince = Now.AddHours(-hoursKnown) },
+            TestClusters.CreateReport(TestClusters.Healthy()) with { Events = events, ObservedSince = Now.AddHours(-hoursKnown) },
             Now.AddHours(-24))
         .Select(band => FormattableString.Invariant($"{GetHourOffset(band.From)}-{GetHourOffset(band.To)} {band.State}"));
 

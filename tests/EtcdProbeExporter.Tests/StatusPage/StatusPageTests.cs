@@ -1,6 +1,7 @@
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Incidents;
 using EtcdProbeExporter.Probing;
 using EtcdProbeExporter.StatusPage;
 using EtcdProbeExporter.Tests.Health.Consensus;
@@ -15,16 +16,16 @@ public sealed class StatusPageTests
     public void Page_shows_leader_endpoint_states_findings_and_runbook_links()
     {
         var baseState = TestClusters.HungLeader() with { LeaderSince = TestClusters.Now.AddHours(-29) };
-        var state = Diagnosis.Diagnose(baseState with
+        var state = TestClusters.CreateReport(baseState with
         {
             Endpoints = [.. baseState.Endpoints.Select(e => e with { Since = TestClusters.Now.AddSeconds(-533) })],
         });
         var page = System.Net.WebUtility.HtmlDecode(RenderPage(state));
 
         page.Should().Contain("<title>PROBLEM").And.Contain("write_stalled").And.Contain("leader m2 (m2:2379) at term 12083");
-        page.Should().ContainAll(Diagnosis.FormatFindings(state).Select(entry => entry.Text));
+        page.Should().ContainAll(state.Diagnosis.FormatFindings().Select(entry => entry.Text));
         page.Should().Contain("leader since 2026-02-27 22:00 UTC").And.Contain("since 02:51:07");
-        page.Should().ContainAll(state.Findings.Select(f => $"href=\"runbooks/{f.Runbook}?cluster=prod"));
+        page.Should().ContainAll(state.Diagnosis.Findings.Select(f => $"href=\"runbooks/{f.Runbook}?cluster=prod"));
         page.Should().Contain("?cluster=prod&endpoint=m1%3A2379\"").And.Contain("writes stalled</span>");
     }
 
@@ -39,7 +40,7 @@ public sealed class StatusPageTests
             Members = [new ClusterMember(1, Malicious, ["http://m1:2379"], false)],
         };
 
-        var page = RenderPage(Diagnosis.Diagnose(TestClusters.CreateState([endpoint])), configuration: Malicious);
+        var page = RenderPage(TestClusters.CreateReport(TestClusters.CreateState([endpoint])), configuration: Malicious);
 
         page.Should().NotContain("<script>alert").And.Contain("&lt;script&gt;alert");
         page.Split("<script>").Should().HaveCount(2, "the page contains only its own script");
@@ -48,7 +49,7 @@ public sealed class StatusPageTests
     [Fact]
     public void Page_has_no_external_assets_and_refreshes_without_javascript()
     {
-        var page = RenderPage(Diagnosis.Diagnose(TestClusters.Healthy()));
+        var page = RenderPage(TestClusters.CreateReport(TestClusters.Healthy()));
 
         page.Should().NotContain("src=").And.NotContain("<link").And.NotContain(" style=").And.NotContain(" onclick=");
         page.Should().Contain("<noscript><meta http-equiv=\"refresh\" content=\"5\"></noscript>");
@@ -65,7 +66,7 @@ public sealed class StatusPageTests
             TestClusters.CreateResult(TestClusters.Now, TimeSpan.FromMilliseconds(120), null, ""),
             TestClusters.CreateResult(TestClusters.Now, TimeSpan.FromSeconds(5), FailureReason.Timeout, "no response"),
         ];
-        var page = RenderPage(Diagnosis.Diagnose(TestClusters.CreateState([endpoint with
+        var page = RenderPage(TestClusters.CreateReport(TestClusters.CreateState([endpoint with
         {
             Operations = [.. endpoint.Operations.Select(o => o with { RecentResults = recent })],
         }])));
@@ -102,9 +103,11 @@ public sealed class StatusPageTests
         EndpointSnapshot WithRecentProbes(EndpointSnapshot endpoint) =>
             endpoint with { Operations = [.. endpoint.Operations.Select(o => o with { RecentResults = recent })] };
 
-        static ClusterState WithName(ClusterState baseState, string name, HistoryRecorder? recorder) =>
-            Diagnosis.Diagnose(
-                baseState with { Probes = baseState.Probes with { Name = name }, Incidents = recorder?.History.Incidents ?? [] });
+        static ClusterReport WithName(ClusterState baseState, string name, HistoryRecorder? recorder)
+        {
+            var report = TestClusters.CreateReport(baseState with { Probes = baseState.Probes with { Name = name } });
+            return report with { Incidents = recorder?.History.Incidents ?? [] };
+        }
     }
 
     [Fact]
@@ -113,7 +116,7 @@ public sealed class StatusPageTests
         var recorder = new HistoryRecorder();
         recorder.Record(TestClusters.Healthy());
         recorder.Record(HistoryRecorder.CreateCluster(leader: 0, 1, 2), 10);
-        var state = Diagnosis.Diagnose(HistoryRecorder.CreateCluster(leader: 0, 1, 2));
+        var state = TestClusters.CreateReport(HistoryRecorder.CreateCluster(leader: 0, 1, 2));
 
         var page = RenderPage(state with { Incidents = recorder.History.Incidents });
 
@@ -127,19 +130,20 @@ public sealed class StatusPageTests
     [Fact]
     public void Recommended_action_appears_directly_under_its_finding()
     {
-        var state = Diagnosis.Diagnose(TestClusters.HungLeader());
-        var other = state.Findings[0] with { Step = state.FirstStep! with { Text = "check <m1>" } };
+        var diagnosis = Diagnosis.Diagnose(TestClusters.HungLeader());
+        var other = diagnosis.Findings[0] with { Step = diagnosis.FirstStep! with { Text = "check <m1>" } };
 
-        var page = System.Net.WebUtility.HtmlDecode(RenderPage(state with { Findings = [other, .. state.Findings.Skip(1)] }));
+        var page = System.Net.WebUtility.HtmlDecode(
+            RenderPage(new ClusterReport(diagnosis with { Findings = [other, .. diagnosis.Findings.Skip(1)] })));
 
-        page.Should().Contain($"<p class=\"now\"><strong>Do now:</strong> {state.FirstStep!.Text}</p>")
+        page.Should().Contain($"<p class=\"now\"><strong>Do now:</strong> {diagnosis.FirstStep!.Text}</p>")
             .And.Contain($"{other.Text}<p class=\"now\"><strong>Then:</strong> check <m1></p>");
     }
 
     [Fact]
     public void Unhealthy_endpoints_are_listed_first_and_expanded()
     {
-        var page = RenderPage(Diagnosis.Diagnose(HistoryRecorder.CreateCluster(leader: 1, 3)));
+        var page = RenderPage(TestClusters.CreateReport(HistoryRecorder.CreateCluster(leader: 1, 3)));
 
         page.Split("<details class=\"endpoint ").Skip(1).Select(card => card[..card.IndexOf('>', StringComparison.Ordinal)])
             .Should().Equal(
@@ -156,7 +160,7 @@ public sealed class StatusPageTests
         recorder.ReportPut(5, FailureReason.Timeout);
         recorder.Record(TestClusters.HungLeader(), 30);
 
-        var page = RenderPage(Diagnosis.Diagnose(TestClusters.HungLeader()) with { Incidents = recorder.History.Incidents });
+        var page = RenderPage(TestClusters.CreateReport(TestClusters.HungLeader()) with { Incidents = recorder.History.Incidents });
 
         page.Should().Contain("have failed for 38 s");
         System.Text.RegularExpressions.Regex.Matches(page, "for ([0-9]+ s)\\b").Select(m => m.Groups[1].Value).Distinct()
@@ -174,7 +178,7 @@ public sealed class StatusPageTests
                 .Select(i => TestClusters.CreateResult(TestClusters.Now.AddSeconds(5 * i), TimeSpan.FromMilliseconds(2), null, "")),
         ];
 
-        var page = RenderPage(Diagnosis.Diagnose(TestClusters.CreateState([endpoint with
+        var page = RenderPage(TestClusters.CreateReport(TestClusters.CreateState([endpoint with
         {
             Operations = [.. endpoint.Operations.Select(o => o with { RecentResults = recent })],
         }])));
@@ -184,7 +188,7 @@ public sealed class StatusPageTests
 
     [Fact]
     public void State_badge_has_the_color_of_its_alert_severity() =>
-        RenderPage(Diagnosis.Diagnose(HistoryRecorder.CreateCluster(leader: 2, 1))).Should()
+        RenderPage(TestClusters.CreateReport(HistoryRecorder.CreateCluster(leader: 2, 1))).Should()
             .Contain("<span class=\"badge warning\">unreachable</span>");
 
     [Theory]
@@ -200,7 +204,7 @@ public sealed class StatusPageTests
                     TestClusters.Now.AddSeconds(i), TimeSpan.FromSeconds(5), FailureReason.Timeout, "no response")),
         ];
 
-        var page = RenderPage(Diagnosis.Diagnose(TestClusters.CreateState([endpoint with
+        var page = RenderPage(TestClusters.CreateReport(TestClusters.CreateState([endpoint with
         {
             Operations = [.. endpoint.Operations.Select(o => o with { RecentResults = recent })],
         }])));
@@ -208,6 +212,6 @@ public sealed class StatusPageTests
         page.Should().Contain($"<td data-of=\"First (UTC)\">{expectedFirst}</td>");
     }
 
-    private static string RenderPage(ClusterState state, string configuration = "clusters: []") =>
-        new StatusPageRenderer("1.0.0", "/metrics").Render([state], null, configuration)!;
+    private static string RenderPage(ClusterReport report, string configuration = "clusters: []") =>
+        new StatusPageRenderer("1.0.0", "/metrics").Render([report], null, configuration)!;
 }

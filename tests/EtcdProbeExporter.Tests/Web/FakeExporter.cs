@@ -1,7 +1,7 @@
 using EtcdProbeExporter.Configuration;
-using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Incidents;
 using EtcdProbeExporter.Tests.Common;
 using EtcdProbeExporter.Tests.Reports;
 using EtcdProbeExporter.Web;
@@ -15,7 +15,7 @@ internal sealed class FakeExporter : IExporterStatus
 
     public ClusterState State { get; init; } = TestClusters.HungLeader();
 
-    /// <summary>The exception to throw when the cluster states are requested, or null to succeed.</summary>
+    /// <summary>The exception to throw when the cluster reports are requested, or null to succeed.</summary>
     public Exception? ExceptionToThrow { get; set; }
 
     public int ReloadCount { get; private set; }
@@ -26,8 +26,8 @@ internal sealed class FakeExporter : IExporterStatus
 
     public bool IsReady => true;
 
-    public IReadOnlyList<ClusterState> GetClusterStates() =>
-        ExceptionToThrow is null ? [Diagnosis.Diagnose(State)] : throw ExceptionToThrow;
+    public IReadOnlyList<ClusterReport> GetClusterReports() =>
+        ExceptionToThrow is null ? [TestClusters.CreateReport(State)] : throw ExceptionToThrow;
 
     /// <summary>Creates a fake exporter that probes the cluster's only endpoint.</summary>
     public static FakeExporter ForCluster(ClusterConfiguration cluster)

@@ -7,6 +7,7 @@ using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Incidents;
 using EtcdProbeExporter.Monitoring;
 using EtcdProbeExporter.Reports;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -56,11 +57,11 @@ internal static class CheckRunner
             await environment.Error.WriteLineAsync($"error: {hashError}");
         }
 
-        ClusterState[] states = [.. checks.Select(check => check.State)];
+        ClusterReport[] reports = [.. checks.Select(check => new ClusterReport(Diagnosis.Diagnose(check.State)))];
 
         if (configuration.Check.UpgradeTo is { } release)
         {
-            var upgradeErrors = states.Select(state => (state.Name, Reason: UpgradeCheck.ValidateTarget(state, release)))
+            var upgradeErrors = reports.Select(report => (report.Name, Reason: UpgradeCheck.ValidateTarget(report.State, release)))
                 .Where(item => item.Reason is not null).ToList();
             foreach (var (name, reason) in upgradeErrors)
             {
@@ -72,19 +73,22 @@ internal static class CheckRunner
                 return ExitCode.Usage;
             }
 
-            states =
-                [.. states.Zip(configuration.Clusters, (r, c) => r with { Upgrade = UpgradeCheck.CreatePlan(r, release, HasAuth(c)) })];
+            reports =
+            [
+                .. reports.Zip(configuration.Clusters, (report, cluster) =>
+                    report with { Upgrade = UpgradeCheck.CreatePlan(report.Diagnosis, release, HasAuth(cluster)) }),
+            ];
         }
 
         var remoteStatus = await FetchExporterStatusAsync(loaded, environment, cancellationToken);
         await environment.Output.WriteAsync(configuration.Check.Output == CheckOutput.Json
-            ? $"{new StatusDocument(states, FindIncident, remoteStatus is null ? null : configuration.Check.Exporter)}\n"
-            : string.Join('\n', states.Zip(configuration.Clusters, (state, cluster) =>
+            ? $"{new StatusDocument(reports, FindIncident, remoteStatus is null ? null : configuration.Check.Exporter)}\n"
+            : string.Join('\n', reports.Zip(configuration.Clusters, (report, cluster) =>
                 StatusTextFormatter.Format(
-                    state, environment.OutputSupportsColor, environment.OutputWidth, FindIncident(state), cluster))));
-        return checks.Any(check => check.HashError is not null) ? ExitCode.Failure : GetExitCode(states, configuration.Check.FailOn);
+                    report, environment.OutputSupportsColor, environment.OutputWidth, FindIncident(report), cluster))));
+        return checks.Any(check => check.HashError is not null) ? ExitCode.Failure : GetExitCode(reports, configuration.Check.FailOn);
 
-        OpenIncidentDocument? FindIncident(ClusterState state) => remoteStatus?.FindCluster(state)?.Incident;
+        OpenIncidentDocument? FindIncident(ClusterReport report) => remoteStatus?.FindCluster(report.State)?.Incident;
     }
 
     private static string FormatProgress(ICollection<string> endpoints, TimeSpan elapsed)
@@ -100,15 +104,15 @@ internal static class CheckRunner
     /// <summary>
     /// Returns a failure code if any finding reaches the given level or, for an upgrade check, if any cluster is not ready.
     /// </summary>
-    public static int GetExitCode(IReadOnlyList<ClusterState> states, FailOn failOn)
+    public static int GetExitCode(IReadOnlyList<ClusterReport> reports, FailOn failOn)
     {
-        if (states.Any(state => state.Upgrade is not null))
+        if (reports.Any(report => report.Upgrade is not null))
         {
-            return states.Any(state => state.Upgrade is { IsReady: false }) ? ExitCode.Failure : ExitCode.Success;
+            return reports.Any(report => report.Upgrade is { IsReady: false }) ? ExitCode.Failure : ExitCode.Success;
         }
 
         var threshold = failOn == FailOn.Critical ? Severity.Critical : Severity.Warning;
-        return states.SelectMany(state => state.Findings).Any(f => f.Level <= threshold) ? ExitCode.Failure : ExitCode.Success;
+        return reports.SelectMany(report => report.Diagnosis.Findings).Any(f => f.Level <= threshold) ? ExitCode.Failure : ExitCode.Success;
     }
 
     /// <summary>
@@ -154,7 +158,7 @@ internal static class CheckRunner
     private static async Task<(ClusterState State, string? HashError)> CheckClusterAsync(
         ClusterContext cluster, bool compareHashes, Action<EndpointAddress> onEndpointCompleted, CancellationToken cancellationToken)
     {
-        using var monitor = new ClusterMonitor(cluster, static state => Diagnosis.Diagnose(state));
+        using var monitor = new ClusterMonitor(cluster);
         var state = await monitor.CheckAsync(onEndpointCompleted, cancellationToken);
         if (!compareHashes)
         {

@@ -35,17 +35,17 @@ internal static class UpgradeCheck
 
     /// <param name="target">The target version, with or without a patch number.</param>
     /// <param name="hasAuth">Whether etcd has authentication enabled, or null if that is unknown.</param>
-    public static UpgradePlan CreatePlan(ClusterState state, Version target, bool? hasAuth)
+    public static UpgradePlan CreatePlan(Diagnosis diagnosis, Version target, bool? hasAuth)
     {
-        var running = RunningReleases.FromState(state);
+        var running = RunningReleases.FromState(diagnosis.State);
         var step = UpgradeStep.Create(running, target);
         return new UpgradePlan(
             target,
             [
-                .. UpgradeHealth.Evaluate(state, running, step), .. CheckMixedReleases(running), .. CheckCurrentReleases(running, step),
+                .. UpgradeHealth.Evaluate(diagnosis, running, step), .. CheckMixedReleases(running), .. CheckCurrentReleases(running, step),
                 .. CheckSkippedMinorVersions(step, target),
                 .. CheckRequestedRelease(step, target), .. CheckNewMinorVersion(step, hasAuth),
-                DescribeReleaseNotesAge(step, state.TakenAt),
+                DescribeReleaseNotesAge(step, diagnosis.State.TakenAt),
             ])
         {
             ReleaseToInstall = step.ReleaseToInstall,

@@ -21,8 +21,9 @@ internal static class UpgradeHealth
 
     private static readonly double MinSizeToDefragment = RuleValues.Default.GetNumber("EtcdDatabaseFragmented.at_least");
 
-    public static IEnumerable<UpgradeAdvice> Evaluate(ClusterState state, RunningReleases running, UpgradeStep step)
+    public static IEnumerable<UpgradeAdvice> Evaluate(Diagnosis diagnosis, RunningReleases running, UpgradeStep step)
     {
+        var state = diagnosis.State;
         if (!state.Probes.HasMembers)
         {
             return [UpgradeAdvice.Blocker("the members behind these endpoints cannot be checked. Specify the members' own addresses")];
@@ -34,7 +35,7 @@ internal static class UpgradeHealth
             .. CheckVersions(state, running),
             .. CheckDatabaseSize(running),
         ];
-        return advice.Exists(item => item.IsBlocker) || state.Findings.FirstOrDefault(BlocksUpgrade) is not { } worst
+        return advice.Exists(item => item.IsBlocker) || diagnosis.Findings.FirstOrDefault(BlocksUpgrade) is not { } worst
             ? advice
             : advice.Prepend(UpgradeAdvice.Blocker($"the cluster is unhealthy ({worst.Text}). Fix that first"));
     }

@@ -4,7 +4,7 @@ using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Diagnostics.Causes;
-using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Incidents;
 using EtcdProbeExporter.Tests.Reports;
 
 namespace EtcdProbeExporter.Tests.Cli.Check;
@@ -27,10 +27,11 @@ public sealed class CheckExitCodeTests
             "note" => [Finding.CreateNote(AlertCatalog.QuorumLost, null, "x")],
             _ => [],
         };
-        ClusterState[] states = [TestClusters.Healthy(), TestClusters.Healthy() with { Findings = findings }];
+        ClusterReport[] reports =
+            [new(new Diagnosis(TestClusters.Healthy(), [], null)), new(new Diagnosis(TestClusters.Healthy(), findings, null))];
 
-        CheckRunner.GetExitCode(states, FailOn.Warning).Should().Be(defaultExitCode);
-        CheckRunner.GetExitCode(states, FailOn.Critical).Should().Be(criticalOnlyExitCode);
+        CheckRunner.GetExitCode(reports, FailOn.Warning).Should().Be(defaultExitCode);
+        CheckRunner.GetExitCode(reports, FailOn.Critical).Should().Be(criticalOnlyExitCode);
     }
 
     [Fact]

@@ -4,7 +4,7 @@ using EtcdProbeExporter.Cli.Upgrade;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Etcd;
-using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Incidents;
 using EtcdProbeExporter.Probing;
 using EtcdProbeExporter.Reports;
 using EtcdProbeExporter.Tests.Health.Consensus;
@@ -50,10 +50,10 @@ public sealed class UpgradeCheckTests
             .SelectMany(minor => Enumerable.Range(0, 40).Select(patch => new Version(minor.Major, minor.Minor, patch))).ToList();
         foreach (var from in releases)
         {
-            var state = CreateCluster(from.ToString());
+            var diagnosis = CreateCluster(from.ToString());
             foreach (var to in releases.Where((_, i) => i % 3 == 0).Concat(UpgradeTarget.SupportedVersions))
             {
-                var error = UpgradeCheck.ValidateTarget(state, to);
+                var error = UpgradeCheck.ValidateTarget(diagnosis.State, to);
                 var isUpgrade = to.Build < 0 ? to > UpgradeTarget.ToMinorVersion(from) : to > from;
                 (error is null).Should().Be(isUpgrade, $"{from} to {to}");
                 if (!isUpgrade)
@@ -61,7 +61,7 @@ public sealed class UpgradeCheckTests
                     continue;
                 }
 
-                var plan = UpgradeCheck.CreatePlan(state, to, hasAuth: false);
+                var plan = UpgradeCheck.CreatePlan(diagnosis, to, hasAuth: false);
                 plan.ReleaseToInstall.Should().BeGreaterThan(from);
                 (plan.ReleaseToInstall.Minor - from.Minor).Should().BeInRange(0, 1, "etcd is upgraded one minor version at a time");
                 plan.MemberOrder.Should().HaveCount(3).And.EndWith("m1");
@@ -79,15 +79,15 @@ public sealed class UpgradeCheckTests
     [InlineData("3.6.16", "3.6.16", "m1, m2 and m3 run etcd 3.6.16 already. Valid targets are 3.7 and later patch releases of 3.6")]
     [InlineData("3.7.3", "3.6", "m1, m2 and m3 run etcd 3.7.3, which is newer. Valid targets are later patch releases of 3.7")]
     public void Target_that_is_not_an_upgrade_is_rejected_with_the_valid_targets(string from, string to, string error) =>
-        UpgradeCheck.ValidateTarget(CreateCluster(from), Version.Parse(to)).Should().Be(error);
+        UpgradeCheck.ValidateTarget(CreateCluster(from).State, Version.Parse(to)).Should().Be(error);
 
     [Fact]
     public void Upgrade_in_progress_continues_with_the_remaining_members()
     {
-        var state = CreateCluster("3.5.32", (3, s => s with { Version = "3.6.16", StorageVersion = "3.5.0" }));
+        var diagnosis = CreateCluster("3.5.32", (3, s => s with { Version = "3.6.16", StorageVersion = "3.5.0" }));
 
-        UpgradeCheck.ValidateTarget(state, new Version(3, 6)).Should().BeNull();
-        var plan = CreatePlan(state, "3.6");
+        UpgradeCheck.ValidateTarget(diagnosis.State, new Version(3, 6)).Should().BeNull();
+        var plan = CreatePlan(diagnosis, "3.6");
         plan.IsReady.Should().BeTrue();
         plan.MemberOrder.Should().Equal("m2", "m1");
         plan.Advice.Should().ContainSingle(p => p.Text == "an upgrade is in progress: m1 and m2 run etcd 3.5.32, m3 runs etcd 3.6.16");
@@ -102,7 +102,7 @@ public sealed class UpgradeCheckTests
     [InlineData("storage", "the storage version of m2 is still 3.5.0, so the previous upgrade has not finished. *")]
     public void Problem_in_a_member_status_blocks_the_upgrade(string condition, string expectedBlocker)
     {
-        var state = CreateCluster("3.6.16", (2, s => condition switch
+        var diagnosis = CreateCluster("3.6.16", (2, s => condition switch
         {
             "nospace" => s with { Alarms = [new MemberAlarm(AlarmKind.NoSpace, 2)] },
             "corrupt" => s with { Alarms = [new MemberAlarm(AlarmKind.Corrupt, 2)] },
@@ -111,7 +111,7 @@ public sealed class UpgradeCheckTests
             _ => s with { StorageVersion = "3.5.0" },
         }));
 
-        CreatePlan(state, "3.7").Blockers.Should().ContainSingle().Which.Text.Should().Match(expectedBlocker);
+        CreatePlan(diagnosis, "3.7").Blockers.Should().ContainSingle().Which.Text.Should().Match(expectedBlocker);
     }
 
     [Theory]
@@ -219,10 +219,12 @@ public sealed class UpgradeCheckTests
     [InlineData(400, "the built-in etcd release notes were last updated on 2026-10-22, 13 months ago, and may be out of date. *")]
     public void Plan_reports_the_date_of_the_release_notes_and_warns_when_they_are_old(int days, string text)
     {
-        var state = CreateCluster("3.6.16");
+        var diagnosis = CreateCluster("3.6.16");
         var later = new DateTimeOffset(EtcdReleaseNotes.LastUpdated, default, TimeSpan.Zero).AddDays(days);
 
-        CreatePlan(state with { Probes = state.Probes with { TakenAtUtc = later } }, "3.7").Advice[^1].Text.Should().Match(text);
+        var laterState = diagnosis.State with { Probes = diagnosis.State.Probes with { TakenAtUtc = later } };
+
+        CreatePlan(diagnosis with { State = laterState }, "3.7").Advice[^1].Text.Should().Match(text);
     }
 
     [Fact]
@@ -250,13 +252,13 @@ public sealed class UpgradeCheckTests
             """);
     }
 
-    private static ClusterState WithPlan(ClusterState state, string target) => state with { Upgrade = CreatePlan(state, target) };
+    private static ClusterReport WithPlan(Diagnosis diagnosis, string target) => new(diagnosis) { Upgrade = CreatePlan(diagnosis, target) };
 
-    private static UpgradePlan CreatePlan(ClusterState state, string target) =>
-        UpgradeCheck.CreatePlan(state, Version.Parse(target), hasAuth: false);
+    private static UpgradePlan CreatePlan(Diagnosis diagnosis, string target) =>
+        UpgradeCheck.CreatePlan(diagnosis, Version.Parse(target), hasAuth: false);
 
     /// <summary>Creates a three-member cluster on one release, with m1 as the leader and optional status overrides.</summary>
-    private static ClusterState CreateCluster(string release, params (int Number, Func<MemberStatus, MemberStatus> Modify)[] overrides)
+    private static Diagnosis CreateCluster(string release, params (int Number, Func<MemberStatus, MemberStatus> Modify)[] overrides)
     {
         var snapshot = TestClusters.CreateState([.. Enumerable.Range(1, 3).Select(n => TestClusters.CreateEndpoint(n, CreateStatus(n)))]);
         return Diagnosis.Diagnose(snapshot);

@@ -1,6 +1,4 @@
-using EtcdProbeExporter.Incidents;
-
-namespace EtcdProbeExporter.Reports;
+namespace EtcdProbeExporter.Incidents;
 
 /// <summary>Formats times for the status page and incident reports. All times are in UTC.</summary>
 internal static class TimeFormat

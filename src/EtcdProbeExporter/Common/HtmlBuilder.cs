@@ -4,7 +4,7 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Encodings.Web;
 
-namespace EtcdProbeExporter.Reports;
+namespace EtcdProbeExporter.Common;
 
 /// <summary>
 /// Builds HTML from interpolated strings. Literal parts are markup and interpolated values are HTML-encoded, so names and error messages

@@ -1,0 +1,38 @@
+using EtcdProbeExporter.Metrics;
+
+namespace EtcdProbeExporter.Diagnostics;
+
+/// <summary>Defines the metrics that report causes and first steps.</summary>
+internal static class DiagnosisMetrics
+{
+    private static readonly MetricTable<Diagnosis> Cluster = new MetricTable<Diagnosis>(Label.Cluster)
+        .After("etcd_probe_cluster_leader_since_timestamp_seconds")
+        .Info(
+            "etcd_probe_cluster_cause_info",
+            "1 while the cluster needs operator action, and absent otherwise. The first_step label is the most urgent action, as "
+                + "shown by the status page and the check subcommand. The cause label is the problem that this action addresses.",
+            ["cause", "first_step"],
+            diagnosis => diagnosis.FirstStep is { } step ? [step.Cause.Name, step.Text] : null);
+
+    // The source is the most severe fault of the endpoint.
+    private static readonly MetricTable<Finding?> Endpoint = new MetricTable<Finding?>(Label.Cluster, Label.Endpoint)
+        .After("etcd_probe_endpoint_stall_info")
+        .Info(
+            "etcd_probe_endpoint_cause_info",
+            "1 while the endpoint has a problem, and absent otherwise. The cause label is the diagnosis, which is more specific "
+                + "than the endpoint state. The first_step label is the recommended action, as shown by the status page and the check "
+                + "subcommand.",
+            ["cause", "first_step"],
+            fault => fault is { Cause: { } cause } ? [cause.Name, fault.StepText] : null);
+
+    public static IEnumerable<MetricDefinition> Definitions => [.. Cluster.Definitions, .. Endpoint.Definitions];
+
+    public static void Update(FeatureSeries series, Diagnosis diagnosis)
+    {
+        series.UpdateCluster(Cluster, diagnosis);
+        foreach (var endpoint in diagnosis.State.Endpoints)
+        {
+            series.UpdateEndpoint(Endpoint, endpoint.Label, diagnosis.FindFault(endpoint));
+        }
+    }
+}

@@ -1,0 +1,40 @@
+using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Health;
+
+namespace EtcdProbeExporter.Incidents;
+
+/// <summary>
+/// The state, diagnosis and history of a cluster at one evaluation. The status page, the JSON API and <c>check</c> all read this immutable
+/// record, so they cannot contradict each other.
+/// </summary>
+internal sealed record ClusterReport(Diagnosis Diagnosis)
+{
+    public ClusterState State => Diagnosis.State;
+
+    /// <summary>The configured name of the cluster.</summary>
+    public string Name => State.Name;
+
+    public DateTimeOffset TakenAt => State.TakenAt;
+
+    /// <summary>The most recent incidents, oldest first. An open incident is last.</summary>
+    public IReadOnlyList<Incident> Incidents { get; init; } = [];
+
+    /// <summary>The open incident, or null if there is none or no history is recorded.</summary>
+    public Incident? Incident => Incidents is [.., { Ended: null } open] ? open : null;
+
+    /// <summary>The most recent timeline events, oldest first.</summary>
+    public IReadOnlyList<TimelineEvent> Events { get; init; } = [];
+
+    /// <summary>
+    /// The start of the period that <see cref="Events"/> covers. Nothing is known about earlier times. Null if no history is recorded.
+    /// </summary>
+    public DateTimeOffset? ObservedSince { get; init; }
+
+    /// <summary>The result of the etcd upgrade check, or null if the check was not requested.</summary>
+    public UpgradePlan? Upgrade { get; init; }
+
+    /// <summary>
+    /// An incident headline built from this evaluation alone, without the history that a tracked incident has. Null if there is no fault.
+    /// </summary>
+    public string? Headline => new IncidentTracker(TimeSpan.Zero).Update(Diagnosis, EvaluationDelta.Empty).Incident?.Sentence;
+}

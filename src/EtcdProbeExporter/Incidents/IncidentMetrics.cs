@@ -1,0 +1,37 @@
+using EtcdProbeExporter.Metrics;
+using static EtcdProbeExporter.Metrics.GaugeValue;
+
+namespace EtcdProbeExporter.Incidents;
+
+/// <summary>Defines the metrics of the open incident and the journal.</summary>
+internal static class IncidentMetrics
+{
+    // The source is the open incident.
+    private static readonly MetricTable<Incident?> Cluster = new MetricTable<Incident?>(Label.Cluster)
+        .After("etcd_probe_cluster_leader_since_timestamp_seconds")
+        .Gauge(
+            "etcd_probe_cluster_incident_open",
+            "Whether an incident is open (1) or not (0). An incident opens at the first fault and closes after ten probe intervals "
+                + "(at least 10s, at most 1m) without a fault.",
+            incident => FromBoolean(incident is not null))
+        .Info(
+            "etcd_probe_cluster_incident_info",
+            "1 while an incident is open, and absent otherwise. The labels describe its initial cause. The cause label is the state "
+                + "of the affected endpoint, or an alert name if the incident affects the whole cluster.",
+            ["cause", Label.Endpoint, "member_name"],
+            incident => incident?.Cause is { } cause ? [cause.State ?? cause.Alert, cause.Endpoint ?? "", cause.Member] : null);
+
+    private static readonly MetricTable<HistoryStore> Journal = new MetricTable<HistoryStore>()
+        .After("etcd_probe_exporter_cpu_throttled_seconds_total")
+        .Gauge(
+            "etcd_probe_exporter_journal_pending_lines",
+            "Number of journal lines buffered in memory and not yet written. The value stays high if the journal's disk is full or "
+                + "hung. Absent if no journal is configured.",
+            history => history.PendingLines);
+
+    public static IEnumerable<MetricDefinition> Definitions => [.. Cluster.Definitions, .. Journal.Definitions];
+
+    public static void ObserveJournal(MetricsCollector metrics, HistoryStore history) => metrics.Observe(Journal, history);
+
+    public static void Update(FeatureSeries series, ClusterReport report) => series.UpdateCluster(Cluster, report.Incident);
+}
