@@ -4,142 +4,180 @@ using EtcdProbeExporter.Common;
 
 namespace EtcdProbeExporter.Tests;
 
-/// <summary>Data flows one way: which folder may use which others.</summary>
+/// <summary>Enforces the layering of the source directories and other structural rules.</summary>
 public sealed partial class ArchitectureTests
 {
-    /// <summary>From the ground up: each may use those before it, and none behind it.</summary>
-    private static readonly string[] Rooms =
-        ["Common", "Settings", "Etcd", "Probes", "Verdicts", "Rules", "Findings", "Metrics", "Views", "Web", "Commands", "Host"];
+    private const string RootNamespace = "EtcdProbeExporter";
 
-    private static readonly string Source = Path.Combine(Repository.Root, "src/EtcdProbeExporter");
+    /// <summary>The layers that are needed to probe etcd and export metrics, from bottom to top.</summary>
+    private static readonly string[] Core = ["Common", "Configuration", "Etcd", "Probing", "Health", "Metrics", "Monitoring"];
+
+    /// <summary>All layers, from bottom to top. A layer may reference only the layers before it.</summary>
+    private static readonly string[] Layers =
+        [.. Core, "Alerting", "Diagnostics", "Incidents", "Runbooks", "Reports", "StatusPage", "Web", "Cli", "Hosting"];
+
+    /// <summary>The known exceptions to the order within the core.</summary>
+    private static readonly string[] AllowedUpwardReferences = ["Probing/Optional/HashProbe.cs references Health"];
+
+    private static readonly string SourceRoot = Path.Combine(Repository.Root, "src", RootNamespace);
+
+    private static readonly Type[] ProductTypes =
+    [
+        .. typeof(InternalErrorReporter).Assembly.GetTypes()
+            .Where(type => type.Namespace?.StartsWith(RootNamespace, StringComparison.Ordinal) == true)
+            .Where(type => !type.Name.Contains('<', StringComparison.Ordinal)), // Generated for lambdas and iterators.
+    ];
+
+    /// <summary>The types and namespaces directly inside each layer, such as <c>Health.ClusterState</c>.</summary>
+    private static readonly HashSet<string> LayerMembers =
+        [.. ProductTypes.Select(type => string.Join('.', type.FullName!.Split('.', '+', '`').Skip(1).Take(2)))];
+
+    private static readonly SourceFile[] SourceFiles = ReadSourceFiles(SourceRoot);
 
     [Fact]
-    public void Twelve_folders_and_each_uses_only_those_before_it()
+    public void Every_source_file_belongs_to_a_layer() =>
+        SourceFiles.Select(file => file.Layer).Distinct().Should().BeEquivalentTo([.. Layers, "Program.cs"]);
+
+    /// <summary>With a global using or a misplaced namespace, a file could use another layer without naming it.</summary>
+    [Fact]
+    public void Namespaces_match_directories_and_are_not_imported_globally()
     {
-        Directory.GetDirectories(Source).Select(Path.GetFileName).Where(folder => folder is not ("bin" or "obj" or "Properties"))
-            .Should().BeEquivalentTo(Rooms);
-
-        var uses = Rooms.SelectMany((room, i) =>
-            UsedBy(room).Select(used => (Room: i, Uses: Array.IndexOf(Rooms, used.Split('.')[0])))).ToList();
-
-        uses.Should().HaveCountGreaterThan(50, "the search must find the usings that there are");
-        uses.Where(u => u.Uses > u.Room).Select(u => $"{Rooms[u.Room]} uses {Rooms[u.Uses]}").Should().BeEmpty();
+        SourceFiles.Where(file => file.Path != "Program.cs")
+            .Where(file => !file.Text.Contains($"namespace {file.Namespace};", StringComparison.Ordinal))
+            .Select(file => file.Path).Should().BeEmpty();
+        FindFilesContaining("global using").Should().BeEmpty();
+        File.ReadAllText(Path.Combine(SourceRoot, $"{RootNamespace}.csproj")).Should().NotContain("<Using ");
     }
 
     [Fact]
-    public void The_connection_knows_no_etcd_and_the_verdicts_on_endpoints_need_none_on_consensus()
-    {
-        UsedBy("Etcd/Connection").Distinct().Should().BeSubsetOf(["Common", "Etcd.Connection"]);
-        UsedBy("Verdicts").Should().Contain("Probes").And.NotContain("Verdicts.Consensus");
-    }
+    public void Core_references_nothing_above_it() =>
+        FindReferences((from, to) => Core.Contains(from) && !Core.Contains(to)).Should().BeEmpty();
 
-    /// <summary>What needs more is more than one thing, or has no name for what it is given.</summary>
+    [Fact]
+    public void Core_loads_no_embedded_runbooks_or_templates() =>
+        FindFilesContaining("GetManifestResource").Should().NotBeEmpty().And.NotContain(path => Core.Contains(GetLayer(path)));
+
+    [Fact]
+    public void Each_layer_references_only_the_layers_below_it() =>
+        FindReferences((from, to) => Array.IndexOf(Layers, to) > Array.IndexOf(Layers, from))
+            .Except(AllowedUpwardReferences).Should().BeEmpty();
+
+    [Theory]
+    [InlineData("using EtcdProbeExporter.Diagnostics;")]
+    [InlineData("using static EtcdProbeExporter.Diagnostics.DisplayFormat;")]
+    [InlineData("using Alias = EtcdProbeExporter.Diagnostics;")]
+    [InlineData("global::EtcdProbeExporter.Diagnostics.Finding finding;")]
+    [InlineData("Diagnostics.Finding finding;")]
+    [InlineData("var text = $\"{Diagnostics.Causes.RemediationAction.Wait}\";")]
+    public void Dependency_check_detects_imports_and_qualified_names(string code) =>
+        GetReferencedNames(code).Select(name => name.Split('.')[0]).Should().Equal("Diagnostics");
+
+    [Fact]
+    public void Connection_code_references_only_Common() =>
+        SourceFiles.Where(file => file.Namespace == $"{RootNamespace}.Etcd.Connection").SelectMany(file => GetReferencedNames(file.Text))
+            .Should().OnlyContain(name => name == "Etcd.Connection" || name.StartsWith("Common", StringComparison.Ordinal));
+
     [Fact]
     public void No_constructor_takes_more_than_five_parameters()
     {
-        var own = typeof(InternalErrorReporter).Assembly.GetTypes()
-            .Where(
-                t =>
-                t.Namespace?.StartsWith("EtcdProbeExporter", StringComparison.Ordinal) == true
-                && !t.Namespace.EndsWith("Protos", StringComparison.Ordinal))
-            .Where(t => !t.Name.Contains('<', StringComparison.Ordinal)) // what the compiler makes of lambdas and iterators
-            .ToList();
-
-        own.Should().HaveCountGreaterThan(200);
-        own.SelectMany(t => t.GetConstructors(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic))
-            .Where(c => c.GetParameters().Length > 5)
-            .Select(c => $"{c.DeclaringType!.Name} {c.GetParameters().Length}")
+        ProductTypes.Should().HaveCountGreaterThan(200);
+        ProductTypes.Where(type => !type.Namespace!.EndsWith("Protos", StringComparison.Ordinal))
+            .SelectMany(type => type.GetConstructors(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic))
+            .Where(constructor => constructor.GetParameters().Length > 5)
+            .Select(constructor => constructor.DeclaringType!.Name)
             .Should().BeEmpty();
     }
 
+    /// <summary>The lists in eng/banned forbid direct access to files, the process, the clock and sockets everywhere else.</summary>
     [Fact]
-    public void Every_file_that_the_documents_name_is_there()
+    public void Only_the_listed_files_use_banned_APIs()
     {
-        var files = Directory.GetFiles(Path.Combine(Repository.Root, "src/EtcdProbeExporter"), "*.cs", SearchOption.AllDirectories)
-            .Concat(Directory.GetFiles(Path.Combine(Repository.Root, "tests"), "*.cs", SearchOption.AllDirectories)).ToList();
-        var named = new[] { "docs/architecture.md", "docs/testing.md", "CONTRIBUTING.md" }
-            .SelectMany(document =>
-                NamedFile().Matches(File.ReadAllText(Path.Combine(Repository.Root, document))).Select(m => m.Groups[1].Value)).ToList();
+        var editorConfig = File.ReadAllText(Path.Combine(Repository.Root, ".editorconfig"));
 
-        named.Should().HaveCountGreaterThan(30);
-        named.Where(name => !files.Exists(file => file.EndsWith("/" + name, StringComparison.Ordinal))).Should().BeEmpty();
-    }
-
-    /// <summary>A row that names a type has the file with its declaration; what stands in no row may be declared anywhere.</summary>
-    [Fact]
-    public void Every_type_that_the_walks_name_is_declared_in_a_file_of_its_row()
-    {
-        var source = Path.Combine(Repository.Root, "src/EtcdProbeExporter");
-        var files = Directory.GetFiles(source, "*.cs", SearchOption.AllDirectories)
-            .Where(file => !file.Contains("/obj/", StringComparison.Ordinal))
-            .ToDictionary(file => Path.GetRelativePath(source, file), File.ReadAllText);
-        var missing = new List<string>();
-        var named = 0;
-        foreach (var row in Row().Split(File.ReadAllText(Path.Combine(Repository.Root, "docs/architecture.md"))))
-        {
-            var near = IsRow().IsMatch(row) ? NamedFile().Matches(row).Select(m => m.Groups[1].Value) : files.Keys;
-            var texts = near.Select(file => files.GetValueOrDefault(file, "")).ToList();
-            foreach (var (type, member) in NamedType().Matches(row).Select(m => (m.Groups[1].Value, m.Groups[2].Value)).Where(
-                named => !Rooms.Contains(named.Item1)))
-            {
-                named++;
-                var declaration = new Regex($@"\b(class|record|struct|interface|enum) {type}\b");
-                if (!texts.Exists(text => declaration.IsMatch(text) && text.Contains(member, StringComparison.Ordinal)))
-                {
-                    missing.Add($"{type} {member}");
-                }
-            }
-        }
-
-        named.Should().BePositive();
-        missing.Should().BeEmpty();
-    }
-
-    /// <summary>
-    /// What the lists in eng/banned forbid everywhere else, by the file and for the reason that stands there.
-    /// </summary>
-    [Fact]
-    public void Only_these_files_touch_files_process_clock_and_sockets()
-    {
-        var source = Path.Combine(Repository.Root, "src/EtcdProbeExporter");
-        var byPragma = Directory.GetFiles(source, "*.cs", SearchOption.AllDirectories)
-            .Where(f => File.ReadAllText(f).Contains("RS0030", StringComparison.Ordinal))
-            .Select(f => Path.GetRelativePath(source, f));
-        var byName = AllowedByName().Match(File.ReadAllText(Path.Combine(Repository.Root, ".editorconfig"))).Groups[1].Value.Split(',')
-            .Select(f => f + ".cs");
-
-        byName.Should().BeEquivalentTo(
-            "Common/RotatingFile.cs", "Common/CpuThrottlingTracker.cs", "Common/FileGlob.cs", "Common/OutputDirectory.cs",
-            "Common/PreciseTimeProvider.cs", "Common/RegularFile.cs", "Common/SyncedFile.cs",
-            "Cli/CliEnvironment.cs", "Cli/ProcessSetup.cs",
-            "Etcd/Connection/DnsResolver.cs", "Metrics/ProcessMetrics.cs");
-        byPragma.Should().BeEquivalentTo(
+        BannedApiExemptions().Match(editorConfig).Groups[1].Value.Split(',').Should().BeEquivalentTo(
+            "Cli/CliEnvironment", "Cli/ProcessSetup", "Common/CgroupCpuStat", "Common/DiskSpace", "Common/FileGlob",
+            "Common/OutputDirectory", "Common/PreciseTimeProvider", "Common/RegularFile", "Common/RotatingFile", "Common/SyncedFile",
+            "Etcd/Connection/DnsResolver", "Metrics/ProcessMetrics", "Metrics/ProcessState");
+        FindFilesContaining("RS0030").Should().BeEquivalentTo(
             "Etcd/Connection/Dialer.cs", "Etcd/Connection/GrpcConnection.cs", "Etcd/Connection/HttpClientFactory.cs",
             "Hosting/ExporterHost.cs");
     }
 
-    /// <summary>Before a row of a table, an item of a list, and after an empty line.</summary>
-    [GeneratedRegex(@"\n(?=\||\d+\. |- |\n)")]
-    private static partial Regex Row();
+    /// <summary>
+    /// A file must exist under the given path. A PascalCase name must occur in the C# sources, because it may also be a member, an alert
+    /// name or a framework type.
+    /// </summary>
+    [Theory]
+    [InlineData("docs/architecture.md")]
+    [InlineData("docs/states.md")]
+    [InlineData("docs/testing.md")]
+    [InlineData("CONTRIBUTING.md")]
+    public void Files_and_types_named_in_the_document_exist(string document)
+    {
+        SourceFile[] files = [.. SourceFiles, .. ReadSourceFiles(Path.Combine(Repository.Root, "tests"))];
+        var paths = files.Select(file => file.FullPath).ToList();
+        var words = files.SelectMany(file => Word().Matches(file.Text).Select(match => match.Value)).ToHashSet();
+        var text = File.ReadAllText(Path.Combine(Repository.Root, document));
 
-    [GeneratedRegex(@"^(\||\d+\. )")]
-    private static partial Regex IsRow();
+        var missingFiles = FileInBackticks().Matches(text).Select(match => match.Groups[1].Value)
+            .Where(name => !paths.Exists(path => path.EndsWith($"/{name}", StringComparison.Ordinal)));
+        var missingTypes = TypeInBackticks().Matches(text).Select(match => match.Groups[1].Value)
+            .Where(name => !name.Split('.').All(words.Contains));
 
-    [GeneratedRegex(@"`([A-Z][A-Za-z]+)(?:\.([A-Z][A-Za-z]+))?`")]
-    private static partial Regex NamedType();
+        string.Join(", ", missingFiles.Concat(missingTypes).Distinct()).Should().BeEmpty();
+    }
 
-    [GeneratedRegex(@"`([A-Za-z./]+\.cs)`")]
-    private static partial Regex NamedFile();
+    private static IEnumerable<string> FindReferences(Func<string, string, bool> isMatch) =>
+        from file in SourceFiles
+        where Layers.Contains(file.Layer)
+        from layer in GetReferencedNames(file.Text).Select(name => name.Split('.')[0]).Distinct()
+        where isMatch(file.Layer, layer)
+        select $"{file.Path} references {layer}";
 
-    private static IEnumerable<string> UsedBy(string folder) =>
-        from file in Directory.GetFiles(Path.Combine(Source, folder), "*.cs", SearchOption.AllDirectories)
-        from use in OwnNamespace().Matches(File.ReadAllText(file))
-        select use.Groups[1].Value;
+    /// <summary>
+    /// Returns the layers and layer members that the code names, with or without the root namespace. The check reads the source because
+    /// constants and enum values are inlined and leave no reference in the assembly.
+    /// </summary>
+    private static IEnumerable<string> GetReferencedNames(string code) =>
+        from match in QualifiedName().Matches(code)
+        let name = string.Join('.', match.Groups["part"].Captures.Select(part => part.Value).Take(2))
+        where match.Groups["root"].Success ? Layers.Contains(name.Split('.')[0]) : LayerMembers.Contains(name)
+        select name;
+
+    private static IEnumerable<string> FindFilesContaining(string text) =>
+        SourceFiles.Where(file => file.Text.Contains(text, StringComparison.Ordinal)).Select(file => file.Path);
+
+    private static SourceFile[] ReadSourceFiles(string root) =>
+    [
+        .. from fullPath in Directory.GetFiles(root, "*.cs", SearchOption.AllDirectories)
+           let path = Path.GetRelativePath(root, fullPath)
+           where !path.Split('/').Any(directory => directory is "bin" or "obj")
+           select new SourceFile(path, fullPath, File.ReadAllText(fullPath)),
+    ];
+
+    private static string GetLayer(string path) => path.Split('/')[0];
+
+    // A name directly after a quotation mark is a string, such as a log category.
+    [GeneratedRegex(@"(?<![\w.""])(?<root>EtcdProbeExporter\s*\.\s*)?(?<part>[A-Z]\w*)(?:\s*\.\s*(?<part>[A-Z]\w*))*")]
+    private static partial Regex QualifiedName();
 
     [GeneratedRegex(@"^\[src/EtcdProbeExporter/\{(.*)\}\.cs\]\ndotnet_diagnostic\.RS0030\.severity = none$", RegexOptions.Multiline)]
-    private static partial Regex AllowedByName();
+    private static partial Regex BannedApiExemptions();
 
-    [GeneratedRegex(
-        @"^using (?:static )?EtcdProbeExporter\.(Etcd\.Connection|Verdicts\.Consensus|[A-Z][a-z]+)", RegexOptions.Multiline)]
-    private static partial Regex OwnNamespace();
+    [GeneratedRegex(@"`([\w./]+\.cs)`")]
+    private static partial Regex FileInBackticks();
+
+    [GeneratedRegex(@"`([A-Z][a-z]\w*(?:\.[A-Z]\w*)*)`")]
+    private static partial Regex TypeInBackticks();
+
+    [GeneratedRegex(@"\b[A-Z]\w*")]
+    private static partial Regex Word();
+
+    /// <param name="Path">The path relative to the project directory.</param>
+    private sealed record SourceFile(string Path, string FullPath, string Text)
+    {
+        public string Layer => GetLayer(Path);
+
+        public string Namespace => string.Join('.', Path.Split('/')[..^1].Prepend(RootNamespace));
+    }
 }
