@@ -6,6 +6,7 @@ using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Etcd.Connection;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;
+using EtcdProbeExporter.Incidents;
 using EtcdProbeExporter.Probing;
 using EtcdProbeExporter.Tests.Health.Consensus;
 using EtcdProbeExporter.Tests.Reports;
@@ -263,7 +264,7 @@ public sealed class CauseDefinitionTests
 
         FormatStep(cluster).Should().Be("relieve disk");
         cluster.FirstStep!.Endpoint.Should().Be("m3:2379");
-        cluster.Headline.Should().StartWith("m3 is slow");
+        new ClusterReport(cluster).Headline.Should().StartWith("m3 is slow");
 
         static EndpointSnapshot WithTimedOutPut(EndpointSnapshot endpoint) => endpoint with
         {
@@ -352,7 +353,7 @@ public sealed class CauseDefinitionTests
 
         var diagnosed = Diagnosis.Diagnose(TestClusters.CreateState(all, writable: null, clusterFailure: FailureReason.Unauthenticated));
 
-        diagnosed.Headline.Should().Be(
+        new ClusterReport(diagnosed).Headline.Should().Be(
             "m1:2379 rejects the exporter's user. m2:2379 and m3:2379 have the same problem. "
             + "It is not known whether clients can write.");
         FormatStep(diagnosed).Should().Be("correct credentials");
@@ -418,7 +419,7 @@ public sealed class CauseDefinitionTests
         new PeerTrafficSample(TimeSpan.FromSeconds(5 + seconds), 2, 2, new Dictionary<ulong, double> { [1] = 100 + receivedBytes }),
     ]);
 
-    private static string FormatStep(ClusterState diagnosed) =>
+    private static string FormatStep(Diagnosis diagnosed) =>
         $"{diagnosed.FirstStep!.Action.Label()} "
         + $"{(diagnosed.FirstStep.Target == RemediationTarget.Nothing ? "" : diagnosed.FirstStep.Target.Label())}";
 }
