@@ -76,6 +76,10 @@ internal static class ClusterCauses
         PastTense = "violated a consistency guarantee",
     };
 
+    /// <summary>
+    /// All cluster causes. The order is not a priority, except that <see cref="Cause.FromRecordedFault"/> uses the first cause with a given
+    /// alert for a fault that was recorded without a cause. The list must follow the fields, which are initialized in declaration order.
+    /// </summary>
     public static IReadOnlyList<Cause> All { get; } =
     [
         QuorumLost, NoLeader, WritesFailing, ReadsFailing, FailureToleranceExhausted, ApplyStalled, CommitStalled, SplitBrain,

@@ -1,0 +1,96 @@
+using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Etcd.Connection;
+using EtcdProbeExporter.Health;
+
+namespace EtcdProbeExporter.Diagnostics.Causes;
+
+// Causes for certificate and authentication failures.
+internal static partial class EndpointCauses
+{
+    public static readonly Cause NoClientCertificate =
+        new("no_client_certificate", AlertCatalog.EndpointDown, RemediationAction.Correct, RemediationTarget.Credentials)
+        {
+            PresentTense = "requires a client certificate, but the exporter has none",
+            PastTense = "required a client certificate, but the exporter had none",
+            State = EndpointState.TlsError,
+            IsExporterSide = true,
+            Condition = WhenProblemIs(ConnectionProblem.NoClientCertificate),
+        };
+
+    public static readonly Cause ClientCertificateExpired =
+        new("client_certificate_expired", AlertCatalog.EndpointDown, RemediationAction.Renew, RemediationTarget.ClientCertificate)
+        {
+            PresentTense = "rejects the exporter's expired client certificate",
+            PastTense = "rejected the exporter's expired client certificate",
+            State = EndpointState.TlsError,
+            IsExporterSide = true,
+            Condition = WhenProblemIs(ConnectionProblem.ClientCertificateExpired),
+        };
+
+    public static readonly Cause ClientCertificateRejected =
+        new("client_certificate_refused", AlertCatalog.EndpointDown, RemediationAction.Correct, RemediationTarget.Credentials)
+        {
+            PresentTense = "rejects the exporter's client certificate",
+            PastTense = "rejected the exporter's client certificate",
+            State = EndpointState.TlsError,
+            IsExporterSide = true,
+            Condition = WhenProblemIs(ConnectionProblem.ClientCertificateRejected),
+        };
+
+    public static readonly Cause CertificateExpired =
+        new("certificate_expired", AlertCatalog.EndpointDown, RemediationAction.Renew, RemediationTarget.Certificate)
+        {
+            PresentTense = "presents an expired certificate",
+            PastTense = "presented an expired certificate",
+            State = EndpointState.TlsError,
+            Condition = WhenProblemIs(ConnectionProblem.CertificateExpired),
+        };
+
+    public static readonly Cause CertificateNameMismatch =
+        new("certificate_of_another_name", AlertCatalog.EndpointDown, RemediationAction.Correct, RemediationTarget.Configuration)
+        {
+            PresentTense = "presents a certificate for a different hostname",
+            PastTense = "presented a certificate for a different hostname",
+            State = EndpointState.TlsError,
+            IsExporterSide = true,
+            Condition = WhenProblemIs(ConnectionProblem.CertificateNameMismatch),
+        };
+
+    public static readonly Cause CertificateUntrusted =
+        new("certificate_untrusted", AlertCatalog.EndpointDown, RemediationAction.Correct, RemediationTarget.Credentials)
+        {
+            PresentTense = "presents a certificate from a CA that the exporter does not trust",
+            PastTense = "presented a certificate from a CA that the exporter did not trust",
+            State = EndpointState.TlsError,
+            IsExporterSide = true,
+            Condition = WhenProblemIs(ConnectionProblem.CertificateUntrusted),
+        };
+
+    public static readonly Cause TlsHandshakeFailed = new("tls_error", AlertCatalog.EndpointDown, RemediationAction.Look)
+    {
+        PresentTense = "fails the TLS handshake",
+        PastTense = "failed the TLS handshake",
+        State = EndpointState.TlsError,
+    };
+
+    public static readonly Cause NoUser =
+        new("no_user", AlertCatalog.EndpointDown, RemediationAction.Correct, RemediationTarget.Credentials)
+        {
+            PresentTense = "requires authentication, but the exporter has no user configured",
+            PastTense = "required authentication, but the exporter had no user configured",
+            State = EndpointState.Unauthorized,
+            IsExporterSide = true,
+            Condition = static (endpoint, _) =>
+                GetLatestFailures(endpoint).Any(last => last.Detail.StartsWith(EtcdErrors.UserEmpty, StringComparison.Ordinal)),
+        };
+
+    public static readonly Cause UserRejected =
+        new("unauthorized", AlertCatalog.EndpointDown, RemediationAction.Correct, RemediationTarget.Credentials)
+        {
+            PresentTense = "rejects the exporter's user",
+            PastTense = "rejected the exporter's user",
+            State = EndpointState.Unauthorized,
+            IsExporterSide = true,
+        };
+}

@@ -1,0 +1,114 @@
+using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Probing;
+
+namespace EtcdProbeExporter.Diagnostics.Causes;
+
+// Causes for a member that is not part of the cluster or does not follow its leader.
+internal static partial class EndpointCauses
+{
+    /// <summary>See <see cref="MemberProgress.WasLeaderless"/>.</summary>
+    private static readonly TimeSpan PeerReconnectGracePeriod = TimeSpan.FromSeconds(30);
+
+    public static readonly Cause Removed =
+        new("removed", AlertCatalog.EndpointDown, RemediationAction.Correct, RemediationTarget.Configuration)
+        {
+            PresentTense = "was removed from the cluster but is still probed",
+            PastTense = "was removed from the cluster but was still probed",
+            ShortText = "removed",
+            State = EndpointState.Unreachable,
+            IsExporterSide = true,
+            Condition = static (endpoint, cluster) => endpoint is { Probes.LastMemberId: { } id, PreviousState: not EndpointState.Foreign }
+                && cluster.View is { MemberList: { Count: > 0 } list } && list.All(member => member.Id != id),
+        };
+
+    public static readonly Cause ForeignCluster =
+        new("foreign", AlertCatalog.MemberListMismatch, RemediationAction.Correct, RemediationTarget.Configuration)
+        {
+            PresentTense = "belongs to another cluster",
+            PastTense = "belonged to another cluster",
+            State = EndpointState.Foreign,
+        };
+
+    // A member serves no clients until it has caught up with its peers (etcd server/embed/serve.go waits for ReadyNotify).
+    public static readonly Cause CannotJoin =
+        new("cannot_join", AlertCatalog.EndpointDown, RemediationAction.Repair, RemediationTarget.Network)
+        {
+            PresentTense = "is running but cannot join the cluster",
+            PastTense = "was running but could not join the cluster",
+            ShortText = "cannot join",
+            State = EndpointState.Unresponsive,
+            Condition = static (endpoint, cluster) => endpoint.PreviousState == EndpointState.Unreachable
+                && endpoint.Probes.AcceptsConnections == true
+                // Either result counts: peers get no traffic from a partitioned member.
+                && cluster.PeerTraffic?.IsAlive(endpoint) is not null,
+        };
+
+    public static readonly Cause Rejoining = new("rejoins", AlertCatalog.EndpointWriteStalled, RemediationAction.Wait)
+    {
+        PresentTense = "has a leader again but is not completing writes yet",
+        PastTense = "had a leader again but did not complete writes",
+        ShortText = "rejoining",
+        State = EndpointState.WriteStalled,
+        StallLocations = [StallLocation.Unclear],
+        Specificity = Specificity.Vague,
+        Condition = static (endpoint, cluster) =>
+            endpoint.PreviousState == EndpointState.NoLeader && endpoint.StateDuration < PeerReconnectGracePeriod
+                && cluster.Probes.IsWritable == true,
+    };
+
+    // The state persists until each failed probe has been repeated, which is one interval later.
+    public static readonly Cause LeaderChanged = new("leader_changed", AlertCatalog.EndpointDown, RemediationAction.Wait)
+    {
+        PresentTense = "failed requests while it waited for a leader, and now has one",
+        PastTense = "failed requests while it waited for a leader",
+        ShortText = "leader changed",
+        State = EndpointState.NoLeader,
+        Specificity = Specificity.Consequence,
+        Condition = static (endpoint, cluster) => cluster.View.HasLeader == true && HasRegainedLeader(endpoint),
+    };
+
+    public static readonly Cause PartitionedFromPeers =
+        new("cut_from_peers", AlertCatalog.EndpointDown, RemediationAction.Repair, RemediationTarget.Network)
+        {
+            PresentTense = "has no leader",
+            PastTense = "had no leader",
+            State = EndpointState.NoLeader,
+            Specificity = Specificity.Vague,
+            Condition = static (_, cluster) => cluster.View.HasLeader == true,
+        };
+
+    public static readonly Cause Leaderless = new("no_leader", AlertCatalog.NoLeader, RemediationAction.Repair, RemediationTarget.Network)
+    {
+        PresentTense = "has no leader",
+        PastTense = "had no leader",
+        State = EndpointState.NoLeader,
+        Specificity = Specificity.Consequence,
+        StopsWrites = true,
+    };
+
+    public static readonly Cause StaleLeader =
+        new("stale_leader", AlertCatalog.StaleLeader, RemediationAction.Stop, RemediationTarget.Member)
+        {
+            PresentTense = "is a stale leader",
+            PastTense = "was a stale leader",
+            Specificity = Specificity.Consequence,
+        };
+
+    /// <summary>
+    /// Whether the member has reported a leader, or served a request that needs one, since it last reported having none. A "leader changed"
+    /// error does not count as having none: a member fails its pending reads with it when it learns of a new leader (etcd
+    /// server/etcdserver/v3_server.go, leaderChangedNotifier).
+    /// </summary>
+    private static bool HasRegainedLeader(EndpointHealth endpoint)
+    {
+        var sample = endpoint.Probes.Sample;
+        var leaderlessAt = GetLatestFailures(endpoint).Where(last => last.Failure == FailureReason.NoLeader).Select(last => last.EndedAt)
+            .Append(sample is { Status.HasLeader: false } ? sample.ReceivedAt : TimeSpan.MinValue).Max();
+        return (sample is { Status.HasLeader: true } && sample.SentAt > leaderlessAt)
+            || endpoint.Probes.Operations.Any(
+                o => o is { Operation: ProbeOperation.Put or ProbeOperation.Get, Last: { Succeeded: true } last }
+                    && last.SentAt > leaderlessAt);
+    }
+}

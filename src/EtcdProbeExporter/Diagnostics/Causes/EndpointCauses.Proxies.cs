@@ -1,0 +1,55 @@
+using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Etcd.Connection;
+using EtcdProbeExporter.Health;
+
+namespace EtcdProbeExporter.Diagnostics.Causes;
+
+// Causes for an endpoint that is a proxy or load balancer.
+internal static partial class EndpointCauses
+{
+    // A proxy or load balancer fronts several members, so the behavior of one member cannot be attributed to the endpoint.
+    public static readonly Cause ProxyPartlyUnresponsive = new("part_hangs", AlertCatalog.EndpointDown, RemediationAction.Look)
+    {
+        PresentTense = "times out on some requests (a member behind it is likely unresponsive)",
+        PastTense = "timed out on some requests (a member behind it was likely unresponsive)",
+        ShortText = "some requests time out",
+        State = EndpointState.Unresponsive,
+        Condition = static (endpoint, _) => IsProxyOrGateway(endpoint),
+    };
+
+    public static readonly Cause ProxyWritesPartlyStalled = ProxyPartlyUnresponsive with
+    {
+        Alert = AlertCatalog.EndpointWriteStalled,
+        State = EndpointState.WriteStalled,
+    };
+
+    public static readonly Cause ProxyReadsPartlyStalled = ProxyPartlyUnresponsive with
+    {
+        Alert = AlertCatalog.EndpointReadStalled,
+        State = EndpointState.ReadStalled,
+    };
+
+    public static readonly Cause ProxyPartlySlow = new("part_slow", AlertCatalog.ProbeSlowWrites, RemediationAction.Look)
+    {
+        PresentTense = "is slow, or a member behind it is slow",
+        PastTense = "was slow, or a member behind it was slow",
+        State = EndpointState.Slow,
+        Specificity = Specificity.Vague,
+        Condition = static (endpoint, _) => IsProxyOrGateway(endpoint),
+    };
+
+    public static readonly Cause NoBackend = new("no_backend", AlertCatalog.EndpointDown, RemediationAction.Open, RemediationTarget.Way)
+    {
+        PresentTense = "is a proxy or load balancer with no available backend",
+        PastTense = "was a proxy or load balancer with no available backend",
+        ShortText = "no backend",
+        State = EndpointState.Unreachable,
+        Condition = static (endpoint, _) =>
+            HasProblem(endpoint, ConnectionProblem.NoBackend)
+                || (HasProblem(endpoint, ConnectionProblem.ClosedWithoutResponse) && endpoint.Probes.Kind != EndpointKind.Member),
+    };
+
+    /// <summary>Whether the endpoint may front several members.</summary>
+    private static bool IsProxyOrGateway(EndpointHealth endpoint) => endpoint.Probes.Kind is EndpointKind.Gateway or EndpointKind.Proxy;
+}

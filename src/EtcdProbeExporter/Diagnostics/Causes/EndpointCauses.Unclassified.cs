@@ -1,0 +1,32 @@
+using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Health;
+
+namespace EtcdProbeExporter.Diagnostics.Causes;
+
+// Causes for an endpoint whose state is unknown or keeps changing.
+internal static partial class EndpointCauses
+{
+    public static readonly Cause NotEvaluated = new("not_judged", AlertCatalog.EndpointDown, RemediationAction.Wait)
+    {
+        PresentTense = "has not been evaluated yet",
+        PastTense = "had not been evaluated yet",
+        ShortText = "not evaluated yet",
+        State = EndpointState.Unknown,
+        Specificity = Specificity.Vague,
+        Condition = static (endpoint, _) => !endpoint.Probes.IsFirstRoundComplete,
+    };
+
+    public static readonly Cause Unknown = new("unknown", AlertCatalog.EndpointDown, RemediationAction.Look)
+    {
+        PresentTense = "is in an unknown state",
+        PastTense = "was in an unknown state",
+        State = EndpointState.Unknown,
+        Specificity = Specificity.Vague,
+    };
+
+    public static readonly Cause Flapping = new("comes_and_goes", AlertCatalog.EndpointDown, RemediationAction.Look)
+    {
+        PresentTense = "is flapping",
+        PastTense = "was flapping",
+    };
+}
