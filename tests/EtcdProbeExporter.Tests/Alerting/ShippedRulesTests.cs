@@ -51,9 +51,8 @@ public sealed class ShippedRulesTests
     /// <summary>Findings refer to alerts through these fields.</summary>
     [Fact]
     public void Named_alert_fields_refer_to_distinct_alerts_in_the_catalog() =>
-        typeof(Alert).Assembly.GetTypes().Where(type => type.Namespace == "EtcdProbeExporter.Rules.Table")
-            .SelectMany(type => type.GetFields(BindingFlags.Static | BindingFlags.Public))
-            .Select(field => field.GetValue(null)).OfType<Alert>().Should().OnlyHaveUniqueItems().And.BeSubsetOf(AlertCatalog.All);
+        typeof(AlertCatalog).GetFields(BindingFlags.Static | BindingFlags.Public).Select(field => field.GetValue(null)).OfType<Alert>()
+            .Should().NotBeEmpty().And.OnlyHaveUniqueItems().And.BeSubsetOf(AlertCatalog.All);
 
     [Fact]
     public void Every_setting_has_a_unique_key_and_a_valid_default()

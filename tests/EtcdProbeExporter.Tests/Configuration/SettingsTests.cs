@@ -12,6 +12,15 @@ public sealed class SettingsTests
 {
     public static TheoryData<string> SettingNames { get; } = [.. SettingCatalog.All.Select(SettingSamples.GetName)];
 
+    public static TheoryData<string> SettingNamesWithValidSamples { get; } =
+    [
+        .. SettingCatalog.All.Where(setting => SettingSamples.For(setting) is { Valid: not null, OtherValid: not null })
+            .Select(SettingSamples.GetName),
+    ];
+
+    public static TheoryData<string> FileSettingNames { get; } =
+        [.. SettingCatalog.All.Where(setting => setting.Path is not null).Select(SettingSamples.GetName)];
+
     [Fact]
     public void Every_declared_setting_is_in_the_catalog_exactly_once()
     {
@@ -38,14 +47,12 @@ public sealed class SettingsTests
     }
 
     [Theory]
-    [MemberData(nameof(SettingNames))]
+    [MemberData(nameof(SettingNamesWithValidSamples))]
     public void Setting_has_the_same_effect_from_every_source(string name)
     {
         var setting = SettingSamples.FindSetting(name);
-        if (SettingSamples.For(setting) is not { Valid: { } valid, OtherValid: { } other })
-        {
-            return; // The setting has no valid sample. Another test covers its invalid sample.
-        }
+        var valid = SettingSamples.For(setting).Valid!;
+        var other = SettingSamples.For(setting).OtherValid!;
 
         var expected = Load((setting, GetSources(setting)[0], valid));
         FormatYaml(setting, expected).Should()
@@ -118,20 +125,23 @@ public sealed class SettingsTests
 
     [Theory]
     [MemberData(nameof(SettingNames))]
+    public void File_settings_outside_the_journal_and_disk_sections_are_reloadable(string name)
+    {
+        var setting = SettingSamples.FindSetting(name);
+
+        SettingSamples.IsReloadable(setting).Should().Be(setting is { Path: not null, Section: not ("journal" or "disk") });
+    }
+
+    [Theory]
+    [MemberData(nameof(FileSettingNames))]
     public void File_setting_is_reread_on_the_next_load(string name)
     {
         var setting = SettingSamples.FindSetting(name);
-        SettingSamples.IsReloadable(setting).Should().Be(setting is { Path: not null, Section: not ("journal" or "disk") });
-        if (setting.Path is null)
-        {
-            return;
-        }
-
-        var yaml = BuildInputs((setting, setting.Path, SettingSamples.For(setting).Valid!)).Yaml;
+        var yaml = BuildInputs((setting, setting.Path!, SettingSamples.For(setting).Valid!)).Yaml;
         var loader = new ConfigurationLoader(new Flags { { "--config.file", TestConfigurationLoader.Path } }, _ => null, path =>
             TestConfigurationLoader.CreateFileReader(yaml)(path));
         var before = loader.Load();
-        yaml = BuildInputs((setting, setting.Path, SettingSamples.For(setting).OtherValid!)).Yaml;
+        yaml = BuildInputs((setting, setting.Path!, SettingSamples.For(setting).OtherValid!)).Yaml;
 
         Flatten(loader.Load().Configuration!).Should().NotEqual(Flatten(before.Configuration!));
     }
