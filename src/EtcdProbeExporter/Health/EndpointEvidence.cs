@@ -50,65 +50,107 @@ internal readonly record struct EndpointEvidence
     public bool IsForeign { get; init; }
 
     /// <summary>Returns whether any of the available results satisfies the predicate.</summary>
-    public bool Any(Func<ProbeResult, bool> predicate) => (Put is { } put && predicate(put)) || (Get is { } get && predicate(get))
-        || (GetLocal is { } local && predicate(local)) || (Status is { } status && predicate(status));
+    public bool Any(Func<ProbeResult, bool> predicate) =>
+        (Put is { } put && predicate(put))
+        || (Get is { } get && predicate(get))
+        || (GetLocal is { } local && predicate(local))
+        || (Status is { } status && predicate(status));
 
+    /// <summary>Returns whether the put or the linearizable read failed for one of the reasons.</summary>
+    public bool PutOrGetFailedWith(params ReadOnlySpan<FailureReason> reasons) =>
+        (Put?.Failure is { } put && reasons.Contains(put)) || (Get?.Failure is { } get && reasons.Contains(get));
+
+    /// <summary>Collects the evidence that one snapshot provides. <see cref="EndpointHealthEvaluator"/> adds the rest.</summary>
     public static EndpointEvidence Create(EndpointSnapshot endpoint, ulong? mainClusterId)
     {
-        var since = GetUnresponsiveSince(endpoint);
+        var isUnresponsive = HasStoppedResponding(endpoint);
         return new EndpointEvidence
         {
-            Put = GetCurrentResult(endpoint, ProbeOperation.Put, since),
-            Get = GetCurrentResult(endpoint, ProbeOperation.Get, since),
-            GetLocal = GetCurrentResult(endpoint, ProbeOperation.GetLocal, since),
-            Status = GetCurrentResult(endpoint, ProbeOperation.Status, since),
+            Put = GetCurrentResult(endpoint, ProbeOperation.Put, isUnresponsive),
+            Get = GetCurrentResult(endpoint, ProbeOperation.Get, isUnresponsive),
+            GetLocal = GetCurrentResult(endpoint, ProbeOperation.GetLocal, isUnresponsive),
+            Status = GetCurrentResult(endpoint, ProbeOperation.Status, isUnresponsive),
             HasPendingFirstProbe = endpoint.Operations.Any(o => !o.IsFirstTickComplete && o.Operation != ProbeOperation.Watch),
             RejectsNewConnections = endpoint.NewConnectionError is not null,
-            HasMemberListResponse = since is null && endpoint.Members is not null,
+            HasMemberListResponse = !isUnresponsive && endpoint.Members is not null,
             Member = endpoint.Status,
             IsForeign = endpoint.Metadata?.ClusterId is { } id && mainClusterId is { } expectedId && id != expectedId,
         };
     }
 
     /// <summary>
-    /// Returns when the endpoint stopped responding, or null if no operation timed out or the endpoint has responded since. The period
-    /// starts when the earliest timed-out request was sent, or when a later MemberList request that got no response was sent. Earlier
-    /// responses do not show that the member is still alive.
+    /// Returns whether an operation timed out and nothing shows that the member is still alive. Responses from before the endpoint stopped
+    /// responding do not show that.
     /// </summary>
-    private static TimeSpan? GetUnresponsiveSince(EndpointSnapshot endpoint)
+    private static bool HasStoppedResponding(EndpointSnapshot endpoint)
     {
         if (!endpoint.Operations.Any(o => o is { Operation: not ProbeOperation.Watch, Last.Failure: FailureReason.Timeout }))
         {
-            return null;
+            return false;
         }
 
         var results = endpoint.Operations.Where(o => o.Operation != ProbeOperation.Watch).Select(o => o.Last).OfType<ProbeResult>()
             .ToList();
+        var since = GetUnresponsiveSince(endpoint, results);
+        if (FindLatestEnd(results, r => IsResponse(r) && r.EndedAt >= since) is { } respondedAt)
+        {
+            // The hang ended, but the connection may have failed afterward.
+            return HasDisconnectedSince(endpoint, results, respondedAt);
+        }
+
+        return !HasMemberListResponseSince(endpoint, since);
+    }
+
+    /// <summary>
+    /// Returns when the earliest timed-out request was sent, or when a later MemberList request that got no response was sent.
+    /// </summary>
+    /// <param name="results">The latest result of each operation. At least one of them is a timeout.</param>
+    private static TimeSpan GetUnresponsiveSince(EndpointSnapshot endpoint, List<ProbeResult> results)
+    {
         var timeouts = results.FindAll(r => r.Failure == FailureReason.Timeout);
-        var since = timeouts.Min(r => r.SentAt);
+        var firstSentAt = timeouts.Min(r => r.SentAt);
+        if (endpoint.MemberListUnresponsiveSince is not { } memberListSentAt || memberListSentAt <= firstSentAt)
+        {
+            return firstSentAt;
+        }
 
         // MemberList gets only half of the probe timeout. If a recent response took longer than that, a missing MemberList response proves
         // nothing.
-        var memberListTimeout = timeouts.Max(r => r.EndedAt - r.SentAt) / 2;
-        var isSlow = results.Exists(r => !r.Failure.IsUnresponsive() && r.EndedAt - r.SentAt > memberListTimeout);
-        since = endpoint.MemberListUnresponsiveSince is { } memberListSentAt && memberListSentAt > since && !isSlow
-            ? memberListSentAt : since;
-        var hasRecentMemberList = endpoint.Members is not null && (endpoint.MemberListReceivedAt is not { } at || at >= since);
-        var lastResponseAt = results.Where(r => r.EndedAt >= since && !r.Failure.IsUnresponsive()).Max(r => (TimeSpan?)r.EndedAt);
-        var lastDisconnectAt = results.Where(IsConnectionFailure).Max(r => (TimeSpan?)r.EndedAt);
-        if (lastResponseAt < lastDisconnectAt && !(endpoint.MemberListReceivedAt > lastDisconnectAt))
-        {
-            return since; // The hang ended, but the connection then failed and nothing has responded since.
-        }
-
-        return hasRecentMemberList || lastResponseAt is not null ? null : since;
+        var memberListTimeout = timeouts.Max(r => r.Duration) / 2;
+        var hasSlowResponse = results.Exists(r => IsResponse(r) && r.Duration > memberListTimeout);
+        return hasSlowResponse ? firstSentAt : memberListSentAt;
     }
 
-    private static ProbeResult? GetCurrentResult(EndpointSnapshot endpoint, ProbeOperation operation, TimeSpan? unresponsiveSince) =>
-        endpoint.FindOperation(operation)?.Last is { } last && (unresponsiveSince is null || last.Failure.IsUnresponsive())
-            && !IsOutdated(endpoint, last)
-            ? last
-            : null;
+    /// <summary>Returns whether the connection failed after the given time, and no MemberList response has arrived since.</summary>
+    private static bool HasDisconnectedSince(EndpointSnapshot endpoint, List<ProbeResult> results, TimeSpan since)
+    {
+        if (FindLatestEnd(results, IsConnectionFailure) is not { } disconnectedAt || disconnectedAt <= since)
+        {
+            return false;
+        }
+
+        var hasReconnected = endpoint.MemberListReceivedAt is { } receivedAt && receivedAt > disconnectedAt;
+        return !hasReconnected;
+    }
+
+    private static bool HasMemberListResponseSince(EndpointSnapshot endpoint, TimeSpan since) =>
+        endpoint.Members is not null && (endpoint.MemberListReceivedAt is not { } receivedAt || receivedAt >= since);
+
+    /// <summary>Returns when the latest matching result ended, or null if no result matches.</summary>
+    private static TimeSpan? FindLatestEnd(List<ProbeResult> results, Func<ProbeResult, bool> predicate) =>
+        results.Where(predicate).Max(r => (TimeSpan?)r.EndedAt);
+
+    /// <summary>Returns the latest result of the operation, or null if there is none or it no longer describes the endpoint.</summary>
+    private static ProbeResult? GetCurrentResult(EndpointSnapshot endpoint, ProbeOperation operation, bool isUnresponsive)
+    {
+        if (endpoint.FindOperation(operation)?.Last is not { } last)
+        {
+            return null;
+        }
+
+        var predatesOutage = isUnresponsive && IsResponse(last);
+        return predatesOutage || IsOutdated(endpoint, last) ? null : last;
+    }
 
     /// <summary>
     /// Returns whether a newer result contradicts this one. A connection failure and a response cannot both be current, so the older of the
@@ -116,16 +158,21 @@ internal readonly record struct EndpointEvidence
     /// </summary>
     private static bool IsOutdated(EndpointSnapshot endpoint, ProbeResult result)
     {
-        var isConnectionFailure = IsConnectionFailure(result);
-        if (!isConnectionFailure && result.Failure.IsUnresponsive())
+        if (IsConnectionFailure(result))
         {
-            return false;
+            return HasNewerResult(endpoint, result, IsResponse);
         }
 
-        for (var i = 0; i < endpoint.Operations.Count; i++)
+        return IsResponse(result) && HasNewerResult(endpoint, result, IsConnectionFailure);
+    }
+
+    private static bool HasNewerResult(EndpointSnapshot endpoint, ProbeResult result, Func<ProbeResult, bool> predicate)
+    {
+        for (var i = 0; i < endpoint.Operations.Count; i++) // Avoids LINQ allocations: this runs for every result in every evaluation.
         {
-            if (endpoint.Operations[i] is { Operation: not ProbeOperation.Watch, Last: { } other } && other.EndedAt > result.EndedAt
-                && (isConnectionFailure ? !other.Failure.IsUnresponsive() : IsConnectionFailure(other)))
+            if (endpoint.Operations[i] is { Operation: not ProbeOperation.Watch, Last: { } other }
+                && other.EndedAt > result.EndedAt
+                && predicate(other))
             {
                 return true;
             }
@@ -133,6 +180,9 @@ internal readonly record struct EndpointEvidence
 
         return false;
     }
+
+    /// <summary>Returns whether the member responded, even if with an error.</summary>
+    private static bool IsResponse(ProbeResult result) => !result.Failure.IsUnresponsive();
 
     // FailureReason.Unavailable is not enough, because etcd itself also responds with that code.
     private static bool IsConnectionFailure(ProbeResult result) =>

@@ -12,7 +12,11 @@ internal sealed record EndpointHealth(EndpointSnapshot Probes, EndpointState Sta
     public EndpointSnapshot Probes
     {
         get;
-        init => (field, Metadata) = (value, value.Metadata);
+        init
+        {
+            field = value;
+            Metadata = value.Metadata;
+        }
     } = Probes;
 
     public string Label => Probes.Address.Label;
@@ -74,11 +78,8 @@ internal sealed record EndpointHealth(EndpointSnapshot Probes, EndpointState Sta
     /// <summary>Whether the stall has been classified. If so, <see cref="Stall"/> is carried forward while the hang lasts.</summary>
     public bool IsStallClassified { get; init; }
 
-    /// <summary>
-    /// For a hang that is not classified yet, the time of the first evaluation that saw it and the time at which it was noticed. Otherwise
-    /// null.
-    /// </summary>
-    public (TimeSpan FirstEvaluatedAt, TimeSpan NoticedAt)? SuspectedStall { get; init; }
+    /// <summary>The start of the grace period, or null unless an unclassified hang needs more samples.</summary>
+    public SuspectedStall? SuspectedStall { get; init; }
 
     /// <summary>When the endpoint last entered the slow state, or null if it never has.</summary>
     public TimeSpan? SlowEnteredAt { get; init; }

@@ -4,158 +4,188 @@ using EtcdProbeExporter.Probing;
 namespace EtcdProbeExporter.Health;
 
 /// <summary>
-/// Computes the health of every endpoint from the latest probe results and the previous evaluation. One snapshot often cannot show where a
-/// member is stalled, so a usable endpoint keeps its state until the stall is located or a grace period expires. This class performs no I/O
-/// and keeps no state between calls.
+/// The state machine of an endpoint. It computes the next <see cref="EndpointHealth"/> from the latest probe results and the previous
+/// <see cref="EndpointHealth"/>. This class performs no I/O, reads no clock and keeps no state between calls.
 /// </summary>
+/// <remarks>
+/// <para><b>States and transitions.</b> An endpoint starts as <c>unknown</c>, and any state can follow any other. Each evaluation collects
+/// evidence from three sources, and <see cref="EndpointStateClassifier"/> selects the first state whose rule matches:</para>
+/// <list type="bullet">
+/// <item>The latest results (<see cref="EndpointEvidence"/>) lead to <c>unreachable</c>, <c>unresponsive</c>, <c>tls_error</c>,
+/// <c>foreign</c>, <c>corrupt</c>, <c>no_space</c>, <c>learner</c>, <c>unauthorized</c> and <c>no_leader</c>. An endpoint enters and leaves
+/// these states without delay.</item>
+/// <item>A stall (<see cref="StallAssessment"/>) leads to <c>write_stalled</c>, <c>apply_stalled</c> or <c>defragmenting</c>, depending on
+/// its location. A <i>hang</i> is the symptom: requests time out. A <i>stall</i> is the conclusion: the member is blocked.</item>
+/// <item>The last ten ticks (<see cref="TickAssessment"/>) lead to <c>read_stalled</c>, <c>slow</c> and <c>watch_stalled</c>.</item>
+/// </list>
+/// <para>If no rule matches, the endpoint is <c>healthy</c>.</para>
+/// <para><b>Grace period.</b> One snapshot often cannot show whether or where a member is stalled. The stall is then only <i>suspected</i>,
+/// and the evaluation requests another Status response or the member's metrics. Meanwhile, a usable endpoint (<c>healthy</c>, <c>slow</c>
+/// or <c>watch_stalled</c>) keeps its state. An endpoint that leaves <c>no_leader</c> is classified as if nothing hung, and any other
+/// endpoint becomes <c>write_stalled</c> immediately. The suspicion ends when the stall is located or ruled out, or when the hang ends. If
+/// the <see cref="StallGracePeriod"/> expires first, the endpoint becomes <c>write_stalled</c> with an imprecise location.</para>
+/// <para><b>Hysteresis.</b> These rules keep the state from flapping:</para>
+/// <list type="bullet">
+/// <item>A stall keeps its location until the hang ends or the evidence shows another location.</item>
+/// <item>Entering <c>slow</c> takes one timeout or three skipped ticks, but a single missed tick is enough to stay there. An endpoint
+/// enters <c>slow</c> at most once per <see cref="MinSlowEntryInterval"/>, and not during a hang.</item>
+/// <item>Ticks that were missed because of an outage or an election are ignored afterward, so a recovered endpoint does not pass through
+/// <c>slow</c> or <c>watch_stalled</c>.</item>
+/// </list>
+/// <para><b>Carried between evaluations.</b> Besides the state itself, the next evaluation reads these properties:</para>
+/// <list type="bullet">
+/// <item><see cref="EndpointHealth.Progress"/>: when the member's term and indexes last changed.</item>
+/// <item><see cref="EndpointHealth.Hang"/>: when the current hang began.</item>
+/// <item><see cref="EndpointHealth.SuspectedStall"/>: when the grace period began.</item>
+/// <item><see cref="EndpointHealth.Stall"/> and <see cref="EndpointHealth.IsStallClassified"/>: the location to keep.</item>
+/// <item><see cref="EndpointHealth.SlowEnteredAt"/>, <see cref="EndpointHealth.TicksCountedSince"/> and
+/// <see cref="EndpointHealth.EventsCountedSince"/>: the inputs to the last two hysteresis rules.</item>
+/// <item>The state history (see <see cref="WithStateHistory"/>), which is only reported and never affects the state.</item>
+/// </list>
+/// </remarks>
 /// <param name="gracePeriod">How long to delay reporting a stall whose location is unknown.</param>
 internal sealed class EndpointHealthEvaluator(StallGracePeriod gracePeriod)
 {
     /// <summary>An endpoint enters <c>slow</c> at most once in this interval, which keeps the state from flapping.</summary>
     public static readonly TimeSpan MinSlowEntryInterval = TimeSpan.FromMinutes(1);
 
+    /// <summary>Evaluates every endpoint of a cluster.</summary>
     /// <param name="previousEndpoints">The result of the previous evaluation. Endpoints that are no longer probed are dropped.</param>
     /// <param name="now">The current time on the monotonic clock that the samples use.</param>
     public IReadOnlyList<EndpointHealth> Evaluate(IReadOnlyList<EndpointHealth> previousEndpoints, ClusterSnapshot cluster, TimeSpan now)
     {
         var mainClusterId = cluster.ClusterId
             ?? ResponseMetadata.FindMostCommonClusterId(cluster.Endpoints.Select(e => e.Metadata).OfType<ResponseMetadata>());
-        var byLabel = previousEndpoints.ToDictionary(health => health.Label, StringComparer.Ordinal);
-        var entries = cluster.Endpoints
-            .Select(endpoint => (Probes: endpoint, Before: byLabel.GetValueOrDefault(endpoint.Address.Label)))
-            .Select(entry => (entry.Probes, entry.Before, Progress: MemberProgress.Update(entry.Before?.Progress, entry.Probes.Sample)))
-            .ToList();
-        var members = entries.Select(entry => entry.Progress).OfType<MemberProgress>().Where(p => p.ClusterId == mainClusterId).ToList();
-        return entries.ConvertAll(entry =>
+
+        // Locating a stall compares one member with the others, so the progress of all members is updated first.
+        var inputs = UpdateProgress(previousEndpoints, cluster);
+        var members = inputs.Select(input => input.Progress).OfType<MemberProgress>().Where(p => p.ClusterId == mainClusterId).ToList();
+
+        return inputs.ConvertAll(input =>
         {
-            var health = EvaluateEndpoint(
-                entry.Before ?? new(entry.Probes, EndpointState.Unknown), entry.Probes, mainClusterId, entry.Progress, members, now);
-            return WithStateHistory(health, entry.Before, cluster.TakenAtUtc, now);
+            var previous = input.Previous ?? new EndpointHealth(input.Probes, EndpointState.Unknown);
+            var health = EvaluateEndpoint(previous, input.Probes, mainClusterId, input.Progress, members, now);
+            return WithStateHistory(health, input.Previous, cluster.TakenAtUtc, now);
         });
     }
 
+    /// <summary>Performs one transition of the state machine.</summary>
     /// <param name="mainClusterId">The ID of the monitored cluster, or null if it is not known yet.</param>
     /// <param name="progress">The current raft progress of this endpoint's member.</param>
     /// <param name="members">The raft progress of all members of the cluster, which may include this one.</param>
     internal EndpointHealth EvaluateEndpoint(
-        EndpointHealth previous, EndpointSnapshot endpoint, ulong? mainClusterId, MemberProgress? progress,
+        EndpointHealth previous,
+        EndpointSnapshot endpoint,
+        ulong? mainClusterId,
+        MemberProgress? progress,
         IReadOnlyList<MemberProgress> members,
         TimeSpan now)
     {
-        var evidence = EndpointEvidence.Create(endpoint, mainClusterId);
-        var hang = Hang.Find(endpoint) is { } found ? previous.Hang?.Merge(found) ?? found : null;
-        var stall = hang is null ? null : StallEvidence.Evaluate(endpoint, hang, progress, GetOtherMembers(progress, members), now);
-        var suspected = stall is { IsUndecided: true } && !previous.IsStallClassified
-            ? GetSuspectedStall(previous, endpoint, hang!, now) : null;
-        var hasPersisted = hang is not null && previous.State != EndpointState.Slow
-            && hang.HasPersisted(endpoint, gracePeriod.WhenStatusResponds, now);
-        var leaderlessStall = StallEvidence.EvaluateWithoutLeader(endpoint, members, wasWalStalled: previous.Stall == StallLocation.Log);
-        var location = leaderlessStall?.Location ?? FindStallLocation(previous, endpoint, evidence, stall, hasPersisted);
-        if (location is null && suspected is var (firstEvaluatedAt, noticedAt)
-            && gracePeriod.HasExpired(Hang.IsStatusHung(endpoint), noticedAt, firstEvaluatedAt, now))
-        {
-            location = Hang.IsStatusHung(endpoint) ? StallLocation.Backend : StallLocation.Unclear;
-        }
+        var results = EndpointEvidence.Create(endpoint, mainClusterId);
+        var stall = StallAssessment.Evaluate(previous, endpoint, results, progress, members, gracePeriod, now);
+        var canEnterSlow = stall.Hang is null && !HasEnteredSlowRecently(previous, now);
+        var ticks = TickAssessment.Evaluate(previous, endpoint, progress, canEnterSlow, now);
 
-        // Requests that were still in flight on an abandoned connection when the endpoint recovered must not make it slow. Neither must
-        // ticks that were missed before a new term, because the election explains them.
-        var ticksCountedSince = previous.State == EndpointState.Unresponsive || previous.Traits.IsDisconnected
-            ? now : previous.TicksCountedSince;
-        var slowTicksCountedSince = progress?.Term > previous.Progress?.Term && progress.TermSince > ticksCountedSince
-            ? progress.TermSince : ticksCountedSince;
-        var areReadsStalled = MissedTicks.AreReadsStalled(endpoint, ticksCountedSince);
-        if (previous.State == EndpointState.ReadStalled && !areReadsStalled)
-        {
-            // The missed reads were already reported as read_stalled, so they must not also make the endpoint slow.
-            slowTicksCountedSince = now;
-        }
-
-        var isLocationPending = suspected is not null && location is null;
-        var fullEvidence = evidence with
-        {
-            Stall = location ?? (isLocationPending ? StallLocation.Unclear : null),
-            IsStalledWithoutLeader = leaderlessStall?.Location is not null,
-            AreReadsStalled = areReadsStalled,
-            IsSlow = previous.State == EndpointState.Slow
-                ? MissedTicks.HasAny(endpoint, slowTicksCountedSince)
-                : hang is null && !(now - previous.SlowEnteredAt < MinSlowEntryInterval)
-                    && MissedTicks.IsSlow(endpoint, slowTicksCountedSince),
-            IsWatchStalled = MissedTicks.IsWatchStalled(endpoint, previous.EventsCountedSince),
-        };
-        var state = EndpointStateClassifier.Classify(fullEvidence);
-        var isStalled = EndpointStateTraits.Get(state).HasStallLocation;
-        if (isLocationPending && isStalled)
-        {
-            // The stall is not located yet, so a usable endpoint keeps its state. Requests that timed out while there was no leader failed
-            // because of the old leader and are not evidence against this member.
-            state = previous.Traits.IsUsable ? previous.State
-                : previous.State == EndpointState.NoLeader ? EndpointStateClassifier.Classify(fullEvidence with { Stall = null })
-                : state;
-        }
+        var evidence = CombineEvidence(results, stall, ticks);
+        var classifiedState = EndpointStateClassifier.Classify(evidence);
+        var looksStalled = EndpointStateTraits.Get(classifiedState).HasStallLocation;
+        var state = looksStalled && stall.IsInGracePeriod
+            ? GetStateDuringGracePeriod(previous, classifiedState, evidence)
+            : classifiedState;
 
         var traits = EndpointStateTraits.Get(state);
         return new EndpointHealth(endpoint, state)
         {
-            Stall = traits.HasStallLocation ? location ?? StallLocation.Unclear : null,
-            IsStallClassified = isStalled && location is not null,
-            NeedsStatusRefresh = (isStalled && stall is { IsUndecided: true, NeedsMetrics: false })
-                || leaderlessStall is { IsUndecided: true },
-            NeedsMetrics = (isStalled && stall is { NeedsMetrics: true }) || leaderlessStall is not null,
+            Stall = traits.HasStallLocation ? stall.Location ?? StallLocation.Unclear : null,
+            IsStallClassified = looksStalled && stall.Location is not null,
+            NeedsStatusRefresh = stall.NeedsStatusRefresh(looksStalled),
+            NeedsMetrics = stall.NeedsMetrics(looksStalled),
             Progress = progress,
-            SuspectedStall = state == EndpointState.NoLeader ? null : suspected,
-            Hang = hang,
+            Hang = stall.Hang,
+            // The grace period does not run while there is no leader.
+            SuspectedStall = state == EndpointState.NoLeader ? null : stall.Suspicion,
             SlowEnteredAt = state == EndpointState.Slow && previous.State != EndpointState.Slow ? now : previous.SlowEnteredAt,
-            TicksCountedSince = traits.IsUsable || state == EndpointState.ReadStalled || location == StallLocation.Unclear
-                ? slowTicksCountedSince : now,
-            EventsCountedSince = traits.IsUsable && hang is null ? previous.EventsCountedSince : now,
+            TicksCountedSince = KeepsMissedTicks(state, stall) ? ticks.CountedSince : now,
+            EventsCountedSince = traits.IsUsable && stall.Hang is null ? previous.EventsCountedSince : now,
         };
     }
 
-    private static (TimeSpan FirstEvaluatedAt, TimeSpan NoticedAt)? GetSuspectedStall(
-        EndpointHealth previous, EndpointSnapshot endpoint, Hang hang, TimeSpan now)
+    private static List<EndpointInput> UpdateProgress(IReadOnlyList<EndpointHealth> previousEndpoints, ClusterSnapshot cluster)
     {
-        var (firstEvaluatedAt, noticedAt) = previous.SuspectedStall ?? (now, previous.Hang is null ? hang.NoticedAt : now);
-
-        // Restart the grace period while Status is slow but has not timed out. The put may have failed because of an election, and the
-        // process may have been paused since then. In that case every request is about to time out and the endpoint is unresponsive, not
-        // stalled.
-        return (firstEvaluatedAt, Hang.IsStatusOverdue(endpoint) ? now : noticedAt);
-    }
-
-    // A known location is kept until the hang ends or another location is found, because the samples of a very slow member are
-    // inconsistent. A member on which no put completes in time is stalled rather than slow, even without a location. If the member was
-    // already slow, that conclusion requires ten missed ticks in a row.
-    private static StallLocation? FindStallLocation(
-        EndpointHealth previous, EndpointSnapshot endpoint, EndpointEvidence evidence, StallEvidence? stall, bool hasPersisted)
-    {
-        if (evidence.Put?.Failure == FailureReason.TooManyRequests || evidence.Get?.Failure == FailureReason.TooManyRequests)
+        var previousByLabel = previousEndpoints.ToDictionary(health => health.Label, StringComparer.Ordinal);
+        var inputs = new List<EndpointInput>(cluster.Endpoints.Count);
+        foreach (var endpoint in cluster.Endpoints)
         {
-            // The member itself reports that apply is thousands of entries behind. In a busy cluster, defragmentation causes that within
-            // seconds.
-            return stall?.Location == StallLocation.Defragmentation ? StallLocation.Defragmentation : StallLocation.Apply;
+            var previous = previousByLabel.GetValueOrDefault(endpoint.Address.Label);
+            inputs.Add(new EndpointInput(endpoint, previous, MemberProgress.Update(previous?.Progress, endpoint.Sample)));
         }
 
-        return stall is null ? null
-            : stall.Location ?? (previous.IsStallClassified ? previous.Stall
-                : !stall.IsUndecided && (hasPersisted || Hang.AreAllTicksMissed(endpoint)) ? StallLocation.Unclear
-                : null);
+        return inputs;
     }
 
-    private static IReadOnlyList<MemberProgress> GetOtherMembers(MemberProgress? progress, IReadOnlyList<MemberProgress> members) =>
-        [.. members.Where(other => other.MemberId != progress?.MemberId)];
+    private static bool HasEnteredSlowRecently(EndpointHealth previous, TimeSpan now) =>
+        previous.SlowEnteredAt is { } enteredAt && now - enteredAt < MinSlowEntryInterval;
+
+    private static EndpointEvidence CombineEvidence(EndpointEvidence results, StallAssessment stall, TickAssessment ticks) => results with
+    {
+        // A suspected stall is classified like a real one, which shows whether a state with a higher priority explains the hang.
+        Stall = stall.IsInGracePeriod ? StallLocation.Unclear : stall.Location,
+        IsStalledWithoutLeader = stall.IsStalledWithoutLeader,
+        AreReadsStalled = ticks.AreReadsStalled,
+        IsSlow = ticks.IsSlow,
+        IsWatchStalled = ticks.IsWatchStalled,
+    };
+
+    /// <summary>Returns the state to report while a stall is only suspected.</summary>
+    private static EndpointState GetStateDuringGracePeriod(EndpointHealth previous, EndpointState stalledState, EndpointEvidence evidence)
+    {
+        if (previous.Traits.IsUsable)
+        {
+            return previous.State;
+        }
+
+        if (previous.State == EndpointState.NoLeader)
+        {
+            // Requests that timed out while there was no leader failed because of the old leader and are not evidence against this member.
+            return EndpointStateClassifier.Classify(evidence with { Stall = null });
+        }
+
+        return stalledState;
+    }
+
+    /// <summary>
+    /// Returns whether the ticks missed so far still count in the next evaluation. Most failure states explain them. A stall with an
+    /// unclear location does not, because the member may only be very slow, and <c>read_stalled</c> is itself derived from them.
+    /// </summary>
+    private static bool KeepsMissedTicks(EndpointState state, StallAssessment stall) =>
+        EndpointStateTraits.Get(state).IsUsable || state == EndpointState.ReadStalled || stall.Location == StallLocation.Unclear;
 
     /// <summary>Adds the previous state, the time at which the current state was entered, and the outage history.</summary>
-    private static EndpointHealth WithStateHistory(EndpointHealth health, EndpointHealth? previous, DateTimeOffset at, TimeSpan now)
+    private static EndpointHealth WithStateHistory(EndpointHealth health, EndpointHealth? previous, DateTimeOffset nowUtc, TimeSpan now)
     {
-        var (previousState, since, enteredAt) =
-            previous?.State == health.State ? (previous.PreviousState, previous.Since, previous.EnteredAt) : (previous?.State, at, now);
+        var outages = (previous?.Outages ?? OutageHistory.None).Update(health.State, now);
+        if (previous is null || previous.State != health.State)
+        {
+            return health with
+            {
+                PreviousState = previous?.State,
+                Since = nowUtc,
+                EnteredAt = now,
+                StateDuration = TimeSpan.Zero,
+                Outages = outages,
+            };
+        }
+
         return health with
         {
-            PreviousState = previousState,
-            Since = since,
-            EnteredAt = enteredAt,
-            StateDuration = now - enteredAt,
-            Outages = (previous?.Outages ?? OutageHistory.None).Update(health.State, now),
+            PreviousState = previous.PreviousState,
+            Since = previous.Since,
+            EnteredAt = previous.EnteredAt,
+            StateDuration = now - previous.EnteredAt,
+            Outages = outages,
         };
     }
+
+    /// <summary>The input for one endpoint. <paramref name="Previous"/> is null in the endpoint's first evaluation.</summary>
+    private readonly record struct EndpointInput(EndpointSnapshot Probes, EndpointHealth? Previous, MemberProgress? Progress);
 }

@@ -36,43 +36,73 @@ internal static class EndpointStateClassifier
             return EndpointState.Unknown;
         }
 
-        if (ClassifyNoResponse(evidence) is { } noResponseState)
+        return ClassifyNoResponse(evidence)
+            ?? ClassifyRejection(evidence)
+            ?? ClassifyBlockedWrites(evidence)
+            ?? ClassifyUnexplainedFailure(evidence)
+            ?? ClassifyDegradation(evidence)
+            ?? (evidence.HasPendingFirstProbe ? EndpointState.Unknown : EndpointState.Healthy);
+    }
+
+    /// <summary>Classifies an endpoint that sent no response. Returns null if there was any response, even an error from etcd.</summary>
+    private static EndpointState? ClassifyNoResponse(EndpointEvidence evidence)
+    {
+        // A MemberList response distinguishes a stalled member from an unresponsive one, but it counts only if a probe timed out. If the
+        // probes failed to connect, the response either predates the failure or arrived before the first probe after recovery.
+        if (evidence.Any(static r => !r.Failure.IsUnresponsive())
+            || (evidence.HasMemberListResponse && evidence.Any(static r => r.Failure == FailureReason.Timeout)))
         {
-            return noResponseState;
+            return null;
         }
 
-        bool PutOrGetFailedWith(params ReadOnlySpan<FailureReason> reasons) =>
-            (evidence.Put?.Failure is { } put && reasons.Contains(put)) || (evidence.Get?.Failure is { } get && reasons.Contains(get));
-        bool HasAlarm(AlarmKind kind) => evidence.Member?.Alarms.Select(static a => a.Kind).Contains(kind) == true;
+        if (evidence.Any(static r => r.Failure == FailureReason.Tls))
+        {
+            return EndpointState.TlsError;
+        }
 
-        if (evidence.IsForeign || PutOrGetFailedWith(FailureReason.ClusterMismatch))
+        // A mix of connection failures and timeouts means that the process died during a probe or is starting up. No server is listening in
+        // either case.
+        return evidence.Any(static r => r.Failure is FailureReason.Connect or FailureReason.Dns or FailureReason.Unavailable)
+            ? EndpointState.Unreachable
+            : EndpointState.Unresponsive;
+    }
+
+    /// <summary>Classifies a member whose cluster, alarms, role or permissions rule out normal requests.</summary>
+    private static EndpointState? ClassifyRejection(EndpointEvidence evidence)
+    {
+        if (evidence.IsForeign || evidence.PutOrGetFailedWith(FailureReason.ClusterMismatch))
         {
             return EndpointState.Foreign;
         }
 
-        if (HasAlarm(AlarmKind.Corrupt) || PutOrGetFailedWith(FailureReason.Corrupt))
+        if (HasAlarm(evidence.Member, AlarmKind.Corrupt) || evidence.PutOrGetFailedWith(FailureReason.Corrupt))
         {
             return EndpointState.Corrupt;
         }
 
-        if (HasAlarm(AlarmKind.NoSpace) || PutOrGetFailedWith(FailureReason.NoSpace))
+        if (HasAlarm(evidence.Member, AlarmKind.NoSpace) || evidence.PutOrGetFailedWith(FailureReason.NoSpace))
         {
             return EndpointState.NoSpace;
         }
 
-        if (evidence.Member?.IsLearner == true || PutOrGetFailedWith(FailureReason.Learner))
+        if (evidence.Member is { IsLearner: true } || evidence.PutOrGetFailedWith(FailureReason.Learner))
         {
             return EndpointState.Learner;
         }
 
-        if (PutOrGetFailedWith(FailureReason.Unauthenticated, FailureReason.PermissionDenied)
-            || evidence.GetLocal?.Failure is FailureReason.Unauthenticated or FailureReason.PermissionDenied)
+        if (evidence.PutOrGetFailedWith(FailureReason.Unauthenticated, FailureReason.PermissionDenied)
+            || evidence.GetLocal is { Failure: FailureReason.Unauthenticated or FailureReason.PermissionDenied })
         {
             return EndpointState.Unauthorized;
         }
 
-        if (evidence.Member is { HasLeader: false } || evidence.Status?.Failure == FailureReason.NoLeader
-            || PutOrGetFailedWith(FailureReason.NoLeader, FailureReason.LeaderChanged))
+        return null;
+    }
+
+    /// <summary>Classifies a member that cannot complete writes because it has no leader or is stalled.</summary>
+    private static EndpointState? ClassifyBlockedWrites(EndpointEvidence evidence)
+    {
+        if (ReportsNoLeader(evidence))
         {
             return evidence.IsStalledWithoutLeader ? EndpointState.WriteStalled : EndpointState.NoLeader;
         }
@@ -82,44 +112,34 @@ internal static class EndpointStateClassifier
             return stall.ToEndpointState();
         }
 
-        if (PutOrGetFailedWith(FailureReason.TooManyRequests))
-        {
-            return EndpointState.ApplyStalled;
-        }
-
-        var dataServed = IsServed(evidence.Put) && IsServed(evidence.Get) && IsServed(evidence.GetLocal);
-        var statusServed = IsServed(evidence.Status) || evidence.Status?.Failure.IsStatusDenied() == true;
-        return !dataServed || !statusServed ? EndpointState.Unknown
-            : evidence.RejectsNewConnections ? EndpointState.Unreachable
-            : evidence.AreReadsStalled ? EndpointState.ReadStalled
-            : evidence.IsSlow ? EndpointState.Slow
-            : evidence.IsWatchStalled ? EndpointState.WatchStalled
-            : evidence.HasPendingFirstProbe ? EndpointState.Unknown
-            : EndpointState.Healthy;
+        return evidence.PutOrGetFailedWith(FailureReason.TooManyRequests) ? EndpointState.ApplyStalled : null;
     }
 
-    private static bool IsServed(ProbeResult? result) => result is null or { Succeeded: true } or { Failure: FailureReason.Timeout };
-
-    /// <summary>Classifies an endpoint that sent no response. Returns null if there was any response, even an error from etcd.</summary>
-    private static EndpointState? ClassifyNoResponse(EndpointEvidence evidence)
+    /// <summary>Classifies a failure that no earlier rule explains. Timeouts are left to the rules for missed ticks.</summary>
+    private static EndpointState? ClassifyUnexplainedFailure(EndpointEvidence evidence)
     {
-        // A MemberList response distinguishes a stalled member from an unresponsive one, but it counts only if a probe timed out. If the
-        // probes failed to connect, the response either predates the failure or arrived before the first probe after recovery.
-        if (evidence.Any(static v => !v.Failure.IsUnresponsive())
-            || (evidence.HasMemberListResponse && evidence.Any(static v => v.Failure == FailureReason.Timeout)))
-        {
-            return null;
-        }
-
-        if (evidence.Any(static v => v.Failure == FailureReason.Tls))
-        {
-            return EndpointState.TlsError;
-        }
-
-        // A mix of connection failures and timeouts means that the process died during a probe or is starting up. No server is listening in
-        // either case.
-        return evidence.Any(static v => v.Failure is FailureReason.Connect or FailureReason.Dns or FailureReason.Unavailable)
-            ? EndpointState.Unreachable
-            : EndpointState.Unresponsive;
+        var hasDataError = IsError(evidence.Put) || IsError(evidence.Get) || IsError(evidence.GetLocal);
+        var hasStatusError = evidence.Status is { } status && IsError(status) && !status.Failure.IsStatusDenied();
+        return hasDataError || hasStatusError ? EndpointState.Unknown : null;
     }
+
+    /// <summary>Classifies an endpoint that serves requests, but not all of them or not reliably.</summary>
+    private static EndpointState? ClassifyDegradation(EndpointEvidence evidence) => evidence switch
+    {
+        { RejectsNewConnections: true } => EndpointState.Unreachable,
+        { AreReadsStalled: true } => EndpointState.ReadStalled,
+        { IsSlow: true } => EndpointState.Slow,
+        { IsWatchStalled: true } => EndpointState.WatchStalled,
+        _ => null,
+    };
+
+    private static bool HasAlarm(MemberStatus? member, AlarmKind kind) =>
+        member is not null && member.Alarms.Select(static a => a.Kind).Contains(kind);
+
+    private static bool ReportsNoLeader(EndpointEvidence evidence) =>
+        evidence.Member is { HasLeader: false }
+        || evidence.Status is { Failure: FailureReason.NoLeader }
+        || evidence.PutOrGetFailedWith(FailureReason.NoLeader, FailureReason.LeaderChanged);
+
+    private static bool IsError(ProbeResult? result) => result is { Succeeded: false, Failure: not FailureReason.Timeout };
 }

@@ -29,11 +29,30 @@ internal sealed record Hang(TimeSpan Since, TimeSpan NoticedAt, bool IncludesPut
     /// </summary>
     public static Hang? FindInWrites(EndpointSnapshot endpoint)
     {
-        var (put, get) = (endpoint.FindOperation(ProbeOperation.Put)?.Last, endpoint.FindOperation(ProbeOperation.Get)?.Last);
-        return put is { Failure: FailureReason.Timeout } write ? FromResult(write)
-            : get is { Failure: FailureReason.Timeout } read && !(put is { Succeeded: true } done && done.EndedAt >= read.SentAt)
-                ? FromResult(read)
-            : null;
+        var put = endpoint.FindOperation(ProbeOperation.Put)?.Last;
+        if (put is { Failure: FailureReason.Timeout } timedOutPut)
+        {
+            return FromResult(timedOutPut);
+        }
+
+        if (endpoint.FindOperation(ProbeOperation.Get)?.Last is not { Failure: FailureReason.Timeout } read)
+        {
+            return null;
+        }
+
+        var hasPutSucceededSince = put is { Succeeded: true } acknowledged && acknowledged.EndedAt >= read.SentAt;
+        return hasPutSucceededSince ? null : FromResult(read);
+    }
+
+    /// <summary>Returns the current hang, or null if there is none. A hang that continues keeps its original times.</summary>
+    public static Hang? Update(Hang? previous, EndpointSnapshot endpoint)
+    {
+        if (Find(endpoint) is not { } found)
+        {
+            return null;
+        }
+
+        return previous is null ? found : previous.Merge(found);
     }
 
     /// <summary>Adds a newer observation of the same hang, keeping the original times.</summary>

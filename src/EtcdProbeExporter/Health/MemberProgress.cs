@@ -57,34 +57,69 @@ internal sealed record MemberProgress
     /// </summary>
     public static MemberProgress? Update(MemberProgress? previous, StatusSample? sample)
     {
-        if (sample is null || sample.SentAt <= previous?.SampledAt)
+        if (sample is null || (previous is not null && sample.SentAt <= previous.SampledAt))
         {
             return previous;
         }
 
-        var (status, sentAt) = (sample.Status, sample.SentAt);
-        var sameMember = previous?.MemberId == status.MemberId && previous.ClusterId == status.ClusterId ? previous : null;
-        var raftIndexChanged = sameMember is null || sameMember.RaftIndex != status.RaftIndex;
-        var appliedIndexChanged = sameMember is null || sameMember.AppliedIndex != status.RaftAppliedIndex;
+        return previous is not null && previous.IsSameMember(sample.Status) ? previous.Advance(sample) : FromFirstSample(sample);
+    }
+
+    private static MemberProgress FromFirstSample(StatusSample sample)
+    {
+        var status = sample.Status;
         return new MemberProgress
         {
             MemberId = status.MemberId,
             ClusterId = status.ClusterId,
             Term = status.Term,
-            TermSince = sameMember is not null && sameMember.Term == status.Term ? sameMember.TermSince : sentAt,
+            TermSince = sample.SentAt,
             RaftIndex = status.RaftIndex,
-            RaftIndexSince = raftIndexChanged ? sentAt : sameMember!.RaftIndexSince,
+            RaftIndexSince = sample.SentAt,
             AppliedIndex = status.RaftAppliedIndex,
-            AppliedIndexSince = appliedIndexChanged ? sentAt : sameMember!.AppliedIndexSince,
-            BehindSince = status.RaftAppliedIndex >= status.RaftIndex ? null : appliedIndexChanged
-                ? sentAt : sameMember!.BehindSince ?? sentAt,
-            SampledAt = sentAt,
+            AppliedIndexSince = sample.SentAt,
+            BehindSince = HasUnappliedEntries(status) ? sample.SentAt : null,
+            SampledAt = sample.SentAt,
             Leader = status.Leader,
-            // The first heartbeat may advance the index, because it commits entries that arrived before the partition (etcd-io/raft
-            // raft.go, sendHeartbeat).
-            WasLeaderless = !status.HasLeader || sameMember is { Leader: 0 } || (!raftIndexChanged && sameMember!.WasLeaderless),
-            IndexHistory = raftIndexChanged
-                ? RaftIndexHistory.Append(sameMember?.IndexHistory, sample.ReceivedAt, status.RaftIndex) : sameMember!.IndexHistory,
+            WasLeaderless = !status.HasLeader,
+            IndexHistory = RaftIndexHistory.Append(null, sample.ReceivedAt, status.RaftIndex),
         };
     }
+
+    private MemberProgress Advance(StatusSample sample)
+    {
+        var status = sample.Status;
+        var raftIndexChanged = status.RaftIndex != RaftIndex;
+        var appliedIndexChanged = status.RaftAppliedIndex != AppliedIndex;
+        return this with
+        {
+            Term = status.Term,
+            TermSince = status.Term != Term ? sample.SentAt : TermSince,
+            RaftIndex = status.RaftIndex,
+            RaftIndexSince = raftIndexChanged ? sample.SentAt : RaftIndexSince,
+            AppliedIndex = status.RaftAppliedIndex,
+            AppliedIndexSince = appliedIndexChanged ? sample.SentAt : AppliedIndexSince,
+            BehindSince = GetBehindSince(sample, appliedIndexChanged),
+            SampledAt = sample.SentAt,
+            Leader = status.Leader,
+            // An advance in the first sample with a leader does not clear the flag. The first heartbeat may advance the index, because it
+            // commits entries that arrived before the partition (etcd-io/raft raft.go, sendHeartbeat).
+            WasLeaderless = !status.HasLeader || Leader == 0 || (WasLeaderless && !raftIndexChanged),
+            IndexHistory = raftIndexChanged ? RaftIndexHistory.Append(IndexHistory, sample.ReceivedAt, status.RaftIndex) : IndexHistory,
+        };
+    }
+
+    private TimeSpan? GetBehindSince(StatusSample sample, bool appliedIndexChanged)
+    {
+        if (!HasUnappliedEntries(sample.Status))
+        {
+            return null;
+        }
+
+        return BehindSince is { } since && !appliedIndexChanged ? since : sample.SentAt;
+    }
+
+    private bool IsSameMember(MemberStatus status) => status.MemberId == MemberId && status.ClusterId == ClusterId;
+
+    private static bool HasUnappliedEntries(MemberStatus status) => status.RaftAppliedIndex < status.RaftIndex;
 }

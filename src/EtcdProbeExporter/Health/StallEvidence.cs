@@ -36,8 +36,9 @@ internal sealed record StallEvidence(StallLocation? Location, bool IsUndecided =
     private static readonly TimeSpan HeartbeatProcessingTime = TimeSpan.FromMilliseconds(200);
 
     private static readonly StallEvidence Undecided = new(null, IsUndecided: true);
-    private static readonly StallEvidence NotStalled = new((StallLocation?)null);
+    private static readonly StallEvidence NotStalled = new(Location: null);
 
+    /// <summary>Evaluates a hang from the best available source: the member's indexes, or otherwise its metrics.</summary>
     /// <param name="others">The raft progress of the other members of the cluster.</param>
     /// <param name="now">The time of the snapshot, on the monotonic clock.</param>
     public static StallEvidence Evaluate(
@@ -52,10 +53,7 @@ internal sealed record StallEvidence(StallLocation? Location, bool IsUndecided =
 
         if (endpoint.Sample is null || progress is null || progress.SampledAt < hang.NoticedAt)
         {
-            return Hang.IsStatusHung(endpoint) ? EvaluateFromMetrics(endpoint, hang, others)
-                : endpoint.FindOperation(ProbeOperation.Status)?.Last?.Failure.IsStatusDenied() == true
-                    ? EvaluateWithoutStatus(endpoint, hang, others)
-                : Undecided;
+            return EvaluateWithoutIndexes(endpoint, hang, others);
         }
 
         if (others.Count == 0 && progress.BehindSince is not null && endpoint.FindOperation(ProbeOperation.Put) is { } put)
@@ -63,19 +61,7 @@ internal sealed record StallEvidence(StallLocation? Location, bool IsUndecided =
             return EvaluateSingleMember(put, hang, progress, now);
         }
 
-        var isBehindOthers = others.Count > 0
-            && others.Max(o => o.IndexHistory.GetIndexAt(progress.SampledAt - MaxReplicationLag)) > progress.RaftIndex;
-        var isUnchangedSinceHang = progress.RaftIndexSince <= hang.Since;
-        var walStall = new StallEvidence(progress.WasLeaderless || endpoint.Storage?.IsRespondingWithoutWrites == true
-            ? StallLocation.Unclear : StallLocation.Log);
-        return isBehindOthers && progress.RaftStallDuration >= MinStallDuration ? walStall
-            : progress.ApplyStallDuration >= MinStallDuration ? new StallEvidence(StallLocation.Apply)
-            : progress.AppliedIndexSince > hang.NoticedAt ? NotStalled
-            // No other member is known, so only this one could have committed the put.
-            : progress.BehindSince is null && isUnchangedSinceHang && hang.IncludesPut && others.Count == 0 ? walStall
-            : progress.SampledAt - hang.NoticedAt < MinStallDuration ? Undecided
-            : progress.BehindSince is null && isUnchangedSinceHang && hang.IncludesPut ? new StallEvidence(StallLocation.Unclear)
-            : NotStalled;
+        return EvaluateFromIndexes(endpoint, hang, progress, others);
     }
 
     /// <summary>
@@ -95,16 +81,75 @@ internal sealed record StallEvidence(StallLocation? Location, bool IsUndecided =
             return null;
         }
 
-        if (endpoint.Storage?.Samples is not [var previous, var latest] || latest.HasWalAdvancedSince(previous)
-            || members.Where(m => m.Leader == m.MemberId && latest.HasReceivedHeartbeatsSince(previous, m.Leader))
-                .MaxBy(m => m.SampledAt) is not { } leader)
+        if (endpoint.Storage?.Samples is not [var previous, var latest]
+            || latest.HasWalAdvancedSince(previous)
+            || FindLeaderSendingHeartbeats(members, previous, latest) is not { } leader)
         {
             return new StallEvidence(null, NeedsMetrics: true);
         }
 
-        var isCertain = wasWalStalled
-            || (sample.SentAt > latest.RequestedAt + HeartbeatProcessingTime && leader.SampledAt > latest.RequestedAt);
-        return new StallEvidence(isCertain ? StallLocation.Log : null, IsUndecided: !isCertain, NeedsMetrics: true);
+        var isStillLeaderless = sample.SentAt > latest.RequestedAt + HeartbeatProcessingTime;
+        var isLeaderStillClaiming = leader.SampledAt > latest.RequestedAt;
+        return wasWalStalled || (isStillLeaderless && isLeaderStillClaiming)
+            ? new StallEvidence(StallLocation.Log, NeedsMetrics: true)
+            : new StallEvidence(null, IsUndecided: true, NeedsMetrics: true);
+    }
+
+    /// <summary>
+    /// Returns the most recently sampled member that claims leadership and whose heartbeats arrived between the two metrics samples.
+    /// </summary>
+    private static MemberProgress? FindLeaderSendingHeartbeats(
+        IReadOnlyList<MemberProgress> members, MemberMetricsSample previous, MemberMetricsSample latest) =>
+        members.Where(m => m.Leader == m.MemberId && latest.HasReceivedHeartbeatsSince(previous, m.Leader)).MaxBy(m => m.SampledAt);
+
+    /// <summary>Evaluates a member that has reported its indexes since the hang was noticed.</summary>
+    private static StallEvidence EvaluateFromIndexes(
+        EndpointSnapshot endpoint, Hang hang, MemberProgress progress, IReadOnlyList<MemberProgress> others)
+    {
+        if (progress.RaftStallDuration >= MinStallDuration && IsBehindOthers(progress, others))
+        {
+            return EvaluateStoppedRaftIndex(endpoint, progress);
+        }
+
+        if (EvaluateAppliedIndex(hang, progress) is { } applyEvidence)
+        {
+            return applyEvidence;
+        }
+
+        var isPutUncommitted = hang.IncludesPut && progress.RaftIndexSince <= hang.Since && progress.BehindSince is null;
+        if (isPutUncommitted && others.Count == 0)
+        {
+            // No other member is known, so only this one could have committed the put.
+            return EvaluateStoppedRaftIndex(endpoint, progress);
+        }
+
+        if (progress.SampledAt - hang.NoticedAt < MinStallDuration)
+        {
+            return Undecided;
+        }
+
+        return isPutUncommitted ? new StallEvidence(StallLocation.Unclear) : NotStalled;
+    }
+
+    private static bool IsBehindOthers(MemberProgress progress, IReadOnlyList<MemberProgress> others) =>
+        others.Any(other => other.IndexHistory.GetIndexAt(progress.SampledAt - MaxReplicationLag) > progress.RaftIndex);
+
+    /// <summary>Attributes a raft index that stopped advancing to the WAL, unless the entries may not have reached the member.</summary>
+    private static StallEvidence EvaluateStoppedRaftIndex(EndpointSnapshot endpoint, MemberProgress progress)
+    {
+        var mayNotReceiveEntries = progress.WasLeaderless || endpoint.Storage is { IsRespondingWithoutWrites: true };
+        return new StallEvidence(mayNotReceiveEntries ? StallLocation.Unclear : StallLocation.Log);
+    }
+
+    /// <summary>Returns the evidence if the applied index proves an apply stall or rules out any stall, or null otherwise.</summary>
+    private static StallEvidence? EvaluateAppliedIndex(Hang hang, MemberProgress progress)
+    {
+        if (progress.ApplyStallDuration >= MinStallDuration)
+        {
+            return new StallEvidence(StallLocation.Apply);
+        }
+
+        return progress.AppliedIndexSince > hang.NoticedAt ? NotStalled : null;
     }
 
     /// <summary>
@@ -114,51 +159,98 @@ internal sealed record StallEvidence(StallLocation? Location, bool IsUndecided =
     /// </summary>
     private static StallEvidence EvaluateSingleMember(OperationSnapshot put, Hang hang, MemberProgress progress, TimeSpan now)
     {
-        List<TimeSpan> putTimes =
-            [.. put.RecentTicks.Where(s => s.Outcome == TickOutcome.TimedOut && s.StartedAt >= hang.Since).Select(s => s.StartedAt)];
-        if (put.InFlightDuration > TimeSpan.Zero)
+        var hungPutTimes = GetHungPutTimes(put, hang, now);
+        if (hungPutTimes.Count < 2)
         {
-            putTimes.Add(now - put.InFlightDuration);
+            return Undecided;
         }
 
-        return putTimes.Count < 2 ? Undecided
-            : progress.RaftIndexSince < putTimes[^1] ? progress.SampledAt - putTimes[^1] >= MinStallDuration
-                ? new StallEvidence(StallLocation.Log) : Undecided
-            : progress.ApplyStallDuration >= MinStallDuration ? new StallEvidence(StallLocation.Apply)
-            : progress.AppliedIndexSince > hang.NoticedAt ? NotStalled
-            : Undecided;
+        var lastPutAt = hungPutTimes[^1];
+        if (progress.RaftIndexSince < lastPutAt)
+        {
+            return progress.SampledAt - lastPutAt >= MinStallDuration ? new StallEvidence(StallLocation.Log) : Undecided;
+        }
+
+        return EvaluateAppliedIndex(hang, progress) ?? Undecided;
+    }
+
+    /// <summary>Returns the start times of the puts that timed out during the hang, followed by that of the put in flight.</summary>
+    private static List<TimeSpan> GetHungPutTimes(OperationSnapshot put, Hang hang, TimeSpan now)
+    {
+        var times = put.RecentTicks
+            .Where(tick => tick.Outcome == TickOutcome.TimedOut && tick.StartedAt >= hang.Since)
+            .Select(tick => tick.StartedAt)
+            .ToList();
+        if (put.InFlightDuration > TimeSpan.Zero)
+        {
+            times.Add(now - put.InFlightDuration);
+        }
+
+        return times;
+    }
+
+    /// <summary>Evaluates a member whose latest Status request failed or was sent before the hang was noticed.</summary>
+    private static StallEvidence EvaluateWithoutIndexes(EndpointSnapshot endpoint, Hang hang, IReadOnlyList<MemberProgress> others)
+    {
+        if (Hang.IsStatusHung(endpoint))
+        {
+            var location = LocateFromMetrics(endpoint, hang, others);
+            return new StallEvidence(location, IsUndecided: location is null, NeedsMetrics: true);
+        }
+
+        if (endpoint.FindOperation(ProbeOperation.Status)?.Last is { } status && status.Failure.IsStatusDenied())
+        {
+            return EvaluateWithStatusDenied(endpoint, hang, others);
+        }
+
+        return Undecided;
     }
 
     /// <summary>
-    /// Evaluates a member that rejects Status, using only its metrics. A working WAL does not prove a blocked backend here, because the
+    /// Evaluates a member that denies Status, using only its metrics. A working WAL does not prove a blocked backend here, because the
     /// member may be applying a large delete.
     /// </summary>
-    private static StallEvidence EvaluateWithoutStatus(EndpointSnapshot endpoint, Hang hang, IReadOnlyList<MemberProgress> others) =>
-        EvaluateFromMetrics(endpoint, hang, others) switch
+    private static StallEvidence EvaluateWithStatusDenied(EndpointSnapshot endpoint, Hang hang, IReadOnlyList<MemberProgress> others) =>
+        LocateFromMetrics(endpoint, hang, others) switch
         {
-            { Location: null } => new StallEvidence(StallLocation.Unclear),
-            { Location: StallLocation.Database } evidence => evidence with { Location = StallLocation.Backend },
-            var evidence => evidence,
+            null => new StallEvidence(StallLocation.Unclear),
+            StallLocation.Database => new StallEvidence(StallLocation.Backend, NeedsMetrics: true),
+            var location => new StallEvidence(location, NeedsMetrics: true),
         };
 
-    private static StallEvidence EvaluateFromMetrics(EndpointSnapshot endpoint, Hang hang, IReadOnlyList<MemberProgress> others)
+    /// <summary>Locates a stall from the metrics sampled during the hang. Returns null until there is a sample or a fetch fails.</summary>
+    private static StallLocation? LocateFromMetrics(EndpointSnapshot endpoint, Hang hang, IReadOnlyList<MemberProgress> others)
     {
         var storage = endpoint.Storage ?? StorageSamples.None;
-        var samples = storage.Samples.Where(r => r.RequestedAt >= hang.Since).ToList();
-        StallLocation? location = samples switch
+        var samples = storage.Samples.Where(sample => sample.RequestedAt >= hang.Since).ToList();
+        if (samples.Count == 0)
         {
-            // A defragmentation that just finished explains the requests that are still waiting. If they keep hanging, the next sample
-            // shows why.
-            [.., { IsDefragmenting: true }] or [.., { IsDefragmenting: true }, _] => StallLocation.Defragmentation,
-            [var first, var last] when last.HasWalAdvancedSince(first) =>
-                last.IsDefragmenting is null ? StallLocation.Backend : StallLocation.Database,
-            [var first, var last] when others.Count == 0
-                || others.Any(o => o.IndexHistory.GetIndexAt(last.RequestedAt) > o.IndexHistory.GetIndexAt(first.RequestedAt)) =>
-                StallLocation.Disk,
-            [_, ..] => StallLocation.Backend,
-            _ when storage.Error is not null => StallLocation.Backend,
-            _ => null,
-        };
-        return new StallEvidence(location, location is null, NeedsMetrics: true);
+            return storage.Error is null ? null : StallLocation.Backend;
+        }
+
+        // A defragmentation that just finished explains the requests that are still waiting. If they keep hanging, the next sample shows
+        // why.
+        if (samples is [.., { IsDefragmenting: true }] or [.., { IsDefragmenting: true }, _])
+        {
+            return StallLocation.Defragmentation;
+        }
+
+        if (samples is not [var first, var last])
+        {
+            return StallLocation.Backend;
+        }
+
+        if (last.HasWalAdvancedSince(first))
+        {
+            // A member that lacks the defragmentation metric may be defragmenting.
+            return last.IsDefragmenting is null ? StallLocation.Backend : StallLocation.Database;
+        }
+
+        // An idle WAL shows a blocked disk only if there were entries to write.
+        var hadEntriesToWrite = others.Count == 0 || HasAnyAdvanced(others, first.RequestedAt, last.RequestedAt);
+        return hadEntriesToWrite ? StallLocation.Disk : StallLocation.Backend;
     }
+
+    private static bool HasAnyAdvanced(IReadOnlyList<MemberProgress> members, TimeSpan from, TimeSpan to) =>
+        members.Any(member => member.IndexHistory.GetIndexAt(to) > member.IndexHistory.GetIndexAt(from));
 }
