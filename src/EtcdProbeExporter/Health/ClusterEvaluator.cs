@@ -25,12 +25,12 @@ internal sealed class ClusterEvaluator(TimeSpan claimRetention, StallGracePeriod
     private readonly ConsistencyChecker _consistency = new();
     private readonly Lock _lock = new(); // Probes report to the consistency checker concurrently.
     private readonly List<ConsistencyViolation> _pendingViolations = []; // Reported since the latest evaluation.
+    private readonly HashSet<string> _endpointsWithCurrentList = new(StringComparer.Ordinal);
     private IReadOnlyList<EndpointHealth> _endpointHealth = [];
     private ImmutableList<RecordedViolation> _violations = [];
     private ImmutableList<RecordedRestore> _restores = [];
     private IReadOnlyList<ClusterMember>? _memberList;
     private IReadOnlyList<IReadOnlyList<ClusterMember>> _supersededLists = [];
-    private readonly HashSet<string> _endpointsWithCurrentList = new(StringComparer.Ordinal);
     private ulong? _clusterId;
     private TimeSpan? _leaderlessSince;
 
@@ -40,60 +40,31 @@ internal sealed class ClusterEvaluator(TimeSpan claimRetention, StallGracePeriod
     /// <param name="now">The current time on the monotonic clock that the samples use.</param>
     public ClusterState Evaluate(ClusterSnapshot probes, TimeSpan now)
     {
-        var idChange = _clusterId is { } before && probes.ClusterId is { } after && before != after
-            ? new ClusterIdChange(before, after)
-            : null;
-        if (idChange is not null)
-        {
-            _memberList = null;
-            Reset();
-        }
+        var idChange = UpdateClusterId(probes.ClusterId);
 
-        _clusterId = probes.ClusterId ?? _clusterId;
-        var endpoints = _endpointHealth = _endpointEvaluator.Evaluate(_endpointHealth, probes, now);
-        var memberEndpoints = endpoints.Where(e => e.Probes.Kind.RepresentsMember()).ToList();
-        var view = ClearToleranceIfLeaderless(
-            ClusterView.Create(memberEndpoints, new ClusterViewContext
-            {
-                ClusterId = _clusterId,
-                MemberList = _memberList,
-                SupersededMemberLists = _supersededLists,
-                UpToDateEndpoints = _endpointsWithCurrentList,
-                ClaimedSince = _splitBrain.ClaimedSince,
-                IsWritable = probes.IsWritable,
-            }),
-            now);
+        _endpointHealth = _endpointEvaluator.Evaluate(_endpointHealth, probes, now);
+        var memberEndpoints = _endpointHealth.Where(e => e.Probes.Kind.RepresentsMember()).ToList();
+        var view = ClearToleranceIfLeaderless(CreateView(memberEndpoints, probes.IsWritable), now);
         UpdateMemberList(view.MemberList, memberEndpoints);
-        ConsistencyResult consistency;
-        List<ConsistencyViolation> violations;
-        lock (_lock)
-        {
-            consistency = _consistency.Evaluate(view);
-            violations = [.. _pendingViolations, .. consistency.Violations];
-            _pendingViolations.Clear();
-        }
 
-        if (consistency.Restore is { } restored)
-        {
-            Reset();
-            _restores = [.. _restores.TakeLast(MaxRetained - 1), new RecordedRestore(probes.TakenAtUtc, restored)];
-        }
+        // Consistency comes first. A restore resets the split-brain and leadership history, and a violation can confirm a split brain.
+        var consistency = CheckConsistency(view);
+        RecordRestore(consistency.Restore, probes.TakenAtUtc);
+        RecordViolations(consistency, probes.TakenAtUtc, now);
 
-        foreach (var violation in consistency.Violations.Where(v => v.BreaksLinearizability))
-        {
-            _splitBrain.OnLinearizabilityViolation(now, violation.Description);
-        }
-
-        _violations = [.. _violations.Concat(violations.Select(v => new RecordedViolation(probes.TakenAtUtc, v))).TakeLast(MaxRetained)];
         var splitBrain = _splitBrain.Evaluate(memberEndpoints, view, now);
-        var changes = _leadership.Update(view, now, probes.TakenAtUtc);
-        return new ClusterState(probes, endpoints, view, splitBrain)
+        var leadershipChanges = _leadership.Update(view, now, probes.TakenAtUtc);
+        return new ClusterState(probes, _endpointHealth, view, splitBrain)
         {
             LeaderSince = view.Leader is null ? null : _leadership.LastLeader?.Since,
             PreviousLeader = view.Leader is null ? _leadership.LastLeader?.Leader : _leadership.PreviousLeader,
             Violations = _violations,
             Restores = _restores,
-            Changes = new ClusterStateChanges(changes, violations) { Restore = consistency.Restore, ClusterIdChange = idChange },
+            Changes = new ClusterStateChanges(leadershipChanges, consistency.All)
+            {
+                Restore = consistency.Restore,
+                ClusterIdChange = idChange,
+            },
         };
     }
 
@@ -127,35 +98,118 @@ internal sealed class ClusterEvaluator(TimeSpan claimRetention, StallGracePeriod
         }
     }
 
+    /// <summary>Records the cluster ID. If it replaces another one, forgets the old cluster and returns the change.</summary>
+    private ClusterIdChange? UpdateClusterId(ulong? reportedId)
+    {
+        if (reportedId is not { } id)
+        {
+            return null;
+        }
+
+        var previousId = _clusterId ?? id;
+        _clusterId = id;
+        if (id == previousId)
+        {
+            return null;
+        }
+
+        _memberList = null;
+        ResetHistory();
+        return new ClusterIdChange(previousId, id);
+    }
+
+    private ClusterView CreateView(IReadOnlyList<EndpointHealth> memberEndpoints, bool? isWritable) =>
+        ClusterView.Create(memberEndpoints, new ClusterViewContext
+        {
+            ClusterId = _clusterId,
+            MemberList = _memberList,
+            SupersededMemberLists = _supersededLists,
+            UpToDateEndpoints = _endpointsWithCurrentList,
+            ClaimedSince = _splitBrain.ClaimedSince,
+            IsWritable = isWritable,
+        });
+
     /// <summary>
     /// Marks the failure tolerance as unknown if there is still no leader after an election should have finished. For example, five members
     /// partitioned into groups of two, two and one all respond, but none accepts writes.
     /// </summary>
     private ClusterView ClearToleranceIfLeaderless(ClusterView view, TimeSpan now)
     {
-        _leaderlessSince = view.HasLeader == false ? _leaderlessSince ?? now : null;
-        return view.FailureTolerance >= 0 && now - _leaderlessSince >= MaxElectionDuration ? view with { FailureTolerance = null } : view;
+        if (view.HasLeader is true or null)
+        {
+            _leaderlessSince = null;
+            return view;
+        }
+
+        _leaderlessSince ??= now;
+        var isElectionOverdue = now - _leaderlessSince.Value >= MaxElectionDuration;
+        return isElectionOverdue && view.FailureTolerance is { } tolerance && tolerance >= 0 ? view with { FailureTolerance = null } : view;
     }
 
     private void UpdateMemberList(IReadOnlyList<ClusterMember>? list, IEnumerable<EndpointHealth> endpoints)
     {
-        if (_memberList is { } previous && list is not null && !ClusterView.HaveSameMembers(previous, list))
+        var previous = _memberList;
+        _memberList = list;
+        if (list is null)
+        {
+            return;
+        }
+
+        if (previous is not null && !ClusterView.HaveSameMembers(previous, list))
         {
             _supersededLists =
                 [.. _supersededLists.Where(old => !ClusterView.HaveSameMembers(old, list)).TakeLast(MaxRetained - 1), previous];
             _endpointsWithCurrentList.Clear();
         }
 
-        _memberList = list;
         _endpointsWithCurrentList.UnionWith(endpoints
-            .Where(e => list is not null && e.Probes.Members is { } reported && ClusterView.HaveSameMembers(reported, list))
+            .Where(e => e.Probes.Members is { } reported && ClusterView.HaveSameMembers(reported, list))
             .Select(e => e.Label));
     }
 
-    private void Reset()
+    private ConsistencyCheck CheckConsistency(ClusterView view)
+    {
+        lock (_lock)
+        {
+            var result = _consistency.Evaluate(view);
+            List<ConsistencyViolation> all = [.. _pendingViolations, .. result.Violations];
+            _pendingViolations.Clear();
+            return new ConsistencyCheck(result.Restore, result.Violations, all);
+        }
+    }
+
+    private void RecordRestore(SnapshotRestore? restore, DateTimeOffset nowUtc)
+    {
+        if (restore is null)
+        {
+            return;
+        }
+
+        ResetHistory();
+        _restores = [.. _restores.TakeLast(MaxRetained - 1), new RecordedRestore(nowUtc, restore)];
+    }
+
+    private void RecordViolations(ConsistencyCheck consistency, DateTimeOffset nowUtc, TimeSpan now)
+    {
+        foreach (var violation in consistency.Detected.Where(v => v.BreaksLinearizability))
+        {
+            _splitBrain.OnLinearizabilityViolation(now, violation.Description);
+        }
+
+        _violations = [.. _violations.Concat(consistency.All.Select(v => new RecordedViolation(nowUtc, v))).TakeLast(MaxRetained)];
+    }
+
+    /// <summary>Forgets the history that no longer applies after the cluster is restored or replaced.</summary>
+    private void ResetHistory()
     {
         _supersededLists = []; // A snapshot may contain any of the superseded lists.
         _splitBrain.Reset();
         _leadership.Reset();
     }
+
+    /// <summary>The outcome of the consistency step of one evaluation.</summary>
+    /// <param name="Detected">The violations that the consistency checker confirmed.</param>
+    /// <param name="All">The violations passed to <see cref="ReportViolation"/>, followed by <paramref name="Detected"/>.</param>
+    private readonly record struct ConsistencyCheck(
+        SnapshotRestore? Restore, IReadOnlyList<ConsistencyViolation> Detected, IReadOnlyList<ConsistencyViolation> All);
 }
