@@ -41,15 +41,21 @@ internal sealed record OutageHistory(ImmutableArray<(TimeSpan StartedAt, TimeSpa
             return this;
         }
 
-        var spans = Spans.RemoveAll(s => s.EndedAt < now - Window);
-        var isOngoing = spans is [.., (_, null)];
-        spans = isOutage == isOngoing ? spans
-            : isOutage ? spans.Add((now, null))
-            : spans.SetItem(spans.Length - 1, (spans[^1].StartedAt, now));
+        var spans = Spans.RemoveAll(s => s.EndedAt is { } endedAt && endedAt < now - Window);
+        var isOngoing = spans is [.., { EndedAt: null }];
+        if (isOutage && !isOngoing)
+        {
+            spans = spans.Add((now, null));
+        }
+        else if (!isOutage && isOngoing)
+        {
+            spans = spans.SetItem(spans.Length - 1, (spans[^1].StartedAt, now));
+        }
+
         return new OutageHistory(spans, now) { LastState = isOutage ? state : LastState };
     }
 
     public override string ToString() =>
-        $"{Spans.Length} outages in the last {Math.Ceiling(ObservedDuration.TotalMinutes):0} minutes ({DowntimeRatio * 100:0}% of the "
-        + $"time)";
+        $"{Spans.Length} outages in the last {Math.Ceiling(ObservedDuration.TotalMinutes):0} minutes "
+        + $"({DowntimeRatio * 100:0}% of the time)";
 }

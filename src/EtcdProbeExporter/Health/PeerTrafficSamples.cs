@@ -45,10 +45,15 @@ internal sealed record PeerTrafficSamples(IReadOnlyList<PeerTrafficSample> Sampl
             return null;
         }
 
-        return last.ReceivedBytes.GetValueOrDefault(id) > Samples[^2].ReceivedBytes.GetValueOrDefault(id) ? true
-            : last.ReceivedBytes.GetValueOrDefault(id) > first.ReceivedBytes.GetValueOrDefault(id)
-                || last.SampledAt - first.SampledAt < (last.Leader == 0 ? LeaderlessPeerTimeout : PeerTimeout) ? null
-            : false;
+        var receivedBytes = last.ReceivedBytes.GetValueOrDefault(id);
+        if (receivedBytes > Samples[^2].ReceivedBytes.GetValueOrDefault(id))
+        {
+            return true;
+        }
+
+        var hasEarlierTraffic = receivedBytes > first.ReceivedBytes.GetValueOrDefault(id);
+        var timeout = last.Leader == 0 ? LeaderlessPeerTimeout : PeerTimeout;
+        return hasEarlierTraffic || last.SampledAt - first.SampledAt < timeout ? null : false;
     }
 }
 

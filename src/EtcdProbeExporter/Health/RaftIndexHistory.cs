@@ -14,11 +14,16 @@ internal sealed class RaftIndexHistory
     private readonly RaftIndexHistory? _previous;
     private readonly int _length;
 
-    private RaftIndexHistory(TimeSpan since, ulong raftIndex, RaftIndexHistory? previous) =>
-        (_since, _raftIndex, _previous, _length) = (since, raftIndex, previous, (previous?._length ?? 0) + 1);
+    private RaftIndexHistory(TimeSpan since, ulong raftIndex, RaftIndexHistory? previous)
+    {
+        _since = since;
+        _raftIndex = raftIndex;
+        _previous = previous;
+        _length = (previous?._length ?? 0) + 1;
+    }
 
+    /// <summary>Adds a value. The list is trimmed only at twice its capacity, because trimming has to copy it.</summary>
     public static RaftIndexHistory Append(RaftIndexHistory? previous, TimeSpan since, ulong raftIndex) =>
-        // Trimming frees the oldest.
         new(since, raftIndex, previous is { _length: 2 * Capacity } ? previous.CopyLatest(Capacity) : previous);
 
     /// <summary>Returns the latest index that was known at the given time, or 0 if none was known or the time is too far back.</summary>

@@ -49,11 +49,19 @@ internal sealed class AcknowledgedWrites
     /// <summary>Returns the highest revision acknowledged at or before <paramref name="time"/>, or 0 if there is none.</summary>
     public long GetHighestRevisionAt(TimeSpan time)
     {
-        var (low, high) = (_first, _recent.Count);
+        var low = _first;
+        var high = _recent.Count;
         while (low < high)
         {
             var middle = (low + high) / 2;
-            (low, high) = _recent[middle].At <= time ? (middle + 1, high) : (low, middle);
+            if (_recent[middle].At <= time)
+            {
+                low = middle + 1;
+            }
+            else
+            {
+                high = middle;
+            }
         }
 
         return GetRevisionBefore(low);

@@ -79,11 +79,11 @@ internal sealed class ConsistencyChecker
         }
 
         var writtenRevision = _writesByKey.TryGetValue(key, out var writes) ? writes.GetHighestRevisionAt(sentAt) : 0;
-        if (modRevision < writtenRevision)
+        if (modRevision is { } readRevision && readRevision < writtenRevision)
         {
             AddPending(new ConsistencyViolation(
                 ViolationKind.LostWrite,
-                $"member {EtcdId.Format(response.MemberId)} returned {key} with mod revision {modRevision} at store revision "
+                $"member {EtcdId.Format(response.MemberId)} returned {key} with mod revision {readRevision} at store revision "
                 + $"{response.Revision}, but a write to that key had been acknowledged at revision {writtenRevision}"));
         }
 

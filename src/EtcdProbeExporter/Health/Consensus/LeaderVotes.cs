@@ -19,7 +19,7 @@ internal static class LeaderVotes
         IReadOnlyList<StatusSample> voterSamples, int requiredVotes, IReadOnlyDictionary<ulong, TimeSpan> claimedSince)
     {
         var votes = GetLargestVoteGroup(voterSamples, claimedSince);
-        return votes?.Count() >= requiredVotes ? (votes.Key, votes.Max(s => s.Status.Term)) : null;
+        return votes is not null && votes.Count() >= requiredVotes ? (votes.Key, votes.Max(s => s.Status.Term)) : null;
     }
 
     /// <summary>

@@ -18,17 +18,12 @@ internal sealed class LeadershipTracker
     /// <summary>Processes the next cluster view and returns the changes since the previous one.</summary>
     public LeadershipChanges Update(ClusterView view, TimeSpan now, DateTimeOffset at = default)
     {
-        var leaderChanged = false;
-        if (view.Leader is { } leader && leader.MemberId != LastLeader?.Leader.MemberId) // Re-election after a gap is not a change.
-        {
-            (leaderChanged, PreviousLeader, LastLeader) = (LastLeader is not null, LastLeader?.Leader, (leader, at));
-        }
-        var termIncreased = view.MaxTerm > _maxTerm;
-        _maxTerm = view.MaxTerm is { } term && (_maxTerm is not { } known || term > known) ? term : _maxTerm;
+        var leaderChanged = RecordLeaderAndCheckChange(view.Leader, at);
+        var termIncreased = RecordMaxTermAndCheckIncrease(view.MaxTerm);
 
         // Time counts as leaderless only while members respond, because a lack of responses says nothing about the leader.
-        var leaderlessDuration = view.HasLeader == false && view.Members.Count > 0 && _lastUpdatedAt is { } last
-            ? now - last : TimeSpan.Zero;
+        var isLeaderless = view.HasLeader == false && view.Members.Count > 0;
+        var leaderlessDuration = isLeaderless && _lastUpdatedAt is { } last ? now - last : TimeSpan.Zero;
         _lastUpdatedAt = now;
         return new LeadershipChanges(
             leaderChanged, termIncreased, leaderlessDuration, [.. view.Members.Where(RecordTermAndCheckIncrease).Select(s => s.Endpoint)]);
@@ -38,12 +33,42 @@ internal sealed class LeadershipTracker
     public void Reset()
     {
         _terms.Clear();
-        (LastLeader, PreviousLeader, _maxTerm) = (null, null, null);
+        _maxTerm = null;
+        LastLeader = null;
+        PreviousLeader = null;
+    }
+
+    // Neither the first leader nor a re-election after a gap is a change.
+    private bool RecordLeaderAndCheckChange(LeaderClaim? leader, DateTimeOffset at)
+    {
+        var lastLeader = LastLeader?.Leader;
+        if (leader is null || (lastLeader is not null && lastLeader.MemberId == leader.MemberId))
+        {
+            return false;
+        }
+
+        PreviousLeader = lastLeader;
+        LastLeader = (leader, at);
+        return lastLeader is not null;
+    }
+
+    // The first term that is seen is not an increase.
+    private bool RecordMaxTermAndCheckIncrease(ulong? reportedTerm)
+    {
+        if (reportedTerm is not { } term)
+        {
+            return false;
+        }
+
+        var knownTerm = _maxTerm ?? term;
+        _maxTerm = Math.Max(knownTerm, term);
+        return term > knownTerm;
     }
 
     private bool RecordTermAndCheckIncrease(StatusSample sample)
     {
-        var (member, term) = (sample.Status.MemberId, sample.Status.Term);
+        var member = sample.Status.MemberId;
+        var term = sample.Status.Term;
         var increased = _terms.TryGetValue(sample.Endpoint, out var known) && known.MemberId == member && term > known.Term;
         _terms[sample.Endpoint] = (member, term);
         return increased;

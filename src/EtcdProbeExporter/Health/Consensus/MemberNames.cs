@@ -21,7 +21,7 @@ internal static class MemberNames
         : name.Length > 0 && endpoint is { Length: > 0 } ? endpoint
         : EtcdId.Format(id);
 
-    public static bool IsShared(string name, IReadOnlyList<ClusterMember>? list) => list?.Count(m => m.Name == name) > 1;
+    public static bool IsShared(string name, IReadOnlyList<ClusterMember>? list) => list is not null && list.Count(m => m.Name == name) > 1;
 
     // Only a URL that is unique in the list identifies a member. Several members may advertise localhost.
     private static string? FindUniqueAddress(ClusterMember member, IReadOnlyList<ClusterMember> list) =>
