@@ -18,6 +18,19 @@ public sealed class SettingsTests
             .Select(SettingSamples.GetName),
     ];
 
+    public static TheoryData<string> SettingNamesWithSeveralSources { get; } =
+    [
+        .. SettingCatalog.All.Where(setting => new[] { setting.Flag, setting.Variable, setting.Path }.OfType<string>().Count() > 1)
+            .Select(SettingSamples.GetName),
+    ];
+
+    public static TheoryData<string> SettingNamesWithInvalidSamples { get; } =
+    [
+        .. SettingCatalog.All
+            .Where(setting => GetSources(setting).Any(source => SettingSamples.For(setting).GetInvalidValue(setting, source) is not null))
+            .Select(SettingSamples.GetName),
+    ];
+
     public static TheoryData<string> FileSettingNames { get; } =
         [.. SettingCatalog.All.Where(setting => setting.Path is not null).Select(SettingSamples.GetName)];
 
@@ -65,7 +78,7 @@ public sealed class SettingsTests
     }
 
     [Theory]
-    [MemberData(nameof(SettingNames))]
+    [MemberData(nameof(SettingNamesWithSeveralSources))]
     public void Flag_overrides_the_variable_and_both_override_the_file(string name)
     {
         var setting = SettingSamples.FindSetting(name);
@@ -80,7 +93,7 @@ public sealed class SettingsTests
     }
 
     [Theory]
-    [MemberData(nameof(SettingNames))]
+    [MemberData(nameof(SettingNamesWithInvalidSamples))]
     public async Task Invalid_value_exits_with_code_2_and_reports_the_key_and_value(string name)
     {
         var setting = SettingSamples.FindSetting(name);
@@ -88,7 +101,7 @@ public sealed class SettingsTests
         {
             if (SettingSamples.For(setting).GetInvalidValue(setting, source) is not { } invalid)
             {
-                continue; // The setting, such as a user name or password, accepts any text.
+                continue; // This source accepts any text.
             }
 
             var (arguments, variables, yaml) = BuildInputs((setting, source, invalid));
