@@ -47,8 +47,10 @@ public sealed class ProbeSchedulerTests : IDisposable
         var scheduler = CreateScheduler(ProbeAsync, (s, _) => skipped.Add(s.Number));
         var schedule = TickSchedule.Create(_time, Interval, 0.5);
 
-        // Run outside the test's synchronization context, so that SetResult completes the hung attempt synchronously.
-        var loop = Task.Run(() => scheduler.RunAsync(schedule, _stop.Token));
+        // Start the loop and complete the hung attempt outside the test's synchronization context, so that both take effect before the
+        // clock advances.
+        var loop = await Task.Factory.StartNew(
+            () => scheduler.RunAsync(schedule, _stop.Token), CancellationToken.None, TaskCreationOptions.None, TaskScheduler.Default);
 
         await AdvanceToNextTickAsync();
         await Condition.EventuallyAsync(() => started.Count == 1, "tick 0 started");
@@ -58,7 +60,7 @@ public sealed class ProbeSchedulerTests : IDisposable
             await Condition.EventuallyAsync(() => skipped.Count == i, $"tick {i} is skipped when it is due");
         }
 
-        hang.SetResult();
+        await Task.Run(hang.SetResult);
         await AdvanceToNextTickAsync();
         await Condition.EventuallyAsync(() => started.Count == 2, "tick 3 started");
 
