@@ -23,7 +23,8 @@ public class ScrapeBenchmarks : IDisposable
     public ScrapeBenchmarks()
     {
         var errors = new InternalErrorReporter(TimeProvider.System, NullLogger.Instance);
-        var metrics = new MetricsCollector(TimeProvider.System, ("1", "2"), errors, FeatureMetrics.Definitions);
+        var metrics = new MetricsCollector(
+            TimeProvider.System, ("1", "2"), errors, throttling: new(TimeProvider.System, static () => null), FeatureMetrics.Definitions);
         var instruments = new ClusterInstruments(
             metrics,
             new ClusterConfiguration { Name = "production", Endpoints = [] });

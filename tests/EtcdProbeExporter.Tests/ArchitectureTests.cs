@@ -16,9 +16,6 @@ public sealed partial class ArchitectureTests
     private static readonly string[] Layers =
         [.. Core, "Alerting", "Diagnostics", "Incidents", "Runbooks", "Reports", "StatusPage", "Web", "Cli", "Hosting"];
 
-    /// <summary>The known exceptions to the order within the core.</summary>
-    private static readonly string[] AllowedUpwardReferences = ["Probing/Optional/HashProbe.cs references Health"];
-
     private static readonly string SourceRoot = Path.Combine(Repository.Root, "src", RootNamespace);
 
     private static readonly Type[] ProductTypes =
@@ -59,8 +56,7 @@ public sealed partial class ArchitectureTests
 
     [Fact]
     public void Each_layer_references_only_the_layers_below_it() =>
-        FindReferences((from, to) => Array.IndexOf(Layers, to) > Array.IndexOf(Layers, from))
-            .Except(AllowedUpwardReferences).Should().BeEmpty();
+        FindReferences((from, to) => Array.IndexOf(Layers, to) > Array.IndexOf(Layers, from)).Should().BeEmpty();
 
     [Theory]
     [InlineData("using EtcdProbeExporter.Diagnostics;")]

@@ -72,7 +72,7 @@ public sealed class SnapshotTests
         var evaluator = new ClusterEvaluator(TimeSpan.FromSeconds(4));
         var history = new ClusterHistory("prod", time, _ => { });
         history.Start(new ProbeConfiguration { Interval = TimeSpan.FromSeconds(1) });
-        var metrics = new MetricsCollector(time, ("1", "2"), TestDependencies.CreateErrorReporter(), FeatureMetrics.Definitions);
+        var metrics = TestDependencies.CreateMetrics(FeatureMetrics.Definitions, time);
         EndpointAddress[] addresses = [.. members.Select(member => member.Snapshot(0).Address)];
         var instruments = new ClusterInstruments(metrics, new ClusterConfiguration { Name = "prod", Endpoints = addresses });
         Array.ForEach(

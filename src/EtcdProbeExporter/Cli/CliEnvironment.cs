@@ -19,6 +19,9 @@ internal sealed record CliEnvironment(
     /// <summary>The clock that is shared by every component in the process.</summary>
     public TimeProvider Time { get; init; } = PreciseTimeProvider.Instance;
 
+    /// <summary>Detects pauses of this process. It must use the same clock as <see cref="Time"/>.</summary>
+    public PauseDetector Pauses { get; init; } = PreciseTimeProvider.Instance.Pauses;
+
     /// <summary>Resolves the SRV records for --discovery-srv.</summary>
     public SrvLookup ResolveSrv { get; init; } = SrvResolver.ResolveAsync;
 

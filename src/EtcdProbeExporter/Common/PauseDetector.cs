@@ -1,5 +1,3 @@
-using System.Runtime.CompilerServices;
-
 namespace EtcdProbeExporter.Common;
 
 /// <summary>
@@ -19,16 +17,10 @@ internal sealed class PauseDetector(TimeProvider time, Func<long>? getPendingWor
     private const int MaxRecordedPauses = 64;
     private const int BacklogThreshold = 300; // 40 endpoints schedule fewer ticks than this.
 
-    private static readonly ConditionalWeakTable<TimeProvider, PauseDetector> Instances = [];
-
     private readonly Lock _lock = new();
     private readonly Queue<(TimeSpan From, TimeSpan To)> _pauses = new();
     private TimeSpan _totalPaused;
     private TimeSpan? _lastHeartbeatAt;
-
-    /// <summary>Gets the detector for a time provider. All users of the same provider share one detector.</summary>
-    public static PauseDetector For(TimeProvider time) =>
-        time is PreciseTimeProvider precise ? precise.Pauses : Instances.GetValue(time, static t => new PauseDetector(t));
 
     /// <summary>Tracks pauses caused by the CPU limit, which are too short to be detected by heartbeats.</summary>
     public CpuThrottlingTracker Throttling { get; } = new(time, getThrottledTime ?? (static () => null));

@@ -20,7 +20,7 @@ internal sealed record ClusterContext
     public required TimeProvider Time { get; init; }
 
     /// <summary>Detects pauses of this process, on the clock of <see cref="Time"/>.</summary>
-    public PauseDetector Pauses { get => field ?? PauseDetector.For(Time); init; }
+    public required PauseDetector Pauses { get; init; }
 
     /// <summary>Limits how many endpoints make their first calls concurrently.</summary>
     public WarmUpLimiter WarmUpLimiter { get; init; } = new();

@@ -5,16 +5,13 @@ using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Common.Logging;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Incidents;
-using EtcdProbeExporter.Metrics;
-using EtcdProbeExporter.Probing.Optional;
-using EtcdProbeExporter.Web;
 
 namespace EtcdProbeExporter.Hosting;
 
 /// <summary>
-/// The exporter's composition root. It creates the metrics, the history, the probing service and the web server, and runs them until a
-/// signal stops the process. Only two errors are fatal, both at startup: an invalid configuration (including the files that it references)
-/// and a failure to listen. For all other errors, see <see cref="InternalErrorReporter"/>.
+/// The exporter's entry point. It builds the host from the features and runs it until a signal stops the process. Only two errors are
+/// fatal, both at startup: an invalid configuration (including the files that it references) and a failure to listen. For all other errors,
+/// see <see cref="InternalErrorReporter"/>.
 /// </summary>
 internal static partial class ExporterHost
 {
@@ -26,88 +23,70 @@ internal static partial class ExporterHost
     /// </returns>
     public static async Task<int> RunAsync(LoadedConfiguration loaded, CliEnvironment environment, CancellationToken cancellationToken)
     {
-        var time = environment.Time;
         var configuration = loaded.Configuration;
-        using var loggerFactory = LoggerFactory.Create(new LineLoggerProvider(environment.Error, configuration.Log, time).AddTo);
-        var logger = loggerFactory.CreateLogger(LogCategories.Hosting);
+        using var loggerFactory =
+            LoggerFactory.Create(new LineLoggerProvider(environment.Error, configuration.Log, environment.Time).AddTo);
         var configLogger = loggerFactory.CreateLogger(LogCategories.Configuration);
-        var build = BuildInformation.Current;
-        var errors = new InternalErrorReporter(time, loggerFactory.CreateLogger(LogCategories.InternalErrors));
-        var metrics = new MetricsCollector(time, (build.Version, build.Revision), errors, FeatureMetrics.Definitions);
         foreach (var warning in loaded.Warnings)
         {
             Log.ConfigurationWarning(configLogger, warning);
         }
 
-        var (journal, journalError) = Journal.Open(configuration.Journal, errors, time, loggerFactory.CreateLogger(LogCategories.Journal));
-        await using var journalScope = journal;
-        if (journalError is not null)
+        var builder = CreateBuilder(loaded, environment, loggerFactory);
+        builder.Services
+            .AddExporterMetrics()
+            .AddIncidents(configuration.Journal)
+            .AddDiskProbe(configuration.Disk)
+            .AddProbing()
+            .AddWeb(configuration.Web);
+
+        // The host starts the probing service and then the web server, and stops them in reverse order.
+        await using var app = builder.Build();
+        try
         {
-            Log.InvalidConfiguration(configLogger, journalError);
+            app.UseIncidents().UseDiskProbe().UseProbing().UseWeb();
+        }
+        catch (StartupException e)
+        {
+            Log.InvalidConfiguration(configLogger, e.Message);
             return ExitCode.Usage;
         }
 
-        var history = new HistoryStore(time, journal);
-        IncidentMetrics.ObserveJournal(metrics, history);
-        await using var disk = configuration.Disk.Path is null ? null
-            : new DiskProbe(
-                configuration.Disk, new ErrorBoundary(errors, ExporterComponent.Probe, "disk probe"), time,
-                loggerFactory.CreateLogger(LogCategories.Probing))
-            {
-                OnFsync = duration => metrics.RecordFsync(duration),
-            };
-        if (disk is not null)
-        {
-            metrics.RecordFsync(null);
-            metrics.GetDiskSnapshot = history.DiskSnapshotProvider = () => disk.Current;
-            disk.Start();
-        }
+        using var hangup = ReloadOnHangup(app.Services.GetRequiredService<ProbingService>());
+        return await ServeAsync(app, configuration, loggerFactory.CreateLogger(LogCategories.Hosting), cancellationToken);
+    }
 
-        history.AddEvent(EventKind.Exporter, $"the exporter started, version {build.Version}");
-        using var probing = new ProbingService(loaded, metrics, history, errors, loggerFactory) { Environment = environment };
-        if (probing.Prepare(configuration.Clusters) is { } error)
+    /// <summary>Creates a builder with the services that all features share.</summary>
+    private static WebApplicationBuilder CreateBuilder(LoadedConfiguration loaded, CliEnvironment environment, ILoggerFactory loggerFactory)
+    {
+        var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions // Ignores appsettings.json and ASPNETCORE_ variables.
         {
-            Log.InvalidConfiguration(configLogger, error);
-            return ExitCode.Usage;
-        }
+            ContentRootPath = "/", // The default is the working directory, which may not exist. Nothing is read from the content root.
+        });
+        builder.WebHost.UseKestrelCore().UseSockets();
+        builder.Services
+            .Configure<HostOptions>(options => options.ShutdownTimeout = ShutdownTimeout)
+            .AddSingleton(loaded)
+            .AddSingleton(environment)
+            .AddSingleton(environment.Time)
+            .AddSingleton(environment.Pauses)
+            .AddSingleton(loggerFactory)
+            .AddSingleton(new InternalErrorReporter(environment.Time, loggerFactory.CreateLogger(LogCategories.InternalErrors)));
+        return builder;
+    }
 
-        if (configuration.Web.SystemdSocket && !environment.HasSystemdSockets)
-        {
-            Log.InvalidConfiguration(configLogger, "--web.systemd-socket: systemd did not pass a socket; start the .socket unit");
-            return ExitCode.Usage;
-        }
-
-        var webConfig = configuration.Web.ConfigFile is { } file
-            ? new WebConfigMonitor(file, environment.ReadFile, loggerFactory.CreateLogger(LogCategories.Web))
-            : null;
-        if (webConfig is { StartupErrors: [_, ..] webConfigErrors }) // The file changed after the configuration was validated.
-        {
-            Log.InvalidConfiguration(configLogger, string.Join("; ", webConfigErrors));
-            return ExitCode.Usage;
-        }
-
-        metrics.RecordConfigLoad(succeeded: true);
-        metrics.GetLoadRatio = () => probing.LoadRatio;
-        var metricsEndpoint = new MetricsEndpoint(metrics.Registry, metrics.Refresh, errors, configuration.Web.NativeHistogramsOnly);
-        await using var app = BuildWebApplication(configuration.Web, webConfig, loggerFactory, probing);
-        if (configuration.Web.RoutePrefix != new WebConfiguration().RoutePrefix)
-        {
-            app.Use(new RoutePrefixMiddleware(configuration.Web.RoutePrefix).InvokeAsync);
-        }
-
-        if (webConfig is not null)
-        {
-            app.Use(new AuthenticationMiddleware(webConfig).InvokeAsync);
-        }
-
-        new Routes(configuration.Web, probing, history, metricsEndpoint, errors).Map(app);
 #pragma warning disable RS0030 // SIGHUP is the only handled signal that does not stop the process.
-        using var hangup = PosixSignalRegistration.Create(PosixSignal.SIGHUP, signal =>
+    private static PosixSignalRegistration ReloadOnHangup(ProbingService probing) =>
+        PosixSignalRegistration.Create(PosixSignal.SIGHUP, signal =>
         {
             signal.Cancel = true; // The default action would terminate the process.
             _ = probing.ReloadAsync();
         });
 #pragma warning restore RS0030
+
+    private static async Task<int> ServeAsync(
+        WebApplication app, ExporterConfiguration configuration, ILogger logger, CancellationToken cancellationToken)
+    {
         var addresses = configuration.Web.SystemdSocket ? "systemd sockets" : string.Join(", ", configuration.Web.ListenAddresses);
         try
         {
@@ -122,28 +101,8 @@ internal static partial class ExporterHost
 
         Log.Listening(logger, addresses, configuration.Clusters.Sum(c => c.Endpoints.Count), configuration.Clusters.Count);
         await app.WaitForShutdownAsync(cancellationToken);
-        history.Stop();
+        app.Services.GetRequiredService<HistoryStore>().Stop();
         return ExitCode.Success;
-    }
-
-    /// <summary>Builds the host, which starts the probing service and then the web server, and stops them in reverse order.</summary>
-    private static WebApplication BuildWebApplication(
-        WebConfiguration web, WebConfigMonitor? webConfig, ILoggerFactory loggerFactory, ProbingService probing)
-    {
-        var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions // Ignores appsettings.json and ASPNETCORE_ variables.
-        {
-            ContentRootPath = "/", // The default is the working directory, which may not exist. Nothing is read from the content root.
-        });
-        builder.Services.AddSingleton(loggerFactory);
-        builder.Services.AddHostedService(_ => probing);
-        builder.Services.Configure<HostOptions>(o => o.ShutdownTimeout = ShutdownTimeout);
-        Routes.AddServices(builder.Services);
-        builder.WebHost.UseKestrelCore().ConfigureKestrel(kestrel =>
-        {
-            kestrel.AddServerHeader = false;
-            Listeners.Configure(kestrel, web, webConfig);
-        }).UseSockets(sockets => sockets.CreateBoundListenSocket = Listeners.Bind);
-        return builder.Build();
     }
 
     private static partial class Log

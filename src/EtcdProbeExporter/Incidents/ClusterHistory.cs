@@ -13,7 +13,8 @@ namespace EtcdProbeExporter.Incidents;
 /// </summary>
 /// <param name="time">The clock that times the evaluations.</param>
 /// <param name="write">Receives every event, and each incident when it changes.</param>
-internal sealed class ClusterHistory(string cluster, TimeProvider time, Action<JournalLine> write)
+internal sealed class ClusterHistory(
+    string cluster, TimeProvider time, Action<JournalLine> write, ExporterFindings? exporterFindings = null)
 {
     public const int MaxEvents = 250;
 
@@ -47,9 +48,6 @@ internal sealed class ClusterHistory(string cluster, TimeProvider time, Action<J
     private DateTimeOffset? _observedSince;
 
     public string Cluster => cluster;
-
-    /// <summary>Provides the findings about the exporter itself and its node.</summary>
-    public Func<IReadOnlyList<Finding>> ExporterFindings { private get; init; } = static () => [];
 
     /// <summary>The most recent events, oldest first.</summary>
     public IReadOnlyList<TimelineEvent> Events => Volatile.Read(ref _events);
@@ -134,7 +132,7 @@ internal sealed class ClusterHistory(string cluster, TimeProvider time, Action<J
     /// <summary>Diagnoses and records the next cluster state.</summary>
     public ClusterReport Update(ClusterState state)
     {
-        var diagnosis = Diagnosis.Diagnose(state, ExporterFindings());
+        var diagnosis = Diagnosis.Diagnose(state, exporterFindings?.GetFindings() ?? []);
         lock (_lock)
         {
             if (_previous is not null || state.Probes.IsFirstRoundComplete) // Wait for the first complete set of probe results.

@@ -1,8 +1,5 @@
 using System.Collections.Concurrent;
-using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Configuration;
-using EtcdProbeExporter.Diagnostics;
-using EtcdProbeExporter.Probing.Optional;
 
 namespace EtcdProbeExporter.Incidents;
 
@@ -11,7 +8,7 @@ namespace EtcdProbeExporter.Incidents;
 /// class is thread-safe.
 /// </summary>
 /// <param name="journal">The journal that persists the history and provides that of earlier processes, or null if there is none.</param>
-internal sealed class HistoryStore(TimeProvider time, Journal? journal)
+internal sealed class HistoryStore(TimeProvider time, Journal? journal = null, ExporterFindings? exporterFindings = null)
 {
     private const string ClusterRemovedReason = "the cluster was removed from the configuration";
 
@@ -21,15 +18,6 @@ internal sealed class HistoryStore(TimeProvider time, Journal? journal)
 
     /// <summary>The current time on the clock that timestamps the events.</summary>
     public DateTimeOffset Now => time.GetUtcNow();
-
-    /// <summary>The journal's backlog, or null if journal writes succeed or there is no journal.</summary>
-    public JournalBacklog? Backlog => journal?.Backlog;
-
-    /// <summary>Provides the latest results of the disk probe on the exporter's node, or null if there are none.</summary>
-    public Func<DiskSnapshot?> DiskSnapshotProvider { private get; set; } = static () => null;
-
-    /// <summary>The errors of the latest configuration reload. Empty if that configuration is in effect.</summary>
-    public IReadOnlyList<string> ConfigurationErrors { private get; set; } = [];
 
     /// <summary>The number of journal lines not yet written, or null if there is no journal.</summary>
     public int? PendingLines => journal?.PendingLines;
@@ -107,30 +95,9 @@ internal sealed class HistoryStore(TimeProvider time, Journal? journal)
     private IEnumerable<ClusterHistory> GetHistories(string? cluster) =>
         _clusters.Values.Where(c => cluster is null || c.Cluster == cluster);
 
-    /// <summary>Returns a finding for a failed reload, or null. It is only a note, because etcd is unaffected.</summary>
-    private Finding? GetReloadFinding() => ConfigurationErrors is { Count: > 0 } errors
-        ? Finding.CreateNote(
-            AlertCatalog.ConfigRefused,
-            null,
-            $"config reload failed, so the previous configuration remains in effect: {errors[0]}"
-                + (errors.Count > 1 ? $" (and {errors.Count - 1} more, see the log output)" : ""))
-        : null;
-
     private ClusterHistory CreateHistory(string name)
     {
-        var history = new ClusterHistory(name, time, Write)
-        {
-            ExporterFindings = () =>
-            [
-                .. new[]
-                {
-                    GetReloadFinding(),
-                    Backlog?.ToFinding(),
-                    DiskSnapshotProvider() is { } disk ? DiskFinding.Evaluate(disk) : null,
-                }
-                    .OfType<Finding>(),
-            ],
-        };
+        var history = new ClusterHistory(name, time, Write, exporterFindings);
         if (_restored is { LastSeen: { } lastSeen } restored)
         {
             history.Restore(

@@ -12,6 +12,7 @@ namespace EtcdProbeExporter.Metrics;
 internal sealed class MetricsCollector
 {
     private readonly TimeProvider _time;
+    private readonly CpuThrottlingTracker _throttling;
     private readonly SeriesSet<ProbeEvent> _schedulerLag;
     private readonly SeriesSet<ExporterState> _exporter;
     private readonly SeriesSet<TimeSpan?> _fsyncs;
@@ -25,10 +26,11 @@ internal sealed class MetricsCollector
     /// <param name="build">The version and the source revision of this build.</param>
     /// <param name="featureMetrics">The metrics that features add to those of the core.</param>
     public MetricsCollector(
-        TimeProvider time, (string Version, string Revision) build, InternalErrorReporter errors,
+        TimeProvider time, (string Version, string Revision) build, InternalErrorReporter errors, CpuThrottlingTracker throttling,
         params IEnumerable<MetricDefinition> featureMetrics)
     {
         _time = time;
+        _throttling = throttling;
         _state = new ExporterState(build, errors);
         Registry = new MetricRegistry(time, featureMetrics);
         _exporter = new(Registry.Register(ExporterMetrics.State));
@@ -55,12 +57,6 @@ internal sealed class MetricsCollector
         .. ProcessMetrics.State.Definitions,
     ];
 
-    /// <summary>Supplies <see cref="ExporterState.LoadRatio"/> at scrape time.</summary>
-    public Func<double?> GetLoadRatio { private get; set; } = static () => null;
-
-    /// <summary>Supplies the state of the disk probe at scrape time, or null if no disk is probed.</summary>
-    public Func<DiskSnapshot?> GetDiskSnapshot { private get; set; } = static () => null;
-
     public MetricRegistry Registry { get; }
 
     public MetricFamilySet<ProbeEvent> EndpointProbeFamilies { get; }
@@ -84,6 +80,13 @@ internal sealed class MetricsCollector
         Registry.Updates.Post(() => _scrapeTimeUpdates.Add(() => series.Update(source)));
     }
 
+    /// <summary>Exports the metrics of the disk probe, and reads its state at each scrape.</summary>
+    public void ObserveDisk(DiskProbe disk) => Registry.Updates.Post(() =>
+    {
+        _fsyncs.Record(null); // Creates the empty histogram.
+        _scrapeTimeUpdates.Add(() => _disk.Update(disk.Current));
+    });
+
     /// <summary>Records whether an attempt to load the configuration succeeded.</summary>
     public void RecordConfigLoad(bool succeeded) => Registry.Updates.Post(() =>
         _state = _state with { LastLoadSucceeded = succeeded, ConfigLoadedAt = succeeded ? _time.GetUtcNow() : _state.ConfigLoadedAt });
@@ -91,9 +94,11 @@ internal sealed class MetricsCollector
     /// <summary>Records the scheduler lag if the event is the start of a probe.</summary>
     public void RecordSchedulerLag(ProbeEvent probeEvent) => _schedulerLag.Record(probeEvent);
 
-    /// <summary>Records a completed write of the disk probe.</summary>
-    /// <param name="duration">The fdatasync duration, or null to create the empty histogram before the first write.</param>
-    public void RecordFsync(TimeSpan? duration) => Registry.Updates.Post(() => _fsyncs.Record(duration));
+    /// <summary>Records <see cref="ExporterState.LoadRatio"/> for the configuration in effect.</summary>
+    public void RecordLoadRatio(double ratio) => Registry.Updates.Post(() => _state = _state with { LoadRatio = ratio });
+
+    /// <summary>Records the fdatasync duration of a completed write of the disk probe.</summary>
+    public void RecordFsync(TimeSpan duration) => Registry.Updates.Post(() => _fsyncs.Record(duration));
 
     /// <summary>
     /// Starts exporting a cluster. An existing cluster with the same name is removed immediately, even if it has not been disposed yet,
@@ -124,18 +129,9 @@ internal sealed class MetricsCollector
     /// </exception>
     public void Refresh()
     {
-        _exporter.Update(_state with
-        {
-            ThrottledDuration = PauseDetector.For(_time).Throttling.Sample(),
-            LoadRatio = GetLoadRatio(),
-        });
+        _exporter.Update(_state with { ThrottledDuration = _throttling.Sample() });
         _scrapeTimeUpdates.ForEach(update => update());
         _process.Update(_processState.Refresh());
-        if (GetDiskSnapshot() is { } disk)
-        {
-            _disk.Update(disk);
-        }
-
         foreach (var cluster in _clusters.Values)
         {
             cluster.Refresh();

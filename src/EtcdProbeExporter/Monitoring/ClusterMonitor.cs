@@ -64,14 +64,14 @@ internal sealed class ClusterMonitor : IDisposable
         _isSlowDiskSuspected = isSlowDiskSuspected;
         _time = cluster.Time;
         _timing = new EvaluationTiming(cluster.Probe);
-        _pauseGate = new PauseGate(_time);
+        _pauseGate = new PauseGate(_time, cluster.Pauses);
         _evaluator = new ClusterEvaluator(_timing.ClaimRetention, _timing.GracePeriod);
         _stateLogger = new ClusterStateLogger(cluster.Name, cluster.LoggerFactory);
         _prober = new ClusterProber(cluster, observers + _evaluator.OnProbeEvent);
         _storageSampler = new StorageSampler(cluster);
         _peerSampler = new PeerTrafficSampler(cluster);
         _fsyncSampler = new FsyncSampler(cluster);
-        _hashProbe = new HashProbe(_prober, _time);
+        _hashProbe = new HashProbe(cluster, _prober, () => Latest.View.MinRevision, _evaluator.ReportViolation);
         _backupProbe = new BackupProbe(cluster, FileGlob.Find);
         _loops = new LoopGroup(_time);
         _discovery = cluster.Configuration.Discover ? new MemberDiscovery(cluster.Configuration) : null;
@@ -84,14 +84,9 @@ internal sealed class ClusterMonitor : IDisposable
         var phase = Math.Floor(TickSchedule.ComputePhase($"{_cluster.Name} round") * EvaluationPhaseCount) / EvaluationPhaseCount;
         _loops.Add(_cluster.CreateErrorBoundary(ExporterComponent.Probe, "probes"), _prober.RunAsync);
         ProbeScheduler.AddPeriodicTask(_loops, _cluster.CreateErrorBoundary(ExporterComponent.Round, "evaluation"),
-            new(_timing.Interval, phase), RunEvaluationAsync, _time);
-        _loops.Add(_cluster.CreateErrorBoundary(ExporterComponent.Backup, "backup check"), _backupProbe.RunAsync);
-        if (_cluster.Probe.HashCheckInterval is { Ticks: > 0 } hashInterval)
-        {
-            ProbeScheduler.AddPeriodicTask(_loops, _cluster.CreateErrorBoundary(ExporterComponent.Hash, "hash comparison"),
-                new(hashInterval, phase), CompareHashesAsync, _time);
-        }
-
+            new(_timing.Interval, phase), RunEvaluationAsync, _time, _cluster.Pauses);
+        _backupProbe.AddLoops(_loops);
+        _hashProbe.AddLoops(_loops, phase);
         return _loops.RunAsync(cancellationToken);
     }
 
@@ -138,7 +133,7 @@ internal sealed class ClusterMonitor : IDisposable
     /// <returns>The updated state, and the number of members that returned a hash.</returns>
     public async Task<(ClusterState State, int MemberCount)> CheckHashesAsync(CancellationToken cancellationToken)
     {
-        var memberCount = await CompareHashesAsync(cancellationToken);
+        var memberCount = await _hashProbe.CompareAsync(cancellationToken);
         Evaluate();
         return (Latest, memberCount);
     }
@@ -233,7 +228,7 @@ internal sealed class ClusterMonitor : IDisposable
         {
             MembersOverDiscoveryLimit = _discovery?.SkippedCount ?? 0,
             CredentialErrors = _cluster.Credentials.Errors,
-            ThrottledRatio = PauseDetector.For(_time).Throttling.GetThrottledFraction(),
+            ThrottledRatio = _cluster.Pauses.Throttling.GetThrottledFraction(),
             Backups = _backupProbe.States,
             HashComparison = _hashProbe.Latest,
             PeerTraffic = _peerSampler.Latest,
@@ -268,16 +263,5 @@ internal sealed class ClusterMonitor : IDisposable
         }
 
         return changes.Added;
-    }
-
-    private async Task<int> CompareHashesAsync(CancellationToken cancellationToken)
-    {
-        var (found, memberCount) = await _hashProbe.CompareAsync(() => _latest.View.MinRevision, cancellationToken);
-        if (found is { } violation)
-        {
-            _evaluator.ReportViolation(violation);
-        }
-
-        return memberCount;
     }
 }

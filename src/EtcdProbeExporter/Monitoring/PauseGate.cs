@@ -6,9 +6,8 @@ namespace EtcdProbeExporter.Monitoring;
 /// Skips one evaluation after an exporter pause, so that the probes can replace their stale results first. It never skips two in a row,
 /// because a continuously throttled exporter would then never evaluate. This class is not thread-safe.
 /// </summary>
-internal sealed class PauseGate(TimeProvider time)
+internal sealed class PauseGate(TimeProvider time, PauseDetector pauses)
 {
-    private readonly PauseDetector _pauses = PauseDetector.For(time);
     private TimeSpan _lastCheckAt = time.Now();
     private bool _skippedLast;
 
@@ -18,7 +17,7 @@ internal sealed class PauseGate(TimeProvider time)
     public bool ShouldSkipEvaluation()
     {
         var now = time.Now();
-        _skippedLast = !_skippedLast && _pauses.GetPausedDuration(_lastCheckAt, now) > TimeSpan.Zero;
+        _skippedLast = !_skippedLast && pauses.GetPausedDuration(_lastCheckAt, now) > TimeSpan.Zero;
         _lastCheckAt = now;
         return _skippedLast;
     }

@@ -52,11 +52,6 @@ internal sealed class ProbeScheduler(
             return scheduler.RunAsync(TickSchedule.Create(time, pace.Interval, pace.Phase), stopping);
         });
 
-    /// <summary>Adds a periodic task that uses the time provider's shared pause detector.</summary>
-    public static void AddPeriodicTask(
-        LoopGroup loops, ErrorBoundary errorBoundary, TickPace pace, Func<CancellationToken, Task> body, TimeProvider time) =>
-        AddPeriodicTask(loops, errorBoundary, pace, body, time, PauseDetector.For(time));
-
     /// <summary>Runs until canceled, and then waits for the in-flight attempt. Must be called only once.</summary>
     public async Task RunAsync(TickSchedule schedule, CancellationToken cancellationToken)
     {

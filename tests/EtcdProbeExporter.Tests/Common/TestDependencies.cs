@@ -2,6 +2,7 @@ using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Common.Logging;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Metrics;
 using EtcdProbeExporter.Probing;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -15,6 +16,12 @@ internal static class TestDependencies
 
     public static ErrorBoundary CreateErrorBoundary(InternalErrorReporter errors) => new(errors, ExporterComponent.Probe, "test");
 
+    public static MetricsCollector CreateMetrics(IEnumerable<MetricDefinition>? featureMetrics = null, TimeProvider? time = null)
+    {
+        time ??= TimeProvider.System;
+        return new MetricsCollector(time, ("1", "2"), CreateErrorReporter(), new PauseDetector(time).Throttling, featureMetrics ?? []);
+    }
+
     /// <summary>Creates the context of a cluster that is probed without certificates.</summary>
     public static ClusterContext CreateClusterContext(
         ClusterConfiguration cluster, TimeProvider? time = null, ILoggerFactory? loggers = null) => new()
@@ -23,6 +30,7 @@ internal static class TestDependencies
             Credentials = ClusterCredentials.Load(cluster, loggers?.CreateLogger(LogCategories.Etcd) ?? NullLogger.Instance).Credentials!,
             ExporterId = 1,
             Time = time ?? TimeProvider.System,
+            Pauses = new PauseDetector(time ?? TimeProvider.System),
             LoggerFactory = loggers ?? NullLoggerFactory.Instance,
             Errors = CreateErrorReporter(),
         };

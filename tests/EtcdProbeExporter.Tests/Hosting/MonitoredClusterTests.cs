@@ -11,8 +11,7 @@ namespace EtcdProbeExporter.Tests.Hosting;
 public sealed class MonitoredClusterTests : IDisposable
 {
     private readonly ClosedPort _port = new();
-    private readonly MetricsCollector _metrics =
-        new(TimeProvider.System, ("1", "2"), TestDependencies.CreateErrorReporter(), FeatureMetrics.Definitions);
+    private readonly MetricsCollector _metrics = TestDependencies.CreateMetrics(FeatureMetrics.Definitions);
     private readonly MonitoredCluster _cluster;
 
     public MonitoredClusterTests() => _cluster = CreateCluster();

@@ -18,7 +18,7 @@ public sealed class ClusterInstrumentsTests : IDisposable
 
     private static readonly EndpointAddress[] Endpoints = [new("http", "m1", 2379), new("http", "m2", 2379), new("http", "m3", 2379)];
 
-    private readonly MetricsCollector _metrics = new(TimeProvider.System, ("1", "2"), TestDependencies.CreateErrorReporter());
+    private readonly MetricsCollector _metrics = TestDependencies.CreateMetrics();
     private readonly ClusterInstruments _instruments;
 
     public ClusterInstrumentsTests()

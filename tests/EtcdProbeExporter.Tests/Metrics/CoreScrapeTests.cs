@@ -19,7 +19,7 @@ public sealed class CoreScrapeTests
     {
         using var port = new ClosedPort();
         var cluster = new ClusterConfiguration { Name = "c", Endpoints = [new EndpointAddress("http", "127.0.0.1", port.Number)] };
-        var metrics = CreateCollector([]);
+        var metrics = TestDependencies.CreateMetrics([]);
         using var instruments = new ClusterInstruments(metrics, cluster);
         using var monitor = new ClusterMonitor(
             TestDependencies.CreateClusterContext(cluster), state => instruments.Update(state), instruments.OnProbeEvent);
@@ -39,7 +39,7 @@ public sealed class CoreScrapeTests
     [InlineData("cluster_leader_since_timestamp_seconds", "cluster_incident_open", "cluster_incident_info", "cluster_cause_info")]
     public async Task Feature_metrics_keep_their_position_in_the_exposition(params string[] names)
     {
-        var text = await CreateCollector(FeatureMetrics.Definitions).Registry.GetTextAsync();
+        var text = await TestDependencies.CreateMetrics(FeatureMetrics.Definitions).Registry.GetTextAsync();
 
         text.Split('\n').Where(line => line.StartsWith("# TYPE ", StringComparison.Ordinal)).Select(line => line.Split(' ')[2])
             .Should().ContainInConsecutiveOrder(names.Select(name => $"etcd_probe_{name}"));
@@ -50,7 +50,7 @@ public sealed class CoreScrapeTests
     {
         var report = TestClusters.CreateReport(TestClusters.HungLeader());
         var address = report.State.Endpoints[0].Probes.Address;
-        var metrics = CreateCollector(FeatureMetrics.Definitions);
+        var metrics = TestDependencies.CreateMetrics(FeatureMetrics.Definitions);
         using var instruments = new ClusterInstruments(metrics, new ClusterConfiguration { Name = report.Name, Endpoints = [address] });
         instruments.OnProbeEvent(address, new ProbeEvent.ProbingStarted([ProbeOperation.Put], address));
         FeatureMetrics.Publish(instruments, report);
@@ -63,7 +63,4 @@ public sealed class CoreScrapeTests
 
         (await metrics.Registry.GetTextAsync()).Should().NotContain("etcd_probe_endpoint_cause_info{");
     }
-
-    private static MetricsCollector CreateCollector(IEnumerable<MetricDefinition> featureMetrics) =>
-        new(TimeProvider.System, ("1", "2"), TestDependencies.CreateErrorReporter(), featureMetrics);
 }

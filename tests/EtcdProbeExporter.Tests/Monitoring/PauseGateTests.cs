@@ -37,9 +37,9 @@ public sealed class PauseGateTests
     [InlineData("pause none pause", "skips runs skips")]
     public void Pause_skips_one_evaluation_but_never_two_in_a_row(string seconds, string expected)
     {
-        var pauses = PauseDetector.For(_time);
+        var pauses = new PauseDetector(_time);
         pauses.RecordHeartbeat();
-        var gate = new PauseGate(_time);
+        var gate = new PauseGate(_time, pauses);
 
         string.Join(' ', seconds.Split(' ').Select(SimulateSecond)).Should().Be(expected);
 

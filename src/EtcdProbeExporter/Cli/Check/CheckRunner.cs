@@ -40,7 +40,7 @@ internal static class CheckRunner
 
             // The watch and lease probes need to run continuously, so a single round omits them.
             var probe = cluster.Probe with { Watch = false, Lease = false, ConnectTimeout = configuration.Check.DialTimeout };
-            clusters.Add(CreateContext(cluster with { Probe = probe }, credentials, environment.Time));
+            clusters.Add(CreateContext(cluster with { Probe = probe }, credentials, environment));
         }
 
         var startedAt = environment.Time.GetTimestamp();
@@ -144,14 +144,15 @@ internal static class CheckRunner
         return remoteStatus;
     }
 
-    private static ClusterContext CreateContext(ClusterConfiguration cluster, ClusterCredentials credentials, TimeProvider time) => new()
+    private static ClusterContext CreateContext(ClusterConfiguration cluster, ClusterCredentials credentials, CliEnvironment host) => new()
     {
         Configuration = cluster,
         Credentials = credentials,
         ExporterId = BitConverter.ToUInt32(RandomNumberGenerator.GetBytes(sizeof(uint))),
-        Time = time,
+        Time = host.Time,
+        Pauses = host.Pauses,
         LoggerFactory = NullLoggerFactory.Instance, // The findings report the same events.
-        Errors = new InternalErrorReporter(time, NullLogger.Instance),
+        Errors = new InternalErrorReporter(host.Time, NullLogger.Instance),
     };
 
     /// <returns>The cluster state, and an error if a requested hash comparison was incomplete.</returns>

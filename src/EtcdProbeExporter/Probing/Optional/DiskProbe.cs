@@ -7,8 +7,10 @@ namespace EtcdProbeExporter.Probing.Optional;
 /// Measures the latency of etcd's disk independently of etcd. Once per interval, it appends a record to its own file and calls fdatasync,
 /// as etcd does for its WAL. A hung disk blocks only the next record.
 /// </summary>
+/// <param name="onFsync">Called with the duration of each fdatasync.</param>
 internal sealed partial class DiskProbe(
-    DiskConfiguration configuration, ErrorBoundary errorBoundary, TimeProvider time, ILogger logger) : IAsyncDisposable
+    DiskConfiguration configuration, Action<TimeSpan> onFsync, ErrorBoundary errorBoundary, TimeProvider time, ILogger logger)
+    : IAsyncDisposable
 {
     public const string FileName = "etcd-probe-exporter.disk";
 
@@ -34,9 +36,6 @@ internal sealed partial class DiskProbe(
     private volatile DiskSnapshot _snapshot = new(configuration.Path!, TimeSpan.Zero, 0, []); // Written only by the probe loop.
     private long _writeStartedAt; // The start timestamp of the in-flight write, or 0 if there is none.
     private SyncedFile? _file; // Used by one write at a time.
-
-    /// <summary>Called with the duration of each fdatasync.</summary>
-    public required Action<TimeSpan> OnFsync { private get; init; }
 
     public DiskSnapshot Current =>
         Volatile.Read(ref _writeStartedAt) is not 0 and var startedAt
@@ -132,7 +131,7 @@ internal sealed partial class DiskProbe(
         }
 
         _snapshot = _snapshot with { Error = null, RecentDurations = [.. _snapshot.RecentDurations.TakeLast(WindowSize - 1), duration] };
-        OnFsync(duration);
+        onFsync(duration);
     }
 
     private void RecordFailure(string error)

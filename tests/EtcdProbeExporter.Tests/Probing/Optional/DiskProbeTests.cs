@@ -47,11 +47,8 @@ public sealed class DiskProbeTests : IDisposable
     private DiskProbe Start(string directory)
     {
         var disk = new DiskConfiguration { Path = directory, Interval = TimeSpan.FromMilliseconds(10) };
-        var probe = new DiskProbe(
-            disk, TestDependencies.CreateErrorBoundary(TestDependencies.CreateErrorReporter()), TimeProvider.System, NullLogger.Instance)
-        {
-            OnFsync = _fsyncDurations.Enqueue,
-        };
+        var errorBoundary = TestDependencies.CreateErrorBoundary(TestDependencies.CreateErrorReporter());
+        var probe = new DiskProbe(disk, _fsyncDurations.Enqueue, errorBoundary, TimeProvider.System, NullLogger.Instance);
         probe.Start();
         return probe;
     }

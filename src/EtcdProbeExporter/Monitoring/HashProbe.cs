@@ -1,13 +1,20 @@
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health.Consensus;
+using EtcdProbeExporter.Probing;
 
-namespace EtcdProbeExporter.Probing.Optional;
+namespace EtcdProbeExporter.Monitoring;
 
 /// <summary>
 /// Compares the data hashes of all members. A mismatch is reported only if a second comparison confirms it, because a single comparison can
 /// coincide with a compaction or with a member that is catching up.
 /// </summary>
-internal sealed class HashProbe(ClusterProber prober, TimeProvider time)
+/// <param name="getRevision">
+/// Returns a revision that every member has reached, because a future revision cannot be hashed. It returns null if none is known.
+/// </param>
+/// <param name="onViolation">Receives each confirmed mismatch.</param>
+internal sealed class HashProbe(
+    ClusterContext cluster, ClusterProber prober, Func<long?> getRevision, Action<ConsistencyViolation> onViolation)
 {
     /// <summary>The delay before a mismatch is confirmed.</summary>
     public static readonly TimeSpan ConfirmationDelay = TimeSpan.FromSeconds(10);
@@ -23,23 +30,34 @@ internal sealed class HashProbe(ClusterProber prober, TimeProvider time)
     /// <summary>The result of the latest comparison, or null if none has run or there were too few comparable hashes.</summary>
     public HashComparisonResult? Latest { get; private set; }
 
-    /// <param name="getRevision">
-    /// Returns a revision that every member has reached, because a future revision cannot be hashed. It returns null if none is known.
-    /// </param>
-    /// <returns>
-    /// The violation, or null if the data matches or could not be compared, and the number of members that returned a hash in the last
-    /// comparison.
-    /// </returns>
-    public async Task<(ConsistencyViolation? Violation, int MemberCount)> CompareAsync(
-        Func<long?> getRevision, CancellationToken cancellationToken)
+    /// <summary>Adds the periodic comparison, if one is configured.</summary>
+    /// <param name="phase">The point in the interval at which comparisons start, from 0 to 1.</param>
+    public void AddLoops(LoopGroup loops, double phase)
     {
-        if (await CompareOnceAsync(getRevision(), cancellationToken) is { Violation: null } result)
+        if (cluster.Probe.HashCheckInterval is { Ticks: > 0 } interval)
         {
-            return result;
+            var errorBoundary = cluster.CreateErrorBoundary(ExporterComponent.Hash, "hash comparison");
+            ProbeScheduler.AddPeriodicTask(loops, errorBoundary, new(interval, phase), CompareAsync, cluster.Time, cluster.Pauses);
+        }
+    }
+
+    /// <summary>Compares the hashes and reports a confirmed mismatch.</summary>
+    /// <returns>The number of members that returned a hash in the last comparison.</returns>
+    public async Task<int> CompareAsync(CancellationToken cancellationToken)
+    {
+        var result = await CompareOnceAsync(getRevision(), cancellationToken);
+        if (result.Violation is not null)
+        {
+            await Task.Delay(ConfirmationDelay, cluster.Time, cancellationToken);
+            result = await CompareOnceAsync(getRevision(), cancellationToken);
         }
 
-        await Task.Delay(ConfirmationDelay, time, cancellationToken);
-        return await CompareOnceAsync(getRevision(), cancellationToken);
+        if (result.Violation is { } confirmed)
+        {
+            onViolation(confirmed);
+        }
+
+        return result.MemberCount;
     }
 
     /// <summary>Runs one comparison only to update <see cref="Latest"/>.</summary>

@@ -1,12 +1,13 @@
 using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health.Consensus;
+using EtcdProbeExporter.Monitoring;
 using EtcdProbeExporter.Probing;
-using EtcdProbeExporter.Probing.Optional;
 using EtcdProbeExporter.Tests.Common;
 using EtcdProbeExporter.Tests.Hosting;
 using Etcdserverpb;
 
-namespace EtcdProbeExporter.Tests.Probing.Optional;
+namespace EtcdProbeExporter.Tests.Monitoring;
 
 /// <summary>Tests the revisions at which hashes are requested, when a comparison is repeated, and its result.</summary>
 public sealed class HashProbeTests : IAsyncLifetime, IDisposable
@@ -14,6 +15,7 @@ public sealed class HashProbeTests : IAsyncLifetime, IDisposable
     private readonly ManualTimeProvider _time = new();
     private FakeEtcdMember _first = null!;
     private FakeEtcdMember _second = null!;
+    private ClusterContext _cluster = null!;
     private ClusterProber _prober = null!;
     private long? _revision = 40;
 
@@ -21,9 +23,8 @@ public sealed class HashProbeTests : IAsyncLifetime, IDisposable
     {
         (_first, _second) = (await FakeEtcdMember.StartAsync(1), await FakeEtcdMember.StartAsync(2));
         var cluster = new ClusterConfiguration { Name = "c", Endpoints = [_first.Address, _second.Address] };
-        _prober = new ClusterProber(
-            TestDependencies.CreateClusterContext(cluster, _time),
-            static (_, _) => { });
+        _cluster = TestDependencies.CreateClusterContext(cluster, _time);
+        _prober = new ClusterProber(_cluster, static (_, _) => { });
     }
 
     [Fact]
@@ -91,14 +92,16 @@ public sealed class HashProbeTests : IAsyncLifetime, IDisposable
     /// <param name="betweenComparisons">Runs between the first and second comparisons.</param>
     private async Task<ConsistencyViolation?> CompareAsync(Action? betweenComparisons = null)
     {
-        var comparing = new HashProbe(_prober, _time).CompareAsync(() => _revision, CancellationToken.None);
+        var violations = new List<ConsistencyViolation>();
+        var comparing = new HashProbe(_cluster, _prober, () => _revision, violations.Add).CompareAsync(CancellationToken.None);
         await Condition.EventuallyAsync(() => comparing.IsCompleted || _second.CountRequests("HashKV") == 1, "a first comparison");
         await Condition.EventuallyAsync(() => comparing.IsCompleted || _time.PendingTimerCount > 0, "the wait for the second");
         betweenComparisons?.Invoke();
         await Condition.EventuallyAsync(
             () => { _time.Advance(TimeSpan.FromSeconds(1)); return comparing.IsCompleted; },
             "the second comparison");
-        return (await comparing).Violation;
+        await comparing;
+        return violations.SingleOrDefault();
     }
 
     private static string GetRequestedRevisions(FakeEtcdMember member) => string.Join(

@@ -1,0 +1,99 @@
+using EtcdProbeExporter.Cli;
+using EtcdProbeExporter.Common.Logging;
+using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Incidents;
+using EtcdProbeExporter.Metrics;
+
+namespace EtcdProbeExporter.Hosting;
+
+/// <summary>
+/// Owns the monitored clusters. A new configuration restarts only the clusters that changed, so the others keep their connections, counters
+/// and history. The properties can be read from any thread, but calls to the methods must not overlap.
+/// </summary>
+internal sealed partial class ClusterManager(
+    ClusterContextFactory contexts, MetricsCollector metrics, HistoryStore history, CliEnvironment environment,
+    ILoggerFactory loggerFactory)
+{
+    private readonly ILogger _logger = loggerFactory.CreateLogger(LogCategories.Configuration);
+    private volatile List<MonitoredCluster> _clusters = []; // Copy-on-write.
+    private IReadOnlyList<ClusterContext> _prepared = [];
+
+    /// <summary>The monitored clusters, in configuration order.</summary>
+    public IReadOnlyList<MonitoredCluster> Clusters => _clusters;
+
+    public IReadOnlyList<ClusterConfiguration> Configurations => [.. _clusters.Select(cluster => cluster.Context.Configuration)];
+
+    /// <summary>
+    /// Prepares these clusters for the next <see cref="ApplyPreparedAsync"/>. Returns an error if a credential file is invalid, in which
+    /// case nothing is changed.
+    /// </summary>
+    public string? Prepare(IReadOnlyList<ClusterConfiguration> clusters)
+    {
+        var previous = _clusters;
+        var prepared = new List<ClusterContext>();
+        foreach (var cluster in clusters)
+        {
+            var probe = ProbeLoadEstimator.LimitProbeRate(cluster.Probe, clusters);
+            if (previous.Find(c => c.Context.Configuration == cluster && c.Context.Probe.Interval == probe.Interval) is { } existing)
+            {
+                prepared.Add(existing.Context);
+                continue;
+            }
+
+            var (context, error) = contexts.Create(cluster, probe);
+            if (context is null)
+            {
+                return error;
+            }
+
+            prepared.Add(context);
+        }
+
+        _prepared = prepared;
+        return null;
+    }
+
+    /// <summary>Starts and stops clusters so that exactly the prepared ones are monitored.</summary>
+    public async Task ApplyPreparedAsync()
+    {
+        var previous = _clusters;
+
+        // Stop the old clusters first. A changed cluster reuses the same series, and a series can have only one owner.
+        foreach (var removed in previous.Where(c => !_prepared.Contains(c.Context)))
+        {
+            await removed.StopAsync();
+        }
+
+        var updated = new List<MonitoredCluster>();
+        foreach (var context in _prepared)
+        {
+            var existing = previous.Find(c => c.Context == context);
+            existing?.Context.Credentials.Refresh(); // A reload picks up renewed credential files immediately.
+            updated.Add(existing ?? StartCluster(context));
+        }
+
+        _clusters = updated;
+        history.RetainClusters([.. updated.Select(c => c.Context.Name)]);
+        metrics.RecordLoadRatio(ProbeLoadEstimator.GetLoadRatio(Configurations, environment.ProcessorCount));
+        if (ProbeLoadEstimator.GetOverloadWarning(Configurations, environment.ProcessorCount) is { } warning)
+        {
+            Log.Overloaded(_logger, warning);
+        }
+    }
+
+    public Task StopAsync() => Task.WhenAll(_clusters.Select(cluster => cluster.StopAsync()));
+
+    private MonitoredCluster StartCluster(ClusterContext context)
+    {
+        var cluster = new MonitoredCluster(context, metrics, history);
+        cluster.Start();
+        return cluster;
+    }
+
+    private static partial class Log
+    {
+        [LoggerMessage(207, LogLevel.Warning, "probe load exceeds exporter capacity")]
+        public static partial void Overloaded(ILogger logger, string objection);
+    }
+}

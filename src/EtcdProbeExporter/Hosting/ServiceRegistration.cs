@@ -1,0 +1,88 @@
+using EtcdProbeExporter.Cli;
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Common.Logging;
+using EtcdProbeExporter.Configuration;
+using EtcdProbeExporter.Incidents;
+using EtcdProbeExporter.Metrics;
+using EtcdProbeExporter.Probing.Optional;
+using EtcdProbeExporter.Web;
+using Microsoft.AspNetCore.Server.Kestrel.Core;
+using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
+
+namespace EtcdProbeExporter.Hosting;
+
+/// <summary>
+/// Registers the services of each feature. An optional service, such as the journal, is registered only if it is configured.
+/// </summary>
+internal static class ServiceRegistration
+{
+    public static IServiceCollection AddExporterMetrics(this IServiceCollection services) =>
+        services.AddSingleton(provider => new MetricsCollector(
+            provider.GetRequiredService<TimeProvider>(),
+            (BuildInformation.Current.Version, BuildInformation.Current.Revision),
+            provider.GetRequiredService<InternalErrorReporter>(),
+            provider.GetRequiredService<PauseDetector>().Throttling,
+            FeatureMetrics.Definitions));
+
+    public static IServiceCollection AddIncidents(this IServiceCollection services, JournalConfiguration journal)
+    {
+        if (journal.File is not null)
+        {
+            services.AddSingleton(provider => OpenJournal(provider, journal));
+        }
+
+        return services.AddSingleton<ExporterFindings>().AddSingleton<HistoryStore>();
+    }
+
+    public static IServiceCollection AddDiskProbe(this IServiceCollection services, DiskConfiguration disk) =>
+        disk.Path is null ? services : services.AddSingleton(provider => new DiskProbe(
+            disk,
+            provider.GetRequiredService<MetricsCollector>().RecordFsync,
+            new ErrorBoundary(provider.GetRequiredService<InternalErrorReporter>(), ExporterComponent.Probe, "disk probe"),
+            provider.GetRequiredService<TimeProvider>(),
+            provider.CreateLogger(LogCategories.Probing)));
+
+    public static IServiceCollection AddProbing(this IServiceCollection services) => services
+        .AddSingleton<ClusterContextFactory>()
+        .AddSingleton<ClusterManager>()
+        .AddSingleton<ReloadReporter>()
+        .AddSingleton<ProbingService>()
+        .AddSingleton<IExporterStatus>(provider => provider.GetRequiredService<ProbingService>())
+        .AddHostedService(provider => provider.GetRequiredService<ProbingService>());
+
+    public static IServiceCollection AddWeb(this IServiceCollection services, WebConfiguration web)
+    {
+        if (web.ConfigFile is { } file)
+        {
+            services.AddSingleton(provider => new WebConfigMonitor(
+                file, provider.GetRequiredService<CliEnvironment>().ReadFile, provider.CreateLogger(LogCategories.Web)));
+        }
+
+        services.Configure<SocketTransportOptions>(sockets => sockets.CreateBoundListenSocket = Listeners.Bind);
+        services.AddOptions<KestrelServerOptions>().Configure<IServiceProvider>((kestrel, provider) =>
+        {
+            kestrel.AddServerHeader = false;
+            Listeners.Configure(kestrel, web, provider.GetService<WebConfigMonitor>());
+        });
+        Routes.AddServices(services);
+        return services.AddSingleton(web).AddSingleton<Routes>().AddSingleton(provider =>
+        {
+            var metrics = provider.GetRequiredService<MetricsCollector>();
+            return new MetricsEndpoint(
+                metrics.Registry, metrics.Refresh, provider.GetRequiredService<InternalErrorReporter>(), web.NativeHistogramsOnly);
+        });
+    }
+
+    private static Journal OpenJournal(IServiceProvider provider, JournalConfiguration configuration)
+    {
+        var (journal, error) = Journal.Open(
+            configuration,
+            provider.GetRequiredService<InternalErrorReporter>(),
+            provider.GetRequiredService<TimeProvider>(),
+            provider.CreateLogger(LogCategories.Journal));
+        return journal ?? throw new StartupException(error!);
+    }
+
+    private static ILogger CreateLogger(this IServiceProvider provider, string category) =>
+        provider.GetRequiredService<ILoggerFactory>().CreateLogger(category);
+}

@@ -1,0 +1,31 @@
+using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Probing.Optional;
+
+namespace EtcdProbeExporter.Incidents;
+
+/// <summary>Provides the findings about the exporter itself and its node, which appear in the diagnosis of every cluster.</summary>
+/// <param name="journal">The journal, or null if none is configured.</param>
+/// <param name="disk">The disk probe, or null if no disk is probed.</param>
+internal sealed class ExporterFindings(Journal? journal = null, DiskProbe? disk = null)
+{
+    private volatile IReadOnlyList<string> _reloadErrors = [];
+
+    /// <summary>Records the errors of the latest configuration reload. The list is empty if that configuration is in effect.</summary>
+    public void RecordReload(IReadOnlyList<string> errors) => _reloadErrors = errors;
+
+    public IReadOnlyList<Finding> GetFindings()
+    {
+        Finding?[] findings = [GetReloadFinding(), journal?.Backlog?.ToFinding(), disk is null ? null : DiskFinding.Evaluate(disk.Current)];
+        return [.. findings.OfType<Finding>()];
+    }
+
+    /// <summary>Returns a finding for a failed reload, or null. It is only a note, because etcd is unaffected.</summary>
+    private Finding? GetReloadFinding() => _reloadErrors is { Count: > 0 } errors
+        ? Finding.CreateNote(
+            AlertCatalog.ConfigRefused,
+            null,
+            $"config reload failed, so the previous configuration remains in effect: {errors[0]}"
+                + (errors.Count > 1 ? $" (and {errors.Count - 1} more, see the log output)" : ""))
+        : null;
+}
