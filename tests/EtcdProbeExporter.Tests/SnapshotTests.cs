@@ -85,7 +85,7 @@ public sealed class SnapshotTests
             var probes = TestClusters.CreateSnapshot([.. members.Select(member => member.Snapshot(now + 0.1))]) with
             {
                 TakenAtUtc = TestClusters.Now.AddSeconds(now),
-                TakenAt = SimulatedEndpoint.Seconds(now + 0.1),
+                TakenAt = At(now + 0.1),
             };
             report = history.Update(evaluator.Evaluate(probes, probes.TakenAt));
             FeatureMetrics.Publish(instruments, report);

@@ -20,7 +20,7 @@ internal sealed class CgroupCpuStat(TimeProvider time)
         .Select(path => File.OpenHandle(path)).FirstOrDefault();
 
     private TimeSpan? _throttled;
-    private TimeSpan _nextReadAt;
+    private Instant _nextReadAt;
 
     /// <summary>Gets the possible locations of <c>cpu.stat</c> for this process, most likely first.</summary>
     /// <param name="cgroups">
@@ -59,7 +59,7 @@ internal sealed class CgroupCpuStat(TimeProvider time)
             _throttled = null; // The process was moved to another cgroup, and the old one was removed.
         }
 
-        _nextReadAt = _throttled is { Ticks: > 0 } ? TimeSpan.Zero : time.Now() + IdleReadInterval;
+        _nextReadAt = _throttled is { Ticks: > 0 } ? Instant.Origin : time.Now() + IdleReadInterval;
         return _throttled;
     }
 

@@ -16,10 +16,10 @@ internal sealed class CpuThrottlingTracker(TimeProvider time, Func<TimeSpan?> re
     private static readonly TimeSpan Window = TimeSpan.FromMinutes(5);
 
     private readonly Lock _lock = new();
-    private readonly Queue<(TimeSpan From, TimeSpan To)> _throttledPeriods = new();
-    private readonly Queue<(TimeSpan At, TimeSpan Total)> _windowSamples = new();
-    private (TimeSpan At, TimeSpan Total)? _latest;
-    private TimeSpan _windowSampledAt;
+    private readonly Queue<(Instant From, Instant To)> _throttledPeriods = new();
+    private readonly Queue<(Instant At, TimeSpan Total)> _windowSamples = new();
+    private (Instant At, TimeSpan Total)? _latest;
+    private Instant _windowSampledAt;
 
     /// <summary>Samples the counter and returns its latest known value. Call this at the start of any period to be checked.</summary>
     public TimeSpan? Sample()
@@ -36,7 +36,7 @@ internal sealed class CpuThrottlingTracker(TimeProvider time, Func<TimeSpan?> re
     }
 
     /// <summary>Returns whether the process was throttled at any time during a call that has just ended.</summary>
-    public bool WasThrottledDuring(TimeSpan sentAt, TimeSpan endedAt)
+    public bool WasThrottledDuring(Instant sentAt, Instant endedAt)
     {
         lock (_lock)
         {
@@ -58,7 +58,7 @@ internal sealed class CpuThrottlingTracker(TimeProvider time, Func<TimeSpan?> re
         }
     }
 
-    private void Record(TimeSpan now, TimeSpan total)
+    private void Record(Instant now, TimeSpan total)
     {
         if (_latest is { } last && total > last.Total)
         {

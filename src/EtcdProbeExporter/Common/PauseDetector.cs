@@ -18,9 +18,9 @@ internal sealed class PauseDetector(TimeProvider time, Func<long>? getPendingWor
     private const int BacklogThreshold = 300; // 40 endpoints schedule fewer ticks than this.
 
     private readonly Lock _lock = new();
-    private readonly Queue<(TimeSpan From, TimeSpan To)> _pauses = new();
+    private readonly Queue<(Instant From, Instant To)> _pauses = new();
     private TimeSpan _totalPaused;
-    private TimeSpan? _lastHeartbeatAt;
+    private Instant? _lastHeartbeatAt;
 
     /// <summary>Tracks pauses caused by the CPU limit, which are too short to be detected by heartbeats.</summary>
     public CpuThrottlingTracker Throttling { get; } = new(time, getThrottledTime ?? (static () => null));
@@ -52,7 +52,7 @@ internal sealed class PauseDetector(TimeProvider time, Func<long>? getPendingWor
     }
 
     /// <summary>Gets how long the process was paused between two monotonic timestamps.</summary>
-    public TimeSpan GetPausedDuration(TimeSpan from, TimeSpan to)
+    public TimeSpan GetPausedDuration(Instant from, Instant to)
     {
         var paused = TimeSpan.Zero;
         lock (_lock)
@@ -71,9 +71,9 @@ internal sealed class PauseDetector(TimeProvider time, Func<long>? getPendingWor
 
         return paused;
 
-        void AddOverlap(TimeSpan startedAt, TimeSpan endedAt)
+        void AddOverlap(Instant startedAt, Instant endedAt)
         {
-            paused += (endedAt.AtMost(to) - startedAt.AtLeast(from)).AtLeast(TimeSpan.Zero);
+            paused += (Instant.Min(endedAt, to) - Instant.Max(startedAt, from)).AtLeast(TimeSpan.Zero);
         }
     }
 
@@ -82,7 +82,7 @@ internal sealed class PauseDetector(TimeProvider time, Func<long>? getPendingWor
     /// call, or less than a third and ended early enough to read a response. Otherwise, a constantly throttled exporter would detect
     /// failures late or never.
     /// </summary>
-    public bool InvalidatesCall(TimeSpan startedAt, TimeSpan endedAt, bool timedOut)
+    public bool InvalidatesCall(Instant startedAt, Instant endedAt, bool timedOut)
     {
         var paused = GetPausedDuration(startedAt, endedAt);
         if (!timedOut || paused == TimeSpan.Zero)
@@ -96,7 +96,7 @@ internal sealed class PauseDetector(TimeProvider time, Func<long>? getPendingWor
     }
 
     /// <summary>Gets the current monotonic time, excluding the time that the process has spent paused.</summary>
-    public TimeSpan GetUnpausedTime()
+    public Instant GetUnpausedTime()
     {
         lock (_lock)
         {
@@ -106,6 +106,6 @@ internal sealed class PauseDetector(TimeProvider time, Func<long>? getPendingWor
     }
 
     /// <summary>Gets the time at which the heartbeat was due if it is late enough to indicate a pause, or null otherwise.</summary>
-    private TimeSpan? GetCurrentPauseStart(TimeSpan now) =>
+    private Instant? GetCurrentPauseStart(Instant now) =>
         _lastHeartbeatAt is { } last && now - last > HeartbeatInterval + MaxHeartbeatDelay ? last + HeartbeatInterval : null;
 }

@@ -10,7 +10,7 @@ internal readonly record struct TickPace(TimeSpan Interval, double Phase);
 /// A fixed-rate schedule on the monotonic clock: tick n is due at <c>origin + phase + n * interval</c>. A slow probe does not shift later
 /// ticks.
 /// </summary>
-internal readonly record struct TickSchedule(TimeSpan FirstDueAt, TimeSpan Interval)
+internal readonly record struct TickSchedule(Instant FirstDueAt, TimeSpan Interval)
 {
     /// <param name="time">
     /// The time provider. Its wall clock aligns the schedule so that tick times survive a restart. After that, only its monotonic clock is
@@ -30,7 +30,7 @@ internal readonly record struct TickSchedule(TimeSpan FirstDueAt, TimeSpan Inter
         return new TickSchedule(time.Now() + new TimeSpan(wait), interval);
     }
 
-    public TimeSpan GetDueTime(long tickNumber) => FirstDueAt + new TimeSpan(tickNumber * Interval.Ticks);
+    public Instant GetDueTime(long tickNumber) => FirstDueAt + new TimeSpan(tickNumber * Interval.Ticks);
 
     /// <summary>
     /// Computes a phase in [0, 1) from a 32-bit FNV-1a hash of <paramref name="text"/>. The phase is stable across restarts and across
@@ -55,4 +55,4 @@ internal readonly record struct TickSchedule(TimeSpan FirstDueAt, TimeSpan Inter
 }
 
 /// <summary>One tick of a schedule. <paramref name="Number"/> starts at 0, and <paramref name="DueAt"/> is a monotonic time.</summary>
-internal readonly record struct Tick(long Number, TimeSpan DueAt);
+internal readonly record struct Tick(long Number, Instant DueAt);

@@ -7,7 +7,7 @@ internal static class TimeExtensions
     /// Gets the current monotonic time, measured from an arbitrary origin. Use it to order requests and responses, because the wall clock
     /// can move backward.
     /// </summary>
-    public static TimeSpan Now(this TimeProvider time) => time.GetElapsedTime(0);
+    public static Instant Now(this TimeProvider time) => Instant.Origin + time.GetElapsedTime(0);
 
     public static TimeSpan AtLeast(this TimeSpan span, TimeSpan min) => span < min ? min : span;
 

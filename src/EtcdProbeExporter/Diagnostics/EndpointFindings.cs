@@ -251,7 +251,7 @@ internal static class EndpointFindings
     /// succeed.
     /// </summary>
     private static bool IsLeaderStalled(ClusterState state) => state.FindEndpoint(state.View.Leader?.Endpoint) is { } leader
-        && (!leader.Traits.IsUsable || (leader.Probes.IsNetworkSlow != true && MissedTicks.HasAny(leader.Probes, since: TimeSpan.Zero)));
+        && (!leader.Traits.IsUsable || (leader.Probes.IsNetworkSlow != true && MissedTicks.HasAny(leader.Probes, since: Instant.Origin)));
 
     private static IEnumerable<Finding> CheckQuota(EndpointSnapshot probes, ClusterState state)
     {

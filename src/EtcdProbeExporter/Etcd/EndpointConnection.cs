@@ -38,7 +38,7 @@ internal sealed class EndpointConnection : IDisposable
 
     public EtcdClient Client { get; }
 
-    public TimeSpan OpenedAt { get; }
+    public Instant OpenedAt { get; }
 
     /// <summary>The <see cref="ClusterCredentials.Version"/> that this connection was created with.</summary>
     public int CredentialsVersion { get; }

@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using dotnet_etcd.interfaces;
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd.Connection;
 using Etcdserverpb;
 using Google.Protobuf;
@@ -38,7 +39,7 @@ internal sealed class EtcdClient(GrpcConnection connection, AuthTokenProvider? t
     public int ConnectionCount => connection.ConnectionCount;
 
     /// <inheritdoc cref="IdleTimer.LastReceivedAt"/>
-    public TimeSpan? LastReceivedAt => connection.LastReceivedAt;
+    public Instant? LastReceivedAt => connection.LastReceivedAt;
 
     /// <summary>A hash that identifies the latest connection within this process, or 0 before the first connection.</summary>
     public int ConnectionId =>

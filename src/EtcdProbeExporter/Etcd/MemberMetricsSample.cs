@@ -1,5 +1,6 @@
 using System.Buffers.Text;
 using System.Collections.ObjectModel;
+using EtcdProbeExporter.Common;
 
 namespace EtcdProbeExporter.Etcd;
 
@@ -9,7 +10,7 @@ namespace EtcdProbeExporter.Etcd;
 /// <param name="RequestedAt">The monotonic time at which the metrics were requested.</param>
 /// <param name="IsDefragmenting">The value of <c>etcd_disk_defrag_inflight</c>, or null if the metric is absent.</param>
 /// <param name="WalFsyncs">The number of completed WAL fsyncs (<c>etcd_disk_wal_fsync_duration_seconds_count</c>).</param>
-internal sealed record MemberMetricsSample(TimeSpan RequestedAt, bool? IsDefragmenting, double WalFsyncs)
+internal sealed record MemberMetricsSample(Instant RequestedAt, bool? IsDefragmenting, double WalFsyncs)
 {
     /// <summary>
     /// The value of <c>etcd_server_proposals_committed_total</c>. It also advances with --unsafe-no-fsync, when no fsyncs are counted.
@@ -99,7 +100,7 @@ internal sealed record MemberMetricsSample(TimeSpan RequestedAt, bool? IsDefragm
         }
 
         /// <summary>Returns the sample, or null if the lines are not the metrics of an etcd member.</summary>
-        public MemberMetricsSample? Build(TimeSpan requestedAt) =>
+        public MemberMetricsSample? Build(Instant requestedAt) =>
             _walFsyncs is { } fsyncs
                 ? new MemberMetricsSample(requestedAt, _defragmenting, fsyncs)
                 {

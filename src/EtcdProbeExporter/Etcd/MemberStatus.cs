@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd.Connection;
 using Etcdserverpb;
 
@@ -99,7 +100,7 @@ internal sealed record MemberStatus
 /// One endpoint's status, which was accurate at some instant between <see cref="SentAt"/> and <see cref="ReceivedAt"/>. Both times are on
 /// the same monotonic clock, which has an arbitrary origin.
 /// </summary>
-internal sealed record StatusSample(string Endpoint, MemberStatus Status, TimeSpan SentAt, TimeSpan ReceivedAt);
+internal sealed record StatusSample(string Endpoint, MemberStatus Status, Instant SentAt, Instant ReceivedAt);
 
 /// <summary>
 /// The etcd alarm types (api/etcdserverpb/rpc.proto, AlarmType). Either alarm blocks all writes until an operator disarms it.

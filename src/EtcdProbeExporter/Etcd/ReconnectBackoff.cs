@@ -13,15 +13,15 @@ internal sealed class ReconnectBackoff
     private static readonly TimeSpan MaxDelay = TimeSpan.FromSeconds(30);
 
     private TimeSpan _delay;
-    private TimeSpan _nextAttemptAt = TimeSpan.MinValue;
+    private Instant? _nextAttemptAt;
     private string? _addresses;
 
     /// <summary>Resets the backoff after the endpoint responds.</summary>
-    public void Reset() => (_delay, _nextAttemptAt) = (TimeSpan.Zero, TimeSpan.MinValue);
+    public void Reset() => (_delay, _nextAttemptAt) = (TimeSpan.Zero, null);
 
     /// <summary>Returns whether an attempt is allowed now, and records the attempt if so.</summary>
     /// <param name="now">The current monotonic time.</param>
-    public bool TryStartAttempt(TimeSpan now, string addresses)
+    public bool TryStartAttempt(Instant now, string addresses)
     {
         var hasAddressChanged = _addresses is not null && addresses.Length > 0 && addresses != _addresses;
         _addresses = addresses.Length > 0 ? addresses : _addresses;
@@ -29,7 +29,7 @@ internal sealed class ReconnectBackoff
         {
             _delay = TimeSpan.Zero;
         }
-        else if (now < _nextAttemptAt)
+        else if (_nextAttemptAt is { } nextAttemptAt && now < nextAttemptAt)
         {
             return false;
         }

@@ -32,10 +32,10 @@ internal sealed partial class RotatingConnection : IDisposable
     private readonly Lock _attemptLock = new();
     private readonly double _jitterFactor;
     private EndpointConnection _current;
-    private TimeSpan _nextCheckAt; // The next time to check the connection's age and credentials.
+    private Instant _nextCheckAt; // The next time to check the connection's age and credentials.
     private string? _loggedError;
     private volatile CertificateValidity? _serverCertificate;
-    private (TimeSpan At, bool IsAccepted)? _latestAttempt;
+    private (Instant At, bool IsAccepted)? _latestAttempt;
 
     public RotatingConnection(EndpointAddress address, ClusterContext cluster, Action<ConnectAttempt> onConnectAttempt)
     {

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health.Consensus;
@@ -32,13 +33,13 @@ internal sealed class ClusterEvaluator(TimeSpan claimRetention, StallGracePeriod
     private IReadOnlyList<ClusterMember>? _memberList;
     private IReadOnlyList<IReadOnlyList<ClusterMember>> _supersededLists = [];
     private ulong? _clusterId;
-    private TimeSpan? _leaderlessSince;
+    private Instant? _leaderlessSince;
 
     /// <summary>Whether the latest evaluation found something that needs an immediate status refresh.</summary>
     public bool NeedsStatusRefresh => _splitBrain.NeedsStatusRefresh || _endpointHealth.Any(health => health.NeedsStatusRefresh);
 
     /// <param name="now">The current time on the monotonic clock that the samples use.</param>
-    public ClusterState Evaluate(ClusterSnapshot probes, TimeSpan now)
+    public ClusterState Evaluate(ClusterSnapshot probes, Instant now)
     {
         var idChange = UpdateClusterId(probes.ClusterId);
 
@@ -133,7 +134,7 @@ internal sealed class ClusterEvaluator(TimeSpan claimRetention, StallGracePeriod
     /// Marks the failure tolerance as unknown if there is still no leader after an election should have finished. For example, five members
     /// partitioned into groups of two, two and one all respond, but none accepts writes.
     /// </summary>
-    private ClusterView ClearToleranceIfLeaderless(ClusterView view, TimeSpan now)
+    private ClusterView ClearToleranceIfLeaderless(ClusterView view, Instant now)
     {
         if (view.HasLeader is true or null)
         {
@@ -189,7 +190,7 @@ internal sealed class ClusterEvaluator(TimeSpan claimRetention, StallGracePeriod
         _restores = [.. _restores.TakeLast(MaxRetained - 1), new RecordedRestore(nowUtc, restore)];
     }
 
-    private void RecordViolations(ConsistencyCheck consistency, DateTimeOffset nowUtc, TimeSpan now)
+    private void RecordViolations(ConsistencyCheck consistency, DateTimeOffset nowUtc, Instant now)
     {
         foreach (var violation in consistency.Detected.Where(v => v.BreaksLinearizability))
         {

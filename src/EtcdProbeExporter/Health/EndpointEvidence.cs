@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Probing;
 
@@ -105,7 +106,7 @@ internal readonly record struct EndpointEvidence
     /// Returns when the earliest timed-out request was sent, or when a later MemberList request that got no response was sent.
     /// </summary>
     /// <param name="results">The latest result of each operation. At least one of them is a timeout.</param>
-    private static TimeSpan GetUnresponsiveSince(EndpointSnapshot endpoint, List<ProbeResult> results)
+    private static Instant GetUnresponsiveSince(EndpointSnapshot endpoint, List<ProbeResult> results)
     {
         var timeouts = results.FindAll(r => r.Failure == FailureReason.Timeout);
         var firstSentAt = timeouts.Min(r => r.SentAt);
@@ -122,7 +123,7 @@ internal readonly record struct EndpointEvidence
     }
 
     /// <summary>Returns whether the connection failed after the given time, and no MemberList response has arrived since.</summary>
-    private static bool HasDisconnectedSince(EndpointSnapshot endpoint, List<ProbeResult> results, TimeSpan since)
+    private static bool HasDisconnectedSince(EndpointSnapshot endpoint, List<ProbeResult> results, Instant since)
     {
         if (FindLatestEnd(results, IsConnectionFailure) is not { } disconnectedAt || disconnectedAt <= since)
         {
@@ -133,12 +134,12 @@ internal readonly record struct EndpointEvidence
         return !hasReconnected;
     }
 
-    private static bool HasMemberListResponseSince(EndpointSnapshot endpoint, TimeSpan since) =>
+    private static bool HasMemberListResponseSince(EndpointSnapshot endpoint, Instant since) =>
         endpoint.Members is not null && (endpoint.MemberListReceivedAt is not { } receivedAt || receivedAt >= since);
 
     /// <summary>Returns when the latest matching result ended, or null if no result matches.</summary>
-    private static TimeSpan? FindLatestEnd(List<ProbeResult> results, Func<ProbeResult, bool> predicate) =>
-        results.Where(predicate).Max(r => (TimeSpan?)r.EndedAt);
+    private static Instant? FindLatestEnd(List<ProbeResult> results, Func<ProbeResult, bool> predicate) =>
+        results.Where(predicate).Max(r => (Instant?)r.EndedAt);
 
     /// <summary>Returns the latest result of the operation, or null if there is none or it no longer describes the endpoint.</summary>
     private static ProbeResult? GetCurrentResult(EndpointSnapshot endpoint, ProbeOperation operation, bool isUnresponsive)

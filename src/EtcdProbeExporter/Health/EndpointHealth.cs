@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Probing;
 
@@ -53,7 +54,7 @@ internal sealed record EndpointHealth(EndpointSnapshot Probes, EndpointState Sta
     public DateTimeOffset Since { get; init; }
 
     /// <summary>The same instant as <see cref="Since"/> on the monotonic clock, for computing durations.</summary>
-    public TimeSpan EnteredAt { get; init; }
+    public Instant EnteredAt { get; init; }
 
     /// <summary>How long the endpoint has been in its current state.</summary>
     public TimeSpan StateDuration { get; init; }
@@ -82,13 +83,13 @@ internal sealed record EndpointHealth(EndpointSnapshot Probes, EndpointState Sta
     public SuspectedStall? SuspectedStall { get; init; }
 
     /// <summary>When the endpoint last entered the slow state, or null if it never has.</summary>
-    public TimeSpan? SlowEnteredAt { get; init; }
+    public Instant? SlowEnteredAt { get; init; }
 
     /// <summary>Ticks that were missed before this time are ignored, because an earlier state or an election explains them.</summary>
-    public TimeSpan TicksCountedSince { get; init; }
+    public Instant TicksCountedSince { get; init; }
 
     /// <summary>Watch events that were due before this time are ignored, because more than the watch was failing then.</summary>
-    public TimeSpan EventsCountedSince { get; init; }
+    public Instant EventsCountedSince { get; init; }
 
     /// <summary>
     /// Returns whether the endpoint points to the member. The current or last reported member ID decides. If there is none, the member's

@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Probing;
 
@@ -52,7 +53,7 @@ internal sealed class EndpointHealthEvaluator(StallGracePeriod gracePeriod)
     /// <summary>Evaluates every endpoint of a cluster.</summary>
     /// <param name="previousEndpoints">The result of the previous evaluation. Endpoints that are no longer probed are dropped.</param>
     /// <param name="now">The current time on the monotonic clock that the samples use.</param>
-    public IReadOnlyList<EndpointHealth> Evaluate(IReadOnlyList<EndpointHealth> previousEndpoints, ClusterSnapshot cluster, TimeSpan now)
+    public IReadOnlyList<EndpointHealth> Evaluate(IReadOnlyList<EndpointHealth> previousEndpoints, ClusterSnapshot cluster, Instant now)
     {
         var mainClusterId = cluster.ClusterId
             ?? ResponseMetadata.FindMostCommonClusterId(cluster.Endpoints.Select(e => e.Metadata).OfType<ResponseMetadata>());
@@ -79,7 +80,7 @@ internal sealed class EndpointHealthEvaluator(StallGracePeriod gracePeriod)
         ulong? mainClusterId,
         MemberProgress? progress,
         IReadOnlyList<MemberProgress> members,
-        TimeSpan now)
+        Instant now)
     {
         var results = EndpointEvidence.Create(endpoint, mainClusterId);
         var stall = StallAssessment.Evaluate(previous, endpoint, results, progress, members, gracePeriod, now);
@@ -123,7 +124,7 @@ internal sealed class EndpointHealthEvaluator(StallGracePeriod gracePeriod)
         return inputs;
     }
 
-    private static bool HasEnteredSlowRecently(EndpointHealth previous, TimeSpan now) =>
+    private static bool HasEnteredSlowRecently(EndpointHealth previous, Instant now) =>
         previous.SlowEnteredAt is { } enteredAt && now - enteredAt < MinSlowEntryInterval;
 
     private static EndpointEvidence CombineEvidence(EndpointEvidence results, StallAssessment stall, TickAssessment ticks) => results with
@@ -161,7 +162,7 @@ internal sealed class EndpointHealthEvaluator(StallGracePeriod gracePeriod)
         EndpointStateTraits.Get(state).IsUsable || state == EndpointState.ReadStalled || stall.Location == StallLocation.Unclear;
 
     /// <summary>Adds the previous state, the time at which the current state was entered, and the outage history.</summary>
-    private static EndpointHealth WithStateHistory(EndpointHealth health, EndpointHealth? previous, DateTimeOffset nowUtc, TimeSpan now)
+    private static EndpointHealth WithStateHistory(EndpointHealth health, EndpointHealth? previous, DateTimeOffset nowUtc, Instant now)
     {
         var outages = (previous?.Outages ?? OutageHistory.None).Update(health.State, now);
         if (previous is null || previous.State != health.State)

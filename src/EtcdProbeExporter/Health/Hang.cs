@@ -9,7 +9,7 @@ namespace EtcdProbeExporter.Health;
 /// <paramref name="NoticedAt"/> is when the timeout revealed the hang.
 /// </summary>
 /// <param name="IncludesPut">Whether a put is among the operations, which means that there was an entry to commit.</param>
-internal sealed record Hang(TimeSpan Since, TimeSpan NoticedAt, bool IncludesPut)
+internal sealed record Hang(Instant Since, Instant NoticedAt, bool IncludesPut)
 {
     /// <summary>The longest time that a response served from memory is expected to take.</summary>
     public static readonly TimeSpan MaxInMemoryLatency = TimeSpan.FromSeconds(1);
@@ -20,7 +20,7 @@ internal sealed record Hang(TimeSpan Since, TimeSpan NoticedAt, bool IncludesPut
         (null, var backend) => backend,
         (var writes, null) => writes,
         var (writes, backend) =>
-            new Hang(writes.Since.AtMost(backend.Since), writes.NoticedAt.AtMost(backend.NoticedAt), writes.IncludesPut),
+            new Hang(Instant.Min(writes.Since, backend.Since), Instant.Min(writes.NoticedAt, backend.NoticedAt), writes.IncludesPut),
     };
 
     /// <summary>
@@ -62,7 +62,7 @@ internal sealed record Hang(TimeSpan Since, TimeSpan NoticedAt, bool IncludesPut
     /// Returns whether the hang has outlasted the grace period, with at least two hung puts and no successful put since it began. One put
     /// is not enough, because it may have been forwarded to a leader that has since been replaced.
     /// </summary>
-    public bool HasPersisted(EndpointSnapshot endpoint, TimeSpan gracePeriod, TimeSpan now)
+    public bool HasPersisted(EndpointSnapshot endpoint, TimeSpan gracePeriod, Instant now)
     {
         if (!IncludesPut || now - NoticedAt < gracePeriod || endpoint.FindOperation(ProbeOperation.Put) is not { } put)
         {
@@ -103,10 +103,10 @@ internal sealed record Hang(TimeSpan Since, TimeSpan NoticedAt, bool IncludesPut
             return null;
         }
 
-        var since = status.SentAt.AtMost(read.SentAt);
+        var since = Instant.Min(status.SentAt, read.SentAt);
         return HasSucceededSince(ProbeOperation.Put) || HasSucceededSince(ProbeOperation.Get)
             ? null
-            : new Hang(since, status.EndedAt.AtLeast(read.EndedAt), IncludesPut: false);
+            : new Hang(since, Instant.Max(status.EndedAt, read.EndedAt), IncludesPut: false);
 
         bool HasSucceededSince(ProbeOperation operation) =>
             endpoint.FindOperation(operation)?.Last is { Succeeded: true } last && last.EndedAt >= since;

@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Probing;
 
@@ -11,7 +12,7 @@ namespace EtcdProbeExporter.Health;
 /// <param name="Start">The start of the window, on the monotonic clock.</param>
 /// <param name="End">The end of the window, which is the time of the second-latest samples. etcd counts an fsync only when it completes,
 /// and those that were running at that time have completed since.</param>
-internal sealed record HealthyFsyncWindow(IReadOnlyDictionary<string, MemberMetricsSample> Samples, TimeSpan Start, TimeSpan End)
+internal sealed record HealthyFsyncWindow(IReadOnlyDictionary<string, MemberMetricsSample> Samples, Instant Start, Instant End)
 {
     /// <summary>A put that takes this long cannot be explained by several normal fsyncs.</summary>
     private static readonly TimeSpan SlowRequestThreshold = TimeSpan.FromMilliseconds(400);
@@ -21,7 +22,7 @@ internal sealed record HealthyFsyncWindow(IReadOnlyDictionary<string, MemberMetr
     /// </summary>
     /// <param name="now">The time by which all members had responded.</param>
     public static HealthyFsyncWindow Update(
-        HealthyFsyncWindow? previous, IReadOnlyDictionary<string, MemberMetricsSample> samples, TimeSpan now) =>
+        HealthyFsyncWindow? previous, IReadOnlyDictionary<string, MemberMetricsSample> samples, Instant now) =>
         previous is not null && samples.All(r => previous.Samples.TryGetValue(r.Key, out var last) && IsDiskHealthy(last, r.Value))
             ? new(samples, previous.Start, previous.Samples.Values.Min(sample => sample.RequestedAt))
             : new(samples, now, now);

@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
 
 namespace EtcdProbeExporter.Health;
@@ -15,21 +16,21 @@ internal sealed record MemberProgress
     public required ulong Term { get; init; }
 
     /// <summary>When the first sample that showed this term was requested.</summary>
-    public required TimeSpan TermSince { get; init; }
+    public required Instant TermSince { get; init; }
 
     public required ulong RaftIndex { get; init; }
 
-    public required TimeSpan RaftIndexSince { get; init; }
+    public required Instant RaftIndexSince { get; init; }
 
     public required ulong AppliedIndex { get; init; }
 
-    public required TimeSpan AppliedIndexSince { get; init; }
+    public required Instant AppliedIndexSince { get; init; }
 
     /// <summary>Since when the applied index has been unchanged and behind the raft index, or null if it is not behind.</summary>
-    public required TimeSpan? BehindSince { get; init; }
+    public required Instant? BehindSince { get; init; }
 
     /// <summary>When the latest sample was requested.</summary>
-    public required TimeSpan SampledAt { get; init; }
+    public required Instant SampledAt { get; init; }
 
     /// <summary>The member's recent raft indexes and when the exporter learned each of them.</summary>
     public required RaftIndexHistory IndexHistory { get; init; }
@@ -109,7 +110,7 @@ internal sealed record MemberProgress
         };
     }
 
-    private TimeSpan? GetBehindSince(StatusSample sample, bool appliedIndexChanged)
+    private Instant? GetBehindSince(StatusSample sample, bool appliedIndexChanged)
     {
         if (!HasUnappliedEntries(sample.Status))
         {

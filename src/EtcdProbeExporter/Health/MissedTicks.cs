@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Probing;
 
@@ -19,16 +20,16 @@ internal static class MissedTicks
     /// Returns whether some tick succeeded while one of the last ten ticks of an operation timed out or several were skipped. Missed ticks
     /// that began before <paramref name="since"/> have another explanation and are ignored.
     /// </summary>
-    public static bool IsSlow(EndpointSnapshot endpoint, TimeSpan since) =>
+    public static bool IsSlow(EndpointSnapshot endpoint, Instant since) =>
         HasAny(endpoint, since) && ExceedsSlowThreshold(endpoint, since); // The first check is cheap and almost always false.
 
-    private static bool ExceedsSlowThreshold(EndpointSnapshot endpoint, TimeSpan since) =>
+    private static bool ExceedsSlowThreshold(EndpointSnapshot endpoint, Instant since) =>
         endpoint.Operations.Any(o => o.RecentTicks.Any(s => s.Outcome == TickOutcome.Succeeded))
         && GetScheduledOperations(endpoint).Any(o =>
             o.RecentTicks.Any(s => s.Outcome == TickOutcome.TimedOut && s.StartedAt >= since)
             || o.RecentTicks.Count(s => s.Outcome == TickOutcome.Skipped && s.StartedAt >= since) >= SkippedTickThreshold);
 
-    public static bool HasAny(EndpointSnapshot endpoint, TimeSpan since)
+    public static bool HasAny(EndpointSnapshot endpoint, Instant since)
     {
         for (var i = 0; i < endpoint.Operations.Count; i++)
         {
@@ -51,7 +52,7 @@ internal static class MissedTicks
     /// dedicated loop, which blocks if nothing drains the member's log output (etcd server/etcdserver/v3_server.go: linearizableReadLoop
     /// logs every slow read).
     /// </summary>
-    public static bool AreReadsStalled(EndpointSnapshot endpoint, TimeSpan since)
+    public static bool AreReadsStalled(EndpointSnapshot endpoint, Instant since)
     {
         if (endpoint.FindOperation(ProbeOperation.Get) is not { Last: { Failure: FailureReason.Timeout } read } gets
             || gets.RecentTicks.Reverse().TakeWhile(s => s.Outcome is TickOutcome.TimedOut or TickOutcome.Skipped)
@@ -71,7 +72,7 @@ internal static class MissedTicks
     /// Returns whether the last two expected watch events failed to arrive. Events that were due before <paramref name="since"/> have
     /// another explanation and are ignored.
     /// </summary>
-    public static bool IsWatchStalled(EndpointSnapshot endpoint, TimeSpan since) =>
+    public static bool IsWatchStalled(EndpointSnapshot endpoint, Instant since) =>
         endpoint.FindOperation(ProbeOperation.Watch)?.RecentTicks is [.., var before, var last]
         && before.StartedAt >= since && last.StartedAt >= since && before.Outcome != TickOutcome.Succeeded
         && last.Outcome != TickOutcome.Succeeded;

@@ -9,11 +9,11 @@ namespace EtcdProbeExporter.Health;
 /// </summary>
 /// <param name="Spans">The outages, oldest first, on the monotonic clock. An ongoing outage has no end time.</param>
 /// <param name="UpdatedAt">The time of the latest evaluation.</param>
-internal sealed record OutageHistory(ImmutableArray<(TimeSpan StartedAt, TimeSpan? EndedAt)> Spans, TimeSpan UpdatedAt)
+internal sealed record OutageHistory(ImmutableArray<(Instant StartedAt, Instant? EndedAt)> Spans, Instant UpdatedAt)
 {
     public static readonly TimeSpan Window = TimeSpan.FromMinutes(5);
 
-    public static readonly OutageHistory None = new([], TimeSpan.Zero);
+    public static readonly OutageHistory None = new([], Instant.Origin);
 
     /// <summary>A restart causes one outage, and a member may be restarted twice in a row, so flapping starts at three.</summary>
     private const int MinFlappingOutages = 3;
@@ -27,13 +27,13 @@ internal sealed record OutageHistory(ImmutableArray<(TimeSpan StartedAt, TimeSpa
     public bool IsFlapping => Spans.Length >= MinFlappingOutages && DowntimeRatio >= MinFlappingDowntimeRatio;
 
     private double DowntimeRatio =>
-        Spans.Sum(s => ((s.EndedAt ?? UpdatedAt) - s.StartedAt.AtLeast(UpdatedAt - Window)).TotalSeconds) / Math.Max(
+        Spans.Sum(s => ((s.EndedAt ?? UpdatedAt) - Instant.Max(s.StartedAt, UpdatedAt - Window)).TotalSeconds) / Math.Max(
             1, ObservedDuration.TotalSeconds);
 
     /// <summary>The time since the first outage began, limited to <see cref="Window"/>.</summary>
     private TimeSpan ObservedDuration => (UpdatedAt - Spans[0].StartedAt).AtMost(Window);
 
-    public OutageHistory Update(EndpointState state, TimeSpan now)
+    public OutageHistory Update(EndpointState state, Instant now)
     {
         var isOutage = EndpointStateTraits.Get(state).IsOutage;
         if (Spans.Length == 0 && !isOutage)

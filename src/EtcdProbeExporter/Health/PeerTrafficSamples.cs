@@ -1,3 +1,5 @@
+using EtcdProbeExporter.Common;
+
 namespace EtcdProbeExporter.Health;
 
 /// <summary>
@@ -63,4 +65,4 @@ internal sealed record PeerTrafficSamples(IReadOnlyList<PeerTrafficSample> Sampl
 /// <param name="Leader">The leader that the sampled member reported at that time, or 0 if it reported none.</param>
 /// <param name="ReceivedBytes">The total bytes received, keyed by the member ID of the sender.</param>
 internal sealed record PeerTrafficSample(
-    TimeSpan SampledAt, ulong MemberId, ulong Leader, IReadOnlyDictionary<ulong, double> ReceivedBytes);
+    Instant SampledAt, ulong MemberId, ulong Leader, IReadOnlyDictionary<ulong, double> ReceivedBytes);

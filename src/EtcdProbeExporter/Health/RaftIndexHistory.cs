@@ -1,3 +1,5 @@
+using EtcdProbeExporter.Common;
+
 namespace EtcdProbeExporter.Health;
 
 /// <summary>
@@ -9,12 +11,12 @@ internal sealed class RaftIndexHistory
     /// <summary>The number of values that a lookup considers.</summary>
     public const int Capacity = 32;
 
-    private readonly TimeSpan _since;
+    private readonly Instant _since;
     private readonly ulong _raftIndex;
     private readonly RaftIndexHistory? _previous;
     private readonly int _length;
 
-    private RaftIndexHistory(TimeSpan since, ulong raftIndex, RaftIndexHistory? previous)
+    private RaftIndexHistory(Instant since, ulong raftIndex, RaftIndexHistory? previous)
     {
         _since = since;
         _raftIndex = raftIndex;
@@ -23,11 +25,11 @@ internal sealed class RaftIndexHistory
     }
 
     /// <summary>Adds a value. The list is trimmed only at twice its capacity, because trimming has to copy it.</summary>
-    public static RaftIndexHistory Append(RaftIndexHistory? previous, TimeSpan since, ulong raftIndex) =>
+    public static RaftIndexHistory Append(RaftIndexHistory? previous, Instant since, ulong raftIndex) =>
         new(since, raftIndex, previous is { _length: 2 * Capacity } ? previous.CopyLatest(Capacity) : previous);
 
     /// <summary>Returns the latest index that was known at the given time, or 0 if none was known or the time is too far back.</summary>
-    public ulong GetIndexAt(TimeSpan time)
+    public ulong GetIndexAt(Instant time)
     {
         var node = this;
         for (var i = 0; i < Capacity && node is not null; i++)

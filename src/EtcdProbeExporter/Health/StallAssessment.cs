@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Probing;
 
@@ -40,7 +41,7 @@ internal readonly record struct StallAssessment(
         MemberProgress? progress,
         IReadOnlyList<MemberProgress> members,
         StallGracePeriod gracePeriod,
-        TimeSpan now)
+        Instant now)
     {
         var leaderless = StallEvidence.EvaluateWithoutLeader(endpoint, members, wasWalStalled: previous.Stall == StallLocation.Log);
         if (Hang.Update(previous.Hang, endpoint) is not { } hang)
@@ -79,7 +80,7 @@ internal readonly record struct StallAssessment(
 
     /// <summary>Locates a hang whose current samples show no location.</summary>
     private static StallLocation? LocateFromHistory(
-        EndpointHealth previous, EndpointSnapshot endpoint, Hang hang, StallEvidence evidence, StallGracePeriod gracePeriod, TimeSpan now)
+        EndpointHealth previous, EndpointSnapshot endpoint, Hang hang, StallEvidence evidence, StallGracePeriod gracePeriod, Instant now)
     {
         if (previous.IsStallClassified)
         {

@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Probing;
 
@@ -42,7 +43,7 @@ internal sealed record StallEvidence(StallLocation? Location, bool IsUndecided =
     /// <param name="others">The raft progress of the other members of the cluster.</param>
     /// <param name="now">The time of the snapshot, on the monotonic clock.</param>
     public static StallEvidence Evaluate(
-        EndpointSnapshot endpoint, Hang hang, MemberProgress? progress, IReadOnlyList<MemberProgress> others, TimeSpan now)
+        EndpointSnapshot endpoint, Hang hang, MemberProgress? progress, IReadOnlyList<MemberProgress> others, Instant now)
     {
         if (endpoint.Kind is not (null or EndpointKind.Member))
         {
@@ -157,7 +158,7 @@ internal sealed record StallEvidence(StallLocation? Location, bool IsUndecided =
     /// the raft index but not the applied index, wherever the stall is. Only later puts are conclusive: they advance the raft index if the
     /// WAL works and leave it unchanged if the WAL is blocked (measured on 3.5).
     /// </summary>
-    private static StallEvidence EvaluateSingleMember(OperationSnapshot put, Hang hang, MemberProgress progress, TimeSpan now)
+    private static StallEvidence EvaluateSingleMember(OperationSnapshot put, Hang hang, MemberProgress progress, Instant now)
     {
         var hungPutTimes = GetHungPutTimes(put, hang, now);
         if (hungPutTimes.Count < 2)
@@ -175,7 +176,7 @@ internal sealed record StallEvidence(StallLocation? Location, bool IsUndecided =
     }
 
     /// <summary>Returns the start times of the puts that timed out during the hang, followed by that of the put in flight.</summary>
-    private static List<TimeSpan> GetHungPutTimes(OperationSnapshot put, Hang hang, TimeSpan now)
+    private static List<Instant> GetHungPutTimes(OperationSnapshot put, Hang hang, Instant now)
     {
         var times = put.RecentTicks
             .Where(tick => tick.Outcome == TickOutcome.TimedOut && tick.StartedAt >= hang.Since)
@@ -251,6 +252,6 @@ internal sealed record StallEvidence(StallLocation? Location, bool IsUndecided =
         return hadEntriesToWrite ? StallLocation.Disk : StallLocation.Backend;
     }
 
-    private static bool HasAnyAdvanced(IReadOnlyList<MemberProgress> members, TimeSpan from, TimeSpan to) =>
+    private static bool HasAnyAdvanced(IReadOnlyList<MemberProgress> members, Instant from, Instant to) =>
         members.Any(member => member.IndexHistory.GetIndexAt(to) > member.IndexHistory.GetIndexAt(from));
 }

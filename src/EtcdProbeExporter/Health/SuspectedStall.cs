@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Probing;
 
 namespace EtcdProbeExporter.Health;
@@ -5,10 +6,10 @@ namespace EtcdProbeExporter.Health;
 /// <summary>A hang that is not classified yet, with the times from which <see cref="StallGracePeriod"/> is measured.</summary>
 /// <param name="FirstEvaluatedAt">The time of the first evaluation that could not classify the hang.</param>
 /// <param name="NoticedAt">When the hang was noticed, or when the grace period for a hung Status request last restarted.</param>
-internal readonly record struct SuspectedStall(TimeSpan FirstEvaluatedAt, TimeSpan NoticedAt)
+internal readonly record struct SuspectedStall(Instant FirstEvaluatedAt, Instant NoticedAt)
 {
     /// <summary>Continues the suspicion of the previous evaluation, or starts a new one.</summary>
-    public static SuspectedStall Update(EndpointHealth previous, EndpointSnapshot endpoint, Hang hang, TimeSpan now)
+    public static SuspectedStall Update(EndpointHealth previous, EndpointSnapshot endpoint, Hang hang, Instant now)
     {
         var isNewHang = previous.Hang is null;
         var suspicion = previous.SuspectedStall ?? new SuspectedStall(FirstEvaluatedAt: now, NoticedAt: isNewHang ? hang.NoticedAt : now);
@@ -20,7 +21,7 @@ internal readonly record struct SuspectedStall(TimeSpan FirstEvaluatedAt, TimeSp
     }
 
     /// <summary>Returns the location to report once the grace period has expired, or null until then.</summary>
-    public StallLocation? GetLocationIfExpired(EndpointSnapshot endpoint, StallGracePeriod gracePeriod, TimeSpan now)
+    public StallLocation? GetLocationIfExpired(EndpointSnapshot endpoint, StallGracePeriod gracePeriod, Instant now)
     {
         var isStatusHung = Hang.IsStatusHung(endpoint);
         if (!gracePeriod.HasExpired(isStatusHung, NoticedAt, FirstEvaluatedAt, now))

@@ -8,12 +8,12 @@ namespace EtcdProbeExporter.Health;
 /// <see cref="MissedTicks"/> to them.
 /// </summary>
 /// <param name="CountedSince">Ticks that were missed before this time have another explanation and do not make the endpoint slow.</param>
-internal readonly record struct TickAssessment(bool AreReadsStalled, bool IsSlow, bool IsWatchStalled, TimeSpan CountedSince)
+internal readonly record struct TickAssessment(bool AreReadsStalled, bool IsSlow, bool IsWatchStalled, Instant CountedSince)
 {
     /// <param name="progress">The current raft progress of this endpoint's member.</param>
     /// <param name="canEnterSlow">Whether an endpoint that is not slow yet may become slow in this evaluation.</param>
     public static TickAssessment Evaluate(
-        EndpointHealth previous, EndpointSnapshot endpoint, MemberProgress? progress, bool canEnterSlow, TimeSpan now)
+        EndpointHealth previous, EndpointSnapshot endpoint, MemberProgress? progress, bool canEnterSlow, Instant now)
     {
         // Requests that were still in flight on an abandoned connection when the endpoint recovered must not count against it.
         var wasDown = previous.State == EndpointState.Unresponsive || previous.Traits.IsDisconnected;
@@ -32,6 +32,6 @@ internal readonly record struct TickAssessment(bool AreReadsStalled, bool IsSlow
     }
 
     /// <summary>Advances the time to the start of a new term, because the election explains the ticks missed before it.</summary>
-    private static TimeSpan SkipElection(TimeSpan since, MemberProgress? previous, MemberProgress? current) =>
-        previous is not null && current is not null && current.Term > previous.Term ? since.AtLeast(current.TermSince) : since;
+    private static Instant SkipElection(Instant since, MemberProgress? previous, MemberProgress? current) =>
+        previous is not null && current is not null && current.Term > previous.Term ? Instant.Max(since, current.TermSince) : since;
 }

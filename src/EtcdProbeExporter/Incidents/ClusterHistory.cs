@@ -41,9 +41,9 @@ internal sealed class ClusterHistory(
     private IncidentTracker _tracker = new(TimeSpan.FromMinutes(1));
     private WriteTally _writes;
     private Diagnosis? _previous;
-    private TimeSpan _evaluatedAt;
+    private Instant _evaluatedAt;
     private DateTimeOffset _takenAt;
-    private TimeSpan _writtenAt;
+    private Instant _writtenAt;
     private DateTimeOffset? _exporterDownSince;
     private DateTimeOffset? _observedSince;
 
@@ -146,14 +146,14 @@ internal sealed class ClusterHistory(
         }
     }
 
-    private void Record(Diagnosis diagnosis, TimeSpan now)
+    private void Record(Diagnosis diagnosis, Instant now)
     {
         var state = diagnosis.State;
         var elapsed = _previous is null ? TimeSpan.Zero : now - _evaluatedAt;
-        var totalElapsed = _exporterDownSince is { } lastSeen ? state.TakenAt - lastSeen : _evaluatedAt > TimeSpan.Zero
+        var totalElapsed = _exporterDownSince is { } lastSeen ? state.TakenAt - lastSeen : _evaluatedAt > Instant.Origin
             ? now - _evaluatedAt : elapsed;
         var events = new List<TimelineEvent>();
-        var clockJump = _evaluatedAt > TimeSpan.Zero && _exporterDownSince is null
+        var clockJump = _evaluatedAt > Instant.Origin && _exporterDownSince is null
             ? state.TakenAt - _takenAt - (now - _evaluatedAt)
             : TimeSpan.Zero;
         if (clockJump.Duration() >= ClockJumpThreshold)
@@ -222,7 +222,7 @@ internal sealed class ClusterHistory(
         WriteIncidentIfDue(previousIncident, state.TakenAt, now);
     }
 
-    private void WriteIncidentIfDue(Incident? previousIncident, DateTimeOffset at, TimeSpan now)
+    private void WriteIncidentIfDue(Incident? previousIncident, DateTimeOffset at, Instant now)
     {
         var incident = _tracker.Incident;
         if (incident is not null && !ReferenceEquals(incident, previousIncident)
@@ -233,7 +233,7 @@ internal sealed class ClusterHistory(
         }
     }
 
-    private void WriteIncident(DateTimeOffset at, TimeSpan now)
+    private void WriteIncident(DateTimeOffset at, Instant now)
     {
         var incident = _tracker.Incident!;
         _writtenAt = now;

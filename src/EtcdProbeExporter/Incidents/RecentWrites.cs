@@ -1,3 +1,5 @@
+using EtcdProbeExporter.Common;
+
 namespace EtcdProbeExporter.Incidents;
 
 /// <summary>
@@ -6,11 +8,11 @@ namespace EtcdProbeExporter.Incidents;
 /// </summary>
 internal sealed class RecentWrites
 {
-    private readonly Queue<(TimeSpan At, WriteTally Writes)> _tallies = new();
+    private readonly Queue<(Instant At, WriteTally Writes)> _tallies = new();
 
     public WriteTally Sum => _tallies.Aggregate(default(WriteTally), (sum, entry) => sum.Add(entry.Writes));
 
-    public void Add(WriteTally writes, TimeSpan now)
+    public void Add(WriteTally writes, Instant now)
     {
         while (_tallies.TryPeek(out var oldest) && now - oldest.At > IncidentTracker.MaxLookback)
         {

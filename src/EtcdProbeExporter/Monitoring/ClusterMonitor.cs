@@ -46,7 +46,7 @@ internal sealed class ClusterMonitor : IDisposable
     private readonly LoopGroup _loops;
     private readonly MemberDiscovery? _discovery;
     private readonly PauseGate _pauseGate;
-    private TimeSpan _lastHashCheckAt = TimeSpan.MinValue / 2;
+    private Instant? _lastHashCheckAt;
     private volatile ClusterState _latest;
     private volatile bool _isFirstRoundComplete;
 
@@ -190,7 +190,7 @@ internal sealed class ClusterMonitor : IDisposable
         }
 
         if ((state.HashComparison?.AllMatch == false || state.Endpoints.Any(e => e.NeedsHashes))
-            && _time.Now() - _lastHashCheckAt >= HashProbe.RecheckInterval)
+            && (_lastHashCheckAt is not { } checkedAt || _time.Now() - checkedAt >= HashProbe.RecheckInterval))
         {
             _lastHashCheckAt = _time.Now();
             _loops.AddOnce(

@@ -13,8 +13,8 @@ internal sealed class FsyncSampler(ClusterContext cluster)
 {
     private static readonly TimeSpan MinInterval = TimeSpan.FromSeconds(2);
 
-    private TimeSpan _lastSlowAt = TimeSpan.MinValue / 2;
-    private TimeSpan _lastFetchAt = TimeSpan.MinValue / 2;
+    private Instant? _lastSlowAt;
+    private Instant? _lastFetchAt;
     private volatile bool _isSampling;
     private volatile HealthyFsyncWindow? _latest;
 
@@ -29,13 +29,13 @@ internal sealed class FsyncSampler(ClusterContext cluster)
     {
         var (now, interval) = (cluster.Time.Now(), cluster.Probe.Interval.AtLeast(MinInterval));
         _lastSlowAt = isSlowDiskSuspected ? now : _lastSlowAt;
-        if (now - _lastSlowAt > interval * 10 || GetVotersToSample(state) is not { } voters)
+        if (_lastSlowAt is not { } lastSlowAt || now - lastSlowAt > interval * 10 || GetVotersToSample(state) is not { } voters)
         {
             _latest = null;
             return null;
         }
 
-        if (_isSampling || now - _lastFetchAt < interval)
+        if (_isSampling || (_lastFetchAt is { } lastFetchAt && now - lastFetchAt < interval))
         {
             return null;
         }

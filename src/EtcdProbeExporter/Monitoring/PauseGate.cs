@@ -8,7 +8,7 @@ namespace EtcdProbeExporter.Monitoring;
 /// </summary>
 internal sealed class PauseGate(TimeProvider time, PauseDetector pauses)
 {
-    private TimeSpan _lastCheckAt = time.Now();
+    private Instant _lastCheckAt = time.Now();
     private bool _skippedLast;
 
     /// <summary>

@@ -12,7 +12,7 @@ internal sealed class PeerTrafficSampler(ClusterContext cluster)
 {
     private static readonly TimeSpan SampleInterval = TimeSpan.FromSeconds(2);
 
-    private TimeSpan _lastFetchAt = TimeSpan.MinValue / 2;
+    private Instant? _lastFetchAt;
     private volatile PeerTrafficSamples? _latest;
 
     /// <summary>The latest samples, or null if the fetch failed or all endpoints are responsive.</summary>
@@ -30,7 +30,8 @@ internal sealed class PeerTrafficSampler(ClusterContext cluster)
         }
 
         var now = cluster.Time.Now();
-        var due = now - _lastFetchAt < SampleInterval ? null : state.Endpoints.Select(e => e.Probes)
+        var hasRecentFetch = _lastFetchAt is { } lastFetchAt && now - lastFetchAt < SampleInterval;
+        var due = hasRecentFetch ? null : state.Endpoints.Select(e => e.Probes)
             .Where(probes => probes is { Status: not null, Kind: EndpointKind.Member }).MaxBy(probes => probes.Status!.ClaimsLeadership);
         _lastFetchAt = due is null ? _lastFetchAt : now;
         return due;

@@ -17,7 +17,7 @@ internal sealed class StorageSampler(ClusterContext cluster)
 
     private static readonly TimeSpan SampleInterval = TimeSpan.FromSeconds(5);
 
-    private readonly ConcurrentDictionary<(string, bool), (TimeSpan FetchedAt, StorageSamples Samples)> _entries = [];
+    private readonly ConcurrentDictionary<(string, bool), (Instant FetchedAt, StorageSamples Samples)> _entries = [];
 
     /// <summary>
     /// Returns the stalled endpoints that are due for a sample, and discards the samples of endpoints that are no longer stalled.

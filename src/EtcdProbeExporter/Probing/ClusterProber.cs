@@ -140,7 +140,7 @@ internal sealed class ClusterProber : IDisposable
     /// <param name="since">Successes before this time are ignored. It uses the clock of
     /// <see cref="PauseDetector.GetUnpausedTime"/>.</param>
     /// <param name="skipReasons">For each endpoint, the reason that puts are skipped, or null if they are not.</param>
-    internal static bool? IsWritable(IReadOnlyList<OperationSnapshot> puts, TimeSpan since, IReadOnlyList<SkipReason?> skipReasons)
+    internal static bool? IsWritable(IReadOnlyList<OperationSnapshot> puts, Instant since, IReadOnlyList<SkipReason?> skipReasons)
     {
         if (puts.Any(p => p.LastSuccessAt is { } succeededAt && succeededAt > since))
         {

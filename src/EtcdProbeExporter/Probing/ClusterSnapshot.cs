@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
 
 namespace EtcdProbeExporter.Probing;
@@ -10,7 +11,7 @@ internal sealed record ClusterSnapshot
     public required DateTimeOffset TakenAtUtc { get; init; }
 
     /// <summary><see cref="TakenAtUtc"/> on the monotonic clock, or zero if it was not recorded.</summary>
-    public TimeSpan TakenAt { get; init; }
+    public Instant TakenAt { get; init; }
 
     public required IReadOnlyList<EndpointSnapshot> Endpoints { get; init; }
 
@@ -37,7 +38,7 @@ internal sealed record ClusterSnapshot
     /// Returns when a probe ended, relative to this snapshot's wall clock. The system time may have changed since the probe.
     /// </summary>
     public DateTimeOffset GetEndTimeUtc(ProbeResult result) =>
-        TakenAt > TimeSpan.Zero ? TakenAtUtc - (TakenAt - result.EndedAt) : result.EndedAtUtc;
+        TakenAt > Instant.Origin ? TakenAtUtc - (TakenAt - result.EndedAt) : result.EndedAtUtc;
 
     public bool IsFirstRoundComplete => Endpoints.All(e => e.IsFirstRoundComplete) && Operations.All(o => o.IsFirstTickComplete);
 }

@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Etcd.Connection;
@@ -62,10 +63,10 @@ internal sealed record EndpointSnapshot
     /// When the member last responded to MemberList, on the monotonic clock. Members serve this request from memory, even if their disk is
     /// hung.
     /// </summary>
-    public TimeSpan? MemberListReceivedAt { get; init; }
+    public Instant? MemberListReceivedAt { get; init; }
 
     /// <summary>When the latest MemberList request was sent, if it got no response. Otherwise null.</summary>
-    public TimeSpan? MemberListUnresponsiveSince { get; init; }
+    public Instant? MemberListUnresponsiveSince { get; init; }
 
     /// <summary>Storage samples from the member's own metrics, or null unless the member is stalled or has lost its leader.</summary>
     public StorageSamples? Storage { get; init; }

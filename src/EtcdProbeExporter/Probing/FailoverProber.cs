@@ -116,7 +116,7 @@ internal sealed partial class FailoverProber
     /// <summary>
     /// Expects a watch event on every endpoint for an acknowledged cluster put. Events that do not arrive within the timeout fail.
     /// </summary>
-    private async Task ExpectWatchEventsAsync(long revision, TimeSpan sentAt, CancellationToken cancellationToken)
+    private async Task ExpectWatchEventsAsync(long revision, Instant sentAt, CancellationToken cancellationToken)
     {
         _getEndpoints().ForEach(e => e.Watch?.Expect(revision, sentAt));
 

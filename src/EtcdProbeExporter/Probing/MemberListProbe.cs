@@ -9,14 +9,14 @@ namespace EtcdProbeExporter.Probing;
 /// <param name="Members">The member list, or null if the latest request failed or was denied.</param>
 /// <param name="ReceivedAt">When the latest response arrived, or null if none has.</param>
 /// <param name="UnresponsiveSince">When the latest request was sent, if it got no response. Otherwise null.</param>
-internal sealed record MemberListResult(IReadOnlyList<ClusterMember>? Members, TimeSpan? ReceivedAt, TimeSpan? UnresponsiveSince)
+internal sealed record MemberListResult(IReadOnlyList<ClusterMember>? Members, Instant? ReceivedAt, Instant? UnresponsiveSince)
 {
     public static readonly MemberListResult None = new(null, null, null);
 
     /// <summary>
     /// Applies the outcome of a request. A missing response is ignored if another response arrived after the request was sent.
     /// </summary>
-    public MemberListResult Update(IReadOnlyList<ClusterMember>? members, bool isUnresponsive, TimeSpan sentAt, TimeSpan now) =>
+    public MemberListResult Update(IReadOnlyList<ClusterMember>? members, bool isUnresponsive, Instant sentAt, Instant now) =>
         !isUnresponsive ? new MemberListResult(members, now, null)
         : ReceivedAt is { } receivedAt && receivedAt >= sentAt ? this
         : new MemberListResult(null, ReceivedAt, sentAt);

@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
 
 namespace EtcdProbeExporter.Probing;
@@ -51,7 +52,7 @@ internal sealed class MemberTracker(string endpoint, ClusterIdentity identity, E
     /// <param name="isUnresponsive">True if there was no response at all, not even an error.</param>
     /// <param name="sentAt">When the request was sent, on the monotonic clock.</param>
     /// <param name="now">When the request completed or failed.</param>
-    public void RecordMemberList(IReadOnlyList<ClusterMember>? members, bool isUnresponsive, TimeSpan sentAt, TimeSpan now)
+    public void RecordMemberList(IReadOnlyList<ClusterMember>? members, bool isUnresponsive, Instant sentAt, Instant now)
     {
         _memberList = _memberList.Update(members, isUnresponsive, sentAt, now);
         kindDetector.RecordMemberList(members);

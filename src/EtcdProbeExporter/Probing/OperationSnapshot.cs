@@ -13,7 +13,7 @@ internal sealed record OperationSnapshot(
     /// When the latest success ended, on the clock of <see cref="PauseDetector.GetUnpausedTime"/>, so that its age excludes exporter
     /// pauses. The wall-clock time is for display only, because the system time can change.
     /// </summary>
-    public TimeSpan? LastSuccessAt { get; init; }
+    public Instant? LastSuccessAt { get; init; }
 
     /// <summary>Whether at least one tick has completed, successfully or not, or was deliberately skipped.</summary>
     public bool IsFirstTickComplete { get => field || Last is not null; init; }

@@ -20,11 +20,11 @@ internal sealed class OperationState(ProbeOperation operation, Action<ProbeEvent
     private readonly Lock _lock = new();
     private readonly Queue<ProbeResult> _recent = new(MaxRecentResults);
     private TickRecord[] _recentTicks = []; // Copy-on-write, because snapshots share the array.
-    private TimeSpan? _inFlightSince;
+    private Instant? _inFlightSince;
     private ProbeResult? _last;
     private bool _isExempt;
     private DateTimeOffset? _lastSuccessAtUtc;
-    private TimeSpan? _lastSuccessAt;
+    private Instant? _lastSuccessAt;
 
     public ProbeOperation Operation => operation;
 
@@ -64,7 +64,7 @@ internal sealed class OperationState(ProbeOperation operation, Action<ProbeEvent
     /// <summary>Records the start of an attempt.</summary>
     /// <param name="startedAt">When the attempt started. Its in-flight age is measured from this time.</param>
     /// <param name="lag">How long after its tick the attempt started, or null if it was not triggered by a tick.</param>
-    public void Begin(TimeSpan startedAt, TimeSpan? lag = null)
+    public void Begin(Instant startedAt, TimeSpan? lag = null)
     {
         pauses.Throttling.Sample();
         lock (_lock)
@@ -91,7 +91,7 @@ internal sealed class OperationState(ProbeOperation operation, Action<ProbeEvent
     /// Records the result of an attempt. <paramref name="startedAt"/> and <paramref name="endedAt"/> are on the monotonic clock. If an
     /// exporter pause makes the result unreliable, the attempt is counted as skipped instead.
     /// </summary>
-    public void End(ProbeResult result, TimeSpan startedAt, TimeSpan endedAt)
+    public void End(ProbeResult result, Instant startedAt, Instant endedAt)
     {
         if (pauses.InvalidatesCall(startedAt, endedAt, result.Failure == FailureReason.Timeout))
         {
@@ -100,7 +100,7 @@ internal sealed class OperationState(ProbeOperation operation, Action<ProbeEvent
             return;
         }
 
-        result = result.SentAt > TimeSpan.Zero ? result : result with { SentAt = startedAt, Duration = endedAt - startedAt };
+        result = result.SentAt > Instant.Origin ? result : result with { SentAt = startedAt, Duration = endedAt - startedAt };
         result = result with
         {
             Operation = operation,
@@ -224,4 +224,4 @@ internal enum TickOutcome
 /// A recent tick of an operation. <paramref name="StartedAt"/> is when the request was sent or the tick was skipped, on the monotonic
 /// clock.
 /// </summary>
-internal readonly record struct TickRecord(TickOutcome Outcome, TimeSpan StartedAt);
+internal readonly record struct TickRecord(TickOutcome Outcome, Instant StartedAt);

@@ -35,13 +35,13 @@ internal readonly record struct ProbeResult
     /// When the request was handed to the connection, on the monotonic clock. If the attempt failed before that, the value is zero until
     /// <see cref="OperationState.End"/> sets it to the start of the attempt.
     /// </summary>
-    public TimeSpan SentAt { get; init; }
+    public Instant SentAt { get; init; }
 
     /// <summary>The time from handing the request to the connection until completion. It excludes the exporter's scheduling lag.</summary>
     public TimeSpan Duration { get; init; }
 
     /// <summary>When the response was complete or the attempt failed, on the monotonic clock.</summary>
-    public TimeSpan EndedAt => SentAt + Duration;
+    public Instant EndedAt => SentAt + Duration;
 
     /// <summary>The wall-clock time of completion. It is for display only and is never used in evaluation.</summary>
     public DateTimeOffset EndedAtUtc { get => new(_endedAtUtcTicks, TimeSpan.Zero); init => _endedAtUtcTicks = value.UtcTicks; }

@@ -49,8 +49,8 @@ internal sealed class EvaluationSequence : IDisposable
             Sample = new StatusSample(
                 $"m{t.Member}:2379",
                 TestMembers.Status(t.Member, t.Leader, t.Term, (ulong)t.Revision / 2, revision: t.Revision, cluster: cluster),
-                TimeSpan.FromSeconds(_now),
-                TimeSpan.FromSeconds(_now + 0.01)),
+                At(_now),
+                At(_now + 0.01)),
         });
         var state = EvaluateSnapshot(CreateSnapshot(cluster, [.. endpoints]) with { TakenAtUtc = TakenAt });
         _log.Write(state);
@@ -58,7 +58,7 @@ internal sealed class EvaluationSequence : IDisposable
     }
 
     /// <summary>Evaluates another snapshot immediately after the latest evaluation.</summary>
-    public ClusterState EvaluateSnapshot(ClusterSnapshot probes) => Evaluator.Evaluate(probes, TimeSpan.FromSeconds(_now + 0.1));
+    public ClusterState EvaluateSnapshot(ClusterSnapshot probes) => Evaluator.Evaluate(probes, At(_now + 0.1));
 
     /// <summary>Reports a probe result, which subsequent evaluations check for consistency.</summary>
     public void ReportResult(ProbeResult result) => Evaluator.OnProbeEvent(null, new ProbeEvent.Finished(result));
@@ -78,7 +78,7 @@ internal sealed class EvaluationSequence : IDisposable
     {
         Operation = operation,
         EndedAtUtc = TestClusters.Now,
-        SentAt = TimeSpan.FromSeconds(sentAt),
+        SentAt = At(sentAt),
         Duration = TimeSpan.FromSeconds(0.1),
         Failure = null,
         Detail = "",

@@ -31,18 +31,18 @@ public sealed class ProbeConsistencyTests
         var status = TestMembers.Status(1, 1);
         var endpoint = TestClusters.CreateEndpoint(1, status, 1) with
         {
-            Sample = new StatusSample("m1:2379", status, TimeSpan.FromSeconds(at), TimeSpan.FromSeconds(at + 0.1)),
+            Sample = new StatusSample("m1:2379", status, At(at), At(at + 0.1)),
         };
         return _evaluator.Evaluate(
             TestClusters.CreateSnapshot([endpoint]) with { ClusterId = TestMembers.ClusterId },
-            TimeSpan.FromSeconds(at + 0.2)).Changes.Violations.Select(v => v.Kind);
+            At(at + 0.2)).Changes.Violations.Select(v => v.Kind);
     }
 
     private static ProbeResult CreateResult(ProbeOperation operation, long revision, double at) => new()
     {
         Operation = operation,
         EndedAtUtc = TestClusters.Now,
-        SentAt = TimeSpan.FromSeconds(at),
+        SentAt = At(at),
         Duration = TimeSpan.FromMilliseconds(100),
         Failure = null,
         Detail = "",

@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Diagnostics.Causes;
 using EtcdProbeExporter.Etcd;
@@ -137,7 +138,7 @@ public sealed class StallFindingsTests
                         [.. seconds.Select(s => TestClusters.CreateResult(TestClusters.Now, TimeSpan.FromSeconds(s), null, ""))],
                     RecentTicks =
                         [.. Enumerable.Range(0, 10).Select(i =>
-                        new TickRecord(i % 3 == 1 ? TickOutcome.Skipped : TickOutcome.Succeeded, TimeSpan.Zero))],
+                        new TickRecord(i % 3 == 1 ? TickOutcome.Skipped : TickOutcome.Succeeded, Instant.Origin))],
                 },
                 .. slow.Operations.Skip(1),
             ],
@@ -168,7 +169,7 @@ public sealed class StallFindingsTests
         {
             RecentTicks =
                 [.. Enumerable.Range(0, 10).Select(i =>
-                new TickRecord(i < 10 - missing ? TickOutcome.Succeeded : TickOutcome.TimedOut, TimeSpan.FromSeconds(i)))],
+                new TickRecord(i < 10 - missing ? TickOutcome.Succeeded : TickOutcome.TimedOut, At(i)))],
         };
 
         FormatFindings(TestClusters.CreateState(
@@ -191,7 +192,7 @@ public sealed class StallFindingsTests
         {
             Operations =
             [
-                slow.Operations[0] with { RecentTicks = [.. Enumerable.Repeat(new TickRecord(TickOutcome.TimedOut, TimeSpan.Zero), 4)] },
+                slow.Operations[0] with { RecentTicks = [.. Enumerable.Repeat(new TickRecord(TickOutcome.TimedOut, Instant.Origin), 4)] },
                 .. slow.Operations.Skip(1),
             ],
         };

@@ -1,4 +1,5 @@
 using System.Text;
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
 
 namespace EtcdProbeExporter.Tests.Etcd;
@@ -13,7 +14,7 @@ public sealed class MemberMetricsSampleTests
     public async Task Defragmentation_and_wal_fsync_metrics_are_parsed(string text, bool? defragmenting, double fsyncs) =>
         (await ParseAsync(text)).Should().BeEquivalentTo(
             // Without buckets, every fsync counts as slow.
-            new MemberMetricsSample(TimeSpan.FromSeconds(3), defragmenting, fsyncs) { SlowDiskOperations = fsyncs });
+            new MemberMetricsSample(At(3), defragmenting, fsyncs) { SlowDiskOperations = fsyncs });
 
     [Fact]
     public async Task Slow_disk_operations_are_those_above_the_64_ms_bucket_of_both_histograms() => (await ParseAsync("""
@@ -64,9 +65,9 @@ public sealed class MemberMetricsSampleTests
     [InlineData(7, 90, false)]
     public void Member_that_responds_to_heartbeats_while_its_wal_is_idle_is_detected(double fsyncs, double sent, bool expected)
     {
-        var first = new MemberMetricsSample(TimeSpan.Zero, false, 7) { SentToPeers = [100, 100] };
+        var first = new MemberMetricsSample(Instant.Origin, false, 7) { SentToPeers = [100, 100] };
 
-        var next = first with { RequestedAt = TimeSpan.FromSeconds(1.5), WalFsyncs = fsyncs, SentToPeers = [140, 100 + sent] };
+        var next = first with { RequestedAt = At(1.5), WalFsyncs = fsyncs, SentToPeers = [140, 100 + sent] };
 
         StorageSamples.None.WithSample(first).WithSample(next)
             .IsRespondingWithoutWrites.Should().Be(expected);
@@ -98,7 +99,7 @@ public sealed class MemberMetricsSampleTests
         var builder = new MemberMetricsSample.Builder();
         using var body = new MemoryStream(Encoding.UTF8.GetBytes(text));
         await MetricLineReader.ReadAsync(body, builder.AddLine, CancellationToken.None);
-        return builder.Build(TimeSpan.FromSeconds(3));
+        return builder.Build(At(3));
     }
 
     [Fact]
@@ -115,7 +116,7 @@ public sealed class MemberMetricsSampleTests
             builder.AddLine(System.Text.Encoding.UTF8.GetBytes(line));
         }
 
-        builder.Build(TimeSpan.FromSeconds(1)).Should()
-            .BeEquivalentTo(new MemberMetricsSample(TimeSpan.FromSeconds(1), true, 8) { SlowDiskOperations = 8 });
+        builder.Build(At(1)).Should()
+            .BeEquivalentTo(new MemberMetricsSample(At(1), true, 8) { SlowDiskOperations = 8 });
     }
 }

@@ -97,12 +97,12 @@ public sealed class EndpointEvidenceTests
     [Fact]
     public void Late_member_list_timeout_does_not_override_a_newer_response()
     {
-        var now = TimeSpan.FromSeconds(20);
-        var responded = MemberListResult.None.Update([], isUnresponsive: false, TimeSpan.FromSeconds(11), TimeSpan.FromSeconds(12));
+        var now = At(20);
+        var responded = MemberListResult.None.Update([], isUnresponsive: false, At(11), At(12));
 
-        responded.Update(null, isUnresponsive: true, TimeSpan.FromSeconds(10), now).Should().Be(responded);
-        responded.Update(null, isUnresponsive: true, TimeSpan.FromSeconds(13), now).Should()
-            .Be(new MemberListResult(null, TimeSpan.FromSeconds(12), TimeSpan.FromSeconds(13)));
+        responded.Update(null, isUnresponsive: true, At(10), now).Should().Be(responded);
+        responded.Update(null, isUnresponsive: true, At(13), now).Should()
+            .Be(new MemberListResult(null, At(12), At(13)));
     }
 
     [Theory]
@@ -114,7 +114,7 @@ public sealed class EndpointEvidenceTests
             .Be(member);
 
     private static IReadOnlyList<EndpointHealth> Evaluate(ClusterSnapshot probes) =>
-        new EndpointHealthSequence().Evaluate(probes, TimeSpan.FromSeconds(20));
+        new EndpointHealthSequence().Evaluate(probes, At(20));
 
     private static ResponseMetadata? GetHeaders(FailureReason statusFailure)
     {

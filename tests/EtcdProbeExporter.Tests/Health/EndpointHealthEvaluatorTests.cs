@@ -123,7 +123,7 @@ public sealed class EndpointHealthEvaluatorTests
         {
             evaluator.Evaluate(
                 TestClusters.CreateSnapshot([HungSince11(sampled), CreateSnapshot(2, 50, sampled), CreateSnapshot(3, 50, sampled)]),
-                SimulatedEndpoint.Seconds(sampled + 0.1));
+                At(sampled + 0.1));
         }
 
         evaluator.Latest.Any(e => e.NeedsStatusRefresh).Should().BeTrue();
@@ -139,7 +139,7 @@ public sealed class EndpointHealthEvaluatorTests
             {
                 ClusterId =
                 TestMembers.ClusterId
-            }, SimulatedEndpoint.Seconds(sent + 0.1));
+            }, At(sent + 0.1));
 
         Evaluate(10);
 
@@ -162,7 +162,7 @@ public sealed class EndpointHealthEvaluatorTests
         return TestClusters.CreateEndpoint(number, status) with
         {
             Sample = new StatusSample(
-                $"m{number}:2379", status, SimulatedEndpoint.Seconds(sampled), SimulatedEndpoint.Seconds(sampled + 0.01)),
+                $"m{number}:2379", status, At(sampled), At(sampled + 0.01)),
         };
     }
 
@@ -214,6 +214,6 @@ public sealed class EndpointHealthEvaluatorTests
         return metricsRequests;
 
         IReadOnlyList<EndpointHealth> Evaluate(double now) =>
-            evaluator.Evaluate(TestClusters.CreateSnapshot([.. endpoints.Select(e => e.Snapshot(now))]), SimulatedEndpoint.Seconds(now));
+            evaluator.Evaluate(TestClusters.CreateSnapshot([.. endpoints.Select(e => e.Snapshot(now))]), At(now));
     }
 }

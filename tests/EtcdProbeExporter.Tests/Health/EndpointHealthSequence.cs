@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Probing;
 
@@ -8,6 +9,6 @@ internal sealed class EndpointHealthSequence(StallGracePeriod? gracePeriod = nul
 {
     public IReadOnlyList<EndpointHealth> Latest { get; private set; } = [];
 
-    public IReadOnlyList<EndpointHealth> Evaluate(ClusterSnapshot cluster, TimeSpan now) =>
+    public IReadOnlyList<EndpointHealth> Evaluate(ClusterSnapshot cluster, Instant now) =>
         Latest = new EndpointHealthEvaluator(gracePeriod ?? StallGracePeriod.Max).Evaluate(Latest, cluster, now);
 }

@@ -42,7 +42,7 @@ public sealed class EndpointHealthTests
     [Fact]
     public void First_evaluation_of_a_hung_status_requests_metrics_before_reporting_a_stall()
     {
-        var defragments = StorageSamples.None.WithSample(new MemberMetricsSample(TimeSpan.FromSeconds(14.1), true, 1));
+        var defragments = StorageSamples.None.WithSample(new MemberMetricsSample(At(14.1), true, 1));
         Evaluate(10);
         Evaluate(14.1, put: "10-13!", status: "10-13!").Should().Be("healthy, metrics", "the first evaluation never reports a stall");
         Evaluate(14.4, put: "10-13!", status: "10-13!", storage: defragments).Should().Be("defragmenting defragmentation, metrics");
@@ -98,7 +98,7 @@ public sealed class EndpointHealthTests
     [Fact]
     public void Known_stall_location_is_kept_during_the_hang_and_cleared_afterward()
     {
-        var defragments = StorageSamples.None.WithSample(new MemberMetricsSample(TimeSpan.FromSeconds(13.4), true, 1));
+        var defragments = StorageSamples.None.WithSample(new MemberMetricsSample(At(13.4), true, 1));
         Evaluate(10);
         Evaluate(14, put: "10-13!", status: "10-13!", storage: defragments).Should().Be("defragmenting defragmentation, metrics");
         Evaluate(15, put: "10-13!", status: "10-13!").Should().Be("defragmenting defragmentation, metrics");
@@ -112,7 +112,7 @@ public sealed class EndpointHealthTests
     [InlineData(false, "apply_stalled apply, metrics")]
     public void Too_many_requests_during_defragmentation_is_reported_as_defragmenting(bool defragments, string expected)
     {
-        var storage = StorageSamples.None.WithSample(new MemberMetricsSample(TimeSpan.FromSeconds(13.4), defragments, 1));
+        var storage = StorageSamples.None.WithSample(new MemberMetricsSample(At(13.4), defragments, 1));
         Evaluate(10);
         Evaluate(14, put: "10-13!", status: "10-13!", failures: [(ProbeOperation.Get, FailureReason.TooManyRequests)], storage: storage)
             .Should().Be(expected);
@@ -121,7 +121,7 @@ public sealed class EndpointHealthTests
     [Fact]
     public void Unresponsive_state_clears_the_known_stall_location()
     {
-        var defragments = StorageSamples.None.WithSample(new MemberMetricsSample(TimeSpan.FromSeconds(13.4), true, 1));
+        var defragments = StorageSamples.None.WithSample(new MemberMetricsSample(At(13.4), true, 1));
         Evaluate(10);
         Evaluate(14, put: "10-13!", status: "10-13!", storage: defragments).Should().Be("defragmenting defragmentation, metrics");
         Evaluate(18, allFailWith: FailureReason.Timeout).Should().Be("unresponsive");
@@ -178,7 +178,7 @@ public sealed class EndpointHealthTests
     [Fact]
     public void Tick_missed_during_a_located_stall_does_not_mark_the_endpoint_slow_afterward()
     {
-        var defragments = StorageSamples.None.WithSample(new MemberMetricsSample(TimeSpan.FromSeconds(13.4), true, 1));
+        var defragments = StorageSamples.None.WithSample(new MemberMetricsSample(At(13.4), true, 1));
         Evaluate(10);
         Evaluate(14, put: "10-13!", status: "10-13!", storage: defragments);
         Evaluate(15, ticks: [TimedOutTick(13.9), SuccessfulTick(14.9)]).Should().Be("healthy");
@@ -208,9 +208,9 @@ public sealed class EndpointHealthTests
         Evaluate(21, missedEvents: [19, 20]).Should().Be("watch_stalled", "these events were due afterward");
     }
 
-    private static TickRecord TimedOutTick(double startedAt) => new(TickOutcome.TimedOut, TimeSpan.FromSeconds(startedAt));
+    private static TickRecord TimedOutTick(double startedAt) => new(TickOutcome.TimedOut, At(startedAt));
 
-    private static TickRecord SuccessfulTick(double startedAt) => new(TickOutcome.Succeeded, TimeSpan.FromSeconds(startedAt));
+    private static TickRecord SuccessfulTick(double startedAt) => new(TickOutcome.Succeeded, At(startedAt));
 
     /// <summary>
     /// Runs one evaluation and formats the state, the stall location and any requested follow-up ("refresh" or "metrics").
@@ -260,22 +260,22 @@ public sealed class EndpointHealthTests
             Operations = [.. operations.Select(Operation), watch],
             Sample = allFailWith is null && status is null ? CreateSample(1, now - 0.2, term) : null,
             Members = allFailWith is null ? TestMembers.MemberList(2) : null,
-            MemberListReceivedAt = allFailWith is null ? TimeSpan.FromSeconds(now - 0.1) : null,
-            MemberListUnresponsiveSince = allFailWith == FailureReason.Timeout ? TimeSpan.FromSeconds(sent) : null,
+            MemberListReceivedAt = allFailWith is null ? At(now - 0.1) : null,
+            MemberListUnresponsiveSince = allFailWith == FailureReason.Timeout ? At(sent) : null,
             Storage = storage,
         };
         var progress = MemberProgress.Update(_previous.Progress, endpoint.Sample);
         _previous = new EndpointHealthEvaluator(GracePeriod).EvaluateEndpoint(
             _previous, endpoint, TestMembers.ClusterId, progress, [.. new[] { progress, Other }.OfType<MemberProgress>()],
-            TimeSpan.FromSeconds(now));
+            At(now));
         return _previous.State.Label() + (_previous.Stall is { } location ? $" {location.Label()}" : "")
             + (_previous.NeedsStatusRefresh ? ", refresh" : "")
             + (_previous.NeedsMetrics ? ", metrics" : "");
     }
 
     private static StatusSample CreateSample(ulong member, double sent, ulong term = 2) =>
-        new($"m{member}:2379", TestMembers.Status(member, 2, term, commit: 100), TimeSpan.FromSeconds(sent),
-            TimeSpan.FromSeconds(sent + 0.1));
+        new($"m{member}:2379", TestMembers.Status(member, 2, term, commit: 100), At(sent),
+            At(sent + 0.1));
 
     private static OperationSnapshot Parse(ProbeOperation operation, string text)
     {

@@ -45,10 +45,10 @@ public sealed class EndpointRecoveryTests
                     o => CreateOperation(o, o == ProbeOperation.Put ? put : others, o == ProbeOperation.Put ? missedAt : null)),
             ],
             Members = others is null ? TestMembers.MemberList(1) : null,
-            MemberListReceivedAt = others is null ? TimeSpan.FromSeconds(now) : null,
-            MemberListUnresponsiveSince = others is null ? null : TimeSpan.FromSeconds(putStartedAt),
+            MemberListReceivedAt = others is null ? At(now) : null,
+            MemberListUnresponsiveSince = others is null ? null : At(putStartedAt),
         };
-        return _evaluator.Evaluate(TestClusters.CreateState([endpoint]).Probes, TimeSpan.FromSeconds(now)).Single().State;
+        return _evaluator.Evaluate(TestClusters.CreateState([endpoint]).Probes, At(now)).Single().State;
 
         OperationSnapshot CreateOperation(ProbeOperation operation, FailureReason? failure, double? missedTickAt)
         {
@@ -56,16 +56,16 @@ public sealed class EndpointRecoveryTests
             var result = new ProbeResult
             {
                 Operation = operation,
-                SentAt = TimeSpan.FromSeconds(putStartedAt),
+                SentAt = At(putStartedAt),
                 EndedAtUtc = TestClusters.Now,
                 Duration = TimeSpan.FromSeconds(ended) - TimeSpan.FromSeconds(putStartedAt),
                 Failure = failure,
                 Detail = "",
             };
-            var tick = new TickRecord(failure is null ? TickOutcome.Succeeded : TickOutcome.TimedOut, TimeSpan.FromSeconds(putStartedAt));
+            var tick = new TickRecord(failure is null ? TickOutcome.Succeeded : TickOutcome.TimedOut, At(putStartedAt));
             return new OperationSnapshot(operation, result, null, TimeSpan.Zero)
             {
-                RecentTicks = missedTickAt is { } at ? [new TickRecord(TickOutcome.TimedOut, TimeSpan.FromSeconds(at)), tick] : [tick],
+                RecentTicks = missedTickAt is { } at ? [new TickRecord(TickOutcome.TimedOut, At(at)), tick] : [tick],
             };
         }
     }

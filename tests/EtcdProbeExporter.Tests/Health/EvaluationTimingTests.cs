@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Health;
 
@@ -43,7 +44,7 @@ public sealed class EvaluationTimingTests
         foreach (var (interval, timeout) in tenths.SelectMany(interval => tenths.Select(timeout => (interval, timeout))))
         {
             var timing = new EvaluationTiming(new ProbeConfiguration { Interval = interval, Timeout = timeout });
-            var noticedAt = interval + timeout;
+            var noticedAt = Instant.Origin + interval + timeout;
             var firstEvaluatedAt = noticedAt + timing.Interval;
             var reportedAt = firstEvaluatedAt;
             while (!timing.GracePeriod.HasExpired(isStatusHung: false, noticedAt, firstEvaluatedAt, reportedAt))
@@ -52,7 +53,7 @@ public sealed class EvaluationTimingTests
             }
 
             var allowance = TimeSpan.FromSeconds(timeout.TotalSeconds < 1.5 ? 2.5 : 1);
-            reportedAt.Should()
+            (reportedAt - Instant.Origin).Should()
                 .BeLessThanOrEqualTo(timeout + (2 * interval) + TimeSpan.FromSeconds(1) + allowance, $"at {interval}, {timeout}");
         }
     }
@@ -69,6 +70,6 @@ public sealed class EvaluationTimingTests
     public void Grace_period_starts_at_the_timeout_if_status_hangs_and_otherwise_at_the_first_evaluation(
         bool isStatusHung, double noticedAt, double firstEvaluatedAt, double now, bool hasExpired) =>
         StallGracePeriod.Create(TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(1))
-            .HasExpired(isStatusHung, TimeSpan.FromSeconds(noticedAt), TimeSpan.FromSeconds(firstEvaluatedAt), TimeSpan.FromSeconds(now))
+            .HasExpired(isStatusHung, At(noticedAt), At(firstEvaluatedAt), At(now))
             .Should().Be(hasExpired);
 }

@@ -45,7 +45,7 @@ public sealed class HangTests
             found is null
             ? ""
             : FormattableString.Invariant(
-                $"{found.Since.TotalSeconds} {found.NoticedAt.TotalSeconds}{(found.IncludesPut ? " put" : "")}")).Should()
+                $"{ToSeconds(found.Since)} {ToSeconds(found.NoticedAt)}{(found.IncludesPut ? " put" : "")}")).Should()
                     .Be(hang, because);
     }
 
@@ -85,12 +85,12 @@ public sealed class HangTests
     public void Hang_has_persisted_after_the_grace_period_with_two_hung_puts_and_no_success(
         string? put, double inFlight, bool includesPut, double now, bool hasPersisted, string because)
     {
-        var hang = new Hang(TimeSpan.FromSeconds(4), TimeSpan.FromSeconds(5), includesPut);
+        var hang = new Hang(At(4), At(5), includesPut);
         OperationSnapshot[] operations = put is null
             ? []
             : [OperationWithTicks(ProbeOperation.Put, put) with { InFlightDuration = TimeSpan.FromSeconds(inFlight) }];
 
-        hang.HasPersisted(EndpointWith(operations), TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(now)).Should().Be(hasPersisted, because);
+        hang.HasPersisted(EndpointWith(operations), TimeSpan.FromSeconds(1), At(now)).Should().Be(hasPersisted, because);
     }
 
     [Fact]

@@ -61,8 +61,8 @@ public sealed class HangWithoutLeaderTests
     }
 
     private static MemberMetricsSample MetricsSample(double at, double received, double fsyncs) =>
-        new(Seconds(at), false, 100 + fsyncs) { ReceivedFromPeers = new Dictionary<ulong, double> { [2] = 5000 + received } };
+        new(At(at), false, 100 + fsyncs) { ReceivedFromPeers = new Dictionary<ulong, double> { [2] = 5000 + received } };
 
     private static StatusSample Sample(ulong member, ulong leader, double at) =>
-        new($"m{member}:2379", TestMembers.Status(member, leader), Seconds(at), Seconds(at + 0.01));
+        new($"m{member}:2379", TestMembers.Status(member, leader), At(at), At(at + 0.01));
 }

@@ -33,7 +33,7 @@ public sealed class HealthyFsyncWindowTests
         HealthyFsyncWindow? window = null;
         for (var second = 10; second <= 14; second += 2)
         {
-            var sample = new MemberMetricsSample(TimeSpan.FromSeconds(second), false, WalFsyncs: second);
+            var sample = new MemberMetricsSample(At(second), false, WalFsyncs: second);
             var samples = new Dictionary<string, MemberMetricsSample> { ["m1"] = sample, ["m2"] = second == 14 ? change(sample) : sample };
             window = HealthyFsyncWindow.Update(window, samples, sample.RequestedAt);
         }
@@ -46,7 +46,7 @@ public sealed class HealthyFsyncWindowTests
         // After a minute of high peer RTT, the whole duration counts as baseline latency.
         var put = new ProbeResult
         {
-            SentAt = TimeSpan.FromSeconds(sent),
+            SentAt = At(sent),
             Duration = TimeSpan.FromSeconds(1),
             BaselineLatency = TimeSpan.FromSeconds(1),
         };

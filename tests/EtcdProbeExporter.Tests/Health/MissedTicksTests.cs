@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Probing;
 using static EtcdProbeExporter.Tests.Health.ProbeData;
@@ -24,7 +25,7 @@ public sealed class MissedTicksTests
         var endpoint = EndpointWith(OperationWithTicks(ProbeOperation.Put, put), OperationWithTicks(ProbeOperation.Get, get),
             OperationWithTicks(ProbeOperation.Watch, "ttt"));
 
-        (MissedTicks.IsSlow(endpoint, TimeSpan.FromSeconds(since)), MissedTicks.HasAny(endpoint, TimeSpan.FromSeconds(since))).Should()
+        (MissedTicks.IsSlow(endpoint, At(since)), MissedTicks.HasAny(endpoint, At(since))).Should()
             .Be((isSlow, hasMissed), because);
     }
 
@@ -39,7 +40,7 @@ public sealed class MissedTicksTests
     public void Watch_is_stalled_when_the_last_two_events_did_not_arrive(string events, double since, bool isStalled) =>
         MissedTicks.IsWatchStalled(
             EndpointWith(OperationWithTicks(ProbeOperation.Put, "ttt"), OperationWithTicks(ProbeOperation.Watch, events)),
-            TimeSpan.FromSeconds(since)).Should()
+            At(since)).Should()
             .Be(isStalled);
 
     // Ticks are ordered by completion, so an event that timed out may have been due before one that failed earlier.
@@ -48,13 +49,13 @@ public sealed class MissedTicksTests
     [InlineData(2.1, false)]
     public void Watch_is_stalled_only_if_both_missed_events_were_due_after_the_cutoff(double since, bool isStalled)
     {
-        TickRecord[] ticks = [new(TickOutcome.Failed, TimeSpan.FromSeconds(3)), new(TickOutcome.TimedOut, TimeSpan.FromSeconds(2))];
+        TickRecord[] ticks = [new(TickOutcome.Failed, At(3)), new(TickOutcome.TimedOut, At(2))];
 
         MissedTicks.IsWatchStalled(EndpointWith(OperationWithTicks(ProbeOperation.Watch, "") with { RecentTicks = ticks }),
-            TimeSpan.FromSeconds(since)).Should().Be(isStalled);
+            At(since)).Should().Be(isStalled);
     }
 
     [Fact]
     public void Watch_is_not_stalled_when_it_is_not_probed() =>
-        MissedTicks.IsWatchStalled(EndpointWith(OperationWithTicks(ProbeOperation.Put, "ttt")), TimeSpan.Zero).Should().BeFalse();
+        MissedTicks.IsWatchStalled(EndpointWith(OperationWithTicks(ProbeOperation.Put, "ttt")), Instant.Origin).Should().BeFalse();
 }

@@ -21,7 +21,7 @@ public sealed class OutageHistoryTests
         var outages = Simulate(30, 12, 290);
         for (var second = 291; second <= 1000; second++)
         {
-            outages = outages.Update(EndpointState.Healthy, TimeSpan.FromSeconds(second));
+            outages = outages.Update(EndpointState.Healthy, At(second));
             if (!outages.IsFlapping)
             {
                 second.Should().BeInRange(350, 600);
@@ -48,7 +48,7 @@ public sealed class OutageHistoryTests
         {
             outages = outages.Update(
                 second % (downSeconds + upSeconds) < downSeconds ? EndpointState.Unreachable : EndpointState.Healthy,
-                TimeSpan.FromSeconds(second));
+                At(second));
         }
 
         return outages;

@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Probing;
@@ -25,7 +26,7 @@ public sealed class OutdatedEvidenceTests
         ProbeResult Result(ProbeOperation operation, FailureReason? failure, double sent, double ended) => new()
         {
             Operation = operation,
-            SentAt = TimeSpan.FromSeconds(sent),
+            SentAt = At(sent),
             EndedAtUtc = default,
             Duration = TimeSpan.FromSeconds(ended) - TimeSpan.FromSeconds(sent),
             Failure = failure,
@@ -41,11 +42,11 @@ public sealed class OutdatedEvidenceTests
                     ProbeOperation.GetLocal, Result(ProbeOperation.GetLocal, null, readEnded - 0.01, readEnded), null, TimeSpan.Zero),
             ],
             Members = failedMemberListAt is null ? [] : null,
-            MemberListReceivedAt = TimeSpan.FromSeconds(memberListAt),
-            MemberListUnresponsiveSince = failedMemberListAt is { } s ? TimeSpan.FromSeconds(s) : null,
+            MemberListReceivedAt = At(memberListAt),
+            MemberListUnresponsiveSince = failedMemberListAt is { } s ? At(s) : null,
         };
 
-        new EndpointHealthSequence().Evaluate(TestClusters.CreateSnapshot([endpoint]), TimeSpan.FromSeconds(20)).Single().State.Should()
+        new EndpointHealthSequence().Evaluate(TestClusters.CreateSnapshot([endpoint]), At(20)).Single().State.Should()
             .Be(state, because);
     }
 
@@ -76,7 +77,7 @@ public sealed class OutdatedEvidenceTests
             Operations = [.. snapshot.Operations.Select(o =>
                 o.Last is { Failure: not null } last ? o with { Last = last with { IsConnectionLost = isConnectionLost } } : o)],
             Members = [],
-            MemberListReceivedAt = TimeSpan.FromSeconds(memberListAt),
+            MemberListReceivedAt = At(memberListAt),
         };
 
         EndpointStateClassifier.Classify(EndpointEvidence.Create(endpoint, null)).Should().Be(state, because);
@@ -89,7 +90,7 @@ public sealed class OutdatedEvidenceTests
             EndpointWithResults(
                 (ProbeOperation.Put, FailureReason.Unavailable, 10, 11),
                 (ProbeOperation.GetLocal, null, 1, 2)) with
-            { Members = [], MemberListReceivedAt = TimeSpan.Zero }, null);
+            { Members = [], MemberListReceivedAt = Instant.Origin }, null);
 
         (evidence.Put?.Failure, evidence.GetLocal?.Succeeded, evidence.HasMemberListResponse).Should()
             .Be((FailureReason.Unavailable, true, true));
@@ -111,7 +112,7 @@ public sealed class OutdatedEvidenceTests
             Operations = [.. snapshot.Operations.Select(o =>
                 o.Operation == ProbeOperation.Status ? o with { Last = o.Last!.Value with { IsConnectionLost = true } } : o)],
             Members = [],
-            MemberListReceivedAt = TimeSpan.FromSeconds(memberListAt),
+            MemberListReceivedAt = At(memberListAt),
         };
 
         EndpointStateClassifier.Classify(EndpointEvidence.Create(endpoint, null)).Should().Be(state);
@@ -156,7 +157,7 @@ public sealed class OutdatedEvidenceTests
         var endpoint = EndpointWithResults((ProbeOperation.Put, FailureReason.Timeout, 10, 13)) with
         {
             Members = [],
-            MemberListReceivedAt = TimeSpan.FromSeconds(memberListAt),
+            MemberListReceivedAt = At(memberListAt),
         };
 
         EndpointEvidence.Create(endpoint, null).HasMemberListResponse.Should().Be(alive);
@@ -175,7 +176,7 @@ public sealed class OutdatedEvidenceTests
         var endpoint = EndpointWithResults(
             (ProbeOperation.Put, FailureReason.Timeout, 10, 13), (ProbeOperation.GetLocal, null, sent, respondedAt)) with
         {
-            MemberListUnresponsiveSince = TimeSpan.FromSeconds(failedMemberListAt),
+            MemberListUnresponsiveSince = At(failedMemberListAt),
         };
 
         (EndpointEvidence.Create(endpoint, null).GetLocal?.Succeeded).Should().Be(alive ? true : null, because);
@@ -216,7 +217,7 @@ public sealed class OutdatedEvidenceTests
                     new ProbeResult
                     {
                         Operation = r.Operation,
-                        SentAt = TimeSpan.FromSeconds(r.Sent),
+                        SentAt = At(r.Sent),
                         EndedAtUtc = default,
                         Duration = TimeSpan.FromSeconds(r.Ended) - TimeSpan.FromSeconds(r.Sent),
                         Failure = r.Failure,

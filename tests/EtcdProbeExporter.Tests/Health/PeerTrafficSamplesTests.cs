@@ -1,4 +1,5 @@
 using System.Text;
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Tests.Reports;
@@ -25,7 +26,7 @@ public sealed class PeerTrafficSamplesTests
 
         lines.ToList().ForEach(line => reader.AddLine(Encoding.UTF8.GetBytes(line)));
 
-        reader.Build(TimeSpan.Zero)!.ReceivedFromPeers.Should()
+        reader.Build(Instant.Origin)!.ReceivedFromPeers.Should()
             .Equal(new Dictionary<ulong, double> { [0] = 160, [0x2ea1df5ab] = 1724 });
     }
 
@@ -47,7 +48,7 @@ public sealed class PeerTrafficSamplesTests
     {
         var unresponsive = new EndpointHealth(TestClusters.CreateEndpoint(1, null), EndpointState.Unresponsive)
         {
-            EnteredAt = TimeSpan.FromSeconds(10),
+            EnteredAt = At(10),
         };
         var before = Sample(9, 50);
         var first = Sample(10, 100);
@@ -59,6 +60,6 @@ public sealed class PeerTrafficSamplesTests
         new PeerTrafficSamples([first, Sample(12, 200), Sample(14, 200)]).IsAlive(unresponsive).Should().NotBe(true);
 
         PeerTrafficSample Sample(double at, double received) =>
-            new(TimeSpan.FromSeconds(at), sampledMember, leader, new Dictionary<ulong, double> { [1] = received });
+            new(At(at), sampledMember, leader, new Dictionary<ulong, double> { [1] = received });
     }
 }

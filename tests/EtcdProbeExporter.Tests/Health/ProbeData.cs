@@ -16,7 +16,7 @@ internal static class ProbeData
             new ProbeResult
             {
                 Operation = operation,
-                SentAt = TimeSpan.FromSeconds(sent),
+                SentAt = At(sent),
                 EndedAtUtc = default,
                 Duration = TimeSpan.FromSeconds(ended) - TimeSpan.FromSeconds(sent),
                 Failure = failure,
@@ -34,6 +34,6 @@ internal static class ProbeData
         {
             RecentTicks = [.. outcomes.Select((e, i) => new TickRecord(
             e switch { 's' => TickOutcome.Succeeded, 't' =>
-                TickOutcome.TimedOut, 'k' => TickOutcome.Skipped, _ => TickOutcome.Failed }, TimeSpan.FromSeconds(i + 1)))],
+                TickOutcome.TimedOut, 'k' => TickOutcome.Skipped, _ => TickOutcome.Failed }, At(i + 1)))],
         };
 }

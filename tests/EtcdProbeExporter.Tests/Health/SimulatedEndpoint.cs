@@ -42,7 +42,7 @@ internal sealed class SimulatedEndpoint(int number, string fault, double from, d
                 {
                     if (operation != ProbeOperation.Watch)
                     {
-                        Add(operation, new TickRecord(TickOutcome.Skipped, Seconds(now)));
+                        Add(operation, new TickRecord(TickOutcome.Skipped, At(now)));
                     }
 
                     continue;
@@ -88,7 +88,7 @@ internal sealed class SimulatedEndpoint(int number, string fault, double from, d
         var fsyncs = 100 + ((fault == "disk" ? Math.Min(at, from) : at) * 4);
         _storage = fault == "backend"
             ? storage.WithError("connection refused")
-            : storage.WithSample(new MemberMetricsSample(Seconds(at), fault == "defrag", fsyncs));
+            : storage.WithSample(new MemberMetricsSample(At(at), fault == "defrag", fsyncs));
     }
 
     public EndpointSnapshot Snapshot(double now) => TestClusters.CreateEndpoint(number, null) with
@@ -99,8 +99,8 @@ internal sealed class SimulatedEndpoint(int number, string fault, double from, d
                 : TimeSpan.Zero) { RecentTicks = [.. _ticks[o].TakeLast(10)] })],
         Sample = _sample,
         Members = _memberListFailedAt is null ? TestMembers.MemberList(3) : null,
-        MemberListReceivedAt = _memberListRespondedAt is { } respondedAt ? Seconds(respondedAt) : null,
-        MemberListUnresponsiveSince = _memberListFailedAt is { } failedAt ? Seconds(failedAt) : null,
+        MemberListReceivedAt = _memberListRespondedAt is { } respondedAt ? At(respondedAt) : null,
+        MemberListUnresponsiveSince = _memberListFailedAt is { } failedAt ? At(failedAt) : null,
         Storage = _storage,
     };
 
@@ -135,13 +135,13 @@ internal sealed class SimulatedEndpoint(int number, string fault, double from, d
         _last[operation] = new ProbeResult
         {
             Operation = operation,
-            SentAt = Seconds(sent),
+            SentAt = At(sent),
             EndedAtUtc = TestClusters.Now,
             Duration = Seconds(ended) - Seconds(sent),
             Failure = succeeded ? null : FailureReason.Timeout,
             Detail = "",
         };
-        Add(operation, new TickRecord(succeeded ? TickOutcome.Succeeded : TickOutcome.TimedOut, Seconds(sent)));
+        Add(operation, new TickRecord(succeeded ? TickOutcome.Succeeded : TickOutcome.TimedOut, At(sent)));
         if (operation == ProbeOperation.Status)
         {
             _sample = succeeded ? SampleAt(ended - 0.01) : null;
@@ -154,7 +154,7 @@ internal sealed class SimulatedEndpoint(int number, string fault, double from, d
         var commit = IndexAt(fault is "log" ? stalledAt : at);
         var applied = IndexAt(fault is "log" or "apply" ? stalledAt : at);
         return new StatusSample(
-            Label, TestMembers.Status((ulong)number, 3, commit: commit, applied: applied), Seconds(at), Seconds(at + 0.01));
+            Label, TestMembers.Status((ulong)number, 3, commit: commit, applied: applied), At(at), At(at + 0.01));
     }
 
     // The cluster commits four writes per second.

@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Probing;
@@ -12,7 +13,7 @@ namespace EtcdProbeExporter.Tests.Health;
 /// </summary>
 public sealed class StallEvidenceTests
 {
-    private static readonly Hang PutHang = new(TimeSpan.FromSeconds(10), TimeSpan.FromSeconds(13), IncludesPut: true);
+    private static readonly Hang PutHang = new(At(10), At(13), IncludesPut: true);
 
     // The first four columns describe the member: since when its raft index and its applied index have been 50, since when apply has been
     // behind, and when it was last sampled. The fifth lists the raft index of each other member and since when it has been known.
@@ -80,7 +81,7 @@ public sealed class StallEvidenceTests
 
     [Fact]
     public void Puts_sent_before_the_hang_are_ignored_for_a_single_member() =>
-        Evaluate(EndpointWithPuts(), PutHang with { Since = Seconds(11.5) }, Progress(1, 19, 11, 11, 11, [(11, 50)]), [])
+        Evaluate(EndpointWithPuts(), PutHang with { Since = At(11.5) }, Progress(1, 19, 11, 11, 11, [(11, 50)]), [])
             .IsUndecided.Should().BeTrue();
 
     [Fact]
@@ -172,11 +173,11 @@ public sealed class StallEvidenceTests
         var progress = Progress(1, 20, 9, 9, null, [(5, 40), (9, 50)]);
 
         (
-            progress.IndexHistory.GetIndexAt(Seconds(4.9)),
-            progress.IndexHistory.GetIndexAt(Seconds(5)),
-            progress.IndexHistory.GetIndexAt(Seconds(8.9)),
-            progress.IndexHistory.GetIndexAt(Seconds(9))).Should().Be((0, 40, 40, 50));
-        (progress.RaftStallDuration, progress.ApplyStallDuration, (progress with { BehindSince = Seconds(12) }).ApplyStallDuration).Should()
+            progress.IndexHistory.GetIndexAt(At(4.9)),
+            progress.IndexHistory.GetIndexAt(At(5)),
+            progress.IndexHistory.GetIndexAt(At(8.9)),
+            progress.IndexHistory.GetIndexAt(At(9))).Should().Be((0, 40, 40, 50));
+        (progress.RaftStallDuration, progress.ApplyStallDuration, (progress with { BehindSince = At(12) }).ApplyStallDuration).Should()
             .Be((Seconds(11), TimeSpan.Zero, Seconds(8)));
     }
 
@@ -206,7 +207,7 @@ public sealed class StallEvidenceTests
         var history = new List<bool>();
         foreach (var (leader, commit) in new[] { (2UL, 50UL), (0UL, 50UL), (2UL, heartbeatIndex), (2UL, 52UL), (2UL, 52UL) })
         {
-            var at = Seconds(history.Count + 1);
+            var at = At(history.Count + 1);
             progress =
                 MemberProgress.Update(progress, new StatusSample("m1:2379", TestMembers.Status(1, leader, 2, commit: commit), at, at));
             history.Add(progress!.WasLeaderless);
@@ -217,7 +218,7 @@ public sealed class StallEvidenceTests
 
     private static StallEvidence Evaluate(
         EndpointSnapshot endpoint, Hang hang, MemberProgress? own, IReadOnlyList<MemberProgress> others) =>
-        StallEvidence.Evaluate(endpoint, hang, own, others, TimeSpan.FromSeconds(20));
+        StallEvidence.Evaluate(endpoint, hang, own, others, At(20));
 
     /// <summary>Creates a responding endpoint with the given put ticks, one per second from second 11.</summary>
     private static EndpointSnapshot EndpointWithPuts(string puts = "tt")
@@ -232,7 +233,7 @@ public sealed class StallEvidenceTests
 
     private static EndpointSnapshot Responding() => EndpointWith(CompletedOperation(ProbeOperation.Status, null, 14, 15)) with
     {
-        Sample = new StatusSample("m1:2379", TestMembers.Status(1, leader: 3), Seconds(15), Seconds(15)),
+        Sample = new StatusSample("m1:2379", TestMembers.Status(1, leader: 3), At(15), At(15)),
     };
 
     /// <summary>
@@ -254,20 +255,20 @@ public sealed class StallEvidenceTests
             MemberId = member,
             ClusterId = TestMembers.ClusterId,
             Term = 2,
-            TermSince = TimeSpan.Zero,
+            TermSince = Instant.Origin,
             RaftIndex = known[^1].Index,
-            RaftIndexSince = Seconds(raftSince),
+            RaftIndexSince = At(raftSince),
             AppliedIndex = known[^1].Index,
-            AppliedIndexSince = Seconds(appliedSince),
-            BehindSince = behindSince is { } since ? Seconds(since) : null,
-            SampledAt = Seconds(sampledAt),
+            AppliedIndexSince = At(appliedSince),
+            BehindSince = behindSince is { } since ? At(since) : null,
+            SampledAt = At(sampledAt),
             IndexHistory =
-                known.Aggregate((RaftIndexHistory?)null, (before, k) => RaftIndexHistory.Append(before, Seconds(k.At), k.Index))!,
+                known.Aggregate((RaftIndexHistory?)null, (before, k) => RaftIndexHistory.Append(before, At(k.At), k.Index))!,
         };
 
     private static MemberMetricsSample ParseMetricsSample(string text) =>
         text.TrimEnd('d').Split(' ').Select(ParseNumber).ToList() is var numbers
-        ? new MemberMetricsSample(Seconds(numbers[0]), text.EndsWith('d'), numbers[1])
+        ? new MemberMetricsSample(At(numbers[0]), text.EndsWith('d'), numbers[1])
         : throw new ArgumentException(text);
 
     private static double ParseNumber(string text) => double.Parse(text, System.Globalization.CultureInfo.InvariantCulture);

@@ -126,7 +126,7 @@ public sealed class TimelineEventFactoryTests
     [InlineData("Confirmed", "split brain confirmed: evidence")]
     public void Split_brain_status_produces_events_when_raised_and_cleared(string state, string text)
     {
-        var splitBrain = new SplitBrainStatus(Enum.Parse<SplitBrainState>(state), TimeSpan.Zero, "evidence", [], null);
+        var splitBrain = new SplitBrainStatus(Enum.Parse<SplitBrainState>(state), Instant.Origin, "evidence", [], null);
         var conflicting = Healthy with { SplitBrain = splitBrain };
 
         FormatEvents(Healthy, conflicting).Should().Equal($"Verdict none>{splitBrain.State.Label()}: {text}");
@@ -216,7 +216,7 @@ public sealed class TimelineEventFactoryTests
 
     private static ClusterState WithStateEnteredAt(ClusterState state, int seconds) => state with
     {
-        Endpoints = [.. state.Endpoints.Select(e => e with { EnteredAt = TimeSpan.FromSeconds(seconds) })],
+        Endpoints = [.. state.Endpoints.Select(e => e with { EnteredAt = At(seconds) })],
     };
 
     private static List<string> FormatEvents(ClusterState before, ClusterState current, ClusterStateChanges? changes = null) =>

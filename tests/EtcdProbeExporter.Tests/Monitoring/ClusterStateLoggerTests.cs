@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;
 using EtcdProbeExporter.Monitoring;
@@ -80,7 +81,7 @@ public sealed class ClusterStateLoggerTests : IDisposable
     }
 
     private static SplitBrainStatus CreateStaleLeaderStatus(IReadOnlyList<LeaderClaim> stale, LeaderClaim? leader) =>
-        new(SplitBrainState.StaleLeader, TimeSpan.Zero, "why", stale, leader);
+        new(SplitBrainState.StaleLeader, Instant.Origin, "why", stale, leader);
 
     private List<string> LogState(ulong leader, SplitBrainStatus? splitBrain = null, ClusterStateChanges? changes = null) =>
         WriteAndCapture(

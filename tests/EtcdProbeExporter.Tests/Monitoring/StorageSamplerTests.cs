@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Monitoring;
@@ -58,7 +59,7 @@ public sealed class StorageSamplerTests
         EndpointSnapshot WithLeader(ulong leader) =>
             endpoint with
             {
-                Sample = new StatusSample(endpoint.Address.Label, TestMembers.Status(1, leader), TimeSpan.Zero, TimeSpan.Zero),
+                Sample = new StatusSample(endpoint.Address.Label, TestMembers.Status(1, leader), Instant.Origin, Instant.Origin),
             };
 
         GetDueEndpoints(sampler, WithLeader(0));

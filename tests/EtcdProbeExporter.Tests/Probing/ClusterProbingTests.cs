@@ -7,7 +7,7 @@ namespace EtcdProbeExporter.Tests.Probing;
 /// <summary>Tests the cluster probing decisions that need no I/O.</summary>
 public sealed class ClusterProbingTests
 {
-    private static readonly TimeSpan Now = TimeSpan.FromHours(1);
+    private static readonly Instant Now = Instant.Origin + TimeSpan.FromHours(1);
     private static readonly TimeSpan Window = TimeSpan.FromSeconds(10);
 
     [Fact]

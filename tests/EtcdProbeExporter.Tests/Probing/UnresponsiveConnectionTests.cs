@@ -82,14 +82,14 @@ public sealed class UnresponsiveConnectionTests : IDisposable
     public void Backoff_doubles_and_resets_when_the_address_changes()
     {
         var backoff = new ReconnectBackoff();
-        var attempts = Enumerable.Range(0, 100).Where(s => backoff.TryStartAttempt(TimeSpan.FromSeconds(s), "10.0.0.1")).ToList();
+        var attempts = Enumerable.Range(0, 100).Where(s => backoff.TryStartAttempt(At(s), "10.0.0.1")).ToList();
 
         attempts.Should().Equal(0, 1, 3, 7, 15, 31, 61, 91);
-        backoff.TryStartAttempt(TimeSpan.FromSeconds(100), "").Should().BeFalse("a failed DNS lookup is not an address change");
-        backoff.TryStartAttempt(TimeSpan.FromSeconds(100), "10.0.0.2").Should().BeTrue("the address changed");
-        backoff.TryStartAttempt(TimeSpan.FromSeconds(100.5), "10.0.0.2").Should().BeFalse();
+        backoff.TryStartAttempt(At(100), "").Should().BeFalse("a failed DNS lookup is not an address change");
+        backoff.TryStartAttempt(At(100), "10.0.0.2").Should().BeTrue("the address changed");
+        backoff.TryStartAttempt(At(100.5), "10.0.0.2").Should().BeFalse();
         backoff.Reset();
-        backoff.TryStartAttempt(TimeSpan.FromSeconds(100.6), "10.0.0.2").Should().BeTrue();
+        backoff.TryStartAttempt(At(100.6), "10.0.0.2").Should().BeTrue();
     }
 
     public void Dispose()

@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Configuration;
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Etcd;
@@ -31,7 +32,7 @@ internal static class TestClusters
             Address = address!,
             Source = EndpointSource.Configured,
             Operations = [.. operations.Select(o => CreateOperation(o, failures.FirstOrDefault(f => f.Operation == o)))],
-            Sample = status is null ? null : new StatusSample(address!.Label, status, TimeSpan.Zero, TimeSpan.FromMilliseconds(1)),
+            Sample = status is null ? null : new StatusSample(address!.Label, status, Instant.Origin, At(0.001)),
             LastMemberId = (ulong)number,
             Members = status is null ? null : TestMembers.MemberList(members, status.IsLearner ? [status.MemberId] : []),
         };
@@ -95,7 +96,7 @@ internal static class TestClusters
         params (int Number, EndpointState State, StallLocation? Stall)[] stateOverrides)
     {
         var snapshot = CreateSnapshot(endpoints, writable, clusterFailure);
-        var evaluated = new EndpointHealthSequence().Evaluate(snapshot, TimeSpan.FromSeconds(10))
+        var evaluated = new EndpointHealthSequence().Evaluate(snapshot, At(10))
             .Select((e, i) => Array.Find(stateOverrides, v => v.Number == i + 1) is { Number: > 0 } stateOverride
                 ? new EndpointHealth(e.Probes, stateOverride.State) { Stall = stateOverride.Stall }
                 : new EndpointHealth(e.Probes, e.State) { Stall = e.Stall })
@@ -127,7 +128,7 @@ internal static class TestClusters
         ],
         splitBrain: new SplitBrainStatus(
             SplitBrainState.StaleLeader,
-            TimeSpan.Zero,
+            Instant.Origin,
             "evidence",
             [new LeaderClaim(1, "m1", "m1:2379", 12082)],
             new LeaderClaim(2, "m2", "m2:2379", 12083)),

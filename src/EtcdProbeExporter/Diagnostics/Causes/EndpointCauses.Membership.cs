@@ -1,4 +1,5 @@
 using EtcdProbeExporter.Alerting;
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Probing;
@@ -104,11 +105,13 @@ internal static partial class EndpointCauses
     private static bool HasRegainedLeader(EndpointHealth endpoint)
     {
         var sample = endpoint.Probes.Sample;
-        var leaderlessAt = GetLatestFailures(endpoint).Where(last => last.Failure == FailureReason.NoLeader).Select(last => last.EndedAt)
-            .Append(sample is { Status.HasLeader: false } ? sample.ReceivedAt : TimeSpan.MinValue).Max();
-        return (sample is { Status.HasLeader: true } && sample.SentAt > leaderlessAt)
+        var leaderlessAt = GetLatestFailures(endpoint).Where(last => last.Failure == FailureReason.NoLeader)
+            .Select(last => (Instant?)last.EndedAt).Append(sample is { Status.HasLeader: false } ? sample.ReceivedAt : null).Max();
+        return (sample is { Status.HasLeader: true } && IsAfterLeaderLoss(sample.SentAt))
             || endpoint.Probes.Operations.Any(
                 o => o is { Operation: ProbeOperation.Put or ProbeOperation.Get, Last: { Succeeded: true } last }
-                    && last.SentAt > leaderlessAt);
+                    && IsAfterLeaderLoss(last.SentAt));
+
+        bool IsAfterLeaderLoss(Instant sentAt) => leaderlessAt is not { } at || sentAt > at;
     }
 }

@@ -205,7 +205,7 @@ internal sealed class Dialer(Uri address, TlsCredentials? tls, TimeSpan timeout,
     private sealed class DialProgress(TimeProvider time)
     {
         private readonly TimeSpan?[] _durations = new TimeSpan?[3];
-        private TimeSpan _phaseStartedAt;
+        private Instant _phaseStartedAt;
         private volatile bool _isRunning;
 
         /// <summary>The most recently started phase.</summary>

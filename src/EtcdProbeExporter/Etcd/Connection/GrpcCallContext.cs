@@ -37,7 +37,7 @@ internal sealed class GrpcCallContext(HttpMessageInvoker httpInvoker, DialThrott
     public TimeSpan? Timeout { get; init; }
 
     /// <summary>The monotonic time at which the request was passed to the HTTP handler, or null if that has not happened yet.</summary>
-    public TimeSpan? SentAt { get; private set; }
+    public Instant? SentAt { get; private set; }
 
     /// <summary>The connection that the request was written to, or null if it has not been written.</summary>
     public ConnectionTrace? Connection => Volatile.Read(ref _connection);

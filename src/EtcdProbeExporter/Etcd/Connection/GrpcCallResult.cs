@@ -1,4 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
+using EtcdProbeExporter.Common;
 
 namespace EtcdProbeExporter.Etcd.Connection;
 
@@ -20,7 +21,7 @@ internal readonly record struct GrpcCallResult<TResponse>
     /// The monotonic times at which the request was passed to the HTTP handler and at which the call completed or was abandoned. The value
     /// is null if the request never reached the handler.
     /// </summary>
-    public (TimeSpan SentAt, TimeSpan EndedAt)? Timing { get; init; }
+    public (Instant SentAt, Instant EndedAt)? Timing { get; init; }
 
     [MemberNotNullWhen(true, nameof(Message))]
     [MemberNotNullWhen(false, nameof(Failure))]

@@ -116,10 +116,10 @@ internal sealed class GrpcConnection : IDisposable
     }
 
     /// <summary>See <see cref="IdleTimer.IdleSince"/>. The idle period continues across reconnects.</summary>
-    public TimeSpan? IdleSince => _idleTimer.IdleSince;
+    public Instant? IdleSince => _idleTimer.IdleSince;
 
     /// <summary>See <see cref="IdleTimer.LastReceivedAt"/>.</summary>
-    public TimeSpan? LastReceivedAt => _idleTimer.LastReceivedAt;
+    public Instant? LastReceivedAt => _idleTimer.LastReceivedAt;
 
     /// <summary>The number of connections opened so far, which is also the 1-based number of the current one.</summary>
     public int ConnectionCount => _throttle.Count;
@@ -186,7 +186,7 @@ internal sealed class GrpcConnection : IDisposable
     /// Returns when the response that was just decoded arrived, using the time of the last bytes received as an upper bound. Any later
     /// delay occurred in the exporter and is not server latency.
     /// </summary>
-    private TimeSpan GetResponseArrivalTime(TimeSpan sentAt) =>
+    private Instant GetResponseArrivalTime(Instant sentAt) =>
         LastReceivedAt is { } receivedAt && receivedAt > sentAt ? receivedAt : _time.Now();
 
     /// <summary>

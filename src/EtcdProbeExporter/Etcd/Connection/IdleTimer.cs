@@ -8,18 +8,18 @@ namespace EtcdProbeExporter.Etcd.Connection;
 /// </summary>
 internal sealed class IdleTimer(TimeProvider time)
 {
-    private long _idleSinceTicks; // In TimeSpan ticks, or 0 if no call has started since data was last received.
+    private long _idleSinceTicks; // In Instant ticks, or 0 if no call has started since data was last received.
     private long _lastReceivedTicks;
 
     /// <summary>The start of the idle period, or null if data has been received since the last call started.</summary>
-    public TimeSpan? IdleSince => Volatile.Read(ref _idleSinceTicks) is not 0 and var since ? new TimeSpan(since) : null;
+    public Instant? IdleSince => Volatile.Read(ref _idleSinceTicks) is not 0 and var since ? new Instant(since) : null;
 
     public void OnCallStarted() => Interlocked.CompareExchange(ref _idleSinceTicks, time.Now().Ticks, 0);
 
     /// <summary>The time at which the last byte was received, or null if nothing has been received.</summary>
-    public TimeSpan? LastReceivedAt => Volatile.Read(ref _lastReceivedTicks) is not 0 and var ticks ? new TimeSpan(ticks) : null;
+    public Instant? LastReceivedAt => Volatile.Read(ref _lastReceivedTicks) is not 0 and var ticks ? new Instant(ticks) : null;
 
-    public void OnDataReceived(TimeSpan receivedAt)
+    public void OnDataReceived(Instant receivedAt)
     {
         Volatile.Write(ref _lastReceivedTicks, receivedAt.Ticks);
         Volatile.Write(ref _idleSinceTicks, 0);

@@ -33,7 +33,7 @@ internal partial class TimestampedNetworkStream : NetworkStream
     }
 
     /// <summary>The monotonic time at which the data of the last read arrived, or null if it is unknown.</summary>
-    public TimeSpan? ArrivedAt { get; private set; }
+    public Instant? ArrivedAt { get; private set; }
 
     /// <summary>
     /// Reads with a timestamp if data is available. The HTTP handler waits with a zero-byte read, so data is normally available by the time

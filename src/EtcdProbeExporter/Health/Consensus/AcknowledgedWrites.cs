@@ -1,3 +1,5 @@
+using EtcdProbeExporter.Common;
+
 namespace EtcdProbeExporter.Health.Consensus;
 
 /// <summary>
@@ -9,11 +11,11 @@ internal sealed class AcknowledgedWrites
 {
     private static readonly TimeSpan Retention = TimeSpan.FromMinutes(1);
 
-    private readonly List<(TimeSpan At, long Revision)> _recent = []; // Times and revisions both ascend.
+    private readonly List<(Instant At, long Revision)> _recent = []; // Times and revisions both ascend.
     private int _first; // Entries before this index have expired.
     private long _expiredRevision;
 
-    public void Add(TimeSpan at, long revision)
+    public void Add(Instant at, long revision)
     {
         // Acknowledgments come from many threads and are occasionally out of order.
         var index = _recent.Count;
@@ -47,7 +49,7 @@ internal sealed class AcknowledgedWrites
     }
 
     /// <summary>Returns the highest revision acknowledged at or before <paramref name="time"/>, or 0 if there is none.</summary>
-    public long GetHighestRevisionAt(TimeSpan time)
+    public long GetHighestRevisionAt(Instant time)
     {
         var low = _first;
         var high = _recent.Count;

@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
 
 namespace EtcdProbeExporter.Health.Consensus;
@@ -19,15 +20,15 @@ internal sealed class ClaimSpan(StatusSample first)
     public int CommitAdvances { get; private set; }
 
     /// <summary>When the first sample of the claim was requested.</summary>
-    public TimeSpan FirstSentAt => _first.SentAt;
+    public Instant FirstSentAt => _first.SentAt;
 
     public ulong MemberId => _first.Status.MemberId;
 
     public ulong Term => LatestSample.Status.Term;
 
-    private TimeSpan FirstReceivedAt => _first.ReceivedAt;
+    private Instant FirstReceivedAt => _first.ReceivedAt;
 
-    private TimeSpan LastSentAt => LatestSample.SentAt;
+    private Instant LastSentAt => LatestSample.SentAt;
 
     public void Extend(StatusSample sample)
     {

@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
 
 namespace EtcdProbeExporter.Health.Consensus;
@@ -30,7 +31,7 @@ internal sealed record ClusterViewContext
     /// <summary>
     /// When the first sample of each current leadership claim was requested, keyed by member ID. See <see cref="LeaderVotes"/>.
     /// </summary>
-    public IReadOnlyDictionary<ulong, TimeSpan> ClaimedSince { get; init; } = new Dictionary<ulong, TimeSpan>();
+    public IReadOnlyDictionary<ulong, Instant> ClaimedSince { get; init; } = new Dictionary<ulong, Instant>();
 
     /// <summary>Whether writes are acknowledged, or null if that is unknown.</summary>
     public bool? IsWritable { get; init; }

@@ -28,7 +28,7 @@ internal sealed class ConsistencyChecker
 
     private readonly Dictionary<string, AcknowledgedWrites> _writesByKey = new(StringComparer.Ordinal);
     private readonly RegressionDetector _regressionDetector = new();
-    private readonly Dictionary<(ulong, ulong), (long Offset, int Count, TimeSpan Until)> _revisionOffsets = [];
+    private readonly Dictionary<(ulong, ulong), (long Offset, int Count, Instant Until)> _revisionOffsets = [];
     private readonly List<PendingViolation> _pendingViolations = [];
     private AcknowledgedWrites _writes = new();
     private ulong? _clusterId;
@@ -37,7 +37,7 @@ internal sealed class ConsistencyChecker
     /// <param name="response">The response header, which identifies the member and the revision.</param>
     /// <param name="key">The key that was written, or null if the request wrote no key (commit mode).</param>
     /// <param name="at">When the acknowledgment was received.</param>
-    public void OnWriteAcknowledged(ResponseMetadata response, string? key, TimeSpan at)
+    public void OnWriteAcknowledged(ResponseMetadata response, string? key, Instant at)
     {
         if (!IsThisCluster(response.ClusterId))
         {
@@ -61,7 +61,7 @@ internal sealed class ConsistencyChecker
     /// user may have deleted it.</param>
     /// <param name="sentAt">When the read was sent.</param>
     /// <param name="receivedAt">When the response was received.</param>
-    public void OnLinearizableRead(ResponseMetadata response, string key, long? modRevision, TimeSpan sentAt, TimeSpan receivedAt)
+    public void OnLinearizableRead(ResponseMetadata response, string key, long? modRevision, Instant sentAt, Instant receivedAt)
     {
         if (!IsThisCluster(response.ClusterId))
         {
@@ -145,7 +145,7 @@ internal sealed class ConsistencyChecker
 
                 var offset = a.Revision - b.Revision;
                 count = offset != 0 && offset == previousOffset ? count + 1 : 1;
-                _revisionOffsets[pair] = (offset, count, samples[i].SentAt.AtLeast(samples[j].SentAt));
+                _revisionOffsets[pair] = (offset, count, Instant.Max(samples[i].SentAt, samples[j].SentAt));
                 if (count == DivergenceThreshold)
                 {
                     yield return new ConsistencyViolation(
@@ -178,7 +178,7 @@ internal sealed class ConsistencyChecker
 
     private bool IsThisCluster(ulong clusterId) => (_clusterId ??= clusterId) == clusterId;
 
-    private sealed record PendingViolation(ConsistencyViolation Violation, TimeSpan DetectedAt);
+    private sealed record PendingViolation(ConsistencyViolation Violation, Instant DetectedAt);
 }
 
 /// <summary>What one evaluation confirmed: consistency violations, or a restore from a snapshot.</summary>

@@ -1,3 +1,5 @@
+using EtcdProbeExporter.Common;
+
 namespace EtcdProbeExporter.Health.Consensus;
 
 /// <summary>Tracks which members claim leadership across evaluations, and which pairs of claims definitely overlap in time.</summary>
@@ -21,13 +23,13 @@ internal sealed class LeaderClaimTracker(TimeSpan claimRetention)
         _conflicts.Clear();
     }
 
-    public void Update(ClusterView view, TimeSpan now)
+    public void Update(ClusterView view, Instant now)
     {
         UpdateSpans(view, now);
         UpdateConflicts(now);
     }
 
-    private void UpdateSpans(ClusterView view, TimeSpan now)
+    private void UpdateSpans(ClusterView view, Instant now)
     {
         foreach (var (id, span) in _spans.ToList())
         {
@@ -60,7 +62,7 @@ internal sealed class LeaderClaimTracker(TimeSpan claimRetention)
         }
     }
 
-    private void UpdateConflicts(TimeSpan now)
+    private void UpdateConflicts(Instant now)
     {
         foreach (var (pair, conflict) in _conflicts.ToList())
         {

@@ -1,20 +1,22 @@
+using EtcdProbeExporter.Common;
+
 namespace EtcdProbeExporter.Health.Consensus;
 
 /// <summary>Two members that definitely claimed leadership at the same instant, and that both still claim it.</summary>
-internal sealed class LeaderConflict(ClaimSpan a, ClaimSpan b, TimeSpan since)
+internal sealed class LeaderConflict(ClaimSpan a, ClaimSpan b, Instant since)
 {
     private readonly int _initialAdvancesA = a.CommitAdvances;
     private readonly int _initialAdvancesB = b.CommitAdvances;
     private int _seenAdvancesA = a.CommitAdvances;
     private int _seenAdvancesB = b.CommitAdvances;
     private ClaimSpan? _lastToCommit;
-    private TimeSpan? _sameTermSince;
+    private Instant? _sameTermSince;
 
     public ClaimSpan A { get; } = a;
 
     public ClaimSpan B { get; } = b;
 
-    public TimeSpan Since { get; } = since;
+    public Instant Since { get; } = since;
 
     public bool IsSameTerm => A.Term == B.Term;
 
@@ -27,7 +29,7 @@ internal sealed class LeaderConflict(ClaimSpan a, ClaimSpan b, TimeSpan since)
     public IEnumerable<ClaimSpan> RepeatedClaims => new[] { A, B }.Where(c => c.LatestSample.SentAt > Since);
 
     /// <summary>Returns how long both members have continuously reported the same term.</summary>
-    public TimeSpan GetSameTermDuration(TimeSpan now) => _sameTermSince is { } start ? now - start : TimeSpan.Zero;
+    public TimeSpan GetSameTermDuration(Instant now) => _sameTermSince is { } start ? now - start : TimeSpan.Zero;
 
     /// <summary>Returns how many times the given claimant's commit index has advanced since the conflict was detected.</summary>
     public int GetCommitAdvances(ClaimSpan span) => span == A ? A.CommitAdvances - _initialAdvancesA : B.CommitAdvances - _initialAdvancesB;
@@ -39,7 +41,7 @@ internal sealed class LeaderConflict(ClaimSpan a, ClaimSpan b, TimeSpan since)
     public int CommitAlternations { get; private set; }
 
     /// <summary>Updates the conflict from the latest samples of both claimants.</summary>
-    public void Update(TimeSpan now)
+    public void Update(Instant now)
     {
         _sameTermSince = IsSameTerm ? _sameTermSince ?? now : null;
         if (!IsSameTerm)

@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
 
 namespace EtcdProbeExporter.Health.Consensus;
@@ -16,7 +17,7 @@ internal static class LeaderVotes
     /// <param name="claimedSince">See <see cref="ClusterViewContext.ClaimedSince"/>.</param>
     /// <returns>The leader and the highest term among the samples that report it, or null if no leader has enough votes.</returns>
     public static (ulong Leader, ulong Term)? FindLeader(
-        IReadOnlyList<StatusSample> voterSamples, int requiredVotes, IReadOnlyDictionary<ulong, TimeSpan> claimedSince)
+        IReadOnlyList<StatusSample> voterSamples, int requiredVotes, IReadOnlyDictionary<ulong, Instant> claimedSince)
     {
         var votes = GetLargestVoteGroup(voterSamples, claimedSince);
         return votes is not null && votes.Count() >= requiredVotes ? (votes.Key, votes.Max(s => s.Status.Term)) : null;
@@ -25,11 +26,11 @@ internal static class LeaderVotes
     /// <summary>
     /// Returns the number of votes for the most reported leader. The parameters are the same as for <see cref="FindLeader"/>.
     /// </summary>
-    public static int GetMaxVoteCount(IReadOnlyList<StatusSample> voterSamples, IReadOnlyDictionary<ulong, TimeSpan> claimedSince) =>
+    public static int GetMaxVoteCount(IReadOnlyList<StatusSample> voterSamples, IReadOnlyDictionary<ulong, Instant> claimedSince) =>
         GetLargestVoteGroup(voterSamples, claimedSince)?.Count() ?? 0;
 
     private static IGrouping<ulong, StatusSample>? GetLargestVoteGroup(
-        IReadOnlyList<StatusSample> voterSamples, IReadOnlyDictionary<ulong, TimeSpan> claimedSince)
+        IReadOnlyList<StatusSample> voterSamples, IReadOnlyDictionary<ulong, Instant> claimedSince)
     {
         var claims = voterSamples.Where(s => s.Status.ClaimsLeadership).ToList();
         return voterSamples.Where(s => s.Status.HasLeader && claims.TrueForAll(c => !Supersedes(c, s, claimedSince)))
@@ -37,7 +38,7 @@ internal static class LeaderVotes
             .MaxBy(g => g.Count());
     }
 
-    private static bool Supersedes(StatusSample claim, StatusSample vote, IReadOnlyDictionary<ulong, TimeSpan> claimedSince)
+    private static bool Supersedes(StatusSample claim, StatusSample vote, IReadOnlyDictionary<ulong, Instant> claimedSince)
     {
         var rival = claim.Status;
         var since = claimedSince.TryGetValue(rival.MemberId, out var first) ? first : claim.SentAt;

@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
 
 namespace EtcdProbeExporter.Health.Consensus;
@@ -7,7 +8,7 @@ internal sealed class LeadershipTracker
 {
     private readonly Dictionary<string, (ulong MemberId, ulong Term)> _terms = new(StringComparer.Ordinal);
     private ulong? _maxTerm;
-    private TimeSpan? _lastUpdatedAt;
+    private Instant? _lastUpdatedAt;
 
     /// <summary>The most recent leader that a quorum agreed on and when it was first seen, or null if there has been none.</summary>
     public (LeaderClaim Leader, DateTimeOffset Since)? LastLeader { get; private set; }
@@ -16,7 +17,7 @@ internal sealed class LeadershipTracker
     public LeaderClaim? PreviousLeader { get; private set; }
 
     /// <summary>Processes the next cluster view and returns the changes since the previous one.</summary>
-    public LeadershipChanges Update(ClusterView view, TimeSpan now, DateTimeOffset at = default)
+    public LeadershipChanges Update(ClusterView view, Instant now, DateTimeOffset at = default)
     {
         var leaderChanged = RecordLeaderAndCheckChange(view.Leader, at);
         var termIncreased = RecordMaxTermAndCheckIncrease(view.MaxTerm);

@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
 
 namespace EtcdProbeExporter.Health.Consensus;
@@ -28,7 +29,7 @@ internal sealed class RegressionDetector
     private readonly Dictionary<ulong, StatusSample> _regressed = [];
 
     /// <summary>Responses to requests sent before this time predate the restore and are ignored.</summary>
-    private TimeSpan _restoredAt = TimeSpan.MinValue;
+    private Instant? _restoredAt;
 
     /// <summary>Whether some member has a different log and it is not yet known whether the whole cluster was restored.</summary>
     public bool IsUndecided => _regressed.Count > 0;
@@ -41,7 +42,7 @@ internal sealed class RegressionDetector
     {
         var violations = new List<ConsistencyViolation>();
         var advanced = new List<StatusSample>();
-        foreach (var sample in view.Members.Where(s => s.SentAt >= _restoredAt))
+        foreach (var sample in view.Members.Where(IsAfterRestore))
         {
             var id = sample.Status.MemberId;
             if (!_baselines.TryGetValue(id, out var baseline))
@@ -92,10 +93,10 @@ internal sealed class RegressionDetector
     /// </summary>
     public void Reset(ClusterView view)
     {
-        _restoredAt = _regressed.Count > 0 ? _regressed.Values.Min(b => b.SentAt) : TimeSpan.MinValue;
+        _restoredAt = _regressed.Count > 0 ? _regressed.Values.Min(b => b.SentAt) : null;
         _baselines.Clear();
         _regressed.Clear();
-        foreach (var sample in view.Members.Where(s => s.SentAt >= _restoredAt))
+        foreach (var sample in view.Members.Where(IsAfterRestore))
         {
             _baselines[sample.Status.MemberId] = sample;
         }
@@ -114,6 +115,8 @@ internal sealed class RegressionDetector
             ? -indexDelta > (long)previous.RaftAppliedIndex / 2 || -revisionDelta < -indexDelta / 2
             : revisionDelta - indexDelta > RevisionBumpThreshold;
     }
+
+    private bool IsAfterRestore(StatusSample sample) => _restoredAt is not { } restoredAt || sample.SentAt >= restoredAt;
 
     private SnapshotRestore CreateRestore() => new(
         _baselines.Values.Max(s => s.Status.Term),

@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
 
 namespace EtcdProbeExporter.Health.Consensus;
@@ -54,20 +55,20 @@ internal sealed class SplitBrainDetector(TimeSpan claimRetention)
     public const int MinCommitAlternations = 2 * MinCommitAdvances;
 
     private readonly LeaderClaimTracker _claims = new(claimRetention);
-    private TimeSpan? _secondClusterSince;
-    private (ulong Claimant, ulong Leader, TimeSpan Since)? _contradiction;
-    private (TimeSpan At, string Description)? _violation;
+    private Instant? _secondClusterSince;
+    private (ulong Claimant, ulong Leader, Instant Since)? _contradiction;
+    private (Instant At, string Description)? _violation;
 
     public SplitBrainStatus Status { get; private set; } = SplitBrainStatus.None;
 
     /// <summary>The value of <see cref="ClusterViewContext.ClaimedSince"/> for the next cluster view.</summary>
-    public IReadOnlyDictionary<ulong, TimeSpan> ClaimedSince => _claims.Spans.ToDictionary(c => c.MemberId, c => c.FirstSentAt);
+    public IReadOnlyDictionary<ulong, Instant> ClaimedSince => _claims.Spans.ToDictionary(c => c.MemberId, c => c.FirstSentAt);
 
     /// <summary>Whether the latest evaluation found a conflict that calls for sampling the members again immediately.</summary>
     public bool NeedsStatusRefresh { get; private set; }
 
     /// <summary>Records that a linearizable read missed a write that was acknowledged before the read began.</summary>
-    public void OnLinearizabilityViolation(TimeSpan now, string description) => _violation = (now, description);
+    public void OnLinearizabilityViolation(Instant now, string description) => _violation = (now, description);
 
     /// <summary>Forgets all claims. Call this after the cluster is restored or replaced, because earlier claims no longer apply.</summary>
     public void Reset()
@@ -77,7 +78,7 @@ internal sealed class SplitBrainDetector(TimeSpan claimRetention)
         _secondClusterSince = null;
     }
 
-    public SplitBrainStatus Evaluate(IReadOnlyList<EndpointHealth> endpoints, ClusterView view, TimeSpan now)
+    public SplitBrainStatus Evaluate(IReadOnlyList<EndpointHealth> endpoints, ClusterView view, Instant now)
     {
         _claims.Update(view, now);
         var hasMultipleClusters = TrackClusterIds(endpoints, view, now);
@@ -100,7 +101,7 @@ internal sealed class SplitBrainDetector(TimeSpan claimRetention)
     }
 
     /// <summary>Returns true if there are several cluster IDs and each was seen again after the second one first appeared.</summary>
-    private bool TrackClusterIds(IReadOnlyList<EndpointHealth> endpoints, ClusterView view, TimeSpan now)
+    private bool TrackClusterIds(IReadOnlyList<EndpointHealth> endpoints, ClusterView view, Instant now)
     {
         if (view.ClusterIds.Count < 2)
         {
@@ -118,7 +119,7 @@ internal sealed class SplitBrainDetector(TimeSpan claimRetention)
     }
 
     /// <summary>Returns the claimant once a quorum has been seen twice to report the same other leader, or null until then.</summary>
-    private ClaimSpan? TrackContradiction(ClaimSpan? claimant, ClusterView view, TimeSpan now)
+    private ClaimSpan? TrackContradiction(ClaimSpan? claimant, ClusterView view, Instant now)
     {
         if (claimant is null)
         {
@@ -138,7 +139,7 @@ internal sealed class SplitBrainDetector(TimeSpan claimRetention)
         return now - known.Since >= MinContradictionDuration && claimant.LatestSample.SentAt > known.Since ? claimant : null;
     }
 
-    private SplitBrainStatus? DetectConfirmed(ClusterView view, TimeSpan now, bool hasMultipleClusters)
+    private SplitBrainStatus? DetectConfirmed(ClusterView view, Instant now, bool hasMultipleClusters)
     {
         if (hasMultipleClusters)
         {
@@ -163,7 +164,7 @@ internal sealed class SplitBrainDetector(TimeSpan claimRetention)
         SplitBrainStatus Confirmed(string evidence) => new(SplitBrainState.Confirmed, now, evidence, [], null);
     }
 
-    private SplitBrainStatus? DetectSuspected(ClusterView view, TimeSpan now)
+    private SplitBrainStatus? DetectSuspected(ClusterView view, Instant now)
     {
         foreach (var conflict in _claims.Conflicts)
         {
@@ -193,7 +194,7 @@ internal sealed class SplitBrainDetector(TimeSpan claimRetention)
         SplitBrainStatus Suspected(string evidence) => new(SplitBrainState.Suspected, now, evidence, [], null);
     }
 
-    private SplitBrainStatus? DetectStaleLeader(ClusterView view, TimeSpan now, ClaimSpan? contradicted)
+    private SplitBrainStatus? DetectStaleLeader(ClusterView view, Instant now, ClaimSpan? contradicted)
     {
         // A current quorum decides who the leader is. Without one, the highest term decides, and equal terms are inconclusive.
         var isQuorumCurrent = IsQuorumCurrent(view);
@@ -269,9 +270,9 @@ internal sealed class SplitBrainDetector(TimeSpan claimRetention)
 /// and <see cref="ActualLeader"/> are set only if the evidence identifies those members.
 /// </summary>
 internal sealed record SplitBrainStatus(
-    SplitBrainState State, TimeSpan Since, string Evidence, IReadOnlyList<LeaderClaim> StaleClaims, LeaderClaim? ActualLeader)
+    SplitBrainState State, Instant Since, string Evidence, IReadOnlyList<LeaderClaim> StaleClaims, LeaderClaim? ActualLeader)
 {
-    public static readonly SplitBrainStatus None = new(SplitBrainState.None, TimeSpan.Zero, "", [], null);
+    public static readonly SplitBrainStatus None = new(SplitBrainState.None, Instant.Origin, "", [], null);
 }
 
 /// <summary>

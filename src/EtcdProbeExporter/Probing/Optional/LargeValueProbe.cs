@@ -26,7 +26,7 @@ internal sealed class LargeValueProbe(EndpointContext endpoint, Func<ProbeResult
     private readonly ClusterContext _cluster = endpoint.Cluster;
     private readonly KeyProbe _keyProbe = new(endpoint.Cluster, endpoint.Cluster.Keys.Large) { ValueSize = ValueSize };
     private Task<ProbeResult?> _attemptTask = Task.FromResult<ProbeResult?>(null);
-    private TimeSpan _nextAttemptAt;
+    private Instant _nextAttemptAt;
     private int _consecutiveTimeouts;
     private volatile bool _isDropped;
     private volatile bool _isKnown; // Written last, because evaluations read both flags on other threads.
@@ -83,7 +83,7 @@ internal sealed class LargeValueProbe(EndpointContext endpoint, Func<ProbeResult
             _isKnown = true;
         }
 
-        _nextAttemptAt = isDropped ? TimeSpan.Zero : _cluster.Time.Now() + MinInterval;
+        _nextAttemptAt = isDropped ? Instant.Origin : _cluster.Time.Now() + MinInterval;
         return isWritten ? putResult : null;
     }
 }

@@ -21,7 +21,7 @@ internal sealed class LeaseKeeper(GuardedPut guardedPut, ProbeConfiguration opti
 
     private HeldLease? _held;
     private HeldLease? _abandoned;
-    private TimeSpan? _lastAbandonedAt;
+    private Instant? _lastAbandonedAt;
     private volatile LeaseAnomalies _anomalies = new(null, null); // Immutable, because evaluations read it on other threads.
 
     /// <summary>Whether no lease is held. The next tick then requests a grant, which is a write.</summary>
@@ -176,9 +176,9 @@ internal sealed class LeaseKeeper(GuardedPut guardedPut, ProbeConfiguration opti
     /// When the renewal request was sent, which is a lower bound for when etcd renewed the lease. Both clocks are recorded because the
     /// monotonic clock stops while the host is suspended.
     /// </param>
-    private sealed record HeldLease(long Id, ulong ClusterId, ulong Term, (TimeSpan Monotonic, DateTimeOffset Utc) RenewedAt, TimeSpan Ttl);
+    private sealed record HeldLease(long Id, ulong ClusterId, ulong Term, (Instant Monotonic, DateTimeOffset Utc) RenewedAt, TimeSpan Ttl);
 
     /// <param name="ExpiredEarlyAt">When a lease was found to be gone before its TTL had elapsed.</param>
     /// <param name="OverdueSince">When the abandoned lease was first found to be overdue.</param>
-    private sealed record LeaseAnomalies(TimeSpan? ExpiredEarlyAt, TimeSpan? OverdueSince);
+    private sealed record LeaseAnomalies(Instant? ExpiredEarlyAt, Instant? OverdueSince);
 }

@@ -25,7 +25,7 @@ internal sealed class NetworkDelayProbe(EndpointContext endpoint) : IOptionalPro
     private readonly TimeProvider _time = endpoint.Cluster.Time;
     private readonly TimeSpan _slowThreshold = endpoint.SlowCallThreshold;
     private readonly Lock _lock = new();
-    private volatile (TimeSpan EndedAt, bool WasOvertaken)[] _races = []; // Copy-on-write, oldest first.
+    private volatile (Instant EndedAt, bool WasOvertaken)[] _races = []; // Copy-on-write, oldest first.
 
     /// <summary>
     /// Whether the network is the cause, by a majority of the last three races or by the latest race if there are fewer. Null if no request
@@ -76,7 +76,7 @@ internal sealed class NetworkDelayProbe(EndpointContext endpoint) : IOptionalPro
     /// failed for a reason other than a timeout.
     /// </summary>
     /// <param name="respondedAt">When the MemberList response arrived, or null if it has not.</param>
-    internal void RecordRace(ProbeResult call, TimeSpan sentAt, TimeSpan? respondedAt)
+    internal void RecordRace(ProbeResult call, Instant sentAt, Instant? respondedAt)
     {
         var now = _time.Now();
         if (call.Failure is null or FailureReason.Timeout && now - sentAt >= _slowThreshold && !WasPausedSince(sentAt))
@@ -89,9 +89,9 @@ internal sealed class NetworkDelayProbe(EndpointContext endpoint) : IOptionalPro
         }
     }
 
-    private bool WasPausedSince(TimeSpan since) => endpoint.Cluster.Pauses.GetPausedDuration(since, _time.Now()) > TimeSpan.Zero;
+    private bool WasPausedSince(Instant since) => endpoint.Cluster.Pauses.GetPausedDuration(since, _time.Now()) > TimeSpan.Zero;
 
-    private async Task<TimeSpan?> SendMemberListAsync(EtcdClient client, CancellationToken cancellationToken)
+    private async Task<Instant?> SendMemberListAsync(EtcdClient client, CancellationToken cancellationToken)
     {
         var response = await client.LocalMemberListAsync(endpoint.Cluster.Probe.Timeout, cancellationToken);
 

@@ -25,7 +25,7 @@ internal sealed class NewConnectionProbe(EndpointContext endpoint) : IOptionalPr
     private int _credentialsVersion = endpoint.Cluster.Credentials.Version;
 
     // Endpoints are staggered over the minute, because a thousand simultaneous handshakes would inflate the measured etcd latency.
-    private TimeSpan _nextAttemptAt = endpoint.Cluster.Time.Now()
+    private Instant _nextAttemptAt = endpoint.Cluster.Time.Now()
         + (CheckInterval * (1 + TickSchedule.ComputePhase($"{endpoint.Address.Label} new connections")));
 
     /// <summary>The reason that recent connections failed, or null if they succeed or the failure is not confirmed.</summary>
@@ -71,7 +71,7 @@ internal sealed class NewConnectionProbe(EndpointContext endpoint) : IOptionalPr
     /// Returns whether the member responded recently on the existing connection. If it did not, a failure is not specific to new
     /// connections.
     /// </summary>
-    private bool IsExistingConnectionResponsive(TimeSpan startedAt) =>
+    private bool IsExistingConnectionResponsive(Instant startedAt) =>
         endpoint.Member.MemberList is { UnresponsiveSince: null, ReceivedAt: { } receivedAt }
         && receivedAt >= startedAt - (MemberListProbe.GetPollInterval(_cluster.Probe.Interval) * 2);
 }

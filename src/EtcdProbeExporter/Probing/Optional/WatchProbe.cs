@@ -31,8 +31,8 @@ internal sealed class WatchProbe(EndpointContext endpoint) : IOptionalProbe
     private readonly OperationState _state = endpoint.CreateOperationState(ProbeOperation.Watch);
     private readonly ErrorBoundary _errorBoundary = endpoint.CreateErrorBoundary(ExporterComponent.Watch, "watch");
     private readonly Lock _lock = new();
-    private readonly Dictionary<long, TimeSpan> _expected = []; // Maps each expected revision to the time that its put was sent.
-    private readonly Queue<(long Revision, TimeSpan ArrivedAt)> _arrivals = new();
+    private readonly Dictionary<long, Instant> _expected = []; // Maps each expected revision to the time that its put was sent.
+    private readonly Queue<(long Revision, Instant ArrivedAt)> _arrivals = new();
     private long _nextRevision;
     private long _firstRevision; // 0 until it is known.
     private ProbeResult? _streamFailure = ProbeResult.Failed(FailureReason.Unavailable, "the watch is not open yet");
@@ -62,14 +62,14 @@ internal sealed class WatchProbe(EndpointContext endpoint) : IOptionalProbe
 
     /// <summary>Expects the event for a cluster put that was acknowledged at <paramref name="revision"/>.</summary>
     /// <param name="sentAt">When the put was sent, on the monotonic clock.</param>
-    public void Expect(long revision, TimeSpan sentAt)
+    public void Expect(long revision, Instant sentAt)
     {
         if (!endpoint.ShouldProbe(ProbeOperation.Watch))
         {
             return;
         }
 
-        TimeSpan? arrivedAt;
+        Instant? arrivedAt;
         lock (_lock)
         {
             if (revision < _firstRevision)
@@ -94,7 +94,7 @@ internal sealed class WatchProbe(EndpointContext endpoint) : IOptionalProbe
     /// <summary>Fails the expected event if it has not arrived. Called when its timeout has elapsed.</summary>
     public void Expire(long revision)
     {
-        TimeSpan sentAt;
+        Instant sentAt;
         ProbeResult result;
         lock (_lock)
         {
@@ -112,7 +112,7 @@ internal sealed class WatchProbe(EndpointContext endpoint) : IOptionalProbe
 
     // The stream's read loop calls this, so an exception must not propagate. An event can appear to precede its put only if the clock was
     // changed in between.
-    private void RecordResult(TimeSpan sentAt, TimeSpan endedAt, ProbeResult result) =>
+    private void RecordResult(Instant sentAt, Instant endedAt, ProbeResult result) =>
         _errorBoundary.Run(() => _state.End(result, sentAt, endedAt >= sentAt ? endedAt : _time.Now()));
 
     private async Task OpenAndReadAsync(EtcdClient client, CancellationToken cancellationToken)
@@ -177,9 +177,9 @@ internal sealed class WatchProbe(EndpointContext endpoint) : IOptionalProbe
     }
 
     /// <summary>Processes a watch response. Returns the send times of the puts whose expected events it contains.</summary>
-    private List<TimeSpan> ProcessResponse(WatchResponse message, TimeSpan now)
+    private List<Instant> ProcessResponse(WatchResponse message, Instant now)
     {
-        var delivered = new List<TimeSpan>(message.Events.Count);
+        var delivered = new List<Instant>(message.Events.Count);
         lock (_lock)
         {
             _streamFailure = null;
@@ -223,7 +223,7 @@ internal sealed class WatchProbe(EndpointContext endpoint) : IOptionalProbe
     }
 
     /// <summary>Returns when the event arrived, or null if it has not. An event can arrive before its put is acknowledged.</summary>
-    private TimeSpan? FindArrivalTime(long revision)
+    private Instant? FindArrivalTime(long revision)
     {
         foreach (var (arrivedRevision, at) in _arrivals)
         {

@@ -131,11 +131,11 @@ public sealed class CauseDefinitionTests
         FailureReason get, ulong leader, int statusAt, int putAt, string cause)
     {
         var member = TestClusters.CreateEndpoint(1, TestMembers.Status(1, leader), 3, (ProbeOperation.Get, get, "test error"));
-        var (put, sampledAt) = (member.Operations[0], TimeSpan.FromSeconds(statusAt));
+        var (put, sampledAt) = (member.Operations[0], At(statusAt));
         member = member with
         {
             Sample = member.Sample! with { SentAt = sampledAt, ReceivedAt = sampledAt },
-            Operations = [put with { Last = put.Last!.Value with { SentAt = TimeSpan.FromSeconds(putAt) } }, .. member.Operations.Skip(1)],
+            Operations = [put with { Last = put.Last!.Value with { SentAt = At(putAt) } }, .. member.Operations.Skip(1)],
         };
         var cluster = TestClusters.CreateState(
             [member, TestClusters.CreateEndpoint(2, TestMembers.Status(2, 3)), TestClusters.CreateEndpoint(3, TestMembers.Status(3, 3))],
@@ -271,7 +271,7 @@ public sealed class CauseDefinitionTests
             Operations =
             [
                 .. endpoint.Operations.Select(o => o.Operation == ProbeOperation.Put
-                    ? o with { RecentTicks = [new TickRecord(TickOutcome.TimedOut, TimeSpan.Zero)] }
+                    ? o with { RecentTicks = [new TickRecord(TickOutcome.TimedOut, Instant.Origin)] }
                     : o),
             ],
         };
@@ -304,10 +304,10 @@ public sealed class CauseDefinitionTests
     public void Member_metrics_attribute_an_idle_WAL_to_the_disk_the_network_or_blocked_log_output(
         int seconds, int sent, int slowReads, string cause, string step)
     {
-        var first = new MemberMetricsSample(TimeSpan.FromSeconds(1), false, 7) { SentToPeers = [1000, 1000] };
+        var first = new MemberMetricsSample(At(1), false, 7) { SentToPeers = [1000, 1000] };
         var samples = StorageSamples.None.WithSample(first);
         DiagnoseStorage(samples).Should().Be(("log_stands", "wait "));
-        var second = first with { RequestedAt = TimeSpan.FromSeconds(seconds), SentToPeers = [1040, 1000 + sent], SlowReads = slowReads };
+        var second = first with { RequestedAt = At(seconds), SentToPeers = [1040, 1000 + sent], SlowReads = slowReads };
         DiagnoseStorage(samples.WithSample(second)).Should().Be((cause, step));
 
         static (string, string) DiagnoseStorage(StorageSamples storage)
@@ -333,9 +333,9 @@ public sealed class CauseDefinitionTests
     [InlineData(12, 8, "reads_wait", "repair network")]
     public void Member_metrics_attribute_stalled_reads_to_the_leader_or_blocked_log_output(int seconds, int slow, string cause, string step)
     {
-        var first = new MemberMetricsSample(TimeSpan.FromSeconds(1), false, 7) { SlowReads = 7 };
+        var first = new MemberMetricsSample(At(1), false, 7) { SlowReads = 7 };
         var samples = StorageSamples.None.WithSample(first)
-            .WithSample(first with { RequestedAt = TimeSpan.FromSeconds(1 + seconds), SlowReads = slow });
+            .WithSample(first with { RequestedAt = At(1 + seconds), SlowReads = slow });
         var cluster = Diagnosis.Diagnose(TestClusters.CreateState(
             [
                 TestClusters.CreateEndpoint(1, TestMembers.Status(1, 3)) with { Storage = samples },
@@ -415,8 +415,8 @@ public sealed class CauseDefinitionTests
     /// <summary>Creates samples in which the leader received the given number of bytes from member 1 in the given time.</summary>
     private static PeerTrafficSamples CreatePeerTraffic(double seconds, double receivedBytes) => new(
     [
-        new PeerTrafficSample(TimeSpan.FromSeconds(5), 2, 2, new Dictionary<ulong, double> { [1] = 100 }),
-        new PeerTrafficSample(TimeSpan.FromSeconds(5 + seconds), 2, 2, new Dictionary<ulong, double> { [1] = 100 + receivedBytes }),
+        new PeerTrafficSample(At(5), 2, 2, new Dictionary<ulong, double> { [1] = 100 }),
+        new PeerTrafficSample(At(5 + seconds), 2, 2, new Dictionary<ulong, double> { [1] = 100 + receivedBytes }),
     ]);
 
     private static string FormatStep(Diagnosis diagnosed) =>

@@ -31,7 +31,7 @@ public sealed class TimestampedNetworkStreamTests : IDisposable
     {
         await using var stream = new TimestampedNetworkStream(_client, Time);
         var attempts = 0;
-        TimeSpan firstArrivedAt, secondArrivedAt;
+        Instant firstArrivedAt, secondArrivedAt;
         do
         {
             await SendAsync(1);
@@ -44,7 +44,7 @@ public sealed class TimestampedNetworkStreamTests : IDisposable
         }
         while (!(stream.ArrivedAt > firstArrivedAt && stream.ArrivedAt < secondArrivedAt) && ++attempts < 10_000);
 
-        stream.ArrivedAt.Should().BeGreaterThan(firstArrivedAt).And.BeLessThan(secondArrivedAt);
+        stream.ArrivedAt!.Value.Should().BeGreaterThan(firstArrivedAt).And.BeLessThan(secondArrivedAt);
     }
 
     [Theory]

@@ -52,7 +52,7 @@ public sealed class AcknowledgedWritesTests
         }
     }
 
-    private void Add(double at, long revision) => _writes.Add(TimeSpan.FromSeconds(at), revision);
+    private void Add(double at, long revision) => _writes.Add(At(at), revision);
 
-    private long HighestAt(double time) => _writes.GetHighestRevisionAt(TimeSpan.FromSeconds(time));
+    private long HighestAt(double time) => _writes.GetHighestRevisionAt(At(time));
 }

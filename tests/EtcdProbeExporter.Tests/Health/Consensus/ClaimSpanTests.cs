@@ -54,7 +54,7 @@ public sealed class ClaimSpanTests
         span.Extend(Sample("3 4", term: 6));
 
         (span.MemberId, span.Term, span.FirstSentAt, span.LatestSample.SentAt).Should()
-            .Be((1, 6, TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(3)));
+            .Be((1, 6, At(1), At(3)));
     }
 
     private static ClaimSpan Span(string samples)
@@ -72,7 +72,7 @@ public sealed class ClaimSpanTests
     private static StatusSample Sample(string sentAndReceived, ulong term = 2, ulong commit = 10)
     {
         var times = sentAndReceived.Split(' ')
-            .Select(t => TimeSpan.FromSeconds(double.Parse(t, System.Globalization.CultureInfo.InvariantCulture))).ToList();
+            .Select(t => At(double.Parse(t, System.Globalization.CultureInfo.InvariantCulture))).ToList();
         return new StatusSample("m1:2379", TestMembers.Status(1, leader: 1, term: term, commit: commit), times[0], times[1]);
     }
 }

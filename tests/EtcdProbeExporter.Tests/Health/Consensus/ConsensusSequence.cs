@@ -23,5 +23,5 @@ public abstract class ConsensusSequence
     private protected SplitBrainStatus EvaluateEndpoints(double now, EndpointHealth[] endpoints) => Detector.Evaluate(
         endpoints, ClusterView.Create(
             endpoints, new ClusterViewContext { ClaimedSince = Detector.ClaimedSince, ClusterId = TestMembers.ClusterId }),
-            TimeSpan.FromSeconds(now));
+            At(now));
 }

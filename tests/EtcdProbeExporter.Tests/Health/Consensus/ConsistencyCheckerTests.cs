@@ -62,7 +62,7 @@ public sealed class ConsistencyCheckerTests
     [Fact]
     public void Commit_mode_write_constrains_the_store_revision_but_no_key()
     {
-        _checker.OnWriteAcknowledged(new ResponseMetadata(TestMembers.ClusterId, 1, 20, 2), null, TimeSpan.FromSeconds(1));
+        _checker.OnWriteAcknowledged(new ResponseMetadata(TestMembers.ClusterId, 1, 20, 2), null, At(1));
         Read(25, modRevision: 5, sentAt: 2);
         ObserveRevisions(25).Should().BeEmpty();
 
@@ -133,7 +133,7 @@ public sealed class ConsistencyCheckerTests
 
         Observe(TestMembers.Endpoint("m1:2379", TestMembers.Status(7, leader: 7, revision: 3, cluster: 0xdd), atSeconds: 20)).Should()
             .BeEmpty();
-        _checker.OnLinearizableRead(new ResponseMetadata(0xdd, 7, 3, 1), "k", 3, TimeSpan.FromSeconds(21), TimeSpan.FromSeconds(22));
+        _checker.OnLinearizableRead(new ResponseMetadata(0xdd, 7, 3, 1), "k", 3, At(21), At(22));
         Observe(TestMembers.Endpoint("m1:2379", TestMembers.Status(7, leader: 7, revision: 4, cluster: 0xdd), atSeconds: 23)).Should()
             .BeEmpty();
     }
@@ -219,11 +219,11 @@ public sealed class ConsistencyCheckerTests
     }
 
     private void Acknowledge(long revision, double at) =>
-        _checker.OnWriteAcknowledged(new ResponseMetadata(TestMembers.ClusterId, 1, revision, 2), "k", TimeSpan.FromSeconds(at));
+        _checker.OnWriteAcknowledged(new ResponseMetadata(TestMembers.ClusterId, 1, revision, 2), "k", At(at));
 
     private void Read(long revision, long? modRevision, double sentAt) => _checker.OnLinearizableRead(
         new ResponseMetadata(
-            TestMembers.ClusterId, 2, revision, 2), "k", modRevision, TimeSpan.FromSeconds(sentAt), TimeSpan.FromSeconds(sentAt + 0.1));
+            TestMembers.ClusterId, 2, revision, 2), "k", modRevision, At(sentAt), At(sentAt + 0.1));
 
     private IReadOnlyList<ConsistencyViolation> ObserveRevisions(params long[] revisions) =>
         Observe([.. revisions.Select((r, i) => Sample((ulong)i + 1, r))]);

@@ -114,9 +114,9 @@ public sealed class ConsistencyViolationReportingTests
     public void First_acknowledgment_establishes_the_cluster_id()
     {
         var checker = new ConsistencyChecker();
-        checker.OnWriteAcknowledged(new ResponseMetadata(TestMembers.ClusterId, 1, 20, 2), "k", TimeSpan.FromSeconds(1));
+        checker.OnWriteAcknowledged(new ResponseMetadata(TestMembers.ClusterId, 1, 20, 2), "k", At(1));
         checker.OnLinearizableRead(
-            new ResponseMetadata(TestMembers.ClusterId, 1, 19, 2), "k", 19, TimeSpan.FromSeconds(2), TimeSpan.FromSeconds(3));
+            new ResponseMetadata(TestMembers.ClusterId, 1, 19, 2), "k", 19, At(2), At(3));
 
         checker.Evaluate(View(5, (1, 20, 20))).Violations.Should().HaveCount(1);
     }
@@ -138,9 +138,9 @@ public sealed class ConsistencyViolationReportingTests
     public void Violation_is_reported_at_the_next_evaluation_if_status_was_never_available()
     {
         var checker = new ConsistencyChecker();
-        checker.OnWriteAcknowledged(new ResponseMetadata(TestMembers.ClusterId, 1, 20, 2), "k", TimeSpan.FromSeconds(1));
+        checker.OnWriteAcknowledged(new ResponseMetadata(TestMembers.ClusterId, 1, 20, 2), "k", At(1));
         checker.OnLinearizableRead(
-            new ResponseMetadata(TestMembers.ClusterId, 1, 19, 2), "k", 19, TimeSpan.FromSeconds(2), TimeSpan.FromSeconds(3));
+            new ResponseMetadata(TestMembers.ClusterId, 1, 19, 2), "k", 19, At(2), At(3));
 
         checker.Evaluate(ClusterView.Create([WithoutStatus])).Violations.Should().HaveCount(1);
     }
@@ -237,11 +237,11 @@ public sealed class ConsistencyViolationReportingTests
     }
 
     private void Acknowledge(long revision, string key = "k", ulong cluster = TestMembers.ClusterId) =>
-        _checker.OnWriteAcknowledged(new ResponseMetadata(cluster, 1, revision, 2), key, TimeSpan.FromSeconds(_now + 1));
+        _checker.OnWriteAcknowledged(new ResponseMetadata(cluster, 1, revision, 2), key, At(_now + 1));
 
     private void Read(long revision, long? modRevision, string key = "k", ulong cluster = TestMembers.ClusterId) =>
         _checker.OnLinearizableRead(
-        new ResponseMetadata(cluster, 0xab, revision, 2), key, modRevision, TimeSpan.FromSeconds(_now + 2), TimeSpan.FromSeconds(_now + 3));
+        new ResponseMetadata(cluster, 0xab, revision, 2), key, modRevision, At(_now + 2), At(_now + 3));
 
     private IReadOnlyList<ConsistencyViolation> Observe(params ulong[] members) => Observe([.. members.Select(m => (m, 20L, 20 + m))]);
 

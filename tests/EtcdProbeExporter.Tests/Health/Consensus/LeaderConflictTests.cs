@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health.Consensus;
 
@@ -44,15 +45,15 @@ public sealed class LeaderConflictTests
         var conflict = CreateConflict();
         UpdateAt(conflict, 10);
         UpdateAt(conflict, 12);
-        conflict.GetSameTermDuration(TimeSpan.FromSeconds(13)).Should().Be(TimeSpan.FromSeconds(3));
+        conflict.GetSameTermDuration(At(13)).Should().Be(TimeSpan.FromSeconds(3));
 
         _a.Extend(Sample(1, 8, 10, 14));
         UpdateAt(conflict, 14);
-        conflict.GetSameTermDuration(TimeSpan.FromSeconds(15)).Should().Be(TimeSpan.Zero);
+        conflict.GetSameTermDuration(At(15)).Should().Be(TimeSpan.Zero);
 
         _b.Extend(Sample(2, 8, 10, 16));
         UpdateAt(conflict, 16);
-        conflict.GetSameTermDuration(TimeSpan.FromSeconds(17)).Should().Be(TimeSpan.FromSeconds(1));
+        conflict.GetSameTermDuration(At(17)).Should().Be(TimeSpan.FromSeconds(1));
     }
 
     [Fact]
@@ -78,16 +79,16 @@ public sealed class LeaderConflictTests
         conflict.CommitAlternations.Should().Be(0);
     }
 
-    private LeaderConflict CreateConflict() => new(_a, _b, TimeSpan.Zero);
+    private LeaderConflict CreateConflict() => new(_a, _b, Instant.Origin);
 
     private void Commit(ClaimSpan span, ulong index) => span.Extend(Sample(span.MemberId, span.Term, index, ++_now));
 
-    private static void UpdateAt(LeaderConflict conflict, double now) => conflict.Update(TimeSpan.FromSeconds(now));
+    private static void UpdateAt(LeaderConflict conflict, double now) => conflict.Update(At(now));
 
     private static StatusSample Sample(ulong member, ulong term, ulong commit, double at) =>
         new(
             $"m{member}:2379",
             TestMembers.Status(member, leader: member, term: term, commit: commit),
-            TimeSpan.FromSeconds(at),
-            TimeSpan.FromSeconds(at + 0.01));
+            At(at),
+            At(at + 0.01));
 }

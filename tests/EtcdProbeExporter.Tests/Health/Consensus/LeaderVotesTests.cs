@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health.Consensus;
 
@@ -6,7 +7,7 @@ namespace EtcdProbeExporter.Tests.Health.Consensus;
 /// <summary>Samples taken at different times must not be counted as votes in one election.</summary>
 public sealed class LeaderVotesTests
 {
-    private static readonly Dictionary<ulong, TimeSpan> NoClaims = [];
+    private static readonly Dictionary<ulong, Instant> NoClaims = [];
 
     [Fact]
     public void Hung_leader_gets_no_quorum_from_a_sample_that_predates_its_successor()
@@ -43,7 +44,7 @@ public sealed class LeaderVotesTests
         [
             Sample(1, leader: 1, term: 5, at: 20), Sample(2, leader: 3, term: 5, at: 12), Sample(3, leader: 3, term: 5, at: 11),
         ];
-        var claims = new Dictionary<ulong, TimeSpan> { [1] = TimeSpan.FromSeconds(1), [3] = TimeSpan.FromSeconds(11) };
+        var claims = new Dictionary<ulong, Instant> { [1] = At(1), [3] = At(11) };
 
         LeaderVotes.FindLeader(samples, requiredVotes: 2, claims).Should().Be((3ul, 5ul));
     }
@@ -72,7 +73,7 @@ public sealed class LeaderVotesTests
         [
             Sample(1, leader: 1, term: term, at: 20), Sample(2, leader: 3, term: 5, at: 12), Sample(3, leader: 3, term: 5, at: 25),
         ];
-        var claims = new Dictionary<ulong, TimeSpan> { [1] = TimeSpan.FromSeconds(since), [3] = TimeSpan.FromSeconds(11) };
+        var claims = new Dictionary<ulong, Instant> { [1] = At(since), [3] = At(11) };
 
         LeaderVotes.FindLeader(samples, requiredVotes: 2, claims).Should().Be(counts ? (3ul, 5ul) : null, because);
     }
@@ -108,5 +109,5 @@ public sealed class LeaderVotesTests
     }
 
     private static StatusSample Sample(ulong member, ulong leader, ulong term, double at) =>
-        new($"m{member}:2379", TestMembers.Status(member, leader, term), TimeSpan.FromSeconds(at), TimeSpan.FromSeconds(at + 0.01));
+        new($"m{member}:2379", TestMembers.Status(member, leader, term), At(at), At(at + 0.01));
 }

@@ -45,7 +45,7 @@ public sealed class LeadershipTrackerTests
         var unreachable = ClusterView.Create(
             [TestMembers.Endpoint("m1:2379", null, state: EndpointState.Unreachable)],
             new ClusterViewContext { ClusterId = TestMembers.ClusterId, MemberList = TestMembers.MemberList(3) });
-        (unreachable.HasLeader, _tracker.Update(unreachable, TimeSpan.FromSeconds(5)).LeaderlessDuration).Should()
+        (unreachable.HasLeader, _tracker.Update(unreachable, At(5)).LeaderlessDuration).Should()
             .Be((false, TimeSpan.Zero));
         Update(6, leader: 0, term: 2).LeaderlessDuration.Should().Be(TimeSpan.FromSeconds(1));
     }
@@ -65,7 +65,7 @@ public sealed class LeadershipTrackerTests
     public void Highest_term_is_kept_while_no_member_responds()
     {
         Update(0, leader: 1, term: 5);
-        _tracker.Update(ClusterView.Create([TestMembers.Endpoint("m1:2379", null)]), TimeSpan.FromSeconds(1)).TermIncreased.Should()
+        _tracker.Update(ClusterView.Create([TestMembers.Endpoint("m1:2379", null)]), At(1)).TermIncreased.Should()
             .BeFalse();
 
         Update(2, leader: 1, term: 5).TermIncreased.Should().BeFalse();
@@ -95,7 +95,7 @@ public sealed class LeadershipTrackerTests
     }
 
     private LeadershipChanges Observe(double now, params EndpointHealth[] endpoints) =>
-        _tracker.Update(ClusterView.Create(endpoints), TimeSpan.FromSeconds(now));
+        _tracker.Update(ClusterView.Create(endpoints), At(now));
 
     private static EndpointHealth Member(ulong member, string endpoint, ulong term) =>
         TestMembers.Endpoint(endpoint, TestMembers.Status(member, leader: 0, term: term));
@@ -103,5 +103,5 @@ public sealed class LeadershipTrackerTests
     private LeadershipChanges Update(double now, ulong leader, ulong term) => _tracker.Update(
         ClusterView.Create([.. Enumerable.Range(1, 3).Select(i => TestMembers.Endpoint(
             $"m{i}:2379", TestMembers.Status((ulong)i, leader, term), atSeconds: now, members: TestMembers.MemberList(3)))]),
-        TimeSpan.FromSeconds(now));
+        At(now));
 }

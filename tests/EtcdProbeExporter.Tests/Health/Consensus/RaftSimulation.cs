@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 
@@ -20,7 +21,7 @@ internal sealed class RaftSimulation
     private readonly IReadOnlyList<ClusterMember> _list;
     private readonly EndpointHealth[] _endpoints;
     private ulong _term = 1;
-    private (ulong Id, TimeSpan At) _elected;
+    private (ulong Id, Instant At) _elected;
     private int _leaderlessSteps;
     private int _now;
 
@@ -37,7 +38,7 @@ internal sealed class RaftSimulation
     /// <summary>Whether random faults are turned off.</summary>
     public bool AreFaultsDisabled { get; set; }
 
-    public TimeSpan Now => Step * _now;
+    public Instant Now => Instant.Origin + (Step * _now);
 
     /// <summary>
     /// A second leader that violates raft by committing on its own, at the same term or a different one. Null unless a test adds one.
@@ -82,7 +83,7 @@ internal sealed class RaftSimulation
     }
 
     /// <summary>Returns when the member was elected, or null unless it is the latest elected leader and has a quorum.</summary>
-    public TimeSpan? GetLeaderSince(ulong id) =>
+    public Instant? GetLeaderSince(ulong id) =>
         _elected.Id == id && _members.Find(m => m.Id == id) is { IsLeader: true } leader && HasQuorum(leader) ? _elected.At : null;
 
     /// <summary>

@@ -18,7 +18,7 @@ public sealed class SplitBrainCommitTests : ConsensusSequence
         states.FindIndex(s => s == SplitBrainState.Confirmed).Should().Be(21);
         states.Skip(21).Should().OnlyContain(s => s == SplitBrainState.Confirmed);
         Detector.Status.Evidence.Should().Be("m1 (m1:2379) and m2 (m2:2379) both commit entries as leader at term 7");
-        Detector.Status.Since.Should().Be(TimeSpan.FromSeconds(10.5));
+        Detector.Status.Since.Should().Be(At(10.5));
         (Detector.Status.StaleClaims.Count, Detector.Status.ActualLeader).Should().Be((0, null));
     }
 

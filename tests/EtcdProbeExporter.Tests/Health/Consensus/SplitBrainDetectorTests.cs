@@ -89,15 +89,15 @@ public sealed class SplitBrainDetectorTests
     [Fact]
     public void Two_cluster_ids_are_confirmed_by_a_second_sample()
     {
-        EndpointHealth[] At(double now) =>
+        EndpointHealth[] EndpointsAt(double now) =>
         [
             TestMembers.Endpoint("m1:2379", TestMembers.Status(1, leader: 1), now, TestMembers.MemberList(1)),
             TestMembers.Endpoint("x:2379", TestMembers.Status(9, leader: 9, cluster: 0xc2), now, TestMembers.MemberList(1)),
         ];
 
-        EvaluateEndpoints(1, At(1)).State.Should().Be(SplitBrainState.None);
-        EvaluateEndpoints(1.3, At(1)).State.Should().Be(SplitBrainState.None, "the samples are the same as before");
-        EvaluateEndpoints(1.6, At(1.5)).State.Should().Be(SplitBrainState.Confirmed);
+        EvaluateEndpoints(1, EndpointsAt(1)).State.Should().Be(SplitBrainState.None);
+        EvaluateEndpoints(1.3, EndpointsAt(1)).State.Should().Be(SplitBrainState.None, "the samples are the same as before");
+        EvaluateEndpoints(1.6, EndpointsAt(1.5)).State.Should().Be(SplitBrainState.Confirmed);
         EvaluateEndpoints(3, [TestMembers.Endpoint("m1:2379", TestMembers.Status(1, leader: 1), 3, TestMembers.MemberList(1))])
             .State.Should().Be(SplitBrainState.None);
     }
@@ -105,7 +105,7 @@ public sealed class SplitBrainDetectorTests
     [Fact]
     public void Linearizability_violation_confirms_a_split_brain_for_five_minutes()
     {
-        _detector.OnLinearizabilityViolation(TimeSpan.FromSeconds(10), "a read missed a write");
+        _detector.OnLinearizabilityViolation(At(10), "a read missed a write");
 
         Evaluate(11, (1, 1, 2)).Should()
             .Match<SplitBrainStatus>(v => v.State == SplitBrainState.Confirmed && v.Evidence == "a read missed a write");
@@ -129,7 +129,7 @@ public sealed class SplitBrainDetectorTests
         HungLeader(1.0);
         HungLeader(1.3);
 
-        HungLeader(9).Since.Should().Be(TimeSpan.FromSeconds(1.3));
+        HungLeader(9).Since.Should().Be(At(1.3));
     }
 
     private SplitBrainStatus HungLeader(double now) => Evaluate(now, (1, 1, 12082), (2, 2, 12083), (3, 2, 12083));
@@ -145,5 +145,5 @@ public sealed class SplitBrainDetectorTests
         ]);
 
     private SplitBrainStatus EvaluateEndpoints(double now, EndpointHealth[] endpoints) =>
-        _detector.Evaluate(endpoints, ClusterView.Create(endpoints), TimeSpan.FromSeconds(now));
+        _detector.Evaluate(endpoints, ClusterView.Create(endpoints), At(now));
 }

@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;
 
@@ -137,7 +138,7 @@ public sealed class SplitBrainEvidenceTests : ConsensusSequence
     [Fact]
     public void Unnamed_members_are_identified_by_id_in_the_evidence()
     {
-        EndpointHealth[] At(double now) =>
+        EndpointHealth[] EndpointsAt(double now) =>
         [
             TestMembers.Endpoint(
                 "a:1", TestMembers.Status(0xab, leader: 0xab, term: 5), now),
@@ -145,8 +146,9 @@ public sealed class SplitBrainEvidenceTests : ConsensusSequence
             TestMembers.Endpoint("c:1", TestMembers.Status(0xef, leader: 0xcd, term: 6), now),
         ];
 
-        EvaluateEndpoints(1, At(1));
-        EvaluateEndpoints(2, At(2)).Evidence.Should().Be("stale leader: ab (a:1) at term 5; the cluster follows cd (b:1) at term 6");
+        EvaluateEndpoints(1, EndpointsAt(1));
+        EvaluateEndpoints(2, EndpointsAt(2)).Evidence.Should()
+            .Be("stale leader: ab (a:1) at term 5; the cluster follows cd (b:1) at term 6");
     }
 
     [Theory]
@@ -165,51 +167,53 @@ public sealed class SplitBrainEvidenceTests : ConsensusSequence
     [InlineData(310, SplitBrainState.None)]
     internal void Linearizability_violation_expires_after_exactly_five_minutes(double now, SplitBrainState state)
     {
-        Detector.OnLinearizabilityViolation(TimeSpan.FromSeconds(10), "a read missed a write");
+        Detector.OnLinearizabilityViolation(At(10), "a read missed a write");
 
         Evaluate(now, (1, 1, 2, 10)).State.Should().Be(state);
-        Detector.Status.Since.Should().Be(state == SplitBrainState.None ? TimeSpan.Zero : TimeSpan.FromSeconds(now));
+        Detector.Status.Since.Should().Be(state == SplitBrainState.None ? Instant.Origin : At(now));
     }
 
     [Fact]
     public void Two_cluster_ids_are_reported_once_both_are_seen_again()
     {
-        EndpointHealth[] At(double now, double other) =>
+        EndpointHealth[] EndpointsAt(double now, double other) =>
         [
             TestMembers.Endpoint("m1:2379", TestMembers.Status(1, leader: 1), now, TestMembers.MemberList(1)),
             TestMembers.Endpoint("x:2379", TestMembers.Status(9, leader: 9, cluster: 0xc2), other, TestMembers.MemberList(1)),
         ];
 
-        EvaluateEndpoints(1, At(1, 1));
+        EvaluateEndpoints(1, EndpointsAt(1, 1));
         Detector.NeedsStatusRefresh.Should().BeTrue();
-        EvaluateEndpoints(2, At(2, 1)).State.Should().Be(SplitBrainState.None, "the other cluster has not been sampled again");
-        EvaluateEndpoints(3, At(2, 3)).Evidence.Should().Be("the endpoints of one configured cluster report 2 cluster IDs: c1, c2");
+        EvaluateEndpoints(2, EndpointsAt(2, 1)).State.Should().Be(SplitBrainState.None, "the other cluster has not been sampled again");
+        EvaluateEndpoints(3, EndpointsAt(2, 3)).Evidence.Should()
+            .Be("the endpoints of one configured cluster report 2 cluster IDs: c1, c2");
         Detector.Reset();
-        EvaluateEndpoints(4, At(4, 4)).State.Should().Be(SplitBrainState.None, "the reset restarts detection");
-        EvaluateEndpoints(5, At(5, 5)).State.Should().Be(SplitBrainState.Confirmed);
-        EvaluateEndpoints(6, At(6, 6)[..1]);
-        EvaluateEndpoints(7, At(7, 7)).State.Should().Be(SplitBrainState.None, "detection restarted when the second ID disappeared");
+        EvaluateEndpoints(4, EndpointsAt(4, 4)).State.Should().Be(SplitBrainState.None, "the reset restarts detection");
+        EvaluateEndpoints(5, EndpointsAt(5, 5)).State.Should().Be(SplitBrainState.Confirmed);
+        EvaluateEndpoints(6, EndpointsAt(6, 6)[..1]);
+        EvaluateEndpoints(7, EndpointsAt(7, 7)).State.Should()
+            .Be(SplitBrainState.None, "detection restarted when the second ID disappeared");
     }
 
     [Fact]
     public void Three_cluster_ids_are_confirmed_only_after_each_is_seen_again()
     {
-        EndpointHealth[] At(double now, double third) =>
+        EndpointHealth[] EndpointsAt(double now, double third) =>
         [
             TestMembers.Endpoint("m1:2379", TestMembers.Status(1, leader: 1), now), TestMembers.Endpoint(
                 "x:2379", TestMembers.Status(8, leader: 8, cluster: 0xc2), now),
             TestMembers.Endpoint("y:2379", TestMembers.Status(9, leader: 9, cluster: 0xc3), third),
         ];
 
-        EvaluateEndpoints(1, At(1, 1));
-        EvaluateEndpoints(2, At(2, 1)).State.Should().Be(SplitBrainState.None);
-        EvaluateEndpoints(3, At(3, 3)).State.Should().Be(SplitBrainState.Confirmed);
+        EvaluateEndpoints(1, EndpointsAt(1, 1));
+        EvaluateEndpoints(2, EndpointsAt(2, 1)).State.Should().Be(SplitBrainState.None);
+        EvaluateEndpoints(3, EndpointsAt(3, 3)).State.Should().Be(SplitBrainState.Confirmed);
     }
 
     [Fact]
     public void Claim_that_contradicts_the_quorum_is_stale_only_after_a_second_response()
     {
-        EndpointHealth[] At(double now) =>
+        EndpointHealth[] EndpointsAt(double now) =>
         [
             TestMembers.Endpoint(
                 "m1:2379", TestMembers.Status(1, leader: 1, term: 5), now),
@@ -217,16 +221,16 @@ public sealed class SplitBrainEvidenceTests : ConsensusSequence
             TestMembers.Endpoint("m4:2379", TestMembers.Status(4, leader: 3, term: 6), now),
         ];
 
-        EvaluateEndpoints(1, At(1)).State.Should().Be(SplitBrainState.None);
-        EvaluateEndpoints(2, At(1)).State.Should().Be(SplitBrainState.None, "the samples are the same as before");
-        EvaluateEndpoints(2.1, At(2)).State.Should().Be(SplitBrainState.StaleLeader);
+        EvaluateEndpoints(1, EndpointsAt(1)).State.Should().Be(SplitBrainState.None);
+        EvaluateEndpoints(2, EndpointsAt(1)).State.Should().Be(SplitBrainState.None, "the samples are the same as before");
+        EvaluateEndpoints(2.1, EndpointsAt(2)).State.Should().Be(SplitBrainState.StaleLeader);
     }
 
     [Fact]
     public void Healthy_cluster_has_an_empty_status()
     {
         Evaluate(1, (1, 1, 5, 10), (2, 1, 5, 10), (3, 1, 5, 10)).Should()
-            .BeEquivalentTo(new SplitBrainStatus(SplitBrainState.None, TimeSpan.Zero, "", [], null));
+            .BeEquivalentTo(new SplitBrainStatus(SplitBrainState.None, Instant.Origin, "", [], null));
     }
 
     [Fact]
@@ -235,13 +239,13 @@ public sealed class SplitBrainEvidenceTests : ConsensusSequence
         HungLeader(1);
         HungLeader(2).State.Should().Be(SplitBrainState.StaleLeader);
         Detector.ClaimedSince.Should()
-            .BeEquivalentTo(new Dictionary<ulong, TimeSpan> { [1] = TimeSpan.FromSeconds(1), [2] = TimeSpan.FromSeconds(1) });
+            .BeEquivalentTo(new Dictionary<ulong, Instant> { [1] = At(1), [2] = At(1) });
 
         Detector.Reset();
 
         Detector.ClaimedSince.Should().BeEmpty();
         HungLeader(3).State.Should().Be(SplitBrainState.None);
-        Detector.Status.Since.Should().Be(TimeSpan.FromSeconds(3));
+        Detector.Status.Since.Should().Be(At(3));
         HungLeader(4).State.Should().Be(SplitBrainState.StaleLeader);
     }
 

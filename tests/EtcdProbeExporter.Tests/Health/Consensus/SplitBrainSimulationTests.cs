@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;
 using Xunit.Abstractions;
@@ -128,9 +129,9 @@ public sealed class SplitBrainSimulationTests(ITestOutputHelper output)
         }
     }
 
-    private static Func<TimeSpan, EndpointHealth> Foreign() => now =>
+    private static Func<Instant, EndpointHealth> Foreign() => now =>
         TestMembers.Endpoint(
-            "other:2379", TestMembers.Status(99, leader: 99, commit: 5, revision: 5, cluster: 0xc2), now.TotalSeconds - 0.01);
+            "other:2379", TestMembers.Status(99, leader: 99, commit: 5, revision: 5, cluster: 0xc2), ToSeconds(now) - 0.01);
 
     private static List<SplitBrainStatus> Run(int seed, int seconds, Action<RaftSimulation> prepare)
     {
@@ -150,7 +151,7 @@ public sealed class SplitBrainSimulationTests(ITestOutputHelper output)
         int seed,
         int seconds,
         Action<RaftSimulation> prepare,
-        Func<IReadOnlyList<EndpointHealth>, TimeSpan, SplitBrainStatus> evaluate,
+        Func<IReadOnlyList<EndpointHealth>, Instant, SplitBrainStatus> evaluate,
         Func<bool>? needsRefresh = null)
     {
         var simulation = new RaftSimulation(seed);
@@ -162,7 +163,7 @@ public sealed class SplitBrainSimulationTests(ITestOutputHelper output)
         RaftSimulation simulation,
         int seconds,
         int interval,
-        Func<IReadOnlyList<EndpointHealth>, TimeSpan, SplitBrainStatus> evaluate,
+        Func<IReadOnlyList<EndpointHealth>, Instant, SplitBrainStatus> evaluate,
         Func<bool>? needsRefresh)
     {
         var statuses = new List<SplitBrainStatus>();

@@ -53,7 +53,7 @@ internal static class TestMembers
                 Operations = [],
                 Sample = status is null
                     ? null
-                    : new StatusSample(endpoint, status, TimeSpan.FromSeconds(atSeconds), TimeSpan.FromSeconds(atSeconds + 0.01)),
+                    : new StatusSample(endpoint, status, At(atSeconds), At(atSeconds + 0.01)),
                 Members = status is null ? null : members,
                 LastMemberId = status?.MemberId ?? lastMember,
             },
