@@ -2,7 +2,6 @@ using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Tests.Health.Consensus;
 using EtcdProbeExporter.Tests.Reports;
-using static EtcdProbeExporter.Tests.Health.SimulatedEndpoint;
 
 namespace EtcdProbeExporter.Tests.Health;
 
