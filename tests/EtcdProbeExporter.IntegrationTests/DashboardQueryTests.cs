@@ -5,7 +5,7 @@ using EtcdProbeExporter.Tests.Grafana;
 
 namespace EtcdProbeExporter.IntegrationTests;
 
-/// <summary>Runs every dashboard query against a real Prometheus that has recorded a real fault.</summary>
+/// <summary>Runs every dashboard query against a real Prometheus that has recorded a real fault through two exporters.</summary>
 public sealed class DashboardQueryTests
 {
     /// <summary>Panels and metrics that may have no data in this test, with the reason.</summary>
@@ -21,11 +21,12 @@ public sealed class DashboardQueryTests
     {
         await using var etcd = await EtcdCluster.StartAsync();
         await using var exporter = await ExporterProcess.StartAsync(etcd, "2s", "--disk.path", AppContext.BaseDirectory);
+        await using var second = await ExporterProcess.StartAsync(etcd, "2s");
         await using var prometheus = await PrometheusProcess.StartAsync($$"""
             global: { scrape_interval: 1s, scrape_timeout: 1s }
             scrape_configs:
               - job_name: etcd-probe-exporter
-                static_configs: [{ targets: ['127.0.0.1:{{exporter.Port}}'] }]
+                static_configs: [{ targets: ['127.0.0.1:{{exporter.Port}}', '127.0.0.1:{{second.Port}}'] }]
               - job_name: etcd
                 http_sd_configs: [{ url: 'http://127.0.0.1:{{exporter.Port}}/sd/etcd', refresh_interval: 1s }]
             """);
@@ -47,7 +48,7 @@ public sealed class DashboardQueryTests
         await exporter.EventuallyAsync(s => etcd.Members.All(m => s.State(m) == "healthy"), "all members are healthy again", 40);
         await Condition.EventuallyAsync(
             () => prometheus.QueryAsync("min_over_time(etcd_probe_cluster_members_healthy[5s])"),
-            values => values is [3],
+            values => values is [3, 3],
             TimeSpan.FromSeconds(40),
             "Prometheus has recorded the recovery");
 
@@ -56,7 +57,7 @@ public sealed class DashboardQueryTests
         {
             foreach (var (panel, type, expression) in dashboard.Queries)
             {
-                await CheckQueryAsync($"{dashboard.File} {panel}", panel, expression, type is "stat" or "table");
+                await CheckQueryAsync($"{dashboard.File} {panel}", panel, expression, type is "stat" or "table", type is "stat");
             }
 
             foreach (var query in dashboard.AnnotationQueries)
@@ -86,7 +87,7 @@ public sealed class DashboardQueryTests
 
         problems.Should().BeEmpty();
 
-        async Task CheckQueryAsync(string source, string panel, string expression, bool instant)
+        async Task CheckQueryAsync(string source, string panel, string expression, bool instant, bool isTile = false)
         {
             var query = Regex.Replace(
                 expression.Replace("$__rate_interval", "15s", StringComparison.Ordinal), @"\$(job|instance|etcd_cluster|endpoint)\b", ".*");
@@ -98,6 +99,10 @@ public sealed class DashboardQueryTests
             else if (series == 0 && !MayBeEmpty.ContainsKey(panel))
             {
                 problems.Add($"{source}: no data: {query}");
+            }
+            else if (isTile && series > 1)
+            {
+                problems.Add($"{source}: {series} tiles: {query}");
             }
         }
     }
