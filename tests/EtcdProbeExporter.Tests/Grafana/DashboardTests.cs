@@ -179,7 +179,8 @@ public sealed class DashboardTests
             var expression = timeline.GetProperty("targets")[0].GetProperty("expr").GetString()!;
 
             mappings.Values.Select(w => w.Text).Should().BeEquivalentTo(EnumLabels.All<EndpointState>().Select(s => s.Label()), file);
-            mappings.Should().AllSatisfy(mapping => expression.Should().MatchRegex($@"\b{mapping.Key} \* \([^)]*state=""{mapping.Value.Text}"""));
+            mappings.Should().AllSatisfy(mapping =>
+                expression.Should().MatchRegex($@"\b{mapping.Key} \* \([^)]*state=""{mapping.Value.Text}"""));
             mappings["1"].Should().Be(("healthy", "green"));
             mappings.Values.Count(w => w.Color == "green").Should().Be(1, "only the healthy state is green");
         }
