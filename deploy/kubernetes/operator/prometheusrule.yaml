@@ -127,6 +127,61 @@ spec:
             dashboard_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
               }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-overview{{ end }}
+        # Requires disk.path. The value is the free fraction of the file system's space or inodes.
+        - alert: EtcdDiskSpaceLow
+          expr: |-
+            min by (job, instance, resource) (
+              label_replace(
+                etcd_probe_disk_free_bytes / (etcd_probe_disk_size_bytes > 0) < 0.05
+                  or (etcd_probe_disk_free_bytes < 128000000) / (etcd_probe_disk_size_bytes > 0),
+                "resource", "space", "", ""
+              )
+                or label_replace(etcd_probe_disk_free_inodes / (etcd_probe_disk_inodes > 0) < 0.05, "resource", "inodes", "", "")
+            )
+          for: 1m
+          keep_firing_for: 2m
+          labels:
+            severity: critical
+          annotations:
+            summary: etcd disk is almost full.
+            description: >-
+              Exporter {{ $labels.instance }}: etcd's file system has {{ $value | humanizePercentage }} of its
+              {{ $labels.resource }} free. etcd exits when it cannot write to its data directory. Do now: Free up space on the file
+              system that holds etcd's data directory, or expand it. Do not delete files in the data directory.
+            runbook_url: >-
+              {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
+              }}http://{{ .Labels.instance }}/runbooks/EtcdDiskSpaceLow{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+              runbook EtcdDiskSpaceLow{{ end }}
+            dashboard_url: >-
+              {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
+              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-overview{{ end }}
+        - alert: EtcdDiskSpaceLow
+          expr: |-
+            min by (job, instance, resource) (
+              label_replace(
+                etcd_probe_disk_free_bytes / (etcd_probe_disk_size_bytes > 0) < 0.1
+                  or (etcd_probe_disk_free_bytes < 256000000) / (etcd_probe_disk_size_bytes > 0),
+                "resource", "space", "", ""
+              )
+                or label_replace(etcd_probe_disk_free_inodes / (etcd_probe_disk_inodes > 0) < 0.1, "resource", "inodes", "", "")
+            )
+          for: 10m
+          keep_firing_for: 2m
+          labels:
+            severity: warning
+          annotations:
+            summary: etcd disk is running out of space.
+            description: >-
+              Exporter {{ $labels.instance }}: etcd's file system has {{ $value | humanizePercentage }} of its
+              {{ $labels.resource }} free. etcd exits when it cannot write to its data directory. Do now: Free up space on the file
+              system that holds etcd's data directory, or expand it. Do not delete files in the data directory.
+            runbook_url: >-
+              {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
+              }}http://{{ .Labels.instance }}/runbooks/EtcdDiskSpaceLow{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+              runbook EtcdDiskSpaceLow{{ end }}
+            dashboard_url: >-
+              {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
+              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-overview{{ end }}
         - alert: EtcdProbeBucketsMissing
           expr: |-
             max by (job, instance, version, revision) (etcd_probe_exporter_build_info) unless on (job, instance) etcd_probe_duration_seconds_bucket{le="+Inf"}

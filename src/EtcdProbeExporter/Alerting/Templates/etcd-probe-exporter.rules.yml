@@ -98,6 +98,53 @@ groups:
             Do now: ${do_now}
           runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-overview
+      ## etcd preallocates WAL segments of 64 MB (SegmentSizeBytes in server/storage/wal/wal.go), so a small volume fails before its free
+      ## fraction is low. The thresholds in bytes cover that case.
+      # Requires disk.path. The value is the free fraction of the file system's space or inodes.
+      - alert: EtcdDiskSpaceLow # page
+        expr: |-
+          min by (job, instance, resource) (
+            label_replace(
+              etcd_probe_disk_free_bytes / (etcd_probe_disk_size_bytes > 0) < ${EtcdDiskSpaceLow.page}
+                or (etcd_probe_disk_free_bytes < ${EtcdDiskSpaceLow.page_bytes}) / (etcd_probe_disk_size_bytes > 0),
+              "resource", "space", "", ""
+            )
+              or label_replace(etcd_probe_disk_free_inodes / (etcd_probe_disk_inodes > 0) < ${EtcdDiskSpaceLow.page}, "resource", "inodes", "", "")
+          )
+        for: 1m
+        keep_firing_for: ${keep_firing_for}
+        labels:
+          severity: critical
+        annotations:
+          summary: etcd disk is almost full.
+          description: >-
+            Exporter {{ $labels.instance }}: etcd's file system has {{ $value | humanizePercentage }} of its {{ $labels.resource }} free. etcd
+            exits when it cannot write to its data directory.
+            Do now: ${do_now}
+          runbook_url: ${runbook_url}
+          dashboard_url: /d/etcd-probe-overview
+      - alert: EtcdDiskSpaceLow # ticket
+        expr: |-
+          min by (job, instance, resource) (
+            label_replace(
+              etcd_probe_disk_free_bytes / (etcd_probe_disk_size_bytes > 0) < ${EtcdDiskSpaceLow.ticket}
+                or (etcd_probe_disk_free_bytes < ${EtcdDiskSpaceLow.ticket_bytes}) / (etcd_probe_disk_size_bytes > 0),
+              "resource", "space", "", ""
+            )
+              or label_replace(etcd_probe_disk_free_inodes / (etcd_probe_disk_inodes > 0) < ${EtcdDiskSpaceLow.ticket}, "resource", "inodes", "", "")
+          )
+        for: 10m
+        keep_firing_for: ${keep_firing_for}
+        labels:
+          severity: warning
+        annotations:
+          summary: etcd disk is running out of space.
+          description: >-
+            Exporter {{ $labels.instance }}: etcd's file system has {{ $value | humanizePercentage }} of its {{ $labels.resource }} free. etcd
+            exits when it cannot write to its data directory.
+            Do now: ${do_now}
+          runbook_url: ${runbook_url}
+          dashboard_url: /d/etcd-probe-overview
       ## Native histograms have different series names, and VictoriaMetrics has no function that computes a fraction from them.
       - alert: EtcdProbeBucketsMissing
         expr: |-

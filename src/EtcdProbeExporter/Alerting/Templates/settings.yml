@@ -157,6 +157,27 @@ EtcdDatabaseGrowing.within:
   limits: 1d to 90d
   help: Warn if the in-use size will reach the quota within this time at the last week's growth rate.
 
+EtcdDiskSpaceLow.page:
+  share: 5%
+  limits: 0.1% to 90%
+  below: EtcdDiskSpaceLow.ticket
+  help: Free fraction of the space or inodes on etcd's file system below which the critical alert fires.
+
+EtcdDiskSpaceLow.page_bytes:
+  number: 128000000
+  limits: at least 0
+  help: Free bytes below which the critical alert fires, regardless of the fraction. The default is two WAL segments.
+
+EtcdDiskSpaceLow.ticket:
+  share: 10%
+  limits: 0.1% to 99%
+  help: Free fraction of the space or inodes on etcd's file system below which the warning fires.
+
+EtcdDiskSpaceLow.ticket_bytes:
+  number: 256000000
+  limits: at least 0
+  help: Free bytes below which the warning fires, regardless of the fraction.
+
 EtcdCertificateExpiring.page:
   duration: 1d
   limits: 1m to 30d
