@@ -50,12 +50,13 @@ inhibit_rules:
   - source_matchers: [alertname =~ "EtcdWriteErrorBudgetBurn|EtcdWriteLatencyBudgetBurn", severity = critical, etcd_cluster != ""]
     target_matchers: [alertname =~ "EtcdWriteErrorBudgetBurn|EtcdWriteLatencyBudgetBurn", severity = warning, etcd_cluster != ""]
     equal: [alertname, etcd_cluster, cluster]
+  # Sidecars share a loopback endpoint, so the next two rules also compare the member or the node.
   - source_matchers: [alertname = EtcdDatabaseFillingUp, severity = critical, etcd_cluster != "", etcd_endpoint != ""]
     target_matchers: [alertname =~ "EtcdDatabaseFillingUp|EtcdDatabaseQuotaLow", severity = warning, etcd_cluster != "", etcd_endpoint != ""]
-    equal: [etcd_cluster, cluster, etcd_endpoint]
+    equal: [etcd_cluster, cluster, etcd_endpoint, etcd_member]
   - source_matchers: [alertname = EtcdCertificateExpiring, severity = critical, etcd_cluster != ""]
     target_matchers: [alertname = EtcdCertificateExpiring, severity = warning, etcd_cluster != ""]
-    equal: [etcd_cluster, cluster, etcd_endpoint, side]
+    equal: [etcd_cluster, cluster, etcd_endpoint, node, side]
 
 receivers:
   - name: nobody

@@ -1,15 +1,24 @@
 # Alerts and recording rules based on the exporter's probes. They need only the exporter's metrics.
 # Cluster alerts are aggregated by etcd_cluster, and endpoint alerts by etcd_cluster, etcd_endpoint, etcd_member and node. Two exporters that
 # probe one cluster produce one alert, regardless of job name. Three sidecars that each probe 127.0.0.1 produce three alerts.
+# A failure that one exporter reports does not count if another exporter succeeds at the same thing. EtcdProbeExporterIsolated fires instead.
 # Severities: critical pages, warning opens a ticket, info is not routed.
 # Requires Prometheus 2.42+ or vmalert 1.90+. For older versions, run: etcd-probe-exporter rules --output DIR --set keep_firing_for=0s
 groups:
   - name: etcd-probe-cluster
     rules:
+      # Exporters whose linearizable reads fail on all endpoints while those of another exporter succeed. A successful linearizable read proves
+      # that the cluster has a leader and quorum, so the cluster alerts ignore these exporters.
+      - record: instance:etcd_probe_cluster_reads_isolated:info
+        expr: |-
+          group by (job, instance, etcd_cluster) (
+            max by (job, instance, etcd_cluster) (etcd_probe_cluster_success{operation="get"}) == 0
+              and on (etcd_cluster) etcd_probe_cluster_success{operation="get"} == 1
+          )
       # With a 1m scrape interval, a single sample outlasts the "for" duration. The "unless" clause then requires two bad samples in a row.
       - alert: EtcdClusterWritesFailing
         expr: |-
-          max by (etcd_cluster) (etcd_probe_cluster_writable) == 0
+          max by (etcd_cluster) (etcd_probe_cluster_writable unless on (job, instance, etcd_cluster) instance:etcd_probe_cluster_reads_isolated:info) == 0
             unless on (etcd_cluster) (
               etcd_probe_cluster_writable == 0
                 and max_over_time(etcd_probe_cluster_writable[2m]) > 0 and count_over_time(etcd_probe_cluster_writable[2m]) < 4
@@ -22,8 +31,9 @@ groups:
           summary: etcd cluster writes are failing on all endpoints.
           description: >-
             Cluster {{ $labels.etcd_cluster }}: writes have failed on all endpoints for 30s, even with failover. Do now: {{ range
-            printf "topk(1, etcd_probe_cluster_cause_info{etcd_cluster=%q})" $labels.etcd_cluster | query
-            }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check to find the cause.{{ end }}
+            printf "topk(1, etcd_probe_cluster_cause_info{etcd_cluster=%q} unless on (job, instance, etcd_cluster)
+            instance:etcd_probe_endpoint_isolated:info)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run
+            etcd-probe-exporter check to find the cause.{{ end }}
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/runbooks/EtcdClusterWritesFailing{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
@@ -47,8 +57,9 @@ groups:
           summary: etcd cluster linearizable reads are failing on all endpoints.
           description: >-
             Cluster {{ $labels.etcd_cluster }}: linearizable reads have failed on all endpoints for 30s, even with failover. Do
-            now: {{ range printf "topk(1, etcd_probe_cluster_cause_info{etcd_cluster=%q})" $labels.etcd_cluster | query
-            }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check to find the cause.{{ end }}
+            now: {{ range printf "topk(1, etcd_probe_cluster_cause_info{etcd_cluster=%q} unless on (job, instance, etcd_cluster)
+            instance:etcd_probe_endpoint_isolated:info)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run
+            etcd-probe-exporter check to find the cause.{{ end }}
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/runbooks/EtcdClusterReadsFailing{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
@@ -56,9 +67,10 @@ groups:
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+      # An exporter that cannot reach a member underestimates the failure tolerance, so the highest value counts.
       - alert: EtcdQuorumLost
         expr: |-
-          min by (etcd_cluster) (etcd_probe_cluster_failure_tolerance) < 0
+          max by (etcd_cluster) (etcd_probe_cluster_failure_tolerance unless on (job, instance, etcd_cluster) instance:etcd_probe_cluster_reads_isolated:info) < 0
             unless on (etcd_cluster) (
               etcd_probe_cluster_failure_tolerance < 0
                 and max_over_time(etcd_probe_cluster_failure_tolerance[2m]) >= 0
@@ -73,7 +85,8 @@ groups:
           description: >-
             Cluster {{ $labels.etcd_cluster }} needs {{ $value | printf "%.0f" | reReplaceAll "-" "" }} more voting member(s) for
             quorum. Writes and linearizable reads fail until quorum is restored. Do now: {{ range printf "topk(1,
-            etcd_probe_cluster_cause_info{etcd_cluster=%q})" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run
+            etcd_probe_cluster_cause_info{etcd_cluster=%q} unless on (job, instance, etcd_cluster)
+            instance:etcd_probe_endpoint_isolated:info)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run
             etcd-probe-exporter check to find the cause.{{ end }}
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
@@ -84,7 +97,7 @@ groups:
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
       - alert: EtcdNoLeader
         expr: |-
-          max by (etcd_cluster) (etcd_probe_cluster_has_leader) == 0
+          max by (etcd_cluster) (etcd_probe_cluster_has_leader unless on (job, instance, etcd_cluster) instance:etcd_probe_cluster_reads_isolated:info) == 0
         for: 1m
         keep_firing_for: 2m
         labels:
@@ -93,8 +106,9 @@ groups:
           summary: etcd cluster has no leader.
           description: >-
             Cluster {{ $labels.etcd_cluster }} has had no leader for 1 minute. Writes and linearizable reads fail until a leader
-            is elected. Do now: {{ range printf "topk(1, etcd_probe_cluster_cause_info{etcd_cluster=%q})" $labels.etcd_cluster |
-            query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check to find the cause.{{ end }}
+            is elected. Do now: {{ range printf "topk(1, etcd_probe_cluster_cause_info{etcd_cluster=%q} unless on (job, instance,
+            etcd_cluster) instance:etcd_probe_endpoint_isolated:info)" $labels.etcd_cluster | query
+            }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check to find the cause.{{ end }}
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/runbooks/EtcdNoLeader{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
@@ -104,7 +118,7 @@ groups:
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
       - alert: EtcdFaultToleranceExhausted
         expr: |-
-          min by (etcd_cluster) (etcd_probe_cluster_failure_tolerance) == 0
+          max by (etcd_cluster) (etcd_probe_cluster_failure_tolerance unless on (job, instance, etcd_cluster) instance:etcd_probe_cluster_reads_isolated:info) == 0
             and on (etcd_cluster) max by (etcd_cluster) (etcd_probe_cluster_members{role="voter"}) > 2
         for: 5m
         keep_firing_for: 2m
@@ -114,9 +128,9 @@ groups:
           summary: etcd cluster cannot tolerate another member failure.
           description: >-
             Cluster {{ $labels.etcd_cluster }} has had a failure tolerance of 0 for 5 minutes. It will lose quorum if one more
-            voting member fails. Do now: {{ range printf "topk(1, etcd_probe_cluster_cause_info{etcd_cluster=%q})"
-            $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check to find the
-            cause.{{ end }}
+            voting member fails. Do now: {{ range printf "topk(1, etcd_probe_cluster_cause_info{etcd_cluster=%q} unless on (job,
+            instance, etcd_cluster) instance:etcd_probe_endpoint_isolated:info)" $labels.etcd_cluster | query
+            }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check to find the cause.{{ end }}
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/runbooks/EtcdFaultToleranceExhausted{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
@@ -223,7 +237,7 @@ groups:
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
       - alert: EtcdMemberListMismatch
         expr: |-
-          max by (etcd_cluster, kind) (etcd_probe_cluster_member_mismatch) > 0
+          max by (etcd_cluster, kind) (etcd_probe_cluster_member_mismatch unless on (job, instance, etcd_cluster) instance:etcd_probe_cluster_reads_isolated:info) > 0
         for: 15m
         keep_firing_for: 2m
         labels:
@@ -280,9 +294,9 @@ groups:
                   ),
                   "node", "$1", "etcd_endpoint", "\\[?(.+?)\\]?(?::[0-9]+)?"
                 ),
-                "node", "$1", "seen_from", ";\\[?([^;]+?)\\]?(?::[0-9]+)?;(?:127\\.[0-9.]+|localhost|\\[::1\\])(?::[0-9]+)?"
+                "node", "$1", "seen_from", ";\\[?([^;]+?)\\]?(?::[0-9]+)?;(?:127\\.[0-9.]+|localhost|\\[::1\\]|unixs?:.*)(?::[0-9]+)?"
               ),
-              "node", "$1", "seen_from", "([^;]+);[^;]*;(?:127\\.[0-9.]+|localhost|\\[::1\\])(?::[0-9]+)?"
+              "node", "$1", "seen_from", "([^;]+);[^;]*;(?:127\\.[0-9.]+|localhost|\\[::1\\]|unixs?:.*)(?::[0-9]+)?"
             )
           ))
       - record: etcd_member:etcd_probe_member:info
@@ -300,6 +314,73 @@ groups:
             or
           1 - sum by (etcd_cluster, etcd_endpoint, etcd_member, node) (rate(etcd_probe_duration_seconds_bucket{operation="put",le="0.1"}[5m]) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info)
             / sum by (etcd_cluster, etcd_endpoint, etcd_member, node) (rate(etcd_probe_duration_seconds_count{operation="put"}[5m]) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info)
+      # Endpoints that an exporter finds unavailable. max_over_time bridges short recoveries, so a flapping endpoint alerts as quickly as one
+      # that stays down.
+      - record: instance:etcd_probe_endpoint_down:info
+        expr: |-
+          max by (job, instance, etcd_cluster, etcd_endpoint, etcd_member, node) (
+            (
+              max_over_time(etcd_probe_endpoint_state{state=~"defragmenting|unresponsive|unreachable|tls_error|unauthorized|unknown"}[1m]) == 1
+                or on (job, instance, etcd_cluster, etcd_endpoint) (
+                  etcd_probe_endpoint_state{state="no_leader"} == 1
+                    and on (etcd_cluster) max by (etcd_cluster) (etcd_probe_cluster_has_leader) == 1
+                )
+            ) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info
+          )
+      # The subset that is available to another exporter. Endpoints are matched by address, because an exporter that has never connected does not
+      # know the member names. If none of an exporter's endpoints work, they are also matched by member, because addresses can differ by node.
+      - record: instance:etcd_probe_endpoint_isolated:info
+        expr: |-
+          instance:etcd_probe_endpoint_down:info
+            and on (etcd_cluster, etcd_endpoint, node)
+              (etcd_probe_endpoint_state == 1 unless on (job, instance, etcd_cluster, etcd_endpoint) instance:etcd_probe_endpoint_down:info) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info
+            or instance:etcd_probe_endpoint_down:info{etcd_member!=""}
+              and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="get"} == 0
+              and on (etcd_cluster, etcd_member) (
+                etcd_probe_endpoint_state{state="healthy"} == 1
+                  and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="get"} == 1
+              ) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info
+      # Operations that keep succeeding on an endpoint for at least one exporter. Gateways and proxies are excluded, because each exporter may
+      # reach a different member through them.
+      - record: etcd_endpoint:etcd_probe_success:steady
+        expr: |-
+          max by (etcd_cluster, etcd_endpoint, etcd_member, node, operation) (
+            (
+              min_over_time(etcd_probe_success[1m]) == 1
+                and on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_endpoint_state{state="healthy"} == 1
+                unless on (job, instance, etcd_cluster, etcd_endpoint) avg_over_time(etcd_probe_endpoint_state{state=~"write_stalled|apply_stalled"}[5m]) > 0.4
+                unless on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_in_flight_seconds{operation="put"} > 3
+                unless on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_endpoint_lease_info{trouble="not_renewed"}
+                unless on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_endpoint_info{kind=~"gateway|proxy"}
+            ) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info
+          )
+      - alert: EtcdProbeExporterIsolated
+        expr: |-
+          count by (job, instance, etcd_cluster) (
+            group by (job, instance, etcd_cluster, etcd_endpoint) (
+              instance:etcd_probe_endpoint_isolated:info
+                or (min_over_time(etcd_probe_success[1m]) == 0) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info
+                  and on (etcd_cluster, etcd_endpoint, etcd_member, node, operation) etcd_endpoint:etcd_probe_success:steady
+            )
+          )
+        for: 5m
+        keep_firing_for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: etcd-probe-exporter fails to probe endpoints that work for other exporters.
+          description: >-
+            Exporter {{ $labels.instance }}: probes of {{ $value }} endpoint(s) of cluster {{ $labels.etcd_cluster }} have failed
+            for 5 minutes, but another exporter does not see these failures. The cause is likely this exporter's network path or
+            credentials. Do now: Check the network path from this exporter's node to etcd, then the exporter's credentials. Do not
+            restart etcd because of this alert.
+          runbook_url: >-
+            {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
+            }}http://{{ .Labels.instance }}/runbooks/EtcdProbeExporterIsolated{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+            runbook EtcdProbeExporterIsolated{{ end }}
+          dashboard_url: >-
+            {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
+            }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
       # If every voting member is apply_stalled, EtcdClusterWritesFailing fires once instead. A backend stall may be a defragmentation, so it gets
       # an extra 90s. A put that has been in flight for longer than an election counts even before it times out. Intermittent stalls count when
       # they cover more than 40% of the range.
@@ -332,6 +413,7 @@ groups:
                 )
             ) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info
           )
+            unless on (etcd_cluster, etcd_endpoint, etcd_member, node) etcd_endpoint:etcd_probe_success:steady{operation="put"}
         for: 1m
         keep_firing_for: 2m
         labels:
@@ -346,9 +428,9 @@ groups:
             $labels.etcd_endpoint $labels.node | query }}is {{ .Labels.state }}. The member is reachable, but writes through it
             time out.{{ else }}has had stalled writes in the last few minutes.{{ end }} Do now: {{ range printf "topk(1,
             etcd_probe_endpoint_cause_info and on (job, instance, etcd_cluster, etcd_endpoint)
-            etcd_endpoint:etcd_probe_member:info{etcd_cluster=%q,etcd_endpoint=%q,node=%q})" $labels.etcd_cluster
-            $labels.etcd_endpoint $labels.node | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check to find
-            the cause.{{ end }}
+            etcd_endpoint:etcd_probe_member:info{etcd_cluster=%q,etcd_endpoint=%q,node=%q} unless on (job, instance, etcd_cluster)
+            instance:etcd_probe_endpoint_isolated:info)" $labels.etcd_cluster $labels.etcd_endpoint $labels.node | query
+            }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check to find the cause.{{ end }}
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/runbooks/EtcdEndpointWriteStalled{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
@@ -372,6 +454,7 @@ groups:
             ) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info
           )
             and on (etcd_cluster) max by (etcd_cluster) (etcd_probe_cluster_writable) == 1
+            unless on (etcd_cluster, etcd_endpoint, etcd_member, node) etcd_endpoint:etcd_probe_success:steady{operation="put"}
         for: 20s
         keep_firing_for: 2m
         labels:
@@ -382,9 +465,9 @@ groups:
             Endpoint {{ $labels.etcd_endpoint }} ({{ with $labels.etcd_member }}member {{ . }}, {{ end }}node {{ $labels.node }},
             cluster {{ $labels.etcd_cluster }}): a WAL write is blocked, and writes through this endpoint time out. The cluster is
             still writable. Do now: {{ range printf "topk(1, etcd_probe_endpoint_cause_info and on (job, instance, etcd_cluster,
-            etcd_endpoint) etcd_endpoint:etcd_probe_member:info{etcd_cluster=%q,etcd_endpoint=%q,node=%q})" $labels.etcd_cluster
-            $labels.etcd_endpoint $labels.node | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check to find
-            the cause.{{ end }}
+            etcd_endpoint) etcd_endpoint:etcd_probe_member:info{etcd_cluster=%q,etcd_endpoint=%q,node=%q} unless on (job,
+            instance, etcd_cluster) instance:etcd_probe_endpoint_isolated:info)" $labels.etcd_cluster $labels.etcd_endpoint
+            $labels.node | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check to find the cause.{{ end }}
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/runbooks/EtcdDiskStalled{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
@@ -395,6 +478,7 @@ groups:
       - alert: EtcdEndpointReadStalled
         expr: |-
           max by (etcd_cluster, etcd_endpoint, etcd_member, node) ((etcd_probe_endpoint_state{state="read_stalled"} == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info)
+            unless on (etcd_cluster, etcd_endpoint, etcd_member, node) etcd_endpoint:etcd_probe_success:steady{operation="get"}
         for: 1m
         keep_firing_for: 2m
         labels:
@@ -405,9 +489,9 @@ groups:
             Endpoint {{ $labels.etcd_endpoint }} ({{ with $labels.etcd_member }}member {{ . }}, {{ end }}node {{ $labels.node }},
             cluster {{ $labels.etcd_cluster }}): linearizable reads have timed out for 1 minute. Writes and serializable reads
             still succeed. Do now: {{ range printf "topk(1, etcd_probe_endpoint_cause_info and on (job, instance, etcd_cluster,
-            etcd_endpoint) etcd_endpoint:etcd_probe_member:info{etcd_cluster=%q,etcd_endpoint=%q,node=%q})" $labels.etcd_cluster
-            $labels.etcd_endpoint $labels.node | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check to find
-            the cause.{{ end }}
+            etcd_endpoint) etcd_endpoint:etcd_probe_member:info{etcd_cluster=%q,etcd_endpoint=%q,node=%q} unless on (job,
+            instance, etcd_cluster) instance:etcd_probe_endpoint_isolated:info)" $labels.etcd_cluster $labels.etcd_endpoint
+            $labels.node | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check to find the cause.{{ end }}
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/runbooks/EtcdEndpointReadStalled{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
@@ -418,6 +502,7 @@ groups:
       - alert: EtcdWatchStalled
         expr: |-
           max by (etcd_cluster, etcd_endpoint, etcd_member, node) ((etcd_probe_endpoint_state{state="watch_stalled"} == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info)
+            unless on (etcd_cluster, etcd_endpoint, etcd_member, node) etcd_endpoint:etcd_probe_success:steady{operation="watch"}
         for: 2m
         keep_firing_for: 2m
         labels:
@@ -428,8 +513,8 @@ groups:
             Endpoint {{ $labels.etcd_endpoint }} ({{ with $labels.etcd_member }}member {{ . }}, {{ end }}node {{ $labels.node }},
             cluster {{ $labels.etcd_cluster }}) has delivered no watch events for 2 minutes, although writes succeed. Clients that
             watch through it have stale data. Do now: {{ range printf "topk(1, etcd_probe_endpoint_cause_info and on (job,
-            instance, etcd_cluster, etcd_endpoint)
-            etcd_endpoint:etcd_probe_member:info{etcd_cluster=%q,etcd_endpoint=%q,node=%q})" $labels.etcd_cluster
+            instance, etcd_cluster, etcd_endpoint) etcd_endpoint:etcd_probe_member:info{etcd_cluster=%q,etcd_endpoint=%q,node=%q}
+            unless on (job, instance, etcd_cluster) instance:etcd_probe_endpoint_isolated:info)" $labels.etcd_cluster
             $labels.etcd_endpoint $labels.node | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check to find
             the cause.{{ end }}
           runbook_url: >-
@@ -442,6 +527,7 @@ groups:
       - alert: EtcdLeaseFailing
         expr: |-
           max by (etcd_cluster, etcd_endpoint, etcd_member, node) ((etcd_probe_endpoint_lease_info{trouble="not_renewed"} == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info)
+            unless on (etcd_cluster, etcd_endpoint, etcd_member, node) etcd_endpoint:etcd_probe_success:steady{operation="lease"}
         for: 2m
         keep_firing_for: 2m
         labels:
@@ -453,9 +539,9 @@ groups:
             cluster {{ $labels.etcd_cluster }}): lease renewals have failed for 2 minutes, although writes succeed. Its clients
             lose their locks when their leases expire. Do now: {{ range printf "topk(1, etcd_probe_endpoint_cause_info and on
             (job, instance, etcd_cluster, etcd_endpoint)
-            etcd_endpoint:etcd_probe_member:info{etcd_cluster=%q,etcd_endpoint=%q,node=%q})" $labels.etcd_cluster
-            $labels.etcd_endpoint $labels.node | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check to find
-            the cause.{{ end }}
+            etcd_endpoint:etcd_probe_member:info{etcd_cluster=%q,etcd_endpoint=%q,node=%q} unless on (job, instance, etcd_cluster)
+            instance:etcd_probe_endpoint_isolated:info)" $labels.etcd_cluster $labels.etcd_endpoint $labels.node | query
+            }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check to find the cause.{{ end }}
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/runbooks/EtcdLeaseFailing{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
@@ -477,9 +563,9 @@ groups:
             cluster {{ $labels.etcd_cluster }}): a probe lease expired before its TTL or failed to expire. Two clients may hold
             the same lock, or a lock may never be released. Do now: {{ range printf "topk(1, etcd_probe_endpoint_cause_info and on
             (job, instance, etcd_cluster, etcd_endpoint)
-            etcd_endpoint:etcd_probe_member:info{etcd_cluster=%q,etcd_endpoint=%q,node=%q})" $labels.etcd_cluster
-            $labels.etcd_endpoint $labels.node | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check to find
-            the cause.{{ end }}
+            etcd_endpoint:etcd_probe_member:info{etcd_cluster=%q,etcd_endpoint=%q,node=%q} unless on (job, instance, etcd_cluster)
+            instance:etcd_probe_endpoint_isolated:info)" $labels.etcd_cluster $labels.etcd_endpoint $labels.node | query
+            }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check to find the cause.{{ end }}
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/runbooks/EtcdLeaseFailing{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
@@ -529,18 +615,9 @@ groups:
           dashboard_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
-      # max_over_time bridges short recoveries, so a flapping endpoint alerts as quickly as one that stays down.
       - alert: EtcdEndpointDown
         expr: |-
-          max by (etcd_cluster, etcd_endpoint, etcd_member, node) (
-            (
-              max_over_time(etcd_probe_endpoint_state{state=~"defragmenting|unresponsive|unreachable|tls_error|unauthorized|unknown"}[1m]) == 1
-                or on (job, instance, etcd_cluster, etcd_endpoint) (
-                  etcd_probe_endpoint_state{state="no_leader"} == 1
-                    and on (etcd_cluster) max by (etcd_cluster) (etcd_probe_cluster_has_leader) == 1
-                )
-            ) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info
-          )
+          max by (etcd_cluster, etcd_endpoint, etcd_member, node) (instance:etcd_probe_endpoint_down:info unless instance:etcd_probe_endpoint_isolated:info)
         for: 5m
         keep_firing_for: 2m
         labels:
@@ -554,9 +631,9 @@ groups:
             etcd_endpoint:etcd_probe_member:info{etcd_cluster=%q,etcd_endpoint=%q,node=%q})" $labels.etcd_cluster
             $labels.etcd_endpoint $labels.node | query }} Its current state is {{ .Labels.state }}.{{ end }} Do now: {{ range
             printf "topk(1, etcd_probe_endpoint_cause_info and on (job, instance, etcd_cluster, etcd_endpoint)
-            etcd_endpoint:etcd_probe_member:info{etcd_cluster=%q,etcd_endpoint=%q,node=%q})" $labels.etcd_cluster
-            $labels.etcd_endpoint $labels.node | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check to find
-            the cause.{{ end }}
+            etcd_endpoint:etcd_probe_member:info{etcd_cluster=%q,etcd_endpoint=%q,node=%q} unless on (job, instance, etcd_cluster)
+            instance:etcd_probe_endpoint_isolated:info)" $labels.etcd_cluster $labels.etcd_endpoint $labels.node | query
+            }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check to find the cause.{{ end }}
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/runbooks/EtcdEndpointDown{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
@@ -579,9 +656,9 @@ groups:
             cluster {{ $labels.etcd_cluster }}): {{ if lt $value 1.0 }}at least {{ $value | humanizePercentage }} of recent writes
             took longer than 100ms, excluding network RTT{{ else }}recent probes were slow, timed out or were skipped{{ end }}. Do
             now: {{ range printf "topk(1, etcd_probe_endpoint_cause_info and on (job, instance, etcd_cluster, etcd_endpoint)
-            etcd_endpoint:etcd_probe_member:info{etcd_cluster=%q,etcd_endpoint=%q,node=%q})" $labels.etcd_cluster
-            $labels.etcd_endpoint $labels.node | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check to find
-            the cause.{{ end }}
+            etcd_endpoint:etcd_probe_member:info{etcd_cluster=%q,etcd_endpoint=%q,node=%q} unless on (job, instance, etcd_cluster)
+            instance:etcd_probe_endpoint_isolated:info)" $labels.etcd_cluster $labels.etcd_endpoint $labels.node | query
+            }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check to find the cause.{{ end }}
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
             }}http://{{ .Labels.instance }}/runbooks/EtcdProbeSlowWrites{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
@@ -610,7 +687,8 @@ groups:
             {{ end }}node {{ $labels.node }}, cluster {{ $labels.etcd_cluster }}){{ else }}A member of cluster
             {{ $labels.etcd_cluster }}{{ end }} still claims to be the leader after losing leadership, likely because its disk is
             stalled. It cannot commit, so this is not a split brain. Do now: {{ range printf "topk(1,
-            etcd_probe_cluster_cause_info{etcd_cluster=%q})" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run
+            etcd_probe_cluster_cause_info{etcd_cluster=%q} unless on (job, instance, etcd_cluster)
+            instance:etcd_probe_endpoint_isolated:info)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run
             etcd-probe-exporter check to find the cause.{{ end }}
           runbook_url: >-
             {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
@@ -667,75 +745,137 @@ groups:
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
   - name: etcd-probe-error-budget
     rules:
+      # Each value is the lowest of the values of the exporters that are writing now and the total over all exporters. An exporter that is cut
+      # off therefore burns no budget. The total includes replaced exporters, so that a restart does not shorten the window.
       - record: etcd_cluster:etcd_probe_cluster_put_failures:ratio5m
         expr: |-
-          sum by (etcd_cluster) (rate(etcd_probe_cluster_failures_total{operation="put"}[5m]))
-            / (sum by (etcd_cluster) (rate(etcd_probe_cluster_attempts_total{operation="put"}[5m])) > 0)
+          min by (etcd_cluster) (
+            sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_failures_total{operation="put"}[5m]))
+              / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_attempts_total{operation="put"}[5m])) > 0)
+              and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"}
+              or sum by (etcd_cluster) (rate(etcd_probe_cluster_failures_total{operation="put"}[5m]))
+                / (sum by (etcd_cluster) (rate(etcd_probe_cluster_attempts_total{operation="put"}[5m])) > 0)
+          )
       - record: etcd_cluster:etcd_probe_cluster_put_failures:ratio30m
         expr: |-
-          sum by (etcd_cluster) (rate(etcd_probe_cluster_failures_total{operation="put"}[30m]))
-            / (sum by (etcd_cluster) (rate(etcd_probe_cluster_attempts_total{operation="put"}[30m])) > 0)
+          min by (etcd_cluster) (
+            sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_failures_total{operation="put"}[30m]))
+              / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_attempts_total{operation="put"}[30m])) > 0)
+              and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"}
+              or sum by (etcd_cluster) (rate(etcd_probe_cluster_failures_total{operation="put"}[30m]))
+                / (sum by (etcd_cluster) (rate(etcd_probe_cluster_attempts_total{operation="put"}[30m])) > 0)
+          )
       - record: etcd_cluster:etcd_probe_cluster_put_failures:ratio1h
         expr: |-
-          sum by (etcd_cluster) (rate(etcd_probe_cluster_failures_total{operation="put"}[1h]))
-            / (sum by (etcd_cluster) (rate(etcd_probe_cluster_attempts_total{operation="put"}[1h])) > 0)
+          min by (etcd_cluster) (
+            sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_failures_total{operation="put"}[1h]))
+              / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_attempts_total{operation="put"}[1h])) > 0)
+              and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"}
+              or sum by (etcd_cluster) (rate(etcd_probe_cluster_failures_total{operation="put"}[1h]))
+                / (sum by (etcd_cluster) (rate(etcd_probe_cluster_attempts_total{operation="put"}[1h])) > 0)
+          )
       - record: etcd_cluster:etcd_probe_cluster_put_failures:ratio6h
         expr: |-
-          sum by (etcd_cluster) (rate(etcd_probe_cluster_failures_total{operation="put"}[6h]))
-            / (sum by (etcd_cluster) (rate(etcd_probe_cluster_attempts_total{operation="put"}[6h])) > 0)
+          min by (etcd_cluster) (
+            sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_failures_total{operation="put"}[6h]))
+              / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_attempts_total{operation="put"}[6h])) > 0)
+              and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"}
+              or sum by (etcd_cluster) (rate(etcd_probe_cluster_failures_total{operation="put"}[6h]))
+                / (sum by (etcd_cluster) (rate(etcd_probe_cluster_attempts_total{operation="put"}[6h])) > 0)
+          )
       - record: etcd_cluster:etcd_probe_cluster_put_failures:increase5m
         expr: |-
-          sum by (etcd_cluster) (max by (job, instance, etcd_cluster, reason) (increase(etcd_probe_cluster_failures_total{operation="put"}[5m])))
+          min by (etcd_cluster) (
+            sum by (job, instance, etcd_cluster) (max by (job, instance, etcd_cluster, reason) (increase(etcd_probe_cluster_failures_total{operation="put"}[5m])))
+              and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"}
+              or sum by (etcd_cluster) (max by (job, instance, etcd_cluster, reason) (increase(etcd_probe_cluster_failures_total{operation="put"}[5m])))
+          )
       - record: etcd_cluster:etcd_probe_cluster_put_failures:increase30m
         expr: |-
-          sum by (etcd_cluster) (max by (job, instance, etcd_cluster, reason) (increase(etcd_probe_cluster_failures_total{operation="put"}[30m])))
+          min by (etcd_cluster) (
+            sum by (job, instance, etcd_cluster) (max by (job, instance, etcd_cluster, reason) (increase(etcd_probe_cluster_failures_total{operation="put"}[30m])))
+              and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"}
+              or sum by (etcd_cluster) (max by (job, instance, etcd_cluster, reason) (increase(etcd_probe_cluster_failures_total{operation="put"}[30m])))
+          )
       - record: etcd_cluster:etcd_probe_cluster_put_slow:ratio5m
         expr: |-
-          1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[5m]))
-            / (sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[5m])) > 0)
-            or
-          1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[5m]))
-            / (sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_count{operation="put"}[5m])) > 0)
+          min by (etcd_cluster) (
+            1 - sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[5m]))
+              / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[5m])) > 0)
+              and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"} == 1
+              or 1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[5m]))
+                / (sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[5m])) > 0)
+              or 1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[5m]))
+                / (sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_count{operation="put"}[5m])) > 0)
+          )
       - record: etcd_cluster:etcd_probe_cluster_put_slow:ratio30m
         expr: |-
-          1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[30m]))
-            / (sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[30m])) > 0)
-            or
-          1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[30m]))
-            / (sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_count{operation="put"}[30m])) > 0)
+          min by (etcd_cluster) (
+            1 - sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[30m]))
+              / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[30m])) > 0)
+              and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"} == 1
+              or 1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[30m]))
+                / (sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[30m])) > 0)
+              or 1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[30m]))
+                / (sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_count{operation="put"}[30m])) > 0)
+          )
       - record: etcd_cluster:etcd_probe_cluster_put_slow:ratio1h
         expr: |-
-          1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[1h]))
-            / (sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[1h])) > 0)
-            or
-          1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[1h]))
-            / (sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_count{operation="put"}[1h])) > 0)
+          min by (etcd_cluster) (
+            1 - sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[1h]))
+              / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[1h])) > 0)
+              and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"} == 1
+              or 1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[1h]))
+                / (sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[1h])) > 0)
+              or 1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[1h]))
+                / (sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_count{operation="put"}[1h])) > 0)
+          )
       - record: etcd_cluster:etcd_probe_cluster_put_slow:ratio6h
         expr: |-
-          1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[6h]))
-            / (sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[6h])) > 0)
-            or
-          1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[6h]))
-            / (sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_count{operation="put"}[6h])) > 0)
+          min by (etcd_cluster) (
+            1 - sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[6h]))
+              / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[6h])) > 0)
+              and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"} == 1
+              or 1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[6h]))
+                / (sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[6h])) > 0)
+              or 1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[6h]))
+                / (sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_count{operation="put"}[6h])) > 0)
+          )
       - record: etcd_cluster:etcd_probe_cluster_put_slow:increase5m
         expr: |-
-          sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_count[5m])))
-            - sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[5m])))
-            or
-          sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_duration_seconds_count{operation="put"}[5m])))
-            - sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[5m])))
+          min by (etcd_cluster) (
+            max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_count[5m]))
+              - max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[5m]))
+              and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"} == 1
+              or sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_count[5m])))
+                - sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[5m])))
+              or sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_duration_seconds_count{operation="put"}[5m])))
+                - sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[5m])))
+          )
       - record: etcd_cluster:etcd_probe_cluster_put_slow:increase30m
         expr: |-
-          sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_count[30m])))
-            - sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[30m])))
-            or
-          sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_duration_seconds_count{operation="put"}[30m])))
-            - sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[30m])))
+          min by (etcd_cluster) (
+            max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_count[30m]))
+              - max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[30m]))
+              and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"} == 1
+              or sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_count[30m])))
+                - sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[30m])))
+              or sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_duration_seconds_count{operation="put"}[30m])))
+                - sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[30m])))
+          )
       - alert: EtcdWriteErrorBudgetBurn
         expr: |-
           etcd_cluster:etcd_probe_cluster_put_failures:ratio1h > 14.4 * 0.001
             and on (etcd_cluster) etcd_cluster:etcd_probe_cluster_put_failures:ratio5m > 14.4 * 0.001
             and on (etcd_cluster) etcd_cluster:etcd_probe_cluster_put_failures:increase5m >= 3
+            unless on (etcd_cluster) (
+              etcd_probe_cluster_success{operation="get"} == 1
+                and on (etcd_cluster) etcd_probe_cluster_success{operation="get"} == 0
+                unless on (etcd_cluster) (
+                  etcd_probe_cluster_success{operation="get"} == 1
+                    and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"}
+                )
+            )
         for: 2m
         keep_firing_for: 2m
         labels:
@@ -758,6 +898,14 @@ groups:
           etcd_cluster:etcd_probe_cluster_put_failures:ratio6h > 6 * 0.001
             and on (etcd_cluster) etcd_cluster:etcd_probe_cluster_put_failures:ratio30m > 6 * 0.001
             and on (etcd_cluster) etcd_cluster:etcd_probe_cluster_put_failures:increase30m >= 5
+            unless on (etcd_cluster) (
+              etcd_probe_cluster_success{operation="get"} == 1
+                and on (etcd_cluster) etcd_probe_cluster_success{operation="get"} == 0
+                unless on (etcd_cluster) (
+                  etcd_probe_cluster_success{operation="get"} == 1
+                    and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"}
+                )
+            )
         for: 15m
         keep_firing_for: 2m
         labels:
@@ -821,13 +969,37 @@ groups:
             }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
   - name: etcd-probe-upkeep
     rules:
+      # A copy of etcd_endpoint:etcd_probe_member:info, so that this group does not depend on the order in which groups are evaluated.
+      - record: etcd_endpoint:etcd_probe_member:upkeep_info
+        expr: |-
+          topk by (job, instance, etcd_cluster, etcd_endpoint) (1, max by (job, instance, etcd_cluster, etcd_endpoint, etcd_member, node) (
+            label_replace(
+              label_replace(
+                label_replace(
+                  label_replace(
+                    label_join(
+                      etcd_probe_endpoint_configured
+                        * on (job, instance, etcd_cluster, etcd_endpoint) group_left (member_name)
+                          topk by (job, instance, etcd_cluster, etcd_endpoint) (1, etcd_probe_endpoint_member_info)
+                        or on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_endpoint_configured,
+                      "seen_from", ";", "node", "instance", "etcd_endpoint"
+                    ),
+                    "etcd_member", "$1", "member_name", "(.+)"
+                  ),
+                  "node", "$1", "etcd_endpoint", "\\[?(.+?)\\]?(?::[0-9]+)?"
+                ),
+                "node", "$1", "seen_from", ";\\[?([^;]+?)\\]?(?::[0-9]+)?;(?:127\\.[0-9.]+|localhost|\\[::1\\]|unixs?:.*)(?::[0-9]+)?"
+              ),
+              "node", "$1", "seen_from", "([^;]+);[^;]*;(?:127\\.[0-9.]+|localhost|\\[::1\\]|unixs?:.*)(?::[0-9]+)?"
+            )
+          ))
       - record: etcd_cluster:etcd_probe_member_db_size_in_use:growth_per_day
         expr: |-
           deriv(max by (etcd_cluster) (etcd_probe_member_db_size_in_use_bytes)[7d:1h]) * 86400
             and on (etcd_cluster) count_over_time(max by (etcd_cluster) (etcd_probe_member_db_size_in_use_bytes)[7d:1h]) > 120
       - alert: EtcdDatabaseFillingUp
         expr: |-
-          max by (etcd_cluster, etcd_endpoint, etcd_member, node) ((etcd_probe_member_db_size_bytes / (etcd_probe_member_db_quota_bytes > 0)) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info) > 0.95
+          max by (etcd_cluster, etcd_endpoint, etcd_member, node) ((etcd_probe_member_db_size_bytes / (etcd_probe_member_db_quota_bytes > 0)) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:upkeep_info) > 0.95
         for: 1m
         keep_firing_for: 2m
         labels:
@@ -854,7 +1026,7 @@ groups:
               ((etcd_probe_member_db_quota_bytes > 0) - etcd_probe_member_db_size_bytes) / (deriv(etcd_probe_member_db_size_bytes[1h]) > 0) < 14400
                 and on (job, instance, etcd_cluster, etcd_endpoint)
                   ((etcd_probe_member_db_quota_bytes > 0) - etcd_probe_member_db_size_bytes) / (deriv(etcd_probe_member_db_size_bytes[15m]) > 0) < 14400
-            ) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info
+            ) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:upkeep_info
           )
         for: 15m
         keep_firing_for: 2m
@@ -902,10 +1074,10 @@ groups:
       - alert: EtcdLearnerLagging
         expr: |-
           max by (etcd_cluster) (etcd_probe_member_raft_applied_index) - on (etcd_cluster) group_right
-            max by (etcd_cluster, etcd_endpoint, etcd_member, node) ((etcd_probe_member_raft_applied_index and on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_member_is_learner == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info)
+            max by (etcd_cluster, etcd_endpoint, etcd_member, node) ((etcd_probe_member_raft_applied_index and on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_member_is_learner == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:upkeep_info)
             > 5000
             or max by (etcd_cluster, etcd_endpoint, etcd_member, node) (
-              (etcd_probe_member_is_learner == 1 and on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_member_is_learner offset 45m == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info
+              (etcd_probe_member_is_learner == 1 and on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_member_is_learner offset 45m == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:upkeep_info
             )
         for: 15m
         keep_firing_for: 2m
@@ -934,7 +1106,11 @@ groups:
                   / (etcd_probe_tls_peer_certificate_not_after_timestamp_seconds - etcd_probe_tls_peer_certificate_not_before_timestamp_seconds) < 0.1
                 or (etcd_probe_tls_peer_chain_not_after_timestamp_seconds > 0) - time() < 86400
                   and etcd_probe_tls_peer_chain_not_after_timestamp_seconds < etcd_probe_tls_peer_certificate_not_after_timestamp_seconds
-            ) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info
+            ) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:upkeep_info
+              unless on (job, instance, etcd_cluster, etcd_endpoint) (
+                (etcd_probe_endpoint_state{state=~"unreachable|unresponsive"} == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:upkeep_info
+                  and on (etcd_cluster, etcd_endpoint, etcd_member, node) (etcd_probe_endpoint_state{state="healthy"} == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:upkeep_info
+              )
           )
             or min by (etcd_cluster) (
               (etcd_probe_exporter_client_certificate_not_after_timestamp_seconds > 0) - time() < 86400
@@ -968,7 +1144,11 @@ groups:
                   / (etcd_probe_tls_peer_certificate_not_after_timestamp_seconds - etcd_probe_tls_peer_certificate_not_before_timestamp_seconds) < 0.333
                 or (etcd_probe_tls_peer_chain_not_after_timestamp_seconds > 0) - time() < 2592000
                   and etcd_probe_tls_peer_chain_not_after_timestamp_seconds < etcd_probe_tls_peer_certificate_not_after_timestamp_seconds
-            ) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info
+            ) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:upkeep_info
+              unless on (job, instance, etcd_cluster, etcd_endpoint) (
+                (etcd_probe_endpoint_state{state=~"unreachable|unresponsive"} == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:upkeep_info
+                  and on (etcd_cluster, etcd_endpoint, etcd_member, node) (etcd_probe_endpoint_state{state="healthy"} == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:upkeep_info
+              )
           )
             or min by (etcd_cluster) (
               (etcd_probe_exporter_client_certificate_not_after_timestamp_seconds > 0) - time() < 2592000

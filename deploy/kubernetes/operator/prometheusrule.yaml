@@ -222,10 +222,18 @@ spec:
               }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-overview{{ end }}
     - name: etcd-probe-cluster
       rules:
+        # Exporters whose linearizable reads fail on all endpoints while those of another exporter succeed. A successful linearizable read proves
+        # that the cluster has a leader and quorum, so the cluster alerts ignore these exporters.
+        - record: instance:etcd_probe_cluster_reads_isolated:info
+          expr: |-
+            group by (job, instance, etcd_cluster) (
+              max by (job, instance, etcd_cluster) (etcd_probe_cluster_success{operation="get"}) == 0
+                and on (etcd_cluster) etcd_probe_cluster_success{operation="get"} == 1
+            )
         # With a 1m scrape interval, a single sample outlasts the "for" duration. The "unless" clause then requires two bad samples in a row.
         - alert: EtcdClusterWritesFailing
           expr: |-
-            max by (etcd_cluster) (etcd_probe_cluster_writable) == 0
+            max by (etcd_cluster) (etcd_probe_cluster_writable unless on (job, instance, etcd_cluster) instance:etcd_probe_cluster_reads_isolated:info) == 0
               unless on (etcd_cluster) (
                 etcd_probe_cluster_writable == 0
                   and max_over_time(etcd_probe_cluster_writable[2m]) > 0 and count_over_time(etcd_probe_cluster_writable[2m]) < 4
@@ -238,8 +246,9 @@ spec:
             summary: etcd cluster writes are failing on all endpoints.
             description: >-
               Cluster {{ $labels.etcd_cluster }}: writes have failed on all endpoints for 30s, even with failover. Do now: {{ range
-              printf "topk(1, etcd_probe_cluster_cause_info{etcd_cluster=%q})" $labels.etcd_cluster | query
-              }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check to find the cause.{{ end }}
+              printf "topk(1, etcd_probe_cluster_cause_info{etcd_cluster=%q} unless on (job, instance, etcd_cluster)
+              instance:etcd_probe_endpoint_isolated:info)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run
+              etcd-probe-exporter check to find the cause.{{ end }}
             runbook_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
               }}http://{{ .Labels.instance }}/runbooks/EtcdClusterWritesFailing{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
@@ -263,8 +272,9 @@ spec:
             summary: etcd cluster linearizable reads are failing on all endpoints.
             description: >-
               Cluster {{ $labels.etcd_cluster }}: linearizable reads have failed on all endpoints for 30s, even with failover. Do
-              now: {{ range printf "topk(1, etcd_probe_cluster_cause_info{etcd_cluster=%q})" $labels.etcd_cluster | query
-              }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check to find the cause.{{ end }}
+              now: {{ range printf "topk(1, etcd_probe_cluster_cause_info{etcd_cluster=%q} unless on (job, instance, etcd_cluster)
+              instance:etcd_probe_endpoint_isolated:info)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run
+              etcd-probe-exporter check to find the cause.{{ end }}
             runbook_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
               }}http://{{ .Labels.instance }}/runbooks/EtcdClusterReadsFailing{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
@@ -272,9 +282,10 @@ spec:
             dashboard_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
               }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
+        # An exporter that cannot reach a member underestimates the failure tolerance, so the highest value counts.
         - alert: EtcdQuorumLost
           expr: |-
-            min by (etcd_cluster) (etcd_probe_cluster_failure_tolerance) < 0
+            max by (etcd_cluster) (etcd_probe_cluster_failure_tolerance unless on (job, instance, etcd_cluster) instance:etcd_probe_cluster_reads_isolated:info) < 0
               unless on (etcd_cluster) (
                 etcd_probe_cluster_failure_tolerance < 0
                   and max_over_time(etcd_probe_cluster_failure_tolerance[2m]) >= 0
@@ -289,7 +300,8 @@ spec:
             description: >-
               Cluster {{ $labels.etcd_cluster }} needs {{ $value | printf "%.0f" | reReplaceAll "-" "" }} more voting member(s) for
               quorum. Writes and linearizable reads fail until quorum is restored. Do now: {{ range printf "topk(1,
-              etcd_probe_cluster_cause_info{etcd_cluster=%q})" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run
+              etcd_probe_cluster_cause_info{etcd_cluster=%q} unless on (job, instance, etcd_cluster)
+              instance:etcd_probe_endpoint_isolated:info)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run
               etcd-probe-exporter check to find the cause.{{ end }}
             runbook_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
@@ -300,7 +312,7 @@ spec:
               }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
         - alert: EtcdNoLeader
           expr: |-
-            max by (etcd_cluster) (etcd_probe_cluster_has_leader) == 0
+            max by (etcd_cluster) (etcd_probe_cluster_has_leader unless on (job, instance, etcd_cluster) instance:etcd_probe_cluster_reads_isolated:info) == 0
           for: 1m
           keep_firing_for: 2m
           labels:
@@ -309,8 +321,9 @@ spec:
             summary: etcd cluster has no leader.
             description: >-
               Cluster {{ $labels.etcd_cluster }} has had no leader for 1 minute. Writes and linearizable reads fail until a leader
-              is elected. Do now: {{ range printf "topk(1, etcd_probe_cluster_cause_info{etcd_cluster=%q})" $labels.etcd_cluster |
-              query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check to find the cause.{{ end }}
+              is elected. Do now: {{ range printf "topk(1, etcd_probe_cluster_cause_info{etcd_cluster=%q} unless on (job, instance,
+              etcd_cluster) instance:etcd_probe_endpoint_isolated:info)" $labels.etcd_cluster | query
+              }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check to find the cause.{{ end }}
             runbook_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
               }}http://{{ .Labels.instance }}/runbooks/EtcdNoLeader{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
@@ -320,7 +333,7 @@ spec:
               }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
         - alert: EtcdFaultToleranceExhausted
           expr: |-
-            min by (etcd_cluster) (etcd_probe_cluster_failure_tolerance) == 0
+            max by (etcd_cluster) (etcd_probe_cluster_failure_tolerance unless on (job, instance, etcd_cluster) instance:etcd_probe_cluster_reads_isolated:info) == 0
               and on (etcd_cluster) max by (etcd_cluster) (etcd_probe_cluster_members{role="voter"}) > 2
           for: 5m
           keep_firing_for: 2m
@@ -330,9 +343,9 @@ spec:
             summary: etcd cluster cannot tolerate another member failure.
             description: >-
               Cluster {{ $labels.etcd_cluster }} has had a failure tolerance of 0 for 5 minutes. It will lose quorum if one more
-              voting member fails. Do now: {{ range printf "topk(1, etcd_probe_cluster_cause_info{etcd_cluster=%q})"
-              $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check to find the
-              cause.{{ end }}
+              voting member fails. Do now: {{ range printf "topk(1, etcd_probe_cluster_cause_info{etcd_cluster=%q} unless on (job,
+              instance, etcd_cluster) instance:etcd_probe_endpoint_isolated:info)" $labels.etcd_cluster | query
+              }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check to find the cause.{{ end }}
             runbook_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
               }}http://{{ .Labels.instance }}/runbooks/EtcdFaultToleranceExhausted{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
@@ -439,7 +452,7 @@ spec:
               }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
         - alert: EtcdMemberListMismatch
           expr: |-
-            max by (etcd_cluster, kind) (etcd_probe_cluster_member_mismatch) > 0
+            max by (etcd_cluster, kind) (etcd_probe_cluster_member_mismatch unless on (job, instance, etcd_cluster) instance:etcd_probe_cluster_reads_isolated:info) > 0
           for: 15m
           keep_firing_for: 2m
           labels:
@@ -496,9 +509,9 @@ spec:
                     ),
                     "node", "$1", "etcd_endpoint", "\\[?(.+?)\\]?(?::[0-9]+)?"
                   ),
-                  "node", "$1", "seen_from", ";\\[?([^;]+?)\\]?(?::[0-9]+)?;(?:127\\.[0-9.]+|localhost|\\[::1\\])(?::[0-9]+)?"
+                  "node", "$1", "seen_from", ";\\[?([^;]+?)\\]?(?::[0-9]+)?;(?:127\\.[0-9.]+|localhost|\\[::1\\]|unixs?:.*)(?::[0-9]+)?"
                 ),
-                "node", "$1", "seen_from", "([^;]+);[^;]*;(?:127\\.[0-9.]+|localhost|\\[::1\\])(?::[0-9]+)?"
+                "node", "$1", "seen_from", "([^;]+);[^;]*;(?:127\\.[0-9.]+|localhost|\\[::1\\]|unixs?:.*)(?::[0-9]+)?"
               )
             ))
         - record: etcd_member:etcd_probe_member:info
@@ -516,6 +529,73 @@ spec:
               or
             1 - sum by (etcd_cluster, etcd_endpoint, etcd_member, node) (rate(etcd_probe_duration_seconds_bucket{operation="put",le="0.1"}[5m]) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info)
               / sum by (etcd_cluster, etcd_endpoint, etcd_member, node) (rate(etcd_probe_duration_seconds_count{operation="put"}[5m]) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info)
+        # Endpoints that an exporter finds unavailable. max_over_time bridges short recoveries, so a flapping endpoint alerts as quickly as one
+        # that stays down.
+        - record: instance:etcd_probe_endpoint_down:info
+          expr: |-
+            max by (job, instance, etcd_cluster, etcd_endpoint, etcd_member, node) (
+              (
+                max_over_time(etcd_probe_endpoint_state{state=~"defragmenting|unresponsive|unreachable|tls_error|unauthorized|unknown"}[1m]) == 1
+                  or on (job, instance, etcd_cluster, etcd_endpoint) (
+                    etcd_probe_endpoint_state{state="no_leader"} == 1
+                      and on (etcd_cluster) max by (etcd_cluster) (etcd_probe_cluster_has_leader) == 1
+                  )
+              ) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info
+            )
+        # The subset that is available to another exporter. Endpoints are matched by address, because an exporter that has never connected does not
+        # know the member names. If none of an exporter's endpoints work, they are also matched by member, because addresses can differ by node.
+        - record: instance:etcd_probe_endpoint_isolated:info
+          expr: |-
+            instance:etcd_probe_endpoint_down:info
+              and on (etcd_cluster, etcd_endpoint, node)
+                (etcd_probe_endpoint_state == 1 unless on (job, instance, etcd_cluster, etcd_endpoint) instance:etcd_probe_endpoint_down:info) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info
+              or instance:etcd_probe_endpoint_down:info{etcd_member!=""}
+                and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="get"} == 0
+                and on (etcd_cluster, etcd_member) (
+                  etcd_probe_endpoint_state{state="healthy"} == 1
+                    and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="get"} == 1
+                ) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info
+        # Operations that keep succeeding on an endpoint for at least one exporter. Gateways and proxies are excluded, because each exporter may
+        # reach a different member through them.
+        - record: etcd_endpoint:etcd_probe_success:steady
+          expr: |-
+            max by (etcd_cluster, etcd_endpoint, etcd_member, node, operation) (
+              (
+                min_over_time(etcd_probe_success[1m]) == 1
+                  and on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_endpoint_state{state="healthy"} == 1
+                  unless on (job, instance, etcd_cluster, etcd_endpoint) avg_over_time(etcd_probe_endpoint_state{state=~"write_stalled|apply_stalled"}[5m]) > 0.4
+                  unless on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_in_flight_seconds{operation="put"} > 3
+                  unless on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_endpoint_lease_info{trouble="not_renewed"}
+                  unless on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_endpoint_info{kind=~"gateway|proxy"}
+              ) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info
+            )
+        - alert: EtcdProbeExporterIsolated
+          expr: |-
+            count by (job, instance, etcd_cluster) (
+              group by (job, instance, etcd_cluster, etcd_endpoint) (
+                instance:etcd_probe_endpoint_isolated:info
+                  or (min_over_time(etcd_probe_success[1m]) == 0) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info
+                    and on (etcd_cluster, etcd_endpoint, etcd_member, node, operation) etcd_endpoint:etcd_probe_success:steady
+              )
+            )
+          for: 5m
+          keep_firing_for: 2m
+          labels:
+            severity: warning
+          annotations:
+            summary: etcd-probe-exporter fails to probe endpoints that work for other exporters.
+            description: >-
+              Exporter {{ $labels.instance }}: probes of {{ $value }} endpoint(s) of cluster {{ $labels.etcd_cluster }} have failed
+              for 5 minutes, but another exporter does not see these failures. The cause is likely this exporter's network path or
+              credentials. Do now: Check the network path from this exporter's node to etcd, then the exporter's credentials. Do not
+              restart etcd because of this alert.
+            runbook_url: >-
+              {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
+              }}http://{{ .Labels.instance }}/runbooks/EtcdProbeExporterIsolated{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
+              runbook EtcdProbeExporterIsolated{{ end }}
+            dashboard_url: >-
+              {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
+              }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
         # If every voting member is apply_stalled, EtcdClusterWritesFailing fires once instead. A backend stall may be a defragmentation, so it gets
         # an extra 90s. A put that has been in flight for longer than an election counts even before it times out. Intermittent stalls count when
         # they cover more than 40% of the range.
@@ -548,6 +628,7 @@ spec:
                   )
               ) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info
             )
+              unless on (etcd_cluster, etcd_endpoint, etcd_member, node) etcd_endpoint:etcd_probe_success:steady{operation="put"}
           for: 1m
           keep_firing_for: 2m
           labels:
@@ -562,9 +643,9 @@ spec:
               $labels.etcd_endpoint $labels.node | query }}is {{ .Labels.state }}. The member is reachable, but writes through it
               time out.{{ else }}has had stalled writes in the last few minutes.{{ end }} Do now: {{ range printf "topk(1,
               etcd_probe_endpoint_cause_info and on (job, instance, etcd_cluster, etcd_endpoint)
-              etcd_endpoint:etcd_probe_member:info{etcd_cluster=%q,etcd_endpoint=%q,node=%q})" $labels.etcd_cluster
-              $labels.etcd_endpoint $labels.node | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check to find
-              the cause.{{ end }}
+              etcd_endpoint:etcd_probe_member:info{etcd_cluster=%q,etcd_endpoint=%q,node=%q} unless on (job, instance, etcd_cluster)
+              instance:etcd_probe_endpoint_isolated:info)" $labels.etcd_cluster $labels.etcd_endpoint $labels.node | query
+              }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check to find the cause.{{ end }}
             runbook_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
               }}http://{{ .Labels.instance }}/runbooks/EtcdEndpointWriteStalled{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
@@ -588,6 +669,7 @@ spec:
               ) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info
             )
               and on (etcd_cluster) max by (etcd_cluster) (etcd_probe_cluster_writable) == 1
+              unless on (etcd_cluster, etcd_endpoint, etcd_member, node) etcd_endpoint:etcd_probe_success:steady{operation="put"}
           for: 20s
           keep_firing_for: 2m
           labels:
@@ -598,9 +680,9 @@ spec:
               Endpoint {{ $labels.etcd_endpoint }} ({{ with $labels.etcd_member }}member {{ . }}, {{ end }}node {{ $labels.node }},
               cluster {{ $labels.etcd_cluster }}): a WAL write is blocked, and writes through this endpoint time out. The cluster is
               still writable. Do now: {{ range printf "topk(1, etcd_probe_endpoint_cause_info and on (job, instance, etcd_cluster,
-              etcd_endpoint) etcd_endpoint:etcd_probe_member:info{etcd_cluster=%q,etcd_endpoint=%q,node=%q})" $labels.etcd_cluster
-              $labels.etcd_endpoint $labels.node | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check to find
-              the cause.{{ end }}
+              etcd_endpoint) etcd_endpoint:etcd_probe_member:info{etcd_cluster=%q,etcd_endpoint=%q,node=%q} unless on (job,
+              instance, etcd_cluster) instance:etcd_probe_endpoint_isolated:info)" $labels.etcd_cluster $labels.etcd_endpoint
+              $labels.node | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check to find the cause.{{ end }}
             runbook_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
               }}http://{{ .Labels.instance }}/runbooks/EtcdDiskStalled{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
@@ -611,6 +693,7 @@ spec:
         - alert: EtcdEndpointReadStalled
           expr: |-
             max by (etcd_cluster, etcd_endpoint, etcd_member, node) ((etcd_probe_endpoint_state{state="read_stalled"} == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info)
+              unless on (etcd_cluster, etcd_endpoint, etcd_member, node) etcd_endpoint:etcd_probe_success:steady{operation="get"}
           for: 1m
           keep_firing_for: 2m
           labels:
@@ -621,9 +704,9 @@ spec:
               Endpoint {{ $labels.etcd_endpoint }} ({{ with $labels.etcd_member }}member {{ . }}, {{ end }}node {{ $labels.node }},
               cluster {{ $labels.etcd_cluster }}): linearizable reads have timed out for 1 minute. Writes and serializable reads
               still succeed. Do now: {{ range printf "topk(1, etcd_probe_endpoint_cause_info and on (job, instance, etcd_cluster,
-              etcd_endpoint) etcd_endpoint:etcd_probe_member:info{etcd_cluster=%q,etcd_endpoint=%q,node=%q})" $labels.etcd_cluster
-              $labels.etcd_endpoint $labels.node | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check to find
-              the cause.{{ end }}
+              etcd_endpoint) etcd_endpoint:etcd_probe_member:info{etcd_cluster=%q,etcd_endpoint=%q,node=%q} unless on (job,
+              instance, etcd_cluster) instance:etcd_probe_endpoint_isolated:info)" $labels.etcd_cluster $labels.etcd_endpoint
+              $labels.node | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check to find the cause.{{ end }}
             runbook_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
               }}http://{{ .Labels.instance }}/runbooks/EtcdEndpointReadStalled{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
@@ -634,6 +717,7 @@ spec:
         - alert: EtcdWatchStalled
           expr: |-
             max by (etcd_cluster, etcd_endpoint, etcd_member, node) ((etcd_probe_endpoint_state{state="watch_stalled"} == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info)
+              unless on (etcd_cluster, etcd_endpoint, etcd_member, node) etcd_endpoint:etcd_probe_success:steady{operation="watch"}
           for: 2m
           keep_firing_for: 2m
           labels:
@@ -644,8 +728,8 @@ spec:
               Endpoint {{ $labels.etcd_endpoint }} ({{ with $labels.etcd_member }}member {{ . }}, {{ end }}node {{ $labels.node }},
               cluster {{ $labels.etcd_cluster }}) has delivered no watch events for 2 minutes, although writes succeed. Clients that
               watch through it have stale data. Do now: {{ range printf "topk(1, etcd_probe_endpoint_cause_info and on (job,
-              instance, etcd_cluster, etcd_endpoint)
-              etcd_endpoint:etcd_probe_member:info{etcd_cluster=%q,etcd_endpoint=%q,node=%q})" $labels.etcd_cluster
+              instance, etcd_cluster, etcd_endpoint) etcd_endpoint:etcd_probe_member:info{etcd_cluster=%q,etcd_endpoint=%q,node=%q}
+              unless on (job, instance, etcd_cluster) instance:etcd_probe_endpoint_isolated:info)" $labels.etcd_cluster
               $labels.etcd_endpoint $labels.node | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check to find
               the cause.{{ end }}
             runbook_url: >-
@@ -658,6 +742,7 @@ spec:
         - alert: EtcdLeaseFailing
           expr: |-
             max by (etcd_cluster, etcd_endpoint, etcd_member, node) ((etcd_probe_endpoint_lease_info{trouble="not_renewed"} == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info)
+              unless on (etcd_cluster, etcd_endpoint, etcd_member, node) etcd_endpoint:etcd_probe_success:steady{operation="lease"}
           for: 2m
           keep_firing_for: 2m
           labels:
@@ -669,9 +754,9 @@ spec:
               cluster {{ $labels.etcd_cluster }}): lease renewals have failed for 2 minutes, although writes succeed. Its clients
               lose their locks when their leases expire. Do now: {{ range printf "topk(1, etcd_probe_endpoint_cause_info and on
               (job, instance, etcd_cluster, etcd_endpoint)
-              etcd_endpoint:etcd_probe_member:info{etcd_cluster=%q,etcd_endpoint=%q,node=%q})" $labels.etcd_cluster
-              $labels.etcd_endpoint $labels.node | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check to find
-              the cause.{{ end }}
+              etcd_endpoint:etcd_probe_member:info{etcd_cluster=%q,etcd_endpoint=%q,node=%q} unless on (job, instance, etcd_cluster)
+              instance:etcd_probe_endpoint_isolated:info)" $labels.etcd_cluster $labels.etcd_endpoint $labels.node | query
+              }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check to find the cause.{{ end }}
             runbook_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
               }}http://{{ .Labels.instance }}/runbooks/EtcdLeaseFailing{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
@@ -693,9 +778,9 @@ spec:
               cluster {{ $labels.etcd_cluster }}): a probe lease expired before its TTL or failed to expire. Two clients may hold
               the same lock, or a lock may never be released. Do now: {{ range printf "topk(1, etcd_probe_endpoint_cause_info and on
               (job, instance, etcd_cluster, etcd_endpoint)
-              etcd_endpoint:etcd_probe_member:info{etcd_cluster=%q,etcd_endpoint=%q,node=%q})" $labels.etcd_cluster
-              $labels.etcd_endpoint $labels.node | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check to find
-              the cause.{{ end }}
+              etcd_endpoint:etcd_probe_member:info{etcd_cluster=%q,etcd_endpoint=%q,node=%q} unless on (job, instance, etcd_cluster)
+              instance:etcd_probe_endpoint_isolated:info)" $labels.etcd_cluster $labels.etcd_endpoint $labels.node | query
+              }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check to find the cause.{{ end }}
             runbook_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
               }}http://{{ .Labels.instance }}/runbooks/EtcdLeaseFailing{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
@@ -745,18 +830,9 @@ spec:
             dashboard_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
               }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
-        # max_over_time bridges short recoveries, so a flapping endpoint alerts as quickly as one that stays down.
         - alert: EtcdEndpointDown
           expr: |-
-            max by (etcd_cluster, etcd_endpoint, etcd_member, node) (
-              (
-                max_over_time(etcd_probe_endpoint_state{state=~"defragmenting|unresponsive|unreachable|tls_error|unauthorized|unknown"}[1m]) == 1
-                  or on (job, instance, etcd_cluster, etcd_endpoint) (
-                    etcd_probe_endpoint_state{state="no_leader"} == 1
-                      and on (etcd_cluster) max by (etcd_cluster) (etcd_probe_cluster_has_leader) == 1
-                  )
-              ) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info
-            )
+            max by (etcd_cluster, etcd_endpoint, etcd_member, node) (instance:etcd_probe_endpoint_down:info unless instance:etcd_probe_endpoint_isolated:info)
           for: 5m
           keep_firing_for: 2m
           labels:
@@ -770,9 +846,9 @@ spec:
               etcd_endpoint:etcd_probe_member:info{etcd_cluster=%q,etcd_endpoint=%q,node=%q})" $labels.etcd_cluster
               $labels.etcd_endpoint $labels.node | query }} Its current state is {{ .Labels.state }}.{{ end }} Do now: {{ range
               printf "topk(1, etcd_probe_endpoint_cause_info and on (job, instance, etcd_cluster, etcd_endpoint)
-              etcd_endpoint:etcd_probe_member:info{etcd_cluster=%q,etcd_endpoint=%q,node=%q})" $labels.etcd_cluster
-              $labels.etcd_endpoint $labels.node | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check to find
-              the cause.{{ end }}
+              etcd_endpoint:etcd_probe_member:info{etcd_cluster=%q,etcd_endpoint=%q,node=%q} unless on (job, instance, etcd_cluster)
+              instance:etcd_probe_endpoint_isolated:info)" $labels.etcd_cluster $labels.etcd_endpoint $labels.node | query
+              }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check to find the cause.{{ end }}
             runbook_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
               }}http://{{ .Labels.instance }}/runbooks/EtcdEndpointDown{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
@@ -795,9 +871,9 @@ spec:
               cluster {{ $labels.etcd_cluster }}): {{ if lt $value 1.0 }}at least {{ $value | humanizePercentage }} of recent writes
               took longer than 100ms, excluding network RTT{{ else }}recent probes were slow, timed out or were skipped{{ end }}. Do
               now: {{ range printf "topk(1, etcd_probe_endpoint_cause_info and on (job, instance, etcd_cluster, etcd_endpoint)
-              etcd_endpoint:etcd_probe_member:info{etcd_cluster=%q,etcd_endpoint=%q,node=%q})" $labels.etcd_cluster
-              $labels.etcd_endpoint $labels.node | query }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check to find
-              the cause.{{ end }}
+              etcd_endpoint:etcd_probe_member:info{etcd_cluster=%q,etcd_endpoint=%q,node=%q} unless on (job, instance, etcd_cluster)
+              instance:etcd_probe_endpoint_isolated:info)" $labels.etcd_cluster $labels.etcd_endpoint $labels.node | query
+              }}{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check to find the cause.{{ end }}
             runbook_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
               }}http://{{ .Labels.instance }}/runbooks/EtcdProbeSlowWrites{{ with $labels.etcd_cluster }}?cluster={{ . | urlquery }}{{ end }}{{ else }}etcd-probe-exporter
@@ -826,7 +902,8 @@ spec:
               {{ end }}node {{ $labels.node }}, cluster {{ $labels.etcd_cluster }}){{ else }}A member of cluster
               {{ $labels.etcd_cluster }}{{ end }} still claims to be the leader after losing leadership, likely because its disk is
               stalled. It cannot commit, so this is not a split brain. Do now: {{ range printf "topk(1,
-              etcd_probe_cluster_cause_info{etcd_cluster=%q})" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run
+              etcd_probe_cluster_cause_info{etcd_cluster=%q} unless on (job, instance, etcd_cluster)
+              instance:etcd_probe_endpoint_isolated:info)" $labels.etcd_cluster | query }}{{ .Labels.first_step }}{{ else }}Run
               etcd-probe-exporter check to find the cause.{{ end }}
             runbook_url: >-
               {{ range printf "topk(1, etcd_probe_cluster_incident_open{etcd_cluster=~%q})" (or $labels.etcd_cluster ".+") | query
@@ -883,75 +960,137 @@ spec:
               }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
     - name: etcd-probe-error-budget
       rules:
+        # Each value is the lowest of the values of the exporters that are writing now and the total over all exporters. An exporter that is cut
+        # off therefore burns no budget. The total includes replaced exporters, so that a restart does not shorten the window.
         - record: etcd_cluster:etcd_probe_cluster_put_failures:ratio5m
           expr: |-
-            sum by (etcd_cluster) (rate(etcd_probe_cluster_failures_total{operation="put"}[5m]))
-              / (sum by (etcd_cluster) (rate(etcd_probe_cluster_attempts_total{operation="put"}[5m])) > 0)
+            min by (etcd_cluster) (
+              sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_failures_total{operation="put"}[5m]))
+                / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_attempts_total{operation="put"}[5m])) > 0)
+                and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"}
+                or sum by (etcd_cluster) (rate(etcd_probe_cluster_failures_total{operation="put"}[5m]))
+                  / (sum by (etcd_cluster) (rate(etcd_probe_cluster_attempts_total{operation="put"}[5m])) > 0)
+            )
         - record: etcd_cluster:etcd_probe_cluster_put_failures:ratio30m
           expr: |-
-            sum by (etcd_cluster) (rate(etcd_probe_cluster_failures_total{operation="put"}[30m]))
-              / (sum by (etcd_cluster) (rate(etcd_probe_cluster_attempts_total{operation="put"}[30m])) > 0)
+            min by (etcd_cluster) (
+              sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_failures_total{operation="put"}[30m]))
+                / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_attempts_total{operation="put"}[30m])) > 0)
+                and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"}
+                or sum by (etcd_cluster) (rate(etcd_probe_cluster_failures_total{operation="put"}[30m]))
+                  / (sum by (etcd_cluster) (rate(etcd_probe_cluster_attempts_total{operation="put"}[30m])) > 0)
+            )
         - record: etcd_cluster:etcd_probe_cluster_put_failures:ratio1h
           expr: |-
-            sum by (etcd_cluster) (rate(etcd_probe_cluster_failures_total{operation="put"}[1h]))
-              / (sum by (etcd_cluster) (rate(etcd_probe_cluster_attempts_total{operation="put"}[1h])) > 0)
+            min by (etcd_cluster) (
+              sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_failures_total{operation="put"}[1h]))
+                / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_attempts_total{operation="put"}[1h])) > 0)
+                and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"}
+                or sum by (etcd_cluster) (rate(etcd_probe_cluster_failures_total{operation="put"}[1h]))
+                  / (sum by (etcd_cluster) (rate(etcd_probe_cluster_attempts_total{operation="put"}[1h])) > 0)
+            )
         - record: etcd_cluster:etcd_probe_cluster_put_failures:ratio6h
           expr: |-
-            sum by (etcd_cluster) (rate(etcd_probe_cluster_failures_total{operation="put"}[6h]))
-              / (sum by (etcd_cluster) (rate(etcd_probe_cluster_attempts_total{operation="put"}[6h])) > 0)
+            min by (etcd_cluster) (
+              sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_failures_total{operation="put"}[6h]))
+                / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_attempts_total{operation="put"}[6h])) > 0)
+                and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"}
+                or sum by (etcd_cluster) (rate(etcd_probe_cluster_failures_total{operation="put"}[6h]))
+                  / (sum by (etcd_cluster) (rate(etcd_probe_cluster_attempts_total{operation="put"}[6h])) > 0)
+            )
         - record: etcd_cluster:etcd_probe_cluster_put_failures:increase5m
           expr: |-
-            sum by (etcd_cluster) (max by (job, instance, etcd_cluster, reason) (increase(etcd_probe_cluster_failures_total{operation="put"}[5m])))
+            min by (etcd_cluster) (
+              sum by (job, instance, etcd_cluster) (max by (job, instance, etcd_cluster, reason) (increase(etcd_probe_cluster_failures_total{operation="put"}[5m])))
+                and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"}
+                or sum by (etcd_cluster) (max by (job, instance, etcd_cluster, reason) (increase(etcd_probe_cluster_failures_total{operation="put"}[5m])))
+            )
         - record: etcd_cluster:etcd_probe_cluster_put_failures:increase30m
           expr: |-
-            sum by (etcd_cluster) (max by (job, instance, etcd_cluster, reason) (increase(etcd_probe_cluster_failures_total{operation="put"}[30m])))
+            min by (etcd_cluster) (
+              sum by (job, instance, etcd_cluster) (max by (job, instance, etcd_cluster, reason) (increase(etcd_probe_cluster_failures_total{operation="put"}[30m])))
+                and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"}
+                or sum by (etcd_cluster) (max by (job, instance, etcd_cluster, reason) (increase(etcd_probe_cluster_failures_total{operation="put"}[30m])))
+            )
         - record: etcd_cluster:etcd_probe_cluster_put_slow:ratio5m
           expr: |-
-            1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[5m]))
-              / (sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[5m])) > 0)
-              or
-            1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[5m]))
-              / (sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_count{operation="put"}[5m])) > 0)
+            min by (etcd_cluster) (
+              1 - sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[5m]))
+                / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[5m])) > 0)
+                and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"} == 1
+                or 1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[5m]))
+                  / (sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[5m])) > 0)
+                or 1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[5m]))
+                  / (sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_count{operation="put"}[5m])) > 0)
+            )
         - record: etcd_cluster:etcd_probe_cluster_put_slow:ratio30m
           expr: |-
-            1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[30m]))
-              / (sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[30m])) > 0)
-              or
-            1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[30m]))
-              / (sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_count{operation="put"}[30m])) > 0)
+            min by (etcd_cluster) (
+              1 - sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[30m]))
+                / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[30m])) > 0)
+                and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"} == 1
+                or 1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[30m]))
+                  / (sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[30m])) > 0)
+                or 1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[30m]))
+                  / (sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_count{operation="put"}[30m])) > 0)
+            )
         - record: etcd_cluster:etcd_probe_cluster_put_slow:ratio1h
           expr: |-
-            1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[1h]))
-              / (sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[1h])) > 0)
-              or
-            1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[1h]))
-              / (sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_count{operation="put"}[1h])) > 0)
+            min by (etcd_cluster) (
+              1 - sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[1h]))
+                / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[1h])) > 0)
+                and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"} == 1
+                or 1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[1h]))
+                  / (sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[1h])) > 0)
+                or 1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[1h]))
+                  / (sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_count{operation="put"}[1h])) > 0)
+            )
         - record: etcd_cluster:etcd_probe_cluster_put_slow:ratio6h
           expr: |-
-            1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[6h]))
-              / (sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[6h])) > 0)
-              or
-            1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[6h]))
-              / (sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_count{operation="put"}[6h])) > 0)
+            min by (etcd_cluster) (
+              1 - sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[6h]))
+                / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[6h])) > 0)
+                and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"} == 1
+                or 1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[6h]))
+                  / (sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[6h])) > 0)
+                or 1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[6h]))
+                  / (sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_count{operation="put"}[6h])) > 0)
+            )
         - record: etcd_cluster:etcd_probe_cluster_put_slow:increase5m
           expr: |-
-            sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_count[5m])))
-              - sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[5m])))
-              or
-            sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_duration_seconds_count{operation="put"}[5m])))
-              - sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[5m])))
+            min by (etcd_cluster) (
+              max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_count[5m]))
+                - max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[5m]))
+                and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"} == 1
+                or sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_count[5m])))
+                  - sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[5m])))
+                or sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_duration_seconds_count{operation="put"}[5m])))
+                  - sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[5m])))
+            )
         - record: etcd_cluster:etcd_probe_cluster_put_slow:increase30m
           expr: |-
-            sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_count[30m])))
-              - sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[30m])))
-              or
-            sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_duration_seconds_count{operation="put"}[30m])))
-              - sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[30m])))
+            min by (etcd_cluster) (
+              max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_count[30m]))
+                - max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[30m]))
+                and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"} == 1
+                or sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_count[30m])))
+                  - sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[30m])))
+                or sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_duration_seconds_count{operation="put"}[30m])))
+                  - sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[30m])))
+            )
         - alert: EtcdWriteErrorBudgetBurn
           expr: |-
             etcd_cluster:etcd_probe_cluster_put_failures:ratio1h > 14.4 * 0.001
               and on (etcd_cluster) etcd_cluster:etcd_probe_cluster_put_failures:ratio5m > 14.4 * 0.001
               and on (etcd_cluster) etcd_cluster:etcd_probe_cluster_put_failures:increase5m >= 3
+              unless on (etcd_cluster) (
+                etcd_probe_cluster_success{operation="get"} == 1
+                  and on (etcd_cluster) etcd_probe_cluster_success{operation="get"} == 0
+                  unless on (etcd_cluster) (
+                    etcd_probe_cluster_success{operation="get"} == 1
+                      and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"}
+                  )
+              )
           for: 2m
           keep_firing_for: 2m
           labels:
@@ -974,6 +1113,14 @@ spec:
             etcd_cluster:etcd_probe_cluster_put_failures:ratio6h > 6 * 0.001
               and on (etcd_cluster) etcd_cluster:etcd_probe_cluster_put_failures:ratio30m > 6 * 0.001
               and on (etcd_cluster) etcd_cluster:etcd_probe_cluster_put_failures:increase30m >= 5
+              unless on (etcd_cluster) (
+                etcd_probe_cluster_success{operation="get"} == 1
+                  and on (etcd_cluster) etcd_probe_cluster_success{operation="get"} == 0
+                  unless on (etcd_cluster) (
+                    etcd_probe_cluster_success{operation="get"} == 1
+                      and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"}
+                  )
+              )
           for: 15m
           keep_firing_for: 2m
           labels:
@@ -1037,13 +1184,37 @@ spec:
               }}http://{{ .Labels.instance }}/{{ else }}/d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}{{ end }}
     - name: etcd-probe-upkeep
       rules:
+        # A copy of etcd_endpoint:etcd_probe_member:info, so that this group does not depend on the order in which groups are evaluated.
+        - record: etcd_endpoint:etcd_probe_member:upkeep_info
+          expr: |-
+            topk by (job, instance, etcd_cluster, etcd_endpoint) (1, max by (job, instance, etcd_cluster, etcd_endpoint, etcd_member, node) (
+              label_replace(
+                label_replace(
+                  label_replace(
+                    label_replace(
+                      label_join(
+                        etcd_probe_endpoint_configured
+                          * on (job, instance, etcd_cluster, etcd_endpoint) group_left (member_name)
+                            topk by (job, instance, etcd_cluster, etcd_endpoint) (1, etcd_probe_endpoint_member_info)
+                          or on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_endpoint_configured,
+                        "seen_from", ";", "node", "instance", "etcd_endpoint"
+                      ),
+                      "etcd_member", "$1", "member_name", "(.+)"
+                    ),
+                    "node", "$1", "etcd_endpoint", "\\[?(.+?)\\]?(?::[0-9]+)?"
+                  ),
+                  "node", "$1", "seen_from", ";\\[?([^;]+?)\\]?(?::[0-9]+)?;(?:127\\.[0-9.]+|localhost|\\[::1\\]|unixs?:.*)(?::[0-9]+)?"
+                ),
+                "node", "$1", "seen_from", "([^;]+);[^;]*;(?:127\\.[0-9.]+|localhost|\\[::1\\]|unixs?:.*)(?::[0-9]+)?"
+              )
+            ))
         - record: etcd_cluster:etcd_probe_member_db_size_in_use:growth_per_day
           expr: |-
             deriv(max by (etcd_cluster) (etcd_probe_member_db_size_in_use_bytes)[7d:1h]) * 86400
               and on (etcd_cluster) count_over_time(max by (etcd_cluster) (etcd_probe_member_db_size_in_use_bytes)[7d:1h]) > 120
         - alert: EtcdDatabaseFillingUp
           expr: |-
-            max by (etcd_cluster, etcd_endpoint, etcd_member, node) ((etcd_probe_member_db_size_bytes / (etcd_probe_member_db_quota_bytes > 0)) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info) > 0.95
+            max by (etcd_cluster, etcd_endpoint, etcd_member, node) ((etcd_probe_member_db_size_bytes / (etcd_probe_member_db_quota_bytes > 0)) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:upkeep_info) > 0.95
           for: 1m
           keep_firing_for: 2m
           labels:
@@ -1070,7 +1241,7 @@ spec:
                 ((etcd_probe_member_db_quota_bytes > 0) - etcd_probe_member_db_size_bytes) / (deriv(etcd_probe_member_db_size_bytes[1h]) > 0) < 14400
                   and on (job, instance, etcd_cluster, etcd_endpoint)
                     ((etcd_probe_member_db_quota_bytes > 0) - etcd_probe_member_db_size_bytes) / (deriv(etcd_probe_member_db_size_bytes[15m]) > 0) < 14400
-              ) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info
+              ) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:upkeep_info
             )
           for: 15m
           keep_firing_for: 2m
@@ -1118,10 +1289,10 @@ spec:
         - alert: EtcdLearnerLagging
           expr: |-
             max by (etcd_cluster) (etcd_probe_member_raft_applied_index) - on (etcd_cluster) group_right
-              max by (etcd_cluster, etcd_endpoint, etcd_member, node) ((etcd_probe_member_raft_applied_index and on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_member_is_learner == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info)
+              max by (etcd_cluster, etcd_endpoint, etcd_member, node) ((etcd_probe_member_raft_applied_index and on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_member_is_learner == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:upkeep_info)
               > 5000
               or max by (etcd_cluster, etcd_endpoint, etcd_member, node) (
-                (etcd_probe_member_is_learner == 1 and on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_member_is_learner offset 45m == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info
+                (etcd_probe_member_is_learner == 1 and on (job, instance, etcd_cluster, etcd_endpoint) etcd_probe_member_is_learner offset 45m == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:upkeep_info
               )
           for: 15m
           keep_firing_for: 2m
@@ -1150,7 +1321,11 @@ spec:
                     / (etcd_probe_tls_peer_certificate_not_after_timestamp_seconds - etcd_probe_tls_peer_certificate_not_before_timestamp_seconds) < 0.1
                   or (etcd_probe_tls_peer_chain_not_after_timestamp_seconds > 0) - time() < 86400
                     and etcd_probe_tls_peer_chain_not_after_timestamp_seconds < etcd_probe_tls_peer_certificate_not_after_timestamp_seconds
-              ) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info
+              ) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:upkeep_info
+                unless on (job, instance, etcd_cluster, etcd_endpoint) (
+                  (etcd_probe_endpoint_state{state=~"unreachable|unresponsive"} == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:upkeep_info
+                    and on (etcd_cluster, etcd_endpoint, etcd_member, node) (etcd_probe_endpoint_state{state="healthy"} == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:upkeep_info
+                )
             )
               or min by (etcd_cluster) (
                 (etcd_probe_exporter_client_certificate_not_after_timestamp_seconds > 0) - time() < 86400
@@ -1184,7 +1359,11 @@ spec:
                     / (etcd_probe_tls_peer_certificate_not_after_timestamp_seconds - etcd_probe_tls_peer_certificate_not_before_timestamp_seconds) < 0.333
                   or (etcd_probe_tls_peer_chain_not_after_timestamp_seconds > 0) - time() < 2592000
                     and etcd_probe_tls_peer_chain_not_after_timestamp_seconds < etcd_probe_tls_peer_certificate_not_after_timestamp_seconds
-              ) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info
+              ) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:upkeep_info
+                unless on (job, instance, etcd_cluster, etcd_endpoint) (
+                  (etcd_probe_endpoint_state{state=~"unreachable|unresponsive"} == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:upkeep_info
+                    and on (etcd_cluster, etcd_endpoint, etcd_member, node) (etcd_probe_endpoint_state{state="healthy"} == 1) * on (job, instance, etcd_cluster, etcd_endpoint) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:upkeep_info
+                )
             )
               or min by (etcd_cluster) (
                 (etcd_probe_exporter_client_certificate_not_after_timestamp_seconds > 0) - time() < 2592000

@@ -1,12 +1,13 @@
+using System.Text.RegularExpressions;
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Cli;
 using YamlDotNet.RepresentationModel;
 
 namespace EtcdProbeExporter.Tests.Alerting;
 
-/// <summary>Mimir and Grafana Cloud reject an entire group if it has more than 20 rules (ruler_max_rules_per_rule_group).</summary>
 public sealed class RuleGroupTests
 {
+    /// <summary>Mimir and Grafana Cloud reject an entire group if it has more rules (ruler_max_rules_per_rule_group).</summary>
     private const int MaxRulesPerGroup = 20;
 
     [Theory]
@@ -20,6 +21,23 @@ public sealed class RuleGroupTests
         files.Should().HaveCount(4).And.AllSatisfy(file => ParseGroups(file.Content).Should().AllSatisfy(group =>
             ((YamlSequenceNode)group["rules"]).Children.Count.Should().BeInRange(1, MaxRulesPerGroup, $"{group["name"]} in {file.Path}")));
     }
+
+    /// <summary>Prometheus evaluates groups concurrently, and promtool evaluates them in no fixed order.</summary>
+    [Fact]
+    public void Expressions_use_only_series_recorded_earlier_in_the_same_group() =>
+        ParseGroups(RuleGenerator.GenerateManifest(RuleValues.Default)).Should().AllSatisfy(group =>
+        {
+            var recorded = new List<string>();
+            foreach (var rule in ((YamlSequenceNode)group["rules"]).Cast<YamlMappingNode>())
+            {
+                Regex.Matches(rule["expr"].ToString(), @"\w+:etcd_\w+:\w+").Select(match => match.Value).Except(recorded).Should()
+                    .BeEmpty($"{rule.Children[0].Value} is in {group["name"]}");
+                if (rule.Children.TryGetValue("record", out var name))
+                {
+                    recorded.Add(name.ToString());
+                }
+            }
+        });
 
     private static YamlSequenceNode ParseGroups(string text)
     {

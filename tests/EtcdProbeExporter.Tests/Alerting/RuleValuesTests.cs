@@ -27,7 +27,8 @@ public sealed class RuleValuesTests
     [InlineData("--set election_timeout=3s", "round_trip_time_seconds_bucket[5m])) > 0.45\n")]
     [InlineData("--set runbook_url=http://x:10379/runbooks/{name}", "runbook_url: http://x:10379/runbooks/EtcdQuorumLost\n")]
     [InlineData("--set dashboard_url=https://grafana.example/", "dashboard_url: https://grafana.example/d/etcd-probe-overview\n")]
-    [InlineData("--set cluster_labels=etcd_cluster,env", "min by (etcd_cluster, env) (etcd_probe_cluster_failure_tolerance)")]
+    [InlineData("--set cluster_labels=etcd_cluster,env",
+        "max by (etcd_cluster, env) (etcd_probe_cluster_failure_tolerance unless on (job, instance, etcd_cluster, env)")]
     [InlineData("--set labels.team=platform", "severity: critical\n          team: platform\n")]
     [InlineData("--set labels.shift=24/7", "severity: none\n          shift: \"24/7\"\n")]
     [InlineData("--set keep_firing_for=0s", "for: 5m\n        labels:")]

@@ -23,7 +23,7 @@ public sealed class RulesTests
             "EtcdProbeBucketsMissing", "EtcdProbeWatchdog",
         "EtcdWriteLatencyBudgetBurn", "EtcdDatabaseFillingUp", "EtcdDatabaseFragmented", "EtcdWatchersSlow", "EtcdSnapshotSendFailing",
             "EtcdVersionsDiffer", "EtcdLeaseFailing", "EtcdLargePacketsLost", "EtcdProbeConfigRefused", "EtcdBackupOld", "EtcdBackupSmall",
-            "EtcdDatabaseGrowing", "EtcdWatchStarved", "EtcdProbeDiskSlow", "EtcdDiskSpaceLow",
+            "EtcdDatabaseGrowing", "EtcdWatchStarved", "EtcdProbeDiskSlow", "EtcdDiskSpaceLow", "EtcdProbeExporterIsolated",
     ];
 
     [Fact]

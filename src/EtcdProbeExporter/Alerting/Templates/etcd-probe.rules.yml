@@ -1,19 +1,28 @@
 ## A template for a Prometheus rule file. phrases.yml explains the ${...} placeholders. The comment after an alert name is the rule's role, which
 ## prefixes its settings when several rules share the name. Comments that start with two hashes are left out of the generated file.
-## Mimir allows 20 rules per group. Groups are evaluated concurrently, so a recording rule belongs in the group of the alerts that use it. The
-## alerts in etcd-probe-upkeep stay pending for minutes, so they can tolerate endpoint labels that are one evaluation old.
+## Mimir allows 20 rules per group. Groups are evaluated concurrently, so an expression may use only series that are recorded earlier in its
+## own group.
 # Alerts and recording rules based on the exporter's probes. They need only the exporter's metrics.
 # Cluster alerts are aggregated by etcd_cluster, and endpoint alerts by etcd_cluster, etcd_endpoint, etcd_member and node. Two exporters that
 # probe one cluster produce one alert, regardless of job name. Three sidecars that each probe 127.0.0.1 produce three alerts.
+# A failure that one exporter reports does not count if another exporter succeeds at the same thing. EtcdProbeExporterIsolated fires instead.
 # Severities: critical pages, warning opens a ticket, info is not routed.
 # Requires Prometheus 2.42+ or vmalert 1.90+. For older versions, run: etcd-probe-exporter rules --output DIR --set keep_firing_for=0s
 groups:
   - name: etcd-probe-cluster
     rules:
+      # Exporters whose linearizable reads fail on all endpoints while those of another exporter succeed. A successful linearizable read proves
+      # that the cluster has a leader and quorum, so the cluster alerts ignore these exporters.
+      - record: instance:etcd_probe_cluster_reads_isolated:info
+        expr: |-
+          group by (job, instance, etcd_cluster) (
+            max by (job, instance, etcd_cluster) (etcd_probe_cluster_success{operation="get"}) == 0
+              and on (etcd_cluster) etcd_probe_cluster_success{operation="get"} == 1
+          )
       # With a 1m scrape interval, a single sample outlasts the "for" duration. The "unless" clause then requires two bad samples in a row.
       - alert: EtcdClusterWritesFailing
         expr: |-
-          max by (etcd_cluster) (etcd_probe_cluster_writable) == 0
+          max by (etcd_cluster) (etcd_probe_cluster_writable ${unless_isolated}) == 0
             unless on (etcd_cluster) (
               etcd_probe_cluster_writable == 0
                 and max_over_time(etcd_probe_cluster_writable[2m]) > 0 and count_over_time(etcd_probe_cluster_writable[2m]) < 4
@@ -48,9 +57,10 @@ groups:
             Do now: ${cluster_first_step}
           runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}
+      # An exporter that cannot reach a member underestimates the failure tolerance, so the highest value counts.
       - alert: EtcdQuorumLost
         expr: |-
-          min by (etcd_cluster) (etcd_probe_cluster_failure_tolerance) < 0
+          max by (etcd_cluster) (etcd_probe_cluster_failure_tolerance ${unless_isolated}) < 0
             unless on (etcd_cluster) (
               etcd_probe_cluster_failure_tolerance < 0
                 and max_over_time(etcd_probe_cluster_failure_tolerance[2m]) >= 0
@@ -70,7 +80,7 @@ groups:
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}
       - alert: EtcdNoLeader
         expr: |-
-          max by (etcd_cluster) (etcd_probe_cluster_has_leader) == 0
+          max by (etcd_cluster) (etcd_probe_cluster_has_leader ${unless_isolated}) == 0
         for: 1m
         keep_firing_for: ${keep_firing_for}
         labels:
@@ -84,7 +94,7 @@ groups:
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}
       - alert: EtcdFaultToleranceExhausted
         expr: |-
-          min by (etcd_cluster) (etcd_probe_cluster_failure_tolerance) == 0
+          max by (etcd_cluster) (etcd_probe_cluster_failure_tolerance ${unless_isolated}) == 0
             and on (etcd_cluster) max by (etcd_cluster) (etcd_probe_cluster_members{role="voter"}) > 2
         for: 5m
         keep_firing_for: ${keep_firing_for}
@@ -170,7 +180,7 @@ groups:
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}
       - alert: EtcdMemberListMismatch
         expr: |-
-          max by (etcd_cluster, kind) (etcd_probe_cluster_member_mismatch) > 0
+          max by (etcd_cluster, kind) (etcd_probe_cluster_member_mismatch ${unless_isolated}) > 0
         for: 15m
         keep_firing_for: ${keep_firing_for}
         labels:
@@ -199,31 +209,9 @@ groups:
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}
   - name: etcd-probe-endpoint
     rules:
-      ## One series per exporter and endpoint. The node label is the endpoint's host. For a loopback address it is the exporter's node instead,
-      ## taken from the target's node label or else from its instance label.
       - record: etcd_endpoint:etcd_probe_member:info
         expr: |-
-          topk by (${series_labels}) (1, max by (job, instance, ${alert_labels}) (
-            label_replace(
-              label_replace(
-                label_replace(
-                  label_replace(
-                    label_join(
-                      etcd_probe_endpoint_configured
-                        * on (${series_labels}) group_left (member_name)
-                          topk by (${series_labels}) (1, etcd_probe_endpoint_member_info)
-                        or on (${series_labels}) etcd_probe_endpoint_configured,
-                      "seen_from", ";", "node", "instance", "etcd_endpoint"
-                    ),
-                    "etcd_member", "$1", "member_name", "(.+)"
-                  ),
-                  "node", "$1", "etcd_endpoint", "\\[?(.+?)\\]?(?::[0-9]+)?"
-                ),
-                "node", "$1", "seen_from", ";\\[?([^;]+?)\\]?(?::[0-9]+)?;(?:127\\.[0-9.]+|localhost|\\[::1\\])(?::[0-9]+)?"
-              ),
-              "node", "$1", "seen_from", "([^;]+);[^;]*;(?:127\\.[0-9.]+|localhost|\\[::1\\])(?::[0-9]+)?"
-            )
-          ))
+          ${member_labels}
       ## One series per member ID. If several endpoints point to the same member, one of them is chosen.
       - record: etcd_member:etcd_probe_member:info
         expr: |-
@@ -241,6 +229,68 @@ groups:
             or
           1 - sum by (${alert_labels}) (rate(etcd_probe_duration_seconds_bucket{operation="put",le="${EtcdProbeSlowWrites.slow}"}[5m]) ${join_member})
             / sum by (${alert_labels}) (rate(etcd_probe_duration_seconds_count{operation="put"}[5m]) ${join_member})
+      # Endpoints that an exporter finds unavailable. max_over_time bridges short recoveries, so a flapping endpoint alerts as quickly as one
+      # that stays down.
+      - record: instance:etcd_probe_endpoint_down:info
+        expr: |-
+          max by (job, instance, ${alert_labels}) (
+            (
+              max_over_time(etcd_probe_endpoint_state{state=~"defragmenting|unresponsive|unreachable|tls_error|unauthorized|unknown"}[1m]) == 1
+                or on (${series_labels}) (
+                  etcd_probe_endpoint_state{state="no_leader"} == 1
+                    and on (etcd_cluster) max by (etcd_cluster) (etcd_probe_cluster_has_leader) == 1
+                )
+            ) ${join_member}
+          )
+      # The subset that is available to another exporter. Endpoints are matched by address, because an exporter that has never connected does not
+      # know the member names. If none of an exporter's endpoints work, they are also matched by member, because addresses can differ by node.
+      - record: instance:etcd_probe_endpoint_isolated:info
+        expr: |-
+          instance:etcd_probe_endpoint_down:info
+            and on (etcd_cluster, etcd_endpoint, node)
+              (etcd_probe_endpoint_state == 1 unless on (${series_labels}) instance:etcd_probe_endpoint_down:info) ${join_member}
+            or instance:etcd_probe_endpoint_down:info{etcd_member!=""}
+              and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="get"} == 0
+              and on (etcd_cluster, etcd_member) (
+                etcd_probe_endpoint_state{state="healthy"} == 1
+                  and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="get"} == 1
+              ) ${join_member}
+      ## The conditions exclude every exporter that reports a stall itself, so a single exporter never suppresses its own alert.
+      # Operations that keep succeeding on an endpoint for at least one exporter. Gateways and proxies are excluded, because each exporter may
+      # reach a different member through them.
+      - record: etcd_endpoint:etcd_probe_success:steady
+        expr: |-
+          max by (${alert_labels}, operation) (
+            (
+              min_over_time(etcd_probe_success[1m]) == 1
+                and on (${series_labels}) etcd_probe_endpoint_state{state="healthy"} == 1
+                unless on (${series_labels}) avg_over_time(etcd_probe_endpoint_state{state=~"write_stalled|apply_stalled"}[5m]) > 0.4
+                unless on (${series_labels}) etcd_probe_in_flight_seconds{operation="put"} > ${EtcdEndpointWriteStalled.in_flight}
+                unless on (${series_labels}) etcd_probe_endpoint_lease_info{trouble="not_renewed"}
+                unless on (${series_labels}) etcd_probe_endpoint_info{kind=~"gateway|proxy"}
+            ) ${join_member}
+          )
+      - alert: EtcdProbeExporterIsolated
+        expr: |-
+          count by (job, instance, etcd_cluster) (
+            group by (${series_labels}) (
+              instance:etcd_probe_endpoint_isolated:info
+                or (min_over_time(etcd_probe_success[1m]) == 0) ${join_member}
+                  and on (${alert_labels}, operation) etcd_endpoint:etcd_probe_success:steady
+            )
+          )
+        for: 5m
+        keep_firing_for: ${keep_firing_for}
+        labels:
+          severity: warning
+        annotations:
+          summary: etcd-probe-exporter fails to probe endpoints that work for other exporters.
+          description: >-
+            Exporter {{ $labels.instance }}: probes of {{ $value }} endpoint(s) of cluster {{ $labels.etcd_cluster }} have failed for ${for},
+            but another exporter does not see these failures. The cause is likely this exporter's network path or credentials.
+            Do now: ${do_now}
+          runbook_url: ${runbook_url}
+          dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}
       # If every voting member is apply_stalled, EtcdClusterWritesFailing fires once instead. A backend stall may be a defragmentation, so it gets
       # an extra 90s. A put that has been in flight for longer than an election counts even before it times out. Intermittent stalls count when
       # they cover more than 40% of the range.
@@ -273,6 +323,7 @@ groups:
                 )
             ) ${join_member}
           )
+            ${unless_working}{operation="put"}
         for: 1m
         keep_firing_for: ${keep_firing_for}
         labels:
@@ -302,6 +353,7 @@ groups:
             ) ${join_member}
           )
             and on (etcd_cluster) max by (etcd_cluster) (etcd_probe_cluster_writable) == 1
+            ${unless_working}{operation="put"}
         for: 20s
         keep_firing_for: ${keep_firing_for}
         labels:
@@ -316,6 +368,7 @@ groups:
       - alert: EtcdEndpointReadStalled
         expr: |-
           max by (${alert_labels}) ((etcd_probe_endpoint_state{state="read_stalled"} == 1) ${join_member})
+            ${unless_working}{operation="get"}
         for: 1m
         keep_firing_for: ${keep_firing_for}
         labels:
@@ -330,6 +383,7 @@ groups:
       - alert: EtcdWatchStalled
         expr: |-
           max by (${alert_labels}) ((etcd_probe_endpoint_state{state="watch_stalled"} == 1) ${join_member})
+            ${unless_working}{operation="watch"}
         for: 2m
         keep_firing_for: ${keep_firing_for}
         labels:
@@ -344,6 +398,7 @@ groups:
       - alert: EtcdLeaseFailing # page
         expr: |-
           max by (${alert_labels}) ((etcd_probe_endpoint_lease_info{trouble="not_renewed"} == 1) ${join_member})
+            ${unless_working}{operation="lease"}
         for: 2m
         keep_firing_for: ${keep_firing_for}
         labels:
@@ -399,18 +454,9 @@ groups:
             Do now: ${do_now}
           runbook_url: ${runbook_url}
           dashboard_url: /d/etcd-probe-cluster?var-etcd_cluster={{ $labels.etcd_cluster }}
-      # max_over_time bridges short recoveries, so a flapping endpoint alerts as quickly as one that stays down.
       - alert: EtcdEndpointDown
         expr: |-
-          max by (${alert_labels}) (
-            (
-              max_over_time(etcd_probe_endpoint_state{state=~"defragmenting|unresponsive|unreachable|tls_error|unauthorized|unknown"}[1m]) == 1
-                or on (${series_labels}) (
-                  etcd_probe_endpoint_state{state="no_leader"} == 1
-                    and on (etcd_cluster) max by (etcd_cluster) (etcd_probe_cluster_has_leader) == 1
-                )
-            ) ${join_member}
-          )
+          max by (${alert_labels}) (instance:etcd_probe_endpoint_down:info unless instance:etcd_probe_endpoint_isolated:info)
         for: 5m
         keep_firing_for: ${keep_firing_for}
         labels:
@@ -500,77 +546,132 @@ groups:
   - name: etcd-probe-error-budget
     rules:
       ## Multiwindow, multi-burn-rate alerts. See Google, The Site Reliability Workbook, table 5-8.
+      # Each value is the lowest of the values of the exporters that are writing now and the total over all exporters. An exporter that is cut
+      # off therefore burns no budget. The total includes replaced exporters, so that a restart does not shorten the window.
       - record: etcd_cluster:etcd_probe_cluster_put_failures:ratio5m
         expr: |-
-          sum by (etcd_cluster) (rate(etcd_probe_cluster_failures_total{operation="put"}[5m]))
-            / (sum by (etcd_cluster) (rate(etcd_probe_cluster_attempts_total{operation="put"}[5m])) > 0)
+          min by (etcd_cluster) (
+            sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_failures_total{operation="put"}[5m]))
+              / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_attempts_total{operation="put"}[5m])) > 0)
+              and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"}
+              or sum by (etcd_cluster) (rate(etcd_probe_cluster_failures_total{operation="put"}[5m]))
+                / (sum by (etcd_cluster) (rate(etcd_probe_cluster_attempts_total{operation="put"}[5m])) > 0)
+          )
       - record: etcd_cluster:etcd_probe_cluster_put_failures:ratio30m
         expr: |-
-          sum by (etcd_cluster) (rate(etcd_probe_cluster_failures_total{operation="put"}[30m]))
-            / (sum by (etcd_cluster) (rate(etcd_probe_cluster_attempts_total{operation="put"}[30m])) > 0)
+          min by (etcd_cluster) (
+            sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_failures_total{operation="put"}[30m]))
+              / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_attempts_total{operation="put"}[30m])) > 0)
+              and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"}
+              or sum by (etcd_cluster) (rate(etcd_probe_cluster_failures_total{operation="put"}[30m]))
+                / (sum by (etcd_cluster) (rate(etcd_probe_cluster_attempts_total{operation="put"}[30m])) > 0)
+          )
       - record: etcd_cluster:etcd_probe_cluster_put_failures:ratio1h
         expr: |-
-          sum by (etcd_cluster) (rate(etcd_probe_cluster_failures_total{operation="put"}[1h]))
-            / (sum by (etcd_cluster) (rate(etcd_probe_cluster_attempts_total{operation="put"}[1h])) > 0)
+          min by (etcd_cluster) (
+            sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_failures_total{operation="put"}[1h]))
+              / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_attempts_total{operation="put"}[1h])) > 0)
+              and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"}
+              or sum by (etcd_cluster) (rate(etcd_probe_cluster_failures_total{operation="put"}[1h]))
+                / (sum by (etcd_cluster) (rate(etcd_probe_cluster_attempts_total{operation="put"}[1h])) > 0)
+          )
       - record: etcd_cluster:etcd_probe_cluster_put_failures:ratio6h
         expr: |-
-          sum by (etcd_cluster) (rate(etcd_probe_cluster_failures_total{operation="put"}[6h]))
-            / (sum by (etcd_cluster) (rate(etcd_probe_cluster_attempts_total{operation="put"}[6h])) > 0)
+          min by (etcd_cluster) (
+            sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_failures_total{operation="put"}[6h]))
+              / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_attempts_total{operation="put"}[6h])) > 0)
+              and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"}
+              or sum by (etcd_cluster) (rate(etcd_probe_cluster_failures_total{operation="put"}[6h]))
+                / (sum by (etcd_cluster) (rate(etcd_probe_cluster_attempts_total{operation="put"}[6h])) > 0)
+          )
       - record: etcd_cluster:etcd_probe_cluster_put_failures:increase5m
         expr: |-
-          sum by (etcd_cluster) (max by (job, instance, etcd_cluster, reason) (increase(etcd_probe_cluster_failures_total{operation="put"}[5m])))
+          min by (etcd_cluster) (
+            sum by (job, instance, etcd_cluster) (max by (job, instance, etcd_cluster, reason) (increase(etcd_probe_cluster_failures_total{operation="put"}[5m])))
+              and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"}
+              or sum by (etcd_cluster) (max by (job, instance, etcd_cluster, reason) (increase(etcd_probe_cluster_failures_total{operation="put"}[5m])))
+          )
       - record: etcd_cluster:etcd_probe_cluster_put_failures:increase30m
         expr: |-
-          sum by (etcd_cluster) (max by (job, instance, etcd_cluster, reason) (increase(etcd_probe_cluster_failures_total{operation="put"}[30m])))
-      ## Only successful writes count, because failed writes consume the error budget. The second operand supports exporter 0.1, which has no
+          min by (etcd_cluster) (
+            sum by (job, instance, etcd_cluster) (max by (job, instance, etcd_cluster, reason) (increase(etcd_probe_cluster_failures_total{operation="put"}[30m])))
+              and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"}
+              or sum by (etcd_cluster) (max by (job, instance, etcd_cluster, reason) (increase(etcd_probe_cluster_failures_total{operation="put"}[30m])))
+          )
+      ## Only successful writes count, because failed writes consume the error budget. The last operand supports exporter 0.1, which has no
       ## put_excess histogram.
       - record: etcd_cluster:etcd_probe_cluster_put_slow:ratio5m
         expr: |-
-          1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[5m]))
-            / (sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[5m])) > 0)
-            or
-          1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="${EtcdWriteLatencyBudgetBurn.slow}"}[5m]))
-            / (sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_count{operation="put"}[5m])) > 0)
+          min by (etcd_cluster) (
+            1 - sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[5m]))
+              / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[5m])) > 0)
+              and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"} == 1
+              or 1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[5m]))
+                / (sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[5m])) > 0)
+              or 1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="${EtcdWriteLatencyBudgetBurn.slow}"}[5m]))
+                / (sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_count{operation="put"}[5m])) > 0)
+          )
       - record: etcd_cluster:etcd_probe_cluster_put_slow:ratio30m
         expr: |-
-          1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[30m]))
-            / (sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[30m])) > 0)
-            or
-          1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="${EtcdWriteLatencyBudgetBurn.slow}"}[30m]))
-            / (sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_count{operation="put"}[30m])) > 0)
+          min by (etcd_cluster) (
+            1 - sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[30m]))
+              / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[30m])) > 0)
+              and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"} == 1
+              or 1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[30m]))
+                / (sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[30m])) > 0)
+              or 1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="${EtcdWriteLatencyBudgetBurn.slow}"}[30m]))
+                / (sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_count{operation="put"}[30m])) > 0)
+          )
       - record: etcd_cluster:etcd_probe_cluster_put_slow:ratio1h
         expr: |-
-          1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[1h]))
-            / (sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[1h])) > 0)
-            or
-          1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="${EtcdWriteLatencyBudgetBurn.slow}"}[1h]))
-            / (sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_count{operation="put"}[1h])) > 0)
+          min by (etcd_cluster) (
+            1 - sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[1h]))
+              / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[1h])) > 0)
+              and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"} == 1
+              or 1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[1h]))
+                / (sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[1h])) > 0)
+              or 1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="${EtcdWriteLatencyBudgetBurn.slow}"}[1h]))
+                / (sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_count{operation="put"}[1h])) > 0)
+          )
       - record: etcd_cluster:etcd_probe_cluster_put_slow:ratio6h
         expr: |-
-          1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[6h]))
-            / (sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[6h])) > 0)
-            or
-          1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="${EtcdWriteLatencyBudgetBurn.slow}"}[6h]))
-            / (sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_count{operation="put"}[6h])) > 0)
+          min by (etcd_cluster) (
+            1 - sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[6h]))
+              / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[6h])) > 0)
+              and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"} == 1
+              or 1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[6h]))
+                / (sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[6h])) > 0)
+              or 1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="${EtcdWriteLatencyBudgetBurn.slow}"}[6h]))
+                / (sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_count{operation="put"}[6h])) > 0)
+          )
       - record: etcd_cluster:etcd_probe_cluster_put_slow:increase5m
         expr: |-
-          sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_count[5m])))
-            - sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[5m])))
-            or
-          sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_duration_seconds_count{operation="put"}[5m])))
-            - sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="${EtcdWriteLatencyBudgetBurn.slow}"}[5m])))
+          min by (etcd_cluster) (
+            max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_count[5m]))
+              - max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[5m]))
+              and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"} == 1
+              or sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_count[5m])))
+                - sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[5m])))
+              or sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_duration_seconds_count{operation="put"}[5m])))
+                - sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="${EtcdWriteLatencyBudgetBurn.slow}"}[5m])))
+          )
       - record: etcd_cluster:etcd_probe_cluster_put_slow:increase30m
         expr: |-
-          sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_count[30m])))
-            - sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[30m])))
-            or
-          sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_duration_seconds_count{operation="put"}[30m])))
-            - sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="${EtcdWriteLatencyBudgetBurn.slow}"}[30m])))
+          min by (etcd_cluster) (
+            max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_count[30m]))
+              - max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[30m]))
+              and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"} == 1
+              or sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_count[30m])))
+                - sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[30m])))
+              or sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_duration_seconds_count{operation="put"}[30m])))
+                - sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="${EtcdWriteLatencyBudgetBurn.slow}"}[30m])))
+          )
       - alert: EtcdWriteErrorBudgetBurn # page
         expr: |-
           etcd_cluster:etcd_probe_cluster_put_failures:ratio1h > ${EtcdWriteErrorBudgetBurn.page} * ${EtcdWriteErrorBudgetBurn.allowed}
             and on (etcd_cluster) etcd_cluster:etcd_probe_cluster_put_failures:ratio5m > ${EtcdWriteErrorBudgetBurn.page} * ${EtcdWriteErrorBudgetBurn.allowed}
             and on (etcd_cluster) etcd_cluster:etcd_probe_cluster_put_failures:increase5m >= ${EtcdWriteErrorBudgetBurn.page_at_least}
+            ${unless_writers_isolated}
         for: 2m
         keep_firing_for: ${keep_firing_for}
         labels:
@@ -588,6 +689,7 @@ groups:
           etcd_cluster:etcd_probe_cluster_put_failures:ratio6h > ${EtcdWriteErrorBudgetBurn.ticket} * ${EtcdWriteErrorBudgetBurn.allowed}
             and on (etcd_cluster) etcd_cluster:etcd_probe_cluster_put_failures:ratio30m > ${EtcdWriteErrorBudgetBurn.ticket} * ${EtcdWriteErrorBudgetBurn.allowed}
             and on (etcd_cluster) etcd_cluster:etcd_probe_cluster_put_failures:increase30m >= ${EtcdWriteErrorBudgetBurn.ticket_at_least}
+            ${unless_writers_isolated}
         for: 15m
         keep_firing_for: ${keep_firing_for}
         labels:
@@ -638,6 +740,10 @@ groups:
           dashboard_url: /d/etcd-probe-disk?var-etcd_cluster={{ $labels.etcd_cluster }}
   - name: etcd-probe-upkeep
     rules:
+      # A copy of etcd_endpoint:etcd_probe_member:info, so that this group does not depend on the order in which groups are evaluated.
+      - record: etcd_endpoint:etcd_probe_member:upkeep_info
+        expr: |-
+          ${member_labels}
       ## Bytes per day, for clusters with data for five of the last seven days. The in-use size is similar on all members and, unlike the file
       ## size, barely changes on defragmentation. One sample per hour from any exporter is enough.
       - record: etcd_cluster:etcd_probe_member_db_size_in_use:growth_per_day
@@ -646,7 +752,7 @@ groups:
             and on (etcd_cluster) count_over_time(max by (etcd_cluster) (etcd_probe_member_db_size_in_use_bytes)[7d:1h]) > 120
       - alert: EtcdDatabaseFillingUp # page
         expr: |-
-          max by (${alert_labels}) ((etcd_probe_member_db_size_bytes / (etcd_probe_member_db_quota_bytes > 0)) ${join_member}) > ${EtcdDatabaseFillingUp.page}
+          max by (${alert_labels}) ((etcd_probe_member_db_size_bytes / (etcd_probe_member_db_quota_bytes > 0)) ${join_upkeep_member}) > ${EtcdDatabaseFillingUp.page}
         for: 1m
         keep_firing_for: ${keep_firing_for}
         labels:
@@ -666,7 +772,7 @@ groups:
               ((etcd_probe_member_db_quota_bytes > 0) - etcd_probe_member_db_size_bytes) / (deriv(etcd_probe_member_db_size_bytes[1h]) > 0) < ${EtcdDatabaseFillingUp.within}
                 and on (${series_labels})
                   ((etcd_probe_member_db_quota_bytes > 0) - etcd_probe_member_db_size_bytes) / (deriv(etcd_probe_member_db_size_bytes[15m]) > 0) < ${EtcdDatabaseFillingUp.within}
-            ) ${join_member}
+            ) ${join_upkeep_member}
           )
         for: 15m
         keep_firing_for: ${keep_firing_for}
@@ -703,10 +809,10 @@ groups:
       - alert: EtcdLearnerLagging
         expr: |-
           max by (etcd_cluster) (etcd_probe_member_raft_applied_index) - on (etcd_cluster) group_right
-            max by (${alert_labels}) ((etcd_probe_member_raft_applied_index and on (${series_labels}) etcd_probe_member_is_learner == 1) ${join_member})
+            max by (${alert_labels}) ((etcd_probe_member_raft_applied_index and on (${series_labels}) etcd_probe_member_is_learner == 1) ${join_upkeep_member})
             > ${EtcdLearnerLagging.more_than}
             or max by (${alert_labels}) (
-              (etcd_probe_member_is_learner == 1 and on (${series_labels}) etcd_probe_member_is_learner offset 45m == 1) ${join_member}
+              (etcd_probe_member_is_learner == 1 and on (${series_labels}) etcd_probe_member_is_learner offset 45m == 1) ${join_upkeep_member}
             )
         for: 15m
         keep_firing_for: ${keep_firing_for}
@@ -731,7 +837,8 @@ groups:
                   / (etcd_probe_tls_peer_certificate_not_after_timestamp_seconds - etcd_probe_tls_peer_certificate_not_before_timestamp_seconds) < ${EtcdCertificateExpiring.page_share}
                 or (etcd_probe_tls_peer_chain_not_after_timestamp_seconds > 0) - time() < ${EtcdCertificateExpiring.page}
                   and etcd_probe_tls_peer_chain_not_after_timestamp_seconds < etcd_probe_tls_peer_certificate_not_after_timestamp_seconds
-            ) ${join_member}
+            ) ${join_upkeep_member}
+              ${unless_certificate_outdated}
           )
             or min by (etcd_cluster) (
               (etcd_probe_exporter_client_certificate_not_after_timestamp_seconds > 0) - time() < ${EtcdCertificateExpiring.page}
@@ -760,7 +867,8 @@ groups:
                   / (etcd_probe_tls_peer_certificate_not_after_timestamp_seconds - etcd_probe_tls_peer_certificate_not_before_timestamp_seconds) < ${EtcdCertificateExpiring.ticket_share}
                 or (etcd_probe_tls_peer_chain_not_after_timestamp_seconds > 0) - time() < ${EtcdCertificateExpiring.ticket}
                   and etcd_probe_tls_peer_chain_not_after_timestamp_seconds < etcd_probe_tls_peer_certificate_not_after_timestamp_seconds
-            ) ${join_member}
+            ) ${join_upkeep_member}
+              ${unless_certificate_outdated}
           )
             or min by (etcd_cluster) (
               (etcd_probe_exporter_client_certificate_not_after_timestamp_seconds > 0) - time() < ${EtcdCertificateExpiring.ticket}

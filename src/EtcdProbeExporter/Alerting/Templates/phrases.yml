@@ -17,6 +17,59 @@ alert_labels: etcd_cluster, etcd_endpoint, etcd_member, node
 # duplicates on the "one" side of a join fail the whole rule. That side must therefore always be aggregated first.
 join_member: '* on (${series_labels}) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:info'
 
+# The same join for the etcd-probe-upkeep group, which records its own copy of the labels.
+join_upkeep_member: '* on (${series_labels}) group_left (etcd_member, node) etcd_endpoint:etcd_probe_member:upkeep_info'
+
+# One series per exporter and endpoint. The node label is the endpoint's host. For a loopback address or a Unix socket, it is the exporter's
+# node instead, taken from the target's node label or else from its instance label. The lines are indented for use in a rule.
+member_labels: |-
+  topk by (${series_labels}) (1, max by (job, instance, ${alert_labels}) (
+              label_replace(
+                label_replace(
+                  label_replace(
+                    label_replace(
+                      label_join(
+                        etcd_probe_endpoint_configured
+                          * on (${series_labels}) group_left (member_name)
+                            topk by (${series_labels}) (1, etcd_probe_endpoint_member_info)
+                          or on (${series_labels}) etcd_probe_endpoint_configured,
+                        "seen_from", ";", "node", "instance", "etcd_endpoint"
+                      ),
+                      "etcd_member", "$1", "member_name", "(.+)"
+                    ),
+                    "node", "$1", "etcd_endpoint", "\\[?(.+?)\\]?(?::[0-9]+)?"
+                  ),
+                  "node", "$1", "seen_from", ";\\[?([^;]+?)\\]?(?::[0-9]+)?;(?:127\\.[0-9.]+|localhost|\\[::1\\]|unixs?:.*)(?::[0-9]+)?"
+                ),
+                "node", "$1", "seen_from", "([^;]+);[^;]*;(?:127\\.[0-9.]+|localhost|\\[::1\\]|unixs?:.*)(?::[0-9]+)?"
+              )
+            ))
+
+# Drops the cluster series of exporters that are cut off from a working cluster. For the etcd-probe-cluster group.
+unless_isolated: unless on (job, instance, etcd_cluster) instance:etcd_probe_cluster_reads_isolated:info
+
+# Drops a cluster whose only working exporters do not write, and so have no failure ratio to compare. The lines are indented for use in a rule.
+unless_writers_isolated: |-
+  unless on (etcd_cluster) (
+                etcd_probe_cluster_success{operation="get"} == 1
+                  and on (etcd_cluster) etcd_probe_cluster_success{operation="get"} == 0
+                  unless on (etcd_cluster) (
+                    etcd_probe_cluster_success{operation="get"} == 1
+                      and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"}
+                  )
+              )
+
+# Drops an endpoint alert if an operation works for another exporter: ${unless_working}{operation="put"}. For the etcd-probe-endpoint group.
+unless_working: unless on (${alert_labels}) etcd_endpoint:etcd_probe_success:steady
+
+# An exporter keeps reporting the last certificate that it saw. This drops that certificate if the exporter can no longer connect while another
+# exporter can, because the certificate may have been renewed since. The lines are indented for use in a rule.
+unless_certificate_outdated: |-
+  unless on (${series_labels}) (
+                  (etcd_probe_endpoint_state{state=~"unreachable|unresponsive"} == 1) ${join_upkeep_member}
+                    and on (${alert_labels}) (etcd_probe_endpoint_state{state="healthy"} == 1) ${join_upkeep_member}
+                )
+
 # The subject of a description about an endpoint.
 endpoint: >-
   Endpoint {{ $labels.etcd_endpoint }} ({{ with $labels.etcd_member }}member {{ . }}, {{ end }}node {{ $labels.node }}, cluster
@@ -28,10 +81,14 @@ this_endpoint: 'and on (${series_labels}) etcd_endpoint:etcd_probe_member:info{e
 this_endpoint_args: $labels.etcd_cluster $labels.etcd_endpoint $labels.node
 
 # The first step that the exporter recommends. The series is absent with older exporters and after recovery, so there is a read-only fallback.
+# An exporter that is cut off misdiagnoses healthy members, so its advice is not used.
 endpoint_first_step: >-
-  {{ range printf "topk(1, etcd_probe_endpoint_cause_info ${this_endpoint})" ${this_endpoint_args} | query }}${first_step_or_fallback}
+  {{ range printf "topk(1, etcd_probe_endpoint_cause_info ${this_endpoint}
+  ${unless_advice_isolated})" ${this_endpoint_args} | query }}${first_step_or_fallback}
 cluster_first_step: >-
-  {{ range printf "topk(1, etcd_probe_cluster_cause_info{etcd_cluster=%q})" $labels.etcd_cluster | query }}${first_step_or_fallback}
+  {{ range printf "topk(1, etcd_probe_cluster_cause_info{etcd_cluster=%q}
+  ${unless_advice_isolated})" $labels.etcd_cluster | query }}${first_step_or_fallback}
+unless_advice_isolated: unless on (job, instance, etcd_cluster) instance:etcd_probe_endpoint_isolated:info
 first_step_or_fallback: '{{ .Labels.first_step }}{{ else }}Run etcd-probe-exporter check to find the cause.{{ end }}'
 
 # For rules on etcd's own metrics, where the scrape target is the member. Annotations cannot read labels that the rule adds, so the description
