@@ -3,11 +3,59 @@
 # mutants that survive the promtool tests. docs/testing.md explains the expected survivors.
 #   ./eng/mutate-rules.sh [ALERT...]    mutate only these alerts and recording rules (default: all)
 set -euo pipefail
-. "$(dirname "$0")/test-rules.sh"
+. "$(dirname "$0")/lib.sh"
 command -v promtool >/dev/null || die "promtool not found; run ./eng/install-test-tools.sh"
 
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
+
+# Splits the tests into batches in directory $1. N.test.yml holds up to 12 tests that reference the same rules.
+# N.keep lists those alerts and the recording rules they depend on.
+plan_rule_tests() {
+  awk -v dir="$1" '
+    FNR == 1 { inside = name = "" }
+    FILENAME !~ /\.test\.yml$/ {
+      if (/^ *- (alert|record): /) { name = $3; isRecorded[name] = $2 == "record:" } else if (/^  - name: /) name = ""
+      if (name != "") text[name] = text[name] $0 "\n"
+      next
+    }
+    /^rule_files:/ { next }
+    /^  - name: / { inside = ++tests; headOf[tests] = head[FILENAME] }
+    inside == "" { head[FILENAME] = head[FILENAME] $0 "\n"; next }
+    { body[tests] = body[tests] $0 "\n" }
+    function add(name,   other) {
+      if (name in keep) return
+      keep[name] = 1
+      for (other in text) if (isRecorded[other] && index(text[name], other)) add(other)
+    }
+    END {
+      for (test = 1; test <= tests; test++) {
+        split("", keep)
+        for (name in text) if (index(body[test], name)) add(name)
+        batchKey = headOf[test]
+        for (name in text) if (name in keep) batchKey = batchKey "\n" name
+        if (batchSize[batchKey]++ % 12 == 0) {
+          file[batchKey] = dir "/" ++files
+          for (name in keep) print name > (file[batchKey] ".keep")
+          close(file[batchKey] ".keep")
+          printf "rule_files: [%d.rules.yml]\n%s", files, headOf[test] > (file[batchKey] ".test.yml")
+        }
+        printf "%s", body[test] >> (file[batchKey] ".test.yml")
+        close(file[batchKey] ".test.yml")
+      }
+    }' "$root"/rules/*.rules.yml "$root"/rules/tests/*.test.yml
+}
+
+# Filters the rules on standard input to those listed in file $1 and prints them as one group. This is only for speed. It does
+# not change the results, because no expression depends on another group.
+select_rules() {
+  printf 'groups:\n  - name: selected\n    rules:\n'
+  awk -v list="$1" '
+    BEGIN { while ((getline name < list) > 0) keep[name] = 1 }
+    /^ *- (alert|record): / { on = $3 in keep }
+    /^groups:|^  - name: |^ *#/ { on = 0 }
+    on { print }'
+}
 
 # Prints one line per mutant: file, line number, alert, description and mutated line. Mutates only expressions, durations and severities.
 mutants() {

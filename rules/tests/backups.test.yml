@@ -1,36 +1,7 @@
 # Backup alerts. Test time and file timestamps both start at 0.
-rule_files: [../etcd-probe.rules.yml, ../etcd-server.rules.yml, ../etcd-probe-exporter.rules.yml]
+rule_files: [../etcd-probe.rules.yml]
 evaluation_interval: 1m
 tests:
-  - name: 'EtcdBackupOld fires after 26 hours, resolves with the next backup, and ignores a backup that is two hours late'
-    interval: 1m
-    input_series:
-      - series: 'etcd_probe_backup_listed{etcd_cluster="prod",pattern="/b/*.db",instance="x:10379",job="any"}'
-        values: '1x2000'
-      - series: 'etcd_probe_backup_files{etcd_cluster="prod",pattern="/b/*.db",instance="x:10379",job="any"}'
-        values: '7x2000'
-      - series: 'etcd_probe_backup_newest_timestamp_seconds{etcd_cluster="prod",pattern="/b/*.db",instance="x:10379",job="any"}'
-        values: '60x1650 99000x350'
-      - series: 'etcd_probe_backup_listed{etcd_cluster="late",pattern="/b/*.db",instance="x:10379",job="any"}'
-        values: '1x2000'
-      - series: 'etcd_probe_backup_files{etcd_cluster="late",pattern="/b/*.db",instance="x:10379",job="any"}'
-        values: '7x2000'
-      - series: 'etcd_probe_backup_newest_timestamp_seconds{etcd_cluster="late",pattern="/b/*.db",instance="x:10379",job="any"}'
-        values: '60x1560 93600x440'
-    alert_rule_test:
-      - eval_time: 26h14m
-        alertname: EtcdBackupOld
-      - eval_time: 26h30m
-        alertname: EtcdBackupOld
-        exp_alerts:
-          - exp_labels: { severity: warning, etcd_cluster: prod, pattern: '/b/*.db' }
-            exp_annotations:
-              summary: "etcd cluster has no recent backup."
-              description: "Cluster prod: the newest backup matching /b/*.db is 1d 2h 29m 0s old. Do now: Check the backup job and its directory, and run etcdctl snapshot save if there is no recent backup."
-              runbook_url: "etcd-probe-exporter runbook EtcdBackupOld"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
-      - eval_time: 28h
-        alertname: EtcdBackupOld
   - name: 'EtcdBackupOld fires for missing or unlistable backups, unless another exporter sees a backup'
     interval: 1m
     input_series:

@@ -1,5 +1,5 @@
 # Certificate alerts. Test time starts at 0, so a certificate's expiry timestamp equals its remaining lifetime at the start.
-rule_files: [../etcd-probe.rules.yml, ../etcd-server.rules.yml, ../etcd-probe-exporter.rules.yml]
+rule_files: [../etcd-probe.rules.yml]
 evaluation_interval: 1m
 tests:
   - name: 'Long-lived certificates warn 30 days and page one day before expiry; an expiring CA alerts until it is renewed'

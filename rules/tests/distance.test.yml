@@ -1,5 +1,5 @@
 rule_files: [../etcd-probe.rules.yml]
-evaluation_interval: 15s
+evaluation_interval: 1m
 tests:
   - name: 'High RTT does not count as slow writes, even when every write takes more than 500ms'
     interval: 15s

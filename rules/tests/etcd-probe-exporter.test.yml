@@ -1,5 +1,5 @@
 # Alerts about the exporter itself. In promtool notation, 1x7 is eight samples of 1, one per interval.
-rule_files: [../etcd-probe.rules.yml, ../etcd-server.rules.yml, ../etcd-probe-exporter.rules.yml]
+rule_files: [../etcd-probe-exporter.rules.yml]
 evaluation_interval: 15s
 tests:
   - name: 'EtcdProbeExporterDown fires when the scrape fails, with or without a target, and resolves'

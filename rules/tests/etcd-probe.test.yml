@@ -6,9 +6,9 @@ tests:
     interval: 15s
     input_series:
       - series: 'etcd_probe_cluster_writable{etcd_cluster="prod",instance="x:10379",job="any"}'
-        values: '1x7 0x119 1x80'
+        values: '1x7 0x7 1x80'
       - series: 'etcd_probe_cluster_writable{etcd_cluster="other",instance="x:10379",job="any"}'
-        values: '1x240'
+        values: '1x128'
     alert_rule_test:
       - eval_time: 2m15s
         alertname: EtcdClusterWritesFailing
@@ -21,15 +21,15 @@ tests:
               description: "Cluster prod: writes have failed on all endpoints for 30s, even with failover. Do now: Run etcd-probe-exporter check to find the cause."
               runbook_url: "etcd-probe-exporter runbook EtcdClusterWritesFailing"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
-      - eval_time: 38m
+      - eval_time: 10m
         alertname: EtcdClusterWritesFailing
   - name: 'EtcdClusterReadsFailing (critical) fires only for the affected cluster and resolves'
     interval: 15s
     input_series:
       - series: 'etcd_probe_cluster_success{etcd_cluster="prod",operation="get",instance="x:10379",job="any"}'
-        values: '1x7 0x119 1x80'
+        values: '1x7 0x7 1x80'
       - series: 'etcd_probe_cluster_success{etcd_cluster="other",operation="get",instance="x:10379",job="any"}'
-        values: '1x240'
+        values: '1x128'
     alert_rule_test:
       - eval_time: 2m15s
         alertname: EtcdClusterReadsFailing
@@ -42,15 +42,15 @@ tests:
               description: "Cluster prod: linearizable reads have failed on all endpoints for 30s, even with failover. Do now: Run etcd-probe-exporter check to find the cause."
               runbook_url: "etcd-probe-exporter runbook EtcdClusterReadsFailing"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
-      - eval_time: 38m
+      - eval_time: 10m
         alertname: EtcdClusterReadsFailing
   - name: 'EtcdQuorumLost (critical) fires only for the affected cluster and resolves'
     interval: 15s
     input_series:
       - series: 'etcd_probe_cluster_failure_tolerance{etcd_cluster="prod",instance="x:10379",job="any"}'
-        values: '1x7 -1x119 1x80'
+        values: '1x7 -1x7 1x80'
       - series: 'etcd_probe_cluster_failure_tolerance{etcd_cluster="other",instance="x:10379",job="any"}'
-        values: '1x240'
+        values: '1x128'
     alert_rule_test:
       - eval_time: 2m15s
         alertname: EtcdQuorumLost
@@ -63,19 +63,19 @@ tests:
               description: "Cluster prod needs 1 more voting member(s) for quorum. Writes and linearizable reads fail until quorum is restored. Do now: Run etcd-probe-exporter check to find the cause."
               runbook_url: "etcd-probe-exporter runbook EtcdQuorumLost"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
-      - eval_time: 38m
+      - eval_time: 10m
         alertname: EtcdQuorumLost
   - name: 'EtcdFaultToleranceExhausted (warning) fires only for the affected cluster and resolves'
     interval: 15s
     input_series:
       - series: 'etcd_probe_cluster_failure_tolerance{etcd_cluster="prod",instance="x:10379",job="any"}'
-        values: '1x7 0x119 1x80'
+        values: '1x7 0x27 1x80'
       - series: 'etcd_probe_cluster_failure_tolerance{etcd_cluster="other",instance="x:10379",job="any"}'
-        values: '1x240'
+        values: '1x148'
       - series: 'etcd_probe_cluster_members{etcd_cluster="prod",role="voter",instance="x:10379",job="any"}'
-        values: '3x240'
+        values: '3x148'
       - series: 'etcd_probe_cluster_members{etcd_cluster="other",role="voter",instance="x:10379",job="any"}'
-        values: '3x240'
+        values: '3x148'
     alert_rule_test:
       - eval_time: 6m45s
         alertname: EtcdFaultToleranceExhausted
@@ -88,7 +88,7 @@ tests:
               description: "Cluster prod has had a failure tolerance of 0 for 5 minutes. It will lose quorum if one more voting member fails. Do now: Run etcd-probe-exporter check to find the cause."
               runbook_url: "etcd-probe-exporter runbook EtcdFaultToleranceExhausted"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
-      - eval_time: 38m
+      - eval_time: 15m
         alertname: EtcdFaultToleranceExhausted
   - name: 'EtcdFaultToleranceExhausted does not fire for a cluster that is too small to tolerate a failure'
     interval: 15s
@@ -104,33 +104,33 @@ tests:
     interval: 15s
     input_series:
       - series: 'etcd_probe_endpoint_configured{etcd_cluster="other",etcd_endpoint="a:2379",source="configured",instance="x:10379",job="any"}'
-        values: '1x400'
+        values: '1x292'
       - series: 'etcd_probe_endpoint_member_info{etcd_cluster="other",etcd_endpoint="a:2379",member_id="a1",member_name="m-a",instance="x:10379",job="any"}'
-        values: '1x400'
+        values: '1x292'
       - series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="a:2379",source="configured",instance="x:10379",job="any"}'
-        values: '1x400'
+        values: '1x292'
       - series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="a:2379",member_id="a1",member_name="m-a",instance="x:10379",job="any"}'
-        values: '1x400'
+        values: '1x292'
       - series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="b:2379",source="configured",instance="x:10379",job="any"}'
-        values: '1x400'
+        values: '1x292'
       - series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="b:2379",member_id="b1",member_name="m-b",instance="x:10379",job="any"}'
-        values: '1x400'
+        values: '1x292'
       - series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="a:2379",state="healthy",instance="x:10379",job="any"}'
-        values: '1x7 0x119 1x79'
+        values: '1x7 0x11 1x79'
       - series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="a:2379",state="write_stalled",instance="x:10379",job="any"}'
-        values: '0x7 1x119 0x79'
+        values: '0x7 1x11 0x79'
       - series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="b:2379",state="healthy",instance="x:10379",job="any"}'
-        values: '1x207'
+        values: '1x99'
       - series: 'etcd_probe_endpoint_state{etcd_cluster="other",etcd_endpoint="a:2379",state="healthy",instance="x:10379",job="any"}'
-        values: '1x207'
+        values: '1x99'
       - series: 'etcd_probe_endpoint_stall_info{etcd_cluster="prod",etcd_endpoint="a:2379",where="log",instance="x:10379",job="any"}'
-        values: '_x7 1x119 stale'
+        values: '_x7 1x11 stale'
       - series: 'etcd_probe_endpoint_cause_info{etcd_cluster="prod",etcd_endpoint="a:2379",cause="disk_hangs",first_step="Stop member m-a on node a.",instance="x:10379",job="any"}'
-        values: '_x7 1x119 stale'
+        values: '_x7 1x11 stale'
       - series: 'etcd_probe_cluster_writable{etcd_cluster="prod",instance="x:10379",job="any"}'
-        values: '1x240'
+        values: '1x132'
       - series: 'etcd_probe_member_has_leader{etcd_cluster="prod",etcd_endpoint="a:2379",instance="x:10379",job="any"}'
-        values: '1x240'
+        values: '1x132'
     alert_rule_test:
       - eval_time: 2m45s
         alertname: EtcdEndpointWriteStalled
@@ -143,7 +143,7 @@ tests:
               description: "Endpoint a:2379 (member m-a, node a, cluster prod) is write_stalled. The member is reachable, but writes through it time out. Do now: Stop member m-a on node a."
               runbook_url: "etcd-probe-exporter runbook EtcdEndpointWriteStalled"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
-      - eval_time: 38m
+      - eval_time: 11m
         alertname: EtcdEndpointWriteStalled
       - eval_time: 2m
         alertname: EtcdDiskStalled
@@ -156,7 +156,7 @@ tests:
               description: "Endpoint a:2379 (member m-a, node a, cluster prod): a WAL write is blocked, and writes through this endpoint time out. The cluster is still writable. Do now: Stop member m-a on node a."
               runbook_url: "etcd-probe-exporter runbook EtcdDiskStalled"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
-      - eval_time: 38m
+      - eval_time: 11m
         alertname: EtcdDiskStalled
   - name: 'A partitioned member is not reported as a stalled disk'
     interval: 15s
@@ -220,19 +220,19 @@ tests:
     interval: 15s
     input_series:
       - series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="a:2379",source="configured",instance="x:10379",job="any"}'
-        values: '1x400'
+        values: '1x320'
       - series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="a:2379",member_id="a1",member_name="m-a",instance="x:10379",job="any"}'
-        values: '1x400'
+        values: '1x320'
       - series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="a:2379",state="healthy",instance="x:10379",job="any"}'
-        values: '1x7 0x119 1x79'
+        values: '1x7 0x39 1x79'
       - series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="a:2379",state="apply_stalled",instance="x:10379",job="any"}'
-        values: '0x7 1x119 0x79'
+        values: '0x7 1x39 0x79'
       - series: 'etcd_probe_endpoint_stall_info{etcd_cluster="prod",etcd_endpoint="a:2379",where="apply",instance="x:10379",job="any"}'
-        values: '_x7 1x119 stale'
+        values: '_x7 1x39 stale'
       - series: 'etcd_probe_cluster_writable{etcd_cluster="prod",instance="x:10379",job="any"}'
-        values: '1x240'
+        values: '1x160'
       - series: 'etcd_probe_cluster_members{etcd_cluster="prod",role="voter",instance="x:10379",job="any"}'
-        values: '3x240'
+        values: '3x160'
     alert_rule_test:
       - eval_time: 2m45s
         alertname: EtcdEndpointWriteStalled
@@ -247,7 +247,7 @@ tests:
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
       - eval_time: 10m
         alertname: EtcdDiskStalled
-      - eval_time: 38m
+      - eval_time: 18m
         alertname: EtcdEndpointWriteStalled
   - name: 'An apply stall on all members produces one cluster-level page'
     interval: 15s
@@ -329,19 +329,19 @@ tests:
     interval: 15s
     input_series:
       - series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="a:2379",source="configured",instance="x:10379",job="any"}'
-        values: '1x400'
+        values: '1x380'
       - series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="a:2379",member_id="a1",member_name="m-a",instance="x:10379",job="any"}'
-        values: '1x400'
+        values: '1x380'
       - series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="a:2379",state="healthy",instance="x:10379",job="any"}'
-        values: '1x7 0x39 1x159'
+        values: '1x7 0x19 1x159'
       - series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="a:2379",state="write_stalled",instance="x:10379",job="any"}'
-        values: '0x7 1x39 0x159'
+        values: '0x7 1x19 0x159'
       - series: 'etcd_probe_endpoint_stall_info{etcd_cluster="prod",etcd_endpoint="a:2379",where="backend",instance="x:10379",job="any"}'
-        values: '_x7 1x39 stale'
+        values: '_x7 1x19 stale'
       - series: 'etcd_probe_cluster_writable{etcd_cluster="prod",instance="x:10379",job="any"}'
-        values: '1x240'
+        values: '1x220'
       - series: 'etcd_probe_cluster_members{etcd_cluster="prod",role="voter",instance="x:10379",job="any"}'
-        values: '3x240'
+        values: '3x220'
     alert_rule_test:
       - eval_time: 4m
         alertname: EtcdEndpointWriteStalled
@@ -356,27 +356,27 @@ tests:
               description: "Endpoint a:2379 (member m-a, node a, cluster prod) is write_stalled. The member is reachable, but writes through it time out. Do now: Run etcd-probe-exporter check to find the cause."
               runbook_url: "etcd-probe-exporter runbook EtcdEndpointWriteStalled"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
-      - eval_time: 20m
+      - eval_time: 15m
         alertname: EtcdEndpointWriteStalled
   - name: 'A fully stalled disk pages as soon as the member''s metrics confirm it'
     interval: 15s
     input_series:
       - series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="a:2379",source="configured",instance="x:10379",job="any"}'
-        values: '1x400'
+        values: '1x372'
       - series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="a:2379",member_id="a1",member_name="m-a",instance="x:10379",job="any"}'
-        values: '1x400'
+        values: '1x372'
       - series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="a:2379",state="healthy",instance="x:10379",job="any"}'
-        values: '1x7 0x39 1x159'
+        values: '1x7 0x11 1x159'
       - series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="a:2379",state="write_stalled",instance="x:10379",job="any"}'
-        values: '0x7 1x39 0x159'
+        values: '0x7 1x11 0x159'
       - series: 'etcd_probe_endpoint_stall_info{etcd_cluster="prod",etcd_endpoint="a:2379",where="backend",instance="x:10379",job="any"}'
         values: '_x7 1 stale'
       - series: 'etcd_probe_endpoint_stall_info{etcd_cluster="prod",etcd_endpoint="a:2379",where="disk",instance="x:10379",job="any"}'
-        values: '_x8 1x38 stale'
+        values: '_x8 1x10 stale'
       - series: 'etcd_probe_cluster_writable{etcd_cluster="prod",instance="x:10379",job="any"}'
-        values: '1x240'
+        values: '1x212'
       - series: 'etcd_probe_cluster_members{etcd_cluster="prod",role="voter",instance="x:10379",job="any"}'
-        values: '3x240'
+        values: '3x212'
     alert_rule_test:
       - eval_time: 2m
         alertname: EtcdDiskStalled
@@ -389,25 +389,25 @@ tests:
               description: "Endpoint a:2379 (member m-a, node a, cluster prod): a WAL write is blocked, and writes through this endpoint time out. The cluster is still writable. Do now: Run etcd-probe-exporter check to find the cause."
               runbook_url: "etcd-probe-exporter runbook EtcdDiskStalled"
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
-      - eval_time: 20m
+      - eval_time: 13m
         alertname: EtcdDiskStalled
   - name: 'EtcdWatchStalled fires only for the affected endpoint and resolves'
     interval: 15s
     input_series:
       - series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="a:2379",source="configured",instance="x:10379",job="any"}'
-        values: '1x400'
+        values: '1x376'
       - series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="a:2379",member_id="a1",member_name="m-a",instance="x:10379",job="any"}'
-        values: '1x400'
+        values: '1x376'
       - series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="b:2379",source="configured",instance="x:10379",job="any"}'
-        values: '1x400'
+        values: '1x376'
       - series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="b:2379",member_id="b1",member_name="m-b",instance="x:10379",job="any"}'
-        values: '1x400'
+        values: '1x376'
       - series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="a:2379",state="healthy",instance="x:10379",job="any"}'
-        values: '1x7 0x39 1x159'
+        values: '1x7 0x15 1x159'
       - series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="a:2379",state="watch_stalled",instance="x:10379",job="any"}'
-        values: '0x7 1x39 0x159'
+        values: '0x7 1x15 0x159'
       - series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="b:2379",state="watch_stalled",instance="x:10379",job="any"}'
-        values: '0x7 1x5 0x200'
+        values: '0x7 1x5 0x176'
     alert_rule_test:
       - eval_time: 3m45s
         alertname: EtcdWatchStalled
@@ -420,25 +420,25 @@ tests:
               description: "Endpoint a:2379 (member m-a, node a, cluster prod) has delivered no watch events for 2 minutes, although writes succeed. Clients that watch through it have stale data. Do now: Run etcd-probe-exporter check to find the cause."
               runbook_url: "etcd-probe-exporter runbook EtcdWatchStalled"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
-      - eval_time: 20m
+      - eval_time: 14m
         alertname: EtcdWatchStalled
   - name: 'EtcdEndpointReadStalled fires only for the affected endpoint and resolves'
     interval: 15s
     input_series:
       - series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="a:2379",source="configured",instance="x:10379",job="any"}'
-        values: '1x400'
+        values: '1x372'
       - series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="a:2379",member_id="a1",member_name="m-a",instance="x:10379",job="any"}'
-        values: '1x400'
+        values: '1x372'
       - series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="b:2379",source="configured",instance="x:10379",job="any"}'
-        values: '1x400'
+        values: '1x372'
       - series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="b:2379",member_id="b1",member_name="m-b",instance="x:10379",job="any"}'
-        values: '1x400'
+        values: '1x372'
       - series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="a:2379",state="healthy",instance="x:10379",job="any"}'
-        values: '1x7 0x39 1x159'
+        values: '1x7 0x11 1x159'
       - series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="a:2379",state="read_stalled",instance="x:10379",job="any"}'
-        values: '0x7 1x39 0x159'
+        values: '0x7 1x11 0x159'
       - series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="b:2379",state="read_stalled",instance="x:10379",job="any"}'
-        values: '0x7 1x2 0x200'
+        values: '0x7 1x2 0x172'
     alert_rule_test:
       - eval_time: 2m45s
         alertname: EtcdEndpointReadStalled
@@ -451,7 +451,7 @@ tests:
               description: "Endpoint a:2379 (member m-a, node a, cluster prod): linearizable reads have timed out for 1 minute. Writes and serializable reads still succeed. Do now: Run etcd-probe-exporter check to find the cause."
               runbook_url: "etcd-probe-exporter runbook EtcdEndpointReadStalled"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
-      - eval_time: 20m
+      - eval_time: 13m
         alertname: EtcdEndpointReadStalled
   - name: 'EtcdProbeSlowWrites fires within two minutes for the slow state'
     interval: 15s
@@ -486,21 +486,21 @@ tests:
     interval: 15s
     input_series:
       - series: 'etcd_probe_endpoint_configured{etcd_cluster="other",etcd_endpoint="a:2379",source="configured",instance="x:10379",job="any"}'
-        values: '1x400'
+        values: '1x308'
       - series: 'etcd_probe_endpoint_member_info{etcd_cluster="other",etcd_endpoint="a:2379",member_id="a1",member_name="m-a",instance="x:10379",job="any"}'
-        values: '1x400'
+        values: '1x308'
       - series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="a:2379",source="configured",instance="x:10379",job="any"}'
-        values: '1x400'
+        values: '1x308'
       - series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="a:2379",member_id="a1",member_name="m-a",instance="x:10379",job="any"}'
-        values: '1x400'
+        values: '1x308'
       - series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="a:2379",state="healthy",instance="x:10379",job="any"}'
-        values: '1x7 0x9 0x109 1x79'
+        values: '1x7 0x27 1x79'
       - series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="a:2379",state="unresponsive",instance="x:10379",job="any"}'
-        values: '0x7 1x9 0x109 0x79'
+        values: '0x7 1x9 0x97'
       - series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="a:2379",state="unreachable",instance="x:10379",job="any"}'
-        values: '0x7 0x9 1x109 0x79'
+        values: '0x17 1x17 0x79'
       - series: 'etcd_probe_endpoint_state{etcd_cluster="other",etcd_endpoint="a:2379",state="healthy",instance="x:10379",job="any"}'
-        values: '1x239'
+        values: '1x147'
     alert_rule_test:
       - eval_time: 6m45s
         alertname: EtcdEndpointDown
@@ -513,27 +513,27 @@ tests:
               description: "Endpoint a:2379 (member m-a, node a, cluster prod) has been unavailable or flapping for 5 minutes. Its current state is unreachable. Do now: Run etcd-probe-exporter check to find the cause."
               runbook_url: "etcd-probe-exporter runbook EtcdEndpointDown"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
-      - eval_time: 38m
+      - eval_time: 15m
         alertname: EtcdEndpointDown
   - name: 'EtcdSplitBrain pages immediately when confirmed'
     interval: 15s
     input_series:
       - series: 'etcd_probe_cluster_split_brain{etcd_cluster="prod",state="none",instance="x:10379",job="any"}'
-        values: '1x7 0x119 1x79'
+        values: '1x7 0x7 1x79'
       - series: 'etcd_probe_cluster_split_brain{etcd_cluster="prod",state="stale_leader",instance="x:10379",job="any"}'
-        values: '0x7 0x119 0x79'
+        values: '0x95'
       - series: 'etcd_probe_cluster_split_brain{etcd_cluster="prod",state="suspected",instance="x:10379",job="any"}'
-        values: '0x7 0x119 0x79'
+        values: '0x95'
       - series: 'etcd_probe_cluster_split_brain{etcd_cluster="prod",state="confirmed",instance="x:10379",job="any"}'
-        values: '0x7 1x119 0x79'
+        values: '0x7 1x7 0x79'
       - series: 'etcd_probe_cluster_split_brain{etcd_cluster="other",state="none",instance="x:10379",job="any"}'
-        values: '1x207'
+        values: '1x95'
       - series: 'etcd_probe_cluster_split_brain{etcd_cluster="other",state="stale_leader",instance="x:10379",job="any"}'
-        values: '0x207'
+        values: '0x95'
       - series: 'etcd_probe_cluster_split_brain{etcd_cluster="other",state="suspected",instance="x:10379",job="any"}'
-        values: '0x207'
+        values: '0x95'
       - series: 'etcd_probe_cluster_split_brain{etcd_cluster="other",state="confirmed",instance="x:10379",job="any"}'
-        values: '0x207'
+        values: '0x95'
     alert_rule_test:
       - eval_time: 1m45s
         alertname: EtcdSplitBrain
@@ -548,27 +548,27 @@ tests:
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
       - eval_time: 2m
         alertname: EtcdStaleLeader
-      - eval_time: 38m
+      - eval_time: 10m
         alertname: EtcdSplitBrain
   - name: 'EtcdSplitBrain is a warning while only suspected'
     interval: 15s
     input_series:
       - series: 'etcd_probe_cluster_split_brain{etcd_cluster="prod",state="none",instance="x:10379",job="any"}'
-        values: '1x7 0x119 1x79'
+        values: '1x7 0x7 1x79'
       - series: 'etcd_probe_cluster_split_brain{etcd_cluster="prod",state="stale_leader",instance="x:10379",job="any"}'
-        values: '0x7 0x119 0x79'
+        values: '0x95'
       - series: 'etcd_probe_cluster_split_brain{etcd_cluster="prod",state="suspected",instance="x:10379",job="any"}'
-        values: '0x7 1x119 0x79'
+        values: '0x7 1x7 0x79'
       - series: 'etcd_probe_cluster_split_brain{etcd_cluster="prod",state="confirmed",instance="x:10379",job="any"}'
-        values: '0x7 0x119 0x79'
+        values: '0x95'
       - series: 'etcd_probe_cluster_split_brain{etcd_cluster="other",state="none",instance="x:10379",job="any"}'
-        values: '1x207'
+        values: '1x95'
       - series: 'etcd_probe_cluster_split_brain{etcd_cluster="other",state="stale_leader",instance="x:10379",job="any"}'
-        values: '0x207'
+        values: '0x95'
       - series: 'etcd_probe_cluster_split_brain{etcd_cluster="other",state="suspected",instance="x:10379",job="any"}'
-        values: '0x207'
+        values: '0x95'
       - series: 'etcd_probe_cluster_split_brain{etcd_cluster="other",state="confirmed",instance="x:10379",job="any"}'
-        values: '0x207'
+        values: '0x95'
     alert_rule_test:
       - eval_time: 2m15s
         alertname: EtcdSplitBrain
@@ -581,45 +581,45 @@ tests:
               description: "Cluster prod: two members claim to be the leader. Either no quorum agrees on one of them, or both keep committing. Do now: Wait a minute in case an election is in progress, then run etcd-probe-exporter check."
               runbook_url: "etcd-probe-exporter runbook EtcdSplitBrain"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
-      - eval_time: 38m
+      - eval_time: 10m
         alertname: EtcdSplitBrain
   - name: 'EtcdStaleLeader names the stale leader and resolves'
     interval: 15s
     input_series:
       - series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="a:2379",source="configured",instance="x:10379",job="any"}'
-        values: '1x400'
+        values: '1x288'
       - series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="a:2379",member_id="a1",member_name="m-a",instance="x:10379",job="any"}'
-        values: '1x400'
+        values: '1x288'
       - series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="b:2379",source="configured",instance="x:10379",job="any"}'
-        values: '1x400'
+        values: '1x288'
       - series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="b:2379",member_id="b1",member_name="m-b",instance="x:10379",job="any"}'
-        values: '1x400'
+        values: '1x288'
       - series: 'etcd_probe_cluster_split_brain{etcd_cluster="prod",state="none",instance="x:10379",job="any"}'
-        values: '1x7 0x119 1x79'
+        values: '1x7 0x7 1x79'
       - series: 'etcd_probe_cluster_split_brain{etcd_cluster="prod",state="stale_leader",instance="x:10379",job="any"}'
-        values: '0x7 1x119 0x79'
+        values: '0x7 1x7 0x79'
       - series: 'etcd_probe_cluster_split_brain{etcd_cluster="prod",state="suspected",instance="x:10379",job="any"}'
-        values: '0x7 0x119 0x79'
+        values: '0x95'
       - series: 'etcd_probe_cluster_split_brain{etcd_cluster="prod",state="confirmed",instance="x:10379",job="any"}'
-        values: '0x7 0x119 0x79'
+        values: '0x95'
       - series: 'etcd_probe_cluster_split_brain{etcd_cluster="other",state="none",instance="x:10379",job="any"}'
-        values: '1x207'
+        values: '1x95'
       - series: 'etcd_probe_cluster_split_brain{etcd_cluster="other",state="stale_leader",instance="x:10379",job="any"}'
-        values: '0x207'
+        values: '0x95'
       - series: 'etcd_probe_cluster_split_brain{etcd_cluster="other",state="suspected",instance="x:10379",job="any"}'
-        values: '0x207'
+        values: '0x95'
       - series: 'etcd_probe_cluster_split_brain{etcd_cluster="other",state="confirmed",instance="x:10379",job="any"}'
-        values: '0x207'
+        values: '0x95'
       - series: 'etcd_probe_member_is_leader{etcd_cluster="prod",etcd_endpoint="a:2379",instance="x:10379",job="any"}'
-        values: '1x240'
+        values: '1x128'
       - series: 'etcd_probe_member_is_leader{etcd_cluster="prod",etcd_endpoint="b:2379",instance="x:10379",job="any"}'
-        values: '0x7 1x240'
+        values: '0x7 1x128'
       - series: 'etcd_probe_member_raft_term{etcd_cluster="prod",etcd_endpoint="a:2379",instance="x:10379",job="any"}'
-        values: '12082x240'
+        values: '12082x128'
       - series: 'etcd_probe_member_raft_term{etcd_cluster="prod",etcd_endpoint="b:2379",instance="x:10379",job="any"}'
-        values: '12082x7 12083x240'
+        values: '12082x7 12083x128'
       - series: 'etcd_probe_cluster_leader_info{etcd_cluster="prod",leader_id="1f",leader_name="m2",leader_endpoint="b:2379",instance="x:10379",job="any"}'
-        values: '_x7 1x240'
+        values: '_x7 1x128'
     alert_rule_test:
       - eval_time: 2m15s
         alertname: EtcdStaleLeader
@@ -634,17 +634,17 @@ tests:
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
       - eval_time: 2m45s
         alertname: EtcdSplitBrain
-      - eval_time: 38m
+      - eval_time: 10m
         alertname: EtcdStaleLeader
   - name: 'EtcdNoLeader (critical) fires only for the affected cluster and resolves'
     interval: 15s
     input_series:
       - series: 'etcd_probe_cluster_has_leader{etcd_cluster="prod",instance="x:10379",job="any"}'
-        values: '1x7 0x119 1x80'
+        values: '1x7 0x11 1x80'
       - series: 'etcd_probe_cluster_incident_info{etcd_cluster="prod",cause="unresponsive",etcd_endpoint="a:2379",member_name="m-a",instance="x:10379",job="any"}'
-        values: '_x7 1x119 _x80'
+        values: '_x7 1x11 _x80'
       - series: 'etcd_probe_cluster_has_leader{etcd_cluster="other",instance="x:10379",job="any"}'
-        values: '1x240'
+        values: '1x132'
     alert_rule_test:
       - eval_time: 2m45s
         alertname: EtcdNoLeader
@@ -657,7 +657,7 @@ tests:
               description: "Cluster prod has had no leader for 1 minute. Writes and linearizable reads fail until a leader is elected. Do now: Run etcd-probe-exporter check to find the cause."
               runbook_url: "etcd-probe-exporter runbook EtcdNoLeader"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
-      - eval_time: 38m
+      - eval_time: 11m
         alertname: EtcdNoLeader
   - name: 'EtcdFrequentLeaderChanges fires on the fourth change in 15 minutes, and not on the third'
     interval: 15s
@@ -684,9 +684,9 @@ tests:
     interval: 15s
     input_series:
       - series: 'etcd_probe_cluster_term_spread{etcd_cluster="prod",instance="x:10379",job="any"}'
-        values: '0x7 1x119 0x80'
+        values: '0x7 1x15 0x80'
       - series: 'etcd_probe_cluster_term_spread{etcd_cluster="other",instance="x:10379",job="any"}'
-        values: '0x240'
+        values: '0x136'
     alert_rule_test:
       - eval_time: 3m45s
         alertname: EtcdTermDivergence
@@ -699,7 +699,7 @@ tests:
               description: "Cluster prod: the members' raft terms have differed for 2 minutes (currently by 1). Do now: Find the member with the lowest term with etcd-probe-exporter check, and repair its disk or network. Do not remove it."
               runbook_url: "etcd-probe-exporter runbook EtcdTermDivergence"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
-      - eval_time: 38m
+      - eval_time: 12m
         alertname: EtcdTermDivergence
   - name: 'EtcdConsistencyViolation fires on the first violation of each kind and resolves after an hour'
     interval: 15s
@@ -728,27 +728,27 @@ tests:
     interval: 15s
     input_series:
       - series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="a:2379",source="configured",instance="x:10379",job="any"}'
-        values: '1x400'
+        values: '1x288'
       - series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="a:2379",member_id="a1",member_name="m-a",instance="x:10379",job="any"}'
-        values: '1x400'
+        values: '1x288'
       - series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="b:2379",source="configured",instance="x:10379",job="any"}'
-        values: '1x400'
+        values: '1x288'
       - series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="b:2379",member_id="b1",member_name="m-b",instance="x:10379",job="any"}'
-        values: '1x400'
+        values: '1x288'
       - series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="c:2379",source="configured",instance="x:10379",job="any"}'
-        values: '1x400'
+        values: '1x288'
       - series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="c:2379",member_id="c1",member_name="m-c",instance="x:10379",job="any"}'
-        values: '1x400'
+        values: '1x288'
       - series: 'etcd_probe_member_alarm{etcd_cluster="prod",etcd_endpoint="a:2379",alarm="NOSPACE",alarm_member_id="1f",instance="x:10379",job="any"}'
-        values: '_x8 1x120'
+        values: '_x8 1x8'
       - series: 'etcd_probe_member_alarm{etcd_cluster="prod",etcd_endpoint="b:2379",alarm="NOSPACE",alarm_member_id="1f",instance="x:10379",job="any"}'
-        values: '_x8 1x120'
+        values: '_x8 1x8'
       - series: 'etcd_probe_member_alarm{etcd_cluster="prod",etcd_endpoint="c:2379",alarm="NOSPACE",alarm_member_id="1f",instance="x:10379",job="any"}'
-        values: '_x8 1x120'
+        values: '_x8 1x8'
       - series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="a:2379",state="healthy",instance="x:10379",job="any"}'
-        values: '1x7 0x120 1x79'
+        values: '1x7 0x8 1x79'
       - series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="a:2379",state="no_space",instance="x:10379",job="any"}'
-        values: '0x7 1x120 0x79'
+        values: '0x7 1x8 0x79'
     alert_rule_test:
       - eval_time: 1m45s
         alertname: EtcdAlarmNoSpace
@@ -761,7 +761,7 @@ tests:
               description: "Cluster prod has a NOSPACE alarm on member 1f and rejects all writes. Do now: Free database space: compact, then defragment one member at a time, the leader last. Disarm the alarm afterward."
               runbook_url: "etcd-probe-exporter runbook EtcdAlarmNoSpace"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
-      - eval_time: 40m
+      - eval_time: 12m
         alertname: EtcdAlarmNoSpace
   - name: 'EtcdAlarmNoSpace fires on rejected writes alone when the alarm list is unavailable'
     interval: 15s
@@ -788,27 +788,27 @@ tests:
     interval: 15s
     input_series:
       - series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="a:2379",source="configured",instance="x:10379",job="any"}'
-        values: '1x400'
+        values: '1x288'
       - series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="a:2379",member_id="a1",member_name="m-a",instance="x:10379",job="any"}'
-        values: '1x400'
+        values: '1x288'
       - series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="b:2379",source="configured",instance="x:10379",job="any"}'
-        values: '1x400'
+        values: '1x288'
       - series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="b:2379",member_id="b1",member_name="m-b",instance="x:10379",job="any"}'
-        values: '1x400'
+        values: '1x288'
       - series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="c:2379",source="configured",instance="x:10379",job="any"}'
-        values: '1x400'
+        values: '1x288'
       - series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="c:2379",member_id="c1",member_name="m-c",instance="x:10379",job="any"}'
-        values: '1x400'
+        values: '1x288'
       - series: 'etcd_probe_member_alarm{etcd_cluster="prod",etcd_endpoint="a:2379",alarm="CORRUPT",alarm_member_id="1f",instance="x:10379",job="any"}'
-        values: '_x8 1x120'
+        values: '_x8 1x8'
       - series: 'etcd_probe_member_alarm{etcd_cluster="prod",etcd_endpoint="b:2379",alarm="CORRUPT",alarm_member_id="1f",instance="x:10379",job="any"}'
-        values: '_x8 1x120'
+        values: '_x8 1x8'
       - series: 'etcd_probe_member_alarm{etcd_cluster="prod",etcd_endpoint="c:2379",alarm="CORRUPT",alarm_member_id="1f",instance="x:10379",job="any"}'
-        values: '_x8 1x120'
+        values: '_x8 1x8'
       - series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="a:2379",state="healthy",instance="x:10379",job="any"}'
-        values: '1x7 0x120 1x79'
+        values: '1x7 0x8 1x79'
       - series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="a:2379",state="corrupt",instance="x:10379",job="any"}'
-        values: '0x7 1x120 0x79'
+        values: '0x7 1x8 0x79'
     alert_rule_test:
       - eval_time: 1m45s
         alertname: EtcdAlarmCorrupt
@@ -821,7 +821,7 @@ tests:
               description: "Cluster prod has a CORRUPT alarm on member 1f and rejects all writes. Do now: Do not restart or defragment any member. Back up every member's data directory, then run etcdctl endpoint hashkv to find the member whose data differs."
               runbook_url: "etcd-probe-exporter runbook EtcdAlarmCorrupt"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
-      - eval_time: 40m
+      - eval_time: 12m
         alertname: EtcdAlarmCorrupt
   - name: 'EtcdAlarmCorrupt fires on rejected writes alone when the alarm list is unavailable'
     interval: 15s
@@ -848,11 +848,11 @@ tests:
     interval: 15s
     input_series:
       - series: 'etcd_probe_cluster_member_mismatch{etcd_cluster="prod",kind="foreign_cluster",instance="x:10379",job="any"}'
-        values: '0x7 1x120 0x80'
+        values: '0x7 1x68 0x80'
       - series: 'etcd_probe_cluster_member_mismatch{etcd_cluster="prod",kind="not_probed",instance="x:10379",job="any"}'
-        values: '0x240'
+        values: '0x188'
       - series: 'etcd_probe_cluster_member_mismatch{etcd_cluster="other",kind="foreign_cluster",instance="x:10379",job="any"}'
-        values: '0x240'
+        values: '0x188'
     alert_rule_test:
       - eval_time: 16m45s
         alertname: EtcdMemberListMismatch
@@ -865,7 +865,7 @@ tests:
               description: "Cluster prod: the probed endpoints do not match the member list (foreign_cluster: 1). The reported failure tolerance may be unknown or wrong. Do now: Run etcd-probe-exporter check to see which members are affected."
               runbook_url: "etcd-probe-exporter runbook EtcdMemberListMismatch"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
-      - eval_time: 40m
+      - eval_time: 27m
         alertname: EtcdMemberListMismatch
   - name: 'EtcdLearnerLagging fires only for learners'
     interval: 15s
@@ -949,37 +949,6 @@ tests:
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
       - eval_time: 40m
         alertname: EtcdProbeSlowWrites
-  - name: 'EtcdWriteErrorBudgetBurn pages when an hour consumes days of budget'
-    interval: 15s
-    input_series:
-      - series: 'etcd_probe_cluster_attempts_total{etcd_cluster="prod",operation="put",instance="x:10379",job="any"}'
-        values: '0+10x600'
-      - series: 'etcd_probe_cluster_failures_total{etcd_cluster="prod",operation="put",reason="timeout",instance="x:10379",job="any"}'
-        values: '0+1x300 300x600'
-      - series: 'etcd_probe_cluster_attempts_total{etcd_cluster="other",operation="put",instance="x:10379",job="any"}'
-        values: '0+10x600'
-      - series: 'etcd_probe_cluster_failures_total{etcd_cluster="other",operation="put",reason="timeout",instance="x:10379",job="any"}'
-        values: '0x900'
-    alert_rule_test:
-      - eval_time: 1m45s
-        alertname: EtcdWriteErrorBudgetBurn
-      - eval_time: 20m
-        alertname: EtcdWriteErrorBudgetBurn
-        exp_alerts:
-          - exp_labels: { severity: critical, etcd_cluster: prod }
-            exp_annotations:
-              summary: "etcd cluster is burning its write error budget very fast."
-              description: "Cluster prod: 10% of writes failed on all endpoints in the last hour (budget 0.1%). Do now: Run etcd-probe-exporter report --since 6h, and repair the member that appears in the most incidents."
-              runbook_url: "etcd-probe-exporter runbook EtcdWriteErrorBudgetBurn"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
-          - exp_labels: { severity: warning, etcd_cluster: prod }
-            exp_annotations:
-              summary: "etcd cluster is burning its write error budget too fast."
-              description: "Cluster prod: 10% of writes failed on all endpoints in the last 6 hours (budget 0.1%). Do now: Run etcd-probe-exporter report --since 6h, and repair the member that appears in the most incidents."
-              runbook_url: "etcd-probe-exporter runbook EtcdWriteErrorBudgetBurn"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
-      - eval_time: 2h
-        alertname: EtcdWriteErrorBudgetBurn
   - name: 'EtcdWriteErrorBudgetBurn does not page for two failures, regardless of the failure ratio'
     interval: 15s
     input_series:

@@ -1,5 +1,5 @@
 # Alerts based on etcd's own metrics. In promtool notation, 1x7 is eight samples of 1, one per interval.
-rule_files: [../etcd-probe.rules.yml, ../etcd-server.rules.yml, ../etcd-probe-exporter.rules.yml]
+rule_files: [../etcd-server.rules.yml]
 evaluation_interval: 15s
 tests:
   - name: 'EtcdWalFsyncSlow (warning) fires on the slow member and resolves'

@@ -1,6 +1,6 @@
 # Gradual problems: growth, aging and slowdowns that cause no failed requests.
-rule_files: [../etcd-probe.rules.yml, ../etcd-server.rules.yml, ../etcd-probe-exporter.rules.yml]
-evaluation_interval: 1m
+rule_files: [../etcd-probe.rules.yml, ../etcd-server.rules.yml]
+evaluation_interval: 2m
 tests:
   - name: 'A multi-second stall every five minutes warns and resolves; a single election does not warn'
     interval: 1m
@@ -155,92 +155,6 @@ tests:
               dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
       - eval_time: 9h30m
         alertname: EtcdDatabaseFillingUp
-  - name: 'A database file 25 times its in-use size warns; a small or half-full file does not'
-    interval: 1m
-    input_series:
-      - series: 'etcd_mvcc_db_total_size_in_bytes{job="etcd",instance="a:2379",etcd_cluster="prod",etcd_member="m1"}'
-        values: '2500000000x120 100000000x60'
-      - series: 'etcd_mvcc_db_total_size_in_use_in_bytes{job="etcd",instance="a:2379",etcd_cluster="prod",etcd_member="m1"}'
-        values: '100000000x180'
-      - series: 'etcd_mvcc_db_total_size_in_bytes{job="etcd",instance="b:2379"}'
-        values: '90000000x180'
-      - series: 'etcd_mvcc_db_total_size_in_use_in_bytes{job="etcd",instance="b:2379"}'
-        values: '1000000x180'
-      - series: 'etcd_mvcc_db_total_size_in_bytes{job="etcd",instance="c:2379"}'
-        values: '2000000000x180'
-      - series: 'etcd_mvcc_db_total_size_in_use_in_bytes{job="etcd",instance="c:2379"}'
-        values: '600000000x180'
-    alert_rule_test:
-      - eval_time: 59m
-        alertname: EtcdDatabaseFragmented
-      - eval_time: 1h30m
-        alertname: EtcdDatabaseFragmented
-        exp_alerts:
-          - exp_labels: { severity: warning, job: etcd, instance: 'a:2379', etcd_cluster: prod, etcd_member: m1, node: a }
-            exp_annotations:
-              summary: "etcd database is highly fragmented."
-              description: "Member a:2379 (m1, node a, cluster prod): only 4% of the database file is in use. Do now: Defragment member m1 during low traffic, while all other members are healthy. The member serves no requests during defragmentation."
-              runbook_url: "etcd-probe-exporter runbook EtcdDatabaseFragmented"
-              dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
-      - eval_time: 2h30m
-        alertname: EtcdDatabaseFragmented
-  - name: 'Slow watchers or pending events warn after 15 minutes; a short burst does not'
-    interval: 1m
-    input_series:
-      - series: 'etcd_debugging_mvcc_slow_watcher_total{job="etcd",instance="a:2379",etcd_cluster="prod"}'
-        values: '0x30 3x30 0x60'
-      - series: 'etcd_debugging_mvcc_slow_watcher_total{job="etcd",instance="b:2379",etcd_cluster="prod"}'
-        values: '0x30 3x5 0x90'
-      - series: 'etcd_debugging_mvcc_pending_events_total{job="etcd",instance="c:2379",etcd_cluster="prod"}'
-        values: '0x30 20000x30 100x60'
-    alert_rule_test:
-      - eval_time: 40m
-        alertname: EtcdWatchersSlow
-      - eval_time: 50m
-        alertname: EtcdWatchersSlow
-        exp_alerts:
-          - exp_labels: { severity: warning, job: etcd, instance: 'a:2379', etcd_cluster: prod, node: a }
-            exp_annotations:
-              summary: "etcd member has slow watchers."
-              description: "Member a:2379 (node a, cluster prod) has had slow watchers or pending watch events for 15 minutes (currently 3). Do now: Find the client that is not reading its watches: on node a, ss -tn shows a full Send-Q. Restart that client, not the member."
-              runbook_url: "etcd-probe-exporter runbook EtcdWatchersSlow"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
-          - exp_labels: { severity: warning, job: etcd, instance: 'c:2379', etcd_cluster: prod, node: c }
-            exp_annotations:
-              summary: "etcd member has slow watchers."
-              description: "Member c:2379 (node c, cluster prod) has had slow watchers or pending watch events for 15 minutes (currently 20000). Do now: Find the client that is not reading its watches: on node c, ss -tn shows a full Send-Q. Restart that client, not the member."
-              runbook_url: "etcd-probe-exporter runbook EtcdWatchersSlow"
-              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
-      - eval_time: 80m
-        alertname: EtcdWatchersSlow
-  - name: 'The first failed snapshot send warns even though it creates the series, and the alert resolves'
-    interval: 1m
-    input_series:
-      - series: 'etcd_network_snapshot_send_failures{job="etcd",instance="a:2379",etcd_cluster="prod",To="b1"}'
-        values: '_x30 1x10 2x60'
-    alert_rule_test:
-      - eval_time: 25m
-        alertname: EtcdSnapshotSendFailing
-      - eval_time: 31m
-        alertname: EtcdSnapshotSendFailing
-        exp_alerts:
-          - exp_labels: { severity: warning, job: etcd, instance: 'a:2379', etcd_cluster: prod, To: b1, node: a }
-            exp_annotations:
-              summary: "etcd leader is failing to send a snapshot."
-              description: "Member a:2379 (node a, cluster prod) failed to send a snapshot to peer b1 in the last 15 minutes. Do now: Free disk space on the member that receives the snapshot. It needs twice the size of the database."
-              runbook_url: "etcd-probe-exporter runbook EtcdSnapshotSendFailing"
-              dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
-      - eval_time: 50m
-        alertname: EtcdSnapshotSendFailing
-        exp_alerts:
-          - exp_labels: { severity: warning, job: etcd, instance: 'a:2379', etcd_cluster: prod, To: b1, node: a }
-            exp_annotations:
-              summary: "etcd leader is failing to send a snapshot."
-              description: "Member a:2379 (node a, cluster prod) failed to send a snapshot to peer b1 in the last 15 minutes. Do now: Free disk space on the member that receives the snapshot. It needs twice the size of the database."
-              runbook_url: "etcd-probe-exporter runbook EtcdSnapshotSendFailing"
-              dashboard_url: "/d/etcd-probe-disk?var-etcd_cluster=prod"
-      - eval_time: 90m
-        alertname: EtcdSnapshotSendFailing
   - name: 'Mixed versions warn after an hour but not after 30 minutes; an unknown version is ignored'
     interval: 1m
     input_series:
@@ -318,3 +232,34 @@ tests:
               description: "Cluster prod: 1% of writes failed on all endpoints in the last 6 hours (budget 0.1%). Do now: Run etcd-probe-exporter report --since 6h, and repair the member that appears in the most incidents."
               runbook_url: "etcd-probe-exporter runbook EtcdWriteErrorBudgetBurn"
               dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+  - name: 'EtcdWriteErrorBudgetBurn pages when an hour consumes days of budget'
+    interval: 15s
+    input_series:
+      - series: 'etcd_probe_cluster_attempts_total{etcd_cluster="prod",operation="put",instance="x:10379",job="any"}'
+        values: '0+10x600'
+      - series: 'etcd_probe_cluster_failures_total{etcd_cluster="prod",operation="put",reason="timeout",instance="x:10379",job="any"}'
+        values: '0+1x300 300x600'
+      - series: 'etcd_probe_cluster_attempts_total{etcd_cluster="other",operation="put",instance="x:10379",job="any"}'
+        values: '0+10x600'
+      - series: 'etcd_probe_cluster_failures_total{etcd_cluster="other",operation="put",reason="timeout",instance="x:10379",job="any"}'
+        values: '0x900'
+    alert_rule_test:
+      - eval_time: 1m
+        alertname: EtcdWriteErrorBudgetBurn
+      - eval_time: 20m
+        alertname: EtcdWriteErrorBudgetBurn
+        exp_alerts:
+          - exp_labels: { severity: critical, etcd_cluster: prod }
+            exp_annotations:
+              summary: "etcd cluster is burning its write error budget very fast."
+              description: "Cluster prod: 10% of writes failed on all endpoints in the last hour (budget 0.1%). Do now: Run etcd-probe-exporter report --since 6h, and repair the member that appears in the most incidents."
+              runbook_url: "etcd-probe-exporter runbook EtcdWriteErrorBudgetBurn"
+              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+          - exp_labels: { severity: warning, etcd_cluster: prod }
+            exp_annotations:
+              summary: "etcd cluster is burning its write error budget too fast."
+              description: "Cluster prod: 10% of writes failed on all endpoints in the last 6 hours (budget 0.1%). Do now: Run etcd-probe-exporter report --since 6h, and repair the member that appears in the most incidents."
+              runbook_url: "etcd-probe-exporter runbook EtcdWriteErrorBudgetBurn"
+              dashboard_url: "/d/etcd-probe-cluster?var-etcd_cluster=prod"
+      - eval_time: 2h
+        alertname: EtcdWriteErrorBudgetBurn

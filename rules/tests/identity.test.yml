@@ -1,43 +1,43 @@
 # Alerts must identify the right member, regardless of which exporters probe it and where they run.
-rule_files: [../etcd-probe.rules.yml, ../etcd-server.rules.yml, ../etcd-probe-exporter.rules.yml]
+rule_files: [../etcd-probe.rules.yml, ../etcd-server.rules.yml]
 evaluation_interval: 15s
 tests:
   - name: 'Three sidecars that each probe 127.0.0.1 stay separate, and the alert names the stalled member''s node'
     interval: 15s
     input_series:
       - series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",source="configured",instance="10.0.0.1:10379",job="any"}'
-        values: '1x200'
+        values: '1x160'
       - series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",source="configured",instance="10.0.0.2:10379",job="any"}'
-        values: '1x200'
+        values: '1x160'
       - series: 'etcd_probe_endpoint_configured{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",source="configured",instance="10.0.0.3:10379",job="any"}'
-        values: '1x200'
+        values: '1x160'
       - series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",member_id="a1",member_name="m1",instance="10.0.0.1:10379",job="any"}'
-        values: '1x200'
+        values: '1x160'
       - series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",member_id="a2",member_name="m2",instance="10.0.0.2:10379",job="any"}'
-        values: '1x200'
+        values: '1x160'
       - series: 'etcd_probe_endpoint_member_info{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",member_id="a3",member_name="m3",instance="10.0.0.3:10379",job="any"}'
-        values: '1x200'
+        values: '1x160'
       - series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",state="healthy",instance="10.0.0.1:10379",job="any"}'
-        values: '1x200'
+        values: '1x160'
       - series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",state="write_stalled",instance="10.0.0.1:10379",job="any"}'
-        values: '0x200'
+        values: '0x160'
       - series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",state="healthy",instance="10.0.0.2:10379",job="any"}'
-        values: '1x7 0x80 1x110'
+        values: '1x7 0x40 1x110'
       - series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",state="write_stalled",instance="10.0.0.2:10379",job="any"}'
-        values: '0x7 1x80 0x110'
+        values: '0x7 1x40 0x110'
       - series: 'etcd_probe_endpoint_stall_info{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",where="log",instance="10.0.0.2:10379",job="any"}'
-        values: '_x7 1x80 stale'
+        values: '_x7 1x40 stale'
       - series: 'etcd_probe_endpoint_state{etcd_cluster="prod",etcd_endpoint="127.0.0.1:2379",state="unreachable",instance="10.0.0.3:10379",job="any"}'
-        values: '1x200'
+        values: '1x160'
       # Each sidecar sees only its own member. Writes through the second member stall while the cluster stays writable.
       - series: 'etcd_probe_cluster_writable{etcd_cluster="prod",instance="10.0.0.1:10379",job="any"}'
-        values: '1x200'
+        values: '1x160'
       - series: 'etcd_probe_cluster_writable{etcd_cluster="prod",instance="10.0.0.2:10379",job="any"}'
-        values: '1x7 0x80 1x110'
+        values: '1x7 0x40 1x110'
       - series: 'etcd_probe_cluster_success{etcd_cluster="prod",operation="get",instance="10.0.0.1:10379",job="any"}'
-        values: '1x200'
+        values: '1x160'
       - series: 'etcd_probe_cluster_success{etcd_cluster="prod",operation="get",instance="10.0.0.2:10379",job="any"}'
-        values: '1x7 0x80 1x110'
+        values: '1x7 0x40 1x110'
     alert_rule_test:
       - eval_time: 2m30s
         alertname: EtcdEndpointWriteStalled
@@ -72,7 +72,7 @@ tests:
         alertname: EtcdClusterWritesFailing
       - eval_time: 10m
         alertname: EtcdClusterReadsFailing
-      - eval_time: 40m
+      - eval_time: 30m
         alertname: EtcdEndpointWriteStalled
   - name: 'Sidecars without member names are identified by node, using the target''s node label if present'
     interval: 15s

@@ -1,5 +1,5 @@
 # Forecasts based on a week of data. One day is 48 samples.
-rule_files: [../etcd-probe.rules.yml, ../etcd-server.rules.yml, ../etcd-probe-exporter.rules.yml]
+rule_files: [../etcd-probe.rules.yml, ../etcd-server.rules.yml]
 evaluation_interval: 30m
 tests:
   - name: 'An uncompacted database warns a week before it is full and resolves after compaction; slow or one-time growth does not warn'

@@ -32,7 +32,9 @@ internal sealed partial record PromtoolTestCase(
     /// <summary>Formats a test file with the given tests. It contains only their query checks.</summary>
     public static string Format(string original, IEnumerable<PromtoolTestCase> tests)
     {
-        var text = new StringBuilder($"rule_files: []\nevaluation_interval: {ParseRoot(original)["evaluation_interval"]}\ntests:\n");
+        var root = ParseRoot(original);
+        var text = new StringBuilder($"rule_files: [{string.Join(", ", GetItems(root, "rule_files"))}]\n");
+        text.Append($"evaluation_interval: {root["evaluation_interval"]}\ntests:\n");
         foreach (var test in tests)
         {
             text.Append($"  - name: {Quote(test.Name)}\n    interval: {test.Interval}\n    input_series:\n");

@@ -37,17 +37,90 @@ internal static partial class RuleTestVariants
     private const int MaxMetrics = 9;
 
     /// <summary>Alerts about one exporter instance, which do not carry over to its replacement.</summary>
-    private static readonly HashSet<string> PerExporterAlerts = [.. AbsenceAlerts, "EtcdProbeInternalError"];
+    private static readonly HashSet<string> PerExporterAlerts = [.. AbsenceAlerts, "EtcdProbeInternalError", "EtcdProbeExporterIsolated"];
 
     /// <param name="tests">The contents of a file for <c>promtool test rules</c>.</param>
-    /// <param name="allVariants">Whether to generate all variants, which take minutes to run. Otherwise only the variant with duplicated
-    /// series is generated, which takes as long as the original tests.</param>
+    /// <param name="allVariants">Whether to generate all variants, which take many minutes to run. Otherwise each test gets one variant,
+    /// with duplicated series and, if possible, three exporters.</param>
     public static string Generate(string tests, bool allVariants) => PromtoolTestCase.Format(
-        tests, PromtoolTestCase.Parse(tests).SelectMany(test => allVariants ? CreateAllVariants(test) : [WithDuplicatedSeries(test)])
+        tests,
+        PromtoolTestCase.Parse(tests).SelectMany(test => allVariants ? CreateAllVariants(test) : [CreateCombinedVariant(test)])
             .Where(test => test.Queries.Count > 0));
 
+    private static PromtoolTestCase CreateCombinedVariant(PromtoolTestCase test) =>
+        WithDuplicatedSeries(CanAddExporters(test) ? WithCutOffExporter(WithSecondExporter(test)) : test);
+
     private static IEnumerable<PromtoolTestCase> CreateAllVariants(PromtoolTestCase test) =>
-        [WithDuplicatedSeries(test), WithReplacedExporter(test), WithGap(test), .. WithoutEachMetric(test), .. WithUnsetValues(test)];
+    [
+        WithDuplicatedSeries(test), WithReplacedExporter(test), WithGap(test), .. WithoutEachMetric(test), .. WithUnsetValues(test),
+        .. new[] { test, WithSecondExporter(test) }.Where(_ => CanAddExporters(test)).Select(WithCutOffExporter)
+            .Select(variant => variant with { Queries = [.. variant.Alerts.Select(a => ExpectSameAlerts(a)), .. variant.Queries] }),
+    ];
+
+    /// <summary>
+    /// Whether the test has a single exporter that probes remote endpoints, and checks specific alerts about etcd. The expected alerts of
+    /// such a test do not depend on the number of exporters.
+    /// </summary>
+    private static bool CanAddExporters(PromtoolTestCase test) =>
+        GetClusterSeries(test).Select(s => (s.GetLabel("job"), s.GetLabel("instance"))).Distinct().Count() == 1
+            && !test.Series.Any(s => s.GetLabel("etcd_endpoint")?.StartsWith("127.", StringComparison.Ordinal) == true)
+            && !test.Alerts.Any(a => PerExporterAlerts.Contains(a.Alert))
+            && test.Queries.All(q => q.Expression.Contains("alertname=", StringComparison.Ordinal)
+                && !PerExporterAlerts.Any(alert => q.Expression.Contains(alert, StringComparison.Ordinal)));
+
+    private static IEnumerable<InputSeries> GetClusterSeries(PromtoolTestCase test) =>
+        test.Series.Where(s => s.Metric.StartsWith("etcd_probe_", StringComparison.Ordinal) && s.GetLabel("etcd_cluster") is not null);
+
+    /// <summary>Adds an exporter that reports the same as the first.</summary>
+    private static PromtoolTestCase WithSecondExporter(PromtoolTestCase test) => test with
+    {
+        Name = $"{test.Name}, with a second exporter",
+        Series = [.. test.Series, .. GetClusterSeries(test).Select(s => s.WithLabel("instance", "second:10379"))],
+    };
+
+    /// <summary>
+    /// Adds an exporter that has lost all endpoints, with the series that the binary exports in that case. The other exporters get the
+    /// series of successful probes that a real exporter always has, unless the test defines them.
+    /// </summary>
+    private static PromtoolTestCase WithCutOffExporter(PromtoolTestCase test)
+    {
+        var steps = test.Alerts.Select(a => a.EvalTime).Concat(test.Queries.Select(q => q.EvalTime)).Max(test.ToStep);
+        var added = new List<InputSeries>();
+        foreach (var cluster in GetClusterSeries(test).GroupBy(s => $"etcd_cluster=\"{s.GetLabel("etcd_cluster")}\""))
+        {
+            var cutOff = $"{cluster.Key},job=\"any\",instance=\"cut-off:10379\"";
+            Add("cluster_writable", cutOff, "0");
+            Add("cluster_has_leader", cutOff, "0");
+            Add("cluster_failure_tolerance", cutOff, "-2");
+            AddToAll("cluster_success", "put", cutOffValue: "0", workingValue: "1");
+            AddToAll("cluster_success", "get", cutOffValue: "0", workingValue: "1");
+            AddToAll("cluster_attempts_total", "put", cutOffValue: "0+12", workingValue: "0+12");
+            AddToAll("cluster_failures_total", "put", cutOffValue: "0+12", workingValue: "0");
+            added.AddRange(cluster.Where(s => s.Metric is "etcd_probe_endpoint_configured" or "etcd_probe_endpoint_member_info")
+                .Select(s => s.WithLabel("job", "any").WithLabel("instance", "cut-off:10379")).Distinct());
+            foreach (var endpoint in cluster.Select(s => s.GetLabel("etcd_endpoint")).OfType<string>().Distinct())
+            {
+                Add("endpoint_state", $"{cutOff},etcd_endpoint=\"{endpoint}\",state=\"unresponsive\"", "1");
+                Add("success", $"{cutOff},etcd_endpoint=\"{endpoint}\",operation=\"put\"", "0");
+            }
+
+            void AddToAll(string metric, string operation, string cutOffValue, string workingValue)
+            {
+                Add(metric, $"{cutOff},operation=\"{operation}\"", cutOffValue);
+                if (!cluster.Any(s => s.Metric == $"etcd_probe_{metric}" && s.GetLabel("operation") == operation))
+                {
+                    foreach (var (job, instance) in cluster.Select(s => (s.GetLabel("job"), s.GetLabel("instance"))).Distinct())
+                    {
+                        Add(metric, $"{cluster.Key},job=\"{job}\",instance=\"{instance}\",operation=\"{operation}\"", workingValue);
+                    }
+                }
+            }
+        }
+
+        return test with { Name = $"{test.Name}, with an exporter cut off", Series = [.. test.Series, .. added] };
+
+        void Add(string metric, string labels, string value) => added.Add(new($"etcd_probe_{metric}{{{labels}}}", $"{value}x{steps}"));
+    }
 
     /// <summary>
     /// Duplicates every series, as happens when two Prometheus servers are queried together or a target is discovered through two Services.

@@ -9,6 +9,8 @@ public sealed class RulesTests
 {
     private static readonly string RulesDirectory = Path.Combine(Repository.Root, "rules");
 
+    private static readonly string TestScript = Path.Combine(Repository.Root, "eng/test-rules.sh");
+
     /// <summary>The oldest and the newest supported promtool: the distribution's, and the one that eng/fetch-newer.sh unpacks.</summary>
     public static TheoryData<string> Promtools { get; } = ["promtool", LatestPromtool];
 
@@ -23,7 +25,7 @@ public sealed class RulesTests
 
     [EtcdFact("promtool")]
     public async Task Promtool_rule_tests_pass() =>
-        (await RunningProcess.RunAsync(Path.Combine(Repository.Root, "eng/test-rules.sh"), ["promtool"])).Should()
+        (await RunningProcess.RunAsync(TestScript, ["promtool"], timeout: TimeSpan.FromMinutes(15))).Should()
             .MatchRegex(@"==> (\d{2,}) of \1 tests passed");
 
     /// <summary>
@@ -36,14 +38,21 @@ public sealed class RulesTests
         var directory = Directory.CreateTempSubdirectory("rule-test-variants-");
         try
         {
+            // The tests refer to the rule files by relative path.
+            var testsDirectory = directory.CreateSubdirectory("tests").FullName;
+            foreach (var file in Directory.GetFiles(RulesDirectory, "*.rules.yml"))
+            {
+                File.Copy(file, Path.Combine(directory.FullName, Path.GetFileName(file)));
+            }
+
             foreach (var file in Directory.GetFiles(Path.Combine(RulesDirectory, "tests"), "*.test.yml"))
             {
                 var variants = RuleTestVariants.Generate(await File.ReadAllTextAsync(file), TestEffort.IsFullRun);
-                await File.WriteAllTextAsync(Path.Combine(directory.FullName, Path.GetFileName(file)), variants);
+                await File.WriteAllTextAsync(Path.Combine(testsDirectory, Path.GetFileName(file)), variants);
             }
 
-            var tests = Path.Combine(Repository.Root, "eng/test-rules.sh");
-            (await RunningProcess.RunAsync(tests, [LatestPromtool, directory.FullName], timeout: TimeSpan.FromMinutes(15))).Should()
+            var timeout = TimeSpan.FromMinutes(TestEffort.IsFullRun ? 45 : 15);
+            (await RunningProcess.RunAsync(TestScript, [LatestPromtool, testsDirectory], timeout: timeout)).Should()
                 .MatchRegex(@"==> (\d{2,}) of \1 tests passed");
         }
         finally

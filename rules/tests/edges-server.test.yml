@@ -1,0 +1,271 @@
+# Boundary and isolation tests for the alerts based on etcd's own metrics. See edges.test.yml.
+rule_files: [../etcd-server.rules.yml]
+evaluation_interval: 15s
+tests:
+  - name: 'EtcdWalFsyncSlow (warning): fires for a p99 above the threshold and not below it'
+    interval: 15s
+    input_series:
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="above:1",job="etcd",le="0.016"}', values: '0+92x400' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="above:1",job="etcd",le="0.032"}', values: '0+100x400' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="above:1",job="etcd",le="+Inf"}', values: '0+100x400' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="below:1",job="etcd",le="0.016"}', values: '0+98.6667x400' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="below:1",job="etcd",le="0.032"}', values: '0+100x400' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="below:1",job="etcd",le="+Inf"}', values: '0+100x400' }
+    promql_expr_test:
+      - expr: 'count by (instance) (ALERTS{alertname="EtcdWalFsyncSlow",alertstate="firing",severity="warning"}) > bool 0'
+        eval_time: 10m
+      - expr: 'count by (instance) (ALERTS{alertname="EtcdWalFsyncSlow",alertstate="firing",severity="warning"}) > bool 0'
+        eval_time: 10m15s
+        exp_samples:
+          - { labels: '{instance="above:1"}', value: 1 }
+  - name: 'EtcdWalFsyncSlow (critical): fires for a p99 above the threshold and not below it'
+    interval: 15s
+    input_series:
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="above:1",job="etcd",le="0.512"}', values: '0+98.7925x400' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="above:1",job="etcd",le="1.024"}', values: '0+100x400' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="above:1",job="etcd",le="+Inf"}', values: '0+100x400' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="below:1",job="etcd",le="0.256"}', values: '0+97.7143x400' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="below:1",job="etcd",le="0.512"}', values: '0+100x400' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{instance="below:1",job="etcd",le="+Inf"}', values: '0+100x400' }
+    promql_expr_test:
+      - expr: 'count by (instance) (ALERTS{alertname="EtcdWalFsyncSlow",alertstate="firing",severity="critical"}) > bool 0'
+        eval_time: 2m
+      - expr: 'count by (instance) (ALERTS{alertname="EtcdWalFsyncSlow",alertstate="firing",severity="critical"}) > bool 0'
+        eval_time: 2m15s
+        exp_samples:
+          - { labels: '{instance="above:1"}', value: 1 }
+  - name: 'EtcdBackendCommitSlow (warning): fires for a p99 above the threshold and not below it'
+    interval: 15s
+    input_series:
+      - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="above:1",job="etcd",le="0.016"}', values: '0+92x400' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="above:1",job="etcd",le="0.032"}', values: '0+100x400' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="above:1",job="etcd",le="+Inf"}', values: '0+100x400' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="below:1",job="etcd",le="0.016"}', values: '0+98.6667x400' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="below:1",job="etcd",le="0.032"}', values: '0+100x400' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="below:1",job="etcd",le="+Inf"}', values: '0+100x400' }
+    promql_expr_test:
+      - expr: 'count by (instance) (ALERTS{alertname="EtcdBackendCommitSlow",alertstate="firing",severity="warning"}) > bool 0'
+        eval_time: 10m
+      - expr: 'count by (instance) (ALERTS{alertname="EtcdBackendCommitSlow",alertstate="firing",severity="warning"}) > bool 0'
+        eval_time: 10m15s
+        exp_samples:
+          - { labels: '{instance="above:1"}', value: 1 }
+  - name: 'EtcdBackendCommitSlow (critical): fires for a p99 above the threshold and not below it'
+    interval: 15s
+    input_series:
+      - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="above:1",job="etcd",le="0.256"}', values: '0+98.7925x400' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="above:1",job="etcd",le="0.512"}', values: '0+100x400' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="above:1",job="etcd",le="+Inf"}', values: '0+100x400' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="below:1",job="etcd",le="0.128"}', values: '0+97.7143x400' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="below:1",job="etcd",le="0.256"}', values: '0+100x400' }
+      - { series: 'etcd_disk_backend_commit_duration_seconds_bucket{instance="below:1",job="etcd",le="+Inf"}', values: '0+100x400' }
+    promql_expr_test:
+      - expr: 'count by (instance) (ALERTS{alertname="EtcdBackendCommitSlow",alertstate="firing",severity="critical"}) > bool 0'
+        eval_time: 2m
+      - expr: 'count by (instance) (ALERTS{alertname="EtcdBackendCommitSlow",alertstate="firing",severity="critical"}) > bool 0'
+        eval_time: 2m15s
+        exp_samples:
+          - { labels: '{instance="above:1"}', value: 1 }
+  - name: 'EtcdPeerNetworkSlow (warning): fires for a p99 above the threshold and not below it'
+    interval: 15s
+    input_series:
+      - { series: 'etcd_network_peer_round_trip_time_seconds_bucket{instance="above:1",job="etcd",le="0.1024"}', values: '0+95.871x400' }
+      - { series: 'etcd_network_peer_round_trip_time_seconds_bucket{instance="above:1",job="etcd",le="0.2048"}', values: '0+100x400' }
+      - { series: 'etcd_network_peer_round_trip_time_seconds_bucket{instance="above:1",job="etcd",le="+Inf"}', values: '0+100x400' }
+      - { series: 'etcd_network_peer_round_trip_time_seconds_bucket{instance="below:1",job="etcd",le="0.1024"}', values: '0+98.7925x400' }
+      - { series: 'etcd_network_peer_round_trip_time_seconds_bucket{instance="below:1",job="etcd",le="0.2048"}', values: '0+100x400' }
+      - { series: 'etcd_network_peer_round_trip_time_seconds_bucket{instance="below:1",job="etcd",le="+Inf"}', values: '0+100x400' }
+    promql_expr_test:
+      - expr: 'count by (instance) (ALERTS{alertname="EtcdPeerNetworkSlow",alertstate="firing",severity="warning"}) > bool 0'
+        eval_time: 10m
+      - expr: 'count by (instance) (ALERTS{alertname="EtcdPeerNetworkSlow",alertstate="firing",severity="warning"}) > bool 0'
+        eval_time: 10m15s
+        exp_samples:
+          - { labels: '{instance="above:1"}', value: 1 }
+  - name: 'EtcdHeartbeatsLate: fires after five minutes for more than three late heartbeats in 15m'
+    interval: 15s
+    input_series:
+      - { series: 'etcd_server_heartbeat_send_failures_total{instance="four:1",job="etcd"}', values: '0x8 4x100' }
+      - { series: 'etcd_server_heartbeat_send_failures_total{instance="two:1",job="etcd"}', values: '0x8 2x100' }
+    promql_expr_test:
+      - expr: 'count by (instance) (ALERTS{alertname="EtcdHeartbeatsLate",alertstate="firing"}) > bool 0'
+        eval_time: 7m
+      - expr: 'count by (instance) (ALERTS{alertname="EtcdHeartbeatsLate",alertstate="firing"}) > bool 0'
+        eval_time: 7m30s
+        exp_samples:
+          - { labels: '{instance="four:1"}', value: 1 }
+  - name: 'EtcdWatchersSlow: fires after 15 minutes for one slow watcher or more than 10000 pending events'
+    interval: 15s
+    input_series:
+      - { series: 'etcd_debugging_mvcc_slow_watcher_total{instance="slow:1",job="etcd"}', values: '1x400' }
+      - { series: 'etcd_debugging_mvcc_pending_events_total{instance="many:1",job="etcd"}', values: '12000x400' }
+      - { series: 'etcd_debugging_mvcc_pending_events_total{instance="few:1",job="etcd"}', values: '8000x400' }
+    promql_expr_test:
+      - expr: 'count by (instance) (ALERTS{alertname="EtcdWatchersSlow",alertstate="firing"}) > bool 0'
+        eval_time: 14m45s
+      - expr: 'count by (instance) (ALERTS{alertname="EtcdWatchersSlow",alertstate="firing"}) > bool 0'
+        eval_time: 15m
+        exp_samples:
+          - { labels: '{instance="slow:1"}', value: 1 }
+          - { labels: '{instance="many:1"}', value: 1 }
+  - name: 'EtcdDatabaseQuotaLow, EtcdDatabaseFillingUp: each member is compared with its own quota when all are scraped through one exporter'
+    interval: 15s
+    input_series:
+      - { series: 'etcd_mvcc_db_total_size_in_bytes{instance="x:10379",job="etcd",etcd_member="m1"}', values: '1.8e+09x400' }
+      - { series: 'etcd_server_quota_backend_bytes{instance="x:10379",job="etcd",etcd_member="m1"}', values: '2e+09x400' }
+      - { series: 'etcd_mvcc_db_total_size_in_bytes{instance="x:10379",job="etcd",etcd_member="m2"}', values: '1.4e+09x400' }
+      - { series: 'etcd_server_quota_backend_bytes{instance="x:10379",job="etcd",etcd_member="m2"}', values: '2e+09x400' }
+      - { series: 'etcd_mvcc_db_total_size_in_bytes{instance="x:10379",job="etcd",etcd_member="m3"}', values: '1.94e+09x400' }
+      - { series: 'etcd_server_quota_backend_bytes{instance="x:10379",job="etcd",etcd_member="m3"}', values: '2e+09x400' }
+      - { series: 'etcd_mvcc_db_total_size_in_bytes{instance="y:10379",job="etcd",etcd_member="m1"}', values: '1.4e+09x400' }
+      - { series: 'etcd_server_quota_backend_bytes{instance="y:10379",job="etcd",etcd_member="m1"}', values: '2e+09x400' }
+      - { series: 'etcd_mvcc_db_total_size_in_bytes{instance="x:10379",job="more",etcd_member="m1"}', values: '1.4e+09x400' }
+      - { series: 'etcd_server_quota_backend_bytes{instance="x:10379",job="more",etcd_member="m1"}', values: '2e+09x400' }
+    promql_expr_test:
+      - expr: 'count by (instance, etcd_member) (ALERTS{alertname="EtcdDatabaseQuotaLow",alertstate="firing"}) > bool 0'
+        eval_time: 9m45s
+      - expr: 'count by (instance, etcd_member) (ALERTS{alertname="EtcdDatabaseQuotaLow",alertstate="firing"}) > bool 0'
+        eval_time: 10m
+        exp_samples:
+          - { labels: '{instance="x:10379",etcd_member="m1"}', value: 1 }
+          - { labels: '{instance="x:10379",etcd_member="m3"}', value: 1 }
+      - expr: 'count by (instance, etcd_member) (ALERTS{alertname="EtcdDatabaseFillingUp",alertstate="firing"}) > bool 0'
+        eval_time: 45s
+      - expr: 'count by (instance, etcd_member) (ALERTS{alertname="EtcdDatabaseFillingUp",alertstate="firing",severity="critical"}) > bool 0'
+        eval_time: 1m
+        exp_samples:
+          - { labels: '{instance="x:10379",etcd_member="m3"}', value: 1 }
+  - name: 'EtcdDatabaseFillingUp: uses the 1h and 15m growth rates from etcd''s own metrics'
+    interval: 1m
+    input_series:
+      - { series: 'etcd_mvcc_db_total_size_in_bytes{instance="x:10379",job="etcd",etcd_member="soon"}', values: '333333333+5555556x120' }
+      - { series: 'etcd_server_quota_backend_bytes{instance="x:10379",job="etcd",etcd_member="soon"}', values: '2000000000x200' }
+      - { series: 'etcd_mvcc_db_total_size_in_bytes{instance="x:10379",job="etcd",etcd_member="later"}', values: '600000000+3333333x120' }
+      - { series: 'etcd_server_quota_backend_bytes{instance="x:10379",job="etcd",etcd_member="later"}', values: '2000000000x200' }
+      - { series: 'etcd_mvcc_db_total_size_in_bytes{instance="x:10379",job="etcd",etcd_member="slower"}', values: '-533333333+16666667x85 886666667+3333333x34' }
+      - { series: 'etcd_server_quota_backend_bytes{instance="x:10379",job="etcd",etcd_member="slower"}', values: '2000000000x200' }
+      - { series: 'etcd_mvcc_db_total_size_in_bytes{instance="x:10379",job="etcd",etcd_member="faster"}', values: '630952381+1388889x60 719047619+4761905x59' }
+      - { series: 'etcd_server_quota_backend_bytes{instance="x:10379",job="etcd",etcd_member="faster"}', values: '2000000000x200' }
+      - { series: 'etcd_mvcc_db_total_size_in_bytes{instance="y:10379",job="etcd",etcd_member="soon"}', values: '600000000+3333333x120' }
+      - { series: 'etcd_server_quota_backend_bytes{instance="y:10379",job="etcd",etcd_member="soon"}', values: '3000000000x200' }
+      - { series: 'etcd_mvcc_db_total_size_in_bytes{instance="x:10379",job="more",etcd_member="soon"}', values: '600000000+3333333x120' }
+      - { series: 'etcd_server_quota_backend_bytes{instance="x:10379",job="more",etcd_member="soon"}', values: '3000000000x200' }
+    promql_expr_test:
+      - expr: 'count by (instance, etcd_member) (ALERTS{alertname="EtcdDatabaseFillingUp",alertstate="firing",severity="warning"}) > bool 0'
+        eval_time: 1h49m
+        exp_samples:
+          - { labels: '{instance="x:10379",etcd_member="soon"}', value: 1 }
+  - name: 'EtcdDatabaseFillingUp: the warning from etcd''s own metrics fires after 15 minutes'
+    interval: 15s
+    input_series:
+      - { series: 'etcd_mvcc_db_total_size_in_bytes{instance="a:2379",job="etcd"}', values: '1000000000+2083333x200' }
+      - { series: 'etcd_server_quota_backend_bytes{instance="a:2379",job="etcd"}', values: '2000000000x200' }
+    promql_expr_test:
+      - expr: 'count by (instance) (ALERTS{alertname="EtcdDatabaseFillingUp",alertstate="firing",severity="warning"}) > bool 0'
+        eval_time: 15m
+      - expr: 'count by (instance) (ALERTS{alertname="EtcdDatabaseFillingUp",alertstate="firing",severity="warning"}) > bool 0'
+        eval_time: 15m15s
+        exp_samples:
+          - { labels: '{instance="a:2379"}', value: 1 }
+  - name: 'EtcdDatabaseFragmented: fires after an hour when less than 25% of a file over 100 MB is in use'
+    interval: 15s
+    input_series:
+      - { series: 'etcd_mvcc_db_total_size_in_bytes{instance="sparse:1",job="etcd"}', values: '120000000x400' }
+      - { series: 'etcd_mvcc_db_total_size_in_use_in_bytes{instance="sparse:1",job="etcd"}', values: '24000000x400' }
+      - { series: 'etcd_mvcc_db_total_size_in_bytes{instance="small:1",job="etcd"}', values: '80000000x400' }
+      - { series: 'etcd_mvcc_db_total_size_in_use_in_bytes{instance="small:1",job="etcd"}', values: '16000000x400' }
+      - { series: 'etcd_mvcc_db_total_size_in_bytes{instance="dense:1",job="etcd"}', values: '120000000x400' }
+      - { series: 'etcd_mvcc_db_total_size_in_use_in_bytes{instance="dense:1",job="etcd"}', values: '36000000x400' }
+    promql_expr_test:
+      - expr: 'count by (instance) (ALERTS{alertname="EtcdDatabaseFragmented",alertstate="firing"}) > bool 0'
+        eval_time: 59m45s
+      - expr: 'count by (instance) (ALERTS{alertname="EtcdDatabaseFragmented",alertstate="firing"}) > bool 0'
+        eval_time: 1h
+        exp_samples:
+          - { labels: '{instance="sparse:1"}', value: 1 }
+  - name: 'EtcdDiskStalled: fires when fsyncs stop while the same cluster, by any cluster label, commits at least one proposal'
+    interval: 15s
+    input_series:
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_count{instance="cluster-hung:1",job="etcd",cluster="one"}', values: '7x400' }
+      - { series: 'etcd_server_proposals_committed_total{instance="cluster-hung:1",job="etcd",cluster="one"}', values: '7x400' }
+      - { series: 'etcd_server_has_leader{instance="cluster-hung:1",job="etcd",cluster="one"}', values: '1x400' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_count{instance="cluster-fine:1",job="etcd",cluster="one"}', values: '0+1x400' }
+      - { series: 'etcd_server_proposals_committed_total{instance="cluster-fine:1",job="etcd",cluster="one"}', values: '0+.12x400' }
+      - { series: 'etcd_server_has_leader{instance="cluster-fine:1",job="etcd",cluster="one"}', values: '1x400' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_count{instance="cluster-first:1",job="etcd",cluster="idle"}', values: '7x400' }
+      - { series: 'etcd_server_proposals_committed_total{instance="cluster-first:1",job="etcd",cluster="idle"}', values: '7x400' }
+      - { series: 'etcd_server_has_leader{instance="cluster-first:1",job="etcd",cluster="idle"}', values: '1x400' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_count{instance="cluster-second:1",job="etcd",cluster="idle"}', values: '7x400' }
+      - { series: 'etcd_server_proposals_committed_total{instance="cluster-second:1",job="etcd",cluster="idle"}', values: '7x400' }
+      - { series: 'etcd_server_has_leader{instance="cluster-second:1",job="etcd",cluster="idle"}', values: '1x400' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_count{instance="etcd_cluster-hung:1",job="etcd",etcd_cluster="one"}', values: '7x400' }
+      - { series: 'etcd_server_proposals_committed_total{instance="etcd_cluster-hung:1",job="etcd",etcd_cluster="one"}', values: '7x400' }
+      - { series: 'etcd_server_has_leader{instance="etcd_cluster-hung:1",job="etcd",etcd_cluster="one"}', values: '1x400' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_count{instance="etcd_cluster-fine:1",job="etcd",etcd_cluster="one"}', values: '0+1x400' }
+      - { series: 'etcd_server_proposals_committed_total{instance="etcd_cluster-fine:1",job="etcd",etcd_cluster="one"}', values: '0+.12x400' }
+      - { series: 'etcd_server_has_leader{instance="etcd_cluster-fine:1",job="etcd",etcd_cluster="one"}', values: '1x400' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_count{instance="etcd_cluster-first:1",job="etcd",etcd_cluster="idle"}', values: '7x400' }
+      - { series: 'etcd_server_proposals_committed_total{instance="etcd_cluster-first:1",job="etcd",etcd_cluster="idle"}', values: '7x400' }
+      - { series: 'etcd_server_has_leader{instance="etcd_cluster-first:1",job="etcd",etcd_cluster="idle"}', values: '1x400' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_count{instance="etcd_cluster-second:1",job="etcd",etcd_cluster="idle"}', values: '7x400' }
+      - { series: 'etcd_server_proposals_committed_total{instance="etcd_cluster-second:1",job="etcd",etcd_cluster="idle"}', values: '7x400' }
+      - { series: 'etcd_server_has_leader{instance="etcd_cluster-second:1",job="etcd",etcd_cluster="idle"}', values: '1x400' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_count{instance="x:1",job="etcd",cluster="through",etcd_member="m1"}', values: '7x400' }
+      - { series: 'etcd_server_proposals_committed_total{instance="x:1",job="etcd",cluster="through",etcd_member="m1"}', values: '7x400' }
+      - { series: 'etcd_server_has_leader{instance="x:1",job="etcd",cluster="through",etcd_member="m1"}', values: '0x400' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_count{instance="x:1",job="etcd",cluster="through",etcd_member="m2"}', values: '0+1x400' }
+      - { series: 'etcd_server_proposals_committed_total{instance="x:1",job="etcd",cluster="through",etcd_member="m2"}', values: '0+1x400' }
+      - { series: 'etcd_server_has_leader{instance="x:1",job="etcd",cluster="through",etcd_member="m2"}', values: '1x400' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_count{instance="x:1",job="more",cluster="through",etcd_member="m1"}', values: '0+1x400' }
+      - { series: 'etcd_server_proposals_committed_total{instance="x:1",job="more",cluster="through",etcd_member="m1"}', values: '0+1x400' }
+      - { series: 'etcd_server_has_leader{instance="x:1",job="more",cluster="through",etcd_member="m1"}', values: '1x400' }
+    promql_expr_test:
+      - expr: 'count by (instance) (ALERTS{alertname="EtcdDiskStalled",alertstate="firing"}) > bool 0'
+        eval_time: 30s
+      - expr: 'count by (instance) (ALERTS{alertname="EtcdDiskStalled",alertstate="firing"}) > bool 0'
+        eval_time: 45s
+        exp_samples:
+          - { labels: '{instance="cluster-hung:1"}', value: 1 }
+          - { labels: '{instance="etcd_cluster-hung:1"}', value: 1 }
+      - expr: 'count by (instance) (ALERTS{alertname="EtcdDiskStalled",alertstate="firing"}) > bool 0'
+        eval_time: 5m
+        exp_samples:
+          - { labels: '{instance="cluster-hung:1"}', value: 1 }
+          - { labels: '{instance="etcd_cluster-hung:1"}', value: 1 }
+  - name: 'EtcdDiskStalled: ignores a member that runs with --unsafe-no-fsync and keeps committing'
+    interval: 15s
+    input_series:
+      - { series: 'etcd_server_has_leader{job="etcd",instance="a:2379"}', values: '1x80' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_count{job="etcd",instance="a:2379"}', values: '2x80' }
+      - { series: 'etcd_server_proposals_committed_total{job="etcd",instance="a:2379"}', values: '0+20x80' }
+      - { series: 'etcd_server_has_leader{job="etcd",instance="b:2379"}', values: '1x80' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_count{job="etcd",instance="b:2379"}', values: '2x80' }
+      - { series: 'etcd_server_proposals_committed_total{job="etcd",instance="b:2379"}', values: '90x80' }
+    promql_expr_test:
+      - expr: 'count by (instance) (ALERTS{alertname="EtcdDiskStalled",alertstate="firing"}) > bool 0'
+        eval_time: 10m
+        exp_samples:
+          - { labels: '{instance="b:2379"}', value: 1 }
+  - name: 'EtcdDiskStalled: does not fire when a reconnected member sees a leader one scrape before it receives entries'
+    interval: 1m
+    input_series:
+      - { series: 'etcd_server_has_leader{job="etcd",instance="a:2379"}', values: '1x10 0x9 1x20' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_count{job="etcd",instance="a:2379"}', values: '0+10x10 100x10 110+10x20' }
+      - { series: 'etcd_server_proposals_committed_total{job="etcd",instance="a:2379"}', values: '0+10x10 100x10 110+10x20' }
+      - { series: 'etcd_server_has_leader{job="etcd",instance="b:2379"}', values: '1x42' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_count{job="etcd",instance="b:2379"}', values: '0+10x42' }
+      - { series: 'etcd_server_proposals_committed_total{job="etcd",instance="b:2379"}', values: '0+10x42' }
+    promql_expr_test:
+      - expr: 'ALERTS{alertname="EtcdDiskStalled",alertstate="firing"}'
+        eval_time: 21m45s
+  - name: 'EtcdProbeBucketsMissing: fires for etcd when only native histograms are stored'
+    interval: 15s
+    input_series:
+      - { series: 'etcd_server_has_leader{job="etcd",instance="a:2379"}', values: '1x120' }
+      - { series: 'etcd_server_has_leader{job="etcd",instance="b:2379"}', values: '1x120' }
+      - { series: 'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",instance="b:2379",le="+Inf"}', values: '0+4x120' }
+    promql_expr_test:
+      - expr: 'count by (instance) (ALERTS{alertname="EtcdProbeBucketsMissing",alertstate="firing"}) > bool 0'
+        eval_time: 20m
+        exp_samples:
+          - { labels: '{instance="a:2379"}', value: 1 }
