@@ -1015,9 +1015,12 @@ spec:
         - record: etcd_cluster:etcd_probe_cluster_put_slow:ratio5m
           expr: |-
             min by (etcd_cluster) (
-              1 - sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[5m]))
-                / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[5m])) > 0)
-                and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"} == 1
+              (
+                1 - sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[5m]))
+                  / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[5m])) > 0)
+                  or 1 - sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[5m]))
+                    / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_count{operation="put"}[5m])) > 0)
+              ) and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"} == 1
                 or 1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[5m]))
                   / (sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[5m])) > 0)
                 or 1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[5m]))
@@ -1026,9 +1029,12 @@ spec:
         - record: etcd_cluster:etcd_probe_cluster_put_slow:ratio30m
           expr: |-
             min by (etcd_cluster) (
-              1 - sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[30m]))
-                / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[30m])) > 0)
-                and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"} == 1
+              (
+                1 - sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[30m]))
+                  / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[30m])) > 0)
+                  or 1 - sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[30m]))
+                    / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_count{operation="put"}[30m])) > 0)
+              ) and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"} == 1
                 or 1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[30m]))
                   / (sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[30m])) > 0)
                 or 1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[30m]))
@@ -1037,9 +1043,12 @@ spec:
         - record: etcd_cluster:etcd_probe_cluster_put_slow:ratio1h
           expr: |-
             min by (etcd_cluster) (
-              1 - sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[1h]))
-                / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[1h])) > 0)
-                and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"} == 1
+              (
+                1 - sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[1h]))
+                  / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[1h])) > 0)
+                  or 1 - sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[1h]))
+                    / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_count{operation="put"}[1h])) > 0)
+              ) and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"} == 1
                 or 1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[1h]))
                   / (sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[1h])) > 0)
                 or 1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[1h]))
@@ -1048,9 +1057,12 @@ spec:
         - record: etcd_cluster:etcd_probe_cluster_put_slow:ratio6h
           expr: |-
             min by (etcd_cluster) (
-              1 - sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[6h]))
-                / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[6h])) > 0)
-                and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"} == 1
+              (
+                1 - sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[6h]))
+                  / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[6h])) > 0)
+                  or 1 - sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[6h]))
+                    / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_count{operation="put"}[6h])) > 0)
+              ) and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"} == 1
                 or 1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[6h]))
                   / (sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[6h])) > 0)
                 or 1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[6h]))
@@ -1059,9 +1071,12 @@ spec:
         - record: etcd_cluster:etcd_probe_cluster_put_slow:increase5m
           expr: |-
             min by (etcd_cluster) (
-              max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_count[5m]))
-                - max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[5m]))
-                and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"} == 1
+              (
+                max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_count[5m]))
+                  - max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[5m]))
+                  or max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_duration_seconds_count{operation="put"}[5m]))
+                    - max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[5m]))
+              ) and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"} == 1
                 or sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_count[5m])))
                   - sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[5m])))
                 or sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_duration_seconds_count{operation="put"}[5m])))
@@ -1070,9 +1085,12 @@ spec:
         - record: etcd_cluster:etcd_probe_cluster_put_slow:increase30m
           expr: |-
             min by (etcd_cluster) (
-              max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_count[30m]))
-                - max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[30m]))
-                and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"} == 1
+              (
+                max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_count[30m]))
+                  - max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[30m]))
+                  or max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_duration_seconds_count{operation="put"}[30m]))
+                    - max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="0.5"}[30m]))
+              ) and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"} == 1
                 or sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_count[30m])))
                   - sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_bucket{le="0.5"}[30m])))
                 or sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_duration_seconds_count{operation="put"}[30m])))

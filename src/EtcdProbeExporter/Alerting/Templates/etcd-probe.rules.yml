@@ -598,14 +598,17 @@ groups:
               and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"}
               or sum by (etcd_cluster) (max by (job, instance, etcd_cluster, reason) (increase(etcd_probe_cluster_failures_total{operation="put"}[30m])))
           )
-      ## Only successful writes count, because failed writes consume the error budget. The last operand supports exporter 0.1, which has no
-      ## put_excess histogram.
+      ## Only successful writes count, because failed writes consume the error budget. The duration histogram supports exporter 0.1, which
+      ## has no put_excess histogram.
       - record: etcd_cluster:etcd_probe_cluster_put_slow:ratio5m
         expr: |-
           min by (etcd_cluster) (
-            1 - sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[5m]))
-              / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[5m])) > 0)
-              and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"} == 1
+            (
+              1 - sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[5m]))
+                / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[5m])) > 0)
+                or 1 - sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="${EtcdWriteLatencyBudgetBurn.slow}"}[5m]))
+                  / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_count{operation="put"}[5m])) > 0)
+            ) and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"} == 1
               or 1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[5m]))
                 / (sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[5m])) > 0)
               or 1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="${EtcdWriteLatencyBudgetBurn.slow}"}[5m]))
@@ -614,9 +617,12 @@ groups:
       - record: etcd_cluster:etcd_probe_cluster_put_slow:ratio30m
         expr: |-
           min by (etcd_cluster) (
-            1 - sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[30m]))
-              / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[30m])) > 0)
-              and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"} == 1
+            (
+              1 - sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[30m]))
+                / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[30m])) > 0)
+                or 1 - sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="${EtcdWriteLatencyBudgetBurn.slow}"}[30m]))
+                  / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_count{operation="put"}[30m])) > 0)
+            ) and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"} == 1
               or 1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[30m]))
                 / (sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[30m])) > 0)
               or 1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="${EtcdWriteLatencyBudgetBurn.slow}"}[30m]))
@@ -625,9 +631,12 @@ groups:
       - record: etcd_cluster:etcd_probe_cluster_put_slow:ratio1h
         expr: |-
           min by (etcd_cluster) (
-            1 - sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[1h]))
-              / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[1h])) > 0)
-              and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"} == 1
+            (
+              1 - sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[1h]))
+                / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[1h])) > 0)
+                or 1 - sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="${EtcdWriteLatencyBudgetBurn.slow}"}[1h]))
+                  / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_count{operation="put"}[1h])) > 0)
+            ) and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"} == 1
               or 1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[1h]))
                 / (sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[1h])) > 0)
               or 1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="${EtcdWriteLatencyBudgetBurn.slow}"}[1h]))
@@ -636,9 +645,12 @@ groups:
       - record: etcd_cluster:etcd_probe_cluster_put_slow:ratio6h
         expr: |-
           min by (etcd_cluster) (
-            1 - sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[6h]))
-              / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[6h])) > 0)
-              and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"} == 1
+            (
+              1 - sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[6h]))
+                / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[6h])) > 0)
+                or 1 - sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="${EtcdWriteLatencyBudgetBurn.slow}"}[6h]))
+                  / (sum by (job, instance, etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_count{operation="put"}[6h])) > 0)
+            ) and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"} == 1
               or 1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[6h]))
                 / (sum by (etcd_cluster) (rate(etcd_probe_cluster_put_excess_seconds_count[6h])) > 0)
               or 1 - sum by (etcd_cluster) (rate(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="${EtcdWriteLatencyBudgetBurn.slow}"}[6h]))
@@ -647,9 +659,12 @@ groups:
       - record: etcd_cluster:etcd_probe_cluster_put_slow:increase5m
         expr: |-
           min by (etcd_cluster) (
-            max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_count[5m]))
-              - max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[5m]))
-              and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"} == 1
+            (
+              max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_count[5m]))
+                - max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[5m]))
+                or max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_duration_seconds_count{operation="put"}[5m]))
+                  - max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="${EtcdWriteLatencyBudgetBurn.slow}"}[5m]))
+            ) and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"} == 1
               or sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_count[5m])))
                 - sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[5m])))
               or sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_duration_seconds_count{operation="put"}[5m])))
@@ -658,9 +673,12 @@ groups:
       - record: etcd_cluster:etcd_probe_cluster_put_slow:increase30m
         expr: |-
           min by (etcd_cluster) (
-            max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_count[30m]))
-              - max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[30m]))
-              and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"} == 1
+            (
+              max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_count[30m]))
+                - max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[30m]))
+                or max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_duration_seconds_count{operation="put"}[30m]))
+                  - max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_duration_seconds_bucket{operation="put",le="${EtcdWriteLatencyBudgetBurn.slow}"}[30m]))
+            ) and on (job, instance, etcd_cluster) etcd_probe_cluster_success{operation="put"} == 1
               or sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_count[30m])))
                 - sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_put_excess_seconds_bucket{le="${EtcdWriteLatencyBudgetBurn.slow}"}[30m])))
               or sum by (etcd_cluster) (max by (job, instance, etcd_cluster) (increase(etcd_probe_cluster_duration_seconds_count{operation="put"}[30m])))
