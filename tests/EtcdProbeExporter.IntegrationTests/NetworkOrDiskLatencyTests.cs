@@ -17,7 +17,7 @@ public sealed class NetworkOrDiskLatencyTests
 
         relay.Delay = TimeSpan.FromMilliseconds(350); // The round trip fits in one interval, so the endpoint stays healthy.
 
-        (await CollectActionsAsync(exporter, relay.Endpoint, slowProbes: 3, "put")).Should().Contain("open").And.NotContain("relieve");
+        (await CollectActionsAsync(exporter, relay.Endpoint, slowProbes: 3, "put", "open")).Should().NotContain("relieve");
     }
 
     [EtcdFact("strace")]
@@ -29,8 +29,8 @@ public sealed class NetworkOrDiskLatencyTests
 
         await using var slow = await member.DelayBackendFsyncAsync(TimeSpan.FromMilliseconds(700));
 
-        (await CollectActionsAsync(exporter, member.Endpoint, slowProbes: 8, "get_local")).Should().Contain("relieve")
-            .And.NotContain(["open", "repair"]);
+        (await CollectActionsAsync(exporter, member.Endpoint, slowProbes: 8, "get_local", "relieve")).Should()
+            .NotContain(["open", "repair"]);
     }
 
     [RootFact("ip", "nft")]
@@ -64,9 +64,12 @@ public sealed class NetworkOrDiskLatencyTests
         return exporter;
     }
 
-    /// <summary>Collects the action of every first step reported until the given number of probes have taken more than 500 ms.</summary>
+    /// <summary>
+    /// Collects the action of every first step until the expected one has been reported and the given number of probes have taken more than
+    /// 500 ms.
+    /// </summary>
     private static async Task<HashSet<string>> CollectActionsAsync(
-        ExporterProcess exporter, string endpoint, int slowProbes, string operation)
+        ExporterProcess exporter, string endpoint, int slowProbes, string operation, string expected)
     {
         (string, string)[] labels = [("etcd_endpoint", endpoint), ("operation", operation)];
         var steps = new HashSet<string>(StringComparer.Ordinal);
@@ -76,11 +79,11 @@ public sealed class NetworkOrDiskLatencyTests
                 var step = await GetFirstStepAsync(exporter);
                 steps.Add($"{step?["verb"]}");
                 var scrape = (await exporter.ScrapeAsync()).Text;
-                return scrape.Value("etcd_probe_duration_seconds_count", labels)
+                return steps.Contains(expected) && scrape.Value("etcd_probe_duration_seconds_count", labels)
                     - scrape.Value("etcd_probe_duration_seconds_bucket", [.. labels, ("le", "0.5")]) >= slowProbes;
             },
             TimeSpan.FromSeconds(60),
-            $"{slowProbes} probes were slow");
+            $"{slowProbes} probes were slow and the first step was to {expected}");
         return steps;
     }
 }

@@ -19,20 +19,36 @@ internal sealed record Diagnosis(ClusterState State, IReadOnlyList<Finding> Find
     /// <summary>Whether no finding requires action. There may still be informational findings.</summary>
     public bool IsHealthy => Findings.All(f => f.Level == Severity.Info);
 
+    /// <summary>The memory to pass to the diagnosis of the next cluster state.</summary>
+    public DisruptionMemory Memory { get; init; } = DisruptionMemory.None;
+
+    /// <summary>Diagnoses a cluster state without history. The result never advises stopping, restarting or replacing a member.</summary>
     /// <param name="exporterFindings">Additional findings about the exporter itself and its node.</param>
-    public static Diagnosis Diagnose(ClusterState state, params IEnumerable<Finding> exporterFindings)
+    public static Diagnosis Diagnose(ClusterState state, params IEnumerable<Finding> exporterFindings) =>
+        Diagnose(state, DisruptionMemory.None, exporterFindings);
+
+    /// <param name="memory">The <see cref="Memory"/> of the previous diagnosis.</param>
+    /// <param name="exporterFindings">Additional findings about the exporter itself and its node.</param>
+    public static Diagnosis Diagnose(ClusterState state, DisruptionMemory memory, params IEnumerable<Finding> exporterFindings)
     {
-        var findings = ClusterFindings.Evaluate(state)
+        var observed = ClusterFindings.Evaluate(state)
             .Concat(state.Endpoints.SelectMany(e => EndpointFindings.Evaluate(e, state)))
             .Concat(exporterFindings)
-            .Select(finding => finding with { Cluster = state.Name, Step = FirstStep.FromFinding(finding, state) })
+            .Select(finding => memory.Recall(finding, state))
+            .ToList();
+        var gate = DisruptionGate.Evaluate(memory, state, observed);
+        var findings = observed
+            .Select(finding => finding with { Cluster = state.Name, Step = FirstStep.FromFinding(finding, state, gate) })
             .OrderBy(f => f.Level).ThenBy(GetImpactRank)
             .ToList();
         var firstStep = FirstStep.SelectMostUrgent(findings, state);
 
         // A consequence is fixed at its root cause, so it gets the overall first step. The step in its own runbook is meant for readers who
         // cannot see the other findings.
-        return new Diagnosis(state, [.. findings.Select(f => IsConsequence(f) ? f with { Step = firstStep } : f)], firstStep);
+        return new Diagnosis(state, [.. findings.Select(f => IsConsequence(f) ? f with { Step = firstStep } : f)], firstStep)
+        {
+            Memory = gate.Memory,
+        };
 
         static bool IsConsequence(Finding finding) => finding is { Cause.Specificity: Specificity.Consequence, Endpoint: null };
     }
@@ -59,7 +75,9 @@ internal sealed record Diagnosis(ClusterState State, IReadOnlyList<Finding> Find
 
     /// <summary>Whether a finding reports slow writes that a slow disk could explain.</summary>
     public bool SuspectsSlowDisk() => Findings.Any(finding =>
-        finding.Cause is { } cause && (cause.Action == RemediationAction.Relieve || cause.Name == EndpointCauses.SlowPeerNetwork.Name)
+        finding.Cause is { } cause
+            && (cause.Action == RemediationAction.Relieve || cause.Name == EndpointCauses.SlowPeerNetwork.Name
+                || cause == EndpointCauses.Slow || cause == EndpointCauses.WritesStalled || cause == LatentCauses.SlowWrites)
             && State.FindEndpoint(finding.Endpoint)?.Probes.IsNetworkSlow == false);
 
     /// <summary>Orders findings of equal severity so that the impact on clients comes before its explanation.</summary>

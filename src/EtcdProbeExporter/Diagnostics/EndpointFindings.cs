@@ -18,7 +18,7 @@ internal static class EndpointFindings
     /// <summary>The excess write latency at which a warning is reported. A disk this slow causes leader elections.</summary>
     public static readonly TimeSpan SlowWriteWarningThreshold = TimeSpan.FromSeconds(RuleValues.Default.GetNumber("EtcdWalFsyncSlow.page"));
 
-    private static readonly double QuotaLowRatio = RuleValues.Default.GetNumber("EtcdDatabaseQuotaLow.ticket");
+    public static readonly double QuotaLowRatio = RuleValues.Default.GetNumber("EtcdDatabaseQuotaLow.ticket");
 
     private static readonly double QuotaFullRatio = RuleValues.Default.GetNumber("EtcdDatabaseFillingUp.page");
 
@@ -99,8 +99,10 @@ internal static class EndpointFindings
         var description = ($"{endpointName} {cause.PresentTense}", failures);
         return endpoint.State switch
         {
-            _ when cause.Name == EndpointCauses.ProxyPartlyUnresponsive.Name || cause.Name == EndpointCauses.StaleNoSpaceAlarm.Name =>
-                description,
+            _ when cause.Name == EndpointCauses.ProxyPartlyUnresponsive.Name || cause.Name == EndpointCauses.StaleNoSpaceAlarm.Name
+                || cause.Name == EndpointCauses.NoSpaceAlarmDisarmed.Name => description,
+            _ when cause == EndpointCauses.SpaceAvailable =>
+                (description.Item1, $"etcd rejects writes until the alarm is disarmed{DescribeDatabaseSize(probes)}"),
             _ when cause == EndpointCauses.WritesTimeOutOnPeerNetwork || cause == EndpointCauses.ProlongedApplyStall
                 || cause == EndpointCauses.Rejoining => description,
             _ when cause == EndpointCauses.SlowPeerNetwork && StallMessages.DescribeSlowEndpoint(endpoint, state) is var slow =>
@@ -111,7 +113,7 @@ internal static class EndpointFindings
             EndpointState.WatchStalled => StallMessages.DescribeWatchStall(endpoint, state),
             EndpointState.NoSpace => (
                 $"{endpointName} has a NOSPACE alarm ({DescribeAlarm(probes, AlarmKind.NoSpace, state)})",
-                "etcd rejects writes until space is freed and the alarm is disarmed"),
+                $"etcd rejects writes until space is freed and the alarm is disarmed{DescribeDatabaseSize(probes)}"),
             EndpointState.Corrupt => (
                 $"{endpointName} has a CORRUPT alarm ({DescribeAlarm(probes, AlarmKind.Corrupt, state)})",
                 "etcd reported inconsistent data between members. Read the runbook before you restart or defragment a member"),
@@ -129,6 +131,10 @@ internal static class EndpointFindings
             .Select(a => MemberNames.Format(a.MemberId, state.View.MemberList)).Distinct().ToList() ?? [];
         return members.Count > 0 ? $"raised for {string.Join(", ", members)}" : "reported by a rejected write";
     }
+
+    private static string DescribeDatabaseSize(EndpointSnapshot probes) => probes.Status is not { } status ? ""
+        : $". Database size: {DisplayFormat.FormatBytes(status.DbSize)}, in use: {DisplayFormat.FormatBytes(status.DbSizeInUse)}"
+            + (status.DbSizeQuota is { } quota ? $", quota: {DisplayFormat.FormatBytes(quota)}" : "");
 
     private static string FormatClusterId(ulong? id) => id is { } known ? EtcdId.Format(known) : "unknown";
 
@@ -175,6 +181,8 @@ internal static class EndpointFindings
                         LatentCauses.SlowClientNetwork, endpoint.Label, $"{text}. Requests that do not use the disk are also slow"),
                 _ when EndpointCauses.IsSlowDespiteFastDisks(endpoint, state) =>
                     Finding.Create(LatentCauses.SlowPeerNetwork, endpoint.Label, $"{text}. No member has a slow disk"),
+                _ when EndpointCauses.HasSlowDisk(endpoint, state) =>
+                    Finding.Create(LatentCauses.SlowDisk, endpoint.Label, $"{text}. The member's metrics show a slow disk"),
                 _ => Finding.Create(LatentCauses.SlowWrites, endpoint.Label, text),
             };
         }

@@ -9,7 +9,7 @@ namespace EtcdProbeExporter.Diagnostics;
 
 /// <summary>
 /// The recommended first step: an action, its target, and the runbook's text with this cluster's names filled in. The step must be safe to
-/// follow without any other knowledge, so it never stops or restarts a member that the cluster needs for quorum.
+/// follow without any other knowledge, so it stops, restarts or replaces a member only if <see cref="DisruptionGate"/> has approved that.
 /// </summary>
 internal sealed record FirstStep(Cause Cause, string Text)
 {
@@ -32,7 +32,8 @@ internal sealed record FirstStep(Cause Cause, string Text)
     private bool IsPassive => Action is RemediationAction.Wait or RemediationAction.Look;
 
     /// <param name="state">The cluster state that produced the finding.</param>
-    public static FirstStep? FromFinding(Finding finding, ClusterState state)
+    /// <param name="gate">The gate's decision for this evaluation. If null, every disruptive step is withheld.</param>
+    public static FirstStep? FromFinding(Finding finding, ClusterState state, GateDecision? gate = null)
     {
         if (finding.Cause is not { } cause)
         {
@@ -42,21 +43,12 @@ internal sealed record FirstStep(Cause Cause, string Text)
         var endpoint = state.FindEndpoint(finding.Endpoint);
         var (member, node) = endpoint is null ? ("", "")
             : (DisplayFormat.GetUniqueMemberName(endpoint.Probes, state.View), GetNodeName(endpoint.Probes, state.View));
-        var stopsMember = endpoint is not null
-            && cause is { Action: RemediationAction.Restart or RemediationAction.Stop, Target: RemediationTarget.Member };
-        if (stopsMember && MayParticipateUnseen(endpoint!, state))
-        {
-            cause = EndpointCauses.PartitionedFromClients; // The member is healthy but unreachable.
-        }
-
-        var isNeeded = stopsMember && cause.Target == RemediationTarget.Member && IsNeededForQuorum(endpoint!, state);
-        var template = isNeeded
-            ? "Leave member {member} on node {node} running, because the cluster needs it for quorum. Bring back another member first."
-            : cause.StepTemplate;
+        var denial = gate is null && cause.IsDisruptive ? GateDenial.Unconfirmed : gate?.FindDenial(finding);
+        var template = denial is { } reason ? $"{GetInvestigation(cause)} {DescribeDenial(reason)}" : cause.StepTemplate;
         return new FirstStep(cause, RunbookSteps.FillPlaceholders(template, ResolvePlaceholder))
         {
-            Action = isNeeded ? RemediationAction.Wait : cause.Action,
-            Target = isNeeded ? RemediationTarget.Nothing : cause.Target,
+            Action = denial is null ? cause.Action : RemediationAction.Look,
+            Target = denial is null ? cause.Target : RemediationTarget.Nothing,
             Endpoint = endpoint?.Label,
             Member = member,
             Node = node,
@@ -76,15 +68,18 @@ internal sealed record FirstStep(Cause Cause, string Text)
     /// <summary>
     /// Selects the step to take first. It prefers a change to waiting, an etcd problem to an exporter problem, a higher severity to a lower
     /// one, and a quick action to a slow one. Without quorum, severity is ignored, because only the time to bring a member back matters.
+    /// A finding that explains why the whole cluster has no leader precedes all of these.
     /// </summary>
     public static FirstStep? SelectMostUrgent(IReadOnlyList<Finding> findings, ClusterState state) => findings
         .Where(finding => finding is { Step: not null, Cause: not null })
-        .OrderBy(finding => !finding.IsFault)
+        .OrderBy(finding => !ExplainsOutage(finding, findings, state))
+        .ThenBy(finding => !finding.IsFault)
         .ThenBy(finding => finding.Cause!.Specificity == Specificity.Consequence)
         .ThenBy(finding => finding.Step!.IsPassive)
         .ThenBy(finding => finding.Cause!.IsExporterSide)
         .ThenBy(finding => state.View.FailureTolerance < 0 || state.Probes.IsWritable == false ? Severity.Critical : finding.Level)
         .ThenBy(finding => finding.Step!.Action)
+        .ThenBy(finding => finding.Cause != ClusterCauses.NoLeader) // Its step is more specific than that of the failures it causes.
         .FirstOrDefault()?.Step;
 
     /// <summary>
@@ -105,27 +100,33 @@ internal sealed record FirstStep(Cause Cause, string Text)
             : endpoint.Address.Name ?? endpoint.Address.Host;
     }
 
-    /// <summary>Whether the cluster is writable and would lose quorum without this member.</summary>
-    private static bool IsNeededForQuorum(EndpointHealth endpoint, ClusterState state) =>
-        GetParticipation(endpoint, state) is var (participates, participants, quorum) && participates && participants <= quorum;
-
     /// <summary>
-    /// Whether this member may participate in quorum although it does not respond to the exporter. If the cluster is writable with fewer
-    /// visible participants than a quorum, an unresponsive member participates. A member that sends no peer traffic is ruled out.
+    /// Whether the finding explains a cluster without a leader: an expired peer certificate, or a member that was added and never started
+    /// while quorum is lost. A member that is down must be started in any case, so that step stays first.
     /// </summary>
-    private static bool MayParticipateUnseen(EndpointHealth endpoint, ClusterState state) =>
-        GetParticipation(endpoint, state) is var (participates, participants, quorum) && !participates && participants < quorum
-            && state.PeerTraffic?.IsAlive(endpoint) != false;
+    private static bool ExplainsOutage(Finding finding, IReadOnlyList<Finding> findings, ClusterState state) =>
+        ((finding.Expiry is { HasExpired: true } expiry && expiry.Cause == LatentCauses.PeerCertificateExpiring.Name)
+            || (finding.Cause == LatentCauses.NeverStarted && state.View.FailureTolerance < 0))
+        && !state.View.HasEffectiveLeader && (state.View.HasLeader == false || state.Probes.IsWritable == false)
+        && !findings.Any(other => other.Cause == EndpointCauses.Down);
 
-    /// <summary>
-    /// Returns whether the member participates in quorum, the number of participants and the quorum size. Returns null if the cluster is
-    /// not writable or the endpoint is not a known voting member.
-    /// </summary>
-    private static (bool Participates, int Participants, int Quorum)? GetParticipation(EndpointHealth endpoint, ClusterState state) =>
-        state.Probes.IsWritable != false && state.View is { Voters: { } voters, QuorumSize: { } quorum, HasEffectiveLeader: var hasLeader }
-            && voters.FirstOrDefault(v => v.Endpoint?.Label == endpoint.Label) is { } voter
-            ? (voter.ParticipatesInQuorum(hasLeader), voters.Count(v => v.ParticipatesInQuorum(hasLeader)), quorum)
-            : null;
+    /// <summary>Returns the read-only step that replaces a withheld disruptive one.</summary>
+    private static string GetInvestigation(Cause cause) => cause.Action switch
+    {
+        RemediationAction.Replace => "Compare the data of member {member} with the others: run etcdctl endpoint hashkv --cluster.",
+        RemediationAction.Restart => "Check the process state and the log output of member {member} on node {node}.",
+        _ => "Check the disk of node {node} (iostat -x, dmesg), and the log output of member {member} for peer errors.",
+    };
+
+    private static string DescribeDenial(GateDenial denial) => denial switch
+    {
+        GateDenial.ExpiredCertificate => "Leave the member running: an expired certificate may explain the problem.",
+        GateDenial.SplitBrain => "Leave the member running: a split brain may explain the problem.",
+        GateDenial.NoQuorum => "Leave the member running: the cluster has likely lost quorum.",
+        GateDenial.NeededForQuorum => "Leave the member running: the cluster may need it for quorum.",
+        GateDenial.AnotherMember => "Leave the member running: a step for another member is pending or was just taken.",
+        _ => "Leave the member running until repeated probes confirm the cause.",
+    };
 
     private static IReadOnlyList<string> GetEndpointsLeaderLast(ClusterState state) =>
     [

@@ -35,10 +35,17 @@ internal static class QuorumMessages
         {
             var participants = voters.Count(v => v.ParticipatesInQuorum(view.HasEffectiveLeader));
             var missing = DescribeMissingVoters(state).ToList();
+            List<string> names =
+            [
+                .. voters.Where(v => !v.ParticipatesInQuorum(view.HasEffectiveLeader)).Select(v => v.DisplayName)
+                    .Order(StringComparer.Ordinal),
+            ];
             yield return Finding.CreateFault(
                 ClusterCauses.FailureToleranceExhausted,
                 null,
-                participants < quorum ? "one more member failure may stop all writes" : "one more member failure will stop all writes",
+                participants < quorum ? "one more member failure may stop all writes"
+                    : $"{DisplayFormat.JoinNames(names)} {(names.Count == 1 ? "is" : "are")} already out of the quorum, and the failure "
+                        + "of another member will stop all writes",
                 participants < quorum
                     ? $"writes still succeed, although {DisplayFormat.JoinNames(missing)} appear to be unavailable"
                     : $"{participants} of {count} voting members participate, and quorum requires {quorum}"

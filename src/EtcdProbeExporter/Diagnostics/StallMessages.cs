@@ -1,3 +1,4 @@
+using EtcdProbeExporter.Diagnostics.Causes;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Probing;
@@ -54,8 +55,8 @@ internal static class StallMessages
     /// <summary>Describes a cluster in which every voting member responds and none completes a write; otherwise null.</summary>
     public static string? DescribeClusterCommitStall(ClusterState state) =>
         state.View.Voters is { Count: > 1 } voters && voters.All(v => v.Endpoint?.Stall == StallLocation.Unclear)
-            ? $"all {voters.Count} members respond, but none completes writes. Large messages between the members are likely being "
-                + "dropped, for example because a tunnel or an interface has the wrong MTU"
+            ? $"all {voters.Count} members respond, but none completes writes. Large messages between the members may be "
+                + "dropped (a wrong MTU), or their disks may be very slow"
             : null;
 
     public static bool IsApplyStalledOnAllVoters(ClusterState state) =>
@@ -86,7 +87,8 @@ internal static class StallMessages
             "puts and serializable reads still succeed",
             FormatFailures(endpoint.Probes),
             endpoint.Probes.Storage?.HasSlowReads == true ? "Its metrics show that the leader does not respond to its read requests"
-                : "Its log output is likely blocked, so check the process that reads its stderr",
+                : EndpointCauses.Find(endpoint, state) == EndpointCauses.LogOutputBlocksReads
+                    ? "Its metrics count no slow reads, so its log output is likely blocked" : "",
             "Clients that read through this endpoint, such as an API server, hang",
             StillCountsTowardQuorum));
 

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Probing;
@@ -17,6 +18,13 @@ internal sealed record HealthyFsyncWindow(IReadOnlyDictionary<string, MemberMetr
     /// <summary>A put that takes this long cannot be explained by several normal fsyncs.</summary>
     private static readonly TimeSpan SlowRequestThreshold = TimeSpan.FromMilliseconds(400);
 
+    /// <summary>How long a slow fsync is remembered. A very slow disk does not complete one between every two samples.</summary>
+    private static readonly TimeSpan SlowDiskRetention = TimeSpan.FromSeconds(30);
+
+    /// <summary>The endpoints whose member recently counted a slow fsync or backend commit, and the sample that showed it.</summary>
+    public ImmutableDictionary<string, MemberMetricsSample> SlowDisks { get; init; } =
+        ImmutableDictionary<string, MemberMetricsSample>.Empty;
+
     /// <summary>
     /// Extends the window. The window restarts if an fsync was slow or may still be running, or if a new endpoint is sampled.
     /// </summary>
@@ -25,7 +33,10 @@ internal sealed record HealthyFsyncWindow(IReadOnlyDictionary<string, MemberMetr
         HealthyFsyncWindow? previous, IReadOnlyDictionary<string, MemberMetricsSample> samples, Instant now) =>
         previous is not null && samples.All(r => previous.Samples.TryGetValue(r.Key, out var last) && IsDiskHealthy(last, r.Value))
             ? new(samples, previous.Start, previous.Samples.Values.Min(sample => sample.RequestedAt))
-            : new(samples, now, now);
+            {
+                SlowDisks = FindSlowDisks(previous, samples),
+            }
+            : new(samples, now, now) { SlowDisks = FindSlowDisks(previous, samples) };
 
     /// <summary>
     /// Returns whether one of the endpoint's recent puts was slow within this window, and not because of the network path to the endpoint.
@@ -36,6 +47,13 @@ internal sealed record HealthyFsyncWindow(IReadOnlyDictionary<string, MemberMetr
         && status.InFlightDuration < SlowRequestThreshold
         && endpoint.FindOperation(ProbeOperation.Put)?.RecentResults.TakeLast(OperationState.MaxRecentTicks)
             .Any(put => put.Duration >= SlowRequestThreshold && put.SentAt >= Start && put.SentAt + SlowRequestThreshold <= End) == true;
+
+    private static ImmutableDictionary<string, MemberMetricsSample> FindSlowDisks(
+        HealthyFsyncWindow? previous, IReadOnlyDictionary<string, MemberMetricsSample> samples) =>
+        (previous?.SlowDisks ?? ImmutableDictionary<string, MemberMetricsSample>.Empty)
+            .Where(slow => samples.GetValueOrDefault(slow.Key)?.RequestedAt - slow.Value.RequestedAt < SlowDiskRetention)
+            .ToImmutableDictionary()
+            .SetItems(samples.Where(r => r.Value.SlowDiskOperations > previous?.Samples.GetValueOrDefault(r.Key)?.SlowDiskOperations));
 
     private static bool IsDiskHealthy(MemberMetricsSample previous, MemberMetricsSample current) =>
         current.SlowDiskOperations == previous.SlowDiskOperations

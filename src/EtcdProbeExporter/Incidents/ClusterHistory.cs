@@ -41,6 +41,7 @@ internal sealed class ClusterHistory(
     private IncidentTracker _tracker = new(TimeSpan.FromMinutes(1));
     private WriteTally _writes;
     private Diagnosis? _previous;
+    private DisruptionMemory _memory = DisruptionMemory.None;
     private Instant _evaluatedAt;
     private DateTimeOffset _takenAt;
     private Instant _writtenAt;
@@ -73,6 +74,7 @@ internal sealed class ClusterHistory(
         {
             _tracker = _tracker with { RecoveryPeriod = recoveryPeriod };
             _previous = null;
+            _memory = _memory with { Interval = probe.Interval, Timeout = probe.Timeout, Suspects = _memory.Suspects.Clear() };
         }
     }
 
@@ -132,9 +134,10 @@ internal sealed class ClusterHistory(
     /// <summary>Diagnoses and records the next cluster state.</summary>
     public ClusterReport Update(ClusterState state)
     {
-        var diagnosis = Diagnosis.Diagnose(state, exporterFindings?.GetFindings() ?? []);
+        var diagnosis = Diagnosis.Diagnose(state, _memory, exporterFindings?.GetFindings() ?? []);
         lock (_lock)
         {
+            _memory = diagnosis.Memory;
             if (_previous is not null || state.Probes.IsFirstRoundComplete) // Wait for the first complete set of probe results.
             {
                 Record(diagnosis, time.Now());

@@ -35,6 +35,8 @@ internal sealed record ClusterReport(Diagnosis Diagnosis)
 
     /// <summary>
     /// An incident headline built from this evaluation alone, without the history that a tracked incident has. Null if there is no fault.
+    /// The fault may have begun before the first probe, so durations are lower bounds.
     /// </summary>
-    public string? Headline => new IncidentTracker(TimeSpan.Zero).Update(Diagnosis, EvaluationDelta.Empty).Incident?.Sentence;
+    public string? Headline => new IncidentTracker(TimeSpan.Zero).Update(Diagnosis, EvaluationDelta.Empty).Incident is { } incident
+        ? IncidentHeadline.Format(incident, isStartKnown: false) : null;
 }

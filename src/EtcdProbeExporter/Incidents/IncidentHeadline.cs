@@ -11,7 +11,7 @@ internal static class IncidentHeadline
 {
     private const int MaxListedEndpoints = 3;
 
-    public static string Format(Incident incident)
+    public static string Format(Incident incident, bool isStartKnown = true)
     {
         var isOngoing = HasOngoingFault(incident);
         var cause = incident.Cause;
@@ -19,7 +19,7 @@ internal static class IncidentHeadline
         [
             $"{(cause.Endpoint is null ? "The cluster" : GetSubject(cause))} {GetPredicate(cause, isOngoing)}",
             .. DescribeOtherFaults(incident, isOngoing),
-            .. DescribeImpact(incident, isOngoing),
+            .. DescribeImpact(incident, isOngoing, isStartKnown ? "for" : "for at least"),
             .. isOngoing ? DescribeRecoveries(incident) : [],
         ];
         return $"{string.Join(". ", sentences)}.";
@@ -74,7 +74,8 @@ internal static class IncidentHeadline
         incident.Faults.Where(f => f.Endpoint is not null && f.Definition.Specificity == Specificity.Specific);
 
     /// <summary>Sentences that describe which writes failed and for how long.</summary>
-    private static string[] DescribeImpact(Incident incident, bool isOngoing)
+    /// <param name="lasting">The words that precede a duration.</param>
+    private static string[] DescribeImpact(Incident incident, bool isOngoing, string lasting)
     {
         var (cost, cause) = (incident.Cost, incident.Cause.Definition);
         if (cost.NotWritableSeconds is not { } seconds)
@@ -94,9 +95,9 @@ internal static class IncidentHeadline
         var writes = isExporterSide ? "The exporter's writes" : "Writes";
         if (seconds > 0)
         {
-            var failed = $"{writes} {(writesStopped ? "have failed" : "failed")} on all endpoints for {FormatSeconds(seconds)}";
+            var failed = $"{writes} {(writesStopped ? "have failed" : "failed")} on all endpoints {lasting} {FormatSeconds(seconds)}";
             return writesStopped || worst is null || worst.NotWritableSeconds < 2 * seconds
-                ? [failed] : [failed, DescribeEndpointOutage(worst, isWorstFailing)];
+                ? [failed] : [failed, DescribeEndpointOutage(worst, isWorstFailing, lasting)];
         }
 
         if (writesStopped)
@@ -107,18 +108,18 @@ internal static class IncidentHeadline
         if (incident.Faults.Any(f => f.Definition.StopsWrites)) // No probe was sent during the outage.
         {
             return worst is null ? ["Writes may have failed briefly"]
-                : [DescribeEndpointOutage(worst, isWorstFailing), "Writes through other endpoints may also have failed"];
+                : [DescribeEndpointOutage(worst, isWorstFailing, lasting), "Writes through other endpoints may also have failed"];
         }
 
         return worst is null ? [isOngoing ? "Writes still succeed" : "Writes continued to succeed"]
-            : [DescribeEndpointOutage(worst, isWorstFailing), isOngoing
+            : [DescribeEndpointOutage(worst, isWorstFailing, lasting), isOngoing
                 ? "The cluster is still writable" : "The cluster remained writable"];
     }
 
-    private static string DescribeEndpointOutage(EndpointCost endpoint, bool isOngoing)
+    private static string DescribeEndpointOutage(EndpointCost endpoint, bool isOngoing, string lasting)
     {
         var name = endpoint.Member.Length > 0 ? endpoint.Member : endpoint.Endpoint;
-        return $"Writes through {name} {(isOngoing ? "have failed" : "failed")} for {FormatSeconds(endpoint.NotWritableSeconds)}";
+        return $"Writes through {name} {(isOngoing ? "have failed" : "failed")} {lasting} {FormatSeconds(endpoint.NotWritableSeconds)}";
     }
 
     private static string FormatSeconds(double seconds) => DisplayFormat.FormatDuration(TimeSpan.FromSeconds(seconds));

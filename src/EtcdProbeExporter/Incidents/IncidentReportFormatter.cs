@@ -63,7 +63,9 @@ internal static class IncidentReportFormatter
     {
         var cost = incident.Cost;
         var parts = new List<string>();
-        if (cost is not { WritesFailed: 0, NotWritableSeconds: > 0 }) // Writes are rarely attempted during an alarm.
+
+        // Writes are rarely attempted during an alarm, so a count of zero would contradict the durations that follow.
+        if (cost.WritesFailed > 0 || (cost.NotWritableSeconds is not > 0 && cost.Endpoints.Count == 0))
         {
             parts.Add($"{cost.WritesFailed} probe {(cost.WritesFailed == 1 ? "write" : "writes")} failed");
         }

@@ -304,6 +304,7 @@ internal sealed record IncidentTracker(TimeSpan RecoveryPeriod)
         {
             Member = current.Member.Length > 0 ? current.Member : recorded.Member,
             Level = recorded.IsCritical ? recorded.Level : current.Level,
+            DoNow = current.DoNow, // An earlier step may no longer be safe.
             Since = recorded.Since,
             Until = null,
         };

@@ -112,8 +112,7 @@ internal static class StatusTextFormatter
 
         if (diagnosis.FirstStep is { } firstStep)
         {
-            // Cluster findings can share an endpoint's step. An endpoint finding owns its step, even if the step's cause was changed to
-            // protect quorum.
+            // Cluster findings can share an endpoint's step. The runbook is that of the finding that owns the step.
             var first = diagnosis.Findings.First(f => f.Step == firstStep && (f.Endpoint is not null || f.Cause == firstStep.Cause));
             text.Append(Colorize(Bold, "runbook:", useColor)).Append(' ')
                 .Append(cluster is null ? RunbookLink.GetCommand(first.Runbook) : RunbookCommandLine.Build(first, diagnosis.State, cluster))

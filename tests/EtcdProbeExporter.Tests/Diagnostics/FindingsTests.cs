@@ -77,7 +77,8 @@ public sealed class FindingsTests
                 + "use only this endpoint, but succeed through other endpoints"),
             (Severity.Warning,
                 "EtcdFaultToleranceExhausted",
-                "one more member failure will stop all writes: 2 of 3 voting members participate, and quorum requires 2. Unavailable: "
+                "m1 is already out of the quorum, and the failure of another member will stop all writes: "
+                + "2 of 3 voting members participate, and quorum requires 2. Unavailable: "
                 + "m1 (disk stalled)"),
             (Severity.Warning,
                 "EtcdStaleLeader",

@@ -1,6 +1,8 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Incidents;
 using EtcdProbeExporter.Tests.Incidents;
 using EtcdProbeExporter.Tests.Reports;
 
@@ -12,7 +14,7 @@ public sealed class FirstStepTests
     [Fact]
     public void Stalled_disk_recommends_stopping_the_named_member()
     {
-        var finding = Diagnosis.Diagnose(TestClusters.HungLeader()).Findings.First(f => f.Runbook == "EtcdEndpointWriteStalled");
+        var finding = DiagnosisSequence.Sustain(TestClusters.HungLeader()).Findings.First(f => f.Runbook == "EtcdEndpointWriteStalled");
 
         finding.StepText.Should().Be("Stop member m1 on node m1: its disk is hung. It serves no writes and does not participate in quorum. "
             + "Stopping it lets clients with other endpoints fail over.");
@@ -26,7 +28,7 @@ public sealed class FirstStepTests
         var hung = TestClusters.HungLeader();
         var state = hung with { Probes = TestClusters.CreateSnapshot(hung.Probes.Endpoints, writable: false, FailureReason.Timeout) };
 
-        var findings = Diagnosis.Diagnose(state).Findings;
+        var findings = DiagnosisSequence.Sustain(state).Findings;
 
         findings[0].Runbook.Should().Be("EtcdClusterWritesFailing");
         findings[0].StepText.Should().StartWith("Stop member m1 on node m1");
@@ -56,8 +58,33 @@ public sealed class FirstStepTests
     {
         var recorder = new HistoryRecorder();
         recorder.Record(TestClusters.Healthy());
-        recorder.Record(TestClusters.HungLeader());
+        recorder.RecordResampled(TestClusters.HungLeader(), 10);
 
         recorder.LatestIncident.Cause.DoNow.Should().StartWith("Stop member m1 on node m1");
+    }
+
+    [Fact]
+    public void Incident_drops_a_stop_that_is_no_longer_advised()
+    {
+        var (recorder, hung) = (new HistoryRecorder(), TestClusters.HungLeader());
+        recorder.RecordResampled(hung, 10);
+
+        var unclear = hung with { Endpoints = [hung.Endpoints[0] with { Stall = StallLocation.Unclear }, .. hung.Endpoints.Skip(1)] };
+        recorder.Record(DiagnosisSequence.At(unclear, 110));
+
+        recorder.LatestIncident.Cause.DoNow.Should().StartWith("Cause not determined.");
+    }
+
+    [Fact]
+    public void Headline_without_history_gives_durations_as_lower_bounds() =>
+        TestClusters.CreateReport(TestClusters.HungLeader()).Headline.Should().Contain("Writes through m1 have failed for at least 5 s");
+
+    [Fact]
+    public void Impact_omits_a_count_of_zero_failed_writes_if_an_endpoint_failed()
+    {
+        var recorder = new HistoryRecorder();
+        recorder.Record(TestClusters.HungLeader(), 10);
+
+        IncidentReportFormatter.FormatImpact(recorder.LatestIncident).Should().StartWith("writes through m1 failed for ");
     }
 }

@@ -27,7 +27,7 @@ public sealed class StallFindingsTests
 
     [Theory]
     [InlineData(119, "Wait", "a large delete")]
-    [InlineData(120, "Start or restart the reader of etcd's log output", "while other members continue")]
+    [InlineData(120, "Cause not determined.", "while other members continue")]
     public void Apply_stall_on_one_member_stops_recommending_to_wait_after_two_minutes(int seconds, string step, string text)
     {
         var state = CreateStalledCluster(StallLocation.Apply, PutAndGetTimeouts, behind: 3);
@@ -41,7 +41,7 @@ public sealed class StallFindingsTests
 
     [Theory]
     [InlineData(29, "rejoins")]
-    [InlineData(30, "crawls")]
+    [InlineData(30, "writes_hang")]
     public void Write_stall_shortly_after_regaining_a_leader_is_not_attributed_to_the_disk(int seconds, string cause)
     {
         var state = CreateStalledCluster(StallLocation.Unclear, PutAndGetTimeouts);
@@ -108,9 +108,9 @@ public sealed class StallFindingsTests
         state.View.FailureTolerance.Should().Be(1);
     }
 
-    /// <summary>The peer network drops large packets. Heartbeats arrive, so the leader stays, but no write is committed.</summary>
+    /// <summary>The leader stays, but no write is committed. Dropped large packets and very slow disks look the same.</summary>
     [Fact]
-    public void All_members_responding_without_committing_recommends_repairing_the_network()
+    public void All_members_responding_without_committing_recommends_a_read_only_step()
     {
         var state = TestClusters.CreateState(
             [.. Enumerable.Range(1, 3).Select(i => TestClusters.CreateEndpoint(i, TestMembers.Status((ulong)i, 1), 3, PutAndGetTimeouts))],
@@ -120,7 +120,7 @@ public sealed class StallFindingsTests
 
         var step = Diagnosis.Diagnose(state).FirstStep!;
 
-        (step.Action, step.Target, step.Endpoint).Should().Be((RemediationAction.Repair, RemediationTarget.Network, null));
+        (step.Action, step.Target, step.Endpoint).Should().Be((RemediationAction.Look, RemediationTarget.Nothing, null));
     }
 
     [Fact]

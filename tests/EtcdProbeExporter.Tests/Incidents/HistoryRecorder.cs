@@ -3,6 +3,7 @@ using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Incidents;
 using EtcdProbeExporter.Probing;
+using EtcdProbeExporter.Tests.Diagnostics;
 using EtcdProbeExporter.Tests.Health.Consensus;
 using EtcdProbeExporter.Tests.Reports;
 
@@ -56,6 +57,15 @@ internal sealed class HistoryRecorder
             var current = !UsesFreshResults ? state
                 : state with { Endpoints = [.. state.Endpoints.Select(e => e with { Probes = WithFreshResults(e.Probes) })] };
             LatestReport = History.Update(current with { Probes = state.Probes with { TakenAtUtc = _at } });
+        }
+    }
+
+    /// <summary>Records a state once per second with new samples, which a disruptive first step requires.</summary>
+    public void RecordResampled(ClusterState state, int count)
+    {
+        for (var i = 0; i < count; i++)
+        {
+            Record(DiagnosisSequence.At(state, 100 + i));
         }
     }
 

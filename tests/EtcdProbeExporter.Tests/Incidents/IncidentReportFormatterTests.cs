@@ -33,8 +33,9 @@ public sealed class IncidentReportFormatterTests
                         endpoint, but succeed through other endpoints
               also      02:59:55 m1:2379 (m1) is a stale leader at term 12082, and the cluster follows m2:2379
                         (m2) at term 12083: its disk is likely stalled
-              also      03:00:02 one more member failure will stop all writes: 2 of 3 voting members
-                        participate, and quorum requires 2. Unavailable: m1 (disk stalled)
+              also      03:00:02 m1 is already out of the quorum, and the failure of another member will stop
+                        all writes: 2 of 3 voting members participate, and quorum requires 2. Unavailable: m1
+                        (disk stalled)
               impact    1 probe write failed; writes through m1 failed for 26 s; the slowest successful write
                         took 300 ms
               ended by  m1:2379 (m1) is healthy
@@ -58,7 +59,7 @@ public sealed class IncidentReportFormatterTests
     {
         var recorder = new HistoryRecorder();
         recorder.Record(TestClusters.Healthy());
-        recorder.Record(TestClusters.HungLeader(), 20);
+        recorder.RecordResampled(TestClusters.HungLeader(), 20);
         FormatReport().Should().Contain(" ongoing as of ").And.Contain("  do now    Stop member m1");
 
         recorder.Record(TestClusters.Healthy(), 2);

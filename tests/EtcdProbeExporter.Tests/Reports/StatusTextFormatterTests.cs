@@ -17,8 +17,8 @@ public sealed class StatusTextFormatterTests
     {
         StatusTextFormatter.Format(TestClusters.CreateReport(TestClusters.HungLeader()), useColor: false).Should().Be(
             """
-            prod: m1 cannot write its WAL to disk. Writes through m1 have failed for 5 s.
-              The cluster is still writable.
+            prod: m1 cannot write its WAL to disk. Writes through m1 have failed for at
+              least 5 s. The cluster is still writable.
               do now: Stop member m1 on node m1: its disk is hung. It serves no writes and
               does not participate in quorum. Stopping it lets clients with other endpoints
               fail over.
@@ -29,8 +29,8 @@ public sealed class StatusTextFormatterTests
                       timed out after 5.00 s. Serializable read and status still succeed.
                       Writes fail for clients that use only this endpoint, but succeed
                       through other endpoints [EtcdEndpointWriteStalled]
-            WARNING   one more member failure will stop all writes
-                      [EtcdFaultToleranceExhausted]
+            WARNING   m1 is already out of the quorum, and the failure of another member
+                      will stop all writes [EtcdFaultToleranceExhausted]
             WARNING   m1:2379 (m1) is a stale leader at term 12082, and the cluster follows
                       m2:2379 (m2) at term 12083 [EtcdStaleLeader]
             runbook: etcd-probe-exporter runbook EtcdEndpointWriteStalled
@@ -50,8 +50,7 @@ public sealed class StatusTextFormatterTests
     }
 
     /// <summary>
-    /// Two of three members appear stalled while writes succeed. Neither must be stopped, so the first step has a different cause than
-    /// their findings.
+    /// Two of three members appear stalled while writes succeed. Neither must be stopped, so the first step is read-only.
     /// </summary>
     [Fact]
     public void First_step_that_protects_quorum_links_to_the_runbook_of_its_finding()
@@ -60,7 +59,7 @@ public sealed class StatusTextFormatterTests
             TestClusters.Healthy().Probes.Endpoints,
             stateOverrides: [(2, EndpointState.WriteStalled, StallLocation.Log), (3, EndpointState.WriteStalled, StallLocation.Log)]));
 
-        state.Diagnosis.FirstStep!.Cause.Should().Be(EndpointCauses.PartitionedFromClients);
+        state.Diagnosis.FirstStep!.Action.Should().Be(RemediationAction.Look);
         StatusTextFormatter.Format(state, useColor: false).Should()
             .Contain("runbook: etcd-probe-exporter runbook EtcdEndpointWriteStalled");
     }

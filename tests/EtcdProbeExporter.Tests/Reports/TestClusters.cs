@@ -1,12 +1,12 @@
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Configuration;
-using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Etcd.Connection;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;
 using EtcdProbeExporter.Incidents;
 using EtcdProbeExporter.Probing;
+using EtcdProbeExporter.Tests.Diagnostics;
 using EtcdProbeExporter.Tests.Health;
 using EtcdProbeExporter.Tests.Health.Consensus;
 
@@ -104,8 +104,8 @@ internal static class TestClusters
         return new ClusterState(snapshot, evaluated, ClusterView.Create(evaluated), splitBrain ?? SplitBrainStatus.None);
     }
 
-    /// <summary>Diagnoses a state and returns a report without history.</summary>
-    public static ClusterReport CreateReport(ClusterState state) => new(Diagnosis.Diagnose(state));
+    /// <summary>Diagnoses a state that has lasted for several probe intervals, and returns a report without incidents.</summary>
+    public static ClusterReport CreateReport(ClusterState state) => new(DiagnosisSequence.Sustain(state));
 
     public static ClusterState Healthy() =>
         CreateState(

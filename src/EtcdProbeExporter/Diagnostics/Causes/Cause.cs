@@ -47,6 +47,9 @@ internal sealed record Cause(string Name, Alert Alert, RemediationAction Action,
     /// <summary>Whether the endpoint cannot be connected to. This also applies to a member that is restarted for another reason.</summary>
     public bool IsConnectionFailure => State is { } state && EndpointStateTraits.Get(state).IsDisconnected;
 
+    /// <summary>Whether the step takes a member out of service, and must therefore pass <see cref="DisruptionGate"/>.</summary>
+    public bool IsDisruptive => Action is RemediationAction.Stop or RemediationAction.Restart or RemediationAction.Replace;
+
     public Severity Level => Alert.Severity;
 
     public bool Matches(EndpointState state, StallLocation? location) =>

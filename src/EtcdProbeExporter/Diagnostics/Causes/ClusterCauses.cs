@@ -13,7 +13,7 @@ internal static class ClusterCauses
         StopsWrites = true,
     };
 
-    public static readonly Cause NoLeader = new("nobody_leads", AlertCatalog.NoLeader, RemediationAction.Repair, RemediationTarget.Network)
+    public static readonly Cause NoLeader = new("nobody_leads", AlertCatalog.NoLeader, RemediationAction.Look)
     {
         PresentTense = "has no leader",
         PastTense = "had no leader",
@@ -49,9 +49,9 @@ internal static class ClusterCauses
         PastTense = "did not apply entries",
     };
 
-    // A leader with a stalled disk loses its leadership. If all members respond and the leader stays, peer messages are not arriving.
+    // All members respond and the leader stays. Lost peer messages and very slow disks look the same.
     public static readonly Cause CommitStalled =
-        new("nothing_committed", AlertCatalog.EndpointWriteStalled, RemediationAction.Repair, RemediationTarget.Network)
+        new("nothing_committed", AlertCatalog.EndpointWriteStalled, RemediationAction.Look)
         {
             PresentTense = "responds but is not completing writes",
             PastTense = "responded but did not complete writes",

@@ -1,11 +1,15 @@
 using EtcdProbeExporter.Alerting;
 using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Probing;
 
 namespace EtcdProbeExporter.Diagnostics.Causes;
 
 // Causes for the NOSPACE and CORRUPT alarms, and for data that differs between members.
 internal static partial class EndpointCauses
 {
+    /// <summary>A working member applies a committed entry within this time.</summary>
+    private static readonly TimeSpan MaxApplyDelay = TimeSpan.FromSeconds(1.5);
+
     // The member has not received the entries that the other members have committed since the alarm.
     public static readonly Cause StaleNoSpaceAlarm =
         new("alarm_is_over", AlertCatalog.AlarmNoSpace, RemediationAction.Stop, RemediationTarget.Member)
@@ -18,6 +22,33 @@ internal static partial class EndpointCauses
 
     public static readonly Cause StaleCorruptAlarm =
         StaleNoSpaceAlarm with { Alert = AlertCatalog.AlarmCorrupt, State = EndpointState.Corrupt };
+
+    // The state persists until the endpoint's probes have been repeated, which is one interval later.
+    public static readonly Cause NoSpaceAlarmDisarmed = new("alarm_disarmed", AlertCatalog.AlarmNoSpace, RemediationAction.Wait)
+    {
+        PresentTense = "reported an alarm that has since been disarmed",
+        PastTense = "reported an alarm that was then disarmed",
+        State = EndpointState.NoSpace,
+        Specificity = Specificity.Consequence,
+        Condition = WasAlarmDisarmed,
+    };
+
+    public static readonly Cause CorruptAlarmDisarmed =
+        NoSpaceAlarmDisarmed with { Alert = AlertCatalog.AlarmCorrupt, State = EndpointState.Corrupt };
+
+    // The alarm outlasts a defragmentation and a restart with a larger quota. Only etcd 3.6 and later report the quota.
+    public static readonly Cause SpaceAvailable =
+        new("space_available", AlertCatalog.AlarmNoSpace, RemediationAction.Disarm, RemediationTarget.Alarm)
+        {
+            PresentTense = "has a NOSPACE alarm, although all databases are below their quota",
+            PastTense = "had a NOSPACE alarm",
+            State = EndpointState.NoSpace,
+            Specificity = Specificity.Vague,
+            StopsWrites = true,
+            Condition = static (_, cluster) => cluster.View.Voters is { Count: > 0 } voters && voters.All(voter =>
+                voter.Endpoint?.Probes.Status is { Alarms.Count: > 0, DbSizeQuota: { } quota } status
+                    && status.DbSize < quota * EndpointFindings.QuotaLowRatio),
+        };
 
     public static readonly Cause OutOfSpace = new("no_space", AlertCatalog.AlarmNoSpace, RemediationAction.Free, RemediationTarget.Space)
     {
@@ -75,7 +106,26 @@ internal static partial class EndpointCauses
     public static bool HasHashMismatch(EndpointHealth endpoint, ClusterState cluster) =>
         cluster.HashComparison?.DifferingEndpoints.Contains(endpoint.Label) == true;
 
-    /// <summary>Whether another member has applied more entries and reports no alarm.</summary>
-    private static bool HasStaleAlarm(EndpointHealth endpoint, ClusterState cluster) => endpoint.Probes.Status is { } status
-        && cluster.View.Members.Any(other => other.Status.RaftAppliedIndex > status.RaftAppliedIndex && other.Status.Alarms.Count == 0);
+    /// <summary>
+    /// Whether the member reported an alarm although another member, which reports none, was known to be ahead of it before it was sampled.
+    /// Samples are taken at different times, so an index that became known later would make a healthy member look behind.
+    /// </summary>
+    private static bool HasStaleAlarm(EndpointHealth endpoint, ClusterState cluster) =>
+        endpoint.Probes.Sample is { Status.Alarms.Count: > 0 } sample && GetMembersPastAlarm(endpoint, cluster).Any(
+            other => other.Progress?.IndexHistory.GetIndexAt(sample.SentAt - MaxApplyDelay) > sample.Status.RaftAppliedIndex);
+
+    /// <summary>
+    /// Whether a status without an alarm is newer than this endpoint's evidence of one. A rejected write still counts as current while the
+    /// database is close to its quota, because the next write would raise the alarm again.
+    /// </summary>
+    private static bool WasAlarmDisarmed(EndpointHealth endpoint, ClusterState cluster) => endpoint.Probes.Sample is { } sample
+        && (sample.Status.Alarms.Count > 0
+            ? GetMembersPastAlarm(endpoint, cluster).Any()
+            : sample.SentAt > endpoint.Probes.FindOperation(ProbeOperation.Put)?.Last?.EndedAt
+                && !(sample.Status.DbSize >= sample.Status.DbSizeQuota * EndpointFindings.QuotaLowRatio));
+
+    /// <summary>Returns the members that have applied more entries than this one and report no alarm.</summary>
+    private static IEnumerable<EndpointHealth> GetMembersPastAlarm(EndpointHealth endpoint, ClusterState cluster) =>
+        cluster.Endpoints.Where(other => other.Probes.Status is { Alarms.Count: 0 } status && endpoint.Probes.Status is { } own
+            && status.ClusterId == own.ClusterId && status.RaftAppliedIndex > own.RaftAppliedIndex);
 }

@@ -84,10 +84,7 @@ internal static partial class EndpointCauses
     {
         State = EndpointState.Unresponsive,
         Condition = static (endpoint, cluster) =>
-            endpoint.Probes is { AcceptsConnections: false } or { HasLateResponses: true } || IsAliveForPeers(endpoint, cluster)
-            // The member was restarted and is still unresponsive. Without peer traffic to check, assume that its process is not the cause.
-            || (endpoint.PreviousState == EndpointState.Unreachable && endpoint.Probes.AcceptsConnections == true
-                && cluster.PeerTraffic is null),
+            endpoint.Probes is { AcceptsConnections: false } or { HasLateResponses: true } || IsAliveForPeers(endpoint, cluster),
     };
 
     public static readonly Cause Down = new("down", AlertCatalog.EndpointDown, RemediationAction.Start, RemediationTarget.Member)
@@ -98,6 +95,17 @@ internal static partial class EndpointCauses
         State = EndpointState.Unreachable,
         Condition = WhenProblemIs(ConnectionProblem.ConnectionRefused),
     };
+
+    // The current samples cannot show why a member is down, so only DisruptionMemory.Recall selects this cause.
+    public static readonly Cause DownAfterDiskStall =
+        new("down_after_disk_stall", AlertCatalog.EndpointDown, RemediationAction.Repair, RemediationTarget.Disk)
+        {
+            PresentTense = "is down after its disk stalled",
+            PastTense = "was down after its disk stalled",
+            ShortText = "down",
+            State = EndpointState.Unreachable,
+            Condition = static (_, _) => false,
+        };
 
     public static readonly Cause NotAcceptingConnections =
         new("closed_to_new_clients", AlertCatalog.EndpointDown, RemediationAction.Open, RemediationTarget.Way)
@@ -118,31 +126,28 @@ internal static partial class EndpointCauses
             State = EndpointState.Unreachable,
         };
 
-    // A hung process and a broken network path look the same until a new connection has been attempted and peer traffic has been sampled.
-    public static readonly Cause UnresponsiveUndiagnosed = new("silent", AlertCatalog.EndpointDown, RemediationAction.Wait)
+    // Without peer traffic samples, a hung process, a member that is waiting for quorum and a broken network path look the same.
+    public static readonly Cause UnresponsiveUndiagnosed = new("silent", AlertCatalog.EndpointDown, RemediationAction.Look)
     {
         PresentTense = "is unresponsive",
         PastTense = "was unresponsive",
         State = EndpointState.Unresponsive,
-        Condition = static (endpoint, cluster) => endpoint.Probes.AcceptsConnections is null
-            || (cluster.PeerTraffic is { } peers && peers.IsAlive(endpoint) is null && endpoint.Probes.LastMemberId is not null),
     };
 
     // A single member has no peers that could notice its absence. Only a check on its own node shows whether it responds.
-    public static readonly Cause SingleMemberUnresponsive =
-        new("silent_alone", AlertCatalog.EndpointDown, RemediationAction.Restart, RemediationTarget.Member)
-        {
-            PresentTense = "is unresponsive",
-            PastTense = "was unresponsive",
-            State = EndpointState.Unresponsive,
-            Condition = static (_, cluster) => cluster.View.Voters?.Count == 1,
-        };
+    public static readonly Cause SingleMemberUnresponsive = UnresponsiveUndiagnosed with
+    {
+        Name = "silent_alone",
+        Condition = static (_, cluster) => cluster.View.Voters?.Count == 1,
+    };
 
     public static readonly Cause ProcessHung = new("frozen", AlertCatalog.EndpointDown, RemediationAction.Restart, RemediationTarget.Member)
     {
         PresentTense = "is unresponsive (its process is likely paused or hung)",
         PastTense = "was unresponsive (its process was likely paused or hung)",
         State = EndpointState.Unresponsive,
+        Condition = static (endpoint, cluster) =>
+            endpoint.Probes.AcceptsConnections == true && cluster.PeerTraffic?.IsAlive(endpoint) == false,
     };
 
     public static readonly Cause LargePacketsLost =

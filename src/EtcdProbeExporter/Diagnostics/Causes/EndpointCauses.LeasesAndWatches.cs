@@ -7,7 +7,7 @@ namespace EtcdProbeExporter.Diagnostics.Causes;
 internal static partial class EndpointCauses
 {
     public static readonly Cause LeasesNotRenewed =
-        new("not_renewed", AlertCatalog.LeaseFailingPage, RemediationAction.Repair, RemediationTarget.Network)
+        new("not_renewed", AlertCatalog.LeaseFailingPage, RemediationAction.Look)
         {
             PresentTense = "is not renewing leases",
             PastTense = "did not renew leases",
@@ -33,8 +33,9 @@ internal static partial class EndpointCauses
         PastTense = "did not expire an abandoned lease",
     };
 
+    // The member's writes succeed, so a restart would not pass the disruption gate.
     public static readonly Cause WatchStalled =
-        new("watch_silent", AlertCatalog.WatchStalled, RemediationAction.Restart, RemediationTarget.Member)
+        new("watch_silent", AlertCatalog.WatchStalled, RemediationAction.Look)
         {
             PresentTense = "is not delivering watch events",
             PastTense = "did not deliver watch events",

@@ -80,7 +80,7 @@ internal static partial class EndpointCauses
             Condition = static (_, cluster) => cluster.View.HasLeader == true,
         };
 
-    public static readonly Cause Leaderless = new("no_leader", AlertCatalog.NoLeader, RemediationAction.Repair, RemediationTarget.Network)
+    public static readonly Cause Leaderless = new("no_leader", AlertCatalog.NoLeader, RemediationAction.Look)
     {
         PresentTense = "has no leader",
         PastTense = "had no leader",

@@ -54,13 +54,27 @@ internal static partial class EndpointCauses
             Condition = IsSlowDespiteFastDisks,
         };
 
-    public static readonly Cause Slow = new("slow", AlertCatalog.ProbeSlowWrites, RemediationAction.Relieve, RemediationTarget.Disk)
+    public static readonly Cause SlowDisk =
+        new("slow_disk", AlertCatalog.ProbeSlowWrites, RemediationAction.Relieve, RemediationTarget.Disk)
+        {
+            PresentTense = "is slow",
+            PastTense = "was slow",
+            State = EndpointState.Slow,
+            Specificity = Specificity.Vague,
+            Condition = HasSlowDisk,
+        };
+
+    public static readonly Cause Slow = new("slow", AlertCatalog.ProbeSlowWrites, RemediationAction.Look)
     {
         PresentTense = "is slow",
         PastTense = "was slow",
         State = EndpointState.Slow,
         Specificity = Specificity.Vague,
     };
+
+    /// <summary>Whether the member's metrics recently showed a slow WAL fsync or backend commit.</summary>
+    public static bool HasSlowDisk(EndpointHealth endpoint, ClusterState cluster) =>
+        cluster.HealthyFsyncs?.SlowDisks.ContainsKey(endpoint.Label) == true;
 
     /// <summary>Whether a write through the endpoint was delayed while the metrics of all members showed fast fsyncs.</summary>
     public static bool IsSlowDespiteFastDisks(EndpointHealth endpoint, ClusterState cluster) =>

@@ -38,7 +38,7 @@ internal static partial class EndpointCauses
         };
 
     // An idle WAL looks the same whether the disk is stalled or no entries arrive.
-    public static readonly Cause WalIdle = new("log_stands", AlertCatalog.EndpointWriteStalled, RemediationAction.Wait)
+    public static readonly Cause WalIdle = new("log_stands", AlertCatalog.EndpointWriteStalled, RemediationAction.Look)
     {
         PresentTense = "is not writing to its WAL",
         PastTense = "did not write to its WAL",
@@ -101,7 +101,7 @@ internal static partial class EndpointCauses
             Condition = IsSlowDespiteFastDisks,
         };
 
-    // The member has a leader but completes no write in time. The remaining explanation is a very slow disk.
+    // The member has a leader but completes no write in time. Its metrics show slow fsyncs.
     public static readonly Cause WritesTimeOutOnDisk =
         new("crawls", AlertCatalog.EndpointWriteStalled, RemediationAction.Relieve, RemediationTarget.Disk)
         {
@@ -112,7 +112,7 @@ internal static partial class EndpointCauses
             StallLocations = [StallLocation.Unclear],
             Specificity = Specificity.Vague,
             Condition = static (endpoint, cluster) => !IsProxyOrGateway(endpoint) && endpoint.Probes.Status?.HasLeader == true
-                && cluster.View.HasLeader == true && cluster.Probes.IsWritable == true,
+                && cluster.View.HasLeader == true && cluster.Probes.IsWritable == true && HasSlowDisk(endpoint, cluster),
         };
 
     public static readonly Cause WritesStalled = new("writes_hang", AlertCatalog.EndpointWriteStalled, RemediationAction.Look)
@@ -124,9 +124,9 @@ internal static partial class EndpointCauses
         Specificity = Specificity.Vague,
     };
 
-    // All members apply the same entries, so a large request is not the cause. Applying a membership change blocks on writing log output.
+    // All members apply the same entries, so a large request is not the cause. No measurement shows what is.
     public static readonly Cause ProlongedApplyStall =
-        new("apply_hangs", AlertCatalog.EndpointWriteStalled, RemediationAction.Start, RemediationTarget.LogReader)
+        new("apply_hangs", AlertCatalog.EndpointWriteStalled, RemediationAction.Look)
         {
             PresentTense = "stopped applying entries minutes ago, while other members continue",
             PastTense = "did not apply entries that other members had applied",
@@ -159,20 +159,25 @@ internal static partial class EndpointCauses
             Condition = static (endpoint, _) => endpoint.Probes.Storage?.HasSlowReads == true,
         };
 
-    // etcd counts a read that gets no response from the leader only after five seconds or more.
-    public static readonly Cause ReadsStalledUndiagnosed = new("reads_stand", AlertCatalog.EndpointReadStalled, RemediationAction.Wait)
+    public static readonly Cause ReadsStalledUndiagnosed = new("reads_stand", AlertCatalog.EndpointReadStalled, RemediationAction.Look)
     {
         PresentTense = "is not serving linearizable reads",
         PastTense = "did not serve linearizable reads",
         State = EndpointState.ReadStalled,
-        Condition = static (endpoint, _) => endpoint.Probes.Storage is { Error: null } storage && storage.Duration < SlowReadCountDelay,
     };
 
+    // etcd logs and then counts a read that has waited for five seconds or more. If reads time out for longer and the counter does not
+    // advance, the read loop is blocked before it can count.
     public static readonly Cause LogOutputBlocksReads =
         new("reads_hang", AlertCatalog.EndpointReadStalled, RemediationAction.Start, RemediationTarget.LogReader)
         {
             PresentTense = "is not serving linearizable reads",
             PastTense = "did not serve linearizable reads",
             State = EndpointState.ReadStalled,
+            Condition = static (endpoint, _) => endpoint.Probes.Storage is { Error: null, HasSlowReads: false } storage
+                && storage.Duration >= SlowReadCountDelay,
         };
+
+    /// <summary>Whether the cause is a blocked write to the member's disk.</summary>
+    public static bool IsDiskStall(Cause cause) => cause == DiskStalled || cause.Name == BackendCommitStalled.Name;
 }

@@ -34,17 +34,18 @@ internal static partial class EndpointCauses
             Removed,
             WrongScheme, // Precedes NoBackend, which also matches a connection that is closed without a response.
             NoBackend,
+            DownAfterDiskStall,
             Down,
             NotAcceptingConnections,
             ConnectUnanswered,
             Unreachable,
 
-            // Unresponsive. A restart is recommended only after the network has been ruled out and no evidence is pending.
+            // Unresponsive. The process is blamed only if its peers receive no traffic from it either.
             CannotJoin, // Precedes UnresponsiveNetworkPath, because a member that is trying to join can have peer traffic.
             UnresponsiveNetworkPath,
-            UnresponsiveUndiagnosed,
             SingleMemberUnresponsive,
             ProcessHung,
+            UnresponsiveUndiagnosed,
 
             // TLS error. Certificates matter only once the scheme and the port are right.
             TlsSchemeMismatch,
@@ -65,6 +66,9 @@ internal static partial class EndpointCauses
             // recommended only if no hash differs.
             StaleNoSpaceAlarm,
             StaleCorruptAlarm,
+            NoSpaceAlarmDisarmed,
+            CorruptAlarmDisarmed,
+            SpaceAvailable,
             OutOfSpace,
             CorruptAlarmWithHashMismatch,
             CorruptAlarmWithMatchingHashes,
@@ -106,16 +110,17 @@ internal static partial class EndpointCauses
 
             // Read stall. Log output is blamed only after the member has had time to count a slow read.
             ReadsWaitingForLeader,
-            ReadsStalledUndiagnosed,
             LogOutputBlocksReads,
+            ReadsStalledUndiagnosed,
 
-            // Slow. An endpoint that is recovering needs no action. The member's own disk is blamed only if nothing else explains the
-            // latency.
+            // Slow. An endpoint that is recovering needs no action. The member's own disk is blamed only if its metrics show slow
+            // fsyncs.
             RecoveringFromSlow,
             ProxyPartlySlow,
             SlowClientNetwork,
             SlowLeader,
             SlowPeerNetwork,
+            SlowDisk,
             Slow,
 
             // Watch stall.

@@ -38,8 +38,10 @@ internal static class LatentCauses
 
     public static readonly Cause DatabaseQuotaLow = new("quota_low", AlertCatalog.DatabaseQuotaLow, RemediationAction.Look);
 
-    public static readonly Cause SlowWrites =
-        new("slow_writes", AlertCatalog.ProbeSlowWrites, RemediationAction.Relieve, RemediationTarget.Disk);
+    public static readonly Cause SlowWrites = new("slow_writes", AlertCatalog.ProbeSlowWrites, RemediationAction.Look);
+
+    public static readonly Cause SlowDisk =
+        new("slow_disk", AlertCatalog.ProbeSlowWrites, RemediationAction.Relieve, RemediationTarget.Disk);
 
     public static readonly Cause SlowClientNetwork =
         new("slow_way", AlertCatalog.ProbeSlowWrites, RemediationAction.Open, RemediationTarget.Way);

@@ -108,10 +108,10 @@ public sealed class CauseDefinitionTests
 
     /// <summary>The kernel still accepts connections for a hung process. A machine that is down accepts none.</summary>
     [Theory]
-    [InlineData(true, "frozen", "restart member")]
+    [InlineData(true, "silent", "look ")]
     [InlineData(false, "cut_from_clients", "open way")]
-    [InlineData(null, "silent", "wait ")]
-    public void Unresponsive_member_is_restarted_only_if_it_accepts_connections(bool? accepts, string cause, string step)
+    [InlineData(null, "silent", "look ")]
+    public void Unresponsive_member_is_not_called_frozen_without_peer_traffic_samples(bool? accepts, string cause, string step)
     {
         var diagnosed =
             Diagnosis.Diagnose(CreateCluster(CreateFailingEndpoint(FailureReason.Timeout, null) with { AcceptsConnections = accepts }));
@@ -151,29 +151,30 @@ public sealed class CauseDefinitionTests
         var down = CreateFailingEndpoint(FailureReason.Connect, ConnectionProblem.ConnectionRefused, 2);
 
         // Writes are acknowledged although only one member visibly participates, so the unresponsive member must also participate.
-        var diagnosed =
-            Diagnosis.Diagnose(TestClusters.CreateState([unresponsive, down, TestClusters.CreateEndpoint(3, TestMembers.Status(3, 3))]));
+        var diagnosed = DiagnosisSequence.Sustain(
+            TestClusters.CreateState([unresponsive, down, TestClusters.CreateEndpoint(3, TestMembers.Status(3, 3))]));
 
         FormatStep(diagnosed).Should().Be("start member");
         diagnosed.FirstStep!.Endpoint.Should().Be("m2:2379");
-        diagnosed.Findings.Single(f => f.Endpoint == "m1:2379").StepText.Should().StartWith("Restore connectivity to m1:2379");
+        diagnosed.Findings.Single(f => f.Endpoint == "m1:2379").StepText.Should().StartWith("Cause not determined.");
     }
 
-    /// <summary>Writes succeed, so one of the two members participates. It cannot be the one that sends no traffic to the leader.</summary>
+    /// <summary>Only one member visibly participates, so the exporter cannot show that a quorum remains without the frozen one.</summary>
     [Fact]
-    public void Unresponsive_member_without_peer_traffic_is_restarted_rather_than_the_partitioned_one()
+    public void Frozen_member_is_not_restarted_while_another_member_is_unreachable()
     {
         var unresponsive = CreateFailingEndpoint(FailureReason.Timeout, null) with { AcceptsConnections = true };
         var partitioned = CreateFailingEndpoint(FailureReason.Connect, ConnectionProblem.HostUnreachable, 3);
 
         var cluster =
-            Diagnosis.Diagnose(
+            DiagnosisSequence.Sustain(
                 TestClusters.CreateState([unresponsive, TestClusters.CreateEndpoint(2, TestMembers.Status(2, 2)), partitioned]) with
                 {
                     PeerTraffic = CreatePeerTraffic(2, 0),
                 });
 
-        (FormatStep(cluster), cluster.FirstStep!.Endpoint).Should().Be(("restart member", "m1:2379"));
+        (FormatStep(cluster), cluster.FirstStep!.Endpoint).Should().Be(("open way", "m3:2379"));
+        cluster.Findings.Single(f => f.Endpoint == "m1:2379").StepText.Should().EndWith("the cluster may need it for quorum.");
     }
 
     /// <summary>The member's backend is stalled, but it still persists entries and counts toward quorum.</summary>
@@ -181,14 +182,14 @@ public sealed class CauseDefinitionTests
     public void Stalled_member_needed_for_quorum_is_left_running_until_another_is_back()
     {
         var hung = TestClusters.CreateEndpoint(1, TestMembers.Status(1, 3), 3, (ProbeOperation.Put, FailureReason.Timeout, "test error"));
-        var diagnosed = Diagnosis.Diagnose(TestClusters.CreateState(
+        var diagnosed = DiagnosisSequence.Sustain(TestClusters.CreateState(
             [hung, CreateFailingEndpoint(FailureReason.Connect, ConnectionProblem.ConnectionRefused, 2),
                 TestClusters.CreateEndpoint(3, TestMembers.Status(3, 3))],
             stateOverrides: (1, EndpointState.WriteStalled, StallLocation.Database)));
 
         FormatStep(diagnosed).Should().Be("start member");
-        diagnosed.Findings.Single(f => f.Endpoint == "m1:2379").Step!.Action.Should().Be(RemediationAction.Wait);
-        diagnosed.Findings.Single(f => f.Endpoint == "m1:2379").StepText.Should().StartWith("Leave member m1");
+        diagnosed.Findings.Single(f => f.Endpoint == "m1:2379").Step!.Action.Should().Be(RemediationAction.Look);
+        diagnosed.Findings.Single(f => f.Endpoint == "m1:2379").StepText.Should().EndWith("the cluster may need it for quorum.");
     }
 
     /// <summary>The peers receive traffic from the member, so a restart would not help.</summary>
@@ -206,7 +207,7 @@ public sealed class CauseDefinitionTests
 
     /// <summary>The member may be healthy, so no restart is recommended until its peer traffic is known to have stopped.</summary>
     [Theory]
-    [InlineData(1, 0, "silent", "wait ")]
+    [InlineData(1, 0, "silent", "look ")]
     [InlineData(2, 0, "frozen", "restart member")]
     public void Unresponsive_member_is_restarted_once_its_peer_traffic_has_stopped(
         int seconds, double receivedBytes, string cause, string step) =>
@@ -233,17 +234,16 @@ public sealed class CauseDefinitionTests
         {
             Endpoints = [cluster.Endpoints[0] with { PreviousState = EndpointState.Unreachable }, .. cluster.Endpoints.Skip(1)],
             PeerTraffic = CreatePeerTraffic(1, 0),
-        }).Should().Be(("silent", "wait "), "the peer traffic samples are not conclusive yet");
+        }).Should().Be(("silent", "look "), "the peer traffic samples are not conclusive yet");
     }
 
     /// <summary>
-    /// A single member has no peer traffic to check, so it must be checked on its own node. A restart that changes nothing shows that the
-    /// process was not the cause.
+    /// A single member has no peer traffic to check, so it must be checked on its own node.
     /// </summary>
     [Theory]
-    [InlineData(EndpointState.Healthy, "silent_alone", "restart member")]
-    [InlineData(EndpointState.Unreachable, "cut_from_clients", "open way")]
-    internal void Single_member_that_is_still_unresponsive_after_a_restart_is_not_restarted_again(
+    [InlineData(EndpointState.Healthy, "silent_alone", "look ")]
+    [InlineData(EndpointState.Unreachable, "silent_alone", "look ")]
+    internal void Unresponsive_single_member_is_checked_on_its_own_node(
         EndpointState before, string cause, string step)
     {
         var alone = CreateFailingEndpoint(FailureReason.Timeout, null) with { AcceptsConnections = true };
@@ -262,7 +262,9 @@ public sealed class CauseDefinitionTests
             [.. Enumerable.Range(1, 3).Select(i => WithTimedOutPut(TestClusters.CreateEndpoint(i, TestMembers.Status((ulong)i, 3))))],
             stateOverrides: [(1, EndpointState.Slow, null), (3, EndpointState.Slow, null)]));
 
-        FormatStep(cluster).Should().Be("relieve disk");
+        FormatStep(cluster).Should().Be("look ");
+        GetCauseAndStep(WithSlowDisk(cluster.State, "m3:2379")).Should().Be(("slow_disk", "relieve disk"));
+        GetCauseAndStep(WithSlowDisk(cluster.State, "m1:2379")).Should().Be(("slow", "look "));
         cluster.FirstStep!.Endpoint.Should().Be("m3:2379");
         new ClusterReport(cluster).Headline.Should().StartWith("m3 is slow");
 
@@ -277,28 +279,45 @@ public sealed class CauseDefinitionTests
         };
     }
 
-    /// <summary>A partitioned member has not learned that the alarm was disarmed, so disarming it again would not help.</summary>
+    /// <summary>
+    /// A partitioned member has not learned that the alarm was disarmed, so disarming it again would not help. A healthy member looks the
+    /// same if its sample is older than those of the others.
+    /// </summary>
     [Theory]
-    [InlineData(AlarmKind.Corrupt, EndpointState.Corrupt)]
-    [InlineData(AlarmKind.NoSpace, EndpointState.NoSpace)]
-    internal void Alarm_reported_only_by_a_lagging_member_is_diagnosed_as_stale(AlarmKind alarm, EndpointState state)
+    [InlineData(AlarmKind.Corrupt, EndpointState.Corrupt, 0, "alarm_is_over", "stop member")]
+    [InlineData(AlarmKind.NoSpace, EndpointState.NoSpace, 0, "alarm_is_over", "stop member")]
+    [InlineData(AlarmKind.Corrupt, EndpointState.Corrupt, 1000, "alarm_disarmed", "wait ")]
+    [InlineData(AlarmKind.NoSpace, EndpointState.NoSpace, 1000, "alarm_disarmed", "wait ")]
+    internal void Alarm_is_diagnosed_as_stale_only_if_the_others_were_ahead_before_the_member_was_sampled(
+        AlarmKind alarm, EndpointState state, int othersSampledAt, string cause, string step)
     {
-        var staleStatus = TestMembers.Status(1, 3) with { Alarms = [new MemberAlarm(alarm, 1)], RaftAppliedIndex = 5 };
-        var cluster = Diagnosis.Diagnose(TestClusters.CreateState(
+        var staleStatus = TestMembers.Status(1, 3, commit: 5) with { Alarms = [new MemberAlarm(alarm, 1)] };
+        var cluster = TestClusters.CreateState(
             [
-                TestClusters.CreateEndpoint(1, staleStatus),
-                .. new[] { 2, 3 }.Select(
-                    i => TestClusters.CreateEndpoint(i, TestMembers.Status((ulong)i, 3) with { RaftAppliedIndex = 9 })),
+                TestClusters.CreateEndpoint(1, staleStatus, 3, (ProbeOperation.Put, FailureReason.Timeout, "test error")),
+                .. new[] { 2, 3 }.Select(i => TestClusters.CreateEndpoint(i, TestMembers.Status((ulong)i, 3, commit: 9))),
             ],
-            stateOverrides: (1, state, null)));
+            stateOverrides: (1, state, null));
+        var sampled = DiagnosisSequence.At(cluster, othersSampledAt).Endpoints
+            .Select(e => e with { Progress = MemberProgress.Update(null, e.Probes.Sample) });
 
-        (cluster.FirstStep!.Cause.Name, FormatStep(cluster)).Should().Be(("alarm_is_over", "stop member"));
+        GetCauseAndStep(cluster with { Endpoints = [.. sampled] }).Should().Be((cause, step));
+    }
+
+    [Theory]
+    [InlineData(1000, "space_available", "disarm alarm")]
+    [InlineData(13, "no_space", "free space")]
+    public void NoSpace_alarm_is_only_disarmed_if_the_database_is_well_below_its_quota(long quota, string cause, string step)
+    {
+        var status = TestMembers.Status(1, 1) with { Alarms = [new MemberAlarm(AlarmKind.NoSpace, 1)], DbSize = 12, DbSizeQuota = quota };
+
+        GetCauseAndStep(TestClusters.CreateState([TestClusters.CreateEndpoint(1, status, 1)])).Should().Be((cause, step));
     }
 
     /// <summary>A member that responds to heartbeats does not have a stalled disk.</summary>
     [Theory]
     [InlineData(3, 40, 0, "disk_hangs", "stop member")]
-    [InlineData(3, 900, 0, "log_stands", "wait ")]
+    [InlineData(3, 900, 0, "log_stands", "look ")]
     [InlineData(11, 900, 0, "log_unread", "start log_reader")]
     [InlineData(11, 900, 1, "entries_lost", "repair network")]
     public void Member_metrics_attribute_an_idle_WAL_to_the_disk_the_network_or_blocked_log_output(
@@ -306,7 +325,7 @@ public sealed class CauseDefinitionTests
     {
         var first = new MemberMetricsSample(At(1), false, 7) { SentToPeers = [1000, 1000] };
         var samples = StorageSamples.None.WithSample(first);
-        DiagnoseStorage(samples).Should().Be(("log_stands", "wait "));
+        DiagnoseStorage(samples).Should().Be(("log_stands", "look "));
         var second = first with { RequestedAt = At(seconds), SentToPeers = [1040, 1000 + sent], SlowReads = slowReads };
         DiagnoseStorage(samples.WithSample(second)).Should().Be((cause, step));
 
@@ -317,7 +336,7 @@ public sealed class CauseDefinitionTests
                 {
                     Storage = storage,
                 };
-            var cluster = Diagnosis.Diagnose(TestClusters.CreateState(
+            var cluster = DiagnosisSequence.Sustain(TestClusters.CreateState(
                 [hung, .. new[] { 2, 3 }.Select(i => TestClusters.CreateEndpoint(i, TestMembers.Status((ulong)i, 3)))],
                 stateOverrides: (1, EndpointState.WriteStalled, StallLocation.Log)));
             return (cluster.FirstStep!.Cause.Name, FormatStep(cluster));
@@ -328,7 +347,7 @@ public sealed class CauseDefinitionTests
     /// etcd counts a read that gets no response from the leader only after logging it, so the count shows that log output is not blocked.
     /// </summary>
     [Theory]
-    [InlineData(2, 7, "reads_stand", "wait ")]
+    [InlineData(2, 7, "reads_stand", "look ")]
     [InlineData(12, 7, "reads_hang", "start log_reader")]
     [InlineData(12, 8, "reads_wait", "repair network")]
     public void Member_metrics_attribute_stalled_reads_to_the_leader_or_blocked_log_output(int seconds, int slow, string cause, string step)
@@ -359,9 +378,9 @@ public sealed class CauseDefinitionTests
         FormatStep(diagnosed).Should().Be("correct credentials");
     }
 
-    /// <summary>The member has a leader and the cluster is writable, so its writes must be waiting for its disk.</summary>
+    /// <summary>The member has a leader and the cluster is writable. Its disk is only one of the candidates.</summary>
     [Fact]
-    public void Write_timeouts_on_one_member_of_a_writable_cluster_recommend_reducing_disk_load()
+    public void Write_timeouts_on_one_member_are_attributed_to_its_disk_only_if_its_fsyncs_are_slow()
     {
         var slow = TestClusters.CreateEndpoint(1, TestMembers.Status(1, 2), 3, (ProbeOperation.Put, FailureReason.Timeout, "test error"));
 
@@ -369,7 +388,8 @@ public sealed class CauseDefinitionTests
             [slow, TestClusters.CreateEndpoint(2, TestMembers.Status(2, 2)), TestClusters.CreateEndpoint(3, TestMembers.Status(3, 2))],
             stateOverrides: (1, EndpointState.WriteStalled, StallLocation.Unclear)));
 
-        (diagnosed.FirstStep!.Cause.Name, FormatStep(diagnosed)).Should().Be(("crawls", "relieve disk"));
+        (diagnosed.FirstStep!.Cause.Name, FormatStep(diagnosed)).Should().Be(("writes_hang", "look "));
+        GetCauseAndStep(WithSlowDisk(diagnosed.State, "m1:2379")).Should().Be(("crawls", "relieve disk"));
     }
 
     [Fact]
@@ -406,9 +426,23 @@ public sealed class CauseDefinitionTests
         TestClusters.CreateState(
             [first, TestClusters.CreateEndpoint(2, TestMembers.Status(2, 2)), TestClusters.CreateEndpoint(3, TestMembers.Status(3, 2))]);
 
+    /// <summary>Adds two samples of the endpoint's metrics, between which it counted a slow fsync.</summary>
+    private static ClusterState WithSlowDisk(ClusterState cluster, string endpoint)
+    {
+        HealthyFsyncWindow? window = null;
+        for (var i = 0; i < 2; i++)
+        {
+            var sample = new MemberMetricsSample(At(i), false, i) { SlowDiskOperations = i };
+            window = HealthyFsyncWindow.Update(
+                window, new Dictionary<string, MemberMetricsSample> { [endpoint] = sample }, sample.RequestedAt);
+        }
+
+        return cluster with { HealthyFsyncs = window };
+    }
+
     private static (string Cause, string Step) GetCauseAndStep(ClusterState cluster)
     {
-        var diagnosed = Diagnosis.Diagnose(cluster);
+        var diagnosed = DiagnosisSequence.Sustain(cluster);
         return (diagnosed.FirstStep!.Cause.Name, FormatStep(diagnosed));
     }
 

@@ -1,7 +1,7 @@
-using EtcdProbeExporter.Diagnostics;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Health.Consensus;
 using EtcdProbeExporter.Probing;
+using EtcdProbeExporter.Tests.Diagnostics;
 using EtcdProbeExporter.Tests.Reports;
 
 namespace EtcdProbeExporter.Tests.Health.Consensus;
@@ -41,7 +41,7 @@ public sealed class HashComparisonResultTests
             HashComparison = new HashComparisonResult(3, differing.Length > 0 ? [differing] : [], differing.Length == 0),
         };
 
-        var first = Diagnosis.Diagnose(report).FirstStep!;
+        var first = DiagnosisSequence.Sustain(report).FirstStep!;
 
         (first.Text.StartsWith(step, StringComparison.Ordinal), first.Endpoint).Should().Be((true, endpoint), first.Text);
     }

@@ -1,0 +1,163 @@
+using System.Collections.Immutable;
+using EtcdProbeExporter.Common;
+using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Health.Consensus;
+using EtcdProbeExporter.Probing;
+
+namespace EtcdProbeExporter.Diagnostics;
+
+/// <summary>
+/// Decides whether the exporter may advise stopping, restarting or replacing a member. This is a pure function of the memory and the
+/// current evaluation. A step passes only if all of the following have been true in every evaluation for several probe intervals:
+/// <list type="bullet">
+/// <item>No broader finding explains the symptom.</item>
+/// <item>The other voting members form a quorum without this one, according to fresh samples.</item>
+/// <item>A fresh sample shows that the member's writes fail, or a hash comparison shows that its data differs.</item>
+/// </list>
+/// At most one member passes at a time, and another one only after <see cref="DisruptionMemory.Cooldown"/>.
+/// </summary>
+internal static class DisruptionGate
+{
+    public static GateDecision Evaluate(DisruptionMemory memory, ClusterState state, IReadOnlyList<Finding> findings)
+    {
+        var now = state.Probes.TakenAt;
+        if (now < memory.EvaluatedAt) // An evaluation that arrives out of order proves nothing.
+        {
+            return new GateDecision(
+                memory with { Suspects = memory.Suspects.Clear() }, null, ImmutableDictionary<string, GateDenial>.Empty);
+        }
+
+        // Nothing is known about a gap between evaluations, so evidence has not held across it.
+        var previous = now - memory.EvaluatedAt <= memory.MaxSampleAge ? memory.Suspects : memory.Suspects.Clear();
+        var candidates = findings.Where(f => f.Cause is { IsDisruptive: true } && state.FindEndpoint(f.Endpoint) is not null)
+            .OrderBy(f => f.Cause!.Specificity).DistinctBy(f => f.Endpoint)
+            .Select(f => (Endpoint: state.FindEndpoint(f.Endpoint)!, Cause: f.Cause!)).ToList();
+        var (suspects, denials) = (previous.Clear(), ImmutableDictionary<string, GateDenial>.Empty);
+        var next = memory with
+        {
+            EvaluatedAt = now,
+            StalledDisks = memory.StalledDisks.Except(
+                memory.StalledDisks.Where(label => state.FindEndpoint(label) is null or { Traits.IsUsable: true })),
+        };
+        (string Endpoint, RemediationAction Action)? approved = null;
+        foreach (var (endpoint, cause) in candidates)
+        {
+            var others = state.View.Voters?.Where(v => !candidates.Exists(c => c.Endpoint.PointsTo(v.Member)));
+            var denial = FindBroaderProblem(state, findings) ?? (HaveQuorum(others, state, memory) ? null : GateDenial.NeededForQuorum);
+            if (denial is not null || state.View.FindMember(endpoint.Probes)?.Id is not { } id
+                || FindEvidence(endpoint, cause, id, state, memory) is not { } evidence || now - evidence.EndedAt > memory.MaxSampleAge)
+            {
+                denials = denials.Add(endpoint.Label, denial ?? GateDenial.Unconfirmed);
+                continue;
+            }
+
+            var since = previous.GetValueOrDefault(endpoint.Label) is { } suspect && suspect.MemberId == id
+                && IsReplacement(suspect.Cause) == IsReplacement(cause)
+                && (IsReplacement(cause) || !GetPuts(id, state).Any(put => put.LastSuccessAt >= suspect.Since))
+                ? suspect.Since : now;
+            suspects = suspects.Add(endpoint.Label, new SuspectedMember(id, cause, since));
+
+            // The duration is measured with the sample's own times, so evaluating one sample repeatedly confirms nothing.
+            if (evidence.SentAt <= since || evidence.EndedAt - since < memory.HoldDuration)
+            {
+                denials = denials.Add(endpoint.Label, GateDenial.Unconfirmed);
+            }
+            else if (approved is not null || (next.LastAdvised is { } last && last.MemberId != id && now - last.At < memory.Cooldown))
+            {
+                denials = denials.Add(endpoint.Label, GateDenial.AnotherMember);
+            }
+            else
+            {
+                approved = (endpoint.Label, cause.Action);
+                next = next with
+                {
+                    LastAdvised = new AdvisedDisruption(id, now, IsReplacement(cause) ? state.HashComparison : null),
+                    StalledDisks = EndpointCauses.IsDiskStall(cause) ? next.StalledDisks.Add(endpoint.Label) : next.StalledDisks,
+                };
+            }
+        }
+
+        return new GateDecision(next with { Suspects = suspects }, approved, denials);
+    }
+
+    private static bool IsReplacement(Cause cause) => cause.Action == RemediationAction.Replace;
+
+    private static GateDenial? FindBroaderProblem(ClusterState state, IReadOnlyList<Finding> findings) =>
+        findings.Any(f => f.Expiry is { HasExpired: true }) ? GateDenial.ExpiredCertificate
+        : state.SplitBrain.State is SplitBrainState.Suspected or SplitBrainState.Confirmed ? GateDenial.SplitBrain
+        : state.View.FailureTolerance < 0 || !state.View.HasEffectiveLeader
+            ? state.Probes.IsWritable == true ? GateDenial.NeededForQuorum : GateDenial.NoQuorum
+        : null;
+
+    /// <summary>
+    /// Whether the given voting members form a quorum. A member does not count if it is not probed, has not responded recently, or has a
+    /// hang that may be in its WAL.
+    /// </summary>
+    private static bool HaveQuorum(IEnumerable<Voter>? voters, ClusterState state, DisruptionMemory memory) =>
+        voters?.Count(voter => voter.ParticipatesInQuorum(hasLeader: true) && voter.Endpoint is { } endpoint
+            && (endpoint.Hang is null || endpoint.Stall?.CanWriteWal() == true)
+            && endpoint.Probes.Operations.Any(o => o.Last is { } last && !last.Failure.IsUnresponsive()
+                && state.Probes.TakenAt - last.EndedAt <= memory.MaxSampleAge)) >= state.View.QuorumSize;
+
+    /// <summary>Returns the times of the latest sample that supports disrupting the member, or null if there is none.</summary>
+    private static (Instant SentAt, Instant EndedAt)? FindEvidence(
+        EndpointHealth endpoint, Cause cause, ulong id, ClusterState state, DisruptionMemory memory)
+    {
+        var probes = endpoint.Probes;
+        if (IsReplacement(cause))
+        {
+            // A comparison names an endpoint. Once the member there has been replaced, the same comparison says nothing about the new one.
+            var isOutdated = memory.LastAdvised is { } last && last.MemberId != id && ReferenceEquals(last.Hashes, state.HashComparison);
+            return !isOutdated && GetResult(probes, ProbeOperation.GetLocal, ProbeOperation.Status) is { } response
+                && !response.Failure.IsUnresponsive() ? (response.SentAt, response.EndedAt) : null;
+        }
+
+        if (GetPuts(id, state).Any(put => put.Last is { Succeeded: true }))
+        {
+            return null;
+        }
+
+        // Puts are mostly skipped during an alarm, so the status that reports the alarm is the evidence.
+        return endpoint.Traits.HasAlarm
+            ? probes.Sample is { Status.Alarms.Count: > 0 } sample ? (sample.SentAt, sample.ReceivedAt) : null
+            : GetResult(probes, ProbeOperation.Put, ProbeOperation.Get) is { Succeeded: false, IsExporterSpecific: false } failure
+                ? (failure.SentAt, failure.EndedAt) : null;
+    }
+
+    /// <summary>Returns the latest result of an operation, or of the fallback if the operation is not probed.</summary>
+    private static ProbeResult? GetResult(EndpointSnapshot probes, ProbeOperation operation, ProbeOperation fallback) =>
+        (probes.FindOperation(operation) ?? probes.FindOperation(fallback))?.Last;
+
+    /// <summary>Returns the put operations of all endpoints that point to the member.</summary>
+    private static IEnumerable<OperationSnapshot> GetPuts(ulong id, ClusterState state) => state.Endpoints
+        .Where(e => state.View.FindMember(e.Probes)?.Id == id)
+        .Select(e => e.Probes.FindOperation(ProbeOperation.Put)).OfType<OperationSnapshot>();
+}
+
+/// <summary>The result of <see cref="DisruptionGate.Evaluate"/>.</summary>
+/// <param name="Memory">The memory for the next evaluation.</param>
+/// <param name="Approved">The only disruptive action that may be advised, or null.</param>
+/// <param name="Denials">The reason for each endpoint whose step did not pass.</param>
+internal sealed record GateDecision(
+    DisruptionMemory Memory, (string Endpoint, RemediationAction Action)? Approved, IReadOnlyDictionary<string, GateDenial> Denials)
+{
+    /// <summary>Returns why the step of a finding must be withheld, or null if it is approved or not disruptive.</summary>
+    public GateDenial? FindDenial(Finding finding) =>
+        finding.Cause is not { IsDisruptive: true } cause || (Approved is var (endpoint, action)
+            && endpoint == finding.Endpoint && action == cause.Action)
+            ? null
+            : Denials.GetValueOrDefault(finding.Endpoint ?? "", GateDenial.Unconfirmed);
+}
+
+/// <summary>The reason that a disruptive step is withheld.</summary>
+internal enum GateDenial
+{
+    Unconfirmed,
+    ExpiredCertificate,
+    SplitBrain,
+    NoQuorum,
+    NeededForQuorum,
+    AnotherMember,
+}

@@ -1,0 +1,222 @@
+using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Diagnostics.Causes;
+using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Etcd.Connection;
+using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Health.Consensus;
+using EtcdProbeExporter.Probing;
+using EtcdProbeExporter.Tests.Health.Consensus;
+using EtcdProbeExporter.Tests.Incidents;
+using EtcdProbeExporter.Tests.Reports;
+
+namespace EtcdProbeExporter.Tests.Diagnostics;
+
+/// <summary>Tests when the diagnosis advises stopping, restarting or replacing a member.</summary>
+public sealed class DisruptionGateTests
+{
+    private enum Member
+    {
+        Healthy,
+        WalStalled,
+        BackendStalled,
+
+        /// <summary>Still classified as stalled, although its latest put succeeded.</summary>
+        Recovered,
+        Down,
+    }
+
+    [Fact]
+    public void Single_evaluation_recommends_a_read_only_step()
+    {
+        var step = Diagnosis.Diagnose(TestClusters.HungLeader()).FirstStep!;
+
+        (step.Cause.Name, step.Action, step.Target).Should().Be(("disk_hangs", RemediationAction.Look, RemediationTarget.Nothing));
+        step.Text.Should().StartWith("Check the disk of node m1").And.EndWith("until repeated probes confirm the cause.");
+    }
+
+    [Fact]
+    public void Stalled_disk_is_investigated_and_then_stopped_and_the_advice_stays()
+    {
+        var sequence = new DiagnosisSequence();
+        var state = CreateCluster(Member.WalStalled, Member.Healthy, Member.Healthy);
+        var statusHangs =
+            state with { Endpoints = [state.Endpoints[0] with { Stall = StallLocation.Backend }, .. state.Endpoints.Skip(1)] };
+
+        var actions = sequence.Run(state, 10).Concat(sequence.Run(statusHangs, 10)).Select(d => d.FirstStep!.Action);
+
+        actions.Should().Equal([.. Enumerable.Repeat(RemediationAction.Look, 6), .. Enumerable.Repeat(RemediationAction.Stop, 14)]);
+    }
+
+    [Fact]
+    public void Member_that_was_stopped_for_its_disk_needs_a_repair_before_it_is_started()
+    {
+        var sequence = new DiagnosisSequence();
+        var down = CreateCluster(Member.Down, Member.Healthy, Member.Healthy);
+        sequence.Run(CreateCluster(Member.WalStalled, Member.Healthy, Member.Healthy), 10);
+
+        sequence.Run(down, 300)[^1].FirstStep!.Text.Should().StartWith("Repair or replace the disk of node m1, then start member m1.");
+
+        sequence.Run(TestClusters.Healthy(), 1);
+        sequence.Run(down, 1)[0].FirstStep!.Text.Should().StartWith("Start member m1");
+    }
+
+    [Fact]
+    public void Second_member_is_named_only_after_the_cooldown()
+    {
+        var sequence = new DiagnosisSequence();
+        sequence.Run(CreateCluster(Member.WalStalled, Member.Healthy, Member.Healthy), 10);
+
+        var later = sequence.Run(CreateCluster(Member.Healthy, Member.WalStalled, Member.Healthy), 120);
+
+        later[..119].SelectMany(GetDisruptedEndpoints).Should().BeEmpty();
+        GetDisruptedEndpoints(later[119]).Should().Equal("m2:2379");
+    }
+
+    [Fact]
+    public void Expired_certificate_or_split_brain_withholds_the_stop()
+    {
+        var state = CreateCluster(Member.WalStalled, Member.Healthy, Member.Healthy);
+        var splitBrain = state with { SplitBrain = SplitBrainStatus.None with { State = SplitBrainState.Suspected } };
+
+        DiagnosisSequence.Sustain(WithExpiredPeerCertificates(state)).FindFault(state.Endpoints[0])!.StepText.Should()
+            .EndWith("an expired certificate may explain the problem.");
+        DiagnosisSequence.Sustain(splitBrain).FindFault(state.Endpoints[0])!.StepText.Should()
+            .EndWith("a split brain may explain the problem.");
+    }
+
+    [Fact]
+    public void Replacement_is_not_advised_again_for_the_new_member_from_the_old_hashes()
+    {
+        var hashes = new HashComparisonResult(3, ["m1:2379"], AllMatch: false);
+        var sequence = new DiagnosisSequence();
+        var state = TestClusters.Healthy() with { HashComparison = hashes };
+        var newMember = state.Endpoints[0] with { Probes = TestClusters.CreateEndpoint(1, TestMembers.Status(9, 2)) };
+
+        sequence.Run(state, 10)[^1].FirstStep!.Text.Should().StartWith("Replace member m1");
+
+        var view = state.View with { Voters = state.View.Voters!.Skip(1).ToList() };
+        sequence.Run(state with { Endpoints = [newMember, .. state.Endpoints.Skip(1)], View = view }, 200)
+            .SelectMany(GetDisruptedEndpoints).Should().BeEmpty();
+    }
+
+    [Fact]
+    public void Expired_peer_certificates_come_first_when_the_cluster_has_no_leader() =>
+        Diagnosis.Diagnose(WithExpiredPeerCertificates(HistoryRecorder.CreateCluster(leader: 0))).FirstStep!.Target.Should()
+            .Be(RemediationTarget.PeerCertificate);
+
+    [Fact]
+    public void Cluster_without_a_leader_does_not_blame_the_network()
+    {
+        var step = Diagnosis.Diagnose(HistoryRecorder.CreateCluster(leader: 0)).FirstStep!;
+
+        (step.Cause.Name, step.Action).Should().Be(("nobody_leads", RemediationAction.Look));
+        step.Text.Should().StartWith("Cause not determined.");
+    }
+
+    [Fact]
+    public void Member_that_never_started_comes_first_when_quorum_needs_it()
+    {
+        var only = TestClusters.CreateEndpoint(1, TestMembers.Status(1, 0), 1, (ProbeOperation.Put, FailureReason.NoLeader, "no leader"));
+        var state = TestClusters.CreateState(
+            [only with { Members = [.. only.Members!, new ClusterMember(2, "", [], false)] }],
+            writable: false,
+            clusterFailure: FailureReason.NoLeader);
+
+        Diagnosis.Diagnose(state).FirstStep!.Text.Should().StartWith("Start the newly added member.");
+    }
+
+    /// <summary>
+    /// Members change state at random. Some samples are old, and some evaluations repeat an earlier time or follow a pause. Every
+    /// disruptive step is checked against the history that the generator produced.
+    /// </summary>
+    [Theory]
+    [InlineData(2)]
+    [InlineData(3)]
+    [InlineData(5)]
+    public void No_sequence_of_samples_gets_an_unsafe_step_past_the_gate(int size)
+    {
+        var approvals = 0;
+        for (var seed = 0; seed < 30; seed++)
+        {
+            var (random, sequence, members, clock) = (new Random(seed), new DiagnosisSequence(), new Member[size], 1000);
+            var history = new List<(int At, Member[] Members, int[] SampledAt)>();
+            var advised = new List<(int At, int Index)>();
+            var stuckAt = new int?[size];
+            for (var i = 0; i < 300; i++)
+            {
+                if (random.Next(5) == 0)
+                {
+                    members[random.Next(size)] = random.Next(2) == 0 ? Member.Healthy : (Member)random.Next(1, 5);
+                }
+
+                if (random.Next(10) == 0)
+                {
+                    stuckAt[random.Next(size)] = random.Next(4) == 0 ? clock - random.Next(20) : null;
+                }
+
+                clock += random.Next(50) == 0 ? 30 : 1;
+                var now = random.Next(40) == 0 ? clock - random.Next(2, 200) : clock;
+                int[] sampledAt = [.. stuckAt.Select(at => Math.Min(at ?? now, now))];
+                history.Add((now, [.. members], sampledAt));
+                var diagnosis = sequence.Next(DiagnosisSequence.At(CreateCluster(members), now, e => sampledAt[GetIndex(e.Label)]));
+
+                var because = $"seed {seed}, evaluation {i}";
+                GetDisruptedEndpoints(diagnosis).Should().HaveCountLessThan(2, because);
+                foreach (var target in GetDisruptedEndpoints(diagnosis).Select(GetIndex))
+                {
+                    approvals++;
+                    now.Should().Be(history.Max(h => h.At), because);
+                    advised.Should().NotContain(a => a.Index != target && now - a.At < 120, because);
+                    advised.Add((now, target));
+
+                    // The run of consecutive evaluations, newest first, in which stopping the member was justified and safe.
+                    var run = Enumerable.Reverse(history).TakeWhile(h =>
+                        h.Members[target] is Member.WalStalled or Member.BackendStalled && h.At - h.SampledAt[target] <= 12
+                        && Enumerable.Range(0, size).Count(other => other != target && h.Members[other] == Member.Healthy
+                            && h.At - h.SampledAt[other] <= 12) > size / 2).ToList();
+                    run.Should().NotBeEmpty(because);
+                    (sampledAt[target] - run.Min(h => h.At)).Should().BeGreaterThanOrEqualTo(3, because);
+                }
+            }
+        }
+
+        (approvals > 100).Should().Be(size > 2, "the sequences must reach the gate's approval unless quorum needs every member");
+        static int GetIndex(string endpoint) => endpoint[1] - '1';
+    }
+
+    private static List<string> GetDisruptedEndpoints(Diagnosis diagnosis) =>
+    [
+        .. diagnosis.Findings.Select(f => f.Step).Append(diagnosis.FirstStep).OfType<FirstStep>()
+            .Where(step => step.Action is RemediationAction.Stop or RemediationAction.Restart or RemediationAction.Replace)
+            .Select(step => step.Endpoint!).Distinct(),
+    ];
+
+    private static ClusterState WithExpiredPeerCertificates(ClusterState state)
+    {
+        var (from, to) = (TestClusters.Now.AddYears(-1), TestClusters.Now.AddHours(-1));
+        var certificate = new CertificateValidity(from, to, to);
+        var endpoints = state.Endpoints.Select(e => e with { Probes = e.Probes with { PeerPortCertificate = certificate } });
+        return state with { Endpoints = [.. endpoints] };
+    }
+
+    /// <summary>Creates a cluster in which all responding members follow the last one.</summary>
+    private static ClusterState CreateCluster(params Member[] members)
+    {
+        ProbeOperation[] all = [ProbeOperation.Put, ProbeOperation.Get, ProbeOperation.GetLocal, ProbeOperation.Status];
+        var endpoints = members.Select((member, i) => TestClusters.CreateEndpoint(
+            i + 1,
+            member == Member.Down ? null : TestMembers.Status((ulong)i + 1, (ulong)members.Length),
+            members.Length,
+            member switch
+            {
+                Member.Down => [.. all.Select(o => (o, FailureReason.Connect, "Connection refused"))],
+                Member.WalStalled or Member.BackendStalled => [(ProbeOperation.Put, FailureReason.Timeout, "timeout")],
+                _ => [],
+            }));
+        var stalls = members.Select((member, i) => (Member: member, Number: i + 1))
+            .Where(m => m.Member is not (Member.Healthy or Member.Down))
+            .Select(m => (m.Number, EndpointState.WriteStalled,
+                (StallLocation?)(m.Member == Member.BackendStalled ? StallLocation.Database : StallLocation.Log)));
+        return TestClusters.CreateState([.. endpoints], stateOverrides: [.. stalls]);
+    }
+}
