@@ -14,6 +14,9 @@ internal sealed class AutomatedOperator(FaultContext context)
     /// <summary>The wait after a network repair. Members can take 20 s to reconnect after a partition (measured on 3.5).</summary>
     private static readonly TimeSpan PeerReconnectDelay = TimeSpan.FromSeconds(22);
 
+    /// <summary>How long an investigation takes. The exporter has this long to replace the step with a specific one.</summary>
+    private static readonly TimeSpan InvestigationDuration = TimeSpan.FromSeconds(30);
+
     private const int MaxAttemptsPerStep = 3;
 
     /// <summary>The step limit of a trial. More steps than this for two faults indicate a loop.</summary>
@@ -79,8 +82,14 @@ internal sealed class AutomatedOperator(FaultContext context)
         }
 
         UpdateCurrentStep(advice);
-        if (HasPendingStep && _currentStep is { } step && context.Clock.Now >= _currentStepSince + DebounceDelay
-            && context.Clock.Now >= _nextStepAt)
+        if (_currentStep is not { } step || context.Clock.Now < _nextStepAt)
+        {
+            return;
+        }
+
+        var age = context.Clock.Now - _currentStepSince;
+        if (HasPendingStep ? age >= DebounceDelay
+            : step.IsInvestigation && age >= InvestigationDuration && !_attempts.ContainsKey(step.Key))
         {
             await ExecuteAsync(step);
         }

@@ -13,6 +13,13 @@ internal sealed class RemediationExecutor(FaultContext context)
     /// <summary>How long etcd is given to shut down before it is killed. A frozen process never shuts down.</summary>
     private static readonly TimeSpan ShutdownGracePeriod = TimeSpan.FromSeconds(3);
 
+    /// <summary>The faults that an operator finds and fixes by examining a member's node, process and log output.</summary>
+    private static readonly FaultLocation[] InvestigatedLocations =
+    [
+        FaultLocation.Process, FaultLocation.Disk, FaultLocation.LogReader, FaultLocation.PeerNetwork, FaultLocation.ClientNetwork,
+        FaultLocation.Dns, FaultLocation.PeerCertificate,
+    ];
+
     /// <summary>How long a repaired member still counts as faulty, because the exporter's advice lags behind the repair.</summary>
     private TimeSpan AdviceLag => context.Deadline + TimeSpan.FromSeconds(2);
 
@@ -31,15 +38,20 @@ internal sealed class RemediationExecutor(FaultContext context)
         var member = FindMember(step);
         switch (step.Action, step.Target)
         {
-            case ("restart", "member") when step.RestoresConnectivityIfResponding && member is not null && await IsRespondingAsync(member):
-                await FixConditionsAsync(step, member, FaultLocation.ClientNetwork, FaultLocation.Dns);
+            case ("look", _) when step.IsInvestigation:
+                await FixConditionsAsync(step, member, InvestigatedLocations);
                 return true;
             case ("restart", "member"):
-                await StopMemberAsync(member, repairsDisk: false);
+                await StopMemberAsync(member);
                 await StartMemberAsync(member);
                 return true;
             case ("stop", "member"):
-                await StopMemberAsync(member, repairsDisk: true);
+                await StopMemberAsync(member);
+                return true;
+            case ("repair", "disk"):
+                // The syscall delay was removed when the member was stopped.
+                ActiveConditions.Where(a => a.Member == member && a.Location == FaultLocation.Disk).ToList().ForEach(context.MarkEnded);
+                await StartMemberAsync(member);
                 return true;
             case ("start", "member") when member is { IsRunning: true }:
                 await (step.RestoresConnectivityIfRunning
@@ -100,20 +112,6 @@ internal sealed class RemediationExecutor(FaultContext context)
             : step.Member.Length > 0 ? context.Cluster.FindMember(m => m.Name == step.Member)
             : null;
 
-    /// <summary>Returns whether the member responds to etcdctl at its own address.</summary>
-    private async Task<bool> IsRespondingAsync(EtcdMember member)
-    {
-        try
-        {
-            await context.Cluster.EtcdctlAsync(["--command-timeout=2s", "endpoint", "health"], member);
-            return true;
-        }
-        catch (InvalidOperationException)
-        {
-            return false;
-        }
-    }
-
     private IEnumerable<FaultCondition> ActiveConditions => context.Conditions.Where(a => a.EndedAt is null);
 
     // A step that names a member fixes that member's conditions and cluster-wide ones. A step that names none fixes all that match.
@@ -148,7 +146,7 @@ internal sealed class RemediationExecutor(FaultContext context)
         }
     }
 
-    private async Task StopMemberAsync(EtcdMember? member, bool repairsDisk)
+    private async Task StopMemberAsync(EtcdMember? member)
     {
         if (member is null)
         {
@@ -164,8 +162,8 @@ internal sealed class RemediationExecutor(FaultContext context)
 
         foreach (var condition in ActiveConditions.Where(a => a.Member == member && a.Location == FaultLocation.Disk).ToList())
         {
-            // Always remove the syscall delay, because it would keep the process from exiting.
-            await (repairsDisk ? context.RemoveConditionAsync(condition) : condition.RemoveAsync());
+            // The syscall delay would keep the process from exiting. The condition stays active and applies to the next process.
+            await condition.RemoveAsync();
         }
 
         if (wasRunning)

@@ -29,8 +29,9 @@ internal sealed record ReportedStep(string Action, string Target, string? Endpoi
     /// <summary>Whether the runbook step is to restore connectivity if the member turns out to be running.</summary>
     public bool RestoresConnectivityIfRunning => this is { Action: "start", Target: "member", Cause: "down" or "unreachable" };
 
-    /// <summary>Whether the runbook step is to restore connectivity if the member responds on its own node.</summary>
-    public bool RestoresConnectivityIfResponding => this is { Action: "restart", Target: "member", Cause: "silent_alone" };
+    /// <summary>Whether the step is to investigate one member, or a cluster-wide symptom whose cause is not determined.</summary>
+    public bool IsInvestigation =>
+        Action == "look" && (Endpoint is not null || Text.StartsWith("Cause not determined.", StringComparison.Ordinal));
 
     public override string ToString()
     {

@@ -29,16 +29,16 @@ public sealed class ReportedAdviceTests
     [Theory]
     [InlineData("start", "member", "down", true, false)]
     [InlineData("start", "member", "unreachable", true, false)]
-    [InlineData("restart", "member", "silent_alone", false, true)]
+    [InlineData("look", "", "silent_alone", false, true)]
     [InlineData("restart", "member", "frozen", false, false)]
     [InlineData("start", "log_reader", "log_unread", false, false)]
     [InlineData("wait", "", "silent_alone", false, false)]
-    public void Connectivity_fallback_follows_from_the_structured_fields(
-        string action, string target, string cause, bool ifRunning, bool ifResponding)
+    public void Connectivity_fallback_and_investigation_follow_from_the_structured_fields(
+        string action, string target, string cause, bool ifRunning, bool isInvestigation)
     {
         var step = new ReportedStep(action, target, "a:1") { Cause = cause };
 
-        (step.RestoresConnectivityIfRunning, step.RestoresConnectivityIfResponding).Should().Be((ifRunning, ifResponding));
+        (step.RestoresConnectivityIfRunning, step.IsInvestigation).Should().Be((ifRunning, isInvestigation));
     }
 
     [Fact]
