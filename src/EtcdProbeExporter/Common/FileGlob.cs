@@ -52,9 +52,10 @@ internal static class FileGlob
         [
             .. directories.SelectMany(directory => Directory.EnumerateFiles(directory, segments[^1], options))
                 .Where(path => !TemporarySuffixes.Any(suffix => path.EndsWith(suffix, StringComparison.OrdinalIgnoreCase)))
-                .Select(path => File.ResolveLinkTarget(path, returnFinalTarget: true)?.FullName ?? path)
-                .Distinct() // A symbolic link to the latest backup must not count as a second file.
-                .Select(path => new FileInfo(path))
+                .Select(path => (Listed: new FileInfo(path), Target: PhysicalPath.Resolve(path)))
+                .Where(file => file.Target is not null)
+                .DistinctBy(file => file.Target) // A symbolic link to the latest backup must not count as a second file.
+                .Select(file => file.Listed.LinkTarget is null ? file.Listed : new FileInfo(file.Target!))
                 .Where(file => file.Exists) // The file may have been deleted since it was listed.
                 .Select(file => new ListedFile(file.FullName, new DateTimeOffset(file.LastWriteTimeUtc), file.Length)),
         ];

@@ -16,21 +16,10 @@ internal static class RegularFile
     /// </summary>
     public static string ReadAllText(string path)
     {
-        var file = new FileInfo(ResolveLinks(path));
-        if (!file.Exists)
-        {
-            throw Directory.Exists(path) ? new IOException("is a directory") : new FileNotFoundException("no such file");
-        }
+        using var stream = Open(Path.GetFullPath(PhysicalPath.ResolveParentSegments(path)));
 
-        if (FileStatus.FromPath(file.FullName) is { IsRegular: false })
-        {
-            throw new IOException("not a regular file");
-        }
-
-        using var stream = new FileStream(
-            file.FullName, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete, bufferSize: 0);
         // The extra byte allows the end of the file to be detected without growing the buffer.
-        var bytes = new byte[(int)Math.Min(file.Length, MaxSize) + 1];
+        var bytes = new byte[(int)Math.Min(stream.CanSeek ? stream.Length : 0, MaxSize) + 1];
         var length = 0;
         while (stream.Read(bytes, length, bytes.Length - length) is > 0 and var read)
         {
@@ -70,11 +59,22 @@ internal static class RegularFile
         _ => exception.Message,
     };
 
-    private static string ResolveLinks(string path)
+    // The kernel follows the links. File.ResolveLinkTarget misreads relative targets (see PhysicalPath) and the links in /proc.
+    private static FileStream Open(string path)
     {
+        if (Directory.Exists(path))
+        {
+            throw new IOException("is a directory");
+        }
+
+        if (FileStatus.FromPath(path) is { IsRegular: false })
+        {
+            throw new IOException("not a regular file");
+        }
+
         try
         {
-            return File.ResolveLinkTarget(path, returnFinalTarget: true)?.FullName ?? path;
+            return new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete, bufferSize: 0);
         }
         catch (Exception e) when (e is FileNotFoundException or DirectoryNotFoundException)
         {

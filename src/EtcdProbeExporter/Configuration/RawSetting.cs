@@ -1,3 +1,5 @@
+using EtcdProbeExporter.Common;
+
 namespace EtcdProbeExporter.Configuration;
 
 /// <summary>An unparsed value and its location, so that errors found after merging still point to the right source.</summary>
@@ -15,8 +17,9 @@ internal sealed record RawSetting(string Text, SettingOrigin Origin)
     /// The value as a path. As in Prometheus, a path in a file is resolved against that file's directory, so that it does not depend on the
     /// working directory.
     /// </summary>
-    public string Path => Origin.File is null || string.IsNullOrWhiteSpace(Text) || Text.Contains('\0') ? Text
-        : System.IO.Path.GetFullPath(Text, System.IO.Path.GetDirectoryName(System.IO.Path.GetFullPath(Origin.File)) ?? "/");
+    public string Path => string.IsNullOrWhiteSpace(Text) || Text.Contains('\0') ? Text
+        : Origin.File is null ? PhysicalPath.ResolveParentSegments(Text)
+        : GetFullPath(System.IO.Path.Combine(System.IO.Path.GetDirectoryName(Origin.File) ?? "/", Text));
 
     /// <summary>
     /// Whether this is an empty flag, which clears the value from an environment variable or the file. An empty value in the file is
@@ -28,4 +31,16 @@ internal sealed record RawSetting(string Text, SettingOrigin Origin)
 
     // The generated ToString would print Text, which may be a password.
     public override string ToString() => $"{Origin.Key} {DisplayText}";
+
+    /// <summary>
+    /// Resolves <c>..</c> after a symbolic link as the kernel does. Prometheus removes it textually instead (prometheus/common
+    /// config/config.go: JoinDir), so that result is used if only it leads to an existing file or directory.
+    /// </summary>
+    private static string GetFullPath(string path)
+    {
+        var (textual, physical) = (System.IO.Path.GetFullPath(path), System.IO.Path.GetFullPath(PhysicalPath.ResolveParentSegments(path)));
+        return textual != physical && CountExisting(textual) > CountExisting(physical) ? textual : physical;
+
+        static int CountExisting(string file) => new[] { file, System.IO.Path.GetDirectoryName(file) }.Count(System.IO.Path.Exists);
+    }
 }
