@@ -95,7 +95,7 @@ internal sealed class SrvDiscovery(SrvLookup lookup)
     /// </summary>
     private Task<LookupResult[]> ResolveClusterAsync(ClusterConfiguration cluster, CancellationToken cancellationToken)
     {
-        var suffix = cluster.DiscoverySrvName is { } name ? $"-{name}" : "";
+        var suffix = cluster.DiscoverySrvName is { } name ? $"-{name.TrimEnd('.')}" : "";
         return cluster.DiscoverySrv is not { } domain ? Task.FromResult<LookupResult[]>([]) : Task.WhenAll(
             ResolveRecordAsync("https", $"_etcd-client-ssl{suffix}._tcp.{domain}", cancellationToken),
             ResolveRecordAsync("http", $"_etcd-client{suffix}._tcp.{domain}", cancellationToken));

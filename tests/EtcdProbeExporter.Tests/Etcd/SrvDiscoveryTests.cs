@@ -24,7 +24,19 @@ public sealed class SrvDiscoveryTests
     {
         _discovery = new SrvDiscovery((name, _) => _failing.Contains(name)
             ? throw new SrvLookupException("Connection Timeout")
-            : Task.FromResult<IReadOnlyList<SrvTarget>>(_records.GetValueOrDefault(name) ?? []));
+            : Task.FromResult<IReadOnlyList<SrvTarget>>(
+                _records.GetValueOrDefault(name) ?? _records.GetValueOrDefault(name.TrimEnd('.')) ?? []));
+    }
+
+    [Fact]
+    public async Task Domain_with_a_trailing_dot_is_queried_without_search_domains()
+    {
+        const string Record = "_etcd-client._tcp.example.com.";
+        _records[Record] = [new("absolute.example.com", 2379)];
+
+        (await DiscoverAsync("{discovery_srv: example.com.}")).SingleCluster().Endpoints.Select(endpoint => endpoint.Host).Should()
+            .Equal("absolute.example.com");
+        ResolverSettings.Parse("search cluster.local\noptions ndots:5", "").GetCandidateNames(Record).Should().Equal(Record);
     }
 
     [Fact]

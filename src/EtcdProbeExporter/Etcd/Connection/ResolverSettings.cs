@@ -64,12 +64,12 @@ internal sealed record ResolverSettings
         };
     }
 
-    /// <summary>Returns the names to query, in order, until one exists.</summary>
+    /// <summary>Returns the names to query, in order, until one exists. A name with a trailing dot is absolute.</summary>
     public IEnumerable<string> GetCandidateNames(string name)
     {
         var qualified = SearchDomains.Select(domain => $"{name}.{domain.Trim('.')}")
             .Where(candidate => candidate.Length < MaxNameLength && candidate[^1] != '.');
-        return name.Count(c => c == '.') >= NDots ? qualified.Prepend(name) : qualified.Append(name);
+        return name.EndsWith('.') ? [name] : name.Count(c => c == '.') >= NDots ? qualified.Prepend(name) : qualified.Append(name);
     }
 
     private static ResolverSettings ApplyOption(ResolverSettings settings, string option) => option.Split(':') switch
