@@ -16,7 +16,7 @@ internal sealed class PeerCertificateProbe(EndpointContext endpoint) : IOptional
     private static readonly TimeSpan UnknownMemberRetryInterval = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan MaxHandshakeTimeout = TimeSpan.FromSeconds(2);
 
-    private volatile CertificateValidity? _certificate; // Null if none has been fetched or peers do not use TLS.
+    private volatile CertificateValidity? _certificate; // Null if none has been fetched or peers do not verify certificates.
 
     public void AddLoops(LoopGroup loops) =>
         loops.AddRecurring(endpoint.CreateErrorBoundary(ExporterComponent.Link, "peer port check"), CheckAsync);
@@ -41,6 +41,14 @@ internal sealed class PeerCertificateProbe(EndpointContext endpoint) : IOptional
         if (await FetchCertificateAsync(address, endpoint.Cluster, cancellationToken) is not { } certificate)
         {
             return _certificate is null ? MinInterval : RetryInterval; // The expiry of the known certificate still applies.
+        }
+
+        // etcd reuses its generated certificates after they expire and never verifies them, so their dates are irrelevant (etcd
+        // client/pkg/transport/listener.go: SelfCert, ClientConfig).
+        if (certificate.IsPeerAutoTls)
+        {
+            _certificate = null;
+            return MaxInterval;
         }
 
         _certificate = certificate;
