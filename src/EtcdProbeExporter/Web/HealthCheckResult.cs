@@ -1,5 +1,6 @@
 using EtcdProbeExporter.Common;
 using EtcdProbeExporter.Diagnostics;
+using EtcdProbeExporter.Etcd;
 using EtcdProbeExporter.Health;
 using EtcdProbeExporter.Probing;
 
@@ -11,21 +12,61 @@ namespace EtcdProbeExporter.Web;
 /// <param name="Message">The state and the reason, on one line.</param>
 internal sealed record HealthCheckResult(bool IsUsable, string Message)
 {
-    public static HealthCheckResult ForCluster(ClusterState state) => state.Probes.IsWritable switch
+    /// <param name="maxLatency">The caller's latency limit for the cluster probe, or null if there is none.</param>
+    public static HealthCheckResult ForCluster(ClusterState state, TimeSpan? maxLatency)
     {
-        true => new HealthCheckResult(true, "writable"),
-        false => new HealthCheckResult(false, $"not writable: {GetFailureReason(state)}"),
-        null when state.Probes.GetLastResult(ProbeOperation.Get) is { Succeeded: true } =>
-            new HealthCheckResult(true, "readable; writes are not probed"),
-        null => new HealthCheckResult(false, "unknown: no recent successful probe"),
-    };
+        var result = state.Probes.IsWritable switch
+        {
+            true => new HealthCheckResult(true, "writable"),
+            false => new HealthCheckResult(false, $"not writable: {GetFailureReason(state)}"),
+            null when state.Probes.GetLastResult(ProbeOperation.Get) is { Succeeded: true } =>
+                new HealthCheckResult(true, "readable; writes are not probed"),
+            null => new HealthCheckResult(false, "unknown: no recent successful probe"),
+        };
+        return result.WithLatencyLimit(state.Probes.Operations, maxLatency);
+    }
 
-    public static HealthCheckResult ForEndpoint(EndpointHealth endpoint)
+    /// <summary>
+    /// Checks the endpoint's state and its latest probes. The state changes only after repeated failures, but one failed probe fails this
+    /// check, because load balancers apply their own failure threshold.
+    /// </summary>
+    /// <param name="maxLatency">The caller's latency limit, or null if there is none.</param>
+    public static HealthCheckResult ForEndpoint(EndpointHealth endpoint, TimeSpan? maxLatency)
     {
+        var state = endpoint.State.Label();
+        if (endpoint.Traits.IsUsable && !endpoint.Probes.Operations.Any(HasFailed))
+        {
+            return new HealthCheckResult(true, state).WithLatencyLimit(endpoint.Probes.Operations, maxLatency);
+        }
+
         var failures = StallMessages.FormatLabeledFailures(endpoint.Probes);
-        return new HealthCheckResult(
-            endpoint.Traits.IsUsable,
-            failures.Length == 0 ? endpoint.State.Label() : $"{endpoint.State.Label()}: {failures}");
+        return new HealthCheckResult(false, failures.Length == 0 ? state : $"{state}: {failures}");
+    }
+
+    // Some etcd releases allow Status only for root, which does not affect clients.
+    private static bool HasFailed(OperationSnapshot operation) => operation.Last is { Succeeded: false } last
+        && (IsClientRequest(operation) || (operation.Operation == ProbeOperation.Status && !last.Failure.IsStatusDenied()));
+
+    private static bool IsClientRequest(OperationSnapshot operation) =>
+        operation.Operation is ProbeOperation.Put or ProbeOperation.Get or ProbeOperation.GetLocal;
+
+    private HealthCheckResult WithLatencyLimit(IReadOnlyList<OperationSnapshot> operations, TimeSpan? maxLatency) =>
+        IsUsable && maxLatency is { } limit
+        && operations.Where(IsClientRequest).Select(o => DescribeSlowRequest(o, limit)).OfType<string>().ToList() is { Count: > 0 } slow
+            ? new HealthCheckResult(false, $"slower than max_latency ({DisplayFormat.FormatLatency(limit)}): {string.Join("; ", slow)}")
+            : this;
+
+    /// <summary>
+    /// Describes the in-flight or latest request if it exceeds the limit. Both are read live, and in this order, so that a slow request
+    /// also counts between its completion and the next evaluation.
+    /// </summary>
+    private static string? DescribeSlowRequest(OperationSnapshot operation, TimeSpan limit)
+    {
+        var (name, inFlight) = (DisplayFormat.FormatOperation(operation.Operation), operation.CurrentInFlightDuration);
+        var latest = operation is { Last: not null, RecentResults: [.., var newest] } ? newest : operation.Last;
+        return inFlight > limit ? $"{name} in flight for {DisplayFormat.FormatLatency(inFlight)}"
+            : latest is { Duration: var duration } && duration > limit ? $"{name} took {DisplayFormat.FormatLatency(duration)}"
+            : null;
     }
 
     private static string GetFailureReason(ClusterState state) =>

@@ -20,9 +20,19 @@ internal sealed class HistoryEndpoints(HistoryStore history, IExporterStatus exp
         SendFilteredAsync(context, (cluster, since) => JsonSerializer.SerializeToUtf8Bytes(
         new EventsDocument { Events = history.GetEvents(cluster, since) }, HistoryJson.Indented.EventsDocument));
 
-    /// <summary>Responds with 200 if the cluster or endpoint is usable, and 503 otherwise. The body is a one-line reason.</summary>
+    /// <summary>
+    /// Responds with 200 if the cluster or endpoint is usable and within <c>?max_latency=</c>, and 503 otherwise. The body is a one-line
+    /// reason.
+    /// </summary>
     public Task HandleHealthAsync(HttpContext context)
     {
+        TimeSpan? maxLatency = null;
+        if (context.Request.Query.TryGetValue("max_latency", out var text) && (maxLatency = ParseMaxLatency(text.ToString())) is null)
+        {
+            return HttpResponseExtensions.SendAsync(
+                context, StatusCodes.Status400BadRequest, "invalid max_latency parameter: expected a positive duration (500ms, 1.5s)\n");
+        }
+
         var (cluster, endpoint) = (context.Request.GetQueryValue("cluster"), context.Request.GetQueryValue("endpoint"));
         var clusters = exporter.GetClusterReports().Where(r => cluster is null || r.Name == cluster).Select(r => r.State).ToList();
         if (clusters.Count != 1)
@@ -34,13 +44,16 @@ internal sealed class HistoryEndpoints(HistoryStore history, IExporterStatus exp
         }
 
         var match = clusters[0].Endpoints.FirstOrDefault(e => endpoint == e.Label || endpoint == e.Probes.Address.Authority);
-        var health = endpoint is null ? HealthCheckResult.ForCluster(clusters[0]) : match is not null
-            ? HealthCheckResult.ForEndpoint(match) : null;
+        var health = endpoint is null ? HealthCheckResult.ForCluster(clusters[0], maxLatency) : match is not null
+            ? HealthCheckResult.ForEndpoint(match, maxLatency) : null;
         return health is null
             ? HttpResponseExtensions.SendAsync(context, StatusCodes.Status404NotFound, "endpoint not found\n")
             : HttpResponseExtensions.SendAsync(
                 context, health.IsUsable ? StatusCodes.Status200OK : StatusCodes.Status503ServiceUnavailable, health.Message + "\n");
     }
+
+    private static TimeSpan? ParseMaxLatency(string text) =>
+        GoDuration.Parse(text) is (var limit, null) && limit > TimeSpan.Zero ? limit : null;
 
     private Task SendFilteredAsync(HttpContext context, Func<string?, DateTimeOffset?, byte[]> serialize)
     {

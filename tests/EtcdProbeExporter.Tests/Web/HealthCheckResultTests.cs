@@ -1,0 +1,53 @@
+using EtcdProbeExporter.Etcd;
+using EtcdProbeExporter.Health;
+using EtcdProbeExporter.Probing;
+using EtcdProbeExporter.Tests.Health.Consensus;
+using EtcdProbeExporter.Tests.Reports;
+using EtcdProbeExporter.Web;
+
+namespace EtcdProbeExporter.Tests.Web;
+
+public sealed class HealthCheckResultTests
+{
+    private static readonly TimeSpan Limit = TimeSpan.FromMilliseconds(500);
+
+    private static readonly EndpointSnapshot Healthy = TestClusters.CreateEndpoint(1, TestMembers.Status(1, 1));
+
+    [Fact]
+    public void One_timeout_fails_the_check_before_the_state_changes()
+    {
+        var probes = TestClusters.CreateEndpoint(1, TestMembers.Status(1, 1), 3, (ProbeOperation.Put, FailureReason.Timeout, "timeout"));
+
+        Check(probes, null).Should().Be(new HealthCheckResult(false, "healthy: put: timeout after 5.00 s"));
+    }
+
+    [Fact]
+    public void Denied_status_request_neither_fails_the_check_nor_appears_in_the_body()
+    {
+        var probes = TestClusters.CreateEndpoint(1, null, 3, (ProbeOperation.Status, FailureReason.PermissionDenied, "denied"));
+
+        Check(probes, null).Should().Be(new HealthCheckResult(true, "healthy"));
+    }
+
+    [Fact]
+    public void Request_in_flight_for_longer_than_the_limit_fails_the_check()
+    {
+        var probes = Healthy with { Operations = [Healthy.Operations[0] with { InFlightDuration = TimeSpan.FromSeconds(2) }] };
+
+        Check(probes, Limit).Should().Be(new HealthCheckResult(false, "slower than max_latency (500 ms): put in flight for 2.00 s"));
+        Check(probes, TimeSpan.FromSeconds(3)).IsUsable.Should().BeTrue();
+        Check(probes, null).IsUsable.Should().BeTrue();
+    }
+
+    [Fact]
+    public void Slow_request_that_completed_after_the_evaluation_fails_the_check()
+    {
+        var slow = new ProbeResult { Duration = TimeSpan.FromSeconds(1.2) };
+        var probes = Healthy with { Operations = [Healthy.Operations[0] with { RecentResults = [slow] }] };
+
+        Check(probes, Limit).Should().Be(new HealthCheckResult(false, "slower than max_latency (500 ms): put took 1.20 s"));
+    }
+
+    private static HealthCheckResult Check(EndpointSnapshot probes, TimeSpan? limit) =>
+        HealthCheckResult.ForEndpoint(new EndpointHealth(probes, EndpointState.Healthy), limit);
+}
