@@ -97,12 +97,18 @@ internal static class HelpText
     /// <summary>Splits a description into words for wrapping. Each item in the brackets counts as one word, so it is never split.</summary>
     public static IEnumerable<string> GetDescriptionWords(Setting setting)
     {
-        var defaultValue = setting.DefaultDescription is { } words ? $"default: {words}"
-            : setting.DefaultText is { } value ? $"default {value}"
-            : null;
-        string[] details = [.. new[] { setting.Variable, defaultValue, setting.Parser.ConstraintDescription }.OfType<string>()];
+        var defaultValue = (setting.DefaultDescription ?? setting.DefaultText) switch
+        {
+            null => null,
+            "default" => "default: \"default\"",
+            var value => $"default: {value}",
+        };
+        var constraint = setting.Parser.ConstraintDescription is not { } text ? null
+            : text.StartsWith("must ", StringComparison.Ordinal) ? text
+            : $"allowed: {text}";
+        string[] details = [.. new[] { setting.Variable, defaultValue, constraint }.OfType<string>()];
         return setting.Help.Split(' ').Concat(
-            details.Select((detail, i) => $"{(i == 0 ? "[" : "")}{detail}{(i == details.Length - 1 ? "]" : ",")}"));
+            details.Select((detail, i) => $"{(i == 0 ? "[" : "")}{detail}{(i == details.Length - 1 ? "]" : ";")}"));
     }
 
     /// <summary>Formats a two-column entry. Names that are too long for the first column get their own line.</summary>

@@ -13,7 +13,7 @@ internal sealed class ReportCommand() : CliCommand("report", Url, HttpConfigFile
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(10);
 
     private static readonly CommandFlag<Uri?> Url = new(
-        "--url", ValueParsers.ExporterUrl, $"exporter to query [default {DefaultExporterUrl}]");
+        "--url", ValueParsers.ExporterUrl, $"exporter to query [default: {DefaultExporterUrl}]");
 
     private static readonly CommandFlag<string?> HttpConfigFile = new(
         "--http.config.file", ValueParsers.File,
@@ -30,7 +30,7 @@ internal sealed class ReportCommand() : CliCommand("report", Url, HttpConfigFile
         new("--cluster", ValueParsers.Text("name"), "show only incidents in this cluster");
 
     private static readonly CommandFlag<ReportFormat> Output = new(
-        "--output -o", ValueParsers.OneOf<ReportFormat>("format"), "text, markdown or json [default text]");
+        "--output -o", ValueParsers.OneOf<ReportFormat>("format"), "text, markdown or json [default: text]");
 
     protected override string Usage => """
         Usage: etcd-probe-exporter report [flags]

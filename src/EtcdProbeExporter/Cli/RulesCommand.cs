@@ -60,7 +60,7 @@ internal sealed class RulesCommand() : CliCommand("rules", Output, Set, Profile,
     }
 
     private static IEnumerable<string> GetDescriptionWords(RuleSetting setting) => setting.Help.Split(' ')
-        .Concat(setting.Default.Length is 0 or > HelpText.Width - HelpText.DescriptionColumn ? [] : [$"[default {setting.Default}]"]);
+        .Concat(setting.Default.Length is 0 or > HelpText.Width - HelpText.DescriptionColumn ? [] : [$"[default: {setting.Default}]"]);
 
     /// <summary>
     /// Returns a hint to set the dashboard and runbook URLs. Only the user knows them, and a broken link is usually not noticed until an

@@ -28,7 +28,7 @@ internal static class WebSettings
 
     public static readonly Setting NativeHistogramsOnly = Group.Add(
         "--metrics.native-histograms-only", ValueParsers.Switch,
-        "Omit classic buckets when Prometheus requests native histograms. This cuts the series count to about a quarter, but the "
+        "Omit classic buckets when Prometheus requests native histograms. This cuts the series count by about 40%, but the "
             + "bundled alerting rules for slow probe writes require classic buckets.",
         web => web.NativeHistogramsOnly,
         (web, only) => web with { NativeHistogramsOnly = only });

@@ -22,8 +22,8 @@ public sealed class HelpTests
         cli.Output.Should().ContainAll(SettingCatalog.All.Select(setting => setting.Flag).OfType<string>())
             .And.ContainAll(SettingCatalog.All.Select(setting => setting.Variable).OfType<string>())
             .And.ContainAll(
-                "--version", "check-config", "check [flags]", "default 127.0.0.1:2379", "default :10379", "default /metrics", "default 5s",
-                "default info");
+                "--version", "check-config", "check [flags]", "default: 127.0.0.1:2379", "default: :10379", "default: /metrics",
+                "default: 5s", "default: info", "[default: put;", "allowed: put, commit or none]");
     }
 
     [Theory]

@@ -14,7 +14,7 @@ internal sealed class CheckDiskCommand() : CliCommand("check-disk", Output)
     private static readonly TimeSpan ShutdownTimeout = TimeSpan.FromSeconds(1);
 
     private static readonly CommandFlag<CheckOutput> Output = new(
-        "--output -o", ValueParsers.OneOf<CheckOutput>("format"), "output format: table or json [default table]");
+        "--output -o", ValueParsers.OneOf<CheckOutput>("format"), "output format: table or json [default: table]");
 
     public override bool HasPositionalArgument => true;
 
